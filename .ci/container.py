@@ -31,10 +31,8 @@ def buildah(*words):
 
 def use(inside, image):
     """Print a paper, start the bot, ask its health check, and stop it."""
-    convenor, check = (
-        [*inside, *image["Entrypoint"]],
-        [*inside, *image["Healthcheck"]["Test"][1:]],
-    )
+    convenor = [*inside, *image["Entrypoint"]]
+    check = [*inside, *image["Healthcheck"]["Test"][1:]]
     assert subprocess.check_output([*inside, "id", "-u"]).strip() != b"0"
     assert subprocess.run([*inside, "touch", "/var/tmp/x"], check=False).returncode
     sample = "convenor import /app/lib/*/site-packages/bot/cli/sample_group.json"
@@ -61,10 +59,8 @@ def main():
         stack.callback(buildah, "rmi", IMAGE)
         image = json.loads(buildah("inspect", IMAGE))["Docker"]["config"]
         stack.callback(buildah, "rm", container := buildah("from", IMAGE))
-        root, data = (
-            buildah("mount", container),
-            stack.enter_context(tempfile.TemporaryDirectory()),
-        )
+        root = buildah("mount", container)
+        data = stack.enter_context(tempfile.TemporaryDirectory())
         os.chown(data, Path(root, "data").stat().st_uid, -1)
         names = ("bot_token", "app_token", "api_url")
         settings = [f"SLACK_{each.upper()}={getattr(slack, each)}" for each in names]

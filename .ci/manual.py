@@ -23,7 +23,9 @@ CHECKOUT = Path(__file__).parents[1]
 PAGES = ("README.md", "docs/install.md", "docs/running.md")
 # CI runs this one by itself, on the checkout.
 ELSEWHERE = {"make test"}
-FOLDER, USER, PORT = "/srv/convenor", "convenor", "39127"
+FOLDER = "/srv/convenor"
+USER = "convenor"
+PORT = "39127"
 PATH = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
 SLACK = """
 import json, sys
@@ -134,7 +136,8 @@ class Machine:
                 stdout=subprocess.PIPE,
             )
             self.tokens = json.loads(self.slack.stdout.readline())
-        settings, usual = self.folder / ".env", self.environment
+        settings = self.folder / ".env"
+        usual = self.environment
         self.environment = usual | self.tokens | {"PORT": PORT}
         self.run(f"{command} --yes" if settings.exists() else command)
         self.environment = usual

@@ -85,7 +85,8 @@ class Metrics:
     @contextmanager
     def time_request(self, feature: str) -> Iterator[None]:
         """Time one request and record its outcome."""
-        started, outcome = time.perf_counter(), "failed"
+        started = time.perf_counter()
+        outcome = "failed"
         try:
             yield
             outcome = "done"

@@ -85,7 +85,8 @@ class Sandbox:
         megabytes: int = MEGABYTES,
         children: int = CHILDREN,
     ) -> None:
-        self._seconds, self._megabytes = seconds, megabytes
+        self._seconds = seconds
+        self._megabytes = megabytes
         self._slots = threading.BoundedSemaphore(children)
         self._idle: list[_Child] = []
         atexit.register(self.close)

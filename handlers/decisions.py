@@ -87,7 +87,8 @@ def _supersede(request: Request, names: str) -> None:
     elif not new.strip():
         _open(request, supersedes=old)
     else:
-        older, newer = parse(old, RecordKind.DECISION), parse(new, RecordKind.DECISION)
+        older = parse(old, RecordKind.DECISION)
+        newer = parse(new, RecordKind.DECISION)
         linked = request.save(decisions.supersede, old=older, new=newer)
         request.reply(cards.superseded(linked))
 
@@ -106,14 +107,16 @@ def _new_form(
 
 
 def _submit_new(request: Request) -> Post:
-    nonce, proposal = request.modal_state.nonce, cards.read_new(request.inputs)
+    nonce = request.modal_state.nonce
+    proposal = cards.read_new(request.inputs)
     return cards.recorded(
         request.save(decisions.record, nonce=nonce, proposal=proposal)
     )
 
 
 def _vote(request: Request) -> None:
-    number, choice = int(request.value), _VOTES[request.action_id]
+    number = int(request.value)
+    choice = _VOTES[request.action_id]
     request.reply(
         cards.voted(request.save(decisions.vote, number=number, choice=choice))
     )
@@ -152,13 +155,15 @@ def _reword(request: Request) -> None:
 
 
 def _submit_wording(request: Request) -> Post | View:
-    number, version = request.modal_state.record_id, request.modal_state.version
+    number = request.modal_state.record_id
+    version = request.modal_state.version
     edited = request.save(
         decisions.reword, number=number, version=version, values=request.inputs
     )
     if edited.unsaved is None:
         return _card(request, number)
-    stored, unsaved = edited.stored.decision, edited.unsaved.decision
+    stored = edited.stored.decision
+    unsaved = edited.unsaved.decision
     return cards.wording_form(
         replace(request.modal_state, version=stored.version), stored, unsaved
     )

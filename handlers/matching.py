@@ -92,7 +92,8 @@ def _expanded_form(request: Request) -> View:
 def _submit(request: Request) -> Post | View:
     state = OfferModalState.read(request.view)
     form = offer_views.read_form_values(request.view)
-    values, confirmed = form.values, state.confirmed
+    values = form.values
+    confirmed = state.confirmed
     if state.offer_id is None:
         saved = request.save(
             matching.create_offer, nonce=state.nonce, values=values, confirmed=confirmed

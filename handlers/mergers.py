@@ -50,7 +50,9 @@ def _preview(request: Request) -> View:
 
 def _commit(request: Request) -> Post | View:
     state = merger_modals.read(request.view)
-    plan, nonce, digest = state.plan, state.nonce, state.digest
+    plan = state.plan
+    nonce = state.nonce
+    digest = state.digest
     result = request.save(mergers.commit, plan=plan, nonce=nonce, digest=digest)
     if isinstance(result, SuccessionPreview):
         return merger_modals.step_2(state, result, is_changed=True)

@@ -51,7 +51,8 @@ def _poll_command(request: Request, text: str) -> None:
             values = {"meeting": meeting.ref, "title": meeting.title[:TITLE_LIMIT]}
             _open_form(request, replace(draft, values={**draft.values, **values}))
         case ["list"]:
-            all_polls, sig_id = request.read(polls.list_polls), request.caller.sig.id
+            all_polls = request.read(polls.list_polls)
+            sig_id = request.caller.sig.id
             may_add = request.caller.may(request.deps.clock, Permission.POLL_DATES)
             request.reply(cards.listing(all_polls, sig_id=sig_id, may_add=may_add))
         case _:
@@ -85,7 +86,8 @@ def _default_draft(request: Request, first_day: str) -> PollDraft:
 
 
 def _turn_page(request: Request) -> None:
-    all_polls, offset = request.read(polls.list_polls), int(request.value)
+    all_polls = request.read(polls.list_polls)
+    offset = int(request.value)
     request.reply(
         cards.listing(all_polls, sig_id=request.caller.sig.id, offset=offset),
         instead=True,

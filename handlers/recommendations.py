@@ -81,7 +81,8 @@ def _recommend(request: Request, text: str) -> None:
         _show(request, text)
         return
     options, _ = request.read(recommendations.form_options)
-    start, sig_id = from_sentence(decode_slack(text)), request.caller.sig.id
+    start = from_sentence(decode_slack(text))
+    sig_id = request.caller.sig.id
     request.open_modal(
         recommendation_modals.edit_modal(
             request.new_modal_state(), options, None, sig_id=sig_id, start=start
@@ -113,7 +114,8 @@ def _amend(request: Request, text: str) -> None:
 def _open_edit_modal(request: Request, number: int) -> None:
     options, record = request.read(recommendations.form_options, number=number)
     if record is not None:
-        state, sig_id = _modal_state(request, record), request.caller.sig.id
+        state = _modal_state(request, record)
+        sig_id = request.caller.sig.id
         request.open_modal(
             recommendation_modals.edit_modal(state, options, record, sig_id=sig_id)
         )
@@ -130,7 +132,8 @@ def _expanded_edit_modal(request: Request) -> View:
 
 
 def _submit_recommendation(request: Request) -> Post | AnyView:
-    state, values = request.modal_state, request.inputs
+    state = request.modal_state
+    values = request.inputs
     if not state.record_id:
         created = request.save(
             recommendations.propose, nonce=state.nonce, values=values

@@ -34,7 +34,8 @@ _OFFERS = TableQuery(
 _INTRODUCTIONS = Repository(
     IntroductionRow, TableQuery(Introduction, IntroductionRow).all, _NO_INTRODUCTION
 )
-introduction, lock_introduction = _INTRODUCTIONS.get, _INTRODUCTIONS.lock
+introduction = _INTRODUCTIONS.get
+lock_introduction = _INTRODUCTIONS.lock
 
 
 def offers(session: Session, sig_id: int, **where: Any) -> tuple[Offer, ...]:
@@ -50,7 +51,9 @@ def offers(session: Session, sig_id: int, **where: Any) -> tuple[Offer, ...]:
 
 
 _OFFER_RECORDS = Repository(OfferRow, offers, _NO_OFFER)
-offer, lock_offer, first = _OFFER_RECORDS.get, _OFFER_RECORDS.lock, _OFFER_RECORDS.first
+offer = _OFFER_RECORDS.get
+lock_offer = _OFFER_RECORDS.lock
+first = _OFFER_RECORDS.first
 
 
 def add_offer(session: Session, offer: Offer) -> Offer:

@@ -89,7 +89,8 @@ _RESPONSES: Mapping[DependentKind, tuple[Any, Any, RecordKind | None]] = {
 
 _NOT_FOUND = "I can't find that cluster change in this group."
 _RECORDS = Repository(SuccessionRow, load_successions, _NOT_FOUND)
-get, first = _RECORDS.get, _RECORDS.first
+get = _RECORDS.get
+first = _RECORDS.first
 
 
 @dataclass(frozen=True, slots=True)
@@ -116,7 +117,8 @@ class ClusterReference:
 def cluster_references() -> Mapping[DependentKind, ClusterReference]:
     """Return the reference for each kind of item that a cluster can own."""
     upcoming = select(MeetingRow.id).where(col(MeetingRow.status).in_(_UNFINISHED))
-    always, member = sa.true(), MembershipRow
+    always = sa.true()
+    member = MembershipRow
     return {
         # Only drafts move, since they will be submitted for the new cluster.
         DependentKind.PRACTICES: ClusterReference(
@@ -193,7 +195,8 @@ def dependents(
     than the succession.
     """
     row = session.get_one(SuccessionRow, succession.id, populate_existing=True)
-    moved, later = row.moved or {}, lineage.later_than(succession)
+    moved = row.moved or {}
+    later = lineage.later_than(succession)
     created = list(moved.get("created", ()))
     ids = column(session, SuccessionPartRow.successor_id, succession_id=row.id)
     names = tuple(name for s in later for name in s.new_names)
@@ -274,7 +277,8 @@ def move(
 ) -> Json:
     """Transfer the old clusters' items to the heir and return the undo record."""
     ids = [cluster.id for cluster in old]
-    successor, left = heir(plan.kind, new, plan.heir), plan.left
+    successor = heir(plan.kind, new, plan.heir)
+    left = plan.left
     is_split = plan.kind is SuccessionKind.SPLIT
     moved: Json = {"created": sorted(created), "rows": {}, "co_owned": []}
     for kind, link in cluster_references().items():
@@ -298,7 +302,9 @@ def _move_rows(
     to: int | None,
     left: Collection[int],
 ) -> list[list[int | None]]:
-    table, name, changes = link.column.class_, link.column.key, []
+    table = link.column.class_
+    name = link.column.key
+    changes = []
     query = select(table).where(link.column.in_(ids), link.moves)
     query = query.order_by(getattr(table, link.identity))
     for row in session.exec(query.execution_options(populate_existing=True)).all():
@@ -407,7 +413,8 @@ def _restore_rows(
     link: ClusterReference,
     rows: Iterable[Sequence[int | None]],
 ) -> None:
-    table, name = link.column.class_, link.column.key
+    table = link.column.class_
+    name = link.column.key
     change = revise_rows if hasattr(table, "version") else update_rows
     # A person may also have memberships in other groups.
     in_group = {"sig_id": sig_id} if hasattr(table, "sig_id") else {}
@@ -435,7 +442,8 @@ def _restore_co_owners(session: Session, records: Iterable[Mapping[str, Any]]) -
 
 
 def _restore_profile(session: Session, record: Mapping[str, Any]) -> None:
-    cluster_id, networks = record["cluster"], record["networks"]
+    cluster_id = record["cluster"]
+    networks = record["networks"]
     for hubs in column(session, ClusterRow.hubs, id=cluster_id):
         remaining = [hub for hub in hubs if hub["city"] not in record["hubs"]]
         revise_rows(session, ClusterRow, {"hubs": remaining}, id=cluster_id)

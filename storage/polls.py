@@ -58,7 +58,9 @@ def polls(session: Session, sig_id: int, **where: Any) -> tuple[Poll, ...]:
 
 
 _RECORDS = Repository(PollRow, polls, _NOT_FOUND)
-get, lock, first = _RECORDS.get, _RECORDS.lock, _RECORDS.first
+get = _RECORDS.get
+lock = _RECORDS.lock
+first = _RECORDS.first
 get_by_number = Repository(PollRow, polls, _NOT_FOUND, key="number").get
 
 

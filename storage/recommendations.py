@@ -78,14 +78,17 @@ def save(session: Session, sig_id: int, changed: Iterable[Recommendation]) -> No
     Raises:
         InvalidInputError: A practice, theme or decision does not exist in the group.
     """
-    changed, decisions, values = list(changed), decision_ids(session, sig_id), []
+    changed = list(changed)
+    decisions = decision_ids(session, sig_id)
+    values = []
     for rec in changed:
         if (number := rec.decision) is not None and number not in decisions:
             raise InvalidInputError({"decision": f"There's no decision D-{number}."})
         link = {"decision_id": decisions.get(number or 0)}
         values.append(values_of(rec, RecommendationRow) | link)
     rows = write_numbered(session, RecommendationRow, sig_id, values)
-    practices, themes = practice_ids(session, sig_id), ids_by_slug(session, sig_id)
+    practices = practice_ids(session, sig_id)
+    themes = ids_by_slug(session, sig_id)
     for recommendation in changed:
         owner = {"recommendation_id": rows[recommendation.number].id}
         for table in (RecommendationPracticeRow, RecommendationThemeRow):
@@ -177,7 +180,8 @@ def update(session: Session, changed: RecommendationRecord) -> RecommendationRec
     Raises:
         StaleVersionError: It has changed since it was read.
     """
-    other_id, number = None, changed.other
+    other_id = None
+    number = changed.other
     if number is not None:
         ids = column(
             session, RecommendationRow.id, sig_id=changed.sig_id, number=number

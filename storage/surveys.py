@@ -61,7 +61,9 @@ def list_open(session: Session, sig_id: int, now: datetime) -> tuple[Survey, ...
 
 
 _RECORDS = Repository(CallRow, list_surveys, _NOT_FOUND)
-get, lock, first = _RECORDS.get, _RECORDS.lock, _RECORDS.first
+get = _RECORDS.get
+lock = _RECORDS.lock
+first = _RECORDS.first
 
 
 def save(session: Session, survey: Survey) -> Survey:

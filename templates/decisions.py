@@ -80,7 +80,8 @@ def public(view: DecisionView) -> Post:
 
 
 def _facts(view: DecisionView) -> Iterator[str]:
-    decision, recorded = view.decision, view.recorded
+    decision = view.decision
+    recorded = view.recorded
     where = f" in M-{recorded.meeting}" if recorded.meeting else ""
     when = f", {long_date(decision.decided_on)}" if decision.decided_on else ""
     yield f"{method_label(decision)}{where}{when}: *{_state(recorded)}*."
@@ -97,9 +98,12 @@ def _facts(view: DecisionView) -> Iterator[str]:
 
 def _open_vote_lines(view: DecisionView) -> Iterator[str]:
     """Yield the voting instructions, the votes so far and the quorum status."""
-    due, count, until = view.decision.due_at, view.count, ""
+    due = view.decision.due_at
+    count = view.count
+    until = ""
     if due is not None:
-        stamp, fallback = int(due.timestamp()), f"{due:%Y-%m-%d %H:%M} UTC"
+        stamp = int(due.timestamp())
+        fallback = f"{due:%Y-%m-%d %H:%M} UTC"
         when = f"<!date^{stamp}^{{date_long_pretty}}, {{time}}|{fallback}>"
         until = f"Voting closes {when}. "
     yield (
@@ -116,7 +120,8 @@ def _open_vote_lines(view: DecisionView) -> Iterator[str]:
 
 
 def _quorum(view: DecisionView) -> str:
-    decision, count = view.decision, view.count
+    decision = view.decision
+    count = view.count
     if decision.quorum_met is None:
         is_counted = decision.kind not in {DecisionKind.RULING, DecisionKind.WRITTEN}
         needs_quorum = decision.status is DecisionStatus.ADOPTED and is_counted
@@ -163,7 +168,8 @@ def listing(
             "No decisions have been recorded yet. Use `/decision` to record one.",
             button("Record a decision", DECISION, "new") if may_add else None,
         )
-    page, rows = pagination.ListPage(decisions, offset), []
+    page = pagination.ListPage(decisions, offset)
+    rows = []
     for entry in page.entries:
         newer = f" → D-{entry.superseded_by}" if entry.superseded_by else ""
         rows.append(
@@ -179,7 +185,8 @@ def listing(
 
 def voted(result: VoteResult) -> Post:
     """Confirm the cluster's vote to the person who cast it."""
-    name, ref = mrkdwn(result.cluster), result.recorded.ref
+    name = mrkdwn(result.cluster)
+    ref = result.recorded.ref
     word = result.choice.word.lower()
     if result.before is None:
         return paragraph(f"{name} has voted on {ref}: *{word}*.")
@@ -226,7 +233,8 @@ def new_form(
     state: RecordModalState, options: DecisionOptions, *, text: str = ""
 ) -> View:
     """Return the modal for recording a decision."""
-    meeting, old = options.meeting, options.old
+    meeting = options.meeting
+    old = options.old
     where = (
         f"This will be recorded under {meeting.ref}."
         if meeting
@@ -254,7 +262,8 @@ def read_new(values: Mapping[str, Any]) -> DecisionProposal:
     Raises:
         InvalidInputError: The decision method or the superseded reference is invalid.
     """
-    kind, ends_on = str(values.get("kind")), values.get("ends_on")
+    kind = str(values.get("kind"))
+    ends_on = values.get("ends_on")
     if kind not in set(DecisionKind):
         raise InvalidInputError({"kind": "Select how the decision is taken."})
     return DecisionProposal(

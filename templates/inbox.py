@@ -63,7 +63,8 @@ def listing(inbox: Inbox) -> Post:
 
 def waiting_for_draft(inbox: Inbox) -> Post | None:
     """List what a draft omits, and offer to accept it and create a new draft."""
-    waiting, ideas = inbox.acceptable[:_MAX_ITEMS], len(inbox.ideas) + inbox.new_ideas
+    waiting = inbox.acceptable[:_MAX_ITEMS]
+    ideas = len(inbox.ideas) + inbox.new_ideas
     note = (
         f"{_ideas(ideas)} not included: no permission to publish yet." if ideas else ""
     )

@@ -141,7 +141,8 @@ def running(
         with _bot(services, folder, clock, group) as stage:
             chair = slack.person(CHAIR)
             chair.say(CHANNEL, _WELCOME)
-            word, markdown = paper.with_suffix(".docx"), paper.with_suffix(".md")
+            word = paper.with_suffix(".docx")
+            markdown = paper.with_suffix(".md")
             file = word if word.exists() else markdown
             chair.upload(CHANNEL, file.name, file.read_bytes(), comment=_PAPER_COMMENT)
             yield replace(stage, paper=paper, meets_at=meets_at)
@@ -270,7 +271,8 @@ def _prepare(
     slack: Playground, folder: Path, clock: Clock
 ) -> tuple[datetime | None, Path]:
     """Create the group and its paper; return its next meeting and the HTML file."""
-    url, team_id = _database_url(folder), slack.team_id
+    url = _database_url(folder)
+    team_id = slack.team_id
     migrate.upgrade(url)
     with contextlib.closing(open_database(url)) as database:
         meets_at = demo_group.seed(database, clock, team_id=team_id)

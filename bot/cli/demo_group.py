@@ -40,7 +40,8 @@ _WEEK = timedelta(weeks=1)
 _DATE_KEYS = frozenset({"due", "done_on", "given_on", "moved_from"})
 _INSTANT_KEYS = frozenset({"opened_at", "closes_at", "ended_at", "said_at"})
 _INSTANT_FORMAT = "%Y-%m-%dT%H:%MZ"
-_LOCAL_KEY, _UTC_KEY = "starts_local", "starts_utc"
+_LOCAL_KEY = "starts_local"
+_UTC_KEY = "starts_utc"
 
 
 def weeks_until(today: date) -> int:
@@ -80,7 +81,8 @@ CHANNEL = "CSIG"
 CHAIR = "UCHAIR"
 ZONE = "Europe/Brussels"
 _SATURDAY = 5
-_FORTNIGHT, _HALF_YEAR = timedelta(days=14), timedelta(days=180)
+_FORTNIGHT = timedelta(days=14)
+_HALF_YEAR = timedelta(days=180)
 _IN_CONTACT = {"echalliance", "scanbalt"}
 _OFFERS = (
     (

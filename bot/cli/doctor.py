@@ -173,7 +173,8 @@ def _check_workspaces(settings: Settings) -> Iterator[CheckResult]:
     with closing(open_database(settings.database_url)) as database:
         registry = OAuthWorkspaces(settings, database, system_clock)
         for row in registry.installations():
-            name, advice = f"Workspace {row.team_id} ({row.name})", None
+            name = f"Workspace {row.team_id} ({row.name})"
+            advice = None
             try:
                 if workspace := registry.of(row.team_id):
                     workspace.client.auth_test()
@@ -364,7 +365,8 @@ def check_database(settings: Settings) -> CheckResult:
 
 def check_backups(settings: Settings, *, has_database: bool) -> CheckResult:
     """Check that the folder is writable and that the last nightly backup succeeded."""
-    folder, status = settings.backup_folder, BackupStatus()
+    folder = settings.backup_folder
+    status = BackupStatus()
     if folder is None:
         return CheckResult("Nightly backups are off (CONVENOR_BACKUPS=off)")
     if has_database and migrate.is_current(settings.database_url):

@@ -79,7 +79,8 @@ def form_command(
 ) -> None:
     """Print the blank form: `convenor practice form > form.md`."""
     url = load_database_url(database_url)
-    themes, group = DEFAULT_THEMES, None
+    themes = DEFAULT_THEMES
+    group = None
     if migrate.is_current(url):  # use the group's themes if there is a group
         with current_database(url) as database:
             themes, group = practices.offline_form_themes(database, sig)
@@ -206,7 +207,8 @@ class FileImport:
 
     def _import_practices(self, db: Database, text: str) -> None:
         """Import a completed form, or a document that describes one practice."""
-        (name, data), sig = self.source, setup.get_or_only(db, self.sig_id)
+        (name, data) = self.source
+        sig = setup.get_or_only(db, self.sig_id)
         if name.lower().endswith(_DOCUMENT_SUFFIXES):
             practice = ParsedPractice(content=run(extract_practice, text))
             parsed = ParsedForm(digest=digest(text), practices=[practice])
@@ -286,7 +288,8 @@ def _is_practice_export(data: bytes) -> bool:
 def _read_edited_table(db: Database, sig: Sig, data: bytes) -> TableReimport:
     with db.read() as session:
         if not _is_practice_export(data):
-            names, day = directory(session, sig.id), today(system_clock, sig)
+            names = directory(session, sig.id)
+            day = today(system_clock, sig)
             items = action_rows.all_actions(session, sig.id, parties=names)
             action_views = common.views_of(session, sig.id, items, parties=names)
             return run(action_tables.read, data, action_views, names.names, today=day)

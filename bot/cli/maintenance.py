@@ -46,7 +46,8 @@ def restore(
     file: _Archive, *, yes: YesOption = False, database_url: DatabaseUrl = None
 ) -> None:
     """Replace the database with a backup. Stop the bot first."""
-    url, manifest = load_database_url(database_url), archives.read_manifest(file)
+    url = load_database_url(database_url)
+    manifest = archives.read_manifest(file)
     typer.echo(
         f"{file}, created {manifest.made_at or 'as an export'}: "
         f"{_row_summary(manifest.rows)}"

@@ -170,7 +170,8 @@ def _save(
 
 def preview_json(preview: NotesPreview, meeting: Meeting | None = None) -> str:
     """Return the meeting, who was present, the decisions and the actions."""
-    draft, meeting = preview.draft, meeting or preview.meeting
+    draft = preview.draft
+    meeting = meeting or preview.meeting
     value = {
         "meeting": str(meeting.ref) if meeting else None,
         "present": [*_attendees(preview), *draft.strangers],
@@ -193,7 +194,8 @@ def preview_json(preview: NotesPreview, meeting: Meeting | None = None) -> str:
 
 def preview_lines(preview: NotesPreview) -> Iterator[str]:
     """Yield the preview as text; [x] marks what will be saved."""
-    draft, meeting = preview.draft, preview.meeting
+    draft = preview.draft
+    meeting = preview.meeting
     name = f"{meeting.ref} {meeting.title}" if meeting else "A new meeting"
     yield f"{name}, {long_date(draft.held_on)}"
     yield f"Present: {', '.join(_attendees(preview)) or 'no members named'}"
@@ -209,7 +211,8 @@ def preview_lines(preview: NotesPreview) -> Iterator[str]:
 
 def remarks(preview: NotesPreview, *, with_earlier: bool) -> Iterator[str]:
     """Yield warnings to show before saving; ``with_earlier`` adds completed actions."""
-    draft, meeting = preview.draft, preview.meeting
+    draft = preview.draft
+    meeting = preview.meeting
     if draft.stated_meeting not in {None, draft.meeting}:
         yield f"These notes seem to be for M-{draft.stated_meeting}."
     elif meeting and draft.stated_on not in {None, draft.held_on}:
@@ -285,7 +288,8 @@ def _references(item: NotesItem) -> str:
 def _line(preview: NotesPreview, item: NotesItem) -> str:
     details = [_references(item)]
     if item.kind is NotesItemKind.ACTION:
-        owner, due = _owner(preview, item), _due(preview, item)
+        owner = _owner(preview, item)
+        due = _due(preview, item)
         if item.written and preview.sig_id:
             owner += " - several matches" if item.candidates else " - not in the group"
         details += [owner, f"due {long_date(due)}" if due else ""]

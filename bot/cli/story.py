@@ -140,7 +140,8 @@ def play(stage: DemoStage) -> None:
     Raises:
         ConvenorError: A step did not have the expected result.
     """
-    member, chair = stage.person("UESTONIA"), stage.person("UCHAIR")
+    member = stage.person("UESTONIA")
+    chair = stage.person("UCHAIR")
     secretariat = stage.person("USECRETARIAT")
     chapter("Part 2. A month in the life of an established group")
     chapter("1. An idea becomes a practice")
@@ -267,7 +268,8 @@ def save_draft(
     """Wait for a draft that contains these passages; save and return its files."""
     message = stage.slack.wait_until(lambda: _latest_draft(chair), _DRAFT_SECONDS)
     stage.narrate(chair, "sees in the channel:", message.text)
-    directory, paths = stage.folder / folder, []
+    directory = stage.folder / folder
+    paths = []
     directory.mkdir(exist_ok=True)
     for file in message.files:
         paths.append(directory / file.name)

@@ -211,7 +211,8 @@ def _pictures(file: Path, data: bytes) -> dict[str, bytes]:
     """Return the images that a Markdown file links to, within its own folder tree."""
     from templates.whitepaper.documents.manuscript import image_paths  # noqa: PLC0415 - late
 
-    folder, images = file.resolve().parent, dict[str, bytes]()
+    folder = file.resolve().parent
+    images = dict[str, bytes]()
     for address in [] if is_office_file(data) else run(image_paths, decode_draft(data)):
         # The preview lists missing images.
         with suppress(OSError, ValueError, ConvenorError):

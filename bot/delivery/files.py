@@ -45,7 +45,8 @@ class FileUploader:
             UndeliverableError: An earlier attempt could not be verified.
             SlackClientError: The outcome is unknown.
         """
-        files, thread = self._files(message), delivery.thread_of(self.db, message)
+        files = self._files(message)
+        thread = delivery.thread_of(self.db, message)
         workspace = self.workspaces.of_message(message)
         if not files or thread is None or workspace is None:
             return None

@@ -116,7 +116,8 @@ class _HtmlReader(HTMLParser):
             self.end_row()
         elif tag in _BLOCKS:
             self._end_block()
-            self._level, self._is_item = 0, False
+            self._level = 0
+            self._is_item = False
             self._lists = max(0, self._lists - (tag in {"ul", "ol"}))
 
     def handle_data(self, data: str) -> None:
@@ -125,14 +126,16 @@ class _HtmlReader(HTMLParser):
 
     def end_row(self) -> None:
         self._end_block()
-        starts, self._cells = self._cells, []
+        starts = self._cells
+        self._cells = []
         if len(starts) > 1:
             spans = zip(starts, [*starts[1:], None], strict=True)
             cells = [as_cell(self.blocks[start:end]) for start, end in spans]
             self.blocks[starts[0] :] = [row(cells)]
 
     def _end_block(self) -> None:
-        text, self._text = "".join(self._text), []
+        text = "".join(self._text)
+        self._text = []
         if text.strip():
             depth = max(self._lists, 1) if self._is_item else 0
             self.blocks += [

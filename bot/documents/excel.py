@@ -93,9 +93,11 @@ def _sheet(sheet: Any, formulas: Any) -> SheetGrid:
     height, width = (max((at[axis] for at in used), default=0) for axis in (0, 1))
     if height > MAX_LINES or width > MAX_COLUMNS:
         raise too_large_error(rows=height, columns=width)
-    rows, unknown = [[""] * width for _ in range(height)], []
+    rows = [[""] * width for _ in range(height)]
+    unknown = []
     for row, column in used:
-        cell, formula = sheet.cell(row, column), cells[row, column].value
+        cell = sheet.cell(row, column)
+        formula = cells[row, column].value
         link = _HYPERLINK.match(formula) if isinstance(formula, str) else None
         if link:
             text = _text(cell) or link[2] or link[1]
@@ -183,7 +185,8 @@ def _display_value(value: Any, number_format: str) -> str:
 
 def _format_datetime(value: datetime | time, number_format: str) -> str:
     if isinstance(value, time):
-        value, number_format = datetime.combine(date.min, value), "h"
+        value = datetime.combine(date.min, value)
+        number_format = "h"
     value += timedelta(seconds=1)  # time arithmetic can yield 13:59:59.999
     if "d" in number_format:
         return f"{value:%Y-%m-%d %H:%M}".removesuffix(" 00:00")

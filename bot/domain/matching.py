@@ -176,7 +176,8 @@ def check_offer_input(
         problems["kind"] = "Please select whether this is an offer or a request."
     if themes and values.theme not in themes:
         problems["theme"] = "Please select one of the group's themes."
-    text, until = normalise(values.text), values.until
+    text = normalise(values.text)
+    until = values.until
     if not any(character.isalnum() for character in text):
         problems["text"] = "Please describe it in a sentence or two."
     elif (excess := len(text) - MAX_TEXT) > 0:
@@ -295,7 +296,8 @@ class Introduction:
         ``is_open`` says that the request and the offer are both open, and
         ``is_reachable`` that the other person still represents their cluster.
         """
-        own, other = self.answer_of(side), self.answer_of(other_side(side))
+        own = self.answer_of(side)
+        other = self.answer_of(other_side(side))
         if self.is_agreed:
             return (
                 IntroductionStatus.INTRODUCED

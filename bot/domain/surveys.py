@@ -41,7 +41,9 @@ _REMINDER_DIVISOR = 3
 _SHORT_ANSWER = 60
 _UNTIL = re.compile(r"(.+?),? (?:until|by|bis|jusqu'au|hasta el) (.+)", re.IGNORECASE)
 # Option values used by the survey modals.
-NAMED, PRACTICES, QUESTION = "named", "practices", "question"
+NAMED = "named"
+PRACTICES = "practices"
+QUESTION = "question"
 _PRACTICES = re.compile(r"practices (?:about|on|for) (.+)", re.IGNORECASE)
 
 
@@ -240,7 +242,8 @@ def parse_command(text: str, today: date) -> SurveyDefaults:
     match = _UNTIL.fullmatch(text)
     parsed = dates.read(match[2], DateContext(day=today)) if match else None
     if match and isinstance(parsed, ExactDate) and parsed.day > today:
-        text, day = match[1], parsed.day
+        text = match[1]
+        day = parsed.day
     theme = _PRACTICES.fullmatch(text)
     return SurveyDefaults(
         text=theme[1] if theme else text, until=day, is_for_practices=bool(theme)

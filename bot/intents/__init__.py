@@ -232,9 +232,12 @@ def with_references(line: str) -> str:
 def _parse_command(line: str, commands: Commands) -> Wish | None:
     """Read a command, with or without its slash: ``practice search diabetes``."""
     name, _, rest = line.partition(" ")
-    has_slash, name, rest = name.startswith("/"), name.lower().lstrip("/"), rest.strip()
+    has_slash = name.startswith("/")
+    name = name.lower().lstrip("/")
+    rest = rest.strip()
     if name == "help":
-        name, rest = rest.lower().lstrip("/"), "help"
+        name = rest.lower().lstrip("/")
+        rest = "help"
     word, *arguments = rest.lower().split() or [""]
     for command in (f"/{name}", f"/{name.removesuffix('s')}"):
         if word and command in commands and word in {"help", *commands[command]}:

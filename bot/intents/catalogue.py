@@ -42,8 +42,13 @@ class Intent(NamedTuple):
 
 
 # Small talk, and requests that no command answers.
-GREETING, THANKS, GOODBYE, ABOUT = "greeting", "thanks", "goodbye", "about"
-OFF_TOPIC, UNCLEAR, OTHER_LANGUAGE = "off topic", "unclear", "other language"
+GREETING = "greeting"
+THANKS = "thanks"
+GOODBYE = "goodbye"
+ABOUT = "about"
+OFF_TOPIC = "off topic"
+UNCLEAR = "unclear"
+OTHER_LANGUAGE = "other language"
 # A request to undo something that it does not name.
 UNDO = "undo"
 # Intents that answer much the same question, so a doubt between them is harmless.

@@ -104,7 +104,8 @@ def classify(
     words: Sequence[str], is_possible: Callable[[str], bool]
 ) -> list[Prediction]:
     """Return the possible intents, the likeliest first."""
-    trained, values = model(), features(words)
+    trained = model()
+    values = features(words)
     scores = [0] * len(trained.intents)
     for feature in values:
         for index, weight in trained.weights.get(feature, ()):
@@ -134,7 +135,8 @@ def span_features(
     """Return the tagger's features of each token, in general and for this intent."""
     plain = map(normalise, tokens)
     words = [word_class(w) or (w if w in frame_words else UNKNOWN) for w in plain]
-    padded, rows = ["^", "^", *words, "$", "$"], []
+    padded = ["^", "^", *words, "$", "$"]
+    rows = []
     for index, token in enumerate(tokens):
         earlier, before, word, after, later = padded[index : index + 5]
         case = f"{token[0].isupper()} {before == '^'}"
@@ -152,21 +154,26 @@ def best_span(
     rows: Sequence[SpanFeatures], weights: Mapping[str, int], *, is_required: bool
 ) -> range:
     """Return the tokens of the best slot; an optional one needs a positive score."""
-    best, span = -math.inf if is_required else 0, range(0)
-    running, start = -math.inf, 0
+    best = -math.inf if is_required else 0
+    span = range(0)
+    running = -math.inf
+    start = 0
     for index, row in enumerate(rows):
         first, inside, last = (sum(weights.get(n, 0) for n in group) for group in row)
         if first > running:
-            running, start = first, index
+            running = first
+            start = index
         running += inside
         if running + last > best:
-            best, span = running + last, range(start, index + 1)
+            best = running + last
+            span = range(start, index + 1)
     return span
 
 
 def tag(sentence: str, intent: str, *, is_required: bool) -> str:
     """Return the free-text slot of a request as written; empty if it has none."""
-    trained, tokens = model(), list(TOKEN.finditer(sentence))
+    trained = model()
+    tokens = list(TOKEN.finditer(sentence))
     rows = span_features([token[0] for token in tokens], intent, trained.frame_words)
     span = best_span(rows, trained.span_weights, is_required=is_required)
     if not span:

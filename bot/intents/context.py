@@ -306,7 +306,8 @@ def _meetings_on(
 def _new_time(
     english: str, target: str | None, meeting: Meeting | None, context: Context | None
 ) -> str:
-    time, shift = slots.find_time(english), slots.find_duration(english)
+    time = slots.find_time(english)
+    shift = slots.find_duration(english)
     if meeting and not target and shift:
         sign = -1 if slots.keyword("earlier", english) else 1
         start: datetime = meeting.starts_local + shift * sign
@@ -336,7 +337,8 @@ def _format_day(day: date) -> str:
 
 def _cluster(line: str, context: Context | None) -> str:
     """Return the cluster that is named, or the only one in a country that is named."""
-    clusters, folded = context.clusters if context else (), slots.fold(line)
+    clusters = context.clusters if context else ()
+    folded = slots.fold(line)
     by_name = [c for c in clusters if slots.fold(c.name) in folded]
     country = slots.find_country(line)
     matches = by_name or [c for c in clusters if country and c.country == country]

@@ -19,7 +19,8 @@ from bot.domain.common.countries import CONTINENTS, COUNTRIES
 
 REFERENCE = re.compile(r"(?<![\w-])[PMADR]-[1-9]\d{0,8}\b", re.IGNORECASE)
 URL = re.compile(r"<https?://[^<>]*>|https?://[^\s<>]+")
-MONTHS, WEEKDAYS = tuple(month_name)[1:], tuple(day_name)
+MONTHS = tuple(month_name)[1:]
+WEEKDAYS = tuple(day_name)
 
 
 def _table(lines: str) -> Mapping[str, re.Pattern[str]]:

@@ -30,7 +30,8 @@ class JobLeases:
 
     def add(self, team_id: str | None, request: Mapping[str, Any]) -> JobRecord:
         """Record a job that this process is about to run."""
-        now, key = self.clock(), uuid.uuid4().hex
+        now = self.clock()
+        key = uuid.uuid4().hex
         job = JobRecord(key=key, team_id=team_id, request=request, created_at=now)
         self.held.add(key)
         try:
@@ -43,7 +44,8 @@ class JobLeases:
 
     def claim(self) -> JobRecord | None:
         """Take over the oldest job whose lease has run out."""
-        now, held = self.clock(), set(self.held)
+        now = self.clock()
+        held = set(self.held)
         with self.db.read() as session:
             expired = [row.key for row in jobs.expired(session, now)]
         for key in (key for key in expired if key not in held):

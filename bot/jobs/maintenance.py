@@ -26,13 +26,15 @@ class MaintenanceJobs(PeriodicJobs):
         is_clock_trusted: Callable[[], bool] = lambda: True,
     ) -> None:
         super().__init__(*deps.db_and_clock, is_clock_trusted=is_clock_trusted)
-        self._deps, self._folder = deps, folder
+        self._deps = deps
+        self._folder = folder
         self._started_on: dict[str, date] = {}
         self._retry_backup_at: datetime | None = None
         self._lock = threading.Lock()
 
     def tasks(self, groups: Sequence[Sig]) -> Iterator[PeriodicTask]:
-        context, retention = self._deps.db_and_clock, self._deps.retention
+        context = self._deps.db_and_clock
+        retention = self._deps.retention
         tasks: list[PeriodicTask] = [
             partial(name_refresh.refresh, self._deps),
             partial(refresh_index, self._deps.db),

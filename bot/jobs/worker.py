@@ -30,7 +30,8 @@ class BackgroundWorker:
         self._is_allowed = is_allowed
         self._deliver = deliver
         self._prepare = prepare
-        self._before, self._after = before, after
+        self._before = before
+        self._after = after
         self._pool = ThreadPoolExecutor(1, thread_name_prefix="worker")
         self._queued = threading.Event()
         self._ticked = threading.Event()

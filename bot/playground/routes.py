@@ -131,14 +131,16 @@ class Endpoints:
     async def upload(self, request: Request) -> Response:
         """Receive a file's content and, like Slack, reply with its length."""
         upload = self.sim.uploads.get(request.path_params["file"])
-        data, kind = await request.body(), request.headers.get("content-type", "")
+        data = await request.body()
+        kind = request.headers.get("content-type", "")
         if kind.startswith(_FORM):
             data = next(iter(_form_fields(data, kind).values()), b"")
         if upload is None:
             return PlainTextResponse("unknown upload", HTTPStatus.NOT_FOUND)
         if len(data) != upload.length:
             return PlainTextResponse("wrong length", HTTPStatus.BAD_REQUEST)
-        upload.file.data, upload.received = data, True
+        upload.file.data = data
+        upload.received = True
         return PlainTextResponse(f"OK - {len(data)}")
 
     async def download(self, request: Request) -> Response:

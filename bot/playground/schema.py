@@ -113,7 +113,8 @@ def state_of(
     for block, element in elements(blocks):
         if element["type"] not in SLOTS:
             continue
-        block_id, action_id = block["block_id"], element["action_id"]
+        block_id = block["block_id"]
+        action_id = element["action_id"]
         state = (before or {}).get(block_id, {}).get(action_id)
         if state is None or state["type"] != element["type"]:
             slot = SLOTS[element["type"]]

@@ -82,9 +82,11 @@ class Playground:
         extra_routes: Iterable[BaseRoute] = (),
     ) -> None:
         app = _installation(scopes, commands, events, shortcuts)
-        self.team_id, self.bot_user_id = team_id, bot_user_id
+        self.team_id = team_id
+        self.bot_user_id = bot_user_id
         self.installation = app
-        self.bot_token, self.app_token = app.bot_token, app.app_token
+        self.bot_token = app.bot_token
+        self.app_token = app.app_token
         self.signing_secret = app.signing_secret
         self.calls: list[ApiCall] = []
         self.extra_routes = list(extra_routes)

@@ -94,7 +94,8 @@ class LoopbackServer:
 
     def close(self) -> None:
         """Abort all connections and stop the thread."""
-        loop, self._loop = self._loop, None  # accept no new work
+        loop = self._loop
+        self._loop = None  # accept no new work
         if loop is None or self._server is None or self._thread is None:
             return
         loop.call_soon_threadsafe(self._server.stopping.set)

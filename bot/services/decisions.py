@@ -79,7 +79,8 @@ def decision_view(work: UnitOfWork, recorded: RecordedDecision) -> DecisionView:
 
     The quorum counts the clusters that voted, plus those present if it is in a meeting.
     """
-    history, meeting = lineage(work.session, work.sig.id), meeting_of(work, recorded)
+    history = lineage(work.session, work.sig.id)
+    meeting = meeting_of(work, recorded)
     tally = rules.tally(recorded.ballots, history.vote_holder)
     present = meeting.attendance.present if meeting else ()
     return DecisionView(
@@ -142,7 +143,8 @@ _NO_QUORUM = (
 @query(Permission.RECORD_DECISION)
 def form_options(work: UserUnitOfWork, *, supersedes: str = "") -> DecisionOptions:
     """Return the options for the new decision modal."""
-    meeting, old = threads.open_meeting(work), None
+    meeting = threads.open_meeting(work)
+    old = None
     if supersedes.strip():
         old = decision_rows.find(
             work.session, work.sig.id, parse(supersedes, RecordKind.DECISION)
@@ -166,14 +168,16 @@ def record(
     """
     if proposal.kind is DecisionKind.RULING:
         work.require(Permission.RULE)
-    session, sig = work.session, work.sig
+    session = work.session
+    sig = work.sig
     existing = decision_rows.first(session, sig.id, source=nonce)
     if existing is not None:
         if existing.decision.author_id != work.caller.person.id:
             raise NotAllowedError("This form belongs to someone else.")
         return existing
     proposal = rules.validate_proposal(proposal, now=work.now, zone=sig.zone)
-    meeting, old = _meeting_for(work, proposal), None
+    meeting = _meeting_for(work, proposal)
+    old = None
     if proposal.supersedes is not None:
         old = decision_rows.lock(session, sig.id, proposal.supersedes)
         rules.require_in_force(old.decision)
@@ -185,7 +189,8 @@ def record(
     if old is not None and stored.decision.status is DecisionStatus.ADOPTED:
         store(work, rules.supersede(old.decision), "superseded")
     post(work, stored, MessageKind.DECISION_RECORDED, "recorded")
-    decision_id, due = stored.decision.id, stored.decision.due_at
+    decision_id = stored.decision.id
+    due = stored.decision.due_at
     if due is not None:  # this message closes the procedure, so it never expires
         key = key_of(decision_id, "due")
         work.notify_channel(MessageKind.DECISION_DECIDED, decision_id, key=key, due=due)
@@ -220,7 +225,8 @@ def reword(
 @command(Permission.RULE)
 def supersede(work: UserUnitOfWork, *, old: int, new: int) -> RecordedDecision:
     """Make one adopted decision supersede another. Idempotent."""
-    session, sig_id = work.session, work.sig.id
+    session = work.session
+    sig_id = work.sig.id
     before = decision_rows.lock(session, sig_id, old)
     after = decision_rows.lock(session, sig_id, new)
     if after.decision.supersedes == old and before.superseded_by == new:

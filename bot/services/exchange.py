@@ -198,7 +198,8 @@ def import_changes(
 def _changes_as_json(
     group: ExchangeDocument, changes: Sequence[RecordChange], clock: Clock
 ) -> Json:
-    keys, (sig,) = keys_of(group), group.all(SigRecord)
+    keys = keys_of(group)
+    (sig,) = group.all(SigRecord)
     data: Json = {}
     for change in changes:
         if "content" in change.values:
@@ -300,7 +301,8 @@ def _read_bytes(path: Path) -> bytes:
 
 
 def _store(work: UnitOfWork, document: ExchangeDocument) -> None:
-    session, sig = work.session, work.sig
+    session = work.session
+    sig = work.sig
     others = (
         record
         for record in document.all(SigRecord)

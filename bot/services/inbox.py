@@ -18,7 +18,8 @@ _WAITING = (*sorted(IN_REVIEW), PracticeStatus.IDEA)
 
 def pending(work: UnitOfWork) -> Inbox:
     """Return everything that needs a decision from the group's leaders."""
-    session, sig_id = work.session, work.sig.id
+    session = work.session
+    sig_id = work.sig.id
     practices = load(session, sig_id=sig_id, status=_WAITING)
     in_review = [p for p in practices if p.status in IN_REVIEW]
     ideas = [p for p in practices if p.status is PracticeStatus.IDEA]

@@ -153,8 +153,10 @@ def _check_plan(
     work: UserUnitOfWork, plan: SuccessionPlan
 ) -> tuple[Parties, SuccessionPreview]:
     """Validate a plan and compute its preview."""
-    session, sig_id = work.session, work.sig.id
-    lineage, clusters = succession_rows.lineage(session, sig_id), work.clusters()
+    session = work.session
+    sig_id = work.sig.id
+    lineage = succession_rows.lineage(session, sig_id)
+    clusters = work.clusters()
     parties = validate_plan(plan, clusters, lineage, today=work.today)
     old = parties.predecessors
     names = {
@@ -213,13 +215,17 @@ def _build_succession(
 def _apply_plan(
     work: UserUnitOfWork, plan: SuccessionPlan, parties: Parties, nonce: str
 ) -> Succession:
-    session, sig_id, old = work.session, work.sig.id, parties.predecessors
-    taken, created = cluster_rows.taken_keys(session, sig_id), []
+    session = work.session
+    sig_id = work.sig.id
+    old = parties.predecessors
+    taken = cluster_rows.taken_keys(session, sig_id)
+    created = []
     for name in plan.new:
         taken.add(key := unique_slug(slug(name, _MAX_KEY) or "cluster", taken))
         cluster = new_cluster(plan, name, key=key, parents=old)
         created.append(cluster_rows.add_cluster(session, sig_id, cluster))
-    new, ids = (*parties.existing, *created), [c.id for c in created]
+    new = (*parties.existing, *created)
+    ids = [c.id for c in created]
     moved = merger_rows.move(session, sig_id, plan, old=old, new=new, created=ids)
     succession = _build_succession(work, plan, old, {c.key: c.name for c in new})
     return merger_rows.add(

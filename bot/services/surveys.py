@@ -188,15 +188,18 @@ def _plan(work: UnitOfWork, survey: Survey) -> OutboxPlan:
 
 def _direct_messages(work: UnitOfWork, survey: Survey) -> Iterator[OutboxMessage]:
     """Yield the question and one reminder for each cluster that has not answered."""
-    (question, reminder), stamp = _DIRECT_KINDS, int(survey.closes_at.timestamp())
+    (question, reminder) = _DIRECT_KINDS
+    stamp = int(survey.closes_at.timestamp())
     schedule = (
         (question, work.now, "asked"),
         (reminder, survey.reminded_at, f"reminder:{stamp}"),
     )
     for person in _pending_recipients(work, survey, work.roster()):
         for kind, at, label in schedule:
-            key, to = f"call:{survey.id}:{label}:{person.id}", person.user_id
-            due, end = work.sig.after_quiet_hours(at, person.zone), survey.closes_at
+            key = f"call:{survey.id}:{label}:{person.id}"
+            to = person.user_id
+            due = work.sig.after_quiet_hours(at, person.zone)
+            end = survey.closes_at
             yield work.message(kind, survey.id, to=to, key=key, due=due, until=end)
 
 

@@ -285,7 +285,8 @@ def _download(client: WebClient, url: str) -> tuple[bytes, bool]:
 
 def _is_slack_url(client: WebClient, url: str) -> bool:
     """Whether the token may be sent there: Slack's hosts or the configured API host."""
-    target, api = urlsplit(url), urlsplit(client.base_url)
+    target = urlsplit(url)
+    api = urlsplit(client.base_url)
     if (target.scheme, target.netloc) == (api.scheme, api.netloc):
         return True
     return _is_hosted_on(url, _HOSTS)
@@ -307,7 +308,8 @@ class _SlackRedirectHandler(urllib.request.HTTPRedirectHandler):
 
     def redirect_request(self, *args: Any) -> urllib.request.Request | None:
         """Return the next request, or None to stop."""
-        request, url = super().redirect_request(*args), args[-1]
+        request = super().redirect_request(*args)
+        url = args[-1]
         if _is_slack_url(self._client, url):
             return request
         if request is None or not _is_hosted_on(url, _SIGNED_HOSTS):

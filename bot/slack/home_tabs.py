@@ -93,7 +93,8 @@ class HomeTabs:
                     self._record_rejection(screen, error)
                     return False
                 screen = self._reload(origin, other_than=shown_hash)
-                before, shown_hash = shown_hash, _hash_of(screen)
+                before = shown_hash
+                shown_hash = _hash_of(screen)
                 if shown_hash == before:
                     # No competing publish is recorded, so Slack's response was lost.
                     # The data has just been read, so publish without a hash.
@@ -156,7 +157,8 @@ class HomeRefresher:
 
     def refresh(self) -> None:
         """Republish stale Home tabs, a few per workspace in each round."""
-        now, published = self.clock(), Counter[str]()
+        now = self.clock()
+        published = Counter[str]()
         unchanged: list[HomeScreen] = []
         for origin in home.stale_tabs(self.db, self.clock):
             team = origin.team_id

@@ -61,7 +61,8 @@ class Job:
     @property
     def earlier_message(self) -> MessageLocation | None:
         """The progress message that an earlier attempt recorded."""
-        channel, ts = self.record.channel_id, self.record.ts
+        channel = self.record.channel_id
+        ts = self.record.ts
         return MessageLocation(channel, ts) if channel and ts else None
 
     def save_progress(self, **progress: Any) -> bool:

@@ -60,7 +60,8 @@ _FROM_CURRENT_REQUEST = (
 ANYTHING = re.compile(r".*", re.DOTALL)
 # After these sub-commands, any text is a search query.
 _TAKES_ANY_TEXT = {"search", "find"}
-_NUMBER, _START = re.compile(r"\b[A-Za-z]-\d"), 20
+_NUMBER = re.compile(r"\b[A-Za-z]-\d")
+_START = 20
 
 
 def _asks_help(word: str, rest: str) -> bool:

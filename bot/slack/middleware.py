@@ -21,7 +21,8 @@ def register(app: App) -> None:
         request: BoltRequest,
         next: Callable[[], None],  # noqa: A002 - Bolt's name
     ) -> None:
-        body, context = request.body, request.context
+        body = request.body
+        context = request.context
         _normalise_text(body)
         if context.enterprise_id and context.authorize_result:
             home = str(context.authorize_result.team_id)
@@ -55,7 +56,8 @@ class _GridMembers:
 
     def correct(self, body: dict[str, Any], home: str, client: WebClient) -> None:
         """Set the sender's team to the bot's workspace if they are a member of it."""
-        event, user = body.get("event") or {}, body.get("user") or {}
+        event = body.get("event") or {}
+        user = body.get("user") or {}
         account = event.get("user")
         if isinstance(account, dict):  # the account has changed
             account["team_id"] = workspace_of(account, home)

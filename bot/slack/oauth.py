@@ -62,7 +62,9 @@ class OAuthWorkspaces:
     """The workspaces that installed the app through OAuth."""
 
     def __init__(self, settings: Settings, db: Database, clock: Clock) -> None:
-        self.settings, self._db, self._clock = settings, db, clock
+        self.settings = settings
+        self._db = db
+        self._clock = clock
         digests = (hashlib.sha256(key.encode()).digest() for key in settings.keys)
         self._keys = MultiFernet(
             [Fernet(base64.urlsafe_b64encode(digest)) for digest in digests]
@@ -98,7 +100,8 @@ class OAuthWorkspaces:
             SlackClientError: Slack rejects the code.
         """
         response = self._exchange(code=code, redirect_uri=redirect_uri)
-        team, allowed = response.get("team"), self.settings.convenor_workspaces
+        team = response.get("team")
+        allowed = self.settings.convenor_workspaces
         if not team:
             raise NotAllowedError(
                 "Please select a single workspace, not an organisation."
@@ -235,7 +238,8 @@ class OAuthWorkspaces:
             raise SettingsError(_WRONG_KEY) from None
 
 
-_INSTALL_PATH, _REDIRECT_PATH = "/slack/install", "/slack/oauth_redirect"
+_INSTALL_PATH = "/slack/install"
+_REDIRECT_PATH = "/slack/oauth_redirect"
 # Only the browser that started the flow has this cookie, whichever process answers. The
 # prefix stops neighbouring hosts from setting it.
 _COOKIE = "__Host-convenor-install"
@@ -251,7 +255,8 @@ def routes(workspaces: OAuthWorkspaces) -> list[Route]:
 
 
 def _start_install(workspaces: OAuthWorkspaces, _: Request) -> Response:
-    settings, state = workspaces.settings, secrets.token_urlsafe()
+    settings = workspaces.settings
+    state = secrets.token_urlsafe()
     parameters = {
         "client_id": settings.slack_client_id,
         "scope": ",".join([*scopes.REQUIRED, *scopes.OPTIONAL]),
@@ -274,7 +279,8 @@ def _finish_install(workspaces: OAuthWorkspaces, request: Request) -> Response:
 
 
 def _install_result(workspaces: OAuthWorkspaces, request: Request) -> WebPage:
-    settings, parameters = workspaces.settings, request.query_params
+    settings = workspaces.settings
+    parameters = request.query_params
     failed = partial(
         link_pages.install_failed, retry_url=f"{settings.convenor_url}{_INSTALL_PATH}"
     )

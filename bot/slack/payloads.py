@@ -49,7 +49,8 @@ def thread_of(body: Mapping[str, Any]) -> str | None:
 
     A click on a thread's parent message does not count: the user may be in the channel.
     """
-    message, container = body.get("message") or {}, body.get("container") or {}
+    message = body.get("message") or {}
+    container = body.get("container") or {}
     thread = container.get("thread_ts") or message.get("thread_ts")
     if thread is None:
         thread = view_metadata(body).get("thread")

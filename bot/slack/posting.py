@@ -104,7 +104,8 @@ class Poster:
         Raises:
             SlackApiError: Slack rejects it.
         """
-        channel, ts = str(earlier.channel_id), str(earlier.ts)
+        channel = str(earlier.channel_id)
+        ts = str(earlier.ts)
         self.client.chat_update(channel=channel, ts=ts, **post.content())
         return channel, ts
 

@@ -142,7 +142,8 @@ def reply(args: Args, post: messages.Post, *, instead: bool = False) -> None:
     if "answer_in" in args.body:
         _reply_in_conversation(args, post)
         return
-    channel, thread = channel_of(args.body), payloads.thread_of(args.body)
+    channel = channel_of(args.body)
+    thread = payloads.thread_of(args.body)
     # A response_url posts to the channel, even if the button is in a thread.
     if thread and not instead and _try_ephemeral(args, channel, post, thread=thread):
         return
@@ -344,7 +345,8 @@ def _group_metadata(body: Mapping[str, Any]) -> dict[str, Any] | None:
 
 def _try_on_screen(args: Args, post: messages.Post, *, instead: bool) -> bool:
     """Reply in the answer modal, at the top of the Home tab, or in a new modal."""
-    body, view = args.body, args.body.get("view") or {}
+    body = args.body
+    view = args.body.get("view") or {}
     if (
         view.get("callback_id") == messages.ANSWER
         and body.get("type") == "block_actions"

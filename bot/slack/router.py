@@ -424,7 +424,8 @@ class Router:
 
 def save_form_draft(ask: Request, typed: Mapping[str, Any]) -> None:
     """Save a modal's input as a draft until it is submitted."""
-    form, view = expandable.draft_key(ask.view), str(ask.view["root_view_id"])
+    form = expandable.draft_key(ask.view)
+    view = str(ask.view["root_view_id"])
     ask.run(form_drafts.save_draft, form=form, view=view, values=typed)
 
 

@@ -59,7 +59,8 @@ def read(
     by_bot = message.get("bot_id") and message.get("bot_id") == identity.bot_id
     if by_bot or message.get("user") == identity.bot_user_id:
         raise InvalidInputError({"message": _OWN_MESSAGE})
-    client, channel = request.args.client, str(request.channel)
+    client = request.args.client
+    channel = str(request.channel)
     names = lookups.display_names(client, mentioned(message)).get
     permalink = lookups.permalink(client, channel=channel, ts=str(message["ts"]))
     return parse(message, names=names, permalink=permalink)

@@ -108,7 +108,8 @@ class SocketConnection:
         self._stopping.set()
         if self._thread.is_alive():
             self._thread.join(timeout=_CHECK_SECONDS * 2)
-        handler, self._handler = self._handler, None
+        handler = self._handler
+        self._handler = None
         if handler is None:
             return
         # The SDK would close the socket first and lose the acknowledgements.
@@ -173,7 +174,8 @@ class SocketConnection:
         return True
 
     def _discard(self) -> None:
-        handler, self._handler = self._handler, None
+        handler = self._handler
+        self._handler = None
         if handler is not None:
             # Closing waits for the old connection's workers, so do it in the
             # background.

@@ -44,7 +44,8 @@ def read(
     """
     questions = offline_form.questions(())
     labels = {label: q.name for q in questions for label in q.all_labels}
-    tables, notes = list[DetectedTable](), list[str]()
+    tables = list[DetectedTable]()
+    notes = list[str]()
     for sheet in workbooks.sheets(data, page):
         detected = detect_tables(sheet, labels, mapping)
         tables += detected

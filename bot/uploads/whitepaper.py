@@ -209,7 +209,8 @@ def rebuild_base(
         return
     snapshot, bodies = rebuild_data
     edition = documents.build_draft(snapshot, as_of=facts.as_of, custom=custom).edition
-    base, is_exact = edition.markdown, edition.fingerprint.startswith(incoming.snapshot)
+    base = edition.markdown
+    is_exact = edition.fingerprint.startswith(incoming.snapshot)
     keys = [part.key for part in split_regions(base) if isinstance(part, Region)]
     current, _ = read_front_matter(base)
     is_same_design = (facts.layout, facts.accent) == (current.layout, current.accent)

@@ -28,9 +28,12 @@ _SAVE_AS = "Please save it as .xlsx, .docx or .csv, without a password."
 _REFERENCE = re.compile(r"[AP]-\d+", re.IGNORECASE)
 # How many form questions identify a table as the practice form: in a column, and in a
 # row.
-_MIN_COLUMN_QUESTIONS, _MIN_ROW_QUESTIONS = 3, 15
-_FORM_LINES, _FORM_QUESTIONS = 300, 5
-_MAX_INTRO_LENGTH, _MAX_INTRO_PARAGRAPHS = 250, 3
+_MIN_COLUMN_QUESTIONS = 3
+_MIN_ROW_QUESTIONS = 15
+_FORM_LINES = 300
+_FORM_QUESTIONS = 5
+_MAX_INTRO_LENGTH = 250
+_MAX_INTRO_PARAGRAPHS = 3
 
 
 @isolated

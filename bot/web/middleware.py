@@ -51,7 +51,8 @@ class SecurityMiddleware:
     def _is_over_limit(self, scope: Scope) -> bool:
         minute = int(self.clock().timestamp()) // 60
         if minute != self.minute:
-            self.minute, self.counts = minute, Counter()
+            self.minute = minute
+            self.counts = Counter()
         source = (scope.get("client") or [""])[0]
         self.counts[source] += 1
         return self.counts[source] > PER_MINUTE

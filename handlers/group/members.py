@@ -178,7 +178,8 @@ def _role_form(request: Request, user: str) -> View:
 
 
 def _submit_role(request: Request) -> Post:
-    state, inputs = member_modals.read_state(request.view), request.inputs
+    state = member_modals.read_state(request.view)
+    inputs = request.inputs
     entry = request.save(
         members.change,
         account=_account(state),
@@ -201,7 +202,8 @@ def _open_invitation(
     form = request.read(members.invitation_form, person_id=person_id)
     state = MemberModalState(sig_id=request.caller.sig.id, user=user)
     if form.entry is not None:
-        person, version = form.entry.member.person, form.entry.member.membership.version
+        person = form.entry.member.person
+        version = form.entry.member.membership.version
         state = replace(
             state, user=person.user_id, team=person.team_id, version=version
         )
@@ -217,7 +219,8 @@ def _expanded_invitation(request: Request) -> View:
 
 
 def _submit_invitation(request: Request) -> Post:
-    state, user = member_modals.read_state(request.view), request.inputs.get("person")
+    state = member_modals.read_state(request.view)
+    user = request.inputs.get("person")
     account = account_of(request.args, user) if user else _account(state)
     entry = request.save(
         members.invite, account=account, version=state.version, values=request.inputs

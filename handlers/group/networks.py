@@ -14,7 +14,8 @@ from templates.group import networks as network_views
 
 
 def register(on: Router) -> None:
-    spec, log = networks.REGISTER, networks.log_contact
+    spec = networks.REGISTER
+    log = networks.log_contact
     handlers = bind(
         on, spec, listing=network_views.listing, card=network_views.card, form=_form
     )

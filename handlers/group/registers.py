@@ -120,10 +120,12 @@ class RegisterHandlers(Generic[C]):
 
 def save(request: Request, *, edit: Save, add: Save) -> EditResult[Any]:
     """Save a form as a new record (idempotently) or as an edit."""
-    state, inputs = request.modal_state, request.inputs
+    state = request.modal_state
+    inputs = request.inputs
     if not state.record_id:
         return EditResult(stored=request.save(add, nonce=state.nonce, typed=inputs))
-    version, record_id = state.version, state.record_id
+    version = state.version
+    record_id = state.record_id
     result: EditResult[Any] = request.save(
         edit, record_id=record_id, version=version, typed=inputs
     )

@@ -169,7 +169,8 @@ def _move(request: Request) -> None:
 
 
 def _take_over(request: Request) -> None:
-    founder, channel = _founder(request), _channel(request)
+    founder = _founder(request)
+    channel = _channel(request)
     sig = setup_service.take_over(
         *request.deps.db_and_clock, founder=founder, channel_id=channel
     )
@@ -212,7 +213,8 @@ def _go_back(request: Request) -> None:
 
 
 def _edit_settings(request: Request) -> None:
-    sig, step = request.read(setup_service.read).sig, int(request.value)
+    sig = request.read(setup_service.read).sig
+    step = int(request.value)
     state = SettingsModalState(
         channel=_channel(request), typed=form_values(sig), version=sig.version
     )
@@ -225,7 +227,9 @@ def _show_settings(request: Request) -> None:
 
 def _submit_settings(request: Request) -> View:
     state = group_modals.read_form(request.view)
-    version, values, fields = state.version or 0, state.typed, state.fields
+    version = state.version or 0
+    values = state.typed
+    fields = state.fields
     if stored := request.read(
         setup_service.find_conflict, version=version, values=values, fields=fields
     ):
@@ -279,7 +283,8 @@ def _channel(request: Request) -> str:
 
 
 def _is_in_channel(request: Request) -> bool:
-    channel, body = request.channel or "", request.args.body
+    channel = request.channel or ""
+    body = request.args.body
     # Looking up a group direct message would need an extra scope.
     name = body.get("channel_name") or (body.get("channel") or {}).get("name")
     return bool(channel) and not (
@@ -289,7 +294,8 @@ def _is_in_channel(request: Request) -> bool:
 
 def refresh_channels(workspace: Workspace, deps: Deps) -> None:
     """Refresh the state of every group's channels, to catch up on missed events."""
-    client, team_id = workspace.client, workspace.team_id
+    client = workspace.client
+    team_id = workspace.team_id
     if team_id is None:
         return
     for channel_id in setup_service.used_channels(deps.db, team_id):
@@ -305,7 +311,8 @@ def _channel_changed(request: Request) -> None:
 
 def _channel_id_changed(request: Request) -> None:
     event = request.args.body["event"]
-    old, new = str(event["old_channel_id"]), str(event["new_channel_id"])
+    old = str(event["old_channel_id"])
+    new = str(event["new_channel_id"])
     setup_service.change_channel_id(
         *request.deps.db_and_clock, team_id=request.origin.team_id, old=old, new=new
     )
@@ -315,8 +322,10 @@ def _channel_id_changed(request: Request) -> None:
 
 def _member_joined(request: Request) -> None:
     """Greet a channel the bot joined, or a new member (guests need an invitation)."""
-    event, team_id = request.args.body["event"], request.origin.team_id
-    channel_id, user = str(event["channel"]), str(event["user"])
+    event = request.args.body["event"]
+    team_id = request.origin.team_id
+    channel_id = str(event["channel"])
+    user = str(event["user"])
     is_bot = user == request.args.context.bot_user_id
     is_used = channel_id in setup_service.used_channels(request.deps.db, team_id)
     if is_bot and is_used:
@@ -394,7 +403,8 @@ def _require_chairs_channel(client: WebClient, channel: str) -> None:
         InvalidInputError: The bot is not in it, or it is public, shared or archived.
         UnavailableError: Slack did not answer.
     """
-    info, field = _channel_info(client, channel), "chairs_channel_id"
+    info = _channel_info(client, channel)
+    field = "chairs_channel_id"
     if info is None or not info.get("is_member", True):
         raise InvalidInputError({field: group_views.INVITE_ME_THERE})
     if not info.get("is_private", True) or info.get("is_ext_shared"):

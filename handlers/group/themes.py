@@ -51,7 +51,8 @@ def _open_merge_form(request: Request, card: ThemeCard) -> None:
 
 
 def _merge(request: Request) -> Post:
-    into, record_id = request.text("into"), request.modal_state.record_id
+    into = request.text("into")
+    record_id = request.modal_state.record_id
     return theme_views.merged(
         request.save(themes.merge, record_id=record_id, into=into)
     )

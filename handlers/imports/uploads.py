@@ -135,7 +135,8 @@ def _log_ignored(reason: str) -> None:
 def _joinable_groups(request: Request) -> list[Sig]:
     """Return the groups whose channel the sender is in."""
     members.require_may_join(profile_of(request.args, request.origin))
-    client, user = request.args.client, request.origin.user_id
+    client = request.args.client
+    user = request.origin.user_id
     return [
         sig
         for sig in callers.groups_in(request.deps.db, request.origin.team_id)
@@ -208,7 +209,8 @@ def _reclassify(request: Request) -> None:
 
 
 def _kind_chosen(request: Request) -> None:
-    request, kind = _scope_to_button(request), upload_views.KINDS[request.action_id]
+    request = _scope_to_button(request)
+    kind = upload_views.KINDS[request.action_id]
 
     def run() -> None:
         file = _fetch(request)

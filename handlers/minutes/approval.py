@@ -181,7 +181,8 @@ def _save_text(request: Request, body: str, reason: str) -> Post | MinutesVersio
 
 
 def _submit_text(request: Request) -> Post | View:
-    body, reason = cards.read_text(request.inputs), request.text("reason")
+    body = cards.read_text(request.inputs)
+    reason = request.text("reason")
     result = _save_text(request, body, reason)
     if isinstance(result, Post):
         return result
@@ -245,8 +246,10 @@ def _open_correction(request: Request) -> None:
 
 
 def _submit_correction(request: Request) -> Post:
-    state, text = request.modal_state, request.text("text")
-    number, nonce = state.record_id, state.nonce
+    state = request.modal_state
+    text = request.text("text")
+    number = state.record_id
+    nonce = state.nonce
     reply = request.save(
         minutes.suggest_correction, number=number, nonce=nonce, text=text
     )

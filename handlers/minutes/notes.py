@@ -170,7 +170,8 @@ def _add(request: Request) -> None:
 
 def _submit_notes(request: Request) -> AfterAck:
     """Close the modal first, because reading a file may exceed Slack's time limit."""
-    pasted, file = request.inputs.get("text"), forms.read_file(request.view, "file")
+    pasted = request.inputs.get("text")
+    file = forms.read_file(request.view, "file")
     number = NotesState.read(request.view).number or None
     if not (file or number or (pasted and to_plain_text(from_slack(pasted)).strip())):
         raise InvalidInputError(

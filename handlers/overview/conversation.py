@@ -82,8 +82,10 @@ def _on_sentence(command: str, request: Request, text: str) -> None:
 
 def _on_message(request: Request) -> None:
     """Answer a person's message once; ignore edits, files and bots."""
-    event, team = request.args.body["event"], request.args.body.get("team_id")
-    user, text = event.get("user"), str(event.get("text") or "")
+    event = request.args.body["event"]
+    team = request.args.body.get("team_id")
+    user = event.get("user")
+    text = str(event.get("text") or "")
     is_ours = event.get("bot_id") or user in {None, request.args.context.bot_user_id}
     if is_ours or any(event.get(name) for name in _IGNORED_FIELDS):
         return
@@ -167,7 +169,8 @@ def _answer_in(request: Request, sig: Sig, text: str) -> None:
 
 
 def _run(request: Request, wish: Wish) -> None:
-    body, sig = request.args.body, request.caller.sig
+    body = request.args.body
+    sig = request.caller.sig
     target = {"answer_in": (body.get("answer_in") or {}) | {"g": sig.id}}
     if "response_url" in body:  # answer where the button was pressed
         target = {"response_url": body["response_url"]}
@@ -207,7 +210,8 @@ def _today(request: Request) -> date:
 
 
 def _context(request: Request, text: str) -> Context:
-    register, due_dates = _read_if_allowed(request, clusters.list_clusters), {}
+    register = _read_if_allowed(request, clusters.list_clusters)
+    due_dates = {}
     for ref in slots.REFERENCE.findall(with_references(text))[:1]:
         details = (
             _read_if_allowed(request, action_queries.show, reference=ref)

@@ -82,7 +82,8 @@ def _show_shortcuts(request: Request) -> None:
 
 
 def _run_command(request: Request) -> None:
-    (caller, argument), body = _caller_and_argument(request), request.args.body
+    (caller, argument) = _caller_and_argument(request)
+    body = request.args.body
     command, *words = (
         f"{buttons.COMMANDS.get(request.action_id, '')} {argument}".split()
     )

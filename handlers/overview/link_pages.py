@@ -163,7 +163,8 @@ def _practice(request: LinkRequest) -> WebPage:
     """Complete a practice idea one question at a time, then submit it."""
     practice_id = request.link.record_id
     if request["revision"].isdecimal():
-        revision, needed = int(request["revision"][:9]), request.deps.reviews
+        revision = int(request["revision"][:9])
+        needed = request.deps.reviews
         request.run(
             follow_ups.confirm,
             practice_id=practice_id,
@@ -186,7 +187,8 @@ def _practice(request: LinkRequest) -> WebPage:
 
 
 def _answer(request: LinkRequest, question: offline_form.FormQuestion) -> None:
-    practice_id, name = request.link.record_id, question.name
+    practice_id = request.link.record_id
+    name = question.name
     if request["do"] == NOTHING:
         request.run(follow_ups.skip_question, practice_id=practice_id, field=name)
         return
@@ -240,7 +242,8 @@ def _settings(request: LinkRequest) -> WebPage:
 
 def _data(request: LinkRequest) -> WebPage:
     """View, download, correct or delete one's personal data."""
-    person_id, choices = request.link.person_id, request.run(privacy.choices)
+    person_id = request.link.person_id
+    choices = request.run(privacy.choices)
     match request["do"]:
         case "file":
             copy = privacy_texts.as_json(

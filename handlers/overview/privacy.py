@@ -122,7 +122,8 @@ def _open_other(request: Request) -> None:
 
 
 def _submit_other(request: Request) -> None:
-    account, person_id = request.inputs.get("account"), request.inputs.get("person")
+    account = request.inputs.get("account")
+    person_id = request.inputs.get("person")
     matches = [
         person
         for person in request.read(privacy.people)
@@ -147,7 +148,8 @@ def _preview(request: Request, person: Person, names: Sequence[str] = ()) -> Non
 
 def _erase(request: Request) -> None:
     payload = read_value(request.value)
-    person_id, names = int(payload["p"]), [*map(str, payload["n"])]
+    person_id = int(payload["p"])
+    names = [*map(str, payload["n"])]
 
     def run(_: Job) -> None:
         doubtful = request.save(

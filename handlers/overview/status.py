@@ -40,7 +40,8 @@ def _report(request: Request, year: str) -> None:
 
 def _make_page(request: Request, _: str) -> None:
     """Create the group's canvas in its channel."""
-    db, client = request.deps.db, request.args.client
+    db = request.deps.db
+    client = request.args.client
     # Writing to the existing canvas reveals whether it has been deleted.
     if existing := request.read(outlook.get_page):
         page, upcoming = existing

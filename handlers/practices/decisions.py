@@ -42,7 +42,8 @@ def register(on: Router) -> None:
 
 def _accept_command(request: Request, text: str) -> None:
     name, _, label_text = text.partition(" ")
-    practice_id, label = find_practice(request, name).id, parse_label(label_text)
+    practice_id = find_practice(request, name).id
+    label = parse_label(label_text)
     practice = request.save(practices.accept, practice_id=practice_id, label=label)
     post = notifications.accepted_for_actor(practice, requested=label)
     request.reply(with_suggestions(request, post, practice))
@@ -51,7 +52,8 @@ def _accept_command(request: Request, text: str) -> None:
 def _accept_button(request: Request) -> None:
     request, target = read_button(request)
     if not handle_stale_button(request, target, PracticeEvent.RULE):
-        practice_id, revision = target.practice_id, target.revision
+        practice_id = target.practice_id
+        revision = target.revision
         practice = request.save(
             practices.accept, practice_id=practice_id, revision=revision
         )

@@ -34,7 +34,8 @@ def _open(request: Request, number: int) -> None:
 
 
 def _submit(request: Request) -> None:
-    number, form = request.modal_state.record_id, FormReader(request.inputs)
+    number = request.modal_state.record_id
+    form = FormReader(request.inputs)
     request.read(images.get_image, number=number)
     alt = (
         form.line(image_views.ALT, ALT_LIMIT, missing="Please describe the image.")

@@ -181,7 +181,8 @@ def _with_permalink(
 
 
 def _open_draft(request: Request, document: RichDocument, permalink: str) -> None:
-    content, text = practice_from_document(document, permalink), to_plain_text(document)
+    content = practice_from_document(document, permalink)
+    text = to_plain_text(document)
     draft = request.save(practices.draft_from_text, text=text, content=content)
     open_draft(request, draft.practice)
 

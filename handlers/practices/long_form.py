@@ -127,7 +127,8 @@ def base_context(
     request: Request, practice: Practice | None, state: PracticeModalState
 ) -> PracticeFormContext:
     """Return the form's context that needs no query; ``practice`` is None if new."""
-    consent, author = practice.consent if practice else None, request.caller.person
+    consent = practice.consent if practice else None
+    author = request.caller.person
     declared = state.declared or Declaration(
         has_rights=consent is not None,
         may_publish=consent is not None and consent.publish,

@@ -59,7 +59,8 @@ def _suggest(request: Request, _: str) -> None:
 
 def _export(request: Request, text: str) -> None:
     format_name, _, filters = text.partition(" ")
-    kind, sig = exports.read_format(format_name), request.caller.sig
+    kind = exports.read_format(format_name)
+    sig = request.caller.sig
     if kind is None:
         request.reply(exports.format_prompt(format_name))
         return
@@ -96,7 +97,8 @@ def _compare_button(request: Request) -> None:
 
 def _show_revision(request: Request) -> None:
     request, target = read_button(request)
-    practice_id, number = target.practice_id, target.revision or 1
+    practice_id = target.practice_id
+    number = target.revision or 1
     practice, content = request.read(
         practices.get_revision, practice_id=practice_id, number=number
     )

@@ -60,7 +60,8 @@ def _submit(request: Request) -> Post | View:
         change=review_views.read_answers(request.view).apply_to,
         needed=request.deps.reviews,
     )
-    practice, review = task.practice, task.review
+    practice = task.practice
+    review = task.review
     if task.result is ReviewSubmission.GIVEN:
         return review_views.thanks(practice, review)
     if task.result is ReviewSubmission.OVER:

@@ -86,7 +86,8 @@ def _start_with_title(request: Request) -> None:
 def open_new(
     request: Request, content: PracticeContent, *, call_id: int | None = None
 ) -> None:
-    sig, options = request.caller.sig, request.read(practices.form_options)
+    sig = request.caller.sig
+    options = request.read(practices.form_options)
     state = PracticeModalState(
         nonce=request.new_modal_state().nonce, sig_id=sig.id, call_id=call_id
     )
@@ -224,7 +225,8 @@ def _switch_to_long_form(request: Request) -> None:
 def _share(request: Request) -> Practice | View:
     """Share the form's content, warning first if it contains contact details."""
     state, answers = long_form.read_submission(request)
-    idea, needed = answers.idea or ShortFormAnswers(), request.deps.reviews
+    idea = answers.idea or ShortFormAnswers()
+    needed = request.deps.reviews
     warnings = request.read(
         practices.idea_warnings,
         idea=idea,

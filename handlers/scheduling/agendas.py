@@ -64,7 +64,8 @@ def _propose(request: Request) -> None:
 def _open_new(request: Request, options: AgendaItemOptions, *, text: str = "") -> None:
     if timed := _TIMED.fullmatch(text):
         item = replace(options.item, minutes=int(timed[2]))
-        text, options = timed[1], replace(options, item=item)
+        text = timed[1]
+        options = replace(options, item=item)
     request.open_modal(
         agenda_views.new_item_modal(
             request.new_modal_state(options.meeting.number), options, text=text
@@ -80,7 +81,8 @@ def _expanded_new_form(request: Request) -> View:
 
 
 def _submit_new(request: Request) -> Post:
-    number, nonce = request.modal_state.record_id, request.modal_state.nonce
+    number = request.modal_state.record_id
+    nonce = request.modal_state.nonce
     agenda = request.save(
         agendas.propose, number=number, nonce=nonce, values=request.inputs
     )
@@ -101,7 +103,8 @@ def _expanded_edit_form(request: Request) -> View:
 
 
 def _submit_edit(request: Request) -> Post | View:
-    state, values = request.modal_state, request.inputs
+    state = request.modal_state
+    values = request.inputs
     edited = request.save(
         agendas.edit, item_id=state.record_id, version=state.version, values=values
     )

@@ -124,7 +124,8 @@ def _show(request: Request, text: str) -> None:
 def _schedule(request: Request, text: str) -> None:
     defaults = request.read(creation.form_defaults)
     nonce = request.new_modal_state().nonce
-    day, zone = today(request.deps.clock, request.caller.sig), str(defaults["zone"])
+    day = today(request.deps.clock, request.caller.sig)
+    zone = str(defaults["zone"])
     values = {**defaults, **prefill_schedule(text, today=day, zone=zone)}
     request.open_modal(
         scheduling_modals.schedule_modal(

@@ -146,7 +146,8 @@ def _open_settings(request: Request) -> None:
 
 
 def _submit_settings(request: Request) -> Post:
-    section_id, version = request.modal_state.record_id, request.modal_state.version
+    section_id = request.modal_state.record_id
+    version = request.modal_state.version
     request.save(
         outline_service.update_settings,
         section_id=section_id,
@@ -204,7 +205,8 @@ def _change_state(state: SectionState, request: Request) -> None:
 
 def _edit(request: Request, name: str | int) -> None:
     view = request.read(section_service.section_for_editing, name=name)
-    stored, unsaved = view.stored, view.unsaved
+    stored = view.stored
+    unsaved = view.unsaved
     if section_views.fits_in_modal(view):
         state = request.new_modal_state(stored.id, stored.section.revision)
         default_text = _default_text(request, stored.section)
@@ -237,7 +239,8 @@ def _default_text(request: Request, section: Section) -> str:
 
 
 def _submit_text(request: Request) -> Post | View:
-    state, values = request.modal_state, request.inputs
+    state = request.modal_state
+    values = request.inputs
     saved = request.save(
         section_service.save,
         section_id=state.record_id,
@@ -335,7 +338,8 @@ def _open_comment(request: Request, name: str | int) -> None:
 
 
 def _submit_comment(request: Request) -> Post:
-    section_id, nonce = request.modal_state.record_id, request.modal_state.nonce
+    section_id = request.modal_state.record_id
+    nonce = request.modal_state.nonce
     comment = request.save(
         comment_service.add_comment,
         section_id=section_id,
@@ -359,7 +363,8 @@ def _open_position(request: Request, name: str | int) -> None:
 
 
 def _submit_position(request: Request) -> Post | View:
-    section_id, version = request.modal_state.record_id, request.modal_state.version
+    section_id = request.modal_state.record_id
+    version = request.modal_state.version
     position = request.save(
         comment_service.save_position,
         section_id=section_id,
@@ -383,7 +388,8 @@ def _open_reply(request: Request) -> None:
 
 
 def _submit_reply(request: Request) -> Post:
-    comment_id, version = request.modal_state.record_id, request.modal_state.version
+    comment_id = request.modal_state.record_id
+    version = request.modal_state.version
     comment = request.save(
         comment_service.save_reply,
         comment_id=comment_id,

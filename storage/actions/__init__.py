@@ -101,7 +101,8 @@ def all_actions(
 
 _NOT_FOUND = "There's no action A-{}. Use /action list all to see them all."
 _RECORDS = Repository(ActionItemRow, all_actions, _NOT_FOUND, key="number")
-find, first = _RECORDS.get, _RECORDS.first
+find = _RECORDS.get
+first = _RECORDS.first
 
 
 def lock(session: Session, sig_id: int, number: int) -> None:
@@ -184,7 +185,8 @@ def save(session: Session, sig_id: int, changed: Iterable[ActionItem]) -> None:
     Raises:
         InvalidInputError: An owner or a linked record is unknown.
     """
-    parties, ids = directory(session, sig_id), _ids(session, sig_id)
+    parties = directory(session, sig_id)
+    ids = _ids(session, sig_id)
     ids_by_number = pairs(
         session, ActionItemRow.number, ActionItemRow.id, sig_id=sig_id
     )

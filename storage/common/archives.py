@@ -56,7 +56,8 @@ def write(
     session: Session, file: IO[bytes], *, sig_id: int | None = None, made_at: str = ""
 ) -> None:
     """Write the whole database, or one group without secrets and as CSV too."""
-    connection, counts = session.connection(), {}
+    connection = session.connection()
+    counts = {}
     group_tables = {
         table.name for table in (personal_data.PERSON, *personal_data.tables())
     }
@@ -141,7 +142,8 @@ def _tables(connection: sa.Connection) -> Sequence[sa.Table]:
     """
     key = connection.dialect.name, migrate.revision_of(connection)
     if key not in _REFLECTED:
-        reflected, ours = sa.MetaData(), metadata.tables.keys() - _NOT_ARCHIVED
+        reflected = sa.MetaData()
+        ours = metadata.tables.keys() - _NOT_ARCHIVED
         reflected.reflect(connection, only=lambda name, _: name in ours)
         for table in reflected.tables.values():
             for column in table.c:
@@ -154,7 +156,8 @@ def _tables(connection: sa.Connection) -> Sequence[sa.Table]:
 def _rows(
     connection: sa.Connection, table: sa.Table, sig_id: int | None
 ) -> Iterator[dict[str, Any]]:
-    names, is_postgresql = set(table.c.keys()), connection.dialect.name == "postgresql"
+    names = set(table.c.keys())
+    is_postgresql = connection.dialect.name == "postgresql"
     where: personal_data.Condition = sa.true()
     if sig_id is not None:
         names -= {
@@ -187,7 +190,8 @@ def _from_json(column: personal_data.Column, row: Mapping[str, Any]) -> Any:
         column
     ):
         return secrets.token_hex()
-    value, kind = row[column.name], column.type
+    value = row[column.name]
+    kind = column.type
     if value is None:
         return None
     if isinstance(kind, sa.DateTime):

@@ -35,7 +35,8 @@ class Before(_Comparison):
 
 def split_filters(where: Mapping[str, Any]) -> tuple[FilterShape, dict[str, Any]]:
     """Split filters into the statement's shape and its bound parameters."""
-    shape, values = [], {}
+    shape = []
+    values = {}
     for name, condition in where.items():
         comparison, value = (
             (type(condition), condition.value)

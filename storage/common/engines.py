@@ -202,7 +202,8 @@ def _wait_for_lock(connection: sa.Connection, *, milliseconds: int) -> None:
     100 ms, so a busy writer could starve another process for seconds; polling every 20
     ms avoids that.
     """
-    raw, deadline = _raw(connection), monotonic() + milliseconds / 1000
+    raw = _raw(connection)
+    deadline = monotonic() + milliseconds / 1000
     raw.execute("PRAGMA busy_timeout = 20")
     while not raw.in_transaction and monotonic() < deadline:
         try:

@@ -41,7 +41,8 @@ def beat(session: Session, now: datetime, *, is_ready: bool) -> datetime:
     insert_new(session, PulseRow, id=1, ready_at=now)
     row = session.get_one(PulseRow, 1, with_for_update=True)
     before = row.ready_at
-    row.updated_at, row.ready_at = now, now if is_ready else before
+    row.updated_at = now
+    row.ready_at = now if is_ready else before
     return before
 
 

@@ -382,7 +382,8 @@ def _update_claimed(
 
 
 def _message(row: OutboxRow) -> OutboxMessage:
-    kind, sig_id = MessageKind(row.kind), row.sig_id or 0
+    kind = MessageKind(row.kind)
+    sig_id = row.sig_id or 0
     return record_of(OutboxMessage, row, kind=kind, sig_id=sig_id)
 
 

@@ -53,7 +53,8 @@ class TableQuery(Generic[R]):
             partial(record_of, kind) if is_dataclass(make) else make
         )
         self._table: sa.Table = table.__table__
-        self._order, self._also = order, also
+        self._order = order
+        self._also = also
         self._statement = cache(self._make_statement)
 
     def all(self, session: Session, **where: Any) -> tuple[R, ...]:
@@ -97,7 +98,8 @@ class TableQuery(Generic[R]):
             end = len(row_type._fields) - len(others)
             parts = [*values[:end]]
             for other in others:
-                start, end = end, end + len(other._fields)
+                start = end
+                end = end + len(other._fields)
                 parts.append(other._make(values[start:end]))
             yield row_type._make(parts)
 
@@ -112,13 +114,15 @@ class TableQuery(Generic[R]):
         ]
 
     def _make_statement(self, shape: FilterShape, *, is_first: bool) -> sa.Executable:
-        columns, row_columns = dict(self._table.c.items()), list[Any]()
+        columns = dict(self._table.c.items())
+        row_columns = list[Any]()
         joined: sa.FromClause = self._table
         reached: dict[tuple[str, ...], sa.FromClause] = {(): self._table}
         for name, (*links, end) in self._also.items():
             path: tuple[str, ...] = ()
             for link in links:
-                start, path = reached[path], (*path, link.key)
+                start = reached[path]
+                path = (*path, link.key)
                 if path not in reached:
                     (key,) = link.foreign_keys
                     other = reached[path] = key.column.table.alias()
@@ -152,8 +156,10 @@ class Repository(Generic[R]):
         missing: str,
         key: str = "id",
     ) -> None:
-        self.table, self.missing = table, missing
-        self._load, self._key = load, key
+        self.table = table
+        self.missing = missing
+        self._load = load
+        self._key = key
 
     def all(self, session: Session, sig_id: int, **where: Any) -> tuple[R, ...]:
         """Return the group's records that match the filters."""
@@ -232,7 +238,8 @@ def _execute(
         return ()  # IN with an empty list matches nothing
     shape, values = split_filters(where)
     compiled = statement(shape)
-    results, key = session.info.get(RESULT_CACHE, {}), (compiled, repr(values))
+    results = session.info.get(RESULT_CACHE, {})
+    key = (compiled, repr(values))
     if key not in results:
         session.flush()
         results[key] = tuple(session.connection().execute(compiled, values).all())

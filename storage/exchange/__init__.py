@@ -51,7 +51,8 @@ def load(session: Session, sig_id: int) -> ExchangeDocument:
         NotFoundError: The group does not exist.
     """
     rows = GroupRows(session, sig_id)
-    sig, offers = group.load_sig(rows), reversed(matching.offers(session, sig_id))
+    sig = group.load_sig(rows)
+    offers = reversed(matching.offers(session, sig_id))
     parts: dict[str, Sequence[Any]] = {
         "sources": clusters.sources(session, sig_id),
         "themes": themes.all_themes(session, sig_id),

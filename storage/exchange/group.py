@@ -65,7 +65,8 @@ def save_clusters(rows: GroupRows, document: ExchangeDocument) -> None:
         if (row := stored.get(succession.nonce)) is None:
             mergers.add(rows.session, rows.sig_id, succession)
         elif row.undone_at is None:
-            row.effective_on, row.note = succession.effective_on, succession.note
+            row.effective_on = succession.effective_on
+            row.note = succession.note
             row.version += 1
         else:
             message = (
@@ -129,14 +130,16 @@ def save_people(rows: GroupRows, document: ExchangeDocument) -> None:
     position = max((row.position for row in rows.all(MembershipRow)), default=0)
     memberships = []
     for name, entry in entries:
-        member, existing_id = entry.value, rows.ids("person").get(entry.value.key)
+        member = entry.value
+        existing_id = rows.ids("person").get(entry.value.key)
         person_id = (
             _save_person(rows, member, existing_id)
             if existing_id
             else _add_person(rows, member)
         )
         membership = _save_membership(rows, person_id, member)
-        membership.key, membership.title = member.key, member.title
+        membership.key = member.key
+        membership.title = member.title
         membership.listed_as = name
         membership.extra = dict(entry.extra) or None
         if not existing_id:
@@ -191,12 +194,15 @@ def _save_person(rows: GroupRows, member: MemberRecord, person_id: int) -> int:
         members.link_person(
             session, person_id, team_id=member.team_id, user_id=member.user_id
         )
-    row.display_name, row.zone, row.state = member.name, member.zone, member.state
+    row.display_name = member.name
+    row.zone = member.zone
+    row.state = member.state
     return person_id
 
 
 def _add_person(rows: GroupRows, member: MemberRecord) -> int:
-    session, existing = rows.session, None
+    session = rows.session
+    existing = None
     if member.user_id and member.team_id:
         existing = members.find_person(session, member.team_id, member.user_id)
     if existing is None:

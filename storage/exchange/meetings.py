@@ -160,9 +160,11 @@ def save_parts(rows: GroupRows, document: ExchangeDocument) -> None:
     """Store the child rows of meetings, decisions and actions already saved."""
     records = document.all(MeetingRecord)
     item_ids = _agenda_item_ids(rows, records)
-    meeting_rows, items = rows.by(MeetingRow, "number"), rows.by(AgendaItemRow, "id")
+    meeting_rows = rows.by(MeetingRow, "number")
+    items = rows.by(AgendaItemRow, "id")
     for meeting in records:
-        number, row = meeting.number, meeting_rows[meeting.number]
+        number = meeting.number
+        row = meeting_rows[meeting.number]
         rows.fill_missing(row, meeting)
         for position, item in enumerate(meeting.agenda, start=1):
             ref = item.carried_from
@@ -185,7 +187,8 @@ def save_parts(rows: GroupRows, document: ExchangeDocument) -> None:
             rows.get_or_add(BallotRow, ballot, decision_id=row.id)
     by_number = rows.by(ActionItemRow, "number")
     for action in document.all(ActionRecord):
-        row, point = by_number[action.number], (action.meeting, action.point)
+        row = by_number[action.number]
+        point = (action.meeting, action.point)
         rows.fill_missing(row, action, agenda_item_id=item_ids.get(point))
         for carry in action.carries:
             rows.get_or_add(ActionCarryRow, carry, action_id=row.id)
@@ -200,7 +203,8 @@ def _agenda_item_ids(
     """Return agenda item ids by meeting number and position in the file."""
     item_ids = dict(rows.ids("point"))
     for meeting in records:
-        number, agenda = meeting.number, meeting.agenda
+        number = meeting.number
+        agenda = meeting.agenda
         # A file's order may differ from that of the positions.
         order = sorted(range(len(agenda)), key=lambda index: agenda[index].position)
         ids = [item_ids[number, rank] for rank in range(1, len(agenda) + 1)]

@@ -31,7 +31,8 @@ from storage.whitepaper import editions
 
 def load(rows: GroupRows) -> list[PaperRecord]:
     """Load the group's paper for export, if it has one."""
-    session, sig_id = rows.session, rows.sig_id
+    session = rows.session
+    sig_id = rows.sig_id
     paper = whitepaper.paper(session, sig_id, parties=rows.directory, with_removed=True)
     if paper is None:
         return []
@@ -88,7 +89,8 @@ def _comments(
 
 def save(rows: GroupRows, paper: PaperRecord) -> None:
     """Store the paper and its parts, leaving existing parts unchanged."""
-    session, sig_id = rows.session, rows.sig_id
+    session = rows.session
+    sig_id = rows.sig_id
     whitepaper.update_paper(session, sig_id, paper)
     versions = {edition.version for edition in editions.all_editions(session, sig_id)}
     for edition in paper.editions:
@@ -120,7 +122,8 @@ def _save_comments(rows: GroupRows, comments: Iterable[CommentRecord]) -> None:
     """Store comments; an existing one can only gain an answer."""
     windows = {w.nonce: w for w in comment_rows.list_periods(rows.session, rows.sig_id)}
     used_nonces = set(rows.column(SectionCommentRow, "nonce").values())
-    by_key, new = {}, []
+    by_key = {}
+    new = []
     for comment in comments:
         by = ["nonce"] if comment.key else ["section_id", "cluster_id", "window_id"]
         row = rows.get_or_add(SectionCommentRow, comment, "kind", *by, consolidates=[])
@@ -134,7 +137,8 @@ def _save_comments(rows: GroupRows, comments: Iterable[CommentRecord]) -> None:
             used_nonces.add(row.nonce)
             new.append((row, comment))
         elif row.state is CommentState.OPEN is not comment.state:
-            row.state, row.answer = comment.state, comment.answer
+            row.state = comment.state
+            row.answer = comment.answer
             row.answered_by = rows.id_of(PERSON, comment.answered_by)
             row.version += 1
     rows.session.flush()

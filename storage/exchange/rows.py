@@ -69,7 +69,8 @@ class GroupRows:
     """Access to a group's rows and their identifiers in exchange files."""
 
     def __init__(self, session: Session, sig_id: int) -> None:
-        self.session, self.sig_id = session, sig_id
+        self.session = session
+        self.sig_id = sig_id
         self.directory = directory(session, sig_id)
         self._names: dict[str, Mapping[int, Any]] = {
             "person": self.directory.people,
@@ -253,7 +254,8 @@ def _for_group(query: Any, model: Any) -> Any:
 
 
 def _grouped(rows: Iterable[Any], *by: str) -> defaultdict[Any, list[Any]]:
-    groups, key_of = defaultdict(list), attrgetter(*by)
+    groups = defaultdict(list)
+    key_of = attrgetter(*by)
     for row in rows:
         groups[key_of(row)].append(row)
     return groups

@@ -17,7 +17,8 @@ _PROPOSALS = TableQuery(
     ClusterProposalRow,
 )
 _REPOSITORY = Repository(ClusterProposalRow, _PROPOSALS.all, _NOT_FOUND)
-get, first = _REPOSITORY.get, _REPOSITORY.first
+get = _REPOSITORY.get
+first = _REPOSITORY.first
 
 
 def store(

@@ -64,7 +64,8 @@ def clusters(session: Session, sig_id: int, **where: Any) -> tuple[Cluster, ...]
 
 
 _RECORDS = Repository(ClusterRow, clusters, "I can't find that cluster in this group.")
-cluster, lock = _RECORDS.get, _RECORDS.lock
+cluster = _RECORDS.get
+lock = _RECORDS.lock
 
 
 def active(session: Session, sig_id: int) -> tuple[Cluster, ...]:
@@ -164,7 +165,8 @@ def _set_networks(
     session: Session, sig_id: int, cluster_id: int, slugs: Iterable[str]
 ) -> None:
     """Replace a cluster's networks."""
-    ids, owner = network_ids(session, sig_id, slugs), {"cluster_id": cluster_id}
+    ids = network_ids(session, sig_id, slugs)
+    owner = {"cluster_id": cluster_id}
     delete_rows(session, ClusterNetworkRow, **owner)
     add_links(session, ClusterNetworkRow, owner, "network_id", ids)
 

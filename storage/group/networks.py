@@ -11,7 +11,8 @@ from storage.group.registers import RegisterTable, ids_of
 from storage.tables import NetworkRow, PersonRow
 
 ROWS = RegisterTable(Network, NetworkRow, "network")
-networks, lock = ROWS.all, ROWS.lock
+networks = ROWS.all
+lock = ROWS.lock
 _LIAISONS = TableQuery(
     lambda row: (row.liaison_person_id, row.user_id),
     NetworkRow,

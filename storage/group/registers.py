@@ -22,7 +22,8 @@ class RegisterTable(Repository[R]):
     def __init__(
         self, kind: type[R], table: Any, noun: str, **joins: Sequence[Any]
     ) -> None:
-        self.noun, query = noun, TableQuery(kind, table, "position", **joins)
+        self.noun = noun
+        query = TableQuery(kind, table, "position", **joins)
         super().__init__(table, query.all, f"I can't find that {noun} in this group.")
 
     def add(self, session: Session, sig_id: int, record: R) -> R:

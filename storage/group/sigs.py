@@ -321,7 +321,8 @@ def _require_free(
 
 @cache
 def _increment_statement(statement: Any) -> Any:
-    key, last = ["sig_id", "kind"], statement.table.c.last
+    key = ["sig_id", "kind"]
+    last = statement.table.c.last
     upsert = statement.on_conflict_do_update(
         index_elements=key, set_={"last": last + 1}
     )

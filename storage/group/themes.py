@@ -29,7 +29,10 @@ from storage.tables.columns import Json
 ROWS = RegisterTable(
     Theme, ThemeRow, "theme", merged_into=(ThemeRow.merged_into_id, ThemeRow.slug)
 )
-all_themes, lock, add_theme, remove = ROWS.all, ROWS.lock, ROWS.add, ROWS.remove
+all_themes = ROWS.all
+lock = ROWS.lock
+add_theme = ROWS.add
+remove = ROWS.remove
 _Link = sa.Column[Any]
 _UNCOUNTED = (PracticeStatus.DRAFT, PracticeStatus.WITHDRAWN, PracticeStatus.REJECTED)
 _POSITION = "position"
@@ -169,7 +172,8 @@ def _move(session: Session, old_id: int, new_id: int) -> Json:
     ]
     moved: Json = {"links": {}, "doubled": {}, "newest": newest}
     for link in _links():
-        keys, target_keys = _keys(session, link, old_id), _keys(session, link, new_id)
+        keys = _keys(session, link, old_id)
+        target_keys = _keys(session, link, new_id)
         doubled = (
             [key for key in keys if key in target_keys] if link.primary_key else []
         )
@@ -239,7 +243,8 @@ def _merge_links(
     session: Session, link: _Link, key: Sequence[int], *, old_id: int, new_id: int
 ) -> list[int]:
     """Merge two links into one at the earlier position; return both positions."""
-    table, connection = link.table, session.connection()
+    table = link.table
+    connection = session.connection()
     position = table.c[_POSITION]
     query = sa.select(link, position).where(
         _key_matches(link, key), link.in_((old_id, new_id))
@@ -259,8 +264,10 @@ def _split_link(
     positions: Sequence[int],
     ids: tuple[int, int],
 ) -> None:
-    table, connection = link.table, session.connection()
-    (old_id, new_id), (old_position, new_position) = ids, positions
+    table = link.table
+    connection = session.connection()
+    (old_id, new_id) = ids
+    (old_position, new_position) = positions
     update = sa.update(table).where(_key_matches(link, key), link == new_id)
     if connection.execute(update.values({_POSITION: new_position})).rowcount:
         names = [column.name for column in _other_key_columns(link)]

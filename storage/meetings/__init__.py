@@ -112,7 +112,8 @@ def save(
         InvalidInputError: A meeting refers to an unknown person, cluster or record.
     """
     changed = list(changed)
-    parties, practices = directory(session, sig_id), practice_ids(session, sig_id)
+    parties = directory(session, sig_id)
+    practices = practice_ids(session, sig_id)
     networks = pairs(session, NetworkRow.slug, NetworkRow.id, sig_id=sig_id)
     # These fields are not in the exchange format.
     local_fields = {"series_id", "thread_channel_id", "thread_ts", "minutes_waived"}

@@ -124,7 +124,8 @@ def replace(
     Returns:
         False if the stored hash is no longer ``previous``.
     """
-    owner, new = {"sig_id": sig_id, "person_id": person_id}, {"token_sha256": token}
+    owner = {"sig_id": sig_id, "person_id": person_id}
+    new = {"token_sha256": token}
     if previous is None:
         return insert_new(session, CalendarFeedRow, **owner, **new)
     return update_rows(session, CalendarFeedRow, new, token_sha256=previous, **owner)

@@ -43,7 +43,8 @@ def of_group(session: Session, sig_id: int, **where: Any) -> tuple[Series, ...]:
 
 
 _RECORDS = Repository(MeetingSeriesRow, of_group, _NOT_FOUND)
-find, lock = _RECORDS.first, _RECORDS.lock
+find = _RECORDS.first
+lock = _RECORDS.lock
 
 
 def change(session: Session, series: Series) -> None:

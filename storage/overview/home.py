@@ -130,7 +130,8 @@ def actions(
 
 def practices(session: Session, owner_filter: OwnerFilter) -> HomePage[Practice]:
     """Return the user's practices, first those that need their attention."""
-    row, status = PracticeRow, col(PracticeRow.status)
+    row = PracticeRow
+    status = col(PracticeRow.status)
     query = _practices().where(
         row.sig_id == owner_filter.sig_id,
         row.author_id == owner_filter.person_id,
@@ -236,7 +237,8 @@ def _fields(record: type[Any], table: type[Any]) -> Any:
 
 def _practices() -> Any:
     names = ("id", "sig_id", "number", "status", "label", "revision")
-    columns, text = (getattr(PracticeRow, name) for name in names), PracticeRevisionRow
+    columns = (getattr(PracticeRow, name) for name in names)
+    text = PracticeRevisionRow
     return sa.select(*columns, col(text.title)).where(
         col(text.practice_id) == PracticeRow.id,
         col(text.revision) == PracticeRow.revision,

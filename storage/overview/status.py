@@ -55,7 +55,8 @@ from storage.tables import (
 _MAX_PROBLEMS = 3
 _UNSENT = (MessageState.PENDING, MessageState.CLAIMED)
 _LOST = (MessageState.MISSED, MessageState.FAILED)
-_STATE, _DUE = col(OutboxRow.state), col(OutboxRow.due_at)
+_STATE = col(OutboxRow.state)
+_DUE = col(OutboxRow.due_at)
 _WAITED = sa.extract("epoch", col(OutboxRow.sent_at)) - sa.extract("epoch", _DUE)
 _IS_LATE = (_STATE == MessageState.SENT) & (LATE.total_seconds() < _WAITED)
 
@@ -67,7 +68,8 @@ _TABLES: Mapping[RecordKind, type[MeetingRow | PracticeRow]] = {
 
 def actions(session: Session, sig_id: int, today: date) -> ActionCounts:
     """Count the action items that are not finished."""
-    row, count = ActionItemRow, sa.func.count()
+    row = ActionItemRow
+    count = sa.func.count()
     is_unowned = col(row.owner_person_id).is_(None) & col(row.owner_cluster_id).is_(
         None
     )
@@ -125,7 +127,10 @@ def delivery(session: Session, sig_id: int, now: datetime) -> DeliveryStats:
     grouping = _STATE, col(OutboxRow.reason), _IS_LATE
     query = sa.select(*grouping, sa.func.count(), sa.func.min(_DUE)).group_by(*grouping)
     query = query.where(col(OutboxRow.sig_id) == sig_id, is_pending | ended)
-    numbers, reasons, late, waiting = Counter[MessageState](), Counter[str](), 0, []
+    numbers = Counter[MessageState]()
+    reasons = Counter[str]()
+    late = 0
+    waiting = []
     for state, reason, is_late, count, oldest in session.connection().execute(query):
         numbers[state] += count
         late += count if is_late else 0

@@ -92,7 +92,8 @@ def submit(session: Session, practice: Practice, nonce: str) -> Practice:
         StaleVersionError: It has been changed or submitted since it was read.
         InvalidInputError: A theme or network is unknown in the group.
     """
-    sig_id, number = practice.sig_id, practice.number
+    sig_id = practice.sig_id
+    number = practice.number
     if not practice.id:
         stored = add_draft(session, practice, nonce)
         if stored.number == number:
@@ -239,7 +240,8 @@ def _change_draft(
     values = values_of(practice.content, PracticeRevisionRow)
     update_rows(session, PracticeRevisionRow, values, **key)
     stored = by_id(session, practice.id)
-    previous, content = stored.content, practice.content
+    previous = stored.content
+    content = practice.content
     if (previous.themes, previous.networks) != (content.themes, content.networks):
         (revision_id,) = column(session, PracticeRevisionRow.id, **key)
         for table in (PracticeThemeRow, PracticeNetworkRow):
@@ -250,7 +252,8 @@ def _change_draft(
 
 def _with_links(session: Session, practice: Practice, revision_id: int) -> Practice:
     """Link a revision to its themes and networks, and return it reloaded."""
-    owner, content = {"revision_id": revision_id}, practice.content
+    owner = {"revision_id": revision_id}
+    content = practice.content
     themes = theme_ids(session, practice.sig_id, content.themes)
     networks = network_ids(session, practice.sig_id, content.networks)
     add_links(session, PracticeThemeRow, owner, "theme_id", themes)

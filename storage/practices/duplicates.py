@@ -38,7 +38,8 @@ def visible_versions(
 def _visible_versions_query(
     own: frozenset[PracticeState], others: frozenset[PracticeState]
 ) -> Any:
-    newest, printable = col(PracticeRow.revision), shown_revision(printable=True)
+    newest = col(PracticeRow.revision)
+    printable = shown_revision(printable=True)
     is_own = col(PracticeRow.author_id) == sa.bindparam("person_id")
     visibilities = [
         visibility for status, visibility in others if status is PracticeStatus.ACCEPTED

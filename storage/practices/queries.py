@@ -127,8 +127,10 @@ def _load(
 def _statement(shape: FilterShape, revisions: _Revisions, *, by_form: bool) -> Any:
     # Building the statement takes longer than running it, and the write lock may be
     # held meanwhile, so statements are cached.
-    text, consent = PracticeRevisionRow, aliased(ConsentRow)
-    own, revision = sa.inspect(PracticeRow).local_table.c, col(text.revision)
+    text = PracticeRevisionRow
+    consent = aliased(ConsentRow)
+    own = sa.inspect(PracticeRow).local_table.c
+    revision = col(text.revision)
     filters = [*conditions({**own, "text": revision}, shape)]
     if by_form:
         form: Any = sa.bindparam("form")
@@ -144,7 +146,8 @@ def _statement(shape: FilterShape, revisions: _Revisions, *, by_form: bool) -> A
         .correlate(PracticeRow)
         .scalar_subquery()
     )
-    cluster, organisation = tables.ClusterRow, tables.OrganisationRow
+    cluster = tables.ClusterRow
+    organisation = tables.OrganisationRow
     # Select plain columns: ORM entities take three times as long.
     columns = chain(
         (own[name] for name in _RECORD),

@@ -136,7 +136,8 @@ def columns_of(record: type[Any]) -> Any:
     """
     fields: dict[str, Any] = {}
     for field in declared_fields(record):
-        name, is_nullable = field.attribute, field.default is None
+        name = field.attribute
+        is_nullable = field.default is None
         default = ... if field.is_required else field.default
         if isinstance(field.kind, EnumField):
             stored = choice(field.kind.of, name, default=default, nullable=is_nullable)

@@ -24,12 +24,15 @@ _PERIODS = Repository(
     TableQuery(CommentPeriod, CommentWindowRow, "-closes_at").all,
     _NO_PERIOD,
 )
-list_periods, get_period = _PERIODS.all, _PERIODS.get
+list_periods = _PERIODS.all
+get_period = _PERIODS.get
 _COMMENTS = TableQuery(
     Comment, SectionCommentRow, said_at=[SectionCommentRow.created_at]
 )
 _RECORDS = Repository(SectionCommentRow, _COMMENTS.all, _NOT_FOUND)
-list_comments, first, find = _RECORDS.all, _RECORDS.first, _RECORDS.get
+list_comments = _RECORDS.all
+first = _RECORDS.first
+find = _RECORDS.get
 
 
 def add_period(

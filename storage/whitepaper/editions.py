@@ -114,7 +114,8 @@ def update_state(session: Session, before: Edition, after: Edition) -> None:
 
 
 # Stored in the preview column to mark an exported draft: exact, or rebuilt.
-_EXACT, _SIMILAR = "went out", "went out, similar"
+_EXACT = "went out"
+_SIMILAR = "went out, similar"
 _EXPIRED = "This upload has expired. Upload the file again with /whitepaper import."
 _NO_CONFLICT = "This conflict no longer exists."
 _IMPORTS = Repository(

@@ -138,7 +138,8 @@ def write(
         return row.revision
     if row.revision != base_revision:
         raise StaleTextError(row.title)
-    row.state, row.revision = state_after(row.state, body), row.revision + 1
+    row.state = state_after(row.state, body)
+    row.revision += 1
     _add_text(session, row, body, author_id=author_id, reason=reason, created_at=now)
     return row.revision
 
@@ -218,7 +219,8 @@ def save(
     person_id, cluster_id = parties.find(section.owner)
     values = values_of(section, SectionRow, leave={"revision"})
     values |= {"owner_person_id": person_id, "owner_cluster_id": cluster_id}
-    before, number = None, section.revision
+    before = None
+    number = section.revision
     if row is None:
         row = SectionRow(paper_id=paper_id, revision=number, **values)
         session.add(row)

@@ -48,7 +48,8 @@ _LISTS = {
 
 def detail_card(details: ActionDetails) -> Post:
     """Show an action item in full, with the buttons available to the reader."""
-    view, action = details.view, details.view.action
+    view = details.view
+    action = details.view.action
     first = (
         [formatting.DONE, formatting.SNOOZE]
         if details.may_update and action.is_open
@@ -183,7 +184,8 @@ class ActionListPage:
 
 def listing(action_list: ActionList, *, offset: int = 0, may_add: bool = False) -> Post:
     """Show a page of action items, with warnings and paging that keeps the filter."""
-    title, total = _heading(action_list), len(action_list.actions)
+    title = _heading(action_list)
+    total = len(action_list.actions)
     if not total:
         hint = "Use `/action list all` to include completed actions."
         if action_list.filters.status is ActionStatusFilter.ALL:
@@ -193,7 +195,8 @@ def listing(action_list: ActionList, *, offset: int = 0, may_add: bool = False) 
             )
         new = buttons.button("New action", buttons.NEW_ACTION, action_list.sig_id)
         return Post.of(f"{title}: none. {hint}", new if may_add else None)
-    page, rows = pagination.ListPage(action_list.actions, offset), []
+    page = pagination.ListPage(action_list.actions, offset)
+    rows = []
     text = f"*{title}: {total}*{page.range_text}"
     is_alone = action_list.filters.is_mine and all(
         len(v.people) == 1 for v in action_list.actions

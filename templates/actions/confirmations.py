@@ -40,7 +40,8 @@ def status_changed(result: ActionResult) -> Post:
 
 def assigned(result: ActionResult) -> Post:
     """Confirm the new owner."""
-    ref, owner = result.view.action.ref, formatting.owner(result.view)
+    ref = result.view.action.ref
+    owner = formatting.owner(result.view)
     when = "now" if result.is_new else "already"
     return _confirmation(result, f"{ref} is {when} assigned to {owner}.")
 
@@ -54,7 +55,8 @@ def taken(result: ActionResult) -> Post:
 
 def due_date_changed(result: ActionResult) -> Post:
     """Confirm the new due date."""
-    action, when = result.view.action, "now" if result.is_new else "already"
+    action = result.view.action
+    when = "now" if result.is_new else "already"
     phrase = f"is {when} due {long_date(action.due_on)}" if action.due_on else ""
     return _confirmation(result, f"{action.ref} {phrase or 'has no due date'}.")
 
@@ -100,7 +102,8 @@ def _confirmation(result: ActionResult, text: str, *, may_undo: bool = False) ->
 
 def notice(notification: ActionNotification) -> Post:
     """Notify someone of a change to an action item that affects them."""
-    view, action = notification.view, notification.view.action
+    view = notification.view
+    action = notification.view.action
     by = f"<@{notification.by_user_id}>" if notification.by_user_id else "The group"
     title = mrkdwn(truncate(action.title, _SHORT))
     reason = f": {mrkdwn(truncate(action.reason, _SHORT))}" if action.reason else "."

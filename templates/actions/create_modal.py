@@ -76,7 +76,8 @@ def form(
 
 
 def _inputs(options: ActionFormOptions) -> list[InputBlock]:
-    draft, title = options.draft, truncate(options.draft.title, MAX_TITLE)
+    draft = options.draft
+    title = truncate(options.draft.title, MAX_TITLE)
     hint = "Select one person, or assign it to a cluster instead."
     co_owners = UserMultiSelectElement(
         action_id=forms.VALUE,
@@ -96,7 +97,8 @@ def _inputs(options: ActionFormOptions) -> list[InputBlock]:
 
 def read(view: Mapping[str, Any]) -> PendingAction:
     """Parse the submitted modal."""
-    meta, values = forms.unpack_metadata(view), forms.read_values(view)
+    meta = forms.unpack_metadata(view)
+    values = forms.read_values(view)
     meeting = values.get("meeting")
     draft = ActionDraft(
         title=str(values.get("title") or ""),

@@ -64,8 +64,10 @@ def read_links(view: Mapping[str, Any]) -> dict[str, Any]:
 
 def read_owner(view: Mapping[str, Any]) -> dict[str, Any]:
     """Return the new owner: the person or the cluster, whichever was changed."""
-    values, before = forms.read_values(view), forms.unpack_metadata(view).get("o")
-    user, cluster = values.get("owner"), values.get("cluster")
+    values = forms.read_values(view)
+    before = forms.unpack_metadata(view).get("o")
+    user = values.get("owner")
+    cluster = values.get("cluster")
     if cluster and (not user or user == before):
         return {"cluster": cluster, **_opened_version(view)}
     return {"user_id": user, **_opened_version(view)}
@@ -80,7 +82,8 @@ def _modal(
     callback_id: str, view: ActionView, *inputs: Block, title: str, submit: str = "Save"
 ) -> View:
     """Return a modal whose metadata holds the action's number, version and owner."""
-    action, owner = view.action, view.owner_user_id
+    action = view.action
+    owner = view.owner_user_id
     meta = {"g": view.sig_id, "a": action.number, "v": action.version, "o": owner}
     head = f"*{action.ref}* {mrkdwn(truncate(action.title, _TITLE))}"
     return forms.modal(
@@ -182,7 +185,8 @@ def evidence(details: ActionDetails) -> View:
 
 def link(details: ActionDetails) -> View:
     """Ask for the action's links, including an agenda item if its meeting has any."""
-    action, fields = details.view.action, []
+    action = details.view.action
+    fields = []
     for name, kind in LINK_FIELDS.items():
         current = action.links.get(name)
         hint = f"For example, {kind}-7. Leave empty for none."

@@ -208,7 +208,8 @@ def read(
     table = _json_to_csv(data) if _is_exchange(data) else data
     rows = reimport.read(table, COLUMNS, exported)
     resolve = partial(_owner, parties=parties, owners=owners)
-    changes, problems = [], []
+    changes = []
+    problems = []
     for row in rows:
         values, row_problems = _values(row, resolve, today=today)
         if row.is_stale or not (values or row_problems):
@@ -235,7 +236,8 @@ def _values(
     values: dict[str, Any] = {}
     problems = []
     for column, entry in row.edits.items():
-        name, text = _FIELDS.get(column), entry.text.strip()
+        name = _FIELDS.get(column)
+        text = entry.text.strip()
         # An empty completion date is derived from the status, so skip it.
         if name is None or (name == "done_on" and not text):
             continue

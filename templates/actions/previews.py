@@ -73,7 +73,8 @@ ONLY_A_DAY = "This message doesn't say what needs doing. Please describe the act
 _META = 2950
 _LINE = 600
 _MAX_MENTIONS = 20
-SAVE_AS, SAVING = "Save as action item", "Reading the message…"
+SAVE_AS = "Save as action item"
+SAVING = "Reading the message…"
 
 
 def preview(proposal: ActionProposal, *, source: str, group: int) -> Post:
@@ -276,7 +277,8 @@ def already_saved_modal(details: ActionDetails) -> View:
 
 def form_warning(draft: MessageDraft) -> str:
     """Return the warning for the top of the form, or an empty string."""
-    when, problems = draft.due.match.reading, []
+    when = draft.due.match.reading
+    problems = []
     if not draft.draft.title:
         problems.append(ONLY_A_DAY if draft.draft.due_on else ONLY_NAMES)
     if when is not None and not isinstance(when, ExactDate):
@@ -288,7 +290,8 @@ def form_warning(draft: MessageDraft) -> str:
 
 def due_date_note(draft: MessageDraft) -> str:
     """Explain which words were parsed as the due date, if any were."""
-    when, was = draft.due.match.reading, draft.due.original_day
+    when = draft.due.match.reading
+    was = draft.due.original_day
     if not isinstance(when, ExactDate):
         return ""
     remark = f"I took “{mrkdwn(when.words)}” as the due date"

@@ -13,26 +13,34 @@ from templates.common.typesetter import FONTS, GlyphReplacer
 
 # The Okabe-Ito palette: distinguishable with any kind of colour blindness and in
 # greyscale (https://jfly.uni-koeln.de/color/).
-BLUE, SKY, ORANGE = "#0072B2", "#56B4E9", "#E69F00"
+BLUE = "#0072B2"
+SKY = "#56B4E9"
+ORANGE = "#E69F00"
 _PROGRAM = Path(__file__).with_suffix(".typ")
 _COLUMNS = 2
 _WIDTH = 10.0
 _DPI = 140
-_NAME_WIDTH, _NAME_LINES, _TITLE_LIMIT = 29, 2, 70
+_NAME_WIDTH = 29
+_NAME_LINES = 2
+_TITLE_LIMIT = 70
 
 
 Colour = tuple[float, float, float]
-_WHITE, _BLACK = (1.0, 1.0, 1.0), (0.0, 0.0, 0.0)
+_WHITE = (1.0, 1.0, 1.0)
+_BLACK = (0.0, 0.0, 0.0)
 # A single hue from light to dark, so that the order survives colour blindness and
 # greyscale printing. Cells also show their numbers, so nothing depends on colour alone
 # (WCAG 2.2, 1.4.1).
-_LIGHTEST, _DARKEST = (0.84, 0.91, 0.95), (0.0, 0.25, 0.39)
+_LIGHTEST = (0.84, 0.91, 0.95)
+_DARKEST = (0.0, 0.25, 0.39)
 # Above this shade the text turns white. The contrast is at least 4.5:1 on both sides
 # (WCAG 2.2, 1.4.3).
 _DARK = 0.645
 # The lowest count that can get the darkest shade.
 _DARKEST_AT = 6
-_NARROW, _SIDE, _CELL = 7.5, 3.4, 0.34
+_NARROW = 7.5
+_SIDE = 3.4
+_CELL = 0.34
 _MAP_DPI = 200
 
 

@@ -70,7 +70,8 @@ def changed_inputs(view: Mapping[str, Any]) -> dict[str, Any]:
 
     Email addresses are left out: they are stored only on submission.
     """
-    values, changed = view["state"]["values"], {}
+    values = view["state"]["values"]
+    changed = {}
     for block in view["blocks"]:
         state = values.get(block.get("block_id"))
         if state and not _is_display_block(block) and block["block_id"] != _EMAIL_FIELD:
@@ -141,7 +142,8 @@ def expand(
     values = (
         forms.unpack_metadata(before).get(forms.FILLED, {}) | before["state"]["values"]
     )
-    errors, expanded = dict(problems or {}), view.to_dict()
+    errors = dict(problems or {})
+    expanded = view.to_dict()
     blocks: list[dict[str, Any]] = []
     for block in dropwhile(_is_display_block, expanded["blocks"]):
         name = str(block.get("block_id"))
@@ -221,7 +223,8 @@ def _summaries(
     """Yield summaries of hidden values; ``reused`` selects the prefilled ones."""
     for block in hidden:
         options = form_opts[block["block_id"]]
-        element, value = block["element"], prefill.initial_value(block)
+        element = block["element"]
+        value = prefill.initial_value(block)
         if not (options.says and value and options.again is reused):
             continue
         selected = element.get("initial_options") or [element.get("initial_option")]

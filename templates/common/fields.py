@@ -22,7 +22,9 @@ from bot.domain.common.records import (
 from templates.common import forms, options
 from templates.common.forms import InputOptions
 
-_NUMBER_LENGTH, _AMOUNT_LENGTH, _DATE_LENGTH = 7, 10, 10
+_NUMBER_LENGTH = 7
+_AMOUNT_LENGTH = 10
+_DATE_LENGTH = 10
 _MAX_INPUT_LENGTH = 3000  # Slack's limit for a text input
 
 
@@ -36,7 +38,9 @@ def input_for(
     **more: Unpack[InputOptions],
 ) -> InputBlock:
     """Return a prefilled input for a field; arguments override its declaration."""
-    name, kind, label = field.attribute, field.kind, field.label
+    name = field.attribute
+    kind = field.kind
+    label = field.label
     prompt = label.asks or label.text
     settings: InputOptions = {"hint": label.hint, "required": field.is_required}
     settings |= more

@@ -113,7 +113,8 @@ def button(
     style: str | None = None,
 ) -> ButtonElement:
     """Return a button whose value is ``parts`` joined with colons."""
-    dialog, value = None, ":".join(map(str, parts)) or None
+    dialog = None
+    value = ":".join(map(str, parts)) or None
     if confirm is not None:
         dialog = ConfirmObject(
             title=confirm.title,

@@ -139,7 +139,8 @@ def delivery_failed(message: OutboxMessage, *more: OutboxMessage, reason: str) -
 
 def outage(downtime: Downtime) -> Post:
     """Notify a chair of an outage and its effect on messages."""
-    since, until = reader_time(downtime.since), reader_time(downtime.until)
+    since = reader_time(downtime.since)
+    until = reader_time(downtime.until)
     lines = [
         f"Sorry, I was unavailable to {mrkdwn(downtime.group)}",
         (

@@ -20,7 +20,8 @@ class ListPage(Generic[T]):
     def __init__(
         self, entries: Sequence[T], offset: int, size: int = PAGE_SIZE
     ) -> None:
-        self.total, self.size = len(entries), size
+        self.total = len(entries)
+        self.size = size
         self.first = min(max(0, offset), max(0, self.total - 1) // size * size)
         self.entries = entries[self.first : self.first + size]
 
@@ -57,7 +58,8 @@ def paging_buttons(
     names: tuple[str, str] = _BUTTON_LABELS,
 ) -> list[ButtonElement]:
     """Return the previous and next buttons for the page starting at ``first``."""
-    (before, after), targets = actions, []
+    (before, after) = actions
+    targets = []
     if first > 0:
         targets.append((names[0], before, max(0, first - size)))
     if first + size < total:

@@ -60,7 +60,8 @@ def rich_blocks(text: str) -> list[RichTextBlock]:
         length = sum(len(piece) for piece in _texts(element))
         if elements and length > remaining:
             blocks.append(RichTextBlock(elements=elements))
-            elements, remaining = [], _BLOCK_LIMIT
+            elements = []
+            remaining = _BLOCK_LIMIT
         elements.append(element)
         remaining -= length
     return [*blocks, RichTextBlock(elements=elements)] if elements else blocks
@@ -136,7 +137,8 @@ def _line(spans: list[TextSpan]) -> str:
     texts = ["", *(span.text for span in spans), ""]
     rendered = ""
     for index, span in enumerate(spans, start=1):
-        before, after = texts[index - 1][-1:], texts[index + 1][:1]
+        before = texts[index - 1][-1:]
+        after = texts[index + 1][:1]
         is_apart = _OPENS.search(before) and _CLOSES.match(after)
         if span.url is not None and rendered.endswith("!"):
             rendered = (

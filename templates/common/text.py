@@ -293,7 +293,8 @@ _SECTION_LIMIT = 2900
 
 def split_for_sections(text: str) -> list[str]:
     """Split text at spaces into pieces that each fit a section once escaped."""
-    pieces, length = [""], 0
+    pieces = [""]
+    length = 0
     for word in re.findall(rf"\S{{1,{_PIECE}}}\s*|\s+", text):
         # Escaping word by word is exact to within the margin below Slack's limit.
         escaped = utf16_length(mrkdwn(word))

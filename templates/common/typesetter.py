@@ -175,7 +175,8 @@ def transliterate(character: str) -> str:
     """Return a character's transliteration or name: 北 is Bei, 🚀 [rocket]."""
     if ord(character) in _FLAG:
         return chr(ord(character) - _FLAG.start + ord("A"))
-    letters, name = anyascii(character), unicodedata.name(character, "").lower()
+    letters = anyascii(character)
+    name = unicodedata.name(character, "").lower()
     if named := _NAMED.fullmatch(letters):
         return f"[{named['name'].replace('_', ' ')}]"
     if letters.strip() and character.isalnum():
@@ -188,7 +189,8 @@ def transliterate(character: str) -> str:
 @cache
 def _printable() -> tuple[list[int], list[int]]:
     """Read the code point ranges, one per line in hexadecimal: ``0020-007e``."""
-    starts, ends = [], []
+    starts = []
+    ends = []
     for line in _RANGES.read_text(encoding="ascii").splitlines():
         if line and not line.startswith("#"):
             first, _, last = line.partition("-")

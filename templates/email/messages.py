@@ -89,7 +89,8 @@ def request_email(
     content: EmailContent, links: EmailLinks, **head: Unpack[EmailHeaders]
 ) -> EmailMessage:
     """Return a request or digest email, with a link for each item."""
-    lines, zone = [normalise_line(content.sig.name)], content.sig.zone_for(None)
+    lines = [normalise_line(content.sig.name)]
+    zone = content.sig.zone_for(None)
     for request in content.requests:
         until = outlook.format_time(request.until.astimezone(zone), zone.key)
         prompt = normalise_line(f"{_SUBJECTS[request.purpose]} {request.title}")
@@ -177,7 +178,8 @@ def _subject(invitation: Invitation) -> str:
 
 
 def _invitation_body(invitation: Invitation, links: EmailLinks | None) -> str:
-    meeting, group = invitation.meeting, normalise_line(invitation.sig.name)
+    meeting = invitation.meeting
+    group = normalise_line(invitation.sig.name)
     lines = [f"{normalise_line(meeting.title)} ({meeting.ref}, {group})", ""]
     if meeting.status is MeetingStatus.CANCELLED:
         lines.append(f"The meeting on {_when(meeting)} has been cancelled.")

@@ -13,7 +13,9 @@ from templates.common.forms import RecordModalState
 from templates.common.messages import Confirm, Post, button, paragraph, section
 from templates.common.text import mrkdwn
 
-OWN, OTHER, STOP = "mail_own", "mail_other", "mail_stop"
+OWN = "mail_own"
+OTHER = "mail_other"
+STOP = "mail_stop"
 NOT_CONFIGURED = (
     "Email hasn't been set up. Ask your Convenor administrator to add a mail server "
     "and a public URL."
@@ -35,9 +37,11 @@ _CONFIRM_REMOVE = Confirm(
 
 def subscription_list(data: Subscriptions) -> Post:
     """List the email subscribers, with buttons to manage them."""
-    group, rows = data.sig_id, []
+    group = data.sig_id
+    rows = []
     for mailbox in filter(None, (data.own, *(data.others or ())[:_MAX_ROWS])):
-        is_own, person = mailbox is data.own, mailbox.member.person
+        is_own = mailbox is data.own
+        person = mailbox.member.person
         stop = button(
             "Stop emails",
             STOP,

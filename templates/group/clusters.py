@@ -85,7 +85,8 @@ def _inputs(
     yield from registers.conflict_notice("cluster", result, names=names)
     yield forms.note(note)
     for field in form_fields(Cluster, names):
-        name, value = field.attribute, getattr(cluster, field.attribute)
+        name = field.attribute
+        value = getattr(cluster, field.attribute)
         if name == "networks":
             label = field.label
             yield from forms.multi_select(

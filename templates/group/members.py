@@ -100,7 +100,8 @@ def decided_for_actor(notice: ProposalNotice) -> Post:
 
 def invited(notice: GuestNotice) -> Post:
     """Return a guest's invitation, with buttons for what they can do."""
-    sig, entry = notice.sig, notice.entry
+    sig = notice.sig
+    entry = notice.entry
     membership = entry.member.membership
     text = (
         f"*You've been invited to {mrkdwn(sig.name)}* by {_sponsor(entry)}: "
@@ -116,7 +117,8 @@ def invited(notice: GuestNotice) -> Post:
 
 def access_expiring(notice: GuestNotice) -> Post:
     """Warn a guest's sponsor that the guest's access is about to expire."""
-    entry, sig = notice.entry, notice.sig
+    entry = notice.entry
+    sig = notice.sig
     membership = entry.member.membership
     last_day = membership.expires_on or date.min
     affiliation = f" ({mrkdwn(entry.organisation)})" if entry.organisation else ""
@@ -261,7 +263,8 @@ def listing(roster: Roster, sig: Sig, *, offset: int = 0, only: str = "") -> Pos
 def card(member_card: MemberCard) -> Post:
     """Return a member's card, with the actions available to the reader."""
     entry = member_card.entry
-    membership, person = entry.member.membership, entry.member.person
+    membership = entry.member.membership
+    person = entry.member.person
     lines = [f"*{_name(entry.member)}* — {_role(entry)}"]
     if entry.cluster is not None:
         lines.append(f"Cluster: {mrkdwn(entry.cluster.name)}")

@@ -60,7 +60,9 @@ def setting_inputs(
 
 
 def _input(spec: FieldSpec, value: str) -> InputBlock:
-    name, label, hint = spec.attribute, spec.label.text, spec.label.hint
+    name = spec.attribute
+    label = spec.label.text
+    hint = spec.label.hint
     options: forms.InputOptions = {"hint": hint, "required": True}
     match spec.kind:
         case IntegerField(low=low, high=high):
@@ -78,7 +80,8 @@ def _input(spec: FieldSpec, value: str) -> InputBlock:
 
 def _menu(spec: FieldSpec, value: str) -> InputBlock:
     """Return the licence or language menu, always including the current value."""
-    name, label = spec.attribute, spec.label.text
+    name = spec.attribute
+    label = spec.label.text
     if name == "licence":
         labels = {
             key: group_labels.LICENCES.get(key, key)
@@ -189,8 +192,10 @@ def summary(
 
 def _paper_and_size(values: Mapping[str, str]) -> str:
     """Summarise the paper, size and quorum settings, noting an unusual size."""
-    licence, code = values["licence"], values["language"]
-    low, high = values["min_clusters"], values["max_clusters"]
+    licence = values["licence"]
+    code = values["language"]
+    low = values["min_clusters"]
+    high = values["max_clusters"]
     paper = (
         f"{group_labels.LICENCES.get(licence, licence)}, in {LANGUAGES.get(code, code)}"
     )
@@ -206,7 +211,8 @@ def _paper_and_size(values: Mapping[str, str]) -> str:
 
 def _times(values: Mapping[str, str], holidays: Iterable[str]) -> str:
     countries = ", ".join(COUNTRIES.get(code, code) for code in holidays)
-    start, end = values["quiet_from"], values["quiet_until"]
+    start = values["quiet_from"]
+    end = values["quiet_until"]
     quiet = "none" if start == end else f"{start} to {end}, in each person's time zone"
     return (
         f"*Time zone:* {mrkdwn(values['zone'])}\n"
@@ -254,7 +260,8 @@ def settings(form: SettingsModalState, *, warning: str = "") -> View:
     """Return the modal for one settings section, with ``warning`` at the top."""
     inputs = setting_inputs(form.fields, form.typed)
     blocks = warning, inputs, row(button("Back", OVERVIEW), block_id="back")
-    name, state = SETTINGS[form.step - 1], replace(form, typed={})
+    name = SETTINGS[form.step - 1]
+    state = replace(form, typed={})
     return _modal(name, state, blocks, title="Settings", submit="Save")
 
 

@@ -35,7 +35,8 @@ def listing(records: RecordList[NetworkCard], offset: int = 0) -> Post:
 
 def card(network_card: NetworkCard, prefix: str = "") -> Post:
     """Return a network's card with its actions."""
-    network, value = network_card.record, network_card.record.id
+    network = network_card.record
+    value = network_card.record.id
     facts = (
         NetworkKind.said(network.kind),
         Relation.said(network.relation),
@@ -95,7 +96,8 @@ def contact(
 
 
 def _line(card: NetworkCard) -> str:
-    network, icon = card.record, ":hourglass: " if card.is_contact_due else ""
+    network = card.record
+    icon = ":hourglass: " if card.is_contact_due else ""
     name = truncate(name_with_acronym(network), _NAME_LIMIT)
     relation = mrkdwn(Relation.said(network.relation))
     facts = f"{relation}, {_liaison(card)}, {_last_contact(card)}"

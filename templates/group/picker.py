@@ -29,5 +29,6 @@ def group_modal(form: str, meta: Mapping[str, Any], groups: Sequence[Sig]) -> Vi
 
 def group_menu(groups: Sequence[Sig]) -> Block:
     """Return the menu of the user's groups."""
-    names, label = {str(sig.id): sig.name for sig in groups}, "Which group is it for?"
+    names = {str(sig.id): sig.name for sig in groups}
+    label = "Which group is it for?"
     return forms.menu("group", label, names, None, placeholder=None, required=True)

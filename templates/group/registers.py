@@ -51,7 +51,8 @@ def conflict_notice(
     """Return an edit conflict notice listing the saved values that differ."""
     if result.unsaved is None:
         return []
-    record, lines = type(result.stored), [_CONFLICT.format(noun)]
+    record = type(result.stored)
+    lines = [_CONFLICT.format(noun)]
     for field in form_fields(record, names) if names else declared_fields(record):
         both = (
             getattr(version, field.attribute)
@@ -66,7 +67,8 @@ def conflict_notice(
 
 def name_with_acronym(record: Cluster | Network) -> str:
     """Return the escaped name with its acronym."""
-    name, acronym = record.name, record.acronym
+    name = record.name
+    acronym = record.acronym
     shows_acronym = acronym and acronym not in name
     return (
         f"{mrkdwn(name)} ({mrkdwn(acronym or '')})" if shows_acronym else mrkdwn(name)
@@ -103,7 +105,8 @@ def generic_card(noun: str, record_card: RecordCard[Any], text: str) -> Post:
         button("Edit", f"{noun}s_edit", record.id),
         remove(noun, record.id, question),
     ]
-    head, slug = f"{text}*{mrkdwn(record.name)}*", f"ID: {mrkdwn(record.slug)}"
+    head = f"{text}*{mrkdwn(record.name)}*"
+    slug = f"ID: {mrkdwn(record.slug)}"
     return card(head, slug, _facts(record), buttons if record_card.may_manage else [])
 
 

@@ -82,7 +82,8 @@ def form(
     state: RecordModalState, result: EditResult[Theme], themes: Sequence[Theme]
 ) -> View:
     """Return the form, with a warning if someone else has saved in the meantime."""
-    theme, stored = result.form_record, result.stored
+    theme = result.form_record
+    stored = result.stored
     blocks: list[Content] = [*registers.inputs(theme)]
     if result.unsaved:
         text = mrkdwn(stored.description) or "_No description_"
@@ -90,7 +91,8 @@ def form(
         blocks.insert(0, forms.note(truncate(warning, SECTION_LIMIT)))
     if theme.merged_into is None:
         others = {t.slug: f"After: {t.label}" for t in themes if t.slug != theme.slug}
-        positions, after = {FIRST: "First"} | others, preceding_slug(themes, theme.slug)
+        positions = {FIRST: "First"} | others
+        after = preceding_slug(themes, theme.slug)
         hint = "Lists and the white paper's chapters follow this order."
         blocks.append(forms.menu("after", "Position", positions, after, hint=hint))
     title = "Theme" if state.record_id else "Add a theme"

@@ -8,7 +8,9 @@ from templates.common.messages import Post, button, paragraph, truncate_list
 from templates.common.text import mrkdwn, truncate
 
 SAVE = "table_take"
-_MAX_LINES, _MAX_CELL, _MAX_TEXT = 15, 80, 2900
+_MAX_LINES = 15
+_MAX_CELL = 80
+_MAX_TEXT = 2900
 NO_CHANGES = "This spreadsheet has no changes to import."
 
 

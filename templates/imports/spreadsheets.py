@@ -14,11 +14,16 @@ from templates.common.messages import Post, blocks_of, button, paragraph, trunca
 from templates.common.text import mrkdwn, plain, truncate, utf16_length
 from templates.common.words import count
 
-SAVE, READ_AS = "spreadsheet_take", "spreadsheet_as_"
-COLUMNS, FULL = "spreadsheet_columns", "spreadsheet_full"
+SAVE = "spreadsheet_take"
+READ_AS = "spreadsheet_as_"
+COLUMNS = "spreadsheet_columns"
+FULL = "spreadsheet_full"
 WORKING = paragraph("Saving the rows…")
-_SKIP, _MAX_HEADING = "-", 100
-_MAX_LINES, _MAX_SECTION, _MAX_PARTS = 10, 2800, 12
+_SKIP = "-"
+_MAX_HEADING = 100
+_MAX_LINES = 10
+_MAX_SECTION = 2800
+_MAX_PARTS = 12
 _NEXT_STEPS = {
     TableKind.PRACTICES: "Authors can find their drafts with /practice mine.",
     TableKind.ACTIONS: "See /action list.",
@@ -37,7 +42,8 @@ def preview(
     plan: ImportPlan, source: Mapping[str, Any], *, is_renewed: bool = False
 ) -> Post:
     """Return the preview of a plan, with buttons to save it or change the mapping."""
-    texts, parts = [], [*_preview_sections(plan)]
+    texts = []
+    parts = [*_preview_sections(plan)]
     is_complete = len(parts) <= _MAX_PARTS
     for head, lines in parts[:_MAX_PARTS]:
         limit = _MAX_SECTION // min(len(lines), _MAX_LINES + 1) - len("\n• ")
@@ -52,7 +58,8 @@ def preview(
             0, "That preview was out of date. Please check this one, then save it."
         )
     is_certain = not any(table.is_guess for table in plan.tables)
-    value, style = forms.pack_metadata(source), "primary" if is_certain else None
+    value = forms.pack_metadata(source)
+    style = "primary" if is_certain else None
     save = button(
         f"Save {count(plan.importable_count, 'row')}", SAVE, value, style=style
     )
@@ -135,7 +142,8 @@ def read_columns(view: Mapping[str, Any]) -> Mapping[str, Any]:
     Raises:
         InvalidInputError: Two columns are mapped to the same field.
     """
-    values, meta = forms.read_values(view), forms.unpack_metadata(view)
+    values = forms.read_values(view)
+    meta = forms.unpack_metadata(view)
     fields = [(values[str(at)] or _SKIP).strip(_SKIP) for at in range(len(values))]
     for at, field in enumerate(fields):
         if field not in {"", EXTRA_PREFIX} and field in fields[:at]:

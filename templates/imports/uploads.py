@@ -12,7 +12,8 @@ from templates.common.text import mrkdwn, plain
 
 OTHER = "content_other"
 GROUPS = tuple(f"content_group_{at}" for at in range(20))
-READING_TITLE, READING = "Share a practice", "Reading your text…"
+READING_TITLE = "Share a practice"
+READING = "Reading your text…"
 _LABELS = {
     ContentKind.PRACTICE: "A practice",
     ContentKind.NOTES: "Meeting notes",

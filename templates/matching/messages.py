@@ -122,8 +122,10 @@ def introduction_request(request: IntroductionRequest) -> Post:
 
 def introduction(agreed: AgreedIntroduction) -> Post:
     """Introduce two people in a group direct message."""
-    need, offer = agreed.need, agreed.offer
-    requester, provider = f"<@{agreed.need_user}>", f"<@{agreed.offer_user}>"
+    need = agreed.need
+    offer = agreed.offer
+    requester = f"<@{agreed.need_user}>"
+    provider = f"<@{agreed.offer_user}>"
     text = (
         f"Hello {requester} and {provider}, you both agreed to be introduced.\n"
         f"{requester}, {offer_text(need)}\n{provider}, {offer_text(offer)}\n"

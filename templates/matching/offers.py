@@ -112,7 +112,8 @@ def offer_modal(
     newer: Offer | None = None,
 ) -> View:
     """Return the prefilled form, with any warnings at the top."""
-    values, labels = form.values, {theme.slug: theme.label for theme in themes}
+    values = form.values
+    labels = {theme.slug: theme.label for theme in themes}
     theme = values.theme if values.theme in labels else None
     number = values.practice_id
     name = form.practice or f"Practice {values.practice_id}"
@@ -357,7 +358,8 @@ def _row(entry: OfferListEntry, position: OfferListPosition) -> list[Block]:
 
 
 def _pair(match: OfferMatch, offset: int) -> list[Block]:
-    need, offer = match.pair.need, match.pair.offer
+    need = match.pair.need
+    offer = match.pair.offer
     text = f"{messages.offer_text(need)}\n{messages.offer_text(offer)}"
     if match.can_ask:
         value = f"{need.id}:{offer.id}:{offset}"

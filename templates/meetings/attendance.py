@@ -54,7 +54,8 @@ def form(
     unsaved: AttendanceRecord | None = None,
 ) -> View:
     """Return the attendance modal. ``unsaved`` is unsaved input after a conflict."""
-    marked, meeting = unsaved or sheet.marked, sheet.meeting
+    marked = unsaved or sheet.marked
+    meeting = sheet.meeting
     blocks: list[Content] = [f"*{meeting.ref}* {mrkdwn(meeting.title)}"]
     if unsaved is not None:
         blocks.append("\n".join((_CONFLICT, *_lines(sheet))))
@@ -65,9 +66,11 @@ def form(
         ("apologies", sheet.clusters, marked.attendance.apologies),
         ("externals", sheet.externals, marked.attendance.external_present),
     ):
-        (label, hint), selected = _MENUS[name], [key for key in keys if key in options]
+        (label, hint) = _MENUS[name]
+        selected = [key for key in keys if key in options]
         blocks += forms.multi_select(name, label, options, selected, hint=hint)
-    guests, room = "\n".join(marked.guests), MAX_GUESTS * (GUEST_LIMIT + 1)
+    guests = "\n".join(marked.guests)
+    room = MAX_GUESTS * (GUEST_LIMIT + 1)
     blocks.append(
         forms.text(
             "guests", "Other guests", guests, limit=room, lines=True, hint=_GUESTS
@@ -78,7 +81,8 @@ def form(
 
 def _lines(sheet: AttendanceSheet) -> list[str]:
     """Return the stored attendance as escaped lines."""
-    attendance, names = sheet.stored.attendance, {**sheet.clusters, **sheet.externals}
+    attendance = sheet.stored.attendance
+    names = {**sheet.clusters, **sheet.externals}
     groups = {
         "Present": [names.get(key, key) for key in attendance.present],
         "Apologies": [names.get(key, key) for key in attendance.apologies],

@@ -53,7 +53,8 @@ def file_requested(request: CalendarFileRequest) -> Post:
 
 def note(meeting: Meeting) -> Post:
     """Introduce the calendar file that follows this message."""
-    name, when = _name(meeting), reader_time(meeting.starts_at)
+    name = _name(meeting)
+    when = reader_time(meeting.starts_at)
     if meeting.is_cancelled:
         text = (
             f"{name} has been *cancelled*. Open this file to remove it from your "

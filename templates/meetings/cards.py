@@ -46,7 +46,8 @@ def card(view: MeetingView, *, lead: str = "", reader: str | None = None) -> Pos
     ``lead`` is escaped mrkdwn shown at the top. ``reader`` is the time zone of the only
     reader, used to avoid showing the time twice.
     """
-    meeting, number = view.meeting, view.meeting.number
+    meeting = view.meeting
+    number = view.meeting.number
     text = "\n".join(filter(None, (lead, *_lines(view, reader))))
     facts = " · ".join(_facts(view))
     rest: list[Content] = [facts and note(facts)]

@@ -102,7 +102,8 @@ def _rules(changes: list[_Transition]) -> list[Component]:
     observances: list[Component] = []
     for group in kinds.values():
         times = [change.local for change in group]
-        day, is_yearly = _by_day(times), [local.year for local in times] == years
+        day = _by_day(times)
+        is_yearly = [local.year for local in times] == years
         if day is None or not is_yearly or len(years) < _RULE_YEARS:
             return []
         rule = {"freq": "yearly", "bymonth": times[0].month, "byday": day}
@@ -138,7 +139,8 @@ def _transitions(
         after = _state(zone, begin + _DAY)
         if after != before:
             yield _transition(zone, begin, after)
-        begin, before = begin + _DAY, after
+        begin = begin + _DAY
+        before = after
 
 
 def _transition(zone: ZoneInfo, day: datetime, after: _ZoneState) -> _Transition:

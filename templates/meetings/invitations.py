@@ -59,8 +59,11 @@ def _event(invitation: Invitation, mail_from: str | None) -> dict[str, Any]:
     A published event has no attendee (RFC 5546, 3.2.1), nor does its cancellation
     (4.1.3). A request has one (3.2.2), and so does its cancellation (3.2.5).
     """
-    meeting, sig, attendee = invitation.meeting, invitation.sig, invitation.attendee
-    zone, address = _wall_zone(meeting) or UTC, _safe_url(meeting.join_url)
+    meeting = invitation.meeting
+    sig = invitation.sig
+    attendee = invitation.attendee
+    zone = _wall_zone(meeting) or UTC
+    address = _safe_url(meeting.join_url)
     # Parameters have no escape for a double quote (RFC 5545, 3.2).
     name = normalise_line(sig.name).replace('"', "'")
     optional = {

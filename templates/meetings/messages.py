@@ -71,7 +71,8 @@ def cancelled(view: MeetingView) -> Post:
 
 def series(notice: SeriesAnnouncement) -> Post:
     """Announce a new or rescheduled series."""
-    title, replaced = mrkdwn(notice.series.title), notice.series.replaces_id
+    title = mrkdwn(notice.series.title)
+    replaced = notice.series.replaces_id
     verb = "has been rescheduled" if replaced else "has been scheduled"
     lines = [
         f":calendar: *{title}* {verb}. We'll meet {meetings.recurrence(notice.series)}."
@@ -117,7 +118,8 @@ def holiday_question(question: HolidayQuestion) -> Post:
 
 def holiday_resolved(meeting: Meeting) -> Post:
     """Replace the holiday question with its outcome."""
-    name, start = meetings.bold_title(meeting), meetings.local_start(meeting)
+    name = meetings.bold_title(meeting)
+    start = meetings.local_start(meeting)
     if meeting.is_cancelled:
         return _post(f"{name} ({start}) has been cancelled.")
     return _post(f"{name} will be on {start}.")
@@ -200,7 +202,8 @@ _AGENDA_PROMPT = "*Anything for the agenda?* Open it below to propose an item."
 
 def reminder(meeting_reminder: MeetingReminder) -> Post:
     """Render a channel reminder, whose content depends on how soon the meeting is."""
-    meeting, name = meeting_reminder.meeting, _name(meeting_reminder.meeting)
+    meeting = meeting_reminder.meeting
+    name = _name(meeting_reminder.meeting)
     going = (
         [rsvps.attendance_line(meeting_reminder.forecast)]
         if meeting_reminder.forecast.seats
@@ -256,7 +259,8 @@ def _name(meeting: Meeting) -> str:
 
 def _when(meeting: Meeting) -> str:
     """Return the start in the reader's and the meeting's time zones, and the length."""
-    own, local = reader_time(meeting.starts_at), meetings.local_start(meeting)
+    own = reader_time(meeting.starts_at)
+    local = meetings.local_start(meeting)
     return f"{own} your time ({local}), {count(meeting.duration_minutes, 'minute')}."
 
 

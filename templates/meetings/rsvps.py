@@ -109,7 +109,8 @@ def quorum_result(quorum_count: QuorumCount) -> str:
 
 def substitute_modal(state: RecordModalState, replies: RsvpView) -> View:
     """Ask for the substitute: a Slack user or a free-text name."""
-    meeting, current = replies.meeting, replies.own_represented_by
+    meeting = replies.meeting
+    current = replies.own_represented_by
     user_id = substitute_user_id(current)
     intro = (
         f"Who's attending *{meeting.ref}* {mrkdwn(meeting.title)} in your place? Your "
@@ -145,12 +146,14 @@ def status(replies: RsvpView) -> Post:
 
 def reply_list(replies: RsvpView, *, offset: int = 0) -> Post:
     """List everyone's replies. For members only."""
-    guests, meeting = replies.guests, replies.meeting
+    guests = replies.guests
+    meeting = replies.meeting
     title = f"*Replies for {meeting.ref} {mrkdwn(meeting.title)}*"
     if not guests:
         return paragraph(f"{title}\nNo replies yet.")
     page = pagination.ListPage(guests, offset)
-    head, lines = title + page.range_text, "\n".join(map(_line, page.entries))
+    head = title + page.range_text
+    lines = "\n".join(map(_line, page.entries))
     paging = page.buttons(FEATURE, lambda at: f"{meeting.id}:{at}")
     return Post.of(head, lines, paging, text=fallback_text(head, lines))
 

@@ -91,7 +91,8 @@ def names(items: Sequence[str]) -> str:
 def consequences(preview: SuccessionPreview) -> Iterator[str]:
     """Yield one sentence for each effect of a planned change."""
     is_split = preview.kind is SuccessionKind.SPLIT
-    new, assets = names(preview.new_names), preview.assets
+    new = names(preview.new_names)
+    assets = preview.assets
     yield _practices(preview)
     yield _votes(preview)
     if assets.people:
@@ -139,7 +140,8 @@ def _practices(preview: SuccessionPreview) -> str:
 
 
 def _votes(preview: SuccessionPreview) -> str:
-    before, after = preview.votes_before, preview.votes_after
+    before = preview.votes_before
+    after = preview.votes_after
     if before == after:
         return "The number of votes won't change."
     seats = "votes will become" if before > 1 else "vote will become"

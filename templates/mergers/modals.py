@@ -67,7 +67,8 @@ class MergerModalState(ModalState):
 
 def step_1(state: MergerModalState, clusters: Sequence[Cluster]) -> View:
     """Return step 1: the type of change, the clusters and the date."""
-    plan, groups = state.plan, _by_country(clusters)
+    plan = state.plan
+    groups = _by_country(clusters)
     active_ids = {str(c.id) for c in clusters}
     blocks = (
         forms.note(_FIRST_NOTE),
@@ -206,14 +207,16 @@ _SUBMIT: Mapping[SuccessionKind, str] = {
 
 def read(view: Mapping[str, Any]) -> MergerModalState:
     """Read the modal's state, merged with this step's input."""
-    meta, inputs = forms.unpack_metadata(view), forms.read_values(view)
+    meta = forms.unpack_metadata(view)
+    inputs = forms.read_values(view)
     values = {name: meta.get(letter) for name, letter in _PLAN_KEYS.items()}
     if view.get("callback_id") == STEP_1:
         values |= inputs | {"new": (inputs["new"] or "").splitlines()}
     else:
         values |= {"note": inputs.get("note"), "heir": inputs.get("heir")}
         values["left"] = _unticked(view, inputs)
-    day, heir = values["effective_on"], values["heir"]
+    day = values["effective_on"]
+    heir = values["heir"]
     plan = SuccessionPlan(
         kind=SuccessionKind(values["kind"] or SuccessionKind.MERGER),
         predecessors=tuple(map(int, values["predecessors"] or ())),
@@ -246,7 +249,8 @@ def _modal(
     title: str,
     submit: str,
 ) -> View:
-    plan, day = state.plan, state.plan.effective_on
+    plan = state.plan
+    day = state.plan.effective_on
     meta = state.meta() | forms.to_short_keys(plan, _PLAN_KEYS)
     meta |= {"e": day and day.isoformat(), "l": sorted(plan.left)}
     return forms.modal(callback_id, meta, blocks, title=title, submit=submit)

@@ -148,7 +148,8 @@ def _state(record: MinutesSource) -> str:
 def _buttons(
     record: MinutesSource, *, may_write: bool, may_approve: bool
 ) -> Iterator[ButtonElement]:
-    value, status = _value(record), record.meeting.minutes_status
+    value = _value(record)
+    status = record.meeting.minutes_status
     if may_write and status is not MinutesStatus.APPROVED:
         yield button("Edit", EDIT, value)
         yield button("Upload text", UPLOAD, value)
@@ -207,7 +208,8 @@ def correction(feedback: MinutesFeedback) -> Post:
 
 def versions(record: MinutesSource) -> Post:
     """List the versions, newest first, with restore buttons."""
-    meeting, content = record.meeting, list[Content]()
+    meeting = record.meeting
+    content = list[Content]()
     for v in record.versions[::-1][:_MAX_VERSIONS]:
         when = f", {long_date(v.made_at.date())}" if v.made_at else ""
         reason = f": {mrkdwn(v.reason)}" if v.reason else ""
@@ -327,7 +329,8 @@ def text_form(
     for number, part in enumerate((*rules.split(text), "")):
         label = plain(part.lstrip("# \n").split("\n", 1)[0] or "Text", _MAX_LABEL)
         hint = None if part else "Add a section, for example: ## Any other business"
-        name, label = f"{_PART}{number}", label if part else "New section"
+        name = f"{_PART}{number}"
+        label = label if part else "New section"
         blocks.append(
             forms.text(name, label, part, limit=MAX_PART, lines=True, hint=hint)
         )
@@ -336,7 +339,8 @@ def text_form(
 
 def file_form(base: EditBase, lead: str = _REPLACES_TEXT) -> View:
     """Return the modal for uploading the whole text as a file."""
-    label, endings = "Minutes (Markdown)", ("md", "markdown", "txt")
+    label = "Minutes (Markdown)"
+    endings = ("md", "markdown", "txt")
     hint = "A .md file. Select Download on the minutes to get the current text."
     file = forms.file_input(FILE, label, endings, hint=hint, required=True)
     return _form(FILE_FORM, base, (lead, file))

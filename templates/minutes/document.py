@@ -280,7 +280,8 @@ def _inline(text: str) -> str:
 
     Asterisks in user text are character references at this point, so they never match.
     """
-    parts, at = [], 0
+    parts = []
+    at = 0
     for match in _STYLED.finditer(text):
         marker = "*" if match["bold"] else "_"
         inner = _plain(match["bold"] or match["italic"])

@@ -71,7 +71,8 @@ _MAX_TITLE = 200
 
 def thread_header(record: MinutesSource) -> Post:
     """Render the message that starts a meeting's thread, with the meeting controls."""
-    meeting, value = record.meeting, record.meeting.number
+    meeting = record.meeting
+    value = record.meeting.number
     if meeting.status is MeetingStatus.HELD:
         text = f"*{name_of(meeting)}* has ended. The notes are in this thread."
         return paragraph(text, *_follow_up_buttons(meeting))
@@ -99,7 +100,8 @@ def _follow_up_buttons(meeting: Meeting) -> list[ButtonElement]:
 
 def thread_note(saved: SavedNote) -> Post:
     """Render a note for the thread, without naming its author."""
-    note, agenda = saved.note, saved.meeting.agenda
+    note = saved.note
+    agenda = saved.meeting.agenda
     topic = next((item.title for item in agenda if item.id == note.agenda_item_id), "")
     lead = f":memo: _{mrkdwn(truncate(topic, _MAX_TITLE))}_\n" if topic else ":memo: "
     body = mrkdwn(note.text)
@@ -150,7 +152,8 @@ def ended(meeting: Meeting) -> Post:
 
 def note_saved(saved: SavedNote) -> Post:
     """Confirm a note to its author."""
-    note, meeting = saved.note, saved.meeting
+    note = saved.note
+    meeting = saved.meeting
     text = f"Added to the notes of {meeting.ref}."
     if saved.is_late:
         text = (
@@ -186,7 +189,8 @@ def note_form(
             _CONFLICT.format(mrkdwn(truncate(stored.text, _MAX_CONFLICT_TEXT)))
         )
     item_menu = agenda_item_menu(meeting, note.agenda_item_id)
-    name, title = CHANGE_FORM if stored else NEW_FORM, f"Note for {meeting.ref}"
+    name = CHANGE_FORM if stored else NEW_FORM
+    title = f"Note for {meeting.ref}"
     return forms.modal(name, state, warning, text, item_menu, title=title)
 
 

@@ -145,7 +145,8 @@ def _meeting(view: NotesPreview) -> Iterator[str]:
 
 
 def _warnings(view: NotesPreview) -> Iterator[str]:
-    draft, meeting = view.draft, view.meeting
+    draft = view.draft
+    meeting = view.meeting
     if draft.stated_meeting not in {None, draft.meeting}:
         is_past = any(m.number == draft.stated_meeting for m in view.meetings)
         suffix = "" if is_past else ", which hasn't taken place"
@@ -208,7 +209,8 @@ def _items(view: NotesPreview, start: int) -> Iterator[Content]:
     kind = None
     for index, item in _page(view, start):
         heading = "" if item.kind is kind else f"*{_HEADINGS[item.kind]}*\n"
-        kind, checkbox = item.kind, option("on", _tick_label(item))
+        kind = item.kind
+        checkbox = option("on", _tick_label(item))
         tick = CheckboxesElement(
             action_id=TICK,
             options=[checkbox],

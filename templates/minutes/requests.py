@@ -23,7 +23,8 @@ def add_button(sig_id: int, meeting: Meeting) -> ButtonElement:
 
 def minutes_request(missing: MissingMinutes) -> Post:
     """Ask the minute-taker for the notes of a past meeting."""
-    meeting, sig = missing.meeting, missing.sig
+    meeting = missing.meeting
+    sig = missing.sig
     day = long_date(meeting.starts_local.date())
     name = f"{bold_title(meeting)} ({day}, {mrkdwn(sig.name)})"
     lead = "There are no minutes yet for" if missing.step else "Do you have notes from"

@@ -17,7 +17,8 @@ from templates.overview.privacy_texts import ASK_THE_CHAIR
 from templates.practices.formatting import sections_of
 from templates.whitepaper import site
 
-SEND, NOTHING = "send", "nothing"
+SEND = "send"
+NOTHING = "nothing"
 RSVP_LABELS = {"yes": "Yes", "maybe": "Maybe", "no": "No"}
 _AVAILABILITY_LABELS = {"yes": "Yes", "if_need_be": "If need be", "no": "No"}
 _CHANGE = "Your answer has been saved. To change it, open the link again."

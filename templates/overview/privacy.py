@@ -25,8 +25,12 @@ from templates.overview import privacy_texts
 from templates.overview.privacy_texts import TextByHeading
 
 MINE = "privacy_mine"
-SHOW, SEND, CHOOSE = "privacy_show", "privacy_send", "privacy_choose"
-PREVIEW, OTHER, ERASE = "privacy_preview", "privacy_other", "privacy_erase"
+SHOW = "privacy_show"
+SEND = "privacy_send"
+CHOOSE = "privacy_choose"
+PREVIEW = "privacy_preview"
+OTHER = "privacy_other"
+ERASE = "privacy_erase"
 _CONFIRM_DELETE = Confirm(
     "Delete permanently?", "This can't be undone.", "Delete", "Cancel", is_danger=True
 )

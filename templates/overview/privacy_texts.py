@@ -37,7 +37,8 @@ _IDENTIFYING_COLUMNS = (
     *("user_id", "display_name", "zone", "role", "title", "cluster", "email"),
     *("meeting", "answer", "text"),
 )
-_MAX_EXAMPLES, _EXAMPLE_LENGTH = 3, 60
+_MAX_EXAMPLES = 3
+_EXAMPLE_LENGTH = 60
 # Display names for the kinds of data. The keys are those of the JSON copy.
 _LABELS = {
     "work for the group": "contributions to the group",

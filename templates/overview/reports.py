@@ -251,7 +251,8 @@ def alternative_text(report: YearReport) -> str:
 
 def files(report: YearReport) -> FileBatch:
     """Return the table, and the chart if it can be rendered."""
-    name, title = f"report-{report.year}", f"{report.group}, {report.year}"
+    name = f"report-{report.year}"
+    title = f"{report.group}, {report.year}"
     table_file = OutgoingFile(
         name=f"{name}.csv",
         title=f"{title}: table",

@@ -79,7 +79,8 @@ def results(page: Results) -> Post:
     exact = [hit for hit in page.hits if hit.is_exact]
     nearest = [hit for hit in page.hits if not (hit.is_exact or hit.is_weak)]
     weak = [hit for hit in page.hits if hit.is_weak]
-    head, show = _heading(page, len(exact)), partial(_hit, zone=page.zone)
+    head = _heading(page, len(exact))
+    show = partial(_hit, zone=page.zone)
     value = partial(_value, page.sig_id, page.text)
     buttons = pagination.paging_buttons(
         (BEFORE, AFTER), page.offset, page.total, value, names=("Previous", "Next")
@@ -138,7 +139,8 @@ def _heading(page: Results, exact_count: int) -> str:
 
 
 def _hit(hit: Hit, zone: str) -> SectionBlock:
-    record, when = hit.record, hit.record.when
+    record = hit.record
+    when = hit.record.when
     day = when.astimezone(ZoneInfo(zone)).date() if isinstance(when, datetime) else when
     facts = " · ".join(filter(None, (long_date(day), record.status)))
     lines = [f"*{record.ref}* {_highlight(hit.title) or '(untitled)'}", facts]
@@ -170,5 +172,6 @@ def _bold(word: str) -> str:
     letters = [at for at, character in enumerate(word) if character.isalnum()]
     if not letters or _MARKUP & set(word):
         return mrkdwn(word)
-    start, end = letters[0], letters[-1] + 1
+    start = letters[0]
+    end = letters[-1] + 1
     return f"{mrkdwn(word[:start])}*{mrkdwn(word[start:end])}*{mrkdwn(word[end:])}"

@@ -215,7 +215,8 @@ def _actions(status: GroupStatus) -> _Part:
 
 
 def _paper(status: GroupStatus) -> _Part:
-    edition, missing = edition_summary(status.edition), describe_gaps(status.missing)
+    edition = edition_summary(status.edition)
+    missing = describe_gaps(status.missing)
     if not missing:
         yield f"*White paper:* {edition}; nothing is missing."
         return
@@ -231,7 +232,8 @@ def _paper(status: GroupStatus) -> _Part:
 
 
 def _clusters(status: GroupStatus) -> _Part:
-    number, sig = len(status.clusters), status.sig
+    number = len(status.clusters)
+    sig = status.sig
     expected = f"{sig.min_clusters} to {sig.max_clusters} expected"
     yield f"*Clusters:* {number} ({expected})."
     if number < sig.min_clusters:

@@ -107,7 +107,8 @@ def outside_hours(moment: datetime, minutes: int, zones: Iterable[str]) -> str:
 
 def turnout(view: PollView) -> str:
     """Return how many clusters have voted."""
-    seats, answered = len(view.tally.seats), len(view.tally.answered)
+    seats = len(view.tally.seats)
+    answered = len(view.tally.answered)
     return f"{answered} of {seats} clusters have voted."
 
 
@@ -254,7 +255,9 @@ def listing(
             "Start a poll", INTENT_ACTIONS[0], sig_id, argument="/meeting poll"
         )
         return Post.of(text, new if may_add else None)
-    page, lines, rows = pagination.ListPage(polls, offset), [], []
+    page = pagination.ListPage(polls, offset)
+    lines = []
+    rows = []
     head = f"*{words.count(page.total, 'poll')}*{page.range_text}"
     for poll in page.entries:
         until = f" until {deadline(poll)}" if poll.is_open else ""
@@ -326,7 +329,8 @@ def _choosable(view: PollView) -> Sequence[SlotCount]:
 
 
 def _buttons(view: PollView) -> Iterator[ButtonElement]:
-    poll, button_value = view.poll, value(view.poll, view.sig_id)
+    poll = view.poll
+    button_value = value(view.poll, view.sig_id)
     if view.may_answer:
         yield from _answer(view)
     if not view.may_lead or poll.is_ended:

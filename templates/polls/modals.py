@@ -98,7 +98,8 @@ def expanded(state: PollModalState, draft: PollDraft) -> View:
     # Slack keeps what an input holds as long as its ids stay the same.
     fresh = f"{forms.VALUE}_{draft.generation}" if draft.generation else forms.VALUE
     for number in range(1, draft.slot_count + 1):
-        day, time = f"day_{number}", f"time_{number}"
+        day = f"day_{number}"
+        time = f"time_{number}"
         blocks += [
             forms.date_picker(
                 day, f"Option {number}: date", value_of(day), action_id=fresh
@@ -116,12 +117,14 @@ def expanded(state: PollModalState, draft: PollDraft) -> View:
 
 def ballot(state: PollModalState, voter: VoterAnswers) -> View:
     """Return the voting modal."""
-    poll, answers = voter.poll, {a.value: a.word for a in PollAnswer}
+    poll = voter.poll
+    answers = {a.value: a.word for a in PollAnswer}
     until = f"You can change your answers until {polls.deadline(poll)}."
     blocks: list[Content] = [] if voter.is_saved else [_ZONE_CHANGED]
     blocks.append(f"{polls.bold_title(poll)}\n{polls.facts(poll)}\n{until}")
     for number, slot in enumerate(poll.slots, start=1):
-        name, label = f"{_SLOT}{slot.id}", f"Option {number}: can your cluster attend?"
+        name = f"{_SLOT}{slot.id}"
+        label = f"Option {number}: can your cluster attend?"
         radios = forms.radios(name, label, answers, voter.answers.get(slot.id))
         blocks += [polls.when(slot), radios]
     blocks.append(forms.note(polls.RULE))
@@ -168,7 +171,8 @@ def _details(draft: PollDraft) -> list[Block]:
     """Return the inputs for everything except the times."""
     value_of = FormReader(draft.values).raw
     lengths = {str(n): duration(n) for n in DURATIONS}
-    title_label, format_label = "Meeting title", "Format"
+    title_label = "Meeting title"
+    format_label = "Format"
     link = "If you already have one. It must start with https://"
     zone_hint = "All times in this form are in this time zone."
     return [

@@ -198,7 +198,8 @@ def _missing_note(practice: Practice) -> str:
 
 def _meta(practice: Practice) -> str:
     content = practice.content
-    stage, day = content.stage and content.stage.word, content.valid_as_of
+    stage = content.stage and content.stage.word
+    day = content.valid_as_of
     # A draft may hold an invalid date, which is shown as it was entered.
     as_of = (
         day and f"correct as of {partial_date(day) if first_day(day) else mrkdwn(day)}"

@@ -171,7 +171,8 @@ def read_only_notice() -> Post:
 
 def delivery_messages(kind: ExportFormat, count: int) -> DeliveryMessages:
     """Return the progress messages for sending an export."""
-    amount, file = formatting.practice_count(count), f"a {kind.word} file"
+    amount = formatting.practice_count(count)
+    file = f"a {kind.word} file"
     return DeliveryMessages(
         started=f"I'll send you {amount} as {file} in a direct message.",
         progress=f"Exporting {amount} to {file}…",
@@ -260,7 +261,8 @@ def read(
         for row in reimport.read(data, (*COLUMNS, *_RENAMED), exported)
     ]
     questions = offline_form.questions(themes)
-    changes, problems = [], []
+    changes = []
+    problems = []
     for row in rows:
         if row.is_stale:
             continue
@@ -318,7 +320,8 @@ def compare(
     changes = []
     for record in records:
         stored = by_number.get(record.number)
-        after, before = cells(record, labels), cells(stored, labels) if stored else {}
+        after = cells(record, labels)
+        before = cells(stored, labels) if stored else {}
         new = {
             column: (before.get(column, ""), after[column])
             for column in FIELDS

@@ -83,14 +83,16 @@ def input_of(name: str, content: PracticeContent) -> InputBlock:
     A rich text input holds more than the 3,000 characters of a plain one
     (https://docs.slack.dev/reference/block-kit/block-elements/rich-text-input-element).
     """
-    spec, is_required = FIELDS[name], name in REQUIRED
+    spec = FIELDS[name]
+    is_required = name in REQUIRED
     if name in FORMATTABLE:
         document = document_of(content, name)
         element = RichTextInputElement(
             action_id=forms.VALUE,
             initial_value=to_slack(document) if document else None,
         )
-        label, hint = spec.label.text, formatting.field_hint(name)
+        label = spec.label.text
+        hint = formatting.field_hint(name)
         return forms.field(name, label, element, hint=hint, required=is_required)
     options = formatting.field_options(name)
     return input_for(
@@ -248,7 +250,8 @@ def inputs_for(
             case "nuts":
                 blocks += [_region(content)]
             case "target_groups":
-                label, chosen = formatting.field(name), content.target_groups
+                label = formatting.field(name)
+                chosen = content.target_groups
                 blocks += forms.multi_select(
                     name, label, formatting.field_options(name), chosen
                 )
@@ -263,7 +266,8 @@ def inputs_for(
 
 
 def _region(content: PracticeContent) -> InputBlock:
-    region, hint = content.nuts_name or content.nuts, "For example, South Denmark."
+    region = content.nuts_name or content.nuts
+    hint = "For example, South Denmark."
     limit = FIELDS["nuts_name"].kind.limit
     return forms.text("nuts", "Region or place", region, limit=limit, hint=hint)
 
@@ -279,7 +283,8 @@ def read(names: Iterable[str], typed: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _read(name: str, values: Mapping[str, Any]) -> Any:
-    value, default = values.get(name), FIELDS[name].default
+    value = values.get(name)
+    default = FIELDS[name].default
     match FIELDS[name].kind:
         case records.EnumField(of=of):
             return of(value) if value else default

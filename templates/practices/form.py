@@ -208,7 +208,8 @@ def initial_step(
 
 def read_state(view: Mapping[str, Any]) -> PracticeModalState:
     """Return the modal's state, including boxes ticked in an earlier step."""
-    meta, state = forms.unpack_metadata(view), PracticeModalState.read(view)
+    meta = forms.unpack_metadata(view)
+    state = PracticeModalState.read(view)
     declared = None
     if "d" in meta:
         ticks = {tick: letter in meta["d"] for letter, tick in _TICKS.items()}
@@ -226,7 +227,8 @@ def read_answers(
     Raises:
         InvalidInputError: An amount of money is invalid.
     """
-    values, callback_id = forms.read_values(view), str(view.get("callback_id"))
+    values = forms.read_values(view)
+    callback_id = str(view.get("callback_id"))
     if callback_id in {IDEA, FIRST_IDEA}:
         return PracticeFormValues(idea=_read_idea(values, names))
     field_names = (

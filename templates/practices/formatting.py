@@ -36,7 +36,8 @@ _OPTIONS: Mapping[str, Mapping[Any, str]] = {
     "trl": labels.TRL,
     "visibility": {option: option.word for option in reversed(Visibility)},
 }
-_LINKS_LIMIT, _DATE_LIMIT = 2600, 40
+_LINKS_LIMIT = 2600
+_DATE_LIMIT = 40
 
 
 class PracticeSection(NamedTuple):
@@ -79,7 +80,8 @@ def max_length(name: str) -> int:
 
 def field_hint(name: str) -> str:
     """Return a text field's hint, including its length limit."""
-    hint, limit = FIELDS[name].label.hint, max_length(name)
+    hint = FIELDS[name].label.hint
+    limit = max_length(name)
     if name not in RECOMMENDED_LENGTHS:
         return f"{hint} Up to {limit} characters."
     return (
@@ -156,7 +158,8 @@ def _funding_text(funding: Funding) -> str:
 
 
 def _section(content: PracticeContent, name: str) -> PracticeSection:
-    label, level = heading(name), LEVELS.get(name)
+    label = heading(name)
+    level = LEVELS.get(name)
     if level and getattr(content, level):
         label += f" ({value(content, level, {})})"
     markdown = getattr(content, name) if name in content.formatted else None

@@ -26,7 +26,8 @@ def shrink_image(data: bytes) -> bytes:
     from PIL import Image, ImageOps  # noqa: PLC0415 - only now: the start stays quick
 
     require_size(len(data))
-    max_size, output = (_MAX_SIDE, _MAX_SIDE), BytesIO()
+    max_size = (_MAX_SIDE, _MAX_SIDE)
+    output = BytesIO()
     try:
         with Image.open(BytesIO(data), formats=_FORMATS) as image:
             image.draft(None, max_size)

@@ -9,8 +9,10 @@ from templates.common.messages import Confirm, Post, button, paragraph, section
 from templates.common.text import mrkdwn
 from templates.practices.image_files import EXTENSIONS
 
-FORM, REMOVE = "picture", "picture_remove"
-FILE, ALT = "file", "alt"
+FORM = "picture"
+REMOVE = "picture_remove"
+FILE = "file"
+ALT = "alt"
 _RIGHTS = "You must have the right to publish it, and no patient may be identifiable."
 _CONFIRM_REMOVE = Confirm(
     "Remove this image?",

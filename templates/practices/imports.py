@@ -32,7 +32,8 @@ IMPORT = "practice_import"
 CONFIRM_IMPORT = "practice_import_take"
 READ_AS = "practice_import_read_as_"
 SEND_FORM = "practice_form_send"
-FILE, PASTED = "file", "pasted"
+FILE = "file"
+PASTED = "pasted"
 _EXTENSIONS = ("md", "markdown", "csv", "tsv", "txt", "xlsx", "docx", "pdf", "pptx")
 _MAX_PROBLEMS = 15
 _TITLE_LIMIT = 150
@@ -44,7 +45,8 @@ _INTRODUCTION = (
 )
 GROUP_FORM = "practice_which_group"
 GROUP = "group"
-SAVE_AS, SAVING = "Save as practice", "Saving the message as a draft…"
+SAVE_AS = "Save as practice"
+SAVING = "Saving the message as a draft…"
 
 SENDING = DeliveryMessages(
     started="I'll send you the blank form in a direct message.",
@@ -252,7 +254,8 @@ def group_modal(
 
 def read_group_choice(view: Mapping[str, Any]) -> GroupChoice:
     """Return the chosen group and the message from the submitted modal."""
-    meta, values = forms.unpack_metadata(view), forms.read_values(view)
+    meta = forms.unpack_metadata(view)
+    values = forms.read_values(view)
     return GroupChoice(
         sig_id=int(values.get(GROUP) or 0),
         document=from_slack(values.get("description") or {}),

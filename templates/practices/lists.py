@@ -151,7 +151,8 @@ def read_initial_content(value: str) -> PracticeContent:
     A text too long for a title also goes into the description in full.
     """
     text = str(read_value(value).get("q", ""))
-    title, limit = normalise_line(text), LIMITS["title"]
+    title = normalise_line(text)
+    limit = LIMITS["title"]
     if len(title) <= limit:
         return PracticeContent(title=title)
     start = title[: limit + 1].rpartition(" ")[0] or title

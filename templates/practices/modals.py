@@ -201,7 +201,8 @@ def supersede_form(practice: Practice, *, newer: str = "") -> View:
         hint="Enter the number of an accepted practice, for example P-12.",
         required=True,
     )
-    meta, title = {"g": practice.sig_id, "i": practice.id}, f"Replace {practice.ref}"
+    meta = {"g": practice.sig_id, "i": practice.id}
+    title = f"Replace {practice.ref}"
     return forms.modal(
         SUPERSEDE_FORM, meta, note, text_input, title=title, submit="Replace"
     )

@@ -262,7 +262,8 @@ def withdrawn(practice: Practice) -> Post:
 
 
 def _attribution_note(practice: Practice) -> str:
-    content, organisation = practice.content, mrkdwn(practice.content.organisation)
+    content = practice.content
+    organisation = mrkdwn(practice.content.organisation)
     if content.visibility is Visibility.SIG_ONLY:
         return "It won't be published. Only members of this group can read it."
     if content.attribution is Attribution.ANONYMOUS:

@@ -119,7 +119,8 @@ def files(
 
 def _question(name: str, themes: Mapping[str, str]) -> FormQuestion:
     field = FIELDS[name]
-    kind, hint = field.kind, field.label.hint or ""
+    kind = field.kind
+    hint = field.label.hint or ""
     label = field.label.asks or field.label.text
     question = FormQuestion(name=name, label=label, is_required=name in REQUIRED)
     if isinstance(kind, TextList):
@@ -150,7 +151,8 @@ def _question(name: str, themes: Mapping[str, str]) -> FormQuestion:
 
 
 def _funding_question(field: FieldSpec) -> FormQuestion:
-    name, kind = f"funding_{field.attribute}", field.kind
+    name = f"funding_{field.attribute}"
+    kind = field.kind
     hint = _HINTS.get(name, field.label.hint or "")
     question = FormQuestion(
         name=name, label=field.label.text, kind=AnswerKind.AMOUNT, help=hint

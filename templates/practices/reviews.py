@@ -249,16 +249,20 @@ class ReviewFormValues:
         return replace(opinion, **self.values, remarks=remarks)
 
 
-def step_1(practice: Practice, review: Review, *, is_changed: bool = False) -> View:
-    """Return the first step: the questions and the verdict."""
-    opinion = review.opinion
+def _reading_buttons(practice: Practice) -> list[ButtonElement]:
     elements = [button("Read practice", buttons.READ, practice)]
     if practice.revision > 1:
         elements.append(buttons.compare(practice))
+    return elements
+
+
+def step_1(practice: Practice, review: Review, *, is_changed: bool = False) -> View:
+    """Return the first step: the questions and the verdict."""
+    opinion = review.opinion
     blocks = (
         _CHANGED if is_changed else "",
         f"{formatting.title_line(practice)}\n{_NOTE}",
-        row(*elements, block_id="review_actions"),
+        row(*_reading_buttons(practice), block_id="review_actions"),
         (
             forms.menu(
                 criterion.value,
@@ -307,7 +311,8 @@ def step_1(practice: Practice, review: Review, *, is_changed: bool = False) -> V
             ),
         ),
     )
-    meta, title = {"g": review.sig_id, "r": review.id}, f"Review {practice.ref}"
+    meta = {"g": review.sig_id, "r": review.id}
+    title = f"Review {practice.ref}"
     return forms.modal(STEP_1, meta, blocks, title=title, submit="Continue")
 
 
@@ -327,7 +332,8 @@ def step_2(practice: Practice, review: Review) -> View:
         for name in COMMENTABLE_FIELDS
         if name in remarks
     ]
-    meta, title = {"g": review.sig_id, "r": review.id}, f"Review {practice.ref}"
+    meta = {"g": review.sig_id, "r": review.id}
+    title = f"Review {practice.ref}"
     return forms.modal(
         STEP_2, meta, note, inputs, title=title, submit="Request changes"
     )
@@ -356,7 +362,8 @@ def read_answers(view: Mapping[str, Any]) -> ReviewFormValues:
     if view.get("callback_id") == STEP_2:
         remarks = {name: str(value or "") for name, value in values.items()}
         return ReviewFormValues(values={"remarks": remarks})
-    verdict, label = values.get("verdict"), values.get("label")
+    verdict = values.get("verdict")
+    label = values.get("label")
     return ReviewFormValues(
         values={
             "answers": {

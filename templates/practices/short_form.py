@@ -143,9 +143,11 @@ def permission_text(practice: Practice, licence: str) -> str:
 def permission_button(practice: Practice) -> ButtonElement:
     """Return the consent button, or one that opens the form if answers are missing."""
     if is_ready_to_print(practice.content):
-        text, action_id = "Allow publication", buttons.CONFIRM
+        text = "Allow publication"
+        action_id = buttons.CONFIRM
     else:
-        text, action_id = "Add missing details", buttons.COMPLETE
+        text = "Add missing details"
+        action_id = buttons.COMPLETE
     return buttons.button(text, action_id, practice, style="primary")
 
 

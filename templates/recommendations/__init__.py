@@ -94,7 +94,8 @@ def recommendation_list(
 
 def card(view: RecommendationView) -> Post:
     """Show a recommendation with its evidence and the reader's available actions."""
-    record, head = view.record, heading(view.record)
+    record = view.record
+    head = heading(view.record)
     return Post.of(
         "\n".join([head, *_detail_lines(view)]),
         _OUTDATED_REPLIES if _is_unconsulted(record) else "",
@@ -131,7 +132,8 @@ def round_closed(view: RecommendationView) -> Post:
 
 def round_adopted(view: RecommendationView) -> Post:
     """Announce that a recommendation was adopted without objections."""
-    record, tally = view.record, view.tally
+    record = view.record
+    tally = view.tally
     decision = record.recommendation.decision
     by = f" (decision D-{decision})" if decision else ""
     return paragraph(
@@ -228,7 +230,8 @@ def decision_announcement(view: RecommendationView) -> Post:
 
 def reply_confirmation(result: RecommendationResult) -> Post:
     """Confirm a cluster's reply, or ask again if the recommendation has changed."""
-    current, own = result.view, result.view.own_stance
+    current = result.view
+    own = result.view.own_stance
     if not result.is_saved:
         text = (
             f":warning: {describe_changes(result, since='you were asked')} {_NOT_SAVED}"
@@ -317,7 +320,8 @@ def _line(view: RecommendationView) -> str:
 
 
 def _detail_lines(view: RecommendationView) -> Iterator[str]:
-    record, value = view.record, view.record.recommendation
+    record = view.record
+    value = view.record.recommendation
     yield from summary_lines(record)
     if value.horizon:
         horizon = recommendation_labels.HORIZONS.get(value.horizon, value.horizon)
@@ -387,7 +391,8 @@ def _reply_buttons(record: RecommendationRecord) -> list[Block]:
 
 
 def _action_buttons(view: RecommendationView) -> Iterator[ButtonElement]:
-    record, value = view.record, _value(view.record)
+    record = view.record
+    value = _value(view.record)
     if view.may_edit:
         yield button("Edit", EDIT, value)
     if view.may_object_late:

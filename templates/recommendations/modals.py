@@ -36,7 +36,8 @@ from templates.common.options import NO_LABELS
 from templates.common.text import mrkdwn, truncate
 from templates.recommendations import labels
 
-MAX_LINE, MAX_TEXT = 150, 1200
+MAX_LINE = 150
+MAX_TEXT = 1200
 _STATUS = {
     RecommendationStatus.PROPOSED: ":bulb: proposed",
     RecommendationStatus.DISCUSSED: ":speech_balloon: discussed",
@@ -195,7 +196,9 @@ def step_modal(
     if outdated is not None:
         blocks.insert(0, _OUTDATED.format(describe_changes(outdated)))
     if name == ROUND:
-        title, submit, day = "Consult clusters", "Send", form.raw("closes_on")
+        title = "Consult clusters"
+        submit = "Send"
+        day = form.raw("closes_on")
         blocks.append(_ROUND_EXPLANATION.format(record.ref))
         blocks.append(
             forms.date_picker("closes_on", "Closing date", day, required=True)
@@ -211,7 +214,8 @@ def step_modal(
         submit = title
         blocks.append(_reason(reason_label, form))
         if STATUS_BY_MODAL[name] in NEEDS_OTHER:
-            label, other = "Replaced by", form.raw("other")
+            label = "Replaced by"
+            other = form.raw("other")
             blocks.append(
                 forms.text("other", label, other, limit=20, hint="R-4", required=True)
             )

@@ -149,7 +149,8 @@ def posted(agenda: Agenda) -> Post:
         noun = "more item" if agenda.accepted else "item"
         total = count(len(agenda.proposed), f"{noun} has", f"{noun}s have")
         lines.append(f"{total} been proposed but not yet accepted.")
-    head, note = _head(agenda), None
+    head = _head(agenda)
+    note = None
     if practice := agenda.suggestion:
         name = f"*{practice.ref}* {_short(practice.content.title)}"
         note = forms.note(f":bulb: {name} hasn't been presented yet. Any volunteers?")
@@ -161,7 +162,8 @@ def posted(agenda: Agenda) -> Post:
 
 def proposals(agenda: Agenda) -> Post:
     """Notify the chair or secretariat of proposed agenda items."""
-    meeting, waiting = agenda.meeting, agenda.proposed
+    meeting = agenda.meeting
+    waiting = agenda.proposed
     subject = (
         "An agenda item has been"
         if len(waiting) == 1
@@ -175,7 +177,8 @@ def proposals(agenda: Agenda) -> Post:
 
 def _head(agenda: Agenda) -> str:
     """Return the heading: the meeting, its time and whether the items fit."""
-    meeting, timing = agenda.meeting, agenda.timing
+    meeting = agenda.meeting
+    timing = agenda.timing
     time_line = f"*{timing.planned} of {timing.available} minutes allocated.*"
     if timing.overrun:
         more = count(timing.overrun, "minute")
@@ -271,7 +274,8 @@ def new_item_modal(
             *map(mrkdwn, split_for_sections(text)),
         ]
     item = replace(options.item, title=text[:TITLE_LIMIT] or options.item.title)
-    inputs, title = _inputs(options, item), "Propose an item"
+    inputs = _inputs(options, item)
+    title = "Propose an item"
     view = forms.modal(NEW_FORM, state, intro, inputs, title=title, submit="Propose")
     return ExpandableModal(view, AgendaItem)
 
@@ -282,7 +286,8 @@ def edit_item_modal(
     unsaved: AgendaItem | None = None,
 ) -> View:
     """Return the edit modal. ``unsaved`` is the user's input after a conflict."""
-    stored, item = options.item, unsaved or options.item
+    stored = options.item
+    item = unsaved or options.item
     current = (
         truncate(mrkdwn(stored.title), _LINE),
         stored.minutes,
@@ -317,7 +322,8 @@ def _status_inputs(
     options: AgendaItemOptions, selected: AgendaState
 ) -> Iterator[Block]:
     """Yield the inputs for an item's status and position."""
-    stored, items = options.item, rules.accepted_items(options.meeting)
+    stored = options.item
+    items = rules.accepted_items(options.meeting)
     states = {
         option.value: STATE_LABELS[option].capitalize()
         for option in rules.allowed_states(stored)

@@ -194,8 +194,10 @@ def _reason(values: FormValues, *, required: bool) -> Block:
 
 def _details(values: FormValues) -> list[Block]:
     """Return the inputs for a meeting's time and location."""
-    value_of, (low, high) = FormReader(values).raw, rules.DURATION_RANGE
-    duration_label, format_label = "Duration (minutes)", "Format"
+    value_of = FormReader(values).raw
+    (low, high) = rules.DURATION_RANGE
+    duration_label = "Duration (minutes)"
+    format_label = "Format"
     return [
         forms.text(
             "title", "Title", value_of("title"), limit=rules.TITLE_LIMIT, required=True
@@ -233,7 +235,8 @@ def _details(values: FormValues) -> list[Block]:
 
 def _recurrence_inputs(values: FormValues) -> list[Block]:
     """Return the inputs for a meeting's recurrence."""
-    value_of, countries = FormReader(values).raw, holidays.countries()
+    value_of = FormReader(values).raw
+    countries = holidays.countries()
     repeats = value_of("repeats") or Repeats.ONCE
     months = {str(number): name for number, name in enumerate(MONTHS, start=1)}
     skipped = [m for m in values.get("skip_months") or () if m in months]

@@ -138,7 +138,8 @@ def _occurrence(occurrence: Occurrence, people: Mapping[str, int]) -> str:
 
 
 def _skip_reason(occurrence: Occurrence) -> str:
-    day, month = occurrence.occurs_on, MONTHS[occurrence.occurs_on.month - 1]
+    day = occurrence.occurs_on
+    month = MONTHS[occurrence.occurs_on.month - 1]
     if occurrence.outcome is OccurrenceOutcome.NO_SUCH_DAY:
         return f"{month} {day.year}: no meeting, as that day doesn't occur this month."
     if occurrence.outcome is OccurrenceOutcome.SKIPPED_MONTH:
@@ -149,7 +150,8 @@ def _skip_reason(occurrence: Occurrence) -> str:
 
 def _warnings(occurrence: Occurrence, moment: ZonedTime) -> Iterable[str]:
     """Yield warnings about holidays, weekends and daylight saving changes."""
-    local, holidays = moment.starts_local, meetings.holidays(occurrence.holidays)
+    local = moment.starts_local
+    holidays = meetings.holidays(occurrence.holidays)
     if occurrence.outcome is OccurrenceOutcome.MEETS_LATER:
         day = meetings.day(occurrence.occurs_on)
         yield f"Moved from {day} (public holiday: {holidays})."

@@ -22,7 +22,8 @@ def files(view: SurveyView) -> tuple[OutgoingFile, ...]:
     """Return the chart, if available, and the table; none for a survey of practices."""
     if view.survey.is_for_practices or not view.answers:
         return ()
-    name, title = f"answers-{view.survey.id}", truncate(view.survey.text, _TITLE_LIMIT)
+    name = f"answers-{view.survey.id}"
+    title = truncate(view.survey.text, _TITLE_LIMIT)
     table_file = OutgoingFile(
         name=f"{name}.csv",
         title=f"{title} (table)",
@@ -46,7 +47,8 @@ def table(view: SurveyView) -> bytes:
     """Return the answers as CSV, with formulas escaped."""
     rows = []
     for group in view.answer_groups:
-        number, text = len(group.clusters), group.text or NO_ANSWER_LABEL
+        number = len(group.clusters)
+        text = group.text or NO_ANSWER_LABEL
         names = "; ".join(view.names.get(key, key) for key in group.clusters)
         rows.append([cell(text), number, view.percent(number), cell(names)])
     return to_csv(_COLUMNS, *rows)
@@ -84,7 +86,8 @@ def alt_text(view: SurveyView) -> str:
 def _shares(view: SurveyView) -> Sequence[tuple[str, int]]:
     """Return the cluster count per answer, with long answers grouped together."""
     short = [group for group in view.answer_groups if group.is_short]
-    shown, others = short[:_MAX_BARS], short[_MAX_BARS:]
+    shown = short[:_MAX_BARS]
+    others = short[_MAX_BARS:]
     others += [group for group in view.answer_groups if not group.is_short]
     shares = [(group.text or NO_ANSWER_LABEL, len(group.clusters)) for group in shown]
     rest = sum(len(group.clusters) for group in others)

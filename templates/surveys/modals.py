@@ -104,7 +104,8 @@ def preview(state: SurveyModalState, draft: SurveyDraft) -> View:
 
 def answer(state: SurveyModalState, view: SurveyView) -> View:
     """Return the modal for answering on behalf of a cluster."""
-    own, name_option = view.own, {NAMED: "Show my name next to the answer"}
+    own = view.own
+    name_option = {NAMED: "Show my name next to the answer"}
     blocks = (
         f"*{mrkdwn(view.survey.text)}*",
         forms.text(

@@ -24,8 +24,10 @@ from templates.common.typesetter import GlyphReplacer
 from templates.whitepaper.documents import words
 
 TITLE = "paper_title"
-PREVIEW, FULL_REPORT = 6, 25
-_NAME_LIMIT, _ENDING_LIMIT = 80, 40
+PREVIEW = 6
+FULL_REPORT = 25
+_NAME_LIMIT = 80
+_ENDING_LIMIT = 40
 _MAX_REFS = 10
 _EDIT_PURPOSE = "/sig setup"
 # The message for each problem, and the label of the button that fixes it.
@@ -149,7 +151,8 @@ def command_button(
     label: str, command: str, sig_id: int, *, main: bool = False
 ) -> ButtonElement:
     """Return a button that runs a command for a group."""
-    action, style = home_buttons.INTENT_ACTIONS[0], "primary" if main else None
+    action = home_buttons.INTENT_ACTIONS[0]
+    style = "primary" if main else None
     return home_buttons.button(label, action, sig_id, argument=command, style=style)
 
 

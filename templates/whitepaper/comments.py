@@ -193,7 +193,8 @@ def _text_inputs(text: str, proposal: str) -> list[Block]:
 
 def position_modal(state: RecordModalState, view: PositionView) -> View:
     """Return the modal for a cluster's position, with its members' comments."""
-    saved, comment = view.comment, view.unsaved or view.comment
+    saved = view.comment
+    comment = view.unsaved or view.comment
     head = (
         f"{title_of(view.stored)}\nThis is the joint position of "
         f"{mrkdwn(view.cluster)}. Anyone in your cluster can edit it."

@@ -124,7 +124,8 @@ def _is_wording(conflict: Conflict) -> bool:
 
 def read_resolution(view: Mapping[str, Any]) -> ConflictResolution:
     """Parse the submitted conflict modal."""
-    state, values = RecordModalState.read(view), forms.read_values(view)
+    state = RecordModalState.read(view)
+    values = forms.read_values(view)
     return ConflictResolution(
         conflict_id=state.record_id,
         side=ConflictSide(str(values.get(CHOICE))),
@@ -166,7 +167,8 @@ def _conflict_reason(conflict: Conflict, *, is_in_paper: bool) -> str:
 
 def _difference(current: str, edited: str) -> str:
     """Return the differing lines of the stored text (-) and the file (+)."""
-    old, new = current.split("\n"), edited.split("\n")
+    old = current.split("\n")
+    new = edited.split("\n")
     lines = list[str]()
     for start, end, new_start, new_end in changed_ranges(old, new):
         lines += [f"- {line}" for line in old[start:end] if line.strip()]

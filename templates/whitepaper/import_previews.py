@@ -241,7 +241,8 @@ def _first_change(edit: BodyEdit) -> str:
     old, new = (
         [*map(str.strip, text.split("\n"))] for text in (edit.base, edit.edited)
     )
-    before, after = {*old, ""}, {*new, ""}
+    before = {*old, ""}
+    after = {*new, ""}
     added = [line for line in new if line not in before]
     removed = [line for line in old if line not in after]
     if not added:

@@ -173,7 +173,8 @@ def section_card(
 
 
 def _text_buttons(card: SectionCard) -> Iterator[ButtonElement]:
-    part, value = card.stored.section, card.stored.id
+    part = card.stored.section
+    value = card.stored.id
     if card.may_write and part.is_protected and not (part.is_removed or part.locked):
         yield button("Edit text", WRITE, value, style="primary")
     yield button("Text and history", HISTORY, value)
@@ -183,7 +184,8 @@ def _text_buttons(card: SectionCard) -> Iterator[ButtonElement]:
 def _management_buttons(
     card: SectionCard, position: int | None, *, is_leader: bool
 ) -> Iterator[ButtonElement]:
-    part, value = card.stored.section, card.stored.id
+    part = card.stored.section
+    value = card.stored.id
     if part.is_removed:
         yield from [button("Restore section", RESTORE, value)] if is_leader else ()
         return
@@ -221,7 +223,8 @@ def new_section_modal(
     state: RecordModalState, options: NewSectionOptions, templates: Sequence[str]
 ) -> View:
     """Return the modal for a new section."""
-    blocks, by_hand = list[Block](), SectionMode.HANDWRITTEN
+    blocks = list[Block]()
+    by_hand = SectionMode.HANDWRITTEN
     if standard := {
         section.key: f"{section.title} ({_MODE_LABELS[section.mode]})"
         for section in options.standard
@@ -254,7 +257,8 @@ def new_section_modal(
 
 def settings_modal(state: RecordModalState, settings: SectionSettings) -> View:
     """Return the modal for a section's settings."""
-    part, stored = settings.stored.section, settings.stored
+    part = settings.stored.section
+    stored = settings.stored
     blocks: list[Content] = [
         forms.text("title", "Title", part.title, limit=TITLE_LIMIT, required=True),
         forms.menu("mode", "Content", MODES, part.mode, required=True),

@@ -166,7 +166,8 @@ def too_long(stored_section: StoredSection) -> Post:
 def saved(result: SectionSaveResult) -> Post:
     """Confirm a saved text, with any warnings for its author."""
     part = result.stored.section
-    title, state = mrkdwn(part.title), STATES[part.state]
+    title = mrkdwn(part.title)
+    state = STATES[part.state]
     lines = [f"*{title}* has been saved as revision {part.revision}. Status: {state}."]
     if result.was_agreed:
         lines.append(
@@ -220,7 +221,8 @@ def _body(history: SectionHistory) -> Content:
 
 
 def _action_buttons(history: SectionHistory) -> Iterator[ButtonElement]:
-    part, value = history.stored.section, history.stored.id
+    part = history.stored.section
+    value = history.stored.id
     if history.may_write and part.is_protected and not part.locked:
         yield button("Edit text", WRITE, value)
     if history.unsaved is not None:
@@ -273,7 +275,8 @@ def _diff_elements(
     pieces: Iterable[DiffSegment],
 ) -> Iterator[RichTextElementParts.Text]:
     """Shorten unchanged text, and stop before the message gets too long."""
-    remaining, half = _DIFF_LIMIT, _CONTEXT_LIMIT // 2
+    remaining = _DIFF_LIMIT
+    half = _CONTEXT_LIMIT // 2
     for change, full_text in pieces:
         is_long = change is DiffKind.SAME and len(full_text) > _CONTEXT_LIMIT
         text = f"{full_text[:half]} … {full_text[-half:]}" if is_long else full_text

@@ -280,7 +280,8 @@ def section(text: str, **extra: Any) -> dict[str, Any]:
 def field(label: str, kind: str, *, optional: bool = True, **extra: Any) -> dict:
     """Return an input block whose ids are the name of the element's type."""
     block_id = extra.pop("block_id", kind)
-    hint, live = extra.pop("hint", None), extra.pop("live", False)
+    hint = extra.pop("hint", None)
+    live = extra.pop("live", False)
     block = {
         "type": "input",
         "block_id": block_id,

@@ -61,7 +61,8 @@ def fill_first_step(form):
 
 
 def test_shared_practice_is_accepted_and_printed_in_paper(sign_in):
-    member, chair = sign_in("Cluster manager Estonia"), sign_in("Chair")
+    member = sign_in("Cluster manager Estonia")
+    chair = sign_in("Chair")
 
     send(member, "/practice")
     form = member.get_by_role("dialog")

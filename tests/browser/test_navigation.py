@@ -13,7 +13,8 @@ from browser.helpers import messages, open_form, send
 
 
 def test_two_users_in_two_tabs(visit):
-    chair, estonia = visit("UCHAIR", "CSIG"), visit("UESTONIA", "CSIG")
+    chair = visit("UCHAIR", "CSIG")
+    estonia = visit("UESTONIA", "CSIG")
     send(chair, "Who is there?")
     expect(messages(estonia)).to_contain_text("Who is there?")
 

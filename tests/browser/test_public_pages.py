@@ -18,10 +18,8 @@ OVERFLOWS = "document.documentElement.scrollWidth > innerWidth"
 
 @pytest.fixture(scope="module")
 def folder(tmp_path_factory):
-    root, draft = (
-        tmp_path_factory.mktemp("site"),
-        documents.build_draft(corpus_snapshot(), as_of=AS_OF),
-    )
+    root = tmp_path_factory.mktemp("site")
+    draft = documents.build_draft(corpus_snapshot(), as_of=AS_OF)
     page = link_pages.data(
         PrivacyChoices(name="", consents={Consent.REMINDERS: True}), ["A line"]
     )
@@ -34,7 +32,8 @@ def folder(tmp_path_factory):
 
 @pytest.mark.parametrize("name", ["index.html", "p-1.html", "linked.html"])
 def test_page_is_accessible_and_self_contained(new_tab, folder, name):
-    tab, urls = new_tab(viewport={"width": 360, "height": 740}), []
+    tab = new_tab(viewport={"width": 360, "height": 740})
+    urls = []
     tab.on("request", lambda request: urls.append(request.url))
     tab.goto((folder / name).as_uri())
 

@@ -32,7 +32,8 @@ def postgresql_template(shared_databases, postgresql_server):
 @pytest.fixture
 def deployment(request, fork_server, tmp_path):
     """A deployment on "postgresql" (the default), "sqlite" or "unmigrated"."""
-    backend, fixture = getattr(request, "param", "postgresql"), request.getfixturevalue
+    backend = getattr(request, "param", "postgresql")
+    fixture = request.getfixturevalue
     with ExitStack() as stack:
         if backend == "sqlite":
             path = shutil.copy(fixture("migrated_sqlite"), tmp_path / "convenor.db")

@@ -15,7 +15,9 @@ class ForkedBot:
     """A bot process, with the part of `subprocess.Popen` that the tests use."""
 
     def __init__(self, server, pid):
-        self._server, self.pid, self.returncode = server, pid, None
+        self._server = server
+        self.pid = pid
+        self.returncode = None
 
     def poll(self):
         if self.returncode is None:

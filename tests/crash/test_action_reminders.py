@@ -75,7 +75,8 @@ def schedule_reminders(database, *, due, now):
         sig = sigs.bind(session, sig.id, team_id=TEAM, channel_id=CHANNEL)
     for user in PEOPLE:
         # A snooze that ends today triggers a reminder even at the weekend.
-        owner, today = add_member(database, sig, user, zone=zone), local.date()
+        owner = add_member(database, sig, user, zone=zone)
+        today = local.date()
         add_action(database, sig, owner, today, now=now, snoozed_until=today)
     due_times = {due_at for *_, due_at, _ in outbox_rows(database)}
     assert due_times == {due}

@@ -63,14 +63,16 @@ def kill_at_each_step(deployment, kill, progress, start):
     deployment.slack.wait_for_bot()
     # The job that prepared this one may not have been cleared yet.
     wait_for(lambda: not jobs(deployment))
-    before, kills = progress(), 0
+    before = progress()
+    kills = 0
     start()
     wait_for(lambda: jobs(deployment) or progress() != before)
     while kills < MAX_ATTEMPTS - 1 and jobs(deployment):
         wait_for(lambda: progress() != before or not jobs(deployment))  # noqa: B023
         if jobs(deployment):
             kill()
-            kills, before = kills + 1, progress()
+            kills = kills + 1
+            before = progress()
     wait_for(lambda: not jobs(deployment))
     assert kills
     print(f"{kills} kills")  # noqa: T201
@@ -198,7 +200,8 @@ def test_killed_backup_leaves_no_files_and_is_retried(deployment, fork_server, r
             {"key": f"row:{number}", "received_at": now} for number in range(50_000)
         ]
         insert_all_new(session, InboundRow, rows)
-    folder, seen = deployment.folder / "backups", set()
+    folder = deployment.folder / "backups"
+    seen = set()
     environment = environment_of(deployment.slack, deployment.url, channel=CHANNEL)
     with fork_server.spawner(
         environment, deployment.folder, lease=LEASE_SECONDS

@@ -76,7 +76,8 @@ def test_kills_while_slack_is_slow_and_failing(deployment, kills):
 
 
 def test_shutdown_during_upload_posts_file_once(deployment):
-    bot, slack = deployment.start(), deployment.slack
+    bot = deployment.start()
+    slack = deployment.slack
     slack.faults.latency(4, method="files.completeUploadExternal")
     chair = members.find(
         deployment.database, members.Origin(team_id=TEAM, user_id="UCHAIR")

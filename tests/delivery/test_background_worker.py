@@ -101,7 +101,8 @@ def test_groups_are_processed_in_batches(sqlite_database, clock):
                 session, Sig(name="Group", team_id=TEAM, channel_id=f"C{number}")
             )
             meetings.add(session, sig.id, make_meeting())
-    jobs, planned = PeriodicJobs(sqlite_database, clock), []
+    jobs = PeriodicJobs(sqlite_database, clock)
+    planned = []
 
     for _ in range(2):
         clock.advance(minutes=1)

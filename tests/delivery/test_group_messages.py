@@ -43,7 +43,8 @@ def accepted(database, clock, worker):
             values=make_offer_input(kind=kind, text="Test <beds> & @channel"),
         )
     (match,) = matching.list_matches(database, clock, caller=seeker)
-    need_id, offer_id = match.pair.need.id, match.pair.offer.id
+    need_id = match.pair.need.id
+    offer_id = match.pair.offer.id
     matching.propose(
         database, clock, caller=provider, need_id=need_id, offer_id=offer_id
     )

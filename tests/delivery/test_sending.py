@@ -267,7 +267,8 @@ def test_refresh_waits_for_uncertain_original(slack, database, worker, practice,
 def test_refresh_is_cancelled_only_if_original_is_deleted(
     slack, worker, practice, error, expected
 ):
-    database, clock = worker.db, worker.clock
+    database = worker.db
+    clock = worker.clock
     key = f"practice:{practice.id}:submitted:channel"
     enqueue(database, practice, key, recipient=CHANNEL)
     worker.deliver_due()

@@ -234,7 +234,8 @@ def test_all_leaders_are_notified(slack, database, worker, practice):
 
 @pytest.mark.slow
 def test_no_documented_error_loses_or_duplicates_message(slack, sqlite_database, clock):
-    database, worker = sqlite_database, make_worker(slack, sqlite_database, clock)
+    database = sqlite_database
+    worker = make_worker(slack, sqlite_database, clock)
     practice = add_submitted_practice(database, channel=CHANNEL, chair="UCHAIR")
     channel_errors = {"is_archived", "not_in_channel"}
     errors = [code for code in errors_of(POST) if code not in channel_errors]

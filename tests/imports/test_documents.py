@@ -50,7 +50,8 @@ def test_word_keeps_headings_lists_and_tables():
     document.add_paragraph("Fewer calls", "List Bullet")
     document.add_paragraph("At night", "List Bullet 2")
     label, value = document.add_table(1, 2).rows[0].cells
-    label.text, value.text = "Partners", "Homes"
+    label.text = "Partners"
+    value.text = "Homes"
     value.add_paragraph("Hospital")
     document.sections[0].header.paragraphs[0].text = "Letterhead"
 

@@ -124,7 +124,8 @@ def test_file_is_posted_in_announcement_thread(slack, group, worker, database):
 
 
 def test_move_and_cancel_files_update_client(slack, group, worker, clock):
-    client, member = CalendarClient(), slack.person("UMEMBER")
+    client = CalendarClient()
+    member = slack.person("UMEMBER")
     meeting = group.schedule()
     other = group.schedule(in_days(20))
     worker.deliver_due()

@@ -25,7 +25,8 @@ class PageResponse:
     """The status, headers and body of a response."""
 
     def __init__(self, response: http.client.HTTPResponse) -> None:
-        self.status, self.headers = response.status, response.headers
+        self.status = response.status
+        self.headers = response.headers
         self.body = response.read()
 
     @property

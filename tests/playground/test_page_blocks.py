@@ -256,7 +256,8 @@ def test_invalid_datetime_is_refused():
 
 
 def test_suggestion_button_selects_its_option():
-    current, other = option("One"), option("Two")
+    current = option("One")
+    other = option("Two")
     for kind, value in (
         ("external_select", other),
         ("multi_external_select", [current, other]),
@@ -278,7 +279,9 @@ def test_suggestion_button_selects_its_option():
 
 def test_add_and_drop_apply_to_current_selection():
     """The second of two quick clicks comes from a page that has not seen the first."""
-    kind, first, second = "multi_external_select", option("One"), option("Two")
+    kind = "multi_external_select"
+    first = option("One")
+    second = option("Two")
     block = input_block(kind)
     surface = Surface(
         prefix="", ctx=RenderContext(), values=state(kind, [first, second])

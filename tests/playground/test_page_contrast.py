@@ -11,7 +11,8 @@ CSS = (Path(page.__file__).parent / "static" / "page.css").read_text("utf-8")
 LIGHT, DARK = re.findall(r":root \{(.*?)\n\s*\}", CSS, re.DOTALL)[:2]
 # Text needs a contrast of 4.5:1 and meaningful lines 3:1 (WCAG 2.2, success criteria
 # 1.4.3 and 1.4.11).
-TEXT, LINE = 4.5, 3
+TEXT = 4.5
+LINE = 3
 PAIRS = [
     ("ink", "paper", TEXT),
     ("ink", "soft", TEXT),

@@ -14,7 +14,9 @@ from bot.playground.server import Playground
 
 @given(st.lists(st.integers(), max_size=30), st.integers(1, 10))
 def test_pages_concatenate_to_full_list(items, limit):
-    collected, cursor, pages = [], "", 0
+    collected = []
+    cursor = ""
+    pages = 0
     while cursor or not pages:
         batch, cursor = page(items, Args({"limit": limit, "cursor": cursor}))
         collected += batch

@@ -206,7 +206,8 @@ def test_internal_links_resolve(path):
 
 
 def test_every_page_is_reachable_from_readme():
-    reached, pending = set(), [ROOT / "README.md"]
+    reached = set()
+    pending = [ROOT / "README.md"]
     while pending:
         path = pending.pop()
         if path in reached or path.suffix != ".md":

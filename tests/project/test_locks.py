@@ -11,7 +11,8 @@ from packaging.utils import canonicalize_name
 
 from support.paths import ROOT
 
-RUNTIME, TOOLS = ROOT / "requirements.lock", ROOT / "requirements-dev.lock"
+RUNTIME = ROOT / "requirements.lock"
+TOOLS = ROOT / "requirements-dev.lock"
 SEMANTIC = ROOT / "requirements-semantic.lock"
 OPTIONAL = ("dev", "semantic")
 
@@ -38,7 +39,8 @@ def requirements(optional):
 
 def problems(roots, pinned):
     """Resolve the requirements as an installer would, and list what is not locked."""
-    errors, seen = [], set()
+    errors = []
+    seen = set()
     pending = [(root, "pyproject.toml", frozenset({""})) for root in roots]
     while pending:
         requirement, required_by, extras = pending.pop()

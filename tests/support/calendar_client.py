@@ -9,7 +9,10 @@ import recurring_ical_events
 # The properties allowed for each method (RFC 5546, 3.2.1, 3.2.2 and 3.2.5). Those that
 # may occur any number of times, or that the RFC's tables do not mention, are omitted.
 _MANY = 99
-_ONCE, _MAYBE, _NEVER, _SOME = (1, 1), (0, 1), (0, 0), (1, _MANY)
+_ONCE = (1, 1)
+_MAYBE = (0, 1)
+_NEVER = (0, 0)
+_SOME = (1, _MANY)
 _ALL = {
     **dict.fromkeys(("DTSTAMP", "ORGANIZER", "UID"), _ONCE),
     **dict.fromkeys(("CLASS", "CREATED", "DESCRIPTION", "DTEND", "DURATION"), _MAYBE),

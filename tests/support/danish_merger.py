@@ -23,7 +23,9 @@ from templates.whitepaper.documents import build_draft
 from support import database_cache
 from support.exchange_files import export_json, import_json, load_corpus
 
-TEAM, CHANNEL, CHAIR = "T0PLAYGROUND", "CSIG", "UCHAIR"
+TEAM = "T0PLAYGROUND"
+CHANNEL = "CSIG"
+CHAIR = "UCHAIR"
 NOW = datetime(2026, 11, 21, 12, tzinfo=UTC)
 AS_OF = date(2021, 11, 15)
 SUCCESSOR = "Danish Life Science Cluster"
@@ -80,7 +82,8 @@ def export_data():
 def _assign_actions(actions):
     """Add two open actions, each owned by one cluster and supported by another."""
     owned = [a for a in actions if a["owner"] == "welfare-tech"]
-    first, second = owned[0], owned[-1]
+    first = owned[0]
+    second = owned[-1]
     assert first["status"] == "done", "what is done stays where it is"
     second |= {"owner": "mtic", "co_owners": ["biopeople", "cl-fr"]}
     other = actions[-1]

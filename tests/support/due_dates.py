@@ -7,8 +7,11 @@ impossible date; "none" for text that is not a date.
 
 from datetime import date
 
-BRUSSELS, NEW_YORK = "Europe/Brussels", "America/New_York"
-APIA, TALLINN, LONDON = "Pacific/Apia", "Europe/Tallinn", "Europe/London"
+BRUSSELS = "Europe/Brussels"
+NEW_YORK = "America/New_York"
+APIA = "Pacific/Apia"
+TALLINN = "Europe/Tallinn"
+LONDON = "Europe/London"
 MEETING = date(2027, 3, 2)
 WEDNESDAY = "2027-02-10T12:00"
 

@@ -140,7 +140,8 @@ def _action_reminder(kind: MessageKind) -> MessageFactory:
     """Return a factory for a reminder of the member's action that is due today."""
 
     def build(scene: Scene) -> OutboxMessage:
-        sig, source = scene.sig, "reminded"
+        sig = scene.sig
+        source = "reminded"
         with scene.database.begin() as session:
             person_id = scene.callers["member"].person.id
             new = ActionItem(

@@ -21,7 +21,8 @@ from support.paths import ROOT
 from support.processes import environment_of, free_port, http_get, run_process, wait_for
 
 CHANNEL = "CSIG"
-WRITERS, READERS = ("UCHAIR", "UWRITER"), [f"UREADER{number}" for number in range(10)]
+WRITERS = ("UCHAIR", "UWRITER")
+READERS = [f"UREADER{number}" for number in range(10)]
 TEMPORARY_ERRORS = ("internal_error", "service_unavailable", "request_timeout")
 
 
@@ -29,9 +30,14 @@ class Deployment:
     """A local Slack and a database; ``accepted`` lists the confirmed titles."""
 
     def __init__(self, slack, url, folder, stack, fork_server):
-        self.slack, self.url, self.folder, self.stack = slack, url, folder, stack
+        self.slack = slack
+        self.url = url
+        self.folder = folder
+        self.stack = stack
         self.database = stack.enter_context(closing(open_database(url)))
-        self.accepted, self.refusals, self._numbers = [], [], itertools.count()
+        self.accepted = []
+        self.refusals = []
+        self._numbers = itertools.count()
         self._fork_server = fork_server
 
     def start(self, checkout=None):

@@ -48,7 +48,8 @@ def add_workload(
     session, caller, *, actions=0, practices=0, polls=0, rounds=0, first=1
 ):
     """Give a member that many actions, practices, reviews, polls and rounds."""
-    sig_id, person_id = caller.sig.id, caller.person.id
+    sig_id = caller.sig.id
+    person_id = caller.person.id
     session.add_all(
         ActionItemRow(
             sig_id=sig_id,

@@ -114,7 +114,8 @@ class InteractionHarness:
 
     def forge_press(self, person, action_id: str, pressed: ButtonPress) -> None:
         """Press a button that was shown to someone else."""
-        site, workspace = self.slack.site, self.slack.workspace
+        site = self.slack.site
+        workspace = self.slack.workspace
         action = {"type": "button", "action_id": action_id, "value": pressed.value}
         # The block id of a checkbox or text field identifies its subject.
         is_input = action_id in {"notes_tick", "search_field"}
@@ -136,7 +137,8 @@ class InteractionHarness:
 
     def forge_query(self, person, action_id: str, view: Json) -> Json:
         """Request the options of a menu that the user was never shown."""
-        modal, ids = self._forge_modal(person, view), ("forged", action_id)
+        modal = self._forge_modal(person, view)
+        ids = ("forged", action_id)
         payload = payloads.suggestion(
             self.slack.site, person.user, modal, ids=ids, value="e"
         )
@@ -158,7 +160,8 @@ class InteractionHarness:
     def forge_command(self, person, command: str, text: str) -> None:
         """Send a command; Slack offers none to users from other workspaces."""
         channel = self.slack.workspace.channels[CHANNEL]
-        site, user = self.slack.site, person.user
+        site = self.slack.site
+        user = person.user
         payload = payloads.command(site, user, channel, name=command, text=text)
         delivery = self.slack.courier.interact(COMMAND, payload)
         assert delivery.acked, (command, text, delivery.failure)

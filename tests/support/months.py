@@ -16,7 +16,9 @@ class Months:
     """The empty workspace, with a clock that runs day by day."""
 
     def __init__(self, stage, clock):
-        self.stage, self.slack, self.clock = stage, stage.slack, clock
+        self.stage = stage
+        self.slack = stage.slack
+        self.clock = clock
         self.people = [stage.person(c.user_id) for c in first_day.PEOPLE[:5]]
         self.chair, self.bruno, self.clara, self.david, self.eva = self.people
 

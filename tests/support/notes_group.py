@@ -40,8 +40,11 @@ class NotesGroup:
     """A chair, three clusters with one person each, and a running bot."""
 
     def __init__(self, slack, convenor, clock):
-        self.slack, self.convenor, self.clock = slack, convenor, clock
-        self.db, self.chair = convenor.deps.db, slack.person("UCHAIR")
+        self.slack = slack
+        self.convenor = convenor
+        self.clock = clock
+        self.db = convenor.deps.db
+        self.chair = slack.person("UCHAIR")
         for (user, name), country in zip(
             NAMES.items(), ("EE", "PT", "LT"), strict=True
         ):

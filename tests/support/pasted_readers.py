@@ -107,7 +107,9 @@ def _words(child):
 def word_sections(content):
     """Return what Word shows in each section."""
     document = docx.Document(BytesIO(content))
-    starts, counts, sections = _starts(document), Counter(), []
+    starts = _starts(document)
+    counts = Counter()
+    sections = []
     for child in document.element.body:
         if child.tag == qn("w:tbl") and sections:
             sections[-1] += [

@@ -94,4 +94,6 @@ def reload(group, caller):
     return group.find(caller.person.user_id, caller.person.team_id)
 
 
-CHAIR, MEMBER, EXTERNAL = Role.CHAIR, Role.MEMBER, Role.EXTERNAL
+CHAIR = Role.CHAIR
+MEMBER = Role.MEMBER
+EXTERNAL = Role.EXTERNAL

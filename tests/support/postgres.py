@@ -161,7 +161,9 @@ def pgbouncer(database_url: str) -> Iterator[str]:
 
 class _Server:
     def __init__(self, binaries: Path, data: Path, socket: Path) -> None:
-        self.binaries, self.data, self.socket = binaries, data, socket
+        self.binaries = binaries
+        self.data = data
+        self.socket = socket
         self._user = _unprivileged_user()
         for folder in (data, socket):
             if self._user:

@@ -117,7 +117,8 @@ def run_between(database, since, until, *, step=timedelta(hours=12)):
 
     Starting at noon, it checks at noon and at midnight.
     """
-    sent, now = [], since
+    sent = []
+    now = since
     while now <= until:
         action_jobs.plan_all(database, lambda now=now: now)
         sent += [(f"{now:%F %R}", *delivery) for delivery in deliver(database, now)]

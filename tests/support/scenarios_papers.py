@@ -29,10 +29,8 @@ def request_proof(slack, chair):
 
 def draft(slack, person, channel=CHANNEL):
     """Draft the paper and return the new text files by suffix, without the images."""
-    before, announcements = (
-        len(files(person, channel)),
-        len(messages_with(person, channel, "*Edition")),
-    )
+    before = len(files(person, channel))
+    announcements = len(messages_with(person, channel, "*Edition"))
     assert person.command("/whitepaper", "draft", channel=channel).ok
     slack.wait_until(
         lambda: len(messages_with(person, channel, "*Edition")) > announcements

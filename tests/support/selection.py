@@ -53,7 +53,8 @@ def pytest_configure(config):
 
 
 def pytest_collection_modifyitems(config, items):
-    selected, deselected = [], []
+    selected = []
+    deselected = []
     for item in items:
         kind = _slow_kind(item)
         if kind:

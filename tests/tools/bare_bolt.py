@@ -32,10 +32,8 @@ def main() -> None:
     """Run the app, also importing the named libraries."""
     for name in sys.argv[1:]:
         importlib.import_module(name)
-    lock, database = (
-        threading.Lock(),
-        sqlite3.connect("bare.db", check_same_thread=False),
-    )
+    lock = threading.Lock()
+    database = sqlite3.connect("bare.db", check_same_thread=False)
     database.execute("PRAGMA journal_mode = WAL")
     database.execute("PRAGMA synchronous = FULL")
     database.execute("CREATE TABLE IF NOT EXISTS form (typed)")

@@ -67,7 +67,8 @@ GUEST_SEARCH = "search: health, by an external member"
 DUPLICATES = "practices that a new one looks like"
 SLOW_ROUNDS = 20
 
-CHANNEL, CHAIR = "CSIG", "UCHAIR"
+CHANNEL = "CSIG"
+CHAIR = "UCHAIR"
 
 
 def main() -> None:

@@ -68,7 +68,8 @@ def bench_formats(folder, _rounds):
 
 def bench_scaling(_folder, _rounds):
     """Draft Markdown and HTML of 100 and of 10,000 practices."""
-    (time, memory), (more_time, more_memory) = _cost(100, 5), _cost(10_000, 1)
+    (time, memory) = _cost(100, 5)
+    (more_time, more_memory) = _cost(10_000, 1)
     print_header("draft of 10,000 practices, for each", "of 100")
     print_row("ms", time, more_time, 1)
     print_row("kB at the peak", memory, more_memory, 1)

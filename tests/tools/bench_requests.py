@@ -20,7 +20,8 @@ from tools.timing import median, percentile, print_header, print_row
 
 CHANNEL = "CSIG"
 PEOPLE = [f"U{number:03}" for number in range(50)]
-BARE, CONVENOR = [str(ROOT / "tests/tools/bare_bolt.py")], ["-m", "bot", "run"]
+BARE = [str(ROOT / "tests/tools/bare_bolt.py")]
+CONVENOR = ["-m", "bot", "run"]
 # The libraries that a running bot has loaded.
 LIBRARIES = (
     *("slack_bolt", "sqlmodel", "alembic.command", "apscheduler.schedulers.background"),
@@ -120,7 +121,8 @@ def rare_words():
 
 
 def command_times(slack, rounds):
-    person, times = slack.person(PEOPLE[0]), []
+    person = slack.person(PEOPLE[0])
+    times = []
     for _ in range(rounds):
         times.append(open_form(slack, person))
         person.close_view()
@@ -166,17 +168,20 @@ def bench_file_parsing(folder, rounds):
             open_form(slack, person, "mine")
             submit_welcome(person)
         times = [time_command(slack, user) for _ in range(rounds + 5)][5:]
-        idle, before = percentile(times, 99), resident_megabytes(bot.pid)
+        idle = percentile(times, 99)
+        before = resident_megabytes(bot.pid)
         direct = slack.workspace.direct_channel(sender.id).id
         print_header("a command while a file is read, p99, ms", "idle")
         for name, make in FILES.items():
-            data, start = make(), time.perf_counter()
+            data = make()
+            start = time.perf_counter()
             reply_count = len(bot_replies(sender))
             sender.upload(direct, name, data)
             times = [time_command(slack, user), time_command(slack, user)]
             while len(bot_replies(sender)) == reply_count:
                 times.append(time_command(slack, user))
-            elapsed, aim = time.perf_counter() - start, round(2 + 50 / idle, 1)
+            elapsed = time.perf_counter() - start
+            aim = round(2 + 50 / idle, 1)
             print_row(
                 f"{name}, {len(data) // 1000} kB", idle, percentile(times, 99), aim
             )

@@ -15,7 +15,8 @@ class FeatureOrder(Contract):
     shared = fields.ListField(subfield=fields.StringField())
 
     def check(self, graph, verbose):  # noqa: ARG002 - the base class names it
-        rank, problems = {}, []
+        rank = {}
+        problems = []
         for layer in self.layers:
             for child in graph.find_children(layer) - set(self.shared):
                 feature = child.rpartition(".")[2]

@@ -21,7 +21,8 @@ CORRUPTIONS_PER_SEED = 20
 
 def find_growth(sandbox, name, seed, worst):
     """Yield costs that grow faster than the input; record the highest in ``worst``."""
-    size, cost = target(name).typical_size, 0
+    size = target(name).typical_size
+    cost = 0
     (usual, change), (large, _) = (cases.enlarge(name, seed, size * n) for n in (1, 10))
     for measure, noise in NOISE.items():
         if measure is cases.megabytes and cost > SLOW:
@@ -55,7 +56,8 @@ def find_crashes(sandbox, name, seed):
 def fuzz(sandbox, name, seeds):
     """Print each distinct finding and the costs; return the number of findings."""
     sandbox.run(cases.find_crash, name, cases.encode(target(name).sample))  # warm-up
-    seen, worst = set(), dict.fromkeys(NOISE, [0, 0])  # noqa: RUF024 - never changed
+    seen = set()
+    worst = dict.fromkeys(NOISE, [0, 0])  # noqa: RUF024 - never changed
     for seed in seeds:
         growth_findings = [
             (problem, "grown") for problem in find_growth(sandbox, name, seed, worst)

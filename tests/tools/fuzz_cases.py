@@ -56,11 +56,14 @@ def random_span(rng, text):
 
 
 def corrupt(name, seed):
-    rng, text = random.Random(f"{name} {seed}"), target(name).sample  # noqa: S311
+    rng = random.Random(f"{name} {seed}")  # noqa: S311
+    text = target(name).sample
     for _ in range(rng.choice((1, 1, 2, 4))):
         start, end = random_span(rng, text[:100_000])
         other = text[slice(*random_span(rng, text[:100_000]))]
-        old, token, value = text[start:end], rng.choice(TOKENS), rng.choice(VALUES)
+        old = text[start:end]
+        token = rng.choice(TOKENS)
+        value = rng.choice(VALUES)
         new = rng.choice(("", value, value, token, old + token, old * 2, other))
         text = text[:start] + new + text[end:]
     return encode(text)
@@ -68,7 +71,8 @@ def corrupt(name, seed):
 
 def enlarge(name, seed, size):
     """Return the sample with one or two pieces repeated to about ``size`` in all."""
-    rng, text = random.Random(f"{name} {seed}"), target(name).sample  # noqa: S311
+    rng = random.Random(f"{name} {seed}")  # noqa: S311
+    text = target(name).sample
     spans = sorted(
         (random_span(rng, text) for _ in range(rng.choice((1, 2)))), reverse=True
     )

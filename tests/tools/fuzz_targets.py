@@ -157,7 +157,8 @@ def workbook():
 def slides():
     deck = pptx.Presentation()
     slide = deck.slides.add_slide(deck.slide_layouts[1])
-    slide.shapes.title.text, slide.placeholders[1].text = "Results", "One\nTwo"
+    slide.shapes.title.text = "Results"
+    slide.placeholders[1].text = "One\nTwo"
     slide.placeholders[1].text_frame.paragraphs[1].level = 1
     chart = CategoryChartData()
     chart.categories = ["Before", "After"]

@@ -39,7 +39,8 @@ def fill(scene, file):
     origin = Origin(team_id=scene.team, user_id=scene.account("chair"))
     home.record_opened(scene.database, clock, origin=origin)
     home.claim_message(scene.database, clock, key="first")
-    snapshot, missing = checker.SceneSnapshot(scene, file), empty_tables(scene.database)
+    snapshot = checker.SceneSnapshot(scene, file)
+    missing = empty_tables(scene.database)
     for name, use_case in checker.use_cases().items():
         for role in ("chair", "member") if "privacy" not in name else ():
             if not isinstance(TABLE[name][0].rule, PureHelper | InnerStep):
@@ -48,7 +49,8 @@ def fill(scene, file):
                 snapshot.is_dirty()
                 and (remaining := empty_tables(scene.database)) < missing
             ):
-                snapshot, missing = checker.SceneSnapshot(scene, file), remaining
+                snapshot = checker.SceneSnapshot(scene, file)
+                missing = remaining
     fill_remaining(snapshot.reset())
     return empty_tables(scene.database)
 
@@ -64,14 +66,10 @@ def fill_remaining(scene):
     )
     scene.do(privacy.erase, "chair", person_id=scene.callers["observer"].person.id)
     with scene.database.begin() as session:
-        sig_id, picture = (
-            scene.sig.id,
-            Picture(name="a.png", alt="A", content=b"\x89PNG"),
-        )
-        survey, practice = (
-            surveys.list_surveys(session, sig_id)[0],
-            practices.get(session, sig_id, 1),
-        )
+        sig_id = scene.sig.id
+        picture = Picture(name="a.png", alt="A", content=b"\x89PNG")
+        survey = surveys.list_surveys(session, sig_id)[0]
+        practice = practices.get(session, sig_id, 1)
         survey_links.link_practice(session, sig_id, survey.id, practice.id)
         edition = replace(editions.all_editions(session, sig_id)[0], version="0.99")
         editions.add(session, sig_id, edition, pictures=[picture])
@@ -81,7 +79,8 @@ def fill_remaining(scene):
 
 def main():
     with tempfile.TemporaryDirectory() as folder:
-        file, small = Path(folder, "group.db"), Path(folder, "small.db")
+        file = Path(folder, "group.db")
+        small = Path(folder, "small.db")
         migrate.upgrade(url := f"sqlite:///{file}")
         missing = fill(
             seed_scene(Scene(open_database(url, clock=clock)), "Group"), file

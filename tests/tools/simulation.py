@@ -62,8 +62,10 @@ class Process:
     def __init__(self, settings):
         self.clock = Clock()
         self.bot = composition.build(load(None, **settings), clock=self.clock)
-        self.db, self.given = self.bot.deps.db, self.bot.deps.db_and_clock
-        self.groups, self.deferred = {}, defaultdict(list)
+        self.db = self.bot.deps.db
+        self.given = self.bot.deps.db_and_clock
+        self.groups = {}
+        self.deferred = defaultdict(list)
         Process.current = self
         gc.freeze()
 
@@ -74,11 +76,13 @@ class Process:
 
     def create_group(self, number):
         """Create a group with a monthly meeting."""
-        channel, people = f"C{number:06}", self.groups.setdefault(number, [])
+        channel = f"C{number:06}"
+        people = self.groups.setdefault(number, [])
         with self.db.begin() as session:
             sig = sigs.add(session, Sig(name=channel, team_id=TEAM, channel_id=channel))
         for country in COUNTRIES:
-            user, role = f"U{number}{country}", Role.MEMBER if people else Role.CHAIR
+            user = f"U{number}{country}"
+            role = Role.MEMBER if people else Role.CHAIR
             cluster = ensure_cluster(self.db, sig.id, country)
             people.append(add_caller(self.db, sig, role, user, cluster_id=cluster))
         series = meeting_values(
@@ -100,7 +104,8 @@ class Process:
         return self.bot._slack_outbox.deliver_due()
 
     def act(self, people, week):
-        caller, nonce = people[week % len(people)], f"{people[0].sig.id}.{week}"
+        caller = people[week % len(people)]
+        nonce = f"{people[0].sig.id}.{week}"
         if week % 4 == 0:
             due = self.clock().date() + timedelta(days=10)
             owner = caller.person.user_id
@@ -153,8 +158,13 @@ class Process:
 
 class Simulation:
     def __init__(self, slack, db, clock, processes):
-        self.slack, self.db, self.clock, self.processes = slack, db, clock, processes
-        self.seconds, self.posted, self.calls = Counter(), Counter(), 0
+        self.slack = slack
+        self.db = db
+        self.clock = clock
+        self.processes = processes
+        self.seconds = Counter()
+        self.posted = Counter()
+        self.calls = 0
         self.peak = (0, 0.0)
 
     def create_groups(self, groups):
@@ -179,7 +189,8 @@ class Simulation:
         self.count()
 
     def run_in_all(self, step, *args):
-        start, call = time.perf_counter(), (Process.do, self.clock(), step, *args)
+        start = time.perf_counter()
+        call = (Process.do, self.clock(), step, *args)
         futures = [process.submit(*call) for process in self.processes]
         results = [future.result() for future in futures]
         self.seconds[step.__name__] += time.perf_counter() - start
@@ -225,7 +236,8 @@ class Simulation:
 
 
 def simulate(url, *, groups, weeks, processes=2, minutes=math.inf):
-    clock, spawn = Clock(), multiprocessing.get_context("spawn")
+    clock = Clock()
+    spawn = multiprocessing.get_context("spawn")
     migrate.upgrade(url)
     with Playground(clock=clock, events=()) as slack, ExitStack() as stack:
         settings = {

@@ -151,7 +151,8 @@ class SimulatedBot:
 
     def mark_channel_open(self):
         """Tell the bot that the channel is available, as an event or restart would."""
-        deps, state = self.convenor.deps, ChannelState(status=ChannelStatus.OPEN)
+        deps = self.convenor.deps
+        state = ChannelState(status=ChannelStatus.OPEN)
         setup.record_state(
             deps.db, deps.clock, team_id=TEAM, channel_id=CHANNEL, state=state
         )
@@ -273,7 +274,8 @@ def simulated_bot(path, scene):
         convenor = composition.build(settings, clock=clock, db=database)
         convenor._outbox_worker.close()  # only this thread sends messages
         identity = convenor.deps.workspaces
-        identity.team_id, identity.bot_user_id = TEAM, slack.bot_user_id
+        identity.team_id = TEAM
+        identity.bot_user_id = slack.bot_user_id
         identity.bot_id = slack.workspace.bot_id
         convenor._is_identified = True
         slack.courier._transport = InProcessTransport(convenor.slack)

@@ -23,7 +23,8 @@ from support.processes import http_get
 from tools.slack_failures import COMMANDS
 from tools.timing import percentiles
 
-RATE, SAMPLE_SECONDS = 20, 10
+RATE = 20
+SAMPLE_SECONDS = 10
 METRICS = {
     "Memory, MB": ("resident_memory_bytes", 2**20),
     "Open files": ("open_fds", 1),
@@ -38,7 +39,8 @@ def send_commands(deployment, seconds):
         outcome = deployment.slack.person(user).command(name, text, channel=CHANNEL)
         return outcome.seconds if outcome.ok else None
 
-    start, futures = time.monotonic(), []
+    start = time.monotonic()
+    futures = []
     turns = itertools.cycle(itertools.product(READERS, COMMANDS))
     with ThreadPoolExecutor(4 * RATE) as pool:
         for number in range(RATE * seconds):
@@ -61,7 +63,8 @@ def inject_faults(deployment, seconds):
 
 def sample(deployment, bot):
     time.sleep(SAMPLE_SECONDS)
-    slack, (_, metrics) = deployment.slack, http_get(f"{bot.address}/metrics")
+    slack = deployment.slack
+    (_, metrics) = http_get(f"{bot.address}/metrics")
     with slack.workspace.look():  # otherwise the local Slack's own memory grows
         for records in (
             slack.calls,
@@ -82,7 +85,8 @@ def draw(samples, minutes, file):
     for baseline, title, values in zip(
         (170, 370), METRICS, zip(*samples, strict=True), strict=True
     ):
-        top, step = max(values), 720 / (len(values) - 1)
+        top = max(values)
+        step = 720 / (len(values) - 1)
         pen.line([(50, baseline - 130), (50, baseline), (770, baseline)], "grey")
         pen.line(
             [
@@ -115,7 +119,8 @@ def main():
         start_deployment(url, Path(folder)) as deployment,
         ThreadPoolExecutor() as pool,
     ):
-        bot, seconds = deployment.start(), minutes * 60
+        bot = deployment.start()
+        seconds = minutes * 60
         deployment.inject_slack_faults(0.02)
         with deployment.users_submitting(pause=20):
             commands, faults = (

@@ -83,7 +83,8 @@ def reword(text, language, rng):
     """Return the text with a few synonyms and typing mistakes."""
     words = text.split()
     for index, word in enumerate(words):
-        chance, alternatives = rng.random(), synonyms(language).get(word.lower())
+        chance = rng.random()
+        alternatives = synonyms(language).get(word.lower())
         if alternatives and chance > 1 - SYNONYM:
             words[index] = rng.choice(alternatives)
         elif chance < TYPO and len(word) > 4 and word.isalpha():
@@ -153,7 +154,9 @@ def train_classifier(data, intents, rng):
         row = layout.unpack((packed + offset).to_bytes(layout.size, "little"))
         return [(weight - 2**62) / UNIT**2 for weight in row]
 
-    weights, squares, cached_words = defaultdict(int), defaultdict(int), cache(words_of)
+    weights = defaultdict(int)
+    squares = defaultdict(int)
+    cached_words = cache(words_of)
     for intent, _, *texts in variations(data, rng):
         words = [word for text in texts for word in cached_words(text)]
         values = {
@@ -194,7 +197,9 @@ def _quantise(row):
 
 def train_tagger(data, frame_words, rng):
     """Return the tagger's weights, averaged over all steps."""
-    weights, weighted_changes, step = Counter(), Counter(), 0
+    weights = Counter()
+    weighted_changes = Counter()
+    step = 0
     for intent, _, *texts in variations(data, rng):
         before, slot, after = ([t[0] for t in TOKEN.finditer(text)] for text in texts)
         tokens = [*before, *slot, *after]
@@ -237,9 +242,12 @@ def stock_phrases(data):
 
 
 def train():
-    data, rng = list(load_examples()), random.Random(1)  # noqa: S311 - must be repeatable
+    data = list(load_examples())
+    rng = random.Random(1)  # noqa: S311 - must be repeatable
     intents = sorted({example.intent for example in data})
-    vocabulary, foreign, frame_words = set(), set(), set()
+    vocabulary = set()
+    foreign = set()
+    frame_words = set()
     for intent, _, before, slot, after in data:
         words = foreign if intent == OTHER_LANGUAGE else vocabulary
         words.update(words_of(f"{before} {slot or ''} {after}"))

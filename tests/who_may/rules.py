@@ -70,7 +70,8 @@ class Filtered(AccessRule):
         return has_access(caller)
 
     def problem(self, caller: Caller, result: object) -> str | None:
-        is_shown, is_allowed = self.restricted in repr(result), super().allows(caller)
+        is_shown = self.restricted in repr(result)
+        is_allowed = super().allows(caller)
         if is_shown is is_allowed:
             return None
         return (

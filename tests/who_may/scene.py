@@ -17,7 +17,8 @@ from support.groups import TEAM
 
 TODAY = NOW.date()
 # Guests in the two states that restrict their access further.
-EXPIRED, NO_SUBMIT = "external_expired", "external_who_may_not_submit"
+EXPIRED = "external_expired"
+NO_SUBMIT = "external_who_may_not_submit"
 
 
 def clock() -> datetime:

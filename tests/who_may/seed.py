@@ -57,7 +57,8 @@ def seed_scene(scene: Scene, name: str) -> Scene:
 
 
 def _seed_registers(scene, session):
-    ids, sig_id = scene.ids, scene.sig.id
+    ids = scene.ids
+    sig_id = scene.sig.id
     for key in ("home", "other", "ends", "ends_too", "stays"):
         cluster = Cluster(
             key=key,
@@ -227,7 +228,9 @@ def _seed_practices(scene):
     _seed_other_states(scene)
     idea = ShortFormAnswers(what=scene.mark("We call every patient"))
     ids.idea = scene.do(practices.share, "author", nonce="idea", idea=idea).id
-    ids.practice_of, ids.draft_of, ids.idea_of = {}, {}, {}
+    ids.practice_of = {}
+    ids.draft_of = {}
+    ids.idea_of = {}
     with scene.database.begin() as session:
         author = scene.callers["author"]
         ids.imported = _add_draft(scene, session, author, "imported").id
@@ -332,7 +335,8 @@ def _seed_reviews(scene, session):
 
 def _seed_offers(scene, session):
     ids = scene.ids
-    ids.offer_of, ids.introduction_of = {}, {}
+    ids.offer_of = {}
+    ids.introduction_of = {}
     need = OfferKind.NEED, ids.home, scene.callers["member"].person.id
     ids.need_agreed = _add_offer(scene, session, *need, nonce="agreed")
     partner = scene.callers["partner"].person
@@ -340,7 +344,8 @@ def _seed_offers(scene, session):
     ids.offer = _add_offer(scene, session, *offer, nonce="theirs")
     ids.offer_asked = _add_offer(scene, session, *offer, nonce="asked")
     for caller in scene.callers.values():
-        user, person_id = caller.person.user_id, caller.person.id
+        user = caller.person.user_id
+        person_id = caller.person.id
         need = OfferKind.NEED, ids.home, person_id
         ids.offer_of[user] = _add_offer(scene, session, *need, nonce=user)
         introduction, _ = offer_rows.propose(

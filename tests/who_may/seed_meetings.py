@@ -139,7 +139,8 @@ def _update_meeting(scene, number, **changes):
 
 
 def _circulate(scene):
-    ids, number = scene.ids, scene.ids.circulated_meeting
+    ids = scene.ids
+    number = scene.ids.circulated_meeting
     _update_meeting(
         scene, number, status=MeetingStatus.HELD, began_at=NOW - timedelta(days=20)
     )
@@ -282,7 +283,8 @@ def seed_agenda(scene):
     ids = scene.ids
     with scene.database.begin() as session:
         meeting = meetings.add(session, scene.sig.id, upcoming)
-        ids.upcoming, ids.coming_id = meeting.number, meeting.id
+        ids.upcoming = meeting.number
+        ids.coming_id = meeting.id
         meeting_notifications.announce(
             UnitOfWork(session=session, sig=scene.sig, now=NOW), meeting
         )
@@ -442,7 +444,8 @@ def _cancel(scene, number):
 
 def seed_polls(scene) -> None:
     """Create three polls: one decided, one closed and one open."""
-    ids, by_state = scene.ids, {}
+    ids = scene.ids
+    by_state = {}
     for name in ("decided", "closed", "open"):
         by_state[name] = _open_poll(scene, name)
         setattr(ids, f"poll_{name}", by_state[name].id)

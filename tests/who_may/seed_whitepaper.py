@@ -165,11 +165,13 @@ def seed_paper_imports(scene):
     )
     scene.do(whitepaper_imports.apply_import, "chair", import_id=preview.import_id)
     (conflict,) = scene.do(whitepaper_imports.list_conflicts, "chair")
-    ids.conflict, ids.applied_import = conflict.id, preview.import_id
+    ids.conflict = conflict.id
+    ids.applied_import = preview.import_id
     preview = scene.do(
         whitepaper_imports.preview_import, "chair", file_name="again.md", data=edited
     )
-    ids.previewed_import, ids.edited_draft = preview.import_id, edited
+    ids.previewed_import = preview.import_id
+    ids.edited_draft = edited
     _add_import_comment(scene, preview.import_id)
     _add_uploads(scene, edited)
     _add_objection(scene)

@@ -11,8 +11,10 @@ from support.factories import NOW
 from who_may.rules import Case, OwnData, Table, by_id, by_number, given, requires
 from who_may.scene import TODAY
 
-READ, WORK = Permission.READ_ACTIONS, Permission.WORK_ACTION
-MANAGE, RECORD = Permission.MANAGE_ACTIONS, Permission.RECORD_ACTION
+READ = Permission.READ_ACTIONS
+WORK = Permission.WORK_ACTION
+MANAGE = Permission.MANAGE_ACTIONS
+RECORD = Permission.RECORD_ACTION
 
 
 def unassigned(name="action_open", **extra):

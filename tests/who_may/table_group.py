@@ -11,12 +11,17 @@ from bot.services.group.members import SlackAccount
 from who_may.rules import Case, OwnData, Table, Unrestricted, by_id, given, requires
 from who_may.scene import TODAY
 
-READ_GROUP, READ_MEMBERS = Permission.READ_GROUP, Permission.READ_MEMBERS
+READ_GROUP = Permission.READ_GROUP
+READ_MEMBERS = Permission.READ_MEMBERS
 CHANGE_GROUP = Permission.CHANGE_GROUP
-MANAGE_MEMBERS, INVITE = Permission.MANAGE_MEMBERS, Permission.INVITE_EXTERNAL
-MANAGE_CLUSTERS, OWN_CLUSTER = Permission.MANAGE_CLUSTERS, Permission.EDIT_OWN_CLUSTER
-MERGE, MANAGE_NETWORKS = Permission.MERGE_CLUSTERS, Permission.MANAGE_NETWORKS
-RECORD_CONTACT, MANAGE_THEMES = Permission.RECORD_CONTACT, Permission.MANAGE_THEMES
+MANAGE_MEMBERS = Permission.MANAGE_MEMBERS
+INVITE = Permission.INVITE_EXTERNAL
+MANAGE_CLUSTERS = Permission.MANAGE_CLUSTERS
+OWN_CLUSTER = Permission.EDIT_OWN_CLUSTER
+MERGE = Permission.MERGE_CLUSTERS
+MANAGE_NETWORKS = Permission.MANAGE_NETWORKS
+RECORD_CONTACT = Permission.RECORD_CONTACT
+MANAGE_THEMES = Permission.MANAGE_THEMES
 MANAGE_SCHEMES = Permission.MANAGE_SCHEMES
 # Registers with the same read rules, each with one record from the scene.
 REGISTER_BY_RECORD = {

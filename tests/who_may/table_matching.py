@@ -8,8 +8,10 @@ from bot.domain.matching import OfferFilter, OfferInput, OfferKind
 from who_may.rules import Case, Filtered, Table, by_id, given, requires
 from who_may.scene import TODAY
 
-STATE, MATCH = Permission.STATE_OFFER, Permission.MATCH_OFFERS
-READ_GROUP, LEAD = Permission.READ_GROUP, Permission.MANAGE_CLUSTERS
+STATE = Permission.STATE_OFFER
+MATCH = Permission.MATCH_OFFERS
+READ_GROUP = Permission.READ_GROUP
+LEAD = Permission.MANAGE_CLUSTERS
 STATEMENT = OfferInput(
     kind=OfferKind.NEED,
     theme="first",

@@ -9,10 +9,13 @@ from bot.domain.meetings.views import HolidayChoice, MeetingFilter, SeenVersions
 from who_may.rules import Table, by_id, by_number, by_ref, given, requires
 from who_may.seed_meetings import REASON_VALUES, guest_values, meeting_values
 
-READ, SCHEDULE = Permission.READ_MEETINGS, Permission.SCHEDULE_MEETINGS
+READ = Permission.READ_MEETINGS
+SCHEDULE = Permission.SCHEDULE_MEETINGS
 PROPOSE = Permission.PROPOSE_AGENDA
-ORDER, ANSWER = Permission.ORDER_AGENDA, Permission.ANSWER_MEETING
-READ_RSVP, MARK = Permission.READ_RSVP, Permission.MARK_ATTENDANCE
+ORDER = Permission.ORDER_AGENDA
+ANSWER = Permission.ANSWER_MEETING
+READ_RSVP = Permission.READ_RSVP
+MARK = Permission.MARK_ATTENDANCE
 INVITE = Permission.INVITE_EXTERNAL
 ITEM_VALUES = {"title": "A point", "kind": "discussion", "minutes": "10"}
 

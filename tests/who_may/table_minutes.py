@@ -13,10 +13,14 @@ from who_may.rules import Table, by_id, by_number, by_ref, given, requires
 from who_may.scene import TODAY
 from who_may.seed_meetings import make_notes_draft
 
-RUN, NOTE = Permission.RUN_MEETING, Permission.TAKE_NOTES
-READ, WRITE = Permission.READ_MINUTES, Permission.WRITE_MINUTES
-APPROVE, RULE = Permission.APPROVE_MINUTES, Permission.RULE
-READ_DECISIONS, RECORD = Permission.READ_DECISIONS, Permission.RECORD_DECISION
+RUN = Permission.RUN_MEETING
+NOTE = Permission.TAKE_NOTES
+READ = Permission.READ_MINUTES
+WRITE = Permission.WRITE_MINUTES
+APPROVE = Permission.APPROVE_MINUTES
+RULE = Permission.RULE
+READ_DECISIONS = Permission.READ_DECISIONS
+RECORD = Permission.RECORD_DECISION
 VOTE = Permission.VOTE
 
 

@@ -5,7 +5,8 @@ from bot.domain.common.permissions import Permission
 from who_may.rules import Table, given, requires
 from who_may.seed_meetings import POLL_VALUES
 
-ASK, ANSWER = Permission.POLL_DATES, Permission.ANSWER_POLL
+ASK = Permission.POLL_DATES
+ANSWER = Permission.ANSWER_POLL
 READ = Permission.READ_RSVP
 LATER = {"deadline_day": "2026-12-02", "deadline_time": "12:00"}
 

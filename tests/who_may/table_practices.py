@@ -22,10 +22,14 @@ from who_may.rules import (
 )
 from who_may.scene import make_content
 
-SUBMIT, READ = Permission.SUBMIT_PRACTICE, Permission.READ_PRACTICES
-ACCEPT, REJECT = Permission.ACCEPT_PRACTICE, Permission.REJECT_PRACTICE
-WITHDRAW, REVIEW = Permission.WITHDRAW_PRACTICE, Permission.REVIEW_PRACTICE
-SUPERSEDE, DRAFT = Permission.SUPERSEDE_PRACTICE, Permission.DRAFT_WHITEPAPER
+SUBMIT = Permission.SUBMIT_PRACTICE
+READ = Permission.READ_PRACTICES
+ACCEPT = Permission.ACCEPT_PRACTICE
+REJECT = Permission.REJECT_PRACTICE
+WITHDRAW = Permission.WITHDRAW_PRACTICE
+REVIEW = Permission.REVIEW_PRACTICE
+SUPERSEDE = Permission.SUPERSEDE_PRACTICE
+DRAFT = Permission.DRAFT_WHITEPAPER
 # A practice that only the group's members may read.
 READABLE = Filtered(
     (READ,), restricted="About accepted", reason="what the caller may read"

@@ -7,8 +7,10 @@ from bot.domain.recommendations.rounds import ChairDecision, RoundReply, Stance
 from who_may import seed_whitepaper
 from who_may.rules import Case, Filtered, Table, by_id, by_number, requires
 
-READ, PROPOSE = Permission.READ_WHITEPAPER, Permission.PROPOSE_RECOMMENDATION
-RULE, VOTE = Permission.RULE_RECOMMENDATIONS, Permission.VOTE
+READ = Permission.READ_WHITEPAPER
+PROPOSE = Permission.PROPOSE_RECOMMENDATION
+RULE = Permission.RULE_RECOMMENDATIONS
+VOTE = Permission.VOTE
 
 
 def proposal_args(scene, _):

@@ -5,7 +5,8 @@ from bot.domain.common.permissions import Permission
 from who_may.rules import Table, given, requires
 from who_may.seed import SURVEY_DEADLINE
 
-ASK, ANSWER = Permission.ASK_CLUSTERS, Permission.ANSWER_CALL
+ASK = Permission.ASK_CLUSTERS
+ANSWER = Permission.ANSWER_CALL
 READ = Permission.READ_STATUS
 FORM = {"text": "What next?", "until": SURVEY_DEADLINE}
 

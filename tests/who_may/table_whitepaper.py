@@ -9,8 +9,10 @@ from bot.services.whitepaper.publishing import PublishRequest
 from who_may.rules import Case, OwnData, Table, by_id, given, requires
 from who_may.scene import TODAY
 
-READ, WRITE = Permission.READ_WHITEPAPER, Permission.WRITE_SECTION
-OUTLINE, ANSWER = Permission.OUTLINE_WHITEPAPER, Permission.ANSWER_COMMENTS
+READ = Permission.READ_WHITEPAPER
+WRITE = Permission.WRITE_SECTION
+OUTLINE = Permission.OUTLINE_WHITEPAPER
+ANSWER = Permission.ANSWER_COMMENTS
 COMMENT = Permission.COMMENT_WHITEPAPER
 CREDIT = Permission.CREDIT_CONTRIBUTORS
 PUBLISH = Permission.PUBLISH_WHITEPAPER

@@ -136,7 +136,8 @@ def test_own_data_rule_excludes_expired_guest(snapshot):
     def checks_access(clock, caller):
         require_access(clock, caller)
 
-    case, roles = Case(OwnData(reason="their own")), (Role.EXTERNAL.value, EXPIRED)
+    case = Case(OwnData(reason="their own"))
+    roles = (Role.EXTERNAL.value, EXPIRED)
 
     assert checker.problems(checks_access, case, snapshot, roles) == []
     assert checker.problems(unchecked, case, snapshot, roles) == [

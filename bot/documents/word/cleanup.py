@@ -25,9 +25,11 @@ from bot.documents.word.package import (
 )
 from bot.domain.whitepaper.reimport import Loss, LossKind
 
-INSERTED, DELETED = (f"{W}ins", f"{W}moveTo"), (f"{W}del", f"{W}moveFrom")
+INSERTED = (f"{W}ins", f"{W}moveTo")
+DELETED = (f"{W}del", f"{W}moveFrom")
 _DRAWING = "{http://schemas.openxmlformats.org/drawingml/2006/"
-_PICTURE, _FRAME = f"{_DRAWING}picture}}pic", f"{_DRAWING}wordprocessingDrawing}}"
+_PICTURE = f"{_DRAWING}picture}}pic"
+_FRAME = f"{_DRAWING}wordprocessingDrawing}}"
 _CHARTS = ("{*}chart", f"{_DRAWING}diagram}}relIds")
 _CONTENT = (f"{W}txbxContent", _PICTURE, *_CHARTS)
 _FIELD_WORD = re.compile(r'"([^"]*)"?|(\S+)')
@@ -67,7 +69,8 @@ def simplify(
 def _choose_alternatives(story: Xml) -> None:
     """Keep one of the alternatives that Word stores for old and new readers."""
     for element in reversed([*story.iter(f"{MC}AlternateContent")]):
-        new, old = element.find(f"{MC}Choice"), element.find(f"{MC}Fallback")
+        new = element.find(f"{MC}Choice")
+        old = element.find(f"{MC}Fallback")
         has_content = new is not None and next(new.iter(*_CONTENT), None) is not None
         chosen = new if has_content or old is None else old
         replace_element(element, *(() if chosen is None else chosen))
@@ -358,7 +361,8 @@ def _normalise_row(
         span = min(number(value(cell, "tcPr", "gridSpan"), 1), _MAX_COLUMNS)
         if merged is not None:
             merged.set(VAL, str(max(columns(at, span), 1)))
-        extent, at = (at, at + span), at + span
+        extent = (at, at + span)
+        at = at + span
         extents.add(extent)
         # A cell that continues the one above is dropped, so it must be empty.
         vertical_merge = child(cell, "tcPr", "vMerge")

@@ -25,7 +25,8 @@ ITEM = re.compile(
 )
 _HEADING = re.compile(r"heading ?([1-9])", re.IGNORECASE)
 _LIST_STYLE = re.compile(r"list (?:bullet|number) ([2-5])")
-_BODY_LEVEL, _MAX_HEADING_LEVEL = 9, 6
+_BODY_LEVEL = 9
+_MAX_HEADING_LEVEL = 6
 _LEVELS = 9
 _PLACEHOLDER = re.compile(r"%([1-9])")
 _WORD = re.compile(r"[^\W\d_ivxIVX]{2}")
@@ -49,7 +50,8 @@ def write_labels(package: WordPackage) -> Iterator[Loss]:
         for paragraph in [*story.iter(f"{W}p")]:
             if (properties := child(paragraph, "pPr")) is None:
                 continue
-            item, heading = lists.count(paragraph), _heading_level(paragraph, package)
+            item = lists.count(paragraph)
+            heading = _heading_level(paragraph, package)
             level, label, form = item or (0, "", "none")
             if form not in _SUPPORTED_FORMATS:
                 yield Loss(LossKind.NUMBERING, f"{label} {text_of(paragraph)}")

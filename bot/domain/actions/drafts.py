@@ -247,12 +247,14 @@ def _parse_named_owners(text: str, index: OwnerIndex) -> ParsedActionLine:
         mention = re.match(r"@(\S*[^\s:,;.])", bare)
         return ParsedActionLine(title=text, unknown=mention[1] if mention else "")
     first, *others = matches
-    title, owner = rest[_match_end(_SEPARATOR, rest) :], first.owner
+    title = rest[_match_end(_SEPARATOR, rest) :]
+    owner = first.owner
     co_owners = tuple(user_id_of(match.owner) for match in others)
     # Only people can be co-owners, so keep any other names in the title.
     if not all(co_owners):
         names = ", ".join(match.text for match in others)
-        title, co_owners = f"{title} (with {names})", ()
+        title = f"{title} (with {names})"
+        co_owners = ()
     return ParsedActionLine(
         title=title,
         owner=user_id_of(owner),
@@ -386,7 +388,8 @@ def find_due_date(
         if isinstance(reading, AmbiguousDate):
             reading = replace(reading, days=future_days)
         return ParsedDueDate(match=replace(first, reading=reading))
-    was, from_today = days[-1], dates.find(title, today)
+    was = days[-1]
+    from_today = dates.find(title, today)
     past = PastDate(day=was, words=reading.words)
     if not isinstance(from_today.reading, ExactDate):
         return ParsedDueDate(match=replace(first, reading=from_today.reading or past))

@@ -54,7 +54,8 @@ def parse_filter(text: str, *, is_mine: bool = False) -> ActionFilter:
     Raises:
         InvalidInputError: A word is not recognised.
     """
-    filters, words = ActionFilter(is_mine=is_mine), text.split()
+    filters = ActionFilter(is_mine=is_mine)
+    words = text.split()
     while words:
         word = words.pop(0)
         lowered = word.lower()

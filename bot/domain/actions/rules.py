@@ -80,8 +80,10 @@ class ActionTransition(NamedTuple):
     participle: str
 
 
-_OPEN, _IN_PROGRESS = ActionStatus.OPEN, ActionStatus.IN_PROGRESS
-_BLOCKED, _DONE = ActionStatus.BLOCKED, ActionStatus.DONE
+_OPEN = ActionStatus.OPEN
+_IN_PROGRESS = ActionStatus.IN_PROGRESS
+_BLOCKED = ActionStatus.BLOCKED
+_DONE = ActionStatus.DONE
 _CANCELLED = ActionStatus.CANCELLED
 TRANSITIONS: Mapping[ActionEvent, ActionTransition] = {
     ActionEvent.START: ActionTransition(
@@ -145,7 +147,8 @@ def apply_event(
     _require(
         action, transition.participle, is_possible=action.status in transition.sources
     )
-    is_done, is_over = transition.to is _DONE, transition.to in FINISHED
+    is_done = transition.to is _DONE
+    is_over = transition.to in FINISHED
     reason = None
     if transition.to in {_BLOCKED, _CANCELLED}:
         reason = validate_text("reason", words, missing="Please give a short reason.")

@@ -9,7 +9,9 @@ from bot.domain.common.errors import InvalidInputError
 # Brochures and slides with photographs are the largest files that people upload.
 MAX_BYTES = 25_000_000
 # Word counts above which a text is more than a search, a request or a long request.
-_DESCRIPTION_WORDS, _PASTED_WORDS, _LONG_WORDS = 6, 18, 60
+_DESCRIPTION_WORDS = 6
+_PASTED_WORDS = 18
+_LONG_WORDS = 60
 _PASTED_LINES = 3
 LINK = re.compile(r"(?:https?://|www\.)\S+", re.IGNORECASE)
 _REQUEST = re.compile(
@@ -82,7 +84,8 @@ def is_description(text: str) -> bool:
 
 def is_content(text: str) -> bool:
     """Whether a message to the bot is material for the group, not a request."""
-    words, lines = len(text.split()), len(text.strip().splitlines())
+    words = len(text.split())
+    lines = len(text.strip().splitlines())
     if words >= _LONG_WORDS or (lines >= _PASTED_LINES and words >= _DESCRIPTION_WORDS):
         return True
     if _REQUEST.search(text):

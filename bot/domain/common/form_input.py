@@ -216,7 +216,8 @@ def read_form(form: FormReader, record: R, *names: str) -> R:
 
 
 def _read(form: FormReader, field: FieldSpec, current: Any) -> Any:
-    name, kind = field.attribute, field.kind
+    name = field.attribute
+    kind = field.kind
     offered = COUNTRIES if isinstance(kind, Country) else field.option_labels
     offered = LANGUAGES if kind == LANGUAGE else offered
     if offered:

@@ -42,7 +42,8 @@ from bot.domain.common.text import length_error, normalise, normalise_line
 K = TypeVar("K", str, int)
 _NUMBER = re.compile(r"(?:.*[^0-9])?0*([1-9][0-9]{0,8})", re.ASCII | re.DOTALL)
 _FULL_DATE = re.compile(r"\d{4}-\d{2}-\d{2}", re.ASCII)
-_FIRST_YEAR, _LAST_YEAR = 1900, 2200
+_FIRST_YEAR = 1900
+_LAST_YEAR = 2200
 _MAX_ID_LENGTH = 40
 _TYPE_ERRORS = {
     str: "This must be text in quotes.",
@@ -78,7 +79,9 @@ class ObjectReader:
     def __init__(
         self, raw: Any, context: ParseContext, *, record: str = "", path: str = ""
     ) -> None:
-        self.context, self.record, self.path = context, record, path
+        self.context = context
+        self.record = record
+        self.path = path
         self.invalid: set[str] = set()
         self.raw: dict[str, Any] = raw if isinstance(raw, dict) else {}
         if not isinstance(raw, dict):
@@ -116,7 +119,8 @@ class ObjectReader:
         The attributes must have the same names in the file.
         """
         for name in later:
-            begins, ends = getattr(record, first), getattr(record, name)
+            begins = getattr(record, first)
+            ends = getattr(record, name)
             if begins and ends and ends < begins and not self.invalid & {first, name}:
                 self.add_error(name, ENDS_BEFORE_START)
 
@@ -303,7 +307,8 @@ def _day(raw: str, _kind: Day) -> date:
 
 
 def _timestamp(raw: str, kind: Timestamp | WallTime) -> datetime:
-    is_wall, moment = isinstance(kind, WallTime), None
+    is_wall = isinstance(kind, WallTime)
+    moment = None
     with suppress(ValueError):
         moment = datetime.fromisoformat(raw)
     if moment is None or (moment.tzinfo is None) != is_wall:

@@ -135,7 +135,8 @@ def find_in_text(
     exact = [code for key in _keys_of_any(text) for code in lookup.get(key, ())]
     if exact or is_whole:
         return tuple(dict.fromkeys(exact))
-    words, codes = text.split()[:_MAX_TEXT_WORDS], dict[str, None]()
+    words = text.split()[:_MAX_TEXT_WORDS]
+    codes = dict[str, None]()
     while words:
         # The longest name wins: Northern Ireland is not Ireland.
         for end in range(min(len(words), _MAX_NAME_WORDS), 0, -1):
@@ -170,7 +171,8 @@ def slug(text: str, limit: int, separator: str = "-") -> str:
 
 def unique_slug(slug: str, taken: Collection[str], separator: str = "-") -> str:
     """Return the slug, with a numeric suffix if it is already taken."""
-    candidate, number = slug, 1
+    candidate = slug
+    number = 1
     while candidate in taken:
         number += 1
         candidate = f"{slug}{separator}{number}"

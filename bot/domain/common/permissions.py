@@ -44,7 +44,8 @@ class Permission(StrEnum):
     def __new__(cls, value: str, roles: frozenset[Role]) -> Self:
         """Create a member whose value is its description."""
         member = str.__new__(cls, value)
-        member._value_, member.roles = value, roles
+        member._value_ = value
+        member.roles = roles
         return member
 
     SUBMIT_PRACTICE = "submit a practice", _CONTRIBUTORS | {Role.EXTERNAL}

@@ -109,7 +109,8 @@ class LabelledEnum(StrEnum):
     def __new__(cls, value: str, word: str = "") -> Self:
         """Create a member from its value and label."""
         member = str.__new__(cls, value)
-        member._value_, member.word = value, word
+        member._value_ = value
+        member.word = word
         return member
 
 

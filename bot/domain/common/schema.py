@@ -95,7 +95,8 @@ def schema_of(record: type[Any]) -> Schema:
     is_numbered = any(
         isinstance(spec.kind, Numbered) for spec in declared_fields(record)
     )
-    defaults, writers = {}, []
+    defaults = {}
+    writers = []
     for spec in declared_fields(record):
         name = "" if type(spec.kind) in _UNNAMED else spec.name
         mark = marks.get(spec.name, "?")
@@ -147,7 +148,8 @@ def customise_export(_record: Any, json: Json) -> Json:
 
 def read(record: type[R], given: ObjectReader) -> R:
     """Parse an object into a record, recording any errors."""
-    values, raw = dict(schema_of(record).defaults), given.raw
+    values = dict(schema_of(record).defaults)
+    raw = given.raw
     for spec in declared_fields(record):
         default = values[spec.attribute]
         if default is MISSING or raw.get(spec.name) is not None:

@@ -59,7 +59,8 @@ def normalise_message(message: Json) -> None:
 def remove_autolinks(value: Any) -> None:
     """Turn domains and phone numbers that Slack auto-linked back into text."""
     for element in _objects(value):
-        url, text = element.get("url"), element.get("text")
+        url = element.get("url")
+        text = element.get("text")
         if element.get("type") == "link" and is_autolink(str(url), str(text)):
             element["type"] = "text"
             del element["url"]

@@ -139,11 +139,13 @@ def excerpt(text: str, terms: AbstractSet[str]) -> tuple[Span, ...]:
     matches = (at for at, word in enumerate(words) if _is_match(word, terms))
     first = next(matches, 0)
     is_short = len(text) <= _EXCERPT_LENGTH
-    start, room = first, len(text) if is_short else _LEAD_IN
+    start = first
+    room = len(text) if is_short else _LEAD_IN
     while start and len(words[start - 1]) < room:
         start -= 1
         room -= len(words[start]) + 1
-    end, room = start, _EXCERPT_LENGTH
+    end = start
+    room = _EXCERPT_LENGTH
     while end < len(words) and (room > 0 or end <= first):
         room -= len(words[end]) + 1
         end += 1

@@ -168,7 +168,8 @@ def first_second(
     predicate: Callable[[datetime], bool], low: datetime, high: datetime
 ) -> datetime:
     """Bisect for the first second in a period at which ``predicate`` holds."""
-    seconds, second = range(int((high - low).total_seconds())), timedelta(seconds=1)
+    seconds = range(int((high - low).total_seconds()))
+    second = timedelta(seconds=1)
     return low + second * bisect_left(
         seconds, 1, key=lambda n: predicate(low + second * n)
     )

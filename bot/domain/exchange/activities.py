@@ -300,7 +300,8 @@ def _validate_series(series: SeriesRecord, reader: ObjectReader) -> SeriesRecord
     )
     # A series that was ended or changed from its first meeting ends the day before it
     # starts.
-    first, last = series.starts_on, series.ends_on
+    first = series.starts_on
+    last = series.ends_on
     if "starts_on" in reader.invalid or not last or (first - last).days != 1:
         reader.check_order(series, "starts_on", "ends_on")
     if not set(series.holiday_countries) <= set(holidays.countries()):

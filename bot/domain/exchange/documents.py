@@ -32,7 +32,9 @@ from bot.domain.funding import FundingScheme
 from bot.domain.group.clusters import Cluster, FactSource, Theme
 from bot.domain.group.successions import Succession
 
-SIG, PAPER, SERIES = "sig", "white_paper", "meeting_series"
+SIG = "sig"
+PAPER = "white_paper"
+SERIES = "meeting_series"
 PEOPLE = ("roles", "external_stakeholders", "members")
 # A file's lists in order, with their record types.
 LISTS: Mapping[str, type[Any]] = {

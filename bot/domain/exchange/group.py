@@ -84,7 +84,8 @@ field_order(
 
 @validate_record.register
 def _validate_sig(sig: SigRecord, reader: ObjectReader) -> SigRecord:
-    values, base = group_settings.form_values(sig), replace(sig, holiday_countries=())
+    values = group_settings.form_values(sig)
+    base = replace(sig, holiday_countries=())
     for names in (("holiday_countries",), ("min_clusters", "max_clusters")):
         try:
             group_settings.apply_settings(values, names, to=base)
@@ -229,7 +230,8 @@ def _merge_member(new: MemberRecord, old: MemberRecord) -> MemberRecord:
 def _redirect_member(
     member: MemberRecord, successor_of: SuccessorLookup
 ) -> MemberRecord:
-    cluster, sponsor = successor_of(member.cluster), successor_of(member.sponsor)
+    cluster = successor_of(member.cluster)
+    sponsor = successor_of(member.sponsor)
     return replace(member, cluster=cluster, sponsor=sponsor)
 
 

@@ -269,7 +269,8 @@ def _validate_meeting(meeting: MeetingRecord, reader: ObjectReader) -> MeetingRe
 
 def _utc_start(meeting: Meeting, reader: ObjectReader) -> datetime:
     """Derive the UTC start from the local time, taking the first of a repeated hour."""
-    local, zone = meeting.starts_local, meeting.zone
+    local = meeting.starts_local
+    zone = meeting.zone
     derived = local.replace(tzinfo=ZoneInfo(zone), fold=0).astimezone(UTC)
     is_valid = reader.invalid.isdisjoint({"starts_local", "tz", "starts_utc"})
     if reader.has("starts_utc") and is_valid and meeting.starts_at != derived:
@@ -366,7 +367,8 @@ def _meeting_warnings(
     if keeps_status:
         yield status_kept_warning(name, old.status, new.status)
     if keeps_minutes:
-        here, there = old.minutes_status.value, new.minutes_status.value
+        here = old.minutes_status.value
+        there = new.minutes_status.value
         yield (
             f"The minutes of {name} will stay {here}, although the file says {there}."
         )
@@ -446,7 +448,8 @@ def merge_agenda(
 def _signature(item: Any, default_position: int) -> ItemSignature | None:
     if not isinstance(item, dict):
         return None
-    title, position = item.get("title"), item.get("position")
+    title = item.get("title")
+    position = item.get("position")
     return (
         normalise_line(title) if isinstance(title, str) else "",
         position if isinstance(position, int) else default_position,

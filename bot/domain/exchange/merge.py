@@ -33,7 +33,8 @@ def merge_document(
     document: ExchangeDocument, group: ExchangeDocument
 ) -> ExchangeDocument:
     """Return a document's records as they should be after the import."""
-    stored, imported = group.decisions(), document.decisions()
+    stored = group.decisions()
+    imported = document.decisions()
     series = group.lists.get(SERIES) or document.lists.get(SERIES, ())
     has_other_series = _has_other_series(document, group)
     redirect = _redirector(document, group)
@@ -110,7 +111,8 @@ def _records_after_import(
     name: str, document: ExchangeDocument, group: ExchangeDocument
 ) -> list[Any]:
     """Return the records that a list will contain after the import."""
-    stored, imported = group.by_identity(name), document.by_identity(name)
+    stored = group.by_identity(name)
+    imported = document.by_identity(name)
     return [entry.value for key, entry in stored.items() if key not in imported] + [
         merge_record(entry.value, stored[key].value) if key in stored else entry.value
         for key, entry in imported.items()
@@ -137,7 +139,8 @@ def import_warnings(
     document: ExchangeDocument, group: ExchangeDocument
 ) -> Iterator[str]:
     """Yield warnings about things to check after importing a document."""
-    keys, in_file = keys_of(group, document), document.keys(RecordKind.PRACTICE)
+    keys = keys_of(group, document)
+    in_file = document.keys(RecordKind.PRACTICE)
     practices = (*group.all(PracticeRecord), *document.all(PracticeRecord))
     titles = {practice.number or 0: practice.content.title for practice in practices}
     first_by_title: dict[str, int] = {}
@@ -183,7 +186,8 @@ class ImportDiff:
 
 def compare(document: ExchangeDocument, group: ExchangeDocument) -> ImportDiff:
     """Compare a merged document with the group."""
-    before, after = keys_of(group), keys_of(group, document)
+    before = keys_of(group)
+    after = keys_of(group, document)
     added: defaultdict[str, list[str]] = defaultdict(list)
     changed: defaultdict[str, list[str]] = defaultdict(list)
     unchanged: list[str] = []

@@ -222,7 +222,8 @@ def _validate_section(section: SectionRecord, reader: ObjectReader) -> SectionRe
         reader.add_errors({"body_md": CONTAINS_MARKER})
     newest = section.revision
     for index, text in enumerate(section.texts):
-        is_newest, path = text.revision == newest, f"revisions[{index}]"
+        is_newest = text.revision == newest
+        path = f"revisions[{index}]"
         if text.revision > newest:
             reader.add_error(f"{path}.revision", f"The latest revision is {newest}.")
         elif (text.body is None) != is_newest:
@@ -320,7 +321,8 @@ def _merge_revisions(
     imported in full. From a divergent history only the latest text is imported, with no
     author, because it may have been edited in the file.
     """
-    imported, stored = _by_number(new), _by_number(old)
+    imported = _by_number(new)
+    stored = _by_number(old)
     is_same = _histories_match(new, old)
     revisions = {**imported, **stored} if is_same else {**stored}
     revision = old.revision
@@ -345,7 +347,8 @@ def _merge_revisions(
 
 def _histories_match(new: SectionRecord, old: SectionRecord) -> bool:
     """Return whether the older revisions in the file match the stored ones."""
-    imported, stored = _bodies(new), _bodies(old)
+    imported = _bodies(new)
+    stored = _bodies(old)
     newest = min(new.revision, old.revision)
     both = imported.keys() & stored.keys()
     return all(imported[number] == stored[number] for number in both if number < newest)

@@ -51,7 +51,8 @@ _NO_RECORDS = (
     "I can't find any records in this file. Please use a file created by convenor "
     "export."
 )
-_MEETINGS, _PRACTICES = "meetings", "practices"
+_MEETINGS = "meetings"
+_PRACTICES = "practices"
 # Nested lists, and the field that identifies their elements.
 _NESTED_LISTS = {_MEETINGS: ("decisions", "id"), PAPER: ("sections", "key")}
 _REGION = ("nuts_name", "nuts_version")
@@ -158,7 +159,8 @@ def _with_referenced_entries(raw: Json, group: ExchangeDocument) -> Json:
     if isinstance(referenced.get("sources"), dict):
         referenced = referenced | {"sources": records_in(referenced, "sources")}
     for name in ("sources", "themes", "networks", "clusters"):
-        entries, others = result.get(name) or [], referenced.get(name)
+        entries = result.get(name) or []
+        others = referenced.get(name)
         if isinstance(entries, list) and isinstance(others, list):
             existing = {
                 *group.by_identity(name),
@@ -196,7 +198,8 @@ def _record_readers(top: ObjectReader, name: str) -> list[ObjectReader]:
 
 def _fill_omitted(raw: Json, group: ExchangeDocument) -> Json:
     """Fill in the fields that the file omits from existing records."""
-    keys, filled = keys_of(group), dict(raw)
+    keys = keys_of(group)
+    filled = dict(raw)
     for name in raw.keys() & PARTS.keys() - {SERIES}:
         stored = []
         for entry in group.by_identity(name).values():

@@ -123,7 +123,8 @@ def _validate_practice(
     if practice.status is PracticeStatus.DRAFT:
         reader.add_errors({"status": "Drafts are private and cannot be imported."})
     licence = read_field(reader, "licence", ShortText(40), DEFAULT_LICENCE)
-    consent, content = practice.consent, practice.content
+    consent = practice.consent
+    content = practice.content
     if consent is not None:
         consent = replace(consent, licence=licence)
         if not reader.has("attribution"):

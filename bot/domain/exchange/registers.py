@@ -35,7 +35,8 @@ _PROFILE_FIELDS = (
     *("strategy_period", "strategy_url", "established", "members_research"),
     *("members_care", "members_public", "excellence_label", "staff_fte", "hubs"),
 )
-SUCCESSION, DUPLICATE = "succession", "twice"
+SUCCESSION = "succession"
+DUPLICATE = "twice"
 _NETWORK_FIELDS = ("acronym", "website", "next_step", "scope", "ended_on")
 
 
@@ -173,7 +174,8 @@ def _validate_succession(succession: Succession, reader: ObjectReader) -> Succes
     if not reader.has("made_at"):
         made_at = datetime.combine(succession.effective_on, time(), UTC)
         succession = replace(succession, made_at=made_at)
-    nonce, known = succession.nonce, reader.context.known[SUCCESSION]
+    nonce = succession.nonce
+    known = reader.context.known[SUCCESSION]
     if (SUCCESSION, nonce) in reader.context.seen:
         reader.add_error("id", f"{nonce} appears twice.")
     elif nonce in known:

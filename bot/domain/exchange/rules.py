@@ -52,7 +52,8 @@ def fill_empty(new: R, old: R, *names: str) -> R:
 
 def status_kept_warning(name: str, stored: str, imported: str) -> str:
     """Return the warning that a stored status was kept."""
-    stored, imported = stored.replace("_", " "), imported.replace("_", " ")
+    stored = stored.replace("_", " ")
+    imported = imported.replace("_", " ")
     return f"{name} remains {stored}, although the file says {imported}."
 
 

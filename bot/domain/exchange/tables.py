@@ -170,7 +170,8 @@ def _parse_cell(text: str, column: Sequence[Any]) -> Any:
 
 def _read_nested_table(table: str, stored: Json, rows: list[dict[str, str]]) -> Json:
     """Return the parents of a table's rows, each with its complete nested list."""
-    (parent, part), owner = _NESTED_TABLES[table], _first_column(table)
+    (parent, part) = _NESTED_TABLES[table]
+    owner = _first_column(table)
     parents = {str(item.get("id") or ""): item for item in records_in(stored, parent)}
     others = [c for item in parents.values() for c in _nested_records(item, part)]
     by_parent = defaultdict(list)
@@ -193,7 +194,8 @@ def _read_nested_table(table: str, stored: Json, rows: list[dict[str, str]]) -> 
 def _read_attendance(stored: Json, rows: Sequence[Sequence[str]]) -> Json:
     """Return updated attendance; meetings without rows are unchanged."""
     meetings = {meeting["id"]: meeting for meeting in records_in(stored, "meetings")}
-    by_meeting, problems = defaultdict(list), []
+    by_meeting = defaultdict(list)
+    problems = []
     for row in rows:
         meeting_id, key, state = (*row, "", "")[:3]
         by_meeting[meeting_id].append((key, state))
@@ -279,7 +281,8 @@ def _meeting_lines(file: Json) -> Iterator[str]:
 
 
 def _decision_line(decision: Json) -> str:
-    text, name = _escape(decision["text"]), _escape(decision["id"])
+    text = _escape(decision["text"])
+    name = _escape(decision["id"])
     return f"- **{name}** {text} {_escape(decision['status'])}"
 
 

@@ -66,7 +66,8 @@ def _check_nuts_format(code: str, country: str | None) -> str | None:
         return _INVALID_NUTS
     if country not in COUNTRIES:
         return None  # reported on the country field
-    prefix, name = to_nuts_prefix(country), COUNTRIES[country]
+    prefix = to_nuts_prefix(country)
+    name = COUNTRIES[country]
     if not nuts.has_codes(prefix):
         return _NO_NUTS.format(name)
     if code[:2] == country != prefix:
@@ -195,7 +196,8 @@ def profile_tips(cluster: Cluster, today: date) -> tuple[str, ...]:
     counts = [
         count for name in COUNT_FIELDS if (count := getattr(cluster, name)) is not None
     ]
-    total, staff = cluster.members_total, cluster.staff_fte
+    total = cluster.members_total
+    staff = cluster.staff_fte
     checks = (
         (
             staff is not None and staff < _MIN_STAFF,

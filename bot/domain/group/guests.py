@@ -138,7 +138,8 @@ def expiry_recipients(
     This is the inviter or, failing that, the sponsoring cluster's members, then the
     chairs, then any other leaders.
     """
-    everyone, sponsor = tuple(members), guest.sponsor_cluster_id
+    everyone = tuple(members)
+    sponsor = guest.sponsor_cluster_id
     inviters = [m for m in everyone if m.person.id == guest.invited_by]
     sponsors = [m for m in everyone if sponsor and m.membership.cluster_id == sponsor]
     return tuple(

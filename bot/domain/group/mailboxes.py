@@ -83,7 +83,8 @@ class Mailbox:
 
     def link(self, request: EmailRequest) -> str:
         """Return the signed token for responding to a request."""
-        membership, expires = self.member.membership, request.until
+        membership = self.member.membership
+        expires = request.until
         expires += timedelta() if request.purpose is LinkPurpose.DATA else GRACE_PERIOD
         payload = (
             membership.sig_id,

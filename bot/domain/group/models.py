@@ -167,7 +167,9 @@ class Sig:
         local wall time.
         """
         local = moment.astimezone(self.zone_for(zone))
-        hour, begin, end = local.time(), self.quiet_from, self.quiet_until
+        hour = local.time()
+        begin = self.quiet_from
+        end = self.quiet_until
         is_quiet = begin <= hour < end if begin <= end else not end <= hour < begin
         if not is_quiet:
             return moment.astimezone(UTC)

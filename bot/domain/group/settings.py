@@ -68,7 +68,8 @@ def apply_settings(
     Raises:
         InvalidInputError: With a message per invalid field.
     """
-    form, current = FormReader(submitted), form_values(to)
+    form = FormReader(submitted)
+    current = form_values(to)
     edited = [name for name in names if submitted.get(name, "") != current[name]]
     values = {name: _read_field(form, name) for name in edited}
     form.raise_errors()

@@ -51,7 +51,8 @@ def successors(themes: Collection[Theme]) -> dict[str, str]:
     into = {theme.slug: theme.merged_into for theme in themes}
     resolved = {}
     for slug in into:
-        last, seen = slug, {slug}
+        last = slug
+        seen = {slug}
         while (following := into.get(last)) and following not in seen:
             seen.add(last := following)
         resolved[slug] = last

@@ -7,10 +7,12 @@ from bot.domain.practices.extraction import extract_practice
 from bot.domain.practices.validation import LIMITS
 
 # Thresholds for ``looks_like_notes``: probably notes, and possibly notes.
-NOTES_THRESHOLD, _MAYBE_NOTES_THRESHOLD = 0.5, 0.3
+NOTES_THRESHOLD = 0.5
+_MAYBE_NOTES_THRESHOLD = 0.3
 
 
-_HEAD, _SAMPLE = 300, 3000
+_HEAD = 300
+_SAMPLE = 3000
 
 
 _PAPER = re.compile(

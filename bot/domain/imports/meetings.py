@@ -24,7 +24,8 @@ _JOIN_URL = re.compile(
 )
 _URL = re.compile(r"\(?(https?://[^\s<>]*[^\s<>).,;])\)?")
 _TIME_WORDS = re.compile(r"\b(times?|timezone|\w*zeit\w*|heures?|horaires?)\b")
-_MINUTES_PER_DAY, _DAWN_HOUR = 24 * 60, 6
+_MINUTES_PER_DAY = 24 * 60
+_DAWN_HOUR = 6
 
 
 def read(row: RowReader, *, zone: str) -> dict[str, str]:
@@ -123,7 +124,8 @@ def _duration(row: RowReader) -> int | None:
 
 def _venue(row: RowReader) -> dict[str, str]:
     """Return the format, location and join link, or nothing if the row has none."""
-    place, link = row["place"], row.url("link")
+    place = row["place"]
+    link = row.url("link")
     if fold(place) in {"tbc", "tbd", "tba"}:
         row.warn("place", "isn't a confirmed location")
         place = ""
@@ -132,7 +134,8 @@ def _venue(row: RowReader) -> dict[str, str]:
         place = label if _is_physical(label) else place  # a map, not a call
         row.warnings += [f"the link on “{label}” will be ignored"] * (place == label)
     if (url_match := _URL.search(place)) and not link:
-        place, link = place.replace(url_match[0], "").strip(" ,;:"), url_match[1]
+        place = place.replace(url_match[0], "").strip(" ,;:")
+        link = url_match[1]
     elif not link and (link := row.url("place")):
         place = ""
     if row["link"] and not row.url("link"):

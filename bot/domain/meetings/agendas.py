@@ -114,7 +114,8 @@ def parse_form(form: FormReader, item: AgendaItem) -> AgendaItem:
     """
     title = form.line("title", TITLE_LIMIT, missing="Please enter a topic.")
     kind = form.choice("kind", set(AgendaKind)) or AgendaKind.DISCUSSION
-    minutes, practice = form.count("minutes"), None
+    minutes = form.count("minutes")
+    practice = None
     if minutes is None or not 1 <= minutes <= MAX_MINUTES:
         form.problems["minutes"] = _WRONG_MINUTES
         minutes = DEFAULT_MINUTES

@@ -259,7 +259,8 @@ def validate_proposal(
     """
     form = FormReader({"text": proposal.text, "dissent": proposal.dissent})
     text, dissent = _parse_texts(form)
-    last, today = proposal.ends_on, now.astimezone(ZoneInfo(zone)).date()
+    last = proposal.ends_on
+    today = now.astimezone(ZoneInfo(zone)).date()
     if proposal.kind is not DecisionKind.WRITTEN:
         last = None  # only written procedures have a deadline
     elif last is None:
@@ -366,7 +367,8 @@ def require_no_cycle(old: int, new: int, supersedes: Mapping[int, int]) -> None:
     """
     if old == new:
         raise InvalidInputError({"supersedes": f"D-{old} can't supersede itself."})
-    seen, current = {new}, supersedes.get(old)
+    seen = {new}
+    current = supersedes.get(old)
     while current is not None and current not in seen:
         seen.add(current)
         current = supersedes.get(current)

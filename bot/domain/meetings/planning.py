@@ -31,9 +31,11 @@ PLACE_LIMIT = 200
 REASON_LIMIT = 300
 MAX_COUNTRIES = 30
 # Bounds for a meeting's duration in minutes, and for meetings created in advance.
-DURATION_RANGE, AHEAD_RANGE = (5, 24 * 60), (1, 12)
+DURATION_RANGE = (5, 24 * 60)
+AHEAD_RANGE = (1, 12)
 # The reminder lead times on offer, in minutes.
-_HOUR, _DAY = 60, 24 * 60
+_HOUR = 60
+_DAY = 24 * 60
 LEAD_TIME_OPTIONS = (
     *(_DAY * days for days in (28, 21, 14, 10, 7, 5, 3, 2, 1)),
     *(3 * _HOUR, _HOUR, 30, 15, 5),
@@ -99,7 +101,8 @@ class Schedule:
 
 def new_meeting(**details: Any) -> Meeting:
     """Return a meeting that is not stored yet."""
-    status, minutes = MeetingStatus.SCHEDULED, MinutesStatus.NONE
+    status = MeetingStatus.SCHEDULED
+    minutes = MinutesStatus.NONE
     return Meeting(number=0, status=status, minutes_status=minutes, **details)
 
 
@@ -327,9 +330,11 @@ def _reminders(form: FormReader) -> tuple[int, ...] | None:
 def prefill_schedule(text: str, *, today: date, zone: str) -> dict[str, str]:
     """Read "19 January 10:00, 90 min about Vouchers" or "every 2nd Tuesday 14:00"."""
     when, _, title = f" {text}".partition(" about ")
-    when, values = when.strip().lower(), {"title": title[:TITLE_LIMIT]} if title else {}
+    when = when.strip().lower()
+    values = {"title": title[:TITLE_LIMIT]} if title else {}
     if minutes := _DURATION_PHRASE.search(when):
-        when, (shortest, longest) = when[: minutes.start()], DURATION_RANGE
+        when = when[: minutes.start()]
+        (shortest, longest) = DURATION_RANGE
         values["duration"] = str(min(max(int(minutes[1]), shortest), longest))
     if series := _RECURRENCE_PHRASE.match(when):
         when = when[series.end() :]

@@ -219,7 +219,8 @@ def start_earlier(series: Series, *, before: int, after: datetime) -> Series:
     The entered date is that of a later meeting, and the earlier meetings follow the
     same rule. None starts before ``after``.
     """
-    shifted, entered = series, series.starts_on
+    shifted = series
+    entered = series.starts_on
     for steps in count(1):
         upcoming = meetings(shifted, after=after)
         sooner = [
@@ -239,7 +240,8 @@ def _occurrence(series: Series, day: date, *, exists: bool) -> Occurrence:
     if day.month in series.skip_months:
         return Occurrence(occurs_on=day, outcome=OccurrenceOutcome.SKIPPED_MONTH)
     holidays = holiday_rules.on(day, series.holiday_places)
-    on, outcome = day, OccurrenceOutcome.ASKS if holidays else OccurrenceOutcome.MEETS
+    on = day
+    outcome = OccurrenceOutcome.ASKS if holidays else OccurrenceOutcome.MEETS
     if holidays and series.on_holiday is not OnHoliday.ASK:
         on = holiday_rules.next_working_day(day, series.holiday_places)
         outcome = OccurrenceOutcome.MEETS_LATER
@@ -270,7 +272,8 @@ def _step(series: Series, start: date, steps: int) -> tuple[date, bool]:
 
     For a month without that date, return the 1st.
     """
-    name, nth = weekday(series.weekday or 0), series.nth or 1
+    name = weekday(series.weekday or 0)
+    nth = series.nth or 1
     if series.cadence is Cadence.WEEKS:
         return start + relativedelta(weeks=steps, weekday=name), True
     month = start + relativedelta(months=steps, day=1)

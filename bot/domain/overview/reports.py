@@ -184,7 +184,8 @@ def build_report(records: ReportData, year: int, *, today: date) -> YearReport:
     years = _decision_years(records, zone)
     of_year = [item for item in adopted if years.get(item.decision or 0) == year]
     cluster_ids = {cluster.id for cluster in records.clusters}
-    counts, total = defaultdict[int | None, Counter[str]](Counter), Counter[str]()
+    counts = defaultdict[int | None, Counter[str]](Counter)
+    total = Counter[str]()
     for name, clusters in _counted_items(records, year, held, of_year):
         total[name] += 1
         for cluster in {c if c in cluster_ids else None for c in clusters}:

@@ -123,7 +123,8 @@ def with_suggestions(
     Suggestions start the day after the deadline. ``zone`` is the fallback time zone.
     """
     draft = draft if draft.empty_slots else with_more_slots(draft)
-    empty, entered = draft.empty_slots, dict(draft.times())
+    empty = draft.empty_slots
+    entered = dict(draft.times())
     poll_zone = draft.zone or zone
     deadline = draft.moment("deadline_day", "deadline_time")
     suggestions = suggest_times(
@@ -291,7 +292,8 @@ def _wall_time(
     form: FormReader, day_field: str, time_field: str, *, zone: str
 ) -> tuple[datetime, datetime] | None:
     """Return the local and UTC time of two fields, or None if empty or invalid."""
-    day, hour = form.day(day_field), form.raw(time_field)
+    day = form.day(day_field)
+    hour = form.raw(time_field)
     if day is None or not hour:
         if day is not None or hour:
             form.add_error(time_field if day else day_field, _INCOMPLETE_SLOT)

@@ -39,7 +39,8 @@ def outside_hours(
 
     Each zone is listed once, under whichever is further outside working hours.
     """
-    early, late = [], []
+    early = []
+    late = []
     for zone in sorted(zones):
         begins, ends = _local_span(starts_at, minutes, zone)
         before, after = _minutes_outside(begins, ends)
@@ -101,8 +102,10 @@ def _local_span(
     starts_at: datetime, minutes: int, zone: str
 ) -> tuple[datetime, datetime]:
     """Return the local start and end in a time zone."""
-    tz, ends_at = ZoneInfo(zone), starts_at + timedelta(minutes=minutes)
-    begins, ends = starts_at.astimezone(tz), ends_at.astimezone(tz)
+    tz = ZoneInfo(zone)
+    ends_at = starts_at + timedelta(minutes=minutes)
+    begins = starts_at.astimezone(tz)
+    ends = ends_at.astimezone(tz)
     return begins.replace(tzinfo=None), ends.replace(tzinfo=None)
 
 

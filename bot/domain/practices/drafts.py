@@ -187,7 +187,8 @@ def _without_title(document: RichDocument, title: str) -> RichDocument:
     line = first.text.partition("\n")[0]
     if first.kind is not BlockKind.PARAGRAPH or _words(line) != _words(title):
         return document
-    spans, length = [], len(line)
+    spans = []
+    length = len(line)
     for span in first.spans:
         spans.append(replace(span, text=span.text[length:]))
         length = max(0, length - len(span.text))
@@ -226,7 +227,8 @@ def read_text_file(name: str, data: bytes) -> RichDocument:
     text = decode_unambiguous(data, _SAVE_AS)
     is_markdown = _extension(name) in _MARKDOWN
     document = from_markdown(text) if is_markdown else plain_document(text)
-    length, limit = len(to_plain_text(document)), LIMITS["description"]
+    length = len(to_plain_text(document))
+    limit = LIMITS["description"]
     if not length:
         raise _file_error("There is no text in this file.")
     if length > limit:

@@ -12,7 +12,10 @@ from bot.domain.practices.content import PracticeContent
 
 # Title and summary carry most weight. Organisation and country alone prove nothing,
 # because one hospital can have many practices.
-_TITLE, _SUMMARY, _ORGANISATION, _COUNTRY = 0.55, 0.30, 0.10, 0.05
+_TITLE = 0.55
+_SUMMARY = 0.30
+_ORGANISATION = 0.10
+_COUNTRY = 0.05
 # Between the most similar pair in the sample group (53) and its practices retyped with
 # a different title (63), or a different summary, organisation and country (70).
 THRESHOLD = 60.0

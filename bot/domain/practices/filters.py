@@ -118,7 +118,8 @@ def parse(text: str, options: FilterOptions) -> PracticeFilters:
         value = line[match.end() : end].strip()
         # `country:EE mine`: the word may appear anywhere between filters.
         if value.casefold().endswith(f" {MINE}"):
-            is_mine, value = True, value[: -len(MINE)].strip()
+            is_mine = True
+            value = value[: -len(MINE)].strip()
         name = _PLURALS.get(match[1].casefold(), match[1].casefold())
         if name not in values:
             message = f"I don't recognise the filter “{match[1][:_QUOTE_LIMIT]}:”."

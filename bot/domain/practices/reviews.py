@@ -232,7 +232,8 @@ def review_outcome(reviews: Iterable[Review], *, needed: int) -> ReviewOutcome:
         if review.kind is ReviewKind.REFEREE:
             accepts_it = review.verdict is Verdict.ACCEPT
             return ReviewOutcome.ACCEPT if accepts_it else ReviewOutcome.ADVISE_AGAINST
-    accepts, declines = verdicts.count(Verdict.ACCEPT), verdicts.count(Verdict.DECLINE)
+    accepts = verdicts.count(Verdict.ACCEPT)
+    declines = verdicts.count(Verdict.DECLINE)
     if accepts and declines:
         return ReviewOutcome.ASK_REFEREE
     if accepts >= needed:

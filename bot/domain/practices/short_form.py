@@ -137,7 +137,8 @@ def is_ready_to_print(content: PracticeContent) -> bool:
 
 def place_of(content: PracticeContent) -> str:
     """Return the place and the country as one line: "Tartu, Estonia"."""
-    place, country = content.nuts_name or "", COUNTRIES.get(content.country or "", "")
+    place = content.nuts_name or ""
+    country = COUNTRIES.get(content.country or "", "")
     if content.country in country_names.find_codes(place):
         return place
     return ", ".join(filter(None, (place, country)))

@@ -76,11 +76,13 @@ def _with_text(
     content: PracticeContent, name: str, document: RichDocument
 ) -> PracticeContent:
     """Store a document in a field; styles that Markdown cannot express are lost."""
-    text, formatted = _text(document), {*content.formatted} - {name}
+    text = _text(document)
+    formatted = {*content.formatted} - {name}
     if not (_is_plain(document) and document == plain_document(text)):
         markdown = to_markdown(document)
         if not _is_plain(_parse(markdown)):
-            text, formatted = markdown, formatted | {name}
+            text = markdown
+            formatted = formatted | {name}
     ordered = tuple(field_name for field_name in FORMATTABLE if field_name in formatted)
     return replace(content, formatted=ordered, **{name: text})  # type: ignore[arg-type]
 
@@ -149,7 +151,8 @@ def word_diff(before: str, after: str) -> tuple[DiffPiece, ...]:
 def _tokenise(before: str, after: str) -> tuple[Sequence[str], Sequence[str]]:
     """Split both texts into words, or more coarsely if that would be too slow."""
     for pattern in (_WORD, _SENTENCE):
-        old, new = pattern.findall(before), pattern.findall(after)
+        old = pattern.findall(before)
+        new = pattern.findall(after)
         counts = Counter(new)
         if sum(counts[part] for part in old) <= _MAX_PAIRS:
             return old, new

@@ -259,7 +259,8 @@ def tally_round(
     The order of the positions does not matter.
     """
     ordered = sorted(record.positions, key=lambda p: (p.said_at, p.cluster))
-    latest, lineage_then = {p.cluster: p for p in ordered}, lineage
+    latest = {p.cluster: p for p in ordered}
+    lineage_then = lineage
     if record.round and (ended := record.round.ended_at):
         successions = (s for s in lineage.successions if s.made_at <= ended)
         lineage_then = Lineage(tuple(successions), lineage.names)
@@ -343,7 +344,8 @@ def changed_since(record: RecommendationRecord, seen: str) -> tuple[Facet, ...]:
 
 
 def _facet_hashes(record: RecommendationRecord) -> dict[Facet, str]:
-    value, consultation = record.recommendation, record.round
+    value = record.recommendation
+    consultation = record.round
     parts: dict[Facet, object] = {
         facet: getattr(value, facet) for facet in CONTENT_FACETS
     }

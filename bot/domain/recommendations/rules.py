@@ -40,7 +40,8 @@ from bot.domain.recommendations.rounds import (
     RoundTally,
 )
 
-MIN_ROUND, MAX_ROUND = timedelta(days=1), timedelta(days=60)
+MIN_ROUND = timedelta(days=1)
+MAX_ROUND = timedelta(days=60)
 _INVALID_DEADLINE = "Choose a date between tomorrow and 60 days from now."
 _ALLOWED_FROM = {
     RecommendationStatus.PROPOSED: {

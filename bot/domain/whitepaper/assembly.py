@@ -70,7 +70,8 @@ _RECORD_REFERENCE = re.compile(
 
 def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
     """Return the paper's content as of the date printed on it."""
-    snapshot, paper = _as_of(snapshot, as_of), snapshot.paper
+    paper = snapshot.paper
+    snapshot = _as_of(snapshot, as_of)
     printed = printable(snapshot.practices, paper.licence)
     attributed = [*as_printed(snapshot, printed)]
     numbers = {practice.number or 0 for practice in printed}
@@ -245,7 +246,8 @@ def theme_groups(
         for theme in sorted(snapshot.themes, key=lambda theme: theme.position)
     }
     names = {network.slug: network.name for network in snapshot.networks}
-    citing, by_theme = defaultdict(list), defaultdict(list)
+    citing = defaultdict(list)
+    by_theme = defaultdict(list)
     for item in snapshot.adopted:
         for number in set(item.evidence):
             citing[number].append(item)
@@ -255,7 +257,8 @@ def theme_groups(
     led = {entry.number for entry in snapshot.practices if entry.content.organisation}
 
     def box(practice: Practice) -> CaseBox:
-        content, number = practice.content, practice.number or 0
+        content = practice.content
+        number = practice.number or 0
         return CaseBox(
             number=number,
             content=replace(content, submitter_role="", provenance=()),
@@ -470,7 +473,8 @@ def former_clusters(
     snapshot: Snapshot, printed: Sequence[Practice]
 ) -> tuple[FormerCluster, ...]:
     """Return the former clusters by name, noting what happened to each."""
-    lineage, numbers = snapshot.lineage, _practices_by_cluster(snapshot, printed)
+    lineage = snapshot.lineage
+    numbers = _practices_by_cluster(snapshot, printed)
     ended = [cluster for cluster in snapshot.clusters if lineage.has_ended(cluster.key)]
     return tuple(
         FormerCluster(
@@ -523,7 +527,8 @@ def meeting_log(
     record is replaced.
     """
     for meeting in sorted(snapshot.meetings, key=lambda meeting: meeting.number):
-        day, attendance = meeting.starts_local.date(), meeting.attendance
+        day = meeting.starts_local.date()
+        attendance = meeting.attendance
         discloses = _mentions_unprinted(meeting.title, numbers)
         yield MeetingEntry(
             meeting=replace(meeting, title="Group meeting") if discloses else meeting,

@@ -185,12 +185,14 @@ def parts(markdown: str) -> dict[str, EditionPart]:
 
 def _split_at_headings(text: str, above: EditionPart) -> Iterator[EditionPart]:
     """Yield the text under each heading, starting with the rest of ``above``."""
-    heading, lines = above, list[str]()
+    heading = above
+    lines = list[str]()
     for line in text.split("\n"):
         if match := _HEADING.match(line):
             yield replace(heading, text="\n".join(lines).strip("\n"))
             title = unescape(match["title"])  # as it was typed
-            heading, lines = EditionPart(id=match["id"], title=title, text=""), [title]
+            heading = EditionPart(id=match["id"], title=title, text="")
+            lines = [title]
         else:
             lines.append(line)
     yield replace(heading, text="\n".join(lines).strip("\n"))

@@ -157,7 +157,9 @@ def _section_gaps(paper: Document) -> Iterator[Gap]:
 def _recommendation_gaps(
     adopted: Sequence[Recommendation], boxes: Mapping[int, CaseBox]
 ) -> Iterator[Gap]:
-    no_evidence, few_practices, few_countries = [], [], []
+    no_evidence = []
+    few_practices = []
+    few_countries = []
     for item in adopted:
         evidence = [boxes[number] for number in set(item.evidence) if number in boxes]
         if not evidence:
@@ -212,11 +214,14 @@ def structure_warnings(section: Section) -> Iterator[Gap]:
 
     Hand-written text is never rewritten, only warned about.
     """
-    body, title = section.body or "", section.title
-    is_too_high, before = False, ""
+    body = section.body or ""
+    title = section.title
+    is_too_high = False
+    before = ""
     fence: str | None = None
     for line in body.split("\n"):
-        was_open, fence = fence, _fence_after(line, fence)
+        was_open = fence
+        fence = _fence_after(line, fence)
         if not was_open and not fence:
             is_text = before.strip() and "|" not in before
             is_title = is_text and _UNDERLINE.fullmatch(line)
@@ -263,7 +268,8 @@ def _contradictions(title: str, body: str, counts: PaperCounts) -> Iterator[Gap]
         "practices": counts.practices_accepted,
     }
     for match in re.finditer(_CLAIMED_COUNT, body, re.IGNORECASE):
-        word, noun = match["number"].lower().replace(" ", "-"), match["noun"].lower()
+        word = match["number"].lower().replace(" ", "-")
+        noun = match["noun"].lower()
         number = NUMBER_WORDS.get(word) or int(word)
         expected = actual[noun]
         if number >= _MIN_CLAIMED_COUNT and number not in {

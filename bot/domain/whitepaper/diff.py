@@ -37,12 +37,14 @@ class DiffRange(NamedTuple):
 
 def changed_ranges(old: Items, new: Items) -> Iterator[DiffRange]:
     """Yield the ranges in which the lists differ, in order."""
-    at, new_at = 0, 0
+    at = 0
+    new_at = 0
     end = DiffRange(len(old), len(old), len(new), len(new))
     for same in (*equal_ranges(old, new), end):
         if (at, new_at) != (same.start, same.new_start):
             yield DiffRange(at, same.start, new_at, same.new_start)
-        at, new_at = same.end, same.new_end
+        at = same.end
+        new_at = same.new_end
 
 
 def pair_paragraphs(
@@ -59,7 +61,8 @@ def pair_paragraphs(
             yield span
         elif span.end - span.start == span.new_end - span.new_start:
             for at in range(span.end - span.start):
-                index, new_index = span.start + at, span.new_start + at
+                index = span.start + at
+                new_index = span.new_start + at
                 yield DiffRange(index, index + 1, new_index, new_index + 1)
         else:
             yield from _match_by_similarity(*(words or (old, new)), span)
@@ -91,15 +94,18 @@ def _match_by_similarity(
 
 def equal_ranges(old: Items, new: Items) -> list[DiffRange]:
     """Return the ranges in which the lists are equal, in order."""
-    matches, pending = list[DiffRange](), [DiffRange(0, len(old), 0, len(new))]
+    matches = list[DiffRange]()
+    pending = [DiffRange(0, len(old), 0, len(new))]
     while pending:
         first, last, new_first, new_last = start, end, new_start, new_end = (
             pending.pop()
         )
         while start < end and new_start < new_end and old[start] == new[new_start]:
-            start, new_start = start + 1, new_start + 1
+            start = start + 1
+            new_start = new_start + 1
         while start < end and new_start < new_end and old[end - 1] == new[new_end - 1]:
-            end, new_end = end - 1, new_end - 1
+            end = end - 1
+            new_end = new_end - 1
         matches += [
             DiffRange(first, start, new_first, new_start),
             DiffRange(end, last, new_end, new_last),
@@ -115,7 +121,8 @@ def equal_ranges(old: Items, new: Items) -> list[DiffRange]:
 def _difflib_matches(old: Items, new: Items, span: DiffRange) -> Iterator[DiffRange]:
     parts = old[span.start : span.end], new[span.new_start : span.new_end]
     for same in SequenceMatcher(None, *parts, autojunk=False).get_matching_blocks():
-        at, new_at = span.start + same.a, span.new_start + same.b
+        at = span.start + same.a
+        new_at = span.new_start + same.b
         yield DiffRange(at, at + same.size, new_at, new_at + same.size)
 
 
@@ -147,14 +154,16 @@ def _longest_increasing(pairs: Sequence[tuple[int, int]]) -> list[tuple[int, int
     Patience sorting: M. L. Fredman, "On computing the length of longest increasing
     subsequences", Discrete Mathematics 11 (1975).
     """
-    tops, piles = list[int](), list[int]()
+    tops = list[int]()
+    piles = list[int]()
     previous = list[int | None]()
     for index, (_, new_at) in enumerate(pairs):
         pile = bisect_left(tops, new_at)
         previous.append(piles[pile - 1] if pile else None)
         tops[pile : pile + 1] = [new_at]
         piles[pile : pile + 1] = [index]
-    result, current = list[tuple[int, int]](), piles[-1] if piles else None
+    result = list[tuple[int, int]]()
+    current = piles[-1] if piles else None
     while current is not None:
         result.append(pairs[current])
         current = previous[current]
@@ -178,7 +187,8 @@ def merge(base: str, ours: str, theirs: str) -> str | None:
         for text in (_lines(ours), _lines(theirs))
         for start, end, new_start, new_end in changed_ranges(lines, text)
     }
-    merged, done = list[str](), -1
+    merged = list[str]()
+    done = -1
     for start, end, new in sorted(changes):
         if start <= done:
             return None
@@ -218,15 +228,18 @@ def diff_texts(before: str, after: str) -> tuple[DiffSegment, ...]:
     The segments that are not added reproduce ``before``, and those not removed
     reproduce ``after``, byte for byte.
     """
-    old, new = WORD.findall(before), WORD.findall(after)
+    old = WORD.findall(before)
+    new = WORD.findall(after)
     if len(old) + len(new) > _MAX_WORDS:
-        old, new = before.splitlines(keepends=True), after.splitlines(keepends=True)
+        old = before.splitlines(keepends=True)
+        new = after.splitlines(keepends=True)
     return diff_tokens(old, new)
 
 
 def diff_tokens(old: Sequence[str], new: Sequence[str]) -> tuple[DiffSegment, ...]:
     """Return the diff of two tokenised texts."""
-    segments, at = [], 0
+    segments = []
+    at = 0
     for start, end, new_start, new_end in changed_ranges(old, new):
         segments += [(DiffKind.SAME, old[at:start]), (DiffKind.REMOVED, old[start:end])]
         segments.append((DiffKind.ADDED, new[new_start:new_end]))

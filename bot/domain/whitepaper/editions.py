@@ -51,14 +51,17 @@ def stamp(
     unless it was withdrawn. Otherwise the draft is dated ``as_of`` and gets the next
     number, or ``first`` if that is higher (as when publishing 1.0).
     """
-    version, history = first, tuple(editions)
+    version = first
+    history = tuple(editions)
     if editions:
         newest = editions[-1]
         highest = max((edition.version for edition in editions), key=_rank)
         version = max(next_version(highest), first, key=_rank)
         is_withdrawn = newest.state is EditionState.WITHDRAWN
         if newest.fingerprint == fingerprint and not is_withdrawn:
-            version, as_of, history = newest.version, newest.as_of, history[:-1]
+            version = newest.version
+            as_of = newest.as_of
+            history = history[:-1]
     snapshot = fingerprint[:SNAPSHOT_DIGITS]
     return Stamp(version=version, as_of=as_of, history=history, snapshot=snapshot)
 

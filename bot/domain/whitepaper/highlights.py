@@ -112,7 +112,8 @@ def _is_quotable(text: str) -> bool:
 
 
 def _strength(result: QuotedResult) -> tuple[bool, int, int, int]:
-    box, level = result.box, result.box.content.evidence_level
+    box = result.box
+    level = result.box.content.evidence_level
     rank = _LEVELS[level or EvidenceLevel.DESCRIPTIVE]
     return (
         bool(_CHANGE.search(result.quote.lower())),

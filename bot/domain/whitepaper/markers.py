@@ -67,7 +67,8 @@ def short_sha(body: str) -> str:
 def with_section_markers(section: Section) -> str:
     """Return the section's body between its markers."""
     body = section.body or ""
-    key, revision = section.key, section.revision
+    key = section.key
+    revision = section.revision
     return Region(
         key=key, revision=revision, sha=short_sha(body), body=body
     ).with_markers
@@ -96,7 +97,8 @@ def with_bodies(markdown: str, bodies: Mapping[str, str]) -> str:
 
 def split_regions(markdown: str) -> tuple[str | Region, ...]:
     """Return the file as generated text and protected regions, in order."""
-    parts, end = list[str | Region](), 0
+    parts = list[str | Region]()
+    end = 0
     for match in _REGION.finditer(markdown):
         parts += [markdown[end : match.start()], region_of(match, match["body"])]
         end = match.end()
@@ -178,7 +180,8 @@ def require_size(size: int) -> None:
         ImportRejectedError: It is too large.
     """
     if size > MAX_BYTES:
-        size_mb, limit_mb = math.ceil(size / 100_000) / 10, MAX_BYTES // 1_000_000
+        size_mb = math.ceil(size / 100_000) / 10
+        limit_mb = MAX_BYTES // 1_000_000
         raise import_error(
             f"The file is {size_mb:g} MB, and the limit is {limit_mb} MB."
         )
@@ -207,13 +210,17 @@ def parse_draft(data: bytes) -> EditedDraft:
     text = decode_draft(data)
     front = FRONT_MATTER.match(text.lstrip("\n"))
     metadata = dict(_METADATA_LINE.findall(front["yaml"])) if front else {}
-    texts, bodies, at, line = [], [], 0, 1
+    texts = []
+    bodies = []
+    at = 0
+    line = 1
     for begin, match, end in _pair_markers(_find_markers(text)):
         texts.append(OutsideText(line, text[at : begin.start]))
         # Exclude the line breaks next to the markers.
         stop = max(begin.after, text.rfind("\n", begin.after, end.start))
         bodies.append(region_of(match, text[begin.after : stop], begin.line))
-        at, line = end.after, end.line + text.count("\n", end.start, end.after - 1) + 1
+        at = end.after
+        line = end.line + text.count("\n", end.start, end.after - 1) + 1
     return EditedDraft(
         version=metadata.get("version", ""),
         snapshot=metadata.get("snapshot", ""),
@@ -224,10 +231,14 @@ def parse_draft(data: bytes) -> EditedDraft:
 
 def _find_markers(text: str) -> list[_SectionMarker]:
     complete = {match.start(): match for match in _ANY_MARKER.finditer(text)}
-    problems, markers, line, seen = [], [], 1, 0
+    problems = []
+    markers = []
+    line = 1
+    seen = 0
     for opening in _MARKER_START.finditer(text):
         start = opening.start()
-        line, seen = line + text.count("\n", seen, start), start
+        line = line + text.count("\n", seen, start)
+        seen = start
         match = complete.get(start)
         if match is None:
             problems.append(f"Line {line}: a marker is missing its closing -->.")
@@ -248,11 +259,14 @@ def _pair_markers(
     markers: Sequence[_SectionMarker],
 ) -> list[tuple[_SectionMarker, re.Match[str], _SectionMarker]]:
     """Pair each begin marker with its end marker, or report all errors."""
-    problems, pairs = [], list[tuple[_SectionMarker, re.Match[str], _SectionMarker]]()
+    problems = []
+    pairs = list[tuple[_SectionMarker, re.Match[str], _SectionMarker]]()
     open_marker: tuple[_SectionMarker, re.Match[str]] | None = None
     for marker in markers:
-        begin, end = _BEGIN.fullmatch(marker.content), _END.fullmatch(marker.content)
-        where, content = f"Line {marker.line}:", f"“{marker.content[:60]}”"
+        begin = _BEGIN.fullmatch(marker.content)
+        end = _END.fullmatch(marker.content)
+        where = f"Line {marker.line}:"
+        content = f"“{marker.content[:60]}”"
         if not begin and not end:
             problems.append(f"{where} this marker has been changed: {content}.")
             continue

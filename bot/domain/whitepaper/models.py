@@ -59,7 +59,8 @@ class SectionState(StrEnum):
 
 
 # The paper statuses that the code acts on; the others are only labels.
-DRAFTING, PUBLISHED = "drafting", "published"
+DRAFTING = "drafting"
+PUBLISHED = "published"
 TITLE_PAGE = "title_page"
 SUMMARY = "executive_summary"
 # The key prefix of a theme's introduction; no other key has a hyphen there.

@@ -12,7 +12,8 @@ from bot.domain.whitepaper.models import Paper, Section, SectionMode
 from bot.domain.whitepaper.reimport import UNPLACED
 from bot.domain.whitepaper.sections import StoredSection
 
-_CHAIR, _SECRETARIAT = "chair", "secretariat"
+_CHAIR = "chair"
+_SECRETARIAT = "secretariat"
 _HANDWRITTEN = SectionMode.HANDWRITTEN
 _MIXED = SectionMode.MIXED
 _GENERATED = SectionMode.GENERATED

@@ -82,7 +82,8 @@ class _PasteConverter:
     def _read(self, at: int) -> int:
         """Convert the block that starts at a line, and return the next line's index."""
         line = self.source[at].expandtabs(_TAB)
-        text, column = self.source[at].strip(), len(line) - len(line.lstrip(" "))
+        text = self.source[at].strip()
+        column = len(line) - len(line.lstrip(" "))
         if not text:
             self.output.append("")
             return at + 1
@@ -220,7 +221,8 @@ class _PasteConverter:
 
     def _ends_list(self, text: str, column: int) -> bool:
         """Whether a line starts a new paragraph, as in word processors."""
-        last, before = self.items[-1], self.output[-1].strip()
+        last = self.items[-1]
+        before = self.output[-1].strip()
         is_next = not text[0].islower() and len(before) < _LONG_LINE
         return last.is_pasted and is_next and column <= self.items[0].column
 

@@ -106,7 +106,9 @@ def is_covered(text: str, *others: str) -> bool:
 
 def sentences(text: str) -> list[str]:
     """Split a text into sentences, keeping doubtful cases together."""
-    text, result, start = " ".join(text.split()), [], 0
+    text = " ".join(text.split())
+    result = []
+    start = 0
     for end in _SENTENCE_END.finditer(text):
         before = text[max(start, end.start() - 12) : end.start()]
         is_short_form = end[0][0] == "." and _ABBREVIATION.search(before)

@@ -125,7 +125,8 @@ class GeneratedEdit:
 
     def past_headings(self, anchors: Iterable[str]) -> Self:
         """Return this location advanced past the headings with these ids."""
-        anchor, section = self.anchor, self.section
+        anchor = self.anchor
+        section = self.section
         for anchor in anchors:
             if anchor.startswith(_SECTION):
                 section = anchor.removeprefix(_SECTION)
@@ -239,7 +240,8 @@ class _EditorQuirks:
         """
         if not self.strips:
             return after
-        old, new = before.split("\n"), after.split("\n")
+        old = before.split("\n")
+        new = after.split("\n")
         stripped = [line.rstrip() for line in old]
         for same in equal_ranges(stripped, new):
             new[same.new_start : same.new_end] = old[same.start : same.end]
@@ -278,7 +280,8 @@ def plan_import(
         for body, region in pairs
         if not quirks.are_equal(region.body, body.body)
     ]
-    generated, added = [], []
+    generated = []
+    added = []
     unplaced_text = (by_key[UNPLACED].body or "") if UNPLACED in by_key else ""
     known_purposes = purposes if is_exact else None
     for change in _edits_outside_regions(incoming.texts, texts, quirks, known_purposes):
@@ -328,7 +331,8 @@ def _with_prompts_answered(
     incoming: EditedDraft, regions: Sequence[Region], exported: Sequence[str]
 ) -> EditedDraft:
     """Move text typed in place of a prompt into the prompt's region."""
-    texts, bodies = [*incoming.texts], [*incoming.bodies]
+    texts = [*incoming.texts]
+    bodies = [*incoming.bodies]
     for at, region in enumerate(regions):
         prompt = exported[at].rstrip().rpartition("\n")[2]
         anchor = f"{{#{_SECTION}{region.key}}}"
@@ -535,7 +539,8 @@ def _changes(
         )
         seen = start + 1
         # Trim the unchanged lines at both ends.
-        before, after = _lines(old[start:end]), _lines(new[new_start:new_end])
+        before = _lines(old[start:end])
+        after = _lines(new[new_start:new_end])
         for edge in (0, -1):
             while before and after and before[edge] == after[edge]:
                 del before[edge], after[edge]

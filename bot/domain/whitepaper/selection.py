@@ -162,7 +162,8 @@ def cluster_of(practice: Practice, snapshot: Snapshot) -> Cluster | None:
     """
     if attribution(practice) is Attribution.ANONYMOUS:
         return None
-    key, clusters = practice.cluster_key, snapshot.clusters
+    key = practice.cluster_key
+    clusters = snapshot.clusters
     matches = (
         cluster
         for cluster in clusters
@@ -199,7 +200,8 @@ def former_cluster_note(practice: Practice, snapshot: Snapshot) -> str:
 
     Return nothing if the cluster still exists or the organisation names the successor.
     """
-    lineage, cluster = snapshot.lineage, cluster_of(practice, snapshot)
+    lineage = snapshot.lineage
+    cluster = cluster_of(practice, snapshot)
     if cluster is None or not lineage.has_ended(cluster.key):
         return ""
     organisation = practice.content.organisation.casefold()

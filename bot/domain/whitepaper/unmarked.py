@@ -11,7 +11,8 @@ _BLANK = re.compile(r"\n(?:[ \t]*\n)+|\n(?=#{1,6} )")
 # Markup that differs between programs for the same text.
 _MARKUP = re.compile(r"\]\([^()\n]*\)|\{#[^{}\n]*\}|\[\^[^\[\]\s]*\]|[\W_]")
 _MIN_SENTENCE_LENGTH = 20  # letters
-_MIN_HEADING_SHARE, _MIN_GENERATED_SHARE = 0.5, 0.25
+_MIN_HEADING_SHARE = 0.5
+_MIN_GENERATED_SHARE = 0.25
 
 
 def find_source_draft(text: str, drafts: Iterable[str]) -> str | None:
@@ -20,7 +21,9 @@ def find_source_draft(text: str, drafts: Iterable[str]) -> str | None:
     The text must have most of the draft's headings, and enough of its generated text to
     rule out a different paper with the same chapters.
     """
-    text_keys, best, highest = {*map(_key, _blocks(text))}, None, 0.0
+    text_keys = {*map(_key, _blocks(text))}
+    best = None
+    highest = 0.0
     for draft in drafts:
         generated = [
             block
@@ -39,16 +42,20 @@ def find_source_draft(text: str, drafts: Iterable[str]) -> str | None:
             and len(headings & text_keys) >= _MIN_HEADING_SHARE * len(headings)
             and len(assembled & text_keys) > _MIN_GENERATED_SHARE * len(assembled)
         ):
-            best, highest = draft, similarity
+            best = draft
+            highest = similarity
     return best
 
 
 def restore_markers(text: str, draft: str) -> str:
     """Restore the markers of ``draft`` in an edited copy that has lost them."""
-    parts, new = split_regions(draft), _blocks(text)
+    parts = split_regions(draft)
+    new = _blocks(text)
     old = [*_blocks_by_part(parts)]
     keys = [_key(block) for _, block in old], [*map(_key, new)]
-    blocks_by_part, at, new_at = [list[str]() for _ in parts], 0, 0
+    blocks_by_part = [list[str]() for _ in parts]
+    at = 0
+    new_at = 0
     for span in (*pair_paragraphs(*keys), None):
         same = range(at, span.start if span else len(old))
         for (part, original), edited in zip(
@@ -67,7 +74,8 @@ def restore_markers(text: str, draft: str) -> str:
                 )
                 part = next(regions, part)
             blocks_by_part[part] += new[span.new_start : span.new_end]
-            at, new_at = span.end, span.new_end
+            at = span.end
+            new_at = span.new_end
     front = FRONT_MATTER.match(draft)
     texts = map(_render_part, parts, blocks_by_part)
     return "\n\n".join([front[0].rstrip() if front else "", *texts]) + "\n"

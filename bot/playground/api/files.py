@@ -13,7 +13,8 @@ from bot.playground.context import PendingUpload, SimulatorContext
 from bot.playground.methods import Args, SlackError
 from bot.playground.models import Channel, Json, SlackFile
 
-_MAX_CHANNELS, _MAX_FILES = 100, 10
+_MAX_CHANNELS = 100
+_MAX_FILES = 10
 _FREE_SECONDS = 90 * 24 * 60 * 60  # how long the free plan shows a file
 
 
@@ -180,7 +181,8 @@ def set_access(sim: SimulatorContext, args: Args) -> Json:
     """Grant canvas access to channels or to users, but not both."""
     canvas = _find_canvas(sim, args)
     level = args.text("access_level")
-    channels, users = args.ids("channel_ids"), args.ids("user_ids")
+    channels = args.ids("channel_ids")
+    users = args.ids("user_ids")
     if level not in _LEVELS or bool(channels) == bool(users):
         raise SlackError("invalid_arguments", "either channel_ids or user_ids")
     for channel in channels:
@@ -197,7 +199,8 @@ def _create_canvas(sim: SimulatorContext, args: Args, channel: str | None) -> st
     text = ""
     if document is not None:
         text = _validate_markdown(document, error="canvas_creation_failed")
-    id_, access = sim.workspace.new_id("F"), {channel: "write"} if channel else {}
+    id_ = sim.workspace.new_id("F")
+    access = {channel: "write"} if channel else {}
     canvas = {"id": id_, "title": args.text("title"), "markdown": text}
     with sim.workspace.change():
         sim.workspace.canvases[id_] = canvas | {"access": access}

@@ -17,18 +17,21 @@ _TOKEN_LIFETIME = 12 * 3600
 
 def allow(sim: SimulatorContext, url: str) -> str:
     """Simulate clicking Allow on the consent page, and return the redirect URL."""
-    app, query = sim.installation, dict(parse_qsl(urlsplit(url).query))
+    app = sim.installation
+    query = dict(parse_qsl(urlsplit(url).query))
     if query["client_id"] != app.client_id:
         raise SlackError("invalid_client_id")
     code = secrets.token_hex()
-    app.scopes, app.grants[code] = set(query["scope"].split(",")), query["redirect_uri"]
+    app.scopes = set(query["scope"].split(","))
+    app.grants[code] = query["redirect_uri"]
     params = urlencode({"code": code, "state": query["state"]})
     return f"{query['redirect_uri']}?{params}"
 
 
 def access(sim: SimulatorContext, credentials: str | None, args: Args) -> Json:
     """Exchange a single-use code or refresh token for tokens."""
-    app, workspace = sim.installation, sim.workspace
+    app = sim.installation
+    workspace = sim.workspace
     client_id, _, secret = base64.b64decode(credentials or "").decode().partition(":")
     if client_id != app.client_id:
         raise SlackError("invalid_client_id")
@@ -39,7 +42,8 @@ def access(sim: SimulatorContext, credentials: str | None, args: Args) -> Json:
         raise SlackError(f"invalid_{kind}")
     if app.grants.pop(args.text(kind)) != args.text("redirect_uri"):
         raise SlackError("bad_redirect_uri")
-    app.bot_token, app.revoked = f"xoxb-{secrets.token_hex()}", False
+    app.bot_token = f"xoxb-{secrets.token_hex()}"
+    app.revoked = False
     response: Json = {"team": {"id": workspace.team_id, "name": workspace.domain}}
     if app.rotates:
         app.bot_token = f"xoxe.{app.bot_token}"
@@ -57,7 +61,8 @@ def check_token(
     if not token:
         raise SlackError("not_authed")
     app = sim.installation
-    expected, other = app.bot_token, app.app_token
+    expected = app.bot_token
+    other = app.app_token
     if is_app_level:
         expected, other = other, expected
     if token == other:

@@ -12,9 +12,13 @@ from bot.playground.faults import Faults
 from bot.playground.models import Json
 from bot.playground.transport import LoopbackServer
 
-COMMAND, INTERACTIVE, EVENT = "slash_commands", "interactive", "events_api"
+COMMAND = "slash_commands"
+INTERACTIVE = "interactive"
+EVENT = "events_api"
 # Slack's retry reasons.
-TIMEOUT, CONNECTION, HTTP_ERROR = "http_timeout", "connection_failed", "http_error"
+TIMEOUT = "http_timeout"
+CONNECTION = "connection_failed"
+HTTP_ERROR = "http_error"
 
 
 @dataclass(slots=True, kw_only=True, eq=False)
@@ -46,7 +50,8 @@ class DeliveryAttempt:
 
     def acknowledge(self, answer: Json) -> None:
         """Record a timely acknowledgement."""
-        self.state, self.answer = "acked", answer
+        self.state = "acked"
+        self.answer = answer
         self._finished.set()
 
     def fail(self, failure: str) -> None:
@@ -70,7 +75,8 @@ class DeliveryAttempt:
 
     def _record_late(self, future: asyncio.Future[Json | str]) -> None:
         if not future.cancelled() and isinstance(result := future.result(), dict):
-            self.answer, self.late = result, True
+            self.answer = result
+            self.late = True
 
     def wait(self, timeout: float | None = None) -> bool:
         """Wait for the attempt to end, and return whether it was acknowledged."""

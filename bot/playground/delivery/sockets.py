@@ -19,7 +19,8 @@ from bot.playground.workspace import SimulatedWorkspace
 
 MAX_CONNECTIONS = 10  # the maximum across all of an app's processes
 CONNECTION_SECONDS = 18_060
-NORMAL, GOING_AWAY = 1000, 1001
+NORMAL = 1000
+GOING_AWAY = 1001
 TOO_BIG = 1009
 FRAME_LIMIT = 20_480  # bytes; undocumented, see docs/slack.md
 

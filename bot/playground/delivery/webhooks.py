@@ -52,7 +52,8 @@ class HttpTransport:
     def _post(self, delivery: DeliveryAttempt) -> Json | str:
         """Return the bot's response, or Slack's failure reason."""
         text, headers = _encode(delivery)
-        body, target = text.encode(), urlsplit(self.url)
+        body = text.encode()
+        target = urlsplit(self.url)
         headers |= self._signature_headers(body)
         try:
             with closing(

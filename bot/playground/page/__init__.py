@@ -225,7 +225,8 @@ class _PageEndpoints:
     def _render_state(self, request: Request) -> Json:
         # Read the version first, so that a concurrent change triggers another poll.
         version = self._slack.workspace.version
-        query, screen = request.query_params, start_page(self._slack)
+        query = request.query_params
+        screen = start_page(self._slack)
         if self._steps:
             screen["steps"] = self._steps
         if self._mailbox is not None:
@@ -233,7 +234,8 @@ class _PageEndpoints:
         last = query.get("last", "")[:5]
         # The URL may be from an earlier demo; then the user picker is shown.
         with suppress(HTTPException):
-            person, place = self._current_user(request), query.get("place", "")
+            person = self._current_user(request)
+            place = query.get("place", "")
             screen |= UserScreen(self._slack, self._features, person, place).to_json(
                 thread=query.get("thread", ""),
                 last=int(last) if last.isdecimal() else _DEFAULT_MESSAGE_COUNT,

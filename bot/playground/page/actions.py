@@ -154,7 +154,8 @@ def _sentence(error: ClientRefusalError) -> str:
 
 
 def _send(action: PageAction) -> ActionOutcome:
-    text, thread = action.text("text").strip(), action.optional("thread_ts")
+    text = action.text("text").strip()
+    thread = action.optional("thread_ts")
     if not text:
         raise ClientRefusalError("there's nothing to send")
     if not text.startswith("/"):
@@ -234,7 +235,8 @@ def _next_day(action: PageAction) -> None:
 
 
 def _shortcut(action: PageAction) -> ActionOutcome:
-    callback_id, ts = action.text("callback_id"), action.optional("ts")
+    callback_id = action.text("callback_id")
+    ts = action.optional("ts")
     if ts is None:
         return action.person.shortcut(callback_id)
     return action.person.message_shortcut(callback_id, action.channel(), ts)

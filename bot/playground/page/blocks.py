@@ -149,7 +149,8 @@ def _input(block: Json, surface: Surface) -> Child:
     widget = SurfaceElement(block, element, surface)
     optional = el("span", " (optional)", class_="quiet")
     name = plain(block["label"]), optional if block.get("optional") else None
-    hint, error = block.get("hint"), widget.error
+    hint = block.get("hint")
+    error = widget.error
     parts: list[Child] = [
         fields.draw(widget),
         el("p", plain(hint), id=f"{widget.id}:hint", class_="hint") if hint else None,

@@ -131,7 +131,8 @@ def _select(widget: SurfaceElement) -> Iterable[Tree]:
 
 
 def _picker(widget: SurfaceElement) -> Iterable[Tree]:
-    value, kind = widget.value, _PICKERS[widget.kind]
+    value = widget.value
+    kind = _PICKERS[widget.kind]
     if value is not None and kind == "datetime-local":
         value = f"{widget.surface.ctx.local_time(value):%Y-%m-%dT%H:%M}"
     yield el(
@@ -198,7 +199,8 @@ def _checklist(widget: SurfaceElement) -> Iterable[Tree]:
 
 def _option_groups(widget: SurfaceElement) -> ControlGroups:
     """Return the users, channels or consecutively indexed options on offer."""
-    element, ctx = widget.element, widget.surface.ctx
+    element = widget.element
+    ctx = widget.surface.ctx
     if widget.kind not in _INDEXED_TYPES:
         by_type = {"users": ctx.people, "channels": ctx.channels}
         names = by_type.get(widget.kind.split("_")[-2], ctx.places)

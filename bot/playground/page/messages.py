@@ -18,7 +18,8 @@ from bot.playground.people import SimulatedUser
 # The sender of command failure notices; not a workspace account.
 SLACKBOT = "USLACKBOT"
 _HUES = 6
-_KILO, _MEGA = 1_000, 1_000_000
+_KILO = 1_000
+_MEGA = 1_000_000
 
 
 @dataclass(frozen=True, slots=True)

@@ -12,7 +12,9 @@ from bot.playground.people import SimulatedUser
 from bot.playground.server import Playground
 from bot.playground.workspace import direct_id
 
-DIRECT, HOME = "direct", "home"  # locations that are not channels
+# Locations that are not channels.
+DIRECT = "direct"
+HOME = "home"
 
 
 @dataclass(frozen=True)
@@ -30,7 +32,8 @@ class UserScreen:
 
     def to_json(self, *, thread: str, last: int) -> Json:
         """Return the page's state, with a thread and the `last` messages."""
-        person, direct = self.person, _direct_channel(self.slack, self.person.id)
+        person = self.person
+        direct = _direct_channel(self.slack, self.person.id)
         place = direct.id if direct and self.place == DIRECT else self.place
         messages = person.messages(place)
         renderer = ConversationRenderer(
@@ -72,7 +75,8 @@ class UserScreen:
     @cached_property
     def ctx(self) -> RenderContext:
         """The user's rendering context."""
-        workspace, users = self.slack.workspace, _users(self.slack)
+        workspace = self.slack.workspace
+        users = _users(self.slack)
         channels = {channel.id: channel.name for channel in self.person.channels()}
         places = {id_: f"#{name}" for id_, name in channels.items()}
         if direct := _direct_channel(self.slack, self.person.id):
@@ -121,7 +125,8 @@ class UserScreen:
 
     def _modal(self) -> Json | None:
         with self.slack.workspace.look():
-            view, errors = self.person.view, self.person.view_errors
+            view = self.person.view
+            errors = self.person.view_errors
             depth = len(self.slack.workspace.stack(self.person.id))
         return view and blocks.modal(view, self.ctx, errors=errors, depth=depth)
 

@@ -242,7 +242,8 @@ def _inline_token(match: re.Match[str], ctx: RenderContext, depth: int) -> Tree:
 
 def _reference(body: str, ctx: RenderContext, *, starts_line: bool = False) -> Tree:
     target, _, label = body.partition("|")
-    target, label = _unescape(target), _unescape(label)
+    target = _unescape(target)
+    label = _unescape(label)
     if target.startswith("!date^"):
         stamp, template, url = [*target.split("^")[1:], "", "", ""][:3]
         return _date(

@@ -133,7 +133,8 @@ class SimulatedUser(Interactor):
     def new_file(self, filename: str, data: bytes) -> SlackFile:
         """Upload a file for use in a form's file input."""
         file = self._workspace.new_file(filename, self.id)
-        file.data, file.created = data, int(self._workspace.now())
+        file.data = data
+        file.created = int(self._workspace.now())
         with self._workspace.change():
             self._workspace.files[file.id] = file
         return file

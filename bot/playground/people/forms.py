@@ -56,7 +56,8 @@ def state_after_input(
     Raises:
         ClientRefusalError: The element does not accept the value.
     """
-    kind, slot = element["type"], SLOTS[element["type"]]
+    kind = element["type"]
+    slot = SLOTS[element["type"]]
     if raw is None:
         value = slot.empty
     elif kind in TEXT_INPUTS:
@@ -186,7 +187,8 @@ def _channel_id(workspace: SimulatedWorkspace, raw: str) -> str:
 
 def _check_files(element: Json, raw: Iterable[SlackFile]) -> list[Json]:
     files = list(raw)
-    limit, kinds = element.get("max_files", 10), element.get("filetypes")
+    limit = element.get("max_files", 10)
+    kinds = element.get("filetypes")
     if len(files) > limit:
         raise ClientRefusalError(f"only {limit} files can be added, not {len(files)}")
     for file in files:

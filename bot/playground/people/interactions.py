@@ -304,7 +304,8 @@ class Interactor(Viewer):
     def _store_value(
         self, target: Target, block: Json, element: Json, value: Any
     ) -> Json:
-        block_id, action_id = block["block_id"], element["action_id"]
+        block_id = block["block_id"]
+        action_id = element["action_id"]
         suggest = partial(self._available_options, target, block, element)
         state = forms.state_after_input(
             self._workspace, element, value, suggest=suggest

@@ -162,10 +162,12 @@ def from_markup(workspace: SimulatedWorkspace, text: str) -> Json:
 
 
 def _lines(part: Json) -> Iterator[str]:
-    kind, pieces = part["type"], part.get("elements") or []
+    kind = part["type"]
+    pieces = part.get("elements") or []
     if kind == "rich_text_list":
         margin = " " * (_INDENT * part.get("indent", 0))
-        ordered, first = part.get("style") == "ordered", part.get("offset", 0) + 1
+        ordered = part.get("style") == "ordered"
+        first = part.get("offset", 0) + 1
         for number, item in enumerate(pieces, start=first):
             marker = f"{number}." if ordered else "-"
             yield f"{margin}{marker} {_to_text(item['elements'])}"

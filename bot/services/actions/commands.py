@@ -205,7 +205,8 @@ def _recipients(
 def _apply_event(
     work: UserUnitOfWork, number: int, event: ActionEvent, *, text: str = ""
 ) -> ActionResult:
-    by, verb = work.caller.person.id, action_rules.TRANSITIONS[event].verb
+    by = work.caller.person.id
+    verb = action_rules.TRANSITIONS[event].verb
     change = partial(
         action_rules.apply_event, event=event, today=work.today, by=by, words=text
     )
@@ -218,7 +219,9 @@ def _unchanged(
     work: UserUnitOfWork, view: ActionView, verb: ActionChange
 ) -> ActionResult:
     """Return the unchanged action, with who had already made the change if known."""
-    action, session, sig_id = view.action, work.session, work.sig.id
+    action = view.action
+    session = work.session
+    sig_id = work.sig.id
     by = action.done_by if verb is ActionChange.DONE else None
     by = by or action_rows.latest_actor(session, sig_id, action.id, verb=verb)
     parties = work.directory()
@@ -273,7 +276,8 @@ def relink(
     ``version`` is the one that the modal was opened with.
     """
     item_id = _agenda_item_id(work, values)
-    links, problems = dict[str, int | str | None](), dict[str, str]()
+    links = dict[str, int | str | None]()
+    problems = dict[str, str]()
     for name in (*LINK_FIELDS, "section"):
         try:
             links[name] = _parse_link_field(work, name, values.get(name, "").strip())
@@ -366,7 +370,8 @@ def _resolve_link(work: UserUnitOfWork, text: str) -> tuple[str, int | str]:
         NotFoundError: The record does not exist.
     """
     field, target = _parse_link(text)
-    session, sig_id = work.session, work.sig.id
+    session = work.session
+    sig_id = work.sig.id
     if isinstance(target, str):
         key = _section_key(work, target)
         if key is None:

@@ -68,7 +68,8 @@ def get_editable(
         StaleVersionError: It has changed since that version.
     """
     view = get_visible(work, number)
-    ref, co_owners = view.action.ref, ", its co-owners" if view.co_owner_names else ""
+    ref = view.action.ref
+    co_owners = ", its co-owners" if view.co_owner_names else ""
     if not may_update(work, view):
         raise NotAllowedError(
             (
@@ -207,7 +208,8 @@ def store(work: UserUnitOfWork, changed: ActionItem, verb: ActionChange) -> Acti
     Raises:
         StaleVersionError: It was changed after it was read.
     """
-    session, sig_id = work.session, work.sig.id
+    session = work.session
+    sig_id = work.sig.id
     saved = action_rows.change(session, sig_id, changed)
     work.audit(verb, "action", saved.id)
     jobs.replan(work, [saved.number])
@@ -216,7 +218,8 @@ def store(work: UserUnitOfWork, changed: ActionItem, verb: ActionChange) -> Acti
     first = (*with_copies(work, [view])[0].copies, view)[0].action_id
     posted = outbox.by_key(session, recorded_key(first))
     if posted is not None and work.sig.channel_id is not None:
-        key, to = f"action:{saved.id}:refresh:v{saved.version}", posted.recipient
+        key = f"action:{saved.id}:refresh:v{saved.version}"
+        to = posted.recipient
         work.enqueue(
             MessageKind.ACTION_REFRESH, first, to=to, key=key, until=_EXPIRES_AFTER
         )
@@ -244,7 +247,8 @@ def notify(
 
     The caller and anyone who has left are skipped.
     """
-    user_ids, action = slack_user_ids(work.session, work.sig.id), view.action
+    user_ids = slack_user_ids(work.session, work.sig.id)
+    action = view.action
     for person_id in sorted(
         {id_ for id_ in person_ids if id_} - {work.caller.person.id}
     ):

@@ -85,14 +85,16 @@ def record(work: UserUnitOfWork, *, draft: ActionDraft, source: str) -> SavedAct
     for all clusters is stored once per cluster.
     """
     draft = _validate(draft, caller_today(work))
-    session, sig_id = work.session, work.sig.id
+    session = work.session
+    sig_id = work.sig.id
     is_new = work.claim_idempotency_key("action", source)
     existing = action_rows.by_source(session, sig_id, source)
     if existing is not None:
         return SavedAction(view=common.view_of(work, existing), is_new=False)
     if not is_new:
         raise InvalidInputError({"title": "That action has already been saved."})
-    item, keys = _build_item(work, draft), [draft.cluster or ""]
+    item = _build_item(work, draft)
+    keys = [draft.cluster or ""]
     if draft.cluster == ALL_CLUSTERS:
         keys = [cluster.key for cluster in sort_clusters(work.active_clusters())]
         item = replace(item, owner=next(iter(keys), None))
@@ -195,7 +197,8 @@ def _announce(work: UserUnitOfWork, stored: ActionView) -> None:
     meeting = meeting_rows.find(work.session, work.sig.id, stored.action.meeting or 0)
     action_id = stored.action_id
     thread = thread_of(work, meeting.id) if meeting else None
-    kind, key = MessageKind.ACTION_RECORDED, common.recorded_key(action_id)
+    kind = MessageKind.ACTION_RECORDED
+    key = common.recorded_key(action_id)
     work.post_announcement(kind, action_id, key=key, thread_key=thread)
 
 
@@ -209,7 +212,8 @@ def interpret(
     """
     day = caller_today(work)
     people = {m.person.user_id: m for m in work.roster() if m.person.user_id}
-    members, clusters = owners.named_members(work, names or {}), work.active_clusters()
+    members = owners.named_members(work, names or {})
+    clusters = work.active_clusters()
     line = drafts.parse_line(
         text,
         clusters=clusters,
@@ -307,7 +311,9 @@ def draft_from_message(
     the day it was written in the caller's time zone. People outside the group are left
     out, as they would fail validation.
     """
-    session, sig_id, day = work.session, work.sig.id, caller_today(work)
+    session = work.session
+    sig_id = work.sig.id
+    day = caller_today(work)
     existing = action_rows.by_source(session, sig_id, source)
     details = (
         queries.details(work, common.view_of(work, existing)) if existing else None
@@ -357,7 +363,8 @@ def _draft_with_detail(
 
     A date phrase is only removed from the title if it is certainly a date.
     """
-    parsed, is_dated = due.match, isinstance(due.match.reading, ExactDate)
+    parsed = due.match
+    is_dated = isinstance(due.match.reading, ExactDate)
     title = parsed.title if is_dated and parsed.is_sure else parsed.whole
     is_all = normalise_line(message.text) == title and len(title) <= MAX_TITLE
     only_names = not title and not is_dated

@@ -27,7 +27,8 @@ REFRESH_SEPARATOR = "|"
 # Reminders older than this are no longer refreshed.
 _REFRESH_WINDOW = timedelta(days=14)
 _DAY = timedelta(days=1)
-_REMINDER, _DIGEST = MessageKind.ACTION_REMINDER, MessageKind.ACTION_DIGEST
+_REMINDER = MessageKind.ACTION_REMINDER
+_DIGEST = MessageKind.ACTION_DIGEST
 
 
 def replan(work: UnitOfWork, numbers: Collection[int] | None = None) -> None:
@@ -76,7 +77,8 @@ def _reminders(
     members: Collection[Member],
     action_ids: Collection[int] | None = None,
 ) -> OutboxPlan:
-    kind, now = _REMINDER, work.now
+    kind = _REMINDER
+    now = work.now
     wanted = [
         due.message(kind, work.sig, task.id, member.person.user_id)
         for task in tasks

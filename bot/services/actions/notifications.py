@@ -24,7 +24,8 @@ def load_reminder(work: UnitOfWork, message: OutboxMessage) -> ActionReminder | 
     refresh of a delivered reminder shows the new status instead.
     """
     key = message.key.partition(REFRESH_SEPARATOR)[0]
-    view, reader = common.view_for_message(work, message), reader_of(work, message)
+    view = common.view_for_message(work, message)
+    reader = reader_of(work, message)
     if view is None or reader is None:
         return None
     (task,) = action_reminders.tasks(

@@ -53,7 +53,9 @@ def editable(work: UserUnitOfWork, *, number: int) -> ActionDetails:
 
 def details(work: UserUnitOfWork, view: ActionView) -> ActionDetails:
     """Return an action item with the linked records that the caller may see."""
-    session, sig_id, action = work.session, work.sig.id, view.action
+    session = work.session
+    sig_id = work.sig.id
+    action = view.action
     decision = _decision(work, action)
     meeting = _meeting(work, action.meeting or (decision.meeting if decision else None))
     agenda = meeting.agenda if meeting else ()
@@ -153,7 +155,8 @@ def _visible(
 
 def _filter_actions(work: UserUnitOfWork, filters: ActionFilter) -> ActionList:
     """Return the matching action items, earliest due date first."""
-    sig_id, day = work.sig.id, work.today
+    sig_id = work.sig.id
+    day = work.today
     actions = _visible(work, lambda item: matches(item, filters, today=day))
     key = common.resolve_cluster(work, filters.cluster) if filters.cluster else ""
     number = None if actions else filters.meeting

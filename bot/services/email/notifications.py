@@ -30,7 +30,8 @@ from storage.meetings.calendars import EmailRecipient
 
 _SOON = timedelta(days=2)
 _DAY = timedelta(days=1)
-_MONDAY, _MORNING = 0, 9
+_MONDAY = 0
+_MORNING = 9
 # Emails sent on request, and how long their links remain valid.
 _ON_REQUEST = {
     LinkPurpose.AGREE: GRACE_PERIOD,
@@ -87,7 +88,8 @@ def load_message(
     db: Database, message: OutboxMessage, *, now: datetime
 ) -> EmailContent | None:
     """Return an email's content, or None if it is obsolete."""
-    mailbox, purpose = mailbox_of(db, message), LinkPurpose(message.key.split(":")[1])
+    mailbox = mailbox_of(db, message)
+    purpose = LinkPurpose(message.key.split(":")[1])
     if mailbox is None or (
         purpose in _ON_REQUEST and not message.key.endswith(_secret_hash(mailbox))
     ):
@@ -190,7 +192,8 @@ def _message(
     work: UnitOfWork, mailbox: Mailbox, request: EmailRequest, stamp: str
 ) -> OutboxMessage:
     person_id = mailbox.member.person.id
-    record_id, until = request.record_id, request.until
+    record_id = request.record_id
+    until = request.until
     key = f"letter:{request.purpose}:{record_id}:{work.sig.id}:{person_id}:{stamp}"
     to = calendars.mailbox(person_id)
     return work.message(MessageKind.LETTER, record_id, to=to, key=key, until=until)

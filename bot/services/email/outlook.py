@@ -21,7 +21,8 @@ _CREATION_TIMEOUT = timedelta(minutes=1)
 
 def load_outlook(work: UnitOfWork) -> Outlook:
     """Return the next meetings, open actions and latest edition."""
-    session, sig_id = work.session, work.sig.id
+    session = work.session
+    sig_id = work.sig.id
     scheduled = meetings.all_meetings(session, sig_id)
     upcoming = [m for m in scheduled if m.status in COMING and m.starts_at > work.now]
     open_actions = common.views_where(work, lambda action: action.is_open)

@@ -52,7 +52,9 @@ def subscribe(work: UserUnitOfWork, *, address: str) -> None:
 @command(Permission.MANAGE_MEMBERS)
 def invite(work: UserUnitOfWork, *, values: FormValues) -> None:
     """Invite someone without Slack to represent a cluster; one person per address."""
-    session, sig_id, form = work.session, work.sig.id, FormReader(values)
+    session = work.session
+    sig_id = work.sig.id
+    form = FormReader(values)
     sigs.lock(session, sig_id)
     cluster_ids = {c.key: c.id for c in work.active_clusters()}
     name = form.line("name", NAME_LIMIT, missing="Please enter a name or a role.") or ""

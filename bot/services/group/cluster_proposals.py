@@ -49,7 +49,8 @@ def add_own_cluster(
     form.raise_errors()
     if existing := rules.find_cluster(proposed.name, group.active):
         return existing, False
-    cluster, member = _add(work, proposed), group.find(person.id)
+    cluster = _add(work, proposed)
+    member = group.find(person.id)
     work.audit("added", "cluster", cluster.id)
     if member is None or member.membership.role not in Permission.MANAGE_CLUSTERS.roles:
         proposal = proposal_rows.store(
@@ -179,7 +180,9 @@ def _decide(
 
 
 def _notice(work: UnitOfWork, proposal: ClusterProposal) -> ProposalNotice:
-    session, by, cluster_id = work.session, proposal.decided_by, proposal.cluster_id
+    session = work.session
+    by = proposal.decided_by
+    cluster_id = proposal.cluster_id
     clusters = work.clusters()
     membership = member_rows.any_membership(session, work.sig.id, proposal.person_id)
     return ProposalNotice(

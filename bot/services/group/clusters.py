@@ -82,7 +82,8 @@ def get_editable(work: UserUnitOfWork, *, record_id: int) -> Cluster:
 def add(work: UserUnitOfWork, *, nonce: str, typed: FormValues) -> Cluster:
     """Add a cluster from step 1 of the form; idempotent per ``nonce``."""
     lock_globally(work.session)
-    form, sig_id = FormReader(typed), work.sig.id
+    form = FormReader(typed)
+    sig_id = work.sig.id
     new = rules.read_basics(form, rules.BLANK)
     if not work.claim_idempotency_key("cluster", nonce):
         return find_already_added("cluster", new.name, work.clusters())

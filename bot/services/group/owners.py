@@ -75,10 +75,14 @@ def printed_names(work: UnitOfWork, keys: Collection[str | None]) -> dict[str, s
     A person appears as their organisation, or else their role, but never by name:
     consent to be named with a practice does not cover minutes.
     """
-    directory, session, sig_id = work.directory(), work.session, work.sig.id
-    names, organisations = dict(directory.names), guests.organisations(session, sig_id)
+    directory = work.directory()
+    session = work.session
+    sig_id = work.sig.id
+    names = dict(directory.names)
+    organisations = guests.organisations(session, sig_id)
     for member in work.roster():
-        person, key = member.person, directory.people.get(member.person.id)
+        person = member.person
+        key = directory.people.get(member.person.id)
         if key is None or key not in keys:
             continue
         cluster = directory.clusters.get(member.membership.cluster_id or 0, "")

@@ -117,7 +117,8 @@ def add(
     """Add a record; idempotent per ``nonce``."""
     work.require(register.manage)
     lock_globally(work.session)
-    sig_id, noun = work.sig.id, register.rows.noun
+    sig_id = work.sig.id
+    noun = register.rows.noun
     existing = register.rows.all(work.session, sig_id)
     if not work.claim_idempotency_key(noun, nonce):
         return find_already_added(noun, FormReader(typed).raw("name"), existing)

@@ -29,7 +29,9 @@ def list_themes(work: UserUnitOfWork) -> tuple[Theme, ...]:
 def add(work: UserUnitOfWork, *, nonce: str, typed: FormValues) -> Theme:
     """Add a theme; ``nonce`` makes this idempotent."""
     lock_globally(work.session)
-    form, session, sig_id = FormReader(typed), work.session, work.sig.id
+    form = FormReader(typed)
+    session = work.session
+    sig_id = work.sig.id
     new = read_form(form, rules.BLANK)
     existing = theme_rows.all_themes(session, sig_id)
     if not work.claim_idempotency_key("theme", nonce):
@@ -52,7 +54,9 @@ def edit(
 ) -> EditResult[Theme]:
     """Save a theme's name, description and position; links to it are unaffected."""
     lock_globally(work.session)
-    form, session, sig_id = FormReader(typed), work.session, work.sig.id
+    form = FormReader(typed)
+    session = work.session
+    sig_id = work.sig.id
     stored = theme_rows.lock(session, sig_id, record_id)
     updated = read_form(form, stored)
     _check_name(form, updated, theme_rows.all_themes(session, sig_id))

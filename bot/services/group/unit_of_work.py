@@ -116,7 +116,8 @@ class UnitOfWork:
         self, kind: MessageKind, record_id: int, **options: Unpack[_AddressedOptions]
     ) -> OutboxMessage:
         """Build an outbox message about a record, without enqueuing it."""
-        due, until = options.get("due") or self.now, options.get("until")
+        due = options.get("due") or self.now
+        until = options.get("until")
         return OutboxMessage(
             key=options["key"],
             kind=kind,

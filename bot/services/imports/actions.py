@@ -47,7 +47,8 @@ def check_change(
     if change.record is None:
         require_permission(clock, caller, Permission.RECORD_ACTION)
     else:
-        number, values = change.record.number, change.values
+        number = change.record.number
+        values = change.values
         _check(db, clock, caller, number=number, values=values)
 
 
@@ -60,7 +61,8 @@ def apply_change(
     db: Database, clock: Clock, caller: Caller, *, change: RecordChange
 ) -> str:
     """Save a change or create a new action, idempotently, and return its reference."""
-    values, item = dict(change.values), change.record
+    values = dict(change.values)
+    item = change.record
     if item is None:
         fields = {name: values.pop(name) for name in _DRAFT_FIELDS if values.get(name)}
         if values.get("owner") == ALL_CLUSTERS:

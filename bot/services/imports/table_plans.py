@@ -103,7 +103,9 @@ class _ImportPlanner:
         *,
         has_mail: bool,
     ) -> None:
-        self.work, self.questions, self.defaults = work, questions, defaults
+        self.work = work
+        self.questions = questions
+        self.defaults = defaults
         self.has_mail = has_mail
         self.seen: set[str] = set()
         self.new_clusters: set[str] = set()
@@ -113,7 +115,8 @@ class _ImportPlanner:
         self._all_clusters = work.clusters()
 
     def rows(self, table: DetectedTable) -> tuple[PlannedRow, ...]:
-        work, planned_rows = self.work, []
+        work = self.work
+        planned_rows = []
         try:
             work.require(PERMISSIONS[table.kind])
         except ConvenorError as error:
@@ -142,7 +145,8 @@ class _ImportPlanner:
         return tuple(planned_rows)
 
     def _require_new(self, kind: TableKind, key: str) -> None:
-        session, sig_id = self.work.session, self.work.sig.id
+        session = self.work.session
+        sig_id = self.work.sig.id
         # Clusters are matched by name instead, so a later import can still invite the
         # contact.
         is_known = key in self.seen or (
@@ -175,7 +179,8 @@ class _ImportPlanner:
         )
 
     def _action(self, row: RowReader, planned: PlannedRow) -> PlannedRow:
-        status, due = row.status(), row.due()
+        status = row.status()
+        due = row.due()
         owner, name = self._owner(row)
         title = row.label("title", is_kept=True)
         if not title:
@@ -193,7 +198,8 @@ class _ImportPlanner:
                 f"Its details have {len(detail)} characters; the limit is {MAX_DETAIL}."
             )
             raise InvalidInputError({"detail": message})
-        title, is_open = shorten(title, MAX_TITLE), status is ActionStatus.OPEN
+        title = shorten(title, MAX_TITLE)
+        is_open = status is ActionStatus.OPEN
         facts = (name, due and f"due {due:%-d %B %Y}", not is_open and "in progress")
         values = {"title": title, "detail": detail, "due_on": due and str(due)}
         values |= {"owner": owner, "status": None if is_open else status.value}
@@ -211,7 +217,8 @@ class _ImportPlanner:
 
     def _owner(self, row: RowReader) -> tuple[str | None, str]:
         """Return the owner's key and name; extra or unknown names are kept as text."""
-        text, directory = row["owner"], self._directory
+        text = row["owner"]
+        directory = self._directory
         if means_everyone(text):
             return ALL_CLUSTERS, "all clusters"
         if text not in self._owners:
@@ -252,7 +259,8 @@ class _ImportPlanner:
         return [key_of(match.owner) for match in self._index.resolve_each(text)]
 
     def _member(self, row: RowReader, planned: PlannedRow) -> PlannedRow:
-        name, facts = row.label("cluster"), []
+        name = row.label("cluster")
+        facts = []
         row.require_member()
         cluster = self._cluster(name)
         values: dict[str, object] = {"name": cluster.name if cluster else name}

@@ -93,7 +93,8 @@ def request_for(
     """Return an introduction as one of its two people sees it."""
     own, other = _offers_of(work, introduction, side)
     is_open = own.is_open(work.today) and other.is_open(work.today)
-    person, is_reachable = contact_of(work, other, successors), False
+    person = contact_of(work, other, successors)
+    is_reachable = False
     if person and person.id == introduction.person_of(other_side(side)):
         message = outbox.by_key(work.session, _asked_key(introduction.id, person.id))
         is_reachable = message is None or message.state is not MessageState.FAILED
@@ -125,7 +126,8 @@ def enqueue_introduction(work: UnitOfWork, introduction: Introduction) -> None:
     """Enqueue the group direct message for two people who agreed."""
     people = _people(work, introduction)
     to = ",".join(sorted(person.user_id for person in people if person.user_id))
-    kind, key = MessageKind.INTRODUCTION, _together_key(introduction.id)
+    kind = MessageKind.INTRODUCTION
+    key = _together_key(introduction.id)
     work.enqueue(kind, introduction.id, to=to, key=key, until=_INTRODUCTION_TTL)
 
 

@@ -82,7 +82,8 @@ def create_offer(
     ``confirmed`` is the fingerprint of a text for which the contact details warning has
     already been shown.
     """
-    cluster_id, person_id = _cluster_of(work.caller), work.caller.person.id
+    cluster_id = _cluster_of(work.caller)
+    person_id = work.caller.person.id
     offer = matching_rows.first(work.session, work.sig.id, nonce=nonce)
     if offer is None:
         _require_valid(work, values)
@@ -180,7 +181,8 @@ def list_offers(
     successors = matching_rows.cluster_successors(work.session, work.sig.id)
     entries = []
     for offer in matching_rows.offers(work.session, work.sig.id):
-        is_ours, is_open = _is_ours(work, offer, successors), offer.is_open(work.today)
+        is_ours = _is_ours(work, offer, successors)
+        is_open = offer.is_open(work.today)
         if not _matches_filter(offer, offer_filter, is_ours=is_ours, is_open=is_open):
             continue
         may_change = is_ours and may_state
@@ -249,7 +251,8 @@ def _require_valid(
 ) -> None:
     slugs = [theme.slug for theme in theme_rows.themes(work.session, work.sig.id)]
     problems = check_offer_input(values, day=work.today, themes=slugs)
-    current, selected = before.practice_id if before else None, values.practice_id
+    current = before.practice_id if before else None
+    selected = values.practice_id
     if selected not in {None, current} and selected not in {
         practice.id for practice in _linkable_practices(work)
     }:

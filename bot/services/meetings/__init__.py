@@ -123,7 +123,8 @@ class VotingClusters:
 
 def seats_of(work: UnitOfWork) -> VotingClusters:
     """Return a group's clusters with their merger history."""
-    session, sig_id = work.session, work.sig.id
+    session = work.session
+    sig_id = work.sig.id
     unconfirmed = cluster_proposals.without_vote(session, sig_id)
     return VotingClusters(work.clusters(), lineage(session, sig_id), unconfirmed)
 
@@ -148,7 +149,8 @@ def voting_cluster_of(work: UserUnitOfWork) -> Cluster:
 
 def quorum_count(work: UnitOfWork, keys: Iterable[str]) -> QuorumCount:
     """Count these clusters against the quorum."""
-    seats, percent = seats_of(work), work.sig.quorum_percent
+    seats = seats_of(work)
+    percent = work.sig.quorum_percent
     pending = set(seats.active) - set(seats.voting)
     keys = [key for key in keys if key not in pending]
     return count_quorum(

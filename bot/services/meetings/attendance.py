@@ -51,10 +51,13 @@ def record(
 
     ``digest`` is the fingerprint of what was stored when the modal was opened.
     """
-    session, sig_id, form = work.session, work.sig.id, FormReader(values)
+    session = work.session
+    sig_id = work.sig.id
+    form = FormReader(values)
     lock_globally(session)
     meeting = _require_editable(work, get_by_number(work, number))
-    stored, clusters = rules.from_meeting(meeting), _clusters(work, meeting)
+    stored = rules.from_meeting(meeting)
+    clusters = _clusters(work, meeting)
     marked = rules.parse_form(
         form, clusters=clusters, externals=_externals(work, meeting)
     )
@@ -90,7 +93,8 @@ def _require_editable(work: UserUnitOfWork, meeting: Meeting) -> Meeting:
 
 
 def _sheet(work: UserUnitOfWork, meeting: Meeting) -> AttendanceSheet:
-    clusters, guests = _clusters(work, meeting), _externals(work, meeting)
+    clusters = _clusters(work, meeting)
+    guests = _externals(work, meeting)
     stored = marked = rules.from_meeting(meeting)
     if stored == AttendanceRecord():
         people = work.directory().people
@@ -127,7 +131,8 @@ def _externals(work: UserUnitOfWork, meeting: Meeting) -> dict[str, str]:
     organisations = guest_rows.organisations(work.session, work.sig.id)
     names = {}
     for member in work.roster():
-        membership, key = member.membership, parties.people.get(member.person.id)
+        membership = member.membership
+        key = parties.people.get(member.person.id)
         is_external = membership.role is Role.EXTERNAL
         is_invited = (
             membership.meetings is None or meeting.number in membership.meetings

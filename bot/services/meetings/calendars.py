@@ -47,7 +47,8 @@ def person_of(recipient: str) -> int:
 
 # A meeting in a series is announced and emailed this long in advance.
 _ANNOUNCED_BEFORE = timedelta(days=28)
-_NOTE, _MAIL = MessageKind.MEETING_FILE_NOTE, MessageKind.MEETING_MAIL
+_NOTE = MessageKind.MEETING_FILE_NOTE
+_MAIL = MessageKind.MEETING_MAIL
 _ACTIVE_STATES = (MessageState.PENDING, MessageState.CLAIMED, MessageState.SENT)
 
 
@@ -98,10 +99,12 @@ def _mail(
     work: UnitOfWork, meeting: Meeting, guest: EmailRecipient, *, due: datetime
 ) -> None:
     """Email a guest a meeting that they are invited to, once per change."""
-    person_id, invited_to = guest.member.person.id, guest.member.membership.meetings
+    person_id = guest.member.person.id
+    invited_to = guest.member.membership.meetings
     if invited_to is not None and meeting.number not in invited_to:
         return
-    key, until = _key(meeting, "mail", person_id), _expires_at(meeting, due)
+    key = _key(meeting, "mail", person_id)
+    until = _expires_at(meeting, due)
     mailboxes.ensure(work.session, work.sig.id, person_id)
     # Revive an email that was cancelled while the guest was not invited.
     calendar_rows.revive(work.session, key, due=due)
@@ -151,7 +154,8 @@ def load_email(
     """
     if not _is_current(work, meeting, message):
         return None
-    session, person_id = work.session, person_of(message.recipient)
+    session = work.session
+    person_id = person_of(message.recipient)
     emails = {
         guest.member.person.id: guest.email
         for guest in calendar_rows.email_recipients(session, work.sig.id)

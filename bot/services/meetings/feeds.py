@@ -85,7 +85,8 @@ def read(db: Database, clock: Clock, *, secret: str) -> Calendar | None:
 
 def _create(work: UserUnitOfWork, *, previous: str | None) -> CalendarFeed:
     secret = secrets.token_urlsafe(_BYTES)
-    token, person_id = _hash(secret), work.caller.person.id
+    token = _hash(secret)
+    person_id = work.caller.person.id
     if not calendar_rows.replace(
         work.session, work.sig.id, person_id, token=token, previous=previous
     ):

@@ -67,7 +67,8 @@ def invite(
         InvalidInputError: With one message per invalid field.
         NotAllowedError: The caller may not invite, or another cluster invited them.
     """
-    options, reader = form_options(db, clock, caller), FormReader(values)
+    options = form_options(db, clock, caller)
+    reader = FormReader(values)
     email = _email(reader)
     name = reader.line("name", NAME_LIMIT, missing=_NAME_MISSING) or ""
     sponsors = {sponsor.id for sponsor in options.sponsors}
@@ -139,7 +140,8 @@ def _store(
     name: str,
     email: str,
 ) -> int:
-    session, sig_id = work.session, work.sig.id
+    session = work.session
+    sig_id = work.sig.id
     if existing is None:
         person = member_rows.add_person(session, Person(display_name=name))
     else:
@@ -163,7 +165,8 @@ def _store(
 
 
 def _view(guest: EmailRecipient, organisation: str) -> EmailGuest:
-    person, membership = guest.member.person, guest.member.membership
+    person = guest.member.person
+    membership = guest.member.membership
     return EmailGuest(
         person_id=person.id,
         name=person.display_name,

@@ -145,7 +145,8 @@ def load_holiday_question(
 
 def meetings_of(work: UnitOfWork, series: Series) -> tuple[Meeting, ...]:
     """Return a series' meetings, by number."""
-    session, sig_id = work.session, work.sig.id
+    session = work.session
+    sig_id = work.sig.id
     return meeting_rows.all_meetings(
         session, sig_id, series_id=series.id, occurs_on=Not(None)
     )

@@ -122,7 +122,9 @@ def _plan(
     work: UnitOfWork, numbers: Collection[int] | None = None, *, is_change: bool
 ) -> OutboxPlan:
     """Diff the wanted messages against the outbox, leaving those being sent alone."""
-    session, sig, now = work.session, work.sig, work.now
+    session = work.session
+    sig = work.sig
+    now = work.now
     meetings = series_rows.reminder_meetings(
         session, sig.id, numbers=numbers, now=now, lock=is_change
     )
@@ -138,7 +140,8 @@ def _wanted_messages(
     work: UnitOfWork, meeting: ReminderMeeting, roster: Collection[Member]
 ) -> Iterator[OutboxMessage]:
     """Yield the channel's reminders, the link warning and the requests for notes."""
-    sig, now = work.sig, work.now
+    sig = work.sig
+    now = work.now
     for due in rules.plan_reminders(meeting) if sig.channel_id else ():
         yield due.message(MessageKind.MEETING_REMINDER, sig, meeting.id, sig.channel_id)
     if meeting.status in UPCOMING and lacks_link(meeting):

@@ -56,7 +56,8 @@ def answer(
     work: UserUnitOfWork, *, meeting_id: int, rsvp: Rsvp, represented_by: str = ""
 ) -> RsvpView:
     """Save the caller's reply, replacing any earlier one."""
-    meeting, caller = get_by_id(work, meeting_id, missing=_NOT_FOUND), work.caller
+    meeting = get_by_id(work, meeting_id, missing=_NOT_FOUND)
+    caller = work.caller
     rules.require_open(meeting, now=work.now)
     is_representative = caller.actor.role in REPRESENTATIVE_ROLES
     reply = StoredRsvp(
@@ -102,7 +103,8 @@ def remind(work: UserUnitOfWork, *, text: str, in_channel: bool = False) -> int:
     silent = [
         person for person in _not_replied(work, meeting) if person.id != work.actor_id
     ]
-    kind, key = MessageKind.MEETING_NUDGE, f"meeting:{meeting.id}:nudge:{work.today}"
+    kind = MessageKind.MEETING_NUDGE
+    key = f"meeting:{meeting.id}:nudge:{work.today}"
     for person in silent:
         work.notify_user(
             person, kind, meeting.id, key=f"{key}:{person.id}", until=meeting.starts_at
@@ -140,12 +142,14 @@ def forecast_of(work: UnitOfWork, meeting: Meeting) -> AttendanceForecast:
 
 def _refresh(work: UnitOfWork, meeting: Meeting) -> None:
     """Enqueue a batched refresh of the messages that show attendance counts."""
-    step, now = int(_AT_MOST_EVERY.total_seconds()), work.now
+    step = int(_AT_MOST_EVERY.total_seconds())
+    now = work.now
     batch = int(now.timestamp()) // step + 1
     due_at = now + timedelta(seconds=batch * step - now.timestamp())
     shown_in = rsvp_rows.shown_in(work.session, work.sig.id, meeting.id, kinds=SHOWN_IN)
     for key, recipient in shown_in.items():
-        kind, new = MessageKind.MEETING_ANSWERS, f"{key}{_REFRESH}{batch}"
+        kind = MessageKind.MEETING_ANSWERS
+        new = f"{key}{_REFRESH}{batch}"
         work.enqueue(
             kind, meeting.id, to=recipient, key=new, due=due_at, until=_EXPIRES_AFTER
         )
@@ -189,7 +193,8 @@ def _forecast(
 
 def _replies(work: UserUnitOfWork, meeting: Meeting) -> RsvpView:
     may_see = work.may(Permission.READ_RSVP)
-    seats, replies = seats_of(work), _member_replies(work, meeting)
+    seats = seats_of(work)
+    replies = _member_replies(work, meeting)
     own = next((r for _, r in replies if r.person_id == work.actor_id), None)
     clusters = seats.clusters if may_see else ()
     names: dict[int | None, str] = {c.id: c.name for c in clusters}

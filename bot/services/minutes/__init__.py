@@ -71,7 +71,8 @@ def edit(
     ``revision`` is the one that the modal was opened with, or 0 for none, and
     ``takes_in`` the records that it covers. On a conflict, both texts are returned.
     """
-    tidied, meeting = rules.tidy_body(body), lock_meeting(work, number)
+    tidied = rules.tidy_body(body)
+    meeting = lock_meeting(work, number)
     rules.require_open(meeting)
     latest = _latest_version(work, meeting)
     if latest is not None and latest.body == tidied:
@@ -124,7 +125,8 @@ def circulate(
 
     ``body`` is the text as shown, based on version ``revision``.
     """
-    tidied, meeting = rules.tidy_body(body), lock_meeting(work, number)
+    tidied = rules.tidy_body(body)
+    meeting = lock_meeting(work, number)
     status = rules.status_after_circulation(meeting)
     latest = _latest_version(work, meeting)
     if latest is not None and latest.revision != revision:
@@ -154,7 +156,9 @@ def publish(
     notes_import: NotesImport | None = None,
 ) -> bool:
     """Save a text as the latest version and return whether it is being posted."""
-    meeting, latest, tidied = record.meeting, record.newest, rules.tidy_body(body)
+    meeting = record.meeting
+    latest = record.newest
+    tidied = rules.tidy_body(body)
     has_changes = notes_import is not None and notes_import.has_changes
     if latest is None or latest.body != tidied or has_changes:
         reason = normalise_line(reason)[: rules.MAX_REASON]
@@ -195,7 +199,8 @@ def approve(work: UserUnitOfWork, *, number: int, revision: int) -> MinutesSourc
     If another meeting is in progress, the approval is attributed to it.
     """
     meeting = lock_meeting(work, number)
-    status, record = rules.status_after_approval(meeting), load_record(work, meeting)
+    status = rules.status_after_approval(meeting)
+    record = load_record(work, meeting)
     if meeting.minutes_status is MinutesStatus.APPROVED:
         return record
     _require_approvable(record, revision)
@@ -341,7 +346,8 @@ def _save_feedback(
         after_change(work, meeting, "proposed a correction" if text else "agreed")
     if new_id and text:  # notify the chair and secretariat individually
         for person in work.people_with(Permission.APPROVE_MINUTES.roles):
-            kind, to = MessageKind.MINUTES_CORRECTION, person.user_id
+            kind = MessageKind.MINUTES_CORRECTION
+            to = person.user_id
             key = f"minutes:correction:{new_id}:{person.id}"
             work.enqueue(kind, new_id, to=to, key=key, until=_CORRECTION_LIFETIME)
     return SavedFeedback(
@@ -350,7 +356,8 @@ def _save_feedback(
 
 
 def _require_approvable(record: MinutesSource, revision: int) -> None:
-    ref, latest = record.meeting.ref, record.newest
+    ref = record.meeting.ref
+    latest = record.newest
     if latest is None or latest.revision != revision:
         raise StaleVersionError(
             f"Someone else has just edited the minutes of {ref}. Check them with "

@@ -91,7 +91,8 @@ def end(work: UserUnitOfWork, *, text: str = "") -> Meeting:
             f"minutes {meeting.ref}."
         )
     ended = close(work, meeting, ended_at=work.now)
-    key, thread = f"meeting:{ended.id}:ended", thread_of(work, ended.id)
+    key = f"meeting:{ended.id}:ended"
+    thread = thread_of(work, ended.id)
     work.post_announcement(
         MessageKind.MEETING_ENDED, ended.id, key=key, thread_key=thread
     )
@@ -201,7 +202,8 @@ def add_note(
     source = source if existing is None else f"{source}:{meeting.id}"
     stored = minutes_rows.add_note(work.session, new, source=source)
     work.audit("noted", "note", stored.id)
-    key, thread = f"note:{stored.id}", thread_of(work, meeting.id)
+    key = f"note:{stored.id}"
+    thread = thread_of(work, meeting.id)
     work.post_announcement(
         MessageKind.MEETING_NOTE, stored.id, key=key, thread_key=thread
     )
@@ -234,7 +236,8 @@ def edit_note(
         return EditResult(stored=saved.note, unsaved=edited)
     stored = minutes_rows.update_note(work.session, edited)
     work.audit("changed note", "note", stored.id)
-    key, thread = f"note:{note_id}:v{stored.version}", thread_of(work, saved.meeting.id)
+    key = f"note:{note_id}:v{stored.version}"
+    thread = thread_of(work, saved.meeting.id)
     work.post_announcement(
         MessageKind.MEETING_NOTE_REFRESH, note_id, key=key, thread_key=thread
     )
@@ -268,7 +271,8 @@ def get_meeting(work: UserUnitOfWork, number: int) -> Meeting:
 
 def load_record(work: UnitOfWork, meeting: Meeting) -> MinutesSource:
     """Load everything recorded about a meeting."""
-    session, sig = work.session, work.sig
+    session = work.session
+    sig = work.sig
     directory = work.directory()
     all_actions = action_rows.all_actions(session, sig.id, parties=directory)
 
@@ -358,7 +362,8 @@ def _editable_note(work: UserUnitOfWork, note_id: int) -> SavedNote:
 
 
 def _attendance(work: UnitOfWork, meeting: Meeting) -> MinutedAttendance:
-    history, day = lineage(work.session, work.sig.id), meeting.starts_local.date()
+    history = lineage(work.session, work.sig.id)
+    day = meeting.starts_local.date()
     attendance = meeting.attendance
     count = quorum_count(work, attendance.present)
     clusters, apologies = (

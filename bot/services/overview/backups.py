@@ -27,7 +27,8 @@ logger = logging.getLogger(__name__)
 
 _BACKUP_NAME = re.compile(r"convenor-(\d{4}-\d\d-\d\d)(-before-.+)?\.zip")
 _ALWAYS_KEPT = 3
-_PARTIAL_PREFIX, _PARTIAL_SUFFIX = ".convenor-", ".partial"
+_PARTIAL_PREFIX = ".convenor-"
+_PARTIAL_SUFFIX = ".partial"
 
 
 def write(db: Database, clock: Clock, file: Path, *, sig_id: int | None = None) -> None:

@@ -50,7 +50,8 @@ def _missed(work: UnitOfWork, reader: Member) -> Meeting | None:
     ):
         return None
     monday = week_start(work.now, work.sig.zone_for(reader.person.zone))
-    kind, since = MessageKind.MINUTES_CIRCULATED, After(monday - WEEK)
+    kind = MessageKind.MINUTES_CIRCULATED
+    since = After(monday - WEEK)
     posted = outbox.MESSAGES.all(
         work.session, sig_id=work.sig.id, kind=kind, due_at=since
     )

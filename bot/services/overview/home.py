@@ -115,7 +115,8 @@ def record_published(
     """
     if screen.tab is None:
         return
-    now, person_id = clock(), screen.tab.person_id
+    now = clock()
+    person_id = screen.tab.person_id
     values: dict[str, Any] = {
         "seen_event": screen.event,
         "shown_hash": shown_hash,
@@ -191,7 +192,8 @@ def screen(db: Database, clock: Clock, *, origin: Origin) -> HomeScreen:
     Everything is read from one snapshot; any later change has a later event.
     """
     with db.read() as session:
-        event, groups = home_rows.last_event(session), groups_of(session, origin)
+        event = home_rows.last_event(session)
+        groups = groups_of(session, origin)
         person = member_rows.find_person(session, origin.home_team_id, origin.user_id)
         tab = home_rows.find(session, person.id) if person else None
         if person is None or not groups:
@@ -220,7 +222,9 @@ def read(work: UserUnitOfWork, *, offsets: PageOffsets) -> Home:
 
 
 def _read(work: UserUnitOfWork, offsets: PageOffsets) -> Home:
-    session, sig_id, actor = work.session, work.sig.id, work.caller.actor
+    session = work.session
+    sig_id = work.sig.id
+    actor = work.caller.actor
     owner = record_of(OwnerFilter, actor, places=offsets)
     waiting = waiting_queries.for_caller(work)
     reviews = [
@@ -255,7 +259,8 @@ def _read(work: UserUnitOfWork, offsets: PageOffsets) -> Home:
 
 
 def _next_meeting(work: UserUnitOfWork) -> NextMeeting | None:
-    session, sig_id = work.session, work.sig.id
+    session = work.session
+    sig_id = work.sig.id
     numbers = home_rows.upcoming_meetings(session, sig_id, work.now)
     invited = [n for n in numbers if work.caller.actor.may_attend(n)]
     meeting = meeting_rows.find(session, sig_id, invited[0]) if invited else None

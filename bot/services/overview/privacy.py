@@ -131,7 +131,9 @@ def preview(
     work: UserUnitOfWork, *, person_id: int, names: Collection[str] = ()
 ) -> ErasurePreview:
     """Return the effect of erasing someone; ``names`` are their other spellings."""
-    session, sig_id, person = work.session, work.sig.id, _erasable(work, person_id)
+    session = work.session
+    sig_id = work.sig.id
+    person = _erasable(work, person_id)
     identifiers = _identifiers(work, person, names)
     deleted, anonymised = privacy_queries.erasure_counts(session, sig_id, person)
     return ErasurePreview(
@@ -290,7 +292,8 @@ def delete_expired(
     db: Database, clock: Clock, retention: RetentionPeriods
 ) -> ExpiredCounts:
     """Delete expired data and return the counts."""
-    expired, limits = count_expired(db, clock, retention), _cutoffs(retention, clock())
+    expired = count_expired(db, clock, retention)
+    limits = _cutoffs(retention, clock())
     for sig, counts in expired.items():
         if total := sum(counts.values()):
             with db.begin() as session:

@@ -111,7 +111,8 @@ def search(
     kinds, text = split_kinds(words)
     only: dict[RecordKind, list[int]] = {}
     if start := _PRACTICE_FILTERS.search(text):
-        text, filters = text[: start.start()], text[start.start() :]
+        filters = text[start.start() :]
+        text = text[: start.start()]
         practices = filter_practices(db, clock, caller, filters=filters).practices
         only[RecordKind.PRACTICE] = [practice.id for practice in practices]
         kinds = frozenset(only)

@@ -28,7 +28,8 @@ def read(work: UserUnitOfWork) -> GroupStatus:
     Details about individuals and message delivery are only included for those who
     manage members.
     """
-    sig, day = sig_rows.get(work.session, work.sig.id), work.today
+    sig = sig_rows.get(work.session, work.sig.id)
+    day = work.today
     group = work.session, sig.id
     summaries = list_summaries(*group)
     snapshot = status_rows.light_snapshot(work.session, sig, summaries)
@@ -40,7 +41,8 @@ def read(work: UserUnitOfWork) -> GroupStatus:
         )
         for summary in summaries
     )
-    gaps, themes = assemble(snapshot, as_of=day).missing, len(snapshot.themes)
+    gaps = assemble(snapshot, as_of=day).missing
+    themes = len(snapshot.themes)
     return GroupStatus(
         sig=sig,
         today=day,

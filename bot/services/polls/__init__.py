@@ -126,7 +126,8 @@ def _draft(work: UnitOfWork, values: FormValues, slot_count: int) -> PollDraft:
 @command(Permission.POLL_DATES)
 def open_poll(work: UserUnitOfWork, *, nonce: str, values: FormValues) -> Poll:
     """Create a poll and post it in the channel. Idempotent on ``nonce``."""
-    session, sig_id = work.session, work.sig.id
+    session = work.session
+    sig_id = work.sig.id
     source = f"{sig_id}:{nonce}"
     sigs.lock(session, sig_id)  # keeps poll numbers sequential
     if existing := poll_rows.first(session, sig_id, source=source):
@@ -285,7 +286,9 @@ def answer(
     ``zone`` is the time zone that the times were shown in. If it has changed since,
     nothing is saved and the caller is asked to check again.
     """
-    session, sig_id, cluster_id = work.session, work.sig.id, _cluster_of(work)
+    session = work.session
+    sig_id = work.sig.id
+    cluster_id = _cluster_of(work)
     poll = _require_open(work, poll_rows.lock(session, sig_id, poll_id))
     parsed = _parse_answers(poll, answers)
     if zone != poll.zone:
@@ -304,7 +307,8 @@ def _with_suggestions(work: UnitOfWork, draft: PollDraft) -> PollDraft:
     The countries come from the group's settings or else its clusters. The clusters'
     regional holidays count too.
     """
-    sig, clusters = work.sig, work.active_clusters()
+    sig = work.sig
+    clusters = work.active_clusters()
     countries = sig.holiday_countries or sorted({c.country for c in clusters})
     regions = places(countries, (c.nuts for c in clusters))
     return rules.with_suggestions(draft, zone=sig.zone, countries=regions, now=work.now)

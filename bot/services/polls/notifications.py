@@ -43,7 +43,8 @@ _EXPIRES_AFTER = timedelta(days=7)
 
 def announce(work: UnitOfWork, poll: Poll) -> None:
     """Post a new poll in the group's channel, and plan what follows."""
-    channel, key = sigs.get(work.session, work.sig.id).channel_id, _channel_key(poll.id)
+    channel = sigs.get(work.session, work.sig.id).channel_id
+    key = _channel_key(poll.id)
     kind = MessageKind.POLL_OPENED
     work.enqueue(kind, poll.id, to=channel, key=key, until=poll.deadline_at)
     _replan(work, poll)
@@ -70,7 +71,8 @@ def record_change(work: UnitOfWork, poll: Poll, verb: str) -> None:
 
 def notify_zone_change(work: UnitOfWork, poll: Poll) -> None:
     """Notify everyone who has voted that the time zone has changed."""
-    answered, kind = poll_rows.voter_ids(work.session, poll.id), MessageKind.POLL_ZONE
+    answered = poll_rows.voter_ids(work.session, poll.id)
+    kind = MessageKind.POLL_ZONE
     wanted = [
         PlannedMessage(
             key=f"poll:{poll.id}:zone:{poll.version}:{voter.id}",
@@ -155,7 +157,8 @@ def zones_of(work: UnitOfWork) -> Mapping[str, int]:
 
 def _still_applies(work: UnitOfWork, message: OutboxMessage, poll: Poll) -> bool:
     """Whether a message still applies at the time it is sent."""
-    members, user_id = work.roster(), message.recipient
+    members = work.roster()
+    user_id = message.recipient
     reader = next((m for m in members if m.person.user_id == user_id), None)
     match message.kind:
         case MessageKind.POLL_OPENED:
@@ -174,7 +177,8 @@ def _still_applies(work: UnitOfWork, message: OutboxMessage, poll: Poll) -> bool
 
 def _replan(work: UnitOfWork, poll: Poll) -> None:
     """Replan the reminders, closing and result messages. Idempotent."""
-    poll, members = poll.at(work.now), work.roster()
+    poll = poll.at(work.now)
+    members = work.roster()
     wanted = [*_reminders(work, poll, members)] if poll.is_open else []
     wanted += [] if poll.is_ended else _closing_messages(work, poll, members)
     planned = pending_rows(work.session, work.sig.id, _PLANNED, [poll.id])
@@ -188,7 +192,8 @@ def _reminders(
 
     There is none if the poll was opened or extended less than a day before it.
     """
-    kind, ends = MessageKind.POLL_REMINDER, poll.deadline_at
+    kind = MessageKind.POLL_REMINDER
+    ends = poll.deadline_at
     planned = outbox.MESSAGES.all(work.session, object_id=poll.id, kind=kind)
     for member in to_remind(work, poll, members):
         key = f"poll:{poll.id}:reminder:{int(ends.timestamp())}:{member.person.id}"
@@ -206,7 +211,8 @@ def _closing_messages(
     The result goes to the chairs' private channel or, if there is none, to each of
     them.
     """
-    sig, stamp = sigs.get(work.session, work.sig.id), int(poll.deadline_at.timestamp())
+    sig = sigs.get(work.session, work.sig.id)
+    stamp = int(poll.deadline_at.timestamp())
     readers = {"chairs": sig.chairs_channel_id}
     if sig.chairs_channel_id is None:
         readers = {

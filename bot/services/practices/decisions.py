@@ -239,7 +239,8 @@ def _require_unbiased(work: UserUnitOfWork, practice: Practice) -> None:
     """
     if work.may(Permission.REJECT_PRACTICE):
         return
-    person_id, cluster_id = work.caller.person.id, work.caller.actor.cluster_id
+    person_id = work.caller.person.id
+    cluster_id = work.caller.actor.cluster_id
     try:
         require_independent(practice, person_id=person_id, cluster_id=cluster_id)
     except NotAllowedError as error:

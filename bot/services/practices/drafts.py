@@ -59,7 +59,9 @@ class PracticeFormOptions:
 @query(Permission.SUBMIT_PRACTICE)
 def form_options(work: UserUnitOfWork) -> PracticeFormOptions:
     """Return the form's options."""
-    session, sig, caller = work.session, work.sig, work.caller
+    session = work.session
+    sig = work.sig
+    caller = work.caller
     asks_cluster = (
         caller.actor.cluster_id is None and caller.actor.role in REPRESENTATIVE_ROLES
     )
@@ -96,7 +98,9 @@ def get_or_build_draft(
     work: UserUnitOfWork, nonce: str, *, cluster_id: int | None = None
 ) -> Practice:
     """Return the draft of this nonce, or a new one that is not stored yet."""
-    session, sig_id, person_id = work.session, work.sig.id, work.caller.person.id
+    session = work.session
+    sig_id = work.sig.id
+    person_id = work.caller.person.id
     practice = practice_rows.by_nonce(session, sig_id, nonce)
     if practice is not None:
         require_own(work.caller, practice)
@@ -145,7 +149,8 @@ def save_draft(
     draft = get_or_build_draft(work, nonce, cluster_id=cluster_id)
     if draft.number is not None:
         return draft
-    content, is_new = validation.tidy(change(draft.content)), not draft.id
+    content = validation.tidy(change(draft.content))
+    is_new = not draft.id
     validation.require_valid(check(content))
     if is_new:
         draft = _insert_draft(work, replace(draft, content=content), nonce)
@@ -205,7 +210,8 @@ def record_consent(
     work: UserUnitOfWork, practice: Practice, declaration: Declaration
 ) -> Practice:
     """Store the author's consent to publication, and the name to credit."""
-    attribution, person_id = practice.content.attribution, work.caller.person.id
+    attribution = practice.content.attribution
+    person_id = work.caller.person.id
     consent = PublicationConsent(
         publish=declaration.may_publish,
         licence=work.sig.licence,

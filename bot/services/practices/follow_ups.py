@@ -217,7 +217,8 @@ def _due_messages(session: Session, now: datetime) -> Iterator[OutboxMessage]:
             candidate.status is PracticeStatus.IDEA
             and moment - candidate.shared_at >= EARLIEST
         ):
-            kind, key = MessageKind.PRACTICE_PERMISSION, _permission_key(candidate.id)
+            kind = MessageKind.PRACTICE_PERMISSION
+            key = _permission_key(candidate.id)
             yield message(key=key, kind=kind, object_id=candidate.id)
         if is_question_age(candidate.shared_at, moment):
             yield message(

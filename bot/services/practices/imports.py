@@ -140,7 +140,8 @@ def save_draft_for_cluster(
 
 def _notify_sponsor(work: UnitOfWork, draft: StoredDraft, person: Person) -> None:
     if draft.is_new:
-        kind, practice_id = MessageKind.PRACTICE_IMPORTED, draft.practice.id
+        kind = MessageKind.PRACTICE_IMPORTED
+        practice_id = draft.practice.id
         work.notify_user(
             person,
             kind,
@@ -184,7 +185,8 @@ def store_draft(
     cluster_id: int | None = None,
 ) -> StoredDraft:
     """Save content as a person's draft; ``nonce`` makes this idempotent."""
-    session, sig_id = work.session, work.sig.id
+    session = work.session
+    sig_id = work.sig.id
     sig_rows.lock(session, sig_id)  # serialise duplicate deliveries of one click
     existing = practice_rows.by_nonce(session, sig_id, nonce)
     if existing is not None:

@@ -59,7 +59,8 @@ def _filter(work: UserUnitOfWork, filters: str) -> PracticeSelection:
     Raises:
         InvalidInputError: A filter or its value is unknown.
     """
-    readable, person_id = all_readable(work), work.caller.person.id
+    readable = all_readable(work)
+    person_id = work.caller.person.id
     clusters = work.clusters()
     may_list = work.may(Permission.READ_GROUP)
     if not may_list:

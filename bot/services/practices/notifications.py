@@ -122,7 +122,8 @@ def log_and_notify(
     is_own = work.actor_id == practice.author_id and event in _OWN_EVENTS
     prefix = f"practice:{practice.id}:v{practice.version}"
     if tells_author and event in _TO_AUTHOR and practice.number and not is_own:
-        kind, author = _TO_AUTHOR[event], practice.author_user_id
+        kind = _TO_AUTHOR[event]
+        author = practice.author_user_id
         key = f"{prefix}:{kind}:author"
         work.enqueue(kind, practice.id, to=author, key=key, until=ANNOUNCEMENT_TTL)
     key = _announcement_key(practice.id)
@@ -300,7 +301,8 @@ def _request_review(
         asked_at=work.now,
     )
     review = reviews.add(work.session, new)
-    message_kind, key = MessageKind.REVIEW_ASKED, f"review:{review.id}:asked"
+    message_kind = MessageKind.REVIEW_ASKED
+    key = f"review:{review.id}:asked"
     work.enqueue(
         message_kind, review.id, to=reviewer.user_id, key=key, until=ANNOUNCEMENT_TTL
     )

@@ -333,7 +333,8 @@ def possible_duplicates(
     Only practices that the caller may read are compared, since a match would reveal
     something about the others. ``exclude`` is the id of the practice being checked.
     """
-    session, reach = work.session, readable_states(work.clock, work.caller)
+    session = work.session
+    reach = readable_states(work.clock, work.caller)
     others = duplicate_rows.visible_versions(
         session, work.sig.id, reach=reach, exclude=exclude
     )

@@ -332,7 +332,8 @@ def _apply_outcome(
     """Act on the outcome of the verdicts on this revision."""
     if practice.status is PracticeStatus.CHANGES_REQUESTED:
         if review.verdict is Verdict.CHANGES:  # a second request for this revision
-            kind, author = MessageKind.PRACTICE_CHANGES, practice.author_user_id
+            kind = MessageKind.PRACTICE_CHANGES
+            author = practice.author_user_id
             key = f"review:{review.id}:v{review.version}:changes:author"
             work.enqueue(kind, practice.id, to=author, key=key, until=ANNOUNCEMENT_TTL)
         return practice

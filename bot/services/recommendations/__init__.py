@@ -44,7 +44,8 @@ from storage.meetings import decisions as decision_rows
 
 def view_of(work: UnitOfWork, record: RecommendationRecord) -> RecommendationView:
     """Return a recommendation's view for the caller, or a neutral one for messages."""
-    seats, number = seats_of(work), record.recommendation.decision
+    seats = seats_of(work)
+    number = record.recommendation.decision
     decision = decision_rows.find(work.session, work.sig.id, number) if number else None
     tally = tally_round(record, seats.voting, seats.lineage)
     # Once its substance has been changed, it is no longer what that cluster proposed.

@@ -130,7 +130,8 @@ def close_round(work: UserUnitOfWork, *, number: int) -> RecommendationView:
 
 def close_overdue_rounds(db: Database, clock: Clock) -> int:
     """Close and tally all rounds that are past their deadline; return how many."""
-    closed, now = 0, clock()
+    closed = 0
+    now = clock()
     with db.read() as session:
         due = recommendation_rows.overdue(session, now)
     for sig_id, number in due:
@@ -183,7 +184,8 @@ def decide(
 
 def _announce(work: UnitOfWork, record: RecommendationRecord) -> None:
     """Enqueue a round's announcement and its reminder."""
-    consultation, sig = record.round, work.sig
+    consultation = record.round
+    sig = work.sig
     if consultation is None:
         return
     key, reminder_key = _question_keys(record.id, consultation)

@@ -50,7 +50,8 @@ def get_agenda(work: UserUnitOfWork, *, text: str) -> Agenda:
 
 def agenda_for_caller(work: UserUnitOfWork, meeting: Meeting) -> Agenda:
     """Return a meeting's agenda with the caller's permissions applied."""
-    agenda, is_full = _agenda(work, meeting), work.may(Permission.READ_GROUP)
+    agenda = _agenda(work, meeting)
+    is_full = work.may(Permission.READ_GROUP)
     own = (item.id for item in meeting.agenda if item.proposed_by == work.actor_id)
     return replace(
         agenda,
@@ -87,7 +88,8 @@ def presenters(work: UnitOfWork, parties: Directory) -> dict[str, Presenter]:
 
 
 def _agenda(work: UnitOfWork, meeting: Meeting) -> Agenda:
-    session, sig_id = work.session, work.sig.id
+    session = work.session
+    sig_id = work.sig.id
     parties = work.directory()
     practices = practice_rows.list_numbered(session, sig_id)
     actions = action_rows.all_actions(session, sig_id, parties=parties)
@@ -313,7 +315,8 @@ def _editable_item(work: UserUnitOfWork, item_id: int) -> tuple[Meeting, AgendaI
 
 def _new_item(work: UserUnitOfWork, meeting: Meeting) -> AgendaItem:
     """Return an empty item at the end of the agenda, presented by the caller."""
-    person_id, leads = work.caller.person.id, work.may(Permission.ORDER_AGENDA)
+    person_id = work.caller.person.id
+    leads = work.may(Permission.ORDER_AGENDA)
     return AgendaItem(
         position=rules.last_position(meeting) + 1,
         kind="",

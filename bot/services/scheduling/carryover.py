@@ -66,7 +66,8 @@ def close(work: UnitOfWork, meeting: Meeting) -> None:
 
     The chair is privately notified of actions carried over for the second time.
     """
-    session, sig = work.session, work.sig
+    session = work.session
+    sig = work.sig
     actions = action_rows.all_actions(session, sig.id)
     reported = reported_actions(work, actions, meeting)
     already = action_rows.carried_ids(session, meeting.id)
@@ -85,7 +86,8 @@ def close(work: UnitOfWork, meeting: Meeting) -> None:
         if action.id not in already
     ):
         for person in work.people_with(_CHAIRS):
-            kind, to = MessageKind.ACTIONS_CARRIED, person.user_id
+            kind = MessageKind.ACTIONS_CARRIED
+            to = person.user_id
             key = f"meeting:{meeting.id}:carried:{to}"
             work.enqueue(
                 kind, meeting.id, to=to, key=key, due=due, until=_EXPIRES_AFTER
@@ -124,7 +126,8 @@ def reported_actions(
 
 def _copy_forward(work: UnitOfWork, *, ended: int = 0) -> tuple[AgendaItem, ...]:
     """Copy deferred items, and proposals still pending when their meeting ended."""
-    session, sig_id = work.session, work.sig.id
+    session = work.session
+    sig_id = work.sig.id
     parties = work.directory()
     meetings = meeting_rows.all_meetings(session, sig_id, parties=parties)
     taken = {item.carried_from_id for m in meetings for item in m.agenda}

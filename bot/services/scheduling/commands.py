@@ -144,13 +144,15 @@ def set_link(
 
     Its series gets the link too, except for meetings that have one of their own.
     """
-    meeting, form = get_by_number(work, number), FormReader(values)
+    meeting = get_by_number(work, number)
+    form = FormReader(values)
     _require_upcoming(meeting)
     url = form.url("join_url", None) or ""
     if not url:
         form.add_error("join_url", "Paste the link from Teams, Zoom or Meet.")
     form.raise_errors()
-    changed, series = [meeting], series_of(work, meeting)
+    changed = [meeting]
+    series = series_of(work, meeting)
     if series and meeting.join_url in {"", series.join_url}:
         series_rows.change(work.session, replace(series, join_url=url))
         changed = [
@@ -204,7 +206,8 @@ def resolve_holiday(
     if choice is HolidayChoice.KEEP:
         work.audit("kept on holiday", "meeting", meeting.id)
         return MeetingChange(meeting=meeting)
-    series, day = series_of(work, meeting), meeting.starts_local.date()
+    series = series_of(work, meeting)
+    day = meeting.starts_local.date()
     places = series.holiday_places if series else ()
     holidays = "; ".join(f"{h.name} ({h.where})" for h in holiday_rules.on(day, places))
     reason = f"Public holiday: {holidays}."[:300]

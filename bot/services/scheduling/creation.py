@@ -142,7 +142,8 @@ def _sync_time_zones(work: UnitOfWork) -> None:
 
     Idempotent. Anything in an unknown time zone is left as it is.
     """
-    session, sig_id = work.session, work.sig.id
+    session = work.session
+    sig_id = work.sig.id
     for name in series_rows.zones(session, sig_id):
         if zones.is_known(name) and (current := zones.zone_of(name).key) != name:
             logger.info(
@@ -175,7 +176,8 @@ def _top_up(work: UnitOfWork, series: Series) -> tuple[Meeting, ...]:
 def _missing_occurrences(work: UnitOfWork, series: Series) -> list[Occurrence]:
     """Return the occurrences that need a meeting. Cancelled ones do not count."""
     existing = series_rows.statuses_by_day(work.session, work.sig.id, series.id)
-    missing, ready = [], 0
+    missing = []
+    ready = 0
     for occurrence in recurrence.meetings(series, after=work.now):
         if occurrence.occurs_on not in existing:
             missing.append(occurrence)

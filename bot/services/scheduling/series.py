@@ -54,7 +54,8 @@ def save(
     Meetings that were held, cancelled or individually rescheduled are unchanged. The
     others keep their numbers and follow the new rule. The old rule ends the day before.
     """
-    session, sig_id = work.session, work.sig.id
+    session = work.session
+    sig_id = work.sig.id
     source = f"reshape:{sig_id}:{nonce}"
     before = get_by_number(work, number)
     if existing := series_rows.find(session, sig_id, source=source):
@@ -143,12 +144,15 @@ def _plan(
 
 def _apply_rule(work: UnitOfWork, plan: SeriesChange, *, reason: str) -> None:
     """Announce the new rule and move the old rule's meetings to it."""
-    session, sig_id, new = work.session, work.sig.id, plan.series
+    session = work.session
+    sig_id = work.sig.id
+    new = plan.series
     notice = meeting_notifications.announce_series(
         work, new, MessageKind.SERIES_ANNOUNCED
     )
     for meeting, slot in plan.moved:
-        note, sequence = reason or meeting.note, meeting.sequence + 1
+        note = reason or meeting.note
+        sequence = meeting.sequence + 1
         moved = replace(
             meeting, **occurrence_fields(new, slot), note=note, sequence=sequence
         )

@@ -140,7 +140,8 @@ def _comment_views(
 ) -> Iterator[CommentView]:
     """Yield comments as the caller sees them."""
     clusters = {cluster.id: cluster.name for cluster in work.clusters()}
-    labels, own_cluster = member_labels(work), work.caller.actor.cluster_id
+    labels = member_labels(work)
+    own_cluster = work.caller.actor.cluster_id
     consolidated = {
         number
         for comment in comments
@@ -263,7 +264,8 @@ def save_position(
     If a colleague has saved since, nothing is overwritten and the result has both
     versions.
     """
-    cluster_id, form = _require_cluster(work), FormReader(values)
+    cluster_id = _require_cluster(work)
+    form = FormReader(values)
     text, proposal = _read_comment(form)
     cluster_rows.lock(work.session, work.sig.id, cluster_id)
     current, nonce = _position(work, find(work, section_id), cluster_id)

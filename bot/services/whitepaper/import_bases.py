@@ -34,7 +34,8 @@ def find_base(
     Raises:
         ImportRejectedError: The base is unknown.
     """
-    version, snapshot = incoming.version, incoming.snapshot
+    version = incoming.version
+    snapshot = incoming.snapshot
     if snapshot and (base := _stored_base(session, sig_id, snapshot, version)):
         return base
     # Without its snapshot id, the edits in a whole draft cannot be determined.
@@ -121,7 +122,8 @@ def rebuild_data(
     This is today's snapshot with the section texts as of the export, and those texts by
     key. None means the base is known or belongs to another group.
     """
-    version, snapshot = incoming.version, incoming.snapshot
+    version = incoming.version
+    snapshot = incoming.snapshot
     with db.read() as session:
         if not snapshot or _stored_base(session, sig_id, snapshot, version):
             return None

@@ -468,7 +468,8 @@ def resolve_conflict(
     view = _conflict_view(work, resolution.conflict_id)
     if view.revision != resolution.base_revision:
         return view
-    body, state = resolution.text_of(view), ConflictState.KEPT
+    body = resolution.text_of(view)
+    state = ConflictState.KEPT
     if view.stored is not None and body != view.current:
         state = ConflictState.TAKEN
         write_revision(

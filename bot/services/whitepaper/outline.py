@@ -51,7 +51,8 @@ def outline(work: UserUnitOfWork) -> OutlineView:
 
 
 def _outline(work: UserUnitOfWork) -> OutlineView:
-    labels, present = member_labels(work), list_sections(work)
+    labels = member_labels(work)
+    present = list_sections(work)
     return OutlineView(
         cards=tuple(_card(work, stored, labels) for stored in present),
         removed=list_sections(work, is_removed=True),
@@ -153,9 +154,11 @@ _UNKNOWN_COLOUR = (
 @command(Permission.OUTLINE_WHITEPAPER)
 def update_title(work: UserUnitOfWork, *, values: FormValues) -> str:
     """Store the paper's title, subtitle, contact and colour, and return the title."""
-    form, limit = FormReader(values), outlines.PAPER_TITLE_LIMIT
+    form = FormReader(values)
+    limit = outlines.PAPER_TITLE_LIMIT
     title = form.line("title", limit, missing="Please enter a title.") or ""
-    subtitle, contact = form.line("subtitle", limit), form.line("contact", limit)
+    subtitle = form.line("subtitle", limit)
+    contact = form.line("contact", limit)
     accent = form.line("accent", colours.LIMIT)
     if accent and colours.parse(accent) is None:
         form.add_error("accent", _UNKNOWN_COLOUR)
@@ -184,7 +187,8 @@ def new_section_options(work: UserUnitOfWork) -> NewSectionOptions:
 @command(Permission.OUTLINE_WHITEPAPER)
 def add(work: UserUnitOfWork, *, nonce: str, values: FormValues) -> StoredSection:
     """Add a standard or custom section; idempotent by nonce."""
-    paper_id, form = ensure_paper(work.session, work.sig), FormReader(values)
+    paper_id = ensure_paper(work.session, work.sig)
+    form = FormReader(values)
     present = list_sections(work)
     standard = outlines.STANDARD_SECTIONS.get(form.raw("known"))
     title = form.line("title", TITLE_LIMIT) or (standard.title if standard else "")
@@ -272,7 +276,8 @@ def update_settings(
     ensure_paper(work.session, work.sig)
     stored = section_rows.lock(work.session, work.sig.id, section_id)
     form = FormReader(values)
-    part, title = stored.section, form.title("title", TITLE_LIMIT)
+    part = stored.section
+    title = form.title("title", TITLE_LIMIT)
     _check_title(
         form, title, (other for other in list_sections(work) if other.id != stored.id)
     )
@@ -298,7 +303,8 @@ def _owner(
     work: UserUnitOfWork, form: FormReader, section: StoredSection
 ) -> tuple[int | None, int | None]:
     """Parse the selected owner: a member or a cluster."""
-    user_id, chosen = form.raw("person"), form.raw("cluster")
+    user_id = form.raw("person")
+    chosen = form.raw("cluster")
     if user_id and chosen:
         form.add_error("cluster", "Select either a person or a cluster, not both.")
     if chosen:

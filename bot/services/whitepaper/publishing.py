@@ -92,7 +92,9 @@ def publish(work: UserUnitOfWork, *, publication: PublishRequest) -> Edition:
     The authors of its practices are notified. It fails if there are conflicts or
     unplaced text, or if the set of printable practices has changed.
     """
-    session, sig, edition = work.session, work.sig, publication.edition
+    session = work.session
+    sig = work.sig
+    edition = publication.edition
     for existing in editions.all_editions(session, sig.id):
         if existing.is_published and existing.sha256 == edition.sha256:
             return existing
@@ -134,7 +136,8 @@ def withdraw(work: UserUnitOfWork, *, version: str, reason: str) -> Edition:
         missing="Please give a reason. It will be shared with the group.",
     )
     form.raise_errors()
-    edition, state = _withdrawable(work, version), EditionState.WITHDRAWN
+    edition = _withdrawable(work, version)
+    state = EditionState.WITHDRAWN
     withdrawn = replace(
         edition, state=state, said=explanation or "", settled_at=work.now
     )

@@ -350,7 +350,8 @@ def discard(work: UserUnitOfWork, *, section_id: int) -> StoredSection:
 @outline_query(Permission.READ_WHITEPAPER)
 def history(work: UserUnitOfWork, *, name: str | int) -> SectionHistory:
     """Return a section with all its revisions."""
-    stored, authors = find(work, name), member_labels(work)
+    stored = find(work, name)
+    authors = member_labels(work)
     return SectionHistory(
         stored=stored,
         owner=owner_label(stored, authors),

@@ -52,7 +52,8 @@ def erase(
     channels = _channels(session, sig_id, person)
     run(sa.delete(OUTBOX).where(queries.sent_to(sig_id, person)))
     for link in personal_data.person_references():
-        table, refers_to_person = link.column.table, link.of(sig_id, person.id)
+        table = link.column.table
+        refers_to_person = link.of(sig_id, person.id)
         run(sa.delete(table).where(refers_to_person, link.erased))
         replacement = (
             pseudonym
@@ -194,7 +195,9 @@ def former_people(session: Session, sig_id: int, before: datetime) -> Sequence[i
 
     A guest who is only a role in an imported list is not personal data.
     """
-    former, member, person = FormerMemberRow, MembershipRow, PersonRow
+    former = FormerMemberRow
+    member = MembershipRow
+    person = PersonRow
     current = select(member.person_id).filter_by(sig_id=sig_id)
     left = select(former.person_id).where(
         former.sig_id == sig_id,

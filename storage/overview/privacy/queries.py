@@ -27,10 +27,12 @@ from storage.tables import (
 )
 from storage.tables.personal import DataClass
 
-OUTBOX, TEXTS = metadata.tables["outbox"], metadata.tables["practice_revision"]
+OUTBOX = metadata.tables["outbox"]
+TEXTS = metadata.tables["practice_revision"]
 _BOOKKEEPING_COLUMNS = {"id", "sig_id", "version", "position", "updated_at"}
 _NAME_COLUMNS = ("title", "name", "label", "starts_local", "number", "text")
-_UNNAMED, _NAMED = Attribution.ORGANISATION, Attribution.NAME_AND_ORGANISATION
+_UNNAMED = Attribution.ORGANISATION
+_NAMED = Attribution.NAME_AND_ORGANISATION
 
 
 def people(session: Session, sig_id: int) -> Sequence[Person]:
@@ -79,7 +81,8 @@ def erasure_counts(
     session: Session, sig_id: int, person: Person
 ) -> tuple[Mapping[str, int], Mapping[str, int]]:
     """Count the rows that an erasure would delete, and those it would anonymise."""
-    deleted, anonymised = Counter({retention_policy(PERSON).what: 1}), Counter[str]()
+    deleted = Counter({retention_policy(PERSON).what: 1})
+    anonymised = Counter[str]()
     deleted[retention_policy(OUTBOX).what] = count(
         session, OUTBOX, sent_to(sig_id, person)
     )
@@ -122,7 +125,8 @@ def load_personal_data(session: Session, sig_id: int, person: Person) -> Persona
 
     add(_exported_columns(PERSON), PERSON.c.id == person.id)
     for link in schema.person_references():
-        table, where = link.column.table, link.of(sig_id, person.id)
+        table = link.column.table
+        where = link.of(sig_id, person.id)
         if link.is_owner:
             add(_exported_columns(table), where)
         else:

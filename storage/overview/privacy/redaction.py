@@ -132,7 +132,8 @@ def _replace(
     edit: Callable[[Any], Any],
 ) -> list[sa.RowMapping]:
     """Edit all columns of one kind; return the changed rows with their old values."""
-    columns, key = personal_data.columns_holding(table, kind), table.primary_key.columns
+    columns = personal_data.columns_holding(table, kind)
+    key = table.primary_key.columns
     owner = [c for c in table.c if c.name == "practice_id"]
     query = sa.select(*{*key, *owner, *columns}).where(where).with_for_update(of=table)
     changed = []

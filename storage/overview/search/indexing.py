@@ -132,7 +132,8 @@ def _index(session: Session, kind: RecordKind, ids: Sequence[int]) -> None:
     outdated = []
     usage: Counter[tuple[int, str]] = Counter()
     for old in _stored(connection, kind, ids):
-        document_id, key = old.pop("id"), (old["record_id"], old["revision"])
+        document_id = old.pop("id")
+        key = (old["record_id"], old["revision"])
         if new.get(key) == old:
             del new[key]
         else:

@@ -51,7 +51,8 @@ class Searcher:
     """Runs the queries of one search, within what the user may read."""
 
     def __init__(self, session: Session, scope: Scope) -> None:
-        self._connection, self._scope = session.connection(), scope
+        self._connection = session.connection()
+        self._scope = scope
         self._is_sqlite = self._connection.dialect.name == "sqlite"
         self._in_scope = _condition(scope)
         matching = self._matching("search_document", ":query")

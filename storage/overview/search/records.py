@@ -136,7 +136,8 @@ def _minutes(session: Session, ids: Ids) -> Iterator[SearchRecord]:
         for table in ("agenda_item", "meeting_note", "minutes")
     )
     for row in _rows(session, "meeting", ids):
-        passages, last_note = [], 0
+        passages = []
+        last_note = 0
         for version in minutes[row.id]:
             passages += _paragraphs("minutes", version.body)
             last_note = version.takes_in.get("note", 0)

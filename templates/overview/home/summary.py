@@ -175,7 +175,8 @@ def open_surveys(home: Home) -> list[Block]:
 
 def action(home: Home, item: OpenAction) -> str:
     """Describe an action and its status."""
-    ref, facts = label(RecordKind.ACTION, item.number), " · ".join(_facts(home, item))
+    ref = label(RecordKind.ACTION, item.number)
+    facts = " · ".join(_facts(home, item))
     return f"*{ref}* {mrkdwn(truncate(item.title, _TITLE))}\n{facts}"
 
 

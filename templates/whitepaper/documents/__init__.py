@@ -106,7 +106,8 @@ def build_draft(
     Raises:
         ConvenorError: A custom template fails on the group's data.
     """
-    paper, newest = snapshot.paper, snapshot.newest
+    paper = snapshot.paper
+    newest = snapshot.newest
     document = assemble(snapshot, as_of=as_of)
     write = _writer(document, custom)
     fingerprint = digest(write(BLANK))

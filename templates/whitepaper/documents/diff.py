@@ -56,9 +56,11 @@ def render_differences(changes: EditionDiff, *, title: str) -> bytes:
 
 def word_diff(before: str, after: str) -> Sequence[DiffSegment]:
     """Return the word-level diff of two texts."""
-    old, new = WORD.findall(before), WORD.findall(after)
+    old = WORD.findall(before)
+    new = WORD.findall(after)
     if len(old) + len(new) > _MAX_TOKENS:
-        old, new = [before], [after]
+        old = [before]
+        new = [after]
     return diff_tokens(old, new)
 
 

@@ -54,7 +54,8 @@ def export(
             return word.render_docx(text, pictures=pictures)
     if form is ExportFormat.HTML:
         front_matter, _ = read_front_matter(text)
-        title, language = front_matter.title, front_matter.language
+        title = front_matter.title
+        language = front_matter.language
         text = render_html(text, title=title, language=language, pictures=pictures)
     return ExportedFile(content=text.encode())
 
@@ -71,7 +72,8 @@ def pdf_and_word(
     edition: Edition, pictures: Sequence[Picture]
 ) -> tuple[dict[str, bytes], str]:
     """Return the PDF and Word files, and an error message if either failed."""
-    files, errors = {}, ""
+    files = {}
+    errors = ""
     for form in (ExportFormat.PDF, ExportFormat.DOCX):
         try:
             exported = export(edition, form, pictures=pictures)

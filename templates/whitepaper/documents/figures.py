@@ -85,7 +85,8 @@ def _coverage_alt(document: Document) -> str:
 
 
 def _contributions_alt(document: Document) -> str:
-    contributions, counts = document.contributions, document.counts
+    contributions = document.contributions
+    counts = document.counts
     highest = max(cluster.practices for cluster in contributions)
     leading = [
         cluster.name
@@ -108,7 +109,8 @@ def _series(names: list[str]) -> str:
 
 def _coverage(document: Document) -> bytes:
     overview = document.overview
-    rows, columns = overview.rows[:_MAX_ROWS], overview.countries[:_MAX_COLUMNS]
+    rows = overview.rows[:_MAX_ROWS]
+    columns = overview.countries[:_MAX_COLUMNS]
     is_whole = (rows, columns) == (overview.rows, overview.countries)
     return charts.heat_map(
         "Practices by theme and country",
@@ -123,7 +125,8 @@ def _coverage(document: Document) -> bytes:
 
 
 def _contributions(document: Document) -> bytes:
-    contributions, counts = document.contributions, document.counts
+    contributions = document.contributions
+    counts = document.counts
     clusters = contributions[:_MAX_ROWS]
     meetings = counts.meetings_held
     adopted = counts.recommendations

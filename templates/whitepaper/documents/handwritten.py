@@ -135,7 +135,8 @@ class _SectionRenderer:
                 token.children = _with_task(children) if is_item else children
             elif token.type == "fence" and " " in token.info.strip():
                 # Several words after the fence are content, not a language name.
-                token.content, token.info = f"{token.info}\n{token.content}", ""
+                token.content = f"{token.info}\n{token.content}"
+                token.info = ""
         for token in tokens:
             for child in token.children or ():
                 self._prefix_local_link(child)
@@ -160,7 +161,8 @@ class _SectionRenderer:
 
     def _anchor_and_text(self, line: Token) -> tuple[str, str]:
         """Return a heading's unique id and its text."""
-        children, anchor = line.children or [], ""
+        children = line.children or []
+        anchor = ""
         last = children[-1] if children else None
         if last is not None and last.type == "text":
             match = re.search(rf"\s*{_ATTRIBUTES.pattern}\s*$", last.content)
@@ -260,7 +262,8 @@ class _SectionRenderer:
             label = remaining[0]
             seen.add(label)
             self.cited.setdefault(label, 0)
-            body, name = self._html(self.notes[label]).rstrip(), escape(label)
+            body = self._html(self.notes[label]).rstrip()
+            name = escape(label)
             number = list(self.cited).index(label) + 1
             back = (
                 f'&#160;<a class="footnote-backref" href="#{self.prefix}fnref:{name}" '
@@ -276,7 +279,8 @@ _TAKES_ATTRIBUTES = {"image", "link_close", "code_inline"}
 
 def _without_comments(text: str) -> str:
     """Remove HTML comments, except inside code."""
-    parts, at = [], 0
+    parts = []
+    at = 0
     while match := _CODE_OR_COMMENT.search(text, at):
         end = match.end()
         if match["code"] is None:
@@ -334,7 +338,8 @@ def _without_attributes(text: str, *, follows_element: bool) -> str:
 
 def _with_links(text: str) -> list[Token]:
     """Return text tokens with bare URLs turned into links."""
-    tokens, end = [], 0
+    tokens = []
+    end = 0
     for match in _URL.finditer(text):
         tokens += [_text(text[end : match.start()]), *_link(match[0], match[0])]
         end = match.end()
@@ -363,7 +368,8 @@ def _raw(content: str) -> Token:
 
 
 def _unique_name(name: str, taken: Collection[str]) -> str:
-    candidate, count = name, 0
+    candidate = name
+    count = 0
     while candidate in taken:
         count += 1
         candidate = f"{name}_{count}"

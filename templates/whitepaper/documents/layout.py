@@ -64,7 +64,8 @@ def sections(
     }
 
     def opening(slot: re.Match[str]) -> str:
-        key, mode = slot[1], SectionMode.HANDWRITTEN
+        key = slot[1]
+        mode = SectionMode.HANDWRITTEN
         if key not in slots:  # a second template repeats the practices
             return ""
         slots.remove(key)

@@ -56,7 +56,8 @@ _CONTENTS = (
     "Inhaltsverzeichnis",
     "Sommaire",
 )
-_SUBHEADING, _MAX_LEVEL = 3, 6
+_SUBHEADING = 3
+_MAX_LEVEL = 6
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -139,7 +140,9 @@ def image_paths(markdown: str) -> list[str]:
 
 def from_markdown(text: str, files: Mapping[str, bytes]) -> ManuscriptSource:
     """Parse a Markdown file; ``files`` holds the images that came with it."""
-    front, images, losses = FRONT_MATTER.match(text), ImageCollector(), list[Loss]()
+    front = FRONT_MATTER.match(text)
+    images = ImageCollector()
+    losses = list[Loss]()
     metadata, text = read_front_matter(text)
     lines = front["yaml"].split("\n") if front else []
     if rest := [line for line in lines if not line.startswith(("title:", "subtitle:"))]:
@@ -147,7 +150,8 @@ def from_markdown(text: str, files: Mapping[str, bytes]) -> ManuscriptSource:
     links = _link_targets(text)
 
     def embedded(match: re.Match[str]) -> str:
-        address, alt = _address(match, links), match["alt"]
+        address = _address(match, links)
+        alt = match["alt"]
         if (content := files.get(address) or _inline_data(address)) is None:
             if not PASTED.fullmatch(address):
                 losses.append(Loss(LossKind.PICTURE_LINKED, alt or address))
@@ -206,7 +210,9 @@ def split_chapters(
         ImportRejectedError: It has no text, or too many chapters.
     """
     text = _SourceLines(source.markdown)
-    title, headings, losses = source.title, text.headings(), [*source.losses]
+    title = source.title
+    headings = text.headings()
+    losses = [*source.losses]
     if not title and _is_title(headings, text.lines):
         title = text.take_title(headings.pop(0))
     top = min((heading.level for heading in headings), default=0)
@@ -255,7 +261,8 @@ class _SourceLines:
     """The lines of a text, with footnote and link definitions set aside."""
 
     def __init__(self, markdown: str) -> None:
-        self.notes, self.cited = dict[str, str](), set[str]()
+        self.notes = dict[str, str]()
+        self.cited = set[str]()
         self.lines = FOOTNOTE_DEFINITION.sub(self._set_aside, markdown).split("\n")
         self.links = dict[str, str]()
         for label, link in _link_targets("\n".join(self.lines)).items():
@@ -273,7 +280,8 @@ class _SourceLines:
 
     def headings(self) -> list[_Heading]:
         """Return the headings; bold lines count too if there are hardly any."""
-        real, bold = list[_Heading](), list[_Heading]()
+        real = list[_Heading]()
+        bold = list[_Heading]()
         for token, line in pairwise(markdown_parser().parse("\n".join(self.lines))):
             if token.level or not token.map:
                 continue
@@ -356,7 +364,8 @@ def _chapter_title(heading: _Heading, taken: Sequence[str], losses: list[Loss]) 
 
 
 def _truncate_title(title: str, losses: list[Loss]) -> str:
-    title, limit = normalise_line(title), TITLE_LIMIT - len(" (60)")
+    title = normalise_line(title)
+    limit = TITLE_LIMIT - len(" (60)")
     if len(title) > limit:
         losses.append(Loss(LossKind.LONG_TITLE, title))
     return shorten(title, limit)

@@ -14,7 +14,8 @@ from templates.whitepaper.documents.pages import parse_html
 # same format.
 Node = str | list[Any]
 # Hidden Word bookmarks that link an edited file to its source edition.
-REGION_START, REGION_END = "_own", "_end"
+REGION_START = "_own"
+REGION_END = "_end"
 
 _BOXES = {"case", "advice"}
 _WRAPPED = {"em", "strong", "s", "sub", "sup"}
@@ -40,7 +41,9 @@ class NodeBuilder:
     def __init__(
         self, root: HtmlElement, *, text_filter: TextFilter = str, breaks: bool = False
     ) -> None:
-        self.root, self.text_filter, self.breaks = root, text_filter, breaks
+        self.root = root
+        self.text_filter = text_filter
+        self.breaks = breaks
         frames = (div for div in root.find("div") if div.kind == "footnote")
         self.notes = {
             note.anchor: note for f in frames for note in f.find("li") if note.anchor
@@ -104,7 +107,8 @@ class NodeBuilder:
         return self.text_filter(_SPACES.sub(" ", text))
 
     def _inline_element(self, element: HtmlElement) -> list[Node]:
-        tag, attributes = element.tag, element.attributes
+        tag = element.tag
+        attributes = element.attributes
         if tag == "br":
             return [["break"]]
         if tag == "img":
@@ -131,7 +135,8 @@ class NodeBuilder:
         if element.kind == "footnote-backref":
             return []
         words = self._line(element.children)
-        anchor, target = self._anchor(element), element.attributes.get("href", "")
+        anchor = self._anchor(element)
+        target = element.attributes.get("href", "")
         if target.startswith("#"):
             reference = ["ref", target[1:], words]
             self.references.append(reference)

@@ -70,7 +70,8 @@ def read_front_matter(markdown: str) -> tuple[FrontMatter, str]:
     match = FRONT_MATTER.match(markdown)
     if match is None:
         return FrontMatter(), markdown
-    values, as_of = {}, None
+    values = {}
+    as_of = None
     for line in match["yaml"].splitlines():
         name, _, value = line.partition(":")
         with suppress(ValueError):
@@ -147,7 +148,9 @@ _CONTENTS = """<nav class="contents" aria-labelledby="contents">
 # A shorter paper (in characters; about eight pages) needs no table of contents.
 _SHORT_PAPER = 20_000
 # The lines that fit on one page of contents. Older editions allowed several pages.
-_CONTENTS_LINES, _FORMER_LINES, _LEVELS = 36, 160, 3
+_CONTENTS_LINES = 36
+_FORMER_LINES = 160
+_LEVELS = 3
 
 
 class PageContent(NamedTuple):

@@ -269,10 +269,8 @@ def _titles(context: Context, items: Iterable[CaseBox | Recommendation]) -> Mark
 def _addresses(text: str) -> Markdown:
     """Return a line of text with its URLs turned into links."""
     parts = _URL.split(text)
-    parts[::2], parts[1::2] = (
-        [markdown_inline(part) for part in parts[::2]],
-        [markdown_link(part) for part in parts[1::2]],
-    )
+    parts[::2] = [markdown_inline(part) for part in parts[::2]]
+    parts[1::2] = [markdown_link(part) for part in parts[1::2]]
     return Markdown(" ".join(filter(None, parts)))
 
 

@@ -108,7 +108,8 @@ def _typst_data(
     content: PageContent, replacer: GlyphReplacer, pictures: Sequence[Picture]
 ) -> dict[str, Any]:
     """Return the data for ``paper.typ``."""
-    front_matter, main = content.front_matter, parse_html(content.main)
+    front_matter = content.front_matter
+    main = parse_html(content.main)
     builder = NodeBuilder(main, text_filter=replacer, breaks=True)
     day = front_matter.as_of
     title, lines = builder.cover(content.header)

@@ -49,7 +49,8 @@ from templates.whitepaper.documents.sanitised_html import (
 # Up to _MAX_WITH_RESULTS practices are listed with their results. A booklet page holds
 # _PAGE_CHARS characters, or _PAGE_CHARS_WITH_PICTURE with an image.
 _MAX_WITH_RESULTS = 12
-_PAGE_CHARS, _PAGE_CHARS_WITH_PICTURE = 2000, 1100
+_PAGE_CHARS = 2000
+_PAGE_CHARS_WITH_PICTURE = 1100
 _SENTENCES = re.compile(r".*\w{4}[.!?](?= [A-Z])")
 _HEADING = re.compile(r"\A#+ .*\n")
 _NO_CONTENT = (
@@ -84,7 +85,8 @@ def files(
         NotFoundError: There is no content, or no such practice.
         UnavailableError: The library for a format is not installed.
     """
-    paper, name = draft.document, f"{slug(kind.word)}-"
+    paper = draft.document
+    name = f"{slug(kind.word)}-"
     has_words = key_message_sections(paper) or sorted_recommendations(paper)
     is_empty = not paper.register and (kind is PublicationKind.BOOKLET or not has_words)
     # Editors may start from an empty draft of the paper itself.
@@ -114,7 +116,8 @@ def markdown(
     draft: PaperDraft, kind: PublicationKind, pictures: Sequence[Picture]
 ) -> str:
     """Return the position paper or booklet as Markdown, without empty sections."""
-    paper, stamp = draft.document, Stamp(version=draft.version, as_of=draft.as_of)
+    paper = draft.document
+    stamp = Stamp(version=draft.version, as_of=draft.as_of)
     images = {
         picture.name: f"![{markdown_inline(picture.alt)}]({picture.name})"
         for picture in pictures
@@ -217,11 +220,19 @@ def practice_html(box: CaseBox) -> str:
 
 # --- Slides: key messages and recommendations, or selected practices ---
 
-_CM, _POINT = 360_000, 12_700  # in EMU, the unit of Office files
-_WIDTH, _HEIGHT, _MARGIN, _TOP = 32, 18, 1.5, 4.2
-_PICTURE, _LOGO = 9, 3.5
-_INK, _WHITE = "1A1A1A", "FFFFFF"
-_SLIDE_CHARS, _SLIDE_CHARS_WITH_PICTURE, _LINE_CHARS = 750, 520, 100  # characters
+_CM = 360_000  # in EMU, the unit of Office files
+_POINT = 12_700
+_WIDTH = 32
+_HEIGHT = 18
+_MARGIN = 1.5
+_TOP = 4.2
+_PICTURE = 9
+_LOGO = 3.5
+_INK = "1A1A1A"
+_WHITE = "FFFFFF"
+_SLIDE_CHARS = 750
+_SLIDE_CHARS_WITH_PICTURE = 520
+_LINE_CHARS = 100
 
 
 class _Slide(NamedTuple):
@@ -248,9 +259,11 @@ def _slides(
         _practice_slide(paper, number, by_name) for number in numbers or all_numbers
     ]
     deck: Any = import_module("pptx").Presentation()
-    deck.slide_width, deck.slide_height = _WIDTH * _CM, _HEIGHT * _CM
+    deck.slide_width = _WIDTH * _CM
+    deck.slide_height = _HEIGHT * _CM
     properties = deck.core_properties
-    properties.title, properties.comments = paper.title[:255], ""
+    properties.title = paper.title[:255]
+    properties.comments = ""
     properties.author = properties.last_modified_by = paper.group_name
     first, other, *_ = deck.slide_layouts
     _fill_title_slide(deck.slides.add_slide(first), paper, by_name.get(LOGO))
@@ -313,7 +326,8 @@ def _practice_slide(paper: Document, number: int, pictures: Collection[str]) -> 
             "have agreed to publication."
         )
         raise NotFoundError(f"P-{number} isn't in the paper. {reason}")
-    content, picture = box.content, image_name(number)
+    content = box.content
+    picture = image_name(number)
     texts = main_texts(
         box, _SLIDE_CHARS_WITH_PICTURE if picture in pictures else _SLIDE_CHARS
     )
@@ -327,7 +341,8 @@ def _fill_title_slide(slide: Any, paper: Document, logo: Picture | None) -> None
     slide.background.fill.solid()
     slide.background.fill.fore_color.rgb = _colour(colours.accent(paper.accent))
     title, below = slide.placeholders
-    width, day = _WIDTH - 2 * _MARGIN, common_words.long_date(paper.as_of)
+    width = _WIDTH - 2 * _MARGIN
+    day = common_words.long_date(paper.as_of)
     _set_text(title, [paper.title], _WHITE, size=40, bounds=(_MARGIN, 5.5, width, 5))
     _set_text(
         below, [paper.group_name, day], _WHITE, size=20, bounds=(_MARGIN, 11, width, 4)
@@ -340,7 +355,8 @@ def _fill_slide(
     slide: Any, content: _Slide, picture: Picture | None, accent: str
 ) -> None:
     title, body = slide.placeholders
-    width, height = _WIDTH - 2 * _MARGIN, _HEIGHT - _TOP - 1
+    width = _WIDTH - 2 * _MARGIN
+    height = _HEIGHT - _TOP - 1
     _set_text(
         title, [content.title], accent, size=28, bounds=(_MARGIN, 0.8, width, _TOP - 1)
     )
@@ -369,7 +385,8 @@ def _set_text(
         paragraph.alignment = import_module("pptx.enum.text").PP_ALIGN.LEFT
         paragraph.space_after = size * _POINT // 3
         for run in paragraph.runs:
-            run.font.size, run.font.color.rgb = size * _POINT, _colour(colour)
+            run.font.size = size * _POINT
+            run.font.color.rgb = _colour(colour)
 
 
 def _to_emu(centimetres: Iterable[float]) -> list[int]:

@@ -93,7 +93,8 @@ def render(
     groups_parts: bool = False,
 ) -> RenderedPaper:
     """Render the paper; the editable version includes prompts and region boundaries."""
-    parts, editable = list[RenderedHtml](), list[str]()
+    parts = list[RenderedHtml]()
+    editable = list[str]()
     for part in split_regions(text):
         if isinstance(part, Region):
             body = clean_with_tabs(part.body)
@@ -138,7 +139,9 @@ def sanitise(content: str) -> str:
 
 def table_of_contents(entries: Sequence[Heading]) -> str:
     """Return the table of contents as nested lists, one entry per heading."""
-    parts, levels, before = [], [], 0
+    parts = []
+    levels = []
+    before = 0
     for level, anchor, text in entries:
         if level > before:
             levels.append(level)
@@ -243,7 +246,8 @@ class _FastInlineProcessor(InlineProcessor):
             return data
         for index in range(patternIndex, len(self.signed)):
             pattern, trigger = self.signed[index]
-            is_found, start = trigger in data, 0
+            is_found = trigger in data
+            start = 0
             while is_found:
                 data, is_found, start = self._InlineProcessor__applyPattern(  # type: ignore[attr-defined]  # private there
                     pattern, data, index, start
@@ -315,6 +319,7 @@ def _wrap_table(table: ET.Element, label: str) -> ET.Element:
     name = f"Table: {label}" if label else "Table"
     attributes = {"class": "table", "role": "region", "tabindex": "0"}
     frame = ET.Element("div", attributes | {"aria-label": name})
-    frame.tail, table.tail = table.tail, None
+    frame.tail = table.tail
+    table.tail = None
     frame.append(table)
     return frame

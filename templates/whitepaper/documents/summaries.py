@@ -17,7 +17,11 @@ from templates.common import words as common_words
 from templates.common.text import Markdown, markdown_inline, utf16_length
 from templates.whitepaper.documents import words
 
-_MAX_MESSAGES, _MAX_RESULTS, _MAX_TOPICS, _MAX_NAMES, _MAX_COUNTRIES = 6, 3, 3, 5, 8
+_MAX_MESSAGES = 6
+_MAX_RESULTS = 3
+_MAX_TOPICS = 3
+_MAX_NAMES = 5
+_MAX_COUNTRIES = 8
 
 
 def default_texts(paper: Document) -> dict[str, str]:
@@ -85,7 +89,8 @@ def _summary(paper: Document, ranked: Sequence[QuotedResult]) -> str:
 
 def introduction(paper: Document) -> Markdown:
     """Return a paragraph on what the paper contains and who contributed."""
-    practices, adopted = len(paper.register), paper.counts.recommendations
+    practices = len(paper.register)
+    adopted = paper.counts.recommendations
     contents = []
     if practices:
         origin = _origin(paper.register)

@@ -126,7 +126,8 @@ def _meeting() -> Meeting:
 
 def check(custom: CustomTemplates, name: str) -> None:
     """Validate a template, raising a ``ConvenorError`` that names file and line."""
-    env, source = environment(custom), dict(custom.sources)[name]
+    env = environment(custom)
+    source = dict(custom.sources)[name]
     try:
         tree = env.parse(source, name=f"{name}.md")
         template = env.get_template(f"{name}.md")

@@ -34,7 +34,9 @@ _BACKLINK = re.compile(r"#(?:foot|end)note-ref-\d+")
 _NUMBER = re.compile(r"([1-9][0-9]{0,5})[.)]?")
 # Private-use placeholders for what rich text has no span for. They are replaced once
 # the Markdown is written. The file reader removes them from a file's own text.
-_SUP, _SUB, _NOTE = "\U000f0000\U000f0001", "\U000f0002\U000f0003", "\U000f0004"
+_SUP = "\U000f0000\U000f0001"
+_SUB = "\U000f0002\U000f0003"
+_NOTE = "\U000f0004"
 _END_OF_NOTE = "\U000f0005"
 _RECORD = "\U000f0006\U000f0007"
 _REFERENCE = re.compile(f"{_RECORD[0]}([PRDM]-[0-9]+){_RECORD[1]}")
@@ -124,7 +126,8 @@ class WordHtmlReader:
             if note.anchor.startswith("endnote"):
                 self.losses.append(Loss(LossKind.ENDNOTE, _plain_text(note)))
         blocks: list[WordBlock] = []
-        start, regions = 0, []
+        start = 0
+        regions = []
         for elements in _group_lists(self.root):
             for boundary in filter(None, map(_region_boundary, _links(elements))):
                 if boundary == REGION_START:
@@ -182,7 +185,8 @@ class WordHtmlReader:
 
     def _list(self, paragraphs: Sequence[HtmlElement]) -> list[RichBlock]:
         """Return list items; a label that Markdown cannot express is kept as text."""
-        blocks, last = list[RichBlock](), dict[int, int | None]()
+        blocks = list[RichBlock]()
+        last = dict[int, int | None]()
         for paragraph in paragraphs:
             item = _item(paragraph) or _ListItem(0, "")
             spans = (*self._spans(paragraph),)
@@ -311,7 +315,8 @@ def _heading(level: int, spans: Iterable[TextSpan]) -> str:
 
 def _group_lists(root: HtmlElement) -> Iterator[list[HtmlElement]]:
     """Yield each block separately, but the items of a list together."""
-    group, first = list[HtmlElement](), None
+    group = list[HtmlElement]()
+    first = None
     for block in root.elements():
         if block.tag in {"ol", "dl"}:  # footnotes and comments
             continue
@@ -336,7 +341,8 @@ def _item(block: HtmlElement) -> _ListItem | None:
 
 def _grid(table: HtmlElement) -> list[dict[int, HtmlElement]]:
     """Return each row's cells by their starting column."""
-    grid, covered_until = list[dict[int, HtmlElement]](), dict[int, int]()
+    grid = list[dict[int, HtmlElement]]()
+    covered_until = dict[int, int]()
     for at, row in enumerate(child for child in table.elements() if child.tag == "tr"):
         grid.append({})
         column = 0

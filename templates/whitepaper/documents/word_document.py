@@ -50,11 +50,13 @@ _FOOTNOTES = (
     "application/vnd.openxmlformats-officedocument.wordprocessingml.footnotes+xml"
 )
 _RELATIONSHIP = "http://schemas.openxmlformats.org/officeDocument/2006/relationships/"
-_MUTED, _FONT = "4D5767", "Calibri"
+_MUTED = "4D5767"
+_FONT = "Calibri"
 _SIZES = {1: 20, 2: 15, 3: 12.5, 4: 11.5, 5: 11}
 _SMALL = '<w:sz w:val="18"/>'
 _SUPERSCRIPT = '<w:vertAlign w:val="superscript"/>'
-_BULLETS_ID, _NUMBERS_ID = 900, 901
+_BULLETS_ID = 900
+_NUMBERS_ID = 901
 _BULLET_CHARS = "•◦▪"
 # A field that Word fills in: its start, with the instruction, and its end.
 _FIELD = (
@@ -122,7 +124,8 @@ class WordDocumentBuilder:
 
     def to_bytes(self) -> bytes:
         """Return the file's bytes, without timestamps so that they are reproducible."""
-        original, packed = io.BytesIO(), io.BytesIO()
+        original = io.BytesIO()
+        packed = io.BytesIO()
         self.document.save(original)
         with zipfile.ZipFile(original) as before, zipfile.ZipFile(packed, "w") as after:
             for name in before.namelist():
@@ -142,7 +145,8 @@ class WordDocumentBuilder:
 
     def _add_notes(self) -> None:
         markup = _NOTES.format(namespaces=NAMESPACES, notes="".join(self.writer.notes))
-        name, main = PackURI("/word/footnotes.xml"), self.document.part
+        name = PackURI("/word/footnotes.xml")
+        main = self.document.part
         part = Part(name, _FOOTNOTES, markup.encode(), main.package)
         main.relate_to(part, f"{_RELATIONSHIP}footnotes")
         _add_links(part, self.writer.note_links)
@@ -171,7 +175,8 @@ class WordDocumentBuilder:
         section = self.document.sections[0]
         section.different_first_page_header_footer = True
         section.header.paragraphs[0].text = self.front_matter.title or UNTITLED
-        line, page = section.footer.paragraphs[0], _FIELD.format("", "PAGE")
+        line = section.footer.paragraphs[0]
+        page = _FIELD.format("", "PAGE")
         for element in _element(
             f"<w:p {{}}>{page}<w:r><w:t>1</w:t></w:r>{_FIELD_END}</w:p>"
         ):
@@ -181,14 +186,16 @@ class WordDocumentBuilder:
         )
 
     def _set_properties(self) -> None:
-        front_matter, properties = self.front_matter, self.document.core_properties
+        front_matter = self.front_matter
+        properties = self.document.core_properties
         properties.title = front_matter.title or UNTITLED
         properties.subject = front_matter.subtitle
         properties.author = front_matter.group
         properties.last_modified_by = front_matter.group
         properties.keywords = front_matter.licence
         properties.language = front_matter.language
-        properties.comments, properties.version = "", front_matter.version
+        properties.comments = ""
+        properties.version = front_matter.version
         day = front_matter.as_of or _NO_DATE
         properties.created = properties.modified = datetime.combine(day, time())
 
@@ -255,24 +262,31 @@ def _number_lists(document: Any, starts: list[int]) -> None:
 
 
 def _set_fonts(styles: Any, accent_code: str) -> None:
-    accent, muted = RGBColor.from_string(accent_code), RGBColor.from_string(_MUTED)
+    accent = RGBColor.from_string(accent_code)
+    muted = RGBColor.from_string(_MUTED)
     normal = styles["Normal"]
-    normal.font.name, normal.font.size = _FONT, Pt(11)
+    normal.font.name = _FONT
+    normal.font.size = Pt(11)
     normal.paragraph_format.space_after = Pt(6)
     for level, size in _SIZES.items():
         style = styles[f"Heading {level}"]
-        style.font.name, style.font.size = _FONT, Pt(size)
-        style.font.bold, style.font.italic = True, False
+        style.font.name = _FONT
+        style.font.size = Pt(size)
+        style.font.bold = True
+        style.font.italic = False
         style.font.color.rgb = accent
         style.paragraph_format.space_before = Pt(size)
         style.paragraph_format.space_after = Pt(4)
     for name, size, colour in (("Title", 30, accent), ("Subtitle", 14, muted)):
         font = styles[name].font
-        font.name, font.size, font.italic = _FONT, Pt(size), False
+        font.name = _FONT
+        font.size = Pt(size)
+        font.italic = False
         font.color.rgb = colour
     styles["Quote"].font.color.rgb = muted
     for name in ("Header", "Footer"):
-        styles[name].font.size, styles[name].font.color.rgb = Pt(8.5), muted
+        styles[name].font.size = Pt(8.5)
+        styles[name].font.color.rgb = muted
 
 
 def _custom_styles(accent: str) -> list[str]:

@@ -17,7 +17,8 @@ NAMESPACES = (
     'xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships"'
 )
 BULLETS = 1
-BOX, BOX_FACTS = "Box", "BoxFacts"
+BOX = "Box"
+BOX_FACTS = "BoxFacts"
 _CASE = "Case"
 _ADVICE = "Advice"
 _SECTION_END = "<w:p><w:pPr><w:sectPr>{}</w:sectPr></w:pPr></w:p>"
@@ -71,7 +72,8 @@ class WordWriter:
         self.snapshot = snapshot
         self.accent = accent
         # Relationship ids by URL: for the body, the footnotes and the current part.
-        self.links, self.note_links = dict[str, str](), dict[str, str]()
+        self.links = dict[str, str]()
+        self.note_links = dict[str, str]()
         self._links = self.links
         self.notes: list[str] = []
         self.note_numbers: dict[str, int] = {}
@@ -119,7 +121,8 @@ class WordWriter:
     ) -> str:
         """Render block nodes."""
         context = context or ParagraphContext()
-        parts, was_table = [], False
+        parts = []
+        was_table = False
         for node in nodes:
             is_table = node[0] == "table"
             # Word merges two tables that have no paragraph between them.
@@ -246,7 +249,8 @@ class WordWriter:
         widths, alignments, size, head, cells = rest
         is_small = self.accent and size < _SMALL_TABLE_SIZE
         style = "TableSmall" if is_small else "TableText"
-        shares, count = [_share(width) for width in widths], len(head)
+        shares = [_share(width) for width in widths]
+        count = len(head)
         percent = [round(5000 * share / sum(shares)) for share in shares]
         grid = "".join(f'<w:gridCol w:w="{round(width * 1.85)}"/>' for width in percent)
         is_short = len(cells) <= _SHORT_TABLE_ROWS * count

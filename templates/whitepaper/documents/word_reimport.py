@@ -239,7 +239,8 @@ def suggestions(
 def _tracked_changes(
     file: WordFile, locations: Sequence[GeneratedEdit]
 ) -> Iterator[GeneratedEdit]:
-    rejected, accepted = file.rejected.blocks, file.accepted.blocks
+    rejected = file.rejected.blocks
+    accepted = file.accepted.blocks
     spans = [*block_spans(rejected, accepted)] if file.tracked else []
     deleted = {
         _as_comment_text(rejected[span.start : span.end]): span
@@ -252,7 +253,8 @@ def _tracked_changes(
         if span.start == span.end
     }
     for start, end, new_start, new_end in spans:
-        old, new = rejected[start:end], accepted[new_start:new_end]
+        old = rejected[start:end]
+        new = accepted[new_start:new_end]
         words = letters("".join(block.text for block in (*old, *new)))
         authors = {
             by

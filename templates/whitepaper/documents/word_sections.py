@@ -68,7 +68,10 @@ def apply_edits(body: str, blocks: Sequence[WordBlock], edits: BlockEdits) -> st
     spans = _locate_blocks(body, blocks)
     if spans is None:
         return label_footnotes("\n\n".join(edits.texts(0, len(blocks), blocks)))
-    lines, output, at, seen = body.split("\n"), list[str](), 0, 0
+    lines = body.split("\n")
+    output = list[str]()
+    at = 0
+    seen = 0
     for start, end, first, last in spans:
         output += lines[at:start]
         for text in edits.texts(seen, first):
@@ -119,11 +122,14 @@ def _locate_blocks(body: str, blocks: Sequence[WordBlock]) -> list[DiffRange] | 
     normalised = as_markdown(body)
     if normalised.count("\n") != body.count("\n"):
         return None
-    spans, at, lines = list[DiffRange](), 0, body.split("\n")
+    spans = list[DiffRange]()
+    at = 0
+    lines = body.split("\n")
     for start, end, words in _blocks(normalised):
         while words and at < len(blocks) and not blocks[at].letters:
             at += 1  # an image
-        first, remaining = at, words
+        first = at
+        remaining = words
         while (
             remaining and at < len(blocks) and remaining.startswith(blocks[at].letters)
         ):
@@ -147,10 +153,12 @@ def _locate_blocks(body: str, blocks: Sequence[WordBlock]) -> list[DiffRange] | 
 def _blocks(body: str) -> Iterator[tuple[int, int, str]]:
     """Yield each block's line range and letters, ignoring footnotes and comments."""
     tokens = markdown_parser().parse(body)
-    line_range, words = (0, 0), list[str]()
+    line_range = (0, 0)
+    words = list[str]()
     for token in tokens:
         if token.level == 0 and token.nesting >= 0 and token.map:
-            line_range, words = (token.map[0], token.map[1]), []
+            line_range = (token.map[0], token.map[1])
+            words = []
         words += _token_texts(token)
         if token.level == 0 and token.nesting <= 0:
             yield *line_range, letters(_NON_TEXT.sub("", "".join(words)))

@@ -31,7 +31,8 @@ def files(
     """Return the site's files by name; ``published`` is the public edition, if any."""
     from templates.whitepaper.documents import publications  # noqa: PLC0415 - not at the start
 
-    paper, images = draft.document, {picture.name: picture for picture in pictures}
+    paper = draft.document
+    images = {picture.name: picture for picture in pictures}
     forms = publications.formats()
     papers = {
         kind.word: publications.files(source, kind, pictures, forms=forms)

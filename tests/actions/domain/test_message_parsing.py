@@ -70,7 +70,8 @@ def test_ambiguous_date_drops_past_readings():
 
 
 def test_next_meeting_is_relative_to_message_date():
-    then, now = date(2026, 11, 24), date(2026, 12, 8)
+    then = date(2026, 11, 24)
+    now = date(2026, 12, 8)
 
     ahead = read("Send it by the next meeting", later=1, then=then, next_meeting=then)
     over = read("Send it by the next meeting", later=9, then=then, next_meeting=now)

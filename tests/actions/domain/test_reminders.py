@@ -32,7 +32,8 @@ HOURS = st.builds(
     st.sampled_from([0, 30, 59]),
 )
 DUE = date(2026, 12, 3)
-OWNER, CLUSTER = 3, 7
+OWNER = 3
+CLUSTER = 7
 
 
 def make_task(**changes):
@@ -53,7 +54,8 @@ def make_owner(zone="Europe/Brussels", **person):
 
 def reminder_times(task, member=None, sig=None):
     """Return the local times at which a member is reminded."""
-    member, sig = member or make_owner(), sig or Sig()
+    member = member or make_owner()
+    sig = sig or Sig()
     zone = sig.zone_for(member.person.zone)
     return [
         due.due_at.astimezone(zone).replace(tzinfo=None)
@@ -207,7 +209,8 @@ def test_digest_is_due_monday_or_tuesday_outside_quiet_hours(now, zone, start, e
 )
 def test_at_most_one_digest_per_week(start, ticks):
     """Ticks occur at any time and in any zone, and the bot may be down."""
-    now, sent = start, {}
+    now = start
+    sent = {}
     for minutes, zone, is_running in ticks:
         now += timedelta(minutes=minutes)
         digest = reminders.plan_digest(make_owner(zone), Sig(id=2), now)

@@ -132,7 +132,8 @@ def test_line_without_title_opens_form(slack, convenor, people):
 
 
 def test_overlong_title_is_kept_as_detail(slack, convenor, people):
-    member, long = people[0], "send the figures " * 20
+    member = people[0]
+    long = "send the figures " * 20
     assert member.command("/action", f"@other {long}", channel=CHANNEL).ok
     form = wait_for_modal(slack, member)
     assert field_text(form, "detail") == long.strip()

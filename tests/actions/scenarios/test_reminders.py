@@ -20,7 +20,8 @@ START = datetime(2026, 11, 18, 12, tzinfo=UTC)
 DUE = date(2026, 11, 24)
 # Three days before that is a Saturday, so the reminder comes a day earlier.
 FRIDAY = START + timedelta(days=2)
-FIRST, SECOND = "Send the figures", "Ask the ministry"
+FIRST = "Send the figures"
+SECOND = "Ask the ministry"
 
 
 @pytest.fixture
@@ -40,7 +41,8 @@ def load_group(convenor):
 
 def add_action(convenor, user_id, title, due_on=DUE):
     """Store an action item owned by this user."""
-    db, sig = convenor.deps.db, load_group(convenor)
+    db = convenor.deps.db
+    sig = load_group(convenor)
     with db.read() as session:
         person = members.find_person(session, TEAM, user_id)
         owner = directory(session, sig.id).people[person.id]

@@ -24,7 +24,8 @@ from support.factories import NOW
 from support.groups import TEAM
 from support.scenarios_meetings import add_meeting_now
 
-CARRIED, TO_ASSIGN = "actions_carried", "actions_to_assign"
+CARRIED = "actions_carried"
+TO_ASSIGN = "actions_to_assign"
 
 
 @pytest.fixture

@@ -56,7 +56,8 @@ def test_invariants_hold_after_any_commands(group, steps):
     number = group.add(due_on=days(5)).number
 
     for name, step in steps:
-        before, logged = group.read(number), count(group, AuditEventRow)
+        before = group.read(number)
+        logged = count(group, AuditEventRow)
         use_case, arguments = STEPS[step]
         try:
             result = group.do(use_case, name, number=number, **arguments)

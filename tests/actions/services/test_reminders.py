@@ -70,7 +70,8 @@ def test_distant_action_is_planned_when_due_date_nears(database, sig, owner):
     add_action(database, sig, owner, DUE + timedelta(days=14))
     assert planned(database) == []
 
-    end, step = START + timedelta(days=22), timedelta(days=1)
+    end = START + timedelta(days=22)
+    step = timedelta(days=1)
     sent = run_between(database, START, end, step=step)
 
     reminders = [day for day, _, post in sent if "*A reminder about" in text_of(post)]
@@ -194,7 +195,8 @@ def test_reminder_is_cancelled_if_done_before_sending(database, sig, owner):
 def test_owner_of_overdue_action_is_asked_once(database, sig, owner):
     add_action(database, sig, owner, DUE)
 
-    end, step = START + timedelta(days=70), timedelta(days=1)
+    end = START + timedelta(days=70)
+    step = timedelta(days=1)
     sent = run_between(database, START, end, step=step)
 
     headlines = [(day[:10], text_of(post).splitlines()[0]) for day, _, post in sent]

@@ -180,7 +180,8 @@ def test_drafts_expire_after_thirty_days(slack, convenor, chair):
     open_modal(slack, chair, "schedule")
     chair.fill({"title": "Kick-off"})
     slack.wait_until(lambda: saved_drafts(convenor))
-    db, now = convenor.deps.db, convenor.deps.clock()
+    db = convenor.deps.db
+    now = convenor.deps.clock()
 
     for days, remaining in ((29, 1), (31, 0)):
         delete_expired(db, lambda days=days: now + timedelta(days=days))

@@ -51,7 +51,8 @@ def test_pasted_command_is_normalised_over_http(slack, settings, start, clock):
     secret = slack.signing_secret
     signed = type(settings.slack_bot_token)(secret)
     convenor = start(settings.model_copy(update={"slack_signing_secret": signed}))
-    chair, channel = slack.person("UCHAIR"), slack.workspace.channels[CHANNEL]
+    chair = slack.person("UCHAIR")
+    channel = slack.workspace.channels[CHANNEL]
     add_action(slack, chair, "Send the figures")
     body = urlencode(
         payloads.command(
@@ -70,7 +71,8 @@ def test_pasted_command_is_normalised_over_http(slack, settings, start, clock):
 
 
 def test_autolinked_domains_and_phones_stay_as_typed(slack, convenor):
-    chair, title = slack.person("UCHAIR"), "update clusters.eu, call +32 2 555 01 00"
+    chair = slack.person("UCHAIR")
+    title = "update clusters.eu, call +32 2 555 01 00"
 
     chair.command("/action", title, channel=CHANNEL)
 
@@ -153,7 +155,8 @@ def test_submission_trigger_opens_no_modal(slack, convenor):
 
 
 def test_move_command_converts_time_zone(slack, convenor):
-    db, chair = convenor.deps.db, slack.person("UCHAIR")
+    db = convenor.deps.db
+    chair = slack.person("UCHAIR")
     add_meeting(db, load_group(db, CHANNEL).id)
 
     chair.command("/meeting", "move M-1 to 14 January 14:00 EET", channel=CHANNEL)

@@ -19,7 +19,8 @@ from templates.common.messages import Post, section, sentence
 
 from playground.helpers import client_of
 
-CHANNEL, PRIVATE = "CSIG", "CPRIVATE"
+CHANNEL = "CSIG"
+PRIVATE = "CPRIVATE"
 
 
 def make_form(args, title="First"):

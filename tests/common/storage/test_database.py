@@ -129,7 +129,8 @@ def test_locked_file_reports_busy(sqlite_url, monkeypatch):
 @pytest.mark.slow
 def test_concurrent_opens_of_new_file_succeed(tmp_path):
     """SQLite does not wait while another connection switches the file to WAL."""
-    barrier, errors = threading.Barrier(4), []
+    barrier = threading.Barrier(4)
+    errors = []
 
     def enter(database):
         barrier.wait()
@@ -315,7 +316,8 @@ def test_missing_driver_points_to_doctor(monkeypatch):
 
 
 def test_fair_lock_is_first_in_first_out():
-    lock, served = FairLock(), []
+    lock = FairLock()
+    served = []
     assert lock.acquire(1)
 
     def work(index):
@@ -365,7 +367,8 @@ def test_row_lock_timeout_reports_busy(postgresql_url, monkeypatch):
 
 def test_write_lock_timeout_reports_busy(sqlite_database, monkeypatch):
     monkeypatch.setattr("storage.common.database._LOCK_SECONDS", 0.05)
-    entered, leave = threading.Event(), threading.Event()
+    entered = threading.Event()
+    leave = threading.Event()
 
     def slow():
         with sqlite_database.begin():

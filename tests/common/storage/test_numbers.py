@@ -59,7 +59,8 @@ def add_group(database):
 
 
 def test_numbers_are_per_kind_and_group(database):
-    one, other = add_group(database), add_group(database)
+    one = add_group(database)
+    other = add_group(database)
 
     with database.begin() as session:
         numbers = [

@@ -227,7 +227,8 @@ def test_messages_are_filtered_by_group(database, sig):
 def test_concurrent_workers_claim_distinct_messages(database, sig):
     for index in range(40):
         enqueue(database, make_message(sig, f"k{index}"))
-    claimed, start = [], threading.Barrier(8)
+    claimed = []
+    start = threading.Barrier(8)
 
     def work(worker):
         start.wait()

@@ -24,7 +24,8 @@ def page_text(page):
 @given(BLOCKS)
 def test_all_text_is_rendered_with_allowed_tags_only(reader, blocks):
     document = tidy(blocks)
-    read, frame = READERS[reader], READERS[reader]("")
+    read = READERS[reader]
+    frame = READERS[reader]("")
 
     page = read(f"**Label.** {markdown_rich(to_markdown(document))}\n")
 

@@ -80,7 +80,8 @@ def test_decision_status_never_reverts(steps, sizes, has_quorum):
     names = iter(f"c{n}" for n in range(20))
     parts = [tuple(next(names) for _ in range(n)) for n in sizes]
     result = VoteTally(in_favour=parts[0], against=parts[1], abstain=parts[2])
-    decision, seen = make_decision(), [DecisionStatus.PROPOSED]
+    decision = make_decision()
+    seen = [DecisionStatus.PROPOSED]
     operations = {
         "adopt": lambda d: rules.adopt(d, on=TODAY, quorum=None),
         "settle": lambda d: rules.apply_vote(d, result, on=TODAY, quorum=has_quorum),
@@ -117,7 +118,8 @@ def test_superseding_never_forms_cycle(pairs):
         replaced[new] = old
 
     for start in replaced:
-        current, seen = start, set()
+        current = start
+        seen = set()
         while current is not None:
             assert current not in seen
             seen.add(current)

@@ -19,8 +19,10 @@ from storage.common import outbox
 from support.live_meeting import make_meeting_group
 from support.scenarios_meetings import set_attendance
 
-CONSENSUS, RULING = DecisionKind.CONSENSUS, DecisionKind.RULING
-WRITTEN, VOTE = DecisionKind.WRITTEN, DecisionKind.VOTE
+CONSENSUS = DecisionKind.CONSENSUS
+RULING = DecisionKind.RULING
+WRITTEN = DecisionKind.WRITTEN
+VOTE = DecisionKind.VOTE
 
 
 @pytest.fixture
@@ -190,7 +192,8 @@ def test_written_procedure_closes_at_deadline(group):
     vote(group, "member")
     vote(group, "other")
 
-    first, second = pass_deadline(group), pass_deadline(group)
+    first = pass_deadline(group)
+    second = pass_deadline(group)
 
     assert stored.meeting is None
     assert first.decision.status is DecisionStatus.ADOPTED

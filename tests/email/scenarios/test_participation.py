@@ -32,7 +32,8 @@ from support.web_client import links_in, open_listener, serve_pages, visit
 from who_may.checker import dump
 from who_may.seed_meetings import POLL_VALUES
 
-CHANNEL, ADDRESS = "CSIG", "office@example.org"
+CHANNEL = "CSIG"
+ADDRESS = "office@example.org"
 
 
 @pytest.fixture
@@ -66,7 +67,9 @@ def settings(settings, smtp, port):
 
 class EmailGroup:
     def __init__(self, convenor, smtp):
-        self.bot, self.postbox, self.deps = convenor, smtp, convenor.deps
+        self.bot = convenor
+        self.postbox = smtp
+        self.deps = convenor.deps
         origin = members.Origin(team_id=TEAM, user_id="UCHAIR", channel_id=CHANNEL)
         self.chair = members.find(self.deps.db, origin)
         ensure_cluster(self.deps.db, self.chair.sig.id, "MT")
@@ -137,7 +140,8 @@ def subscribed(group):
 )
 def test_one_click_unsubscribe_deletes_address(subscribed, kind, body):
     subscribed.poll()
-    mail, source = subscribed.mails()[-1], subscribed.postbox.mails[-1].content.decode()
+    mail = subscribed.mails()[-1]
+    source = subscribed.postbox.mails[-1].content.decode()
     address = links_in(mail)["settings"]
     assert f"List-Unsubscribe: <{address}>\r\n" in source
     assert mail["List-Unsubscribe-Post"] == "List-Unsubscribe=One-Click"
@@ -155,7 +159,8 @@ def test_full_year_of_participation_by_email(subscribed, clock, slack, caplog):
     exchange.import_file(*group.deps.db_and_clock, CORPUS)
     for _ in range(12):
         poll = group.poll()
-        link, slot = group.link("poll"), poll.slots[1].id
+        link = group.link("poll")
+        slot = poll.slots[1].id
         values = visit(link).hidden | {f"slot_{slot}": "yes"}
         assert visit(link, do="send", **values).status == 200
         assert (

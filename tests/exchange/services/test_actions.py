@@ -17,7 +17,8 @@ from support.exchange_files import (
     seed_database,
 )
 
-KEY, NUMBER = "A-2021-28", 28
+KEY = "A-2021-28"
+NUMBER = 28
 LINKS = {
     "decision": "D-2021-11",
     "practice": "P-01",

@@ -96,7 +96,8 @@ def test_rounds_comments_and_conflicts_round_trip(paper, second_database, tmp_pa
     open_round(paper)
     comment_on_paper(paper)
     create_conflict(paper)
-    database, sig = paper.group.database, paper.group.sig
+    database = paper.group.database
+    sig = paper.group.sig
 
     first = exchange.export(database, None, tmp_path / "first")
     report = import_json(
@@ -135,9 +136,12 @@ def test_members_can_continue_work_after_move(paper, second_database, tmp_path):
     report = import_json(second_database, export_json(paper.group.database, tmp_path))
 
     moved = Group.__new__(Group)
-    moved.database, moved.channel = second_database, paper.group.channel
-    moved.clock, moved.sig = paper.group.clock, report.sig
-    estonian, chair = reload(moved, paper.estonian), reload(moved, paper.chair)
+    moved.database = second_database
+    moved.channel = paper.group.channel
+    moved.clock = paper.group.clock
+    moved.sig = report.sig
+    estonian = reload(moved, paper.estonian)
+    chair = reload(moved, paper.chair)
     answer = RoundReply(stance=Stance.SUPPORT)
     standing = moved.do(rounds.record_reply, estonian, number=1, reply=answer).view
     with second_database.read() as session:

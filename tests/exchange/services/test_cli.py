@@ -125,7 +125,8 @@ def test_export_of_empty_database_explains_next_step(run, tmp_path):
 
 @pytest.mark.slow
 def test_migrate_prints_schema_status(run):
-    first, second = run("migrate"), run("migrate")
+    first = run("migrate")
+    second = run("migrate")
 
     assert (
         first.stdout == f"The database is now up to date (schema {migrate.head()}).\n"

@@ -153,7 +153,8 @@ def test_unedited_slack_export_changes_nothing(sqlite_url, slack_exports, name):
 def test_cli_imports_edits_to_slack_export(  # noqa: PLR0917
     sqlite_database, sqlite_url, slack_exports, name, cell, expected
 ):
-    file, (list_name, field, value) = slack_exports / name, expected
+    file = slack_exports / name
+    (list_name, field, value) = expected
     header, *rows = csv.reader(io.StringIO(file.read_text(encoding="utf-8-sig")))
     row = next(row for row in rows if {"open", "accepted"} & {*row})
     row[header.index(cell[0])] = cell[1]

@@ -45,7 +45,8 @@ MULTILINE_FIELDS = {"practice.description", "recommendation.statement"}
 
 def insert_inputs(corpus, entry, without=()):
     """Insert an entry's inputs into the corpus and return their locations."""
-    locations, used = [], {}
+    locations = []
+    used = {}
     for item in entry["inputs"]:
         target = item["target"]
         if target in without:

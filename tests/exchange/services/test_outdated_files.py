@@ -277,7 +277,8 @@ def test_role_change_gives_warning(database, corpus):
 
 
 def test_concurrent_first_imports_create_one_group(database, corpus):
-    start, reports = threading.Barrier(2), []
+    start = threading.Barrier(2)
+    reports = []
 
     def run():
         start.wait()

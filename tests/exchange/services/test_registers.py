@@ -106,7 +106,8 @@ def test_older_file_keeps_register_details(database, sig, tmp_path):
     exchange.import_file(database, clock, older)
 
     after = load_registers(database, sig.id)
-    old, new = before[0][0], after[0][0]
+    old = before[0][0]
+    new = after[0][0]
     assert new == replace(old, members_total=99, version=new.version)
     assert after[1][0] == replace(before[1][0], name="Another name")
     assert [theme.merged_into for theme in after[2]] == [

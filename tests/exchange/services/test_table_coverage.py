@@ -76,5 +76,6 @@ def test_full_group_fills_every_exported_column(full_db):
 def test_every_exported_column_round_trips(full_db, second_database, tmp_path):
     import_json(second_database, export_json(full_db, tmp_path / "out"))
 
-    source, target = count_values(full_db), count_values(second_database)
+    source = count_values(full_db)
+    target = count_values(second_database)
     assert {name for name in source if target[name] != source[name]} == set()

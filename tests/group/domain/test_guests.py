@@ -127,11 +127,10 @@ def recipient_ids(*people):
 
 
 def test_warning_goes_to_inviter_then_sponsor_then_chairs():
-    inviter, colleague = (
-        make_member(3, Role.MEMBER, 8),
-        make_member(2, Role.ALTERNATE, 7),
-    )
-    chair, secretariat = make_member(1, Role.CHAIR), make_member(4, Role.SECRETARIAT)
+    inviter = make_member(3, Role.MEMBER, 8)
+    colleague = make_member(2, Role.ALTERNATE, 7)
+    chair = make_member(1, Role.CHAIR)
+    secretariat = make_member(4, Role.SECRETARIAT)
     deactivated = make_member(3, Role.MEMBER, 8, state=PersonState.LEFT)
     unreachable = replace(colleague, person=Person(id=2))
 

@@ -23,7 +23,9 @@ from support.setup_forms import (
     texts,
 )
 
-CHANNEL, NEW, PRIVATE = "CELSE", "CNEW", "GPRIVATE"
+CHANNEL = "CELSE"
+NEW = "CNEW"
+PRIVATE = "GPRIVATE"
 
 
 @pytest.fixture
@@ -326,7 +328,8 @@ def demote(convenor):
 
 def enqueue_announcement(convenor):
     """Enqueue another message for the channel."""
-    sig, now = group(convenor), convenor.deps.clock()
+    sig = group(convenor)
+    now = convenor.deps.clock()
     message = OutboxMessage(
         key="again",
         kind=MessageKind.GROUP_SET_UP,

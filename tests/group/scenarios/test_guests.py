@@ -84,7 +84,8 @@ def accept_invitation(slack, guest, button):
 
 @pytest.mark.slow
 def test_guest_from_other_workspace_is_invited_and_shares_practice(slack, convenor):
-    member, guest = slack.person("UMEMBER"), slack.person("USTRANGER")
+    member = slack.person("UMEMBER")
+    guest = slack.person("USTRANGER")
     assert invite(slack, member, "USTRANGER").errors == {}
     slack.wait_until(
         lambda: messages_with(member, CHANNEL, "has been invited. I'll let them know")
@@ -112,7 +113,8 @@ def test_guest_from_other_workspace_is_invited_and_shares_practice(slack, conven
 
 
 def test_guest_cannot_see_members_only_content(slack, convenor):
-    member, guest = slack.person("UMEMBER"), slack.person("UGUEST")
+    member = slack.person("UMEMBER")
+    guest = slack.person("UGUEST")
     secret = {"visibility": "sig_only", "consent": ["rights", "patients"]}
     title = {"title": "Only for us"}
     share_practice(
@@ -144,7 +146,8 @@ def test_guest_cannot_see_members_only_content(slack, convenor):
 
 @pytest.mark.slow
 def test_guest_without_may_submit_gets_no_share_button(slack, convenor):
-    member, guest = slack.person("UMEMBER"), slack.person("UGUEST")
+    member = slack.person("UMEMBER")
+    guest = slack.person("UGUEST")
     assert invite(slack, member, "UGUEST", may_submit="no").errors == {}
     slack.wait_until(guest.direct_messages)
     (invitation,) = guest.direct_messages()
@@ -187,7 +190,8 @@ def test_invitation_errors_keep_input(slack, convenor):
 @pytest.mark.slow
 def test_sponsor_is_warned_once_across_restarts(slack, start, clock):
     convenor = start()
-    member, guest = slack.person("UMEMBER"), slack.person("USTRANGER")
+    member = slack.person("UMEMBER")
+    guest = slack.person("USTRANGER")
     assert invite(slack, member, "USTRANGER").errors == {}
     slack.wait_until(guest.direct_messages)
     accept_invitation(slack, guest, "My practices")
@@ -240,7 +244,8 @@ def test_let_expire_confirms_and_removes_buttons(slack, start, clock):
 
 
 def test_outsider_does_not_see_member_list(slack, convenor):
-    stranger, chair = slack.person("USTRANGER"), slack.person("UCHAIR")
+    stranger = slack.person("USTRANGER")
+    chair = slack.person("UCHAIR")
     chair.command("/sig", "members", channel=CHANNEL)
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "3 people"))
 

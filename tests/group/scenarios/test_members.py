@@ -125,7 +125,8 @@ def test_duplicate_welcome_submission_joins_and_resumes_once(slack, convenor, es
 
 
 def test_button_press_resumes_after_joining(slack, convenor, estonia):
-    member, newcomer = slack.person("UMEMBER"), slack.person("UNEW")
+    member = slack.person("UMEMBER")
+    newcomer = slack.person("UNEW")
     open_form(slack, member, channel=CHANNEL)
     member.fill(STEP_1)
     member.submit()
@@ -145,7 +146,8 @@ def test_button_press_resumes_after_joining(slack, convenor, estonia):
 
 
 def test_unlisted_cluster_is_added_and_confirmed(slack, convenor, estonia):
-    newcomer, chair = slack.person("UNEW"), slack.person("UCHAIR")
+    newcomer = slack.person("UNEW")
+    chair = slack.person("UCHAIR")
     trigger_welcome(slack, newcomer, command="/action")
     newcomer.fill({"cluster": "unlisted"})
     assert newcomer.submit().errors == {}
@@ -174,7 +176,8 @@ def test_unlisted_cluster_is_added_and_confirmed(slack, convenor, estonia):
 
 
 def test_declined_proposer_can_choose_another_cluster(slack, convenor, estonia):
-    newcomer, chair = slack.person("UNEW"), slack.person("UCHAIR")
+    newcomer = slack.person("UNEW")
+    chair = slack.person("UCHAIR")
     trigger_welcome(slack, newcomer, command="/action")
     newcomer.fill({"cluster": "unlisted"})
     newcomer.submit()
@@ -304,7 +307,8 @@ def add_member(session, sig, team, user):
 
 
 def test_chair_can_leave_after_appointing_another(slack, convenor, estonia):
-    chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
     assert run_command(slack, chair, "members leave", "hand over before you leave")
 
     reply = run_command(slack, chair, "members", "3 people")
@@ -342,7 +346,8 @@ def test_stale_role_form_is_rejected(slack, convenor, estonia):
 
 @pytest.mark.slow
 def test_removed_member_is_blocked_until_restored(slack, convenor, estonia):
-    chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
     confirmation = run_command(
         slack, chair, "members remove @member", "Remove <@UMEMBER>"
     )

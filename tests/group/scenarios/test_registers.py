@@ -198,7 +198,8 @@ def test_back_button_keeps_profile_input(slack, group):
 
 @pytest.mark.slow
 def test_edit_conflict_shows_both_versions(slack, group):
-    chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
     open_form(slack, chair, "clusters edit cl-ee")
     open_form(slack, member, "clusters edit cl-ee")
     fill(slack, member, {"city": "Tartu"})
@@ -239,7 +240,8 @@ def test_cluster_list_keeps_page_after_viewing_card(slack, convenor):
 
 
 def test_former_clusters_are_listed_last_and_not_offered(slack, group):
-    chair, other = slack.person("UCHAIR"), slack.person("UOTHER")
+    chair = slack.person("UCHAIR")
+    other = slack.person("UOTHER")
     with group.begin() as session:
         sig = sigs.by_channel(session, TEAM, CHANNEL)
         old = next(c for c in clusters.clusters(session, sig.id) if c.key == "cl-dk")
@@ -259,7 +261,8 @@ def test_former_clusters_are_listed_last_and_not_offered(slack, group):
 
 @pytest.mark.slow
 def test_network_is_added_and_contact_logged(slack, convenor):
-    chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
     open_form(slack, chair, "networks add")
     fill(
         slack,
@@ -344,7 +347,8 @@ def test_theme_is_added_renamed_moved_and_removed(slack, convenor):
 
 
 def test_funding_scheme_is_added_edited_concurrently_and_removed(slack, convenor):
-    chair, editor = slack.person("UCHAIR"), slack.person("UOTHER")
+    chair = slack.person("UCHAIR")
+    editor = slack.person("UOTHER")
     set_role(convenor.deps.db, "UOTHER", Role.EDITOR)
     run_command(slack, chair, "funding", "No schemes yet.")
     open_form(slack, chair, "funding add")
@@ -440,7 +444,8 @@ def test_denied_user_is_told_who_has_permission(slack, group, role):
 
 @pytest.mark.slow
 def test_outsiders_button_presses_change_nothing(slack, group):
-    chair, guest = slack.person("UCHAIR"), slack.person("UGUEST")
+    chair = slack.person("UCHAIR")
+    guest = slack.person("UGUEST")
     stranger = slack.person("USTRANGER")
     messages = [
         run_command(slack, chair, "clusters", "*2 clusters*"),

@@ -18,7 +18,8 @@ from support.setup_forms import (
     texts,
 )
 
-CHANNEL, OTHER_CHANNEL = "CSIG", "CELSE"
+CHANNEL = "CSIG"
+OTHER_CHANNEL = "CELSE"
 
 
 @pytest.fixture
@@ -380,7 +381,8 @@ def submit_welcome(slack, person):
 
 
 def add_chair(convenor, person, channel):
-    database, team_id = convenor.deps.db, convenor.deps.workspaces.team_id
+    database = convenor.deps.db
+    team_id = convenor.deps.workspaces.team_id
     with database.begin() as session:
         sig = sig_rows.by_channel(session, team_id, channel)
         make_chair(session, sig, SlackAccount(team_id=team_id, user_id=person.id))
@@ -398,7 +400,8 @@ def forge(slack, person, field, state):
 
 
 def test_admin_without_group_is_offered_setup_in_channel(slack, admin):
-    member, mention = slack.person("UMEMBER"), f"@{slack.workspace.bot.name} hello"
+    member = slack.person("UMEMBER")
+    mention = f"@{slack.workspace.bot.name} hello"
     for person in (admin, member):
         person.say(OTHER_CHANNEL, mention)
     (offer,), (explanation,) = (

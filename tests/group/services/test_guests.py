@@ -96,7 +96,8 @@ def test_member_invites_guest_for_own_cluster(group, estonia):
 
 
 def test_invite_is_idempotent(group, estonia):
-    first, second = invite(group, estonia), invite(group, estonia)
+    first = invite(group, estonia)
+    second = invite(group, estonia)
 
     assert first == second
     assert len(group.messages("external_invited")) == 1

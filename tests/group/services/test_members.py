@@ -87,7 +87,8 @@ def test_join_is_idempotent(group):
 
 
 def test_concurrent_joins_create_one_person(group):
-    start, roles = threading.Barrier(8), []
+    start = threading.Barrier(8)
+    roles = []
 
     def run(index):
         start.wait()
@@ -287,7 +288,8 @@ def test_last_chair_cannot_leave_or_be_removed(group, chair):
 
 def test_concurrent_leaves_keep_one_chair(group, chair):
     other = group.add(Role.CHAIR, "UOTHER")
-    start, refused = threading.Barrier(2), []
+    start = threading.Barrier(2)
+    refused = []
 
     def run(caller):
         start.wait()

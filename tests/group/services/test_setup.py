@@ -102,7 +102,8 @@ def test_non_admin_cannot_create_group(database):
 
 
 def test_duplicate_submission_creates_one_group(database):
-    first, second = create(database), create(database)
+    first = create(database)
+    second = create(database)
 
     assert first == second
     assert len(all_groups(database)) == 1
@@ -150,7 +151,8 @@ def test_group_names_are_unique_per_workspace(database):
 def test_workspaces_may_reuse_group_name(database):
     other_admin = Founder(team_id="T2", user_id="UADMIN", is_admin=True)
 
-    first, second = create(database), create(database, other_admin)
+    first = create(database)
+    second = create(database, other_admin)
 
     assert first.sig.id != second.sig.id
     assert first.sig.name == second.sig.name

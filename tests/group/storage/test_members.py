@@ -49,7 +49,8 @@ def test_person_is_found_by_slack_account(database):
 
 
 def test_concurrent_adds_create_one_person(database):
-    start, seen = threading.Barrier(8), []
+    start = threading.Barrier(8)
+    seen = []
 
     def write():
         start.wait()

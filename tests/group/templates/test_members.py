@@ -144,7 +144,8 @@ def test_empty_list_explains_how_to_see_everyone():
 
 
 def test_card_buttons_follow_permissions():
-    member, guest = make_entry(), make_entry(2, Role.EXTERNAL)
+    member = make_entry()
+    guest = make_entry(2, Role.EXTERNAL)
 
     def buttons(card):
         blocks = [block.to_dict() for block in members.card(card).blocks]

@@ -40,7 +40,8 @@ def practices_in(data):
     "name", ["tables.json", "tables_more.json", "tables_third.json"]
 )
 def test_95_percent_of_columns_and_rows_are_matched(name):
-    columns, rows = [], []
+    columns = []
+    rows = []
     for example in examples(name):
         kind, fields, titles = detect(example)
         assert kind == example["kind"], example["name"]
@@ -75,7 +76,8 @@ def test_excel_formulas_merged_cells_hidden_rows_and_dates():
     ]
     book = workbook([*rows, ["B", "", "", "=D2*2"], ["Hidden", "Malta"]])
     sheet = book.active
-    sheet["C2"].number_format, sheet["D2"].number_format = "mmm-yy", '#,##0 "€"'
+    sheet["C2"].number_format = "mmm-yy"
+    sheet["D2"].number_format = '#,##0 "€"'
     sheet.merge_cells("B2:B3")
     sheet.row_dimensions[4].hidden = True
     sheet["A900000"].number_format = "0"

@@ -84,7 +84,8 @@ def test_edited_action_export_is_reimported(slack, convenor):
     rows = rows_of(export(slack, member, "/action", "export", "actions.csv"))
     column = rows[0].index
     edited = next(row for row in rows if row[column("What")] == "Thing 1")
-    edited[column("State")], edited[column("Evidence")] = "done", "They said yes"
+    edited[column("State")] = "done"
+    edited[column("Evidence")] = "They said yes"
     rows.append(["", "Write to Bern", *[""] * (len(rows[0]) - 2)])
 
     post = upload(slack, member, "actions (1).csv", to_csv(rows), "New: Write to Bern")
@@ -109,7 +110,8 @@ def test_edited_action_export_is_reimported(slack, convenor):
 
 @pytest.mark.slow
 def test_edited_practice_export_is_reimported(slack, convenor):
-    member, other = slack.person("UMEMBER"), slack.person("UOTHER")
+    member = slack.person("UMEMBER")
+    other = slack.person("UOTHER")
     assign_role(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
     share_practice(slack, member, channel=CHANNEL)
     rows = rows_of(export(slack, member, "/practice", "export csv", "practices.csv"))

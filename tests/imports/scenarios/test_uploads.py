@@ -114,7 +114,8 @@ def test_each_row_becomes_one_draft_for_its_cluster(slack, convenor, chair):
     ],
 )
 def test_pasted_table_skips_invalid_row(slack, convenor, text, table, words):
-    chair, channel = slack.person("UCHAIR"), slack.workspace.direct_channel("UCHAIR").id
+    chair = slack.person("UCHAIR")
+    channel = slack.workspace.direct_channel("UCHAIR").id
     post = await_reply(slack, chair, "read as", lambda: chair.say(channel, text))
 
     assert words in post.text
@@ -254,7 +255,8 @@ def test_word_import_adds_image_and_tells_author_of_correction(slack, convenor, 
 
 @pytest.mark.slow
 def test_canvas_is_created_once_and_kept_current(slack, convenor, chair, clock):
-    db, canvases = convenor.deps.db, slack.workspace.canvases
+    db = convenor.deps.db
+    canvases = slack.workspace.canvases
     for _ in range(2):
         command(slack, chair, "/sig page", "in a tab at the top")
     (canvas,) = canvases.values()

@@ -138,7 +138,8 @@ def test_excel_visible_content_is_used_and_hidden_is_reported(plan):
     sheet["D2"].hyperlink = "https://example.org/spring"
     sheet["D3"] = '=HYPERLINK("https://example.org/moved","Join")'
     old = TextBlock(InlineFont(strike=True), "1.4.2027")
-    sheet["B3"], sheet["C3"].number_format = CellRichText(old, " 8.4.2027"), "h:mm"
+    sheet["B3"] = CellRichText(old, " 8.4.2027")
+    sheet["C3"].number_format = "h:mm"
     sheet["A4"].font = Font(strike=True)
     sheet.column_dimensions["E"].hidden = True
 
@@ -172,7 +173,8 @@ def test_unconfirmed_table_kind_is_flagged_as_guess(plan):
 
 
 def test_resumed_import_counts_rows_already_saved(db, chair, plan, clock):
-    result, started = plan("Task;Due\nWrite;15.3.2027"), clock()
+    result = plan("Task;Due\nWrite;15.3.2027")
+    started = clock()
     apply_plan(db, clock, chair, plan=result)
     clock.advance(minutes=5)
 

@@ -23,7 +23,8 @@ def test_guest_is_told_to_ask_for_invitation(slack, convenor):
 
 @pytest.mark.slow
 def test_outsider_clicks_change_nothing(slack, convenor):
-    stranger, chair = slack.person("USTRANGER"), slack.person("UCHAIR")
+    stranger = slack.person("USTRANGER")
+    chair = slack.person("UCHAIR")
     share_practice(slack, slack.person("UMEMBER"), channel=CHANNEL)
     slack.wait_until(lambda: messages_with(stranger, CHANNEL, "has been submitted"))
     (announcement,) = messages_with(stranger, CHANNEL, "has been submitted")
@@ -69,7 +70,8 @@ def test_double_click_on_accept_notifies_author_once(slack, convenor):
 
 
 def test_members_only_practice_is_not_named_in_channel(slack, convenor):
-    member, guest = slack.person("UMEMBER"), slack.person("UGUEST")
+    member = slack.person("UMEMBER")
+    guest = slack.person("UGUEST")
     open_form(slack, member, channel=CHANNEL)
     member.fill(STEP_1)
     member.submit()
@@ -158,7 +160,8 @@ def test_submission_after_restart_does_not_wait_for_auth_test(slack, start):
 )
 def test_practice_flow_works_without_optional_slack_method(slack, convenor, method):
     slack.installation.methods_off.add(method)
-    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
 
     share_practice(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been submitted"))

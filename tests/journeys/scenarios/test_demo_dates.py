@@ -54,7 +54,8 @@ def test_sample_date_is_shifted_into_current_week(today):
 
 @given(weeks=WEEKS)
 def test_shift_preserves_order_weekdays_times_and_intervals(weeks):
-    before, after = dates(GROUP), dates(shift_dates(GROUP, weeks))
+    before = dates(GROUP)
+    after = dates(shift_dates(GROUP, weeks))
 
     assert len(before) > 80
     assert after.keys() == before.keys()
@@ -79,7 +80,8 @@ def test_shift_keeps_meeting_local_time_across_dst(weeks):
 
 @given(weeks=WEEKS)
 def test_shift_changes_only_dates(weeks):
-    before, after = dict(leaves(GROUP)), dict(leaves(shift_dates(GROUP, weeks)))
+    before = dict(leaves(GROUP))
+    after = dict(leaves(shift_dates(GROUP, weeks)))
     changed = {path for path in before if before[path] != after[path]}
 
     instants = {path for path in before if str(path[-1]).endswith((UTC_KEY, "_at"))}

@@ -24,7 +24,8 @@ class CountingUser:
     """Acts as a user and counts their clicks and the fields that they fill in."""
 
     def __init__(self, stage, user_id):
-        self.slack, self.person = stage.slack, stage.person(user_id)
+        self.slack = stage.slack
+        self.person = stage.person(user_id)
         self.presses = self.fields = 0
 
     def type(self, text, answer=""):

@@ -48,7 +48,8 @@ def slides(title, place):
     deck = pptx.Presentation()
     for heading, text in ((title, f"Location: {place}"), *SECTIONS):
         slide = deck.slides.add_slide(deck.slide_layouts[1])
-        slide.shapes.title.text, slide.placeholders[1].text = heading, text
+        slide.shapes.title.text = heading
+        slide.placeholders[1].text = text
     deck.save(data := io.BytesIO())
     return data.getvalue()
 
@@ -57,7 +58,8 @@ class FirstDay:
     """Drives the users of an empty workspace."""
 
     def __init__(self, stage):
-        self.stage, self.slack = stage, stage.slack
+        self.stage = stage
+        self.slack = stage.slack
         people = (stage.person(character.user_id) for character in first_day.PEOPLE)
         self.chair, self.bruno, self.clara, self.david, self.eva, _ = people
 
@@ -149,7 +151,8 @@ def day(empty):
 
 
 def test_practices_from_five_sources_reach_first_draft(empty):
-    day, chair = empty, empty.chair
+    day = empty
+    chair = empty.chair
     checklist = day.set_up()
     chair.press(checklist, "Schedule")
     first = (day.stage.clock.now() + timedelta(weeks=2)).date().isoformat()
@@ -287,7 +290,8 @@ def test_unclear_text_prompts_question_and_is_kept(day):
 @pytest.mark.slow
 @pytest.mark.parametrize("is_file", [True, False])
 def test_newcomer_content_is_read_after_joining(day, is_file):
-    eva, title = day.eva, "Wound care by video"
+    eva = day.eva
+    title = "Wound care by video"
     if is_file:
         eva.upload(day.direct(eva), "care.docx", word_file(title, "Odense, Denmark"))
     else:

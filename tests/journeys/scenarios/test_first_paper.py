@@ -29,7 +29,8 @@ def save(person, **values):
 
 
 def accept_practice(slack):
-    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
     share_practice(slack, member, channel=CHANNEL)
     chair.command("/practice", "accept P-1", channel=CHANNEL)
     wait_for_message(slack, chair, "has been accepted")
@@ -89,7 +90,8 @@ def test_summary_and_theme_editors_start_from_generated_text(slack, convenor):
 
 @pytest.mark.slow
 def test_recommendation_is_adopted_given_evidence_and_published(slack, convenor):
-    chair, member = accept_practice(slack), slack.person("UOTHER")
+    chair = accept_practice(slack)
+    member = slack.person("UOTHER")
     assign_role(convenor.deps.db, CHANNEL, "UOTHER", Role.MEMBER, "EE")
 
     member.command("/whitepaper", f"recommend {SENTENCE}", channel=CHANNEL)

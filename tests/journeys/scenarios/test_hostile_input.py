@@ -50,7 +50,8 @@ HOSTILE = [
 @pytest.mark.slow
 @pytest.mark.parametrize(("entry", "form"), HOSTILE)
 def test_hostile_text_is_never_rendered_as_markup(slack, convenor, entry, form):
-    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
     too_long = set()
     for name, value in form.items():
         if len(value) > 1500 or (name == "organisation" and len(value) > 150):

@@ -64,7 +64,8 @@ def group(new_demo_folder):
 
 @pytest.mark.slow
 def test_decisions_on_a_practice_are_undone(group):
-    chair, author = group.chair, group.bruno
+    chair = group.chair
+    author = group.bruno
     chair.press(group.share(author, "Calls after discharge"), "Accept")
     group.sees(author, "has been accepted. Thank you")
     chair.press(group.sees(chair, "I've notified the author"), "Undo")

@@ -72,7 +72,8 @@ SLOW = (
     *("/sig report", "/practice export", "/action export"),
     *("/practice accept", "/whitepaper"),
 )
-STRANGER, VISITOR = "USTRANGER", "UVISITOR"
+STRANGER = "USTRANGER"
+VISITOR = "UVISITOR"
 for_outsiders = pytest.mark.parametrize("user_id", [STRANGER, VISITOR])
 
 
@@ -399,7 +400,8 @@ def test_outsider_cannot_use_posted_buttons(harness, user_id):
 
 @for_outsiders
 def test_outsider_cannot_use_members_only_buttons(harness, user_id):
-    person, seen = harness.slack.person(user_id), harness.buttons()
+    person = harness.slack.person(user_id)
+    seen = harness.buttons()
     seen.pop("poll_set_meeting", None)  # a menu, whose value is in its options
     forged = _unseen_buttons(harness.scene.sig.id)
     forged |= dict.fromkeys(previews.SAVES_FOR, seen["action_save"])
@@ -418,7 +420,8 @@ def test_outsider_cannot_use_members_only_buttons(harness, user_id):
 
 @for_outsiders
 def test_outsider_cannot_submit_forms(harness, user_id):
-    person, views = harness.slack.person(user_id), harness.views()
+    person = harness.slack.person(user_id)
+    views = harness.views()
     for callback_id in harness.listeners.views:
         bare = bare_view(callback_id, g=harness.scene.sig.id)
         for view in filter(None, (bare, views.get(callback_id))):

@@ -174,7 +174,8 @@ def test_use_case_without_group_filter_is_detected(scenes):
 
 def cross_group_leak(function, case, scene, other):
     """Call a use case with another group's arguments; describe any leak."""
-    caller, other_caller = scene.callers["chair"], other.callers["chair"]
+    caller = scene.callers["chair"]
+    other_caller = other.callers["chair"]
     arguments = case.arguments(other, other_caller)
     if not refers_to_rows(arguments, case.arguments(scene, caller)):
         return None

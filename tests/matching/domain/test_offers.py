@@ -23,7 +23,8 @@ from bot.domain.matching import (
 from support.factories import NOW
 from support.factories_matching import TODAY, make_offer, make_offer_input
 
-NEED, OFFER = OfferKind.NEED, OfferKind.OFFER
+NEED = OfferKind.NEED
+OFFER = OfferKind.OFFER
 
 
 # --- validation ---------------------------------------------------------------------
@@ -163,7 +164,8 @@ def test_new_contact_resets_previous_answer():
 
 @given(st.lists(st.tuples(st.sampled_from(OfferKind), st.booleans()), max_size=8))
 def test_introduction_is_agreed_only_if_both_last_answers_are_yes(answers):
-    introduction, latest = make_introduction(), {}
+    introduction = make_introduction()
+    latest = {}
     for side, yes in answers:
         if len(latest) == 2:
             break

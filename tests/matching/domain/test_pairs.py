@@ -18,9 +18,11 @@ from bot.domain.matching import (
 
 from support.factories_matching import TODAY, make_offer
 
-ACTIVE, MERGED = OrganisationStatus.ACTIVE, OrganisationStatus.MERGED
+ACTIVE = OrganisationStatus.ACTIVE
+MERGED = OrganisationStatus.MERGED
 DISSOLVED = OrganisationStatus.DISSOLVED
-NEED, OFFER = OfferKind.NEED, OfferKind.OFFER
+NEED = OfferKind.NEED
+OFFER = OfferKind.OFFER
 
 
 RELATED = [
@@ -165,7 +167,8 @@ def test_predecessor_and_successor_count_as_one_cluster(
     statuses, parts, one, other, is_within
 ):
     successors = current_successors(statuses, parts)
-    need, offer = make_offer(1, NEED, cluster_id=one), make_offer(2, cluster_id=other)
+    need = make_offer(1, NEED, cluster_id=one)
+    offer = make_offer(2, cluster_id=other)
 
     matches = pairs_of(need, offer, successors=successors)
 
@@ -205,7 +208,8 @@ _successors = st.builds(
 @given(_lists, _successors)
 def test_pairs_never_share_cluster(offers, successors):
     for pair in find_pairs(offers, day=TODAY, successors=successors):
-        need, offer = pair.need, pair.offer
+        need = pair.need
+        offer = pair.offer
         assert (need.kind, offer.kind) == (NEED, OFFER)
         assert need.is_open(TODAY)
         assert offer.is_open(TODAY)

@@ -17,7 +17,8 @@ from support.scenarios_matching import (
     seed_members,
 )
 
-YES, NO = "Yes, introduce us", "No, thanks"
+YES = "Yes, introduce us"
+NO = "No, thanks"
 
 
 @pytest.fixture
@@ -125,7 +126,8 @@ def test_double_clicks_are_idempotent(slack, people):
     for _ in range(2):
         chair.press(listing, "Introduce them")
     slack.wait_until(lambda: latest_request(requester) and latest_request(provider))
-    first, second = latest_request(requester), latest_request(provider)
+    first = latest_request(requester)
+    second = latest_request(provider)
     for person, request in ((requester, first), (provider, second)):
         person.press(request, YES)
         slack.redeliver_last()
@@ -183,7 +185,8 @@ def test_third_party_cannot_answer_introduction(slack, people, user):
 def test_guest_cannot_request_introduction(slack, people, user):
     requester, _, chair = people
     create_matching_offers(slack, people)
-    listing, intruder = list_matches(slack, chair), slack.person(user)
+    listing = list_matches(slack, chair)
+    intruder = slack.person(user)
     slack.workspace.post(slack.workspace.channels[CHANNEL], **as_public(slack, listing))
     (copied,) = [
         message

@@ -154,7 +154,8 @@ def test_changed_answer_counts(pair):
 
 def test_concurrent_answers_enqueue_one_introduction(pair):
     pair.propose()
-    results, barrier = [], threading.Barrier(2)
+    results = []
+    barrier = threading.Barrier(2)
 
     def press(caller):
         barrier.wait()

@@ -103,7 +103,8 @@ def test_invalid_input_saves_nothing(database, group):
 def test_contact_warning_is_shown_once_per_text(database, group):
     _, member, _ = group
     arguments = {"caller": member, "nonce": "n"}
-    first, other = "Write to a@b.org", "Write to c@d.org"
+    first = "Write to a@b.org"
+    other = "Write to c@d.org"
 
     warned = matching.create_offer(
         database, clock, values=make_offer_input(text=first), **arguments

@@ -8,7 +8,8 @@ from hypothesis import strategies as st
 
 from bot.domain.group.models import Sig
 
-EVENING, MORNING = time(20), time(7)
+EVENING = time(20)
+MORNING = time(7)
 
 
 def when_awake(moment, zone, **hours):
@@ -58,7 +59,8 @@ def test_quiet_hours_end_at_local_time_across_dst():
 @given(st.datetimes(timezones=st.just(UTC)), st.times(), st.times())
 def test_when_awake_is_bounded_and_idempotent(moment, start, end):
     moment = moment.replace(year=2026)
-    start, end = start.replace(microsecond=0), end.replace(microsecond=0)
+    start = start.replace(microsecond=0)
+    end = end.replace(microsecond=0)
 
     awake = when_awake(moment, "Europe/Tallinn", quiet_from=start, quiet_until=end)
 

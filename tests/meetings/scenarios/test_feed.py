@@ -77,7 +77,8 @@ def subscribe(slack, person, count=1):
 
 @pytest.mark.slow
 def test_feed_follows_meeting_changes(slack, bot, group):
-    member, other = slack.person("UMEMBER"), slack.person("UOTHER")
+    member = slack.person("UMEMBER")
+    other = slack.person("UOTHER")
     now = group.clock()
     first = group.schedule(in_days(10, clock=now))
     second = group.schedule(in_days(200, clock=now))

@@ -67,7 +67,8 @@ def files(messages):
 
 
 def test_calendar_button_sends_file_by_direct_message(slack, convenor):
-    member, other = slack.person("UMEMBER"), slack.person("UOTHER")
+    member = slack.person("UMEMBER")
+    other = slack.person("UOTHER")
     group = group_of(convenor)
     meeting = group.schedule(days(group, 10), title="Monthly <b> & @channel")
     convenor.deps.wake()

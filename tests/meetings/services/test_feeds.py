@@ -53,7 +53,8 @@ def test_feed_lists_every_meeting_at_its_utc_time(group):
 
 
 def test_feed_replaces_moved_and_drops_cancelled_meeting(group):
-    first, second = group.schedule(), group.schedule(in_days(20))
+    first = group.schedule()
+    second = group.schedule(in_days(20))
     secret = open_feed(group, member(group)).secret
     client = CalendarClient()
     client.subscribe(read_feed(group, secret))

@@ -198,7 +198,9 @@ def test_reply_refreshes_announcement(database, sig, meeting):
         is_card = OutboxRow.kind == MessageKind.MEETING_ANNOUNCED
         row = session.exec(select(OutboxRow).where(is_card)).one()
         key = row.key
-        row.state, row.ts, row.channel_id = MessageState.SENT, "1.1", "CSIG"
+        row.state = MessageState.SENT
+        row.ts = "1.1"
+        row.channel_id = "CSIG"
     member = add_member(database, sig, "U1", "EE")
     for rsvp in (Rsvp.NO, Rsvp.YES):
         send_rsvp(database, member, meeting, rsvp)

@@ -117,7 +117,8 @@ def test_undo_cancels_a_meeting_that_the_notes_added(empty_group):
 
 @pytest.mark.parametrize("ticks", [["records"], []])
 def test_withdrawn_minutes_leave_the_channel_and_can_be_restored(group, slack, ticks):
-    chair, piet = group.chair, slack.person("UOTHER")
+    chair = group.chair
+    piet = slack.person("UOTHER")
     group.save(group.paste(NOTES))
     piet.press(group.wait_for(piet, "new actions"), "Done", value=f"{group.sig.id}:1")
     slack.wait_until(lambda: not group.actions()[0].is_open)

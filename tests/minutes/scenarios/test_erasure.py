@@ -31,7 +31,9 @@ def stored_text(group):
 
 @pytest.mark.slow
 def test_every_form_is_erased_and_the_chair_checks_the_rest(group, slack):
-    chair, anna, piet = group.chair, slack.person("UMEMBER"), slack.person("UOTHER")
+    chair = group.chair
+    anna = slack.person("UMEMBER")
+    piet = slack.person("UOTHER")
     group.open(chair, group.wait_for(chair, "Do you have notes"), "Add notes")
     chair.fill({"file": [chair.new_file("Tamm, Anna notes.txt", NOTES.encode())]})
     chair.submit()

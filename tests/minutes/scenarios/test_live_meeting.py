@@ -22,7 +22,8 @@ from support.scenarios_meetings import (
 )
 
 START = "I've opened a thread in the channel"
-IN_FAVOUR, AGAINST = "In favour", "Against"
+IN_FAVOUR = "In favour"
+AGAINST = "Against"
 
 
 @pytest.fixture

@@ -63,7 +63,8 @@ def test_paste_and_save_create_minutes_decisions_and_actions(group, slack):
 
 @pytest.mark.slow
 def test_saving_same_notes_twice_is_idempotent(group, slack):
-    first, second = group.paste(NOTES), group.paste(NOTES)
+    first = group.paste(NOTES)
+    second = group.paste(NOTES)
     group.save(first)
     before = group.actions()
 
@@ -200,7 +201,8 @@ def test_not_held_can_be_undone(group):
 
 @pytest.mark.slow
 def test_thread_replies_are_previewed(empty_group, slack):
-    chair, piet = empty_group.chair, slack.person("UOTHER")
+    chair = empty_group.chair
+    piet = slack.person("UOTHER")
     empty_group.schedule(FIRST)
     empty_group.advance_to(FIRST)
     chair.command("/meeting", "start", channel=CHANNEL)
@@ -425,7 +427,8 @@ def test_absent_cluster_gets_recap_in_digest(group, slack):
 
 
 def test_digest_suppresses_nudges_that_week(empty_group, slack):
-    piet, monday = slack.person("UOTHER"), SECOND - timedelta(days=8)
+    piet = slack.person("UOTHER")
+    monday = SECOND - timedelta(days=8)
     empty_group.schedule(SECOND)
     empty_group.advance_to(monday - timedelta(days=1))
     empty_group.advance_to(monday)
@@ -442,7 +445,8 @@ def test_digest_suppresses_nudges_that_week(empty_group, slack):
 
 @pytest.mark.slow
 def test_only_first_nudge_of_week_is_sent_without_digest(empty_group, slack):
-    piet, tuesday = slack.person("UOTHER"), FIRST + timedelta(days=7)
+    piet = slack.person("UOTHER")
+    tuesday = FIRST + timedelta(days=7)
     empty_group.advance_to(tuesday)
     empty_group.schedule(SECOND)
     sent = []

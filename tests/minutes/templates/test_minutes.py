@@ -138,7 +138,8 @@ def test_hostile_note_adds_no_heading_decision_or_link():
     plain = document.generate(make_record(notes=(make_note(),)))
     record = make_record(notes=(make_note(text=HOSTILE),), decisions=(make_decision(),))
 
-    text, page = document.generate(record), document.page(record, language="en")
+    text = document.generate(record)
+    page = document.page(record, language="en")
 
     assert headings(text) == headings(plain)
     assert text.count("**D-") == 1

@@ -87,7 +87,8 @@ def test_waits_for_slack_and_exits_on_sigterm(environment, tmp_path):
 
 def test_metrics_count_requests_without_personal_data(slack, environment, tmp_path):
     metric = 'convenor_request_seconds_count{feature="/practice",outcome="%s"} 1.0'
-    member, url = slack.person("UCHAIR"), url_for(environment, "/metrics")
+    member = slack.person("UCHAIR")
+    url = url_for(environment, "/metrics")
     with run_process(["-m", "bot", "run"], environment, tmp_path):
         slack.wait_for_bot()
         member.command("/practice", "help", channel=CHANNEL)

@@ -29,7 +29,8 @@ from support.processes import wait_for
 from support.setup_forms import add_admin, set_up
 from who_may.checker import dump
 
-KEY, NEW_KEY = "k" * 32, "n" * 32
+KEY = "k" * 32
+NEW_KEY = "n" * 32
 OAUTH_SETTINGS = {
     "slack_client_id": "1.2",
     "slack_client_secret": "playground-client",
@@ -136,7 +137,8 @@ def host(database_url, clock):
 
 @on_both_databases
 def test_workspaces_are_isolated_and_tokens_encrypted(host):
-    (first, one), (second, other) = host.group("A"), host.group("B")
+    (first, one) = host.group("A")
+    (second, other) = host.group("B")
 
     share_practice(second, other, channel="CB")
     second.wait_until(lambda: messages_with(other, "CB", "has been submitted"))
@@ -163,7 +165,8 @@ def test_new_channel_is_greeted_in_its_workspace(host):
 def test_guest_cannot_use_group_from_own_workspace(host):
     host.group("A")
     host.install("B")
-    slack, guest = host.slacks["B"], host.slacks["B"].person("UBADMIN")
+    slack = host.slacks["B"]
+    guest = host.slacks["B"].person("UBADMIN")
     with host.bot.deps.db.begin() as session:
         person = members.add_person(session, Person(team_id="TEAMB", user_id="UBADMIN"))
         membership = Membership(sig_id=1, person_id=person.id, role=Role.EXTERNAL)

@@ -24,7 +24,9 @@ def clock():
 def test_reminder_sent_after_backup_is_not_repeated(
     slack, start, settings, clock, tmp_path
 ):
-    first, chair, file = start(), slack.person("UCHAIR"), tmp_path / "backup.zip"
+    first = start()
+    chair = slack.person("UCHAIR")
+    file = tmp_path / "backup.zip"
     origin = members.Origin(team_id=TEAM, user_id=chair.id, channel_id=CHANNEL)
     context = (*first.deps.db_and_clock, members.find(first.deps.db, origin))
     day = str(clock().date() + timedelta(days=16))

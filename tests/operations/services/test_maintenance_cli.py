@@ -146,7 +146,8 @@ def test_migrate_makes_restorable_backup():
 
 
 def test_old_nightly_backups_are_deleted():
-    clock, folder = Clock(), Path("backups")
+    clock = Clock()
+    folder = Path("backups")
     run("backup backups/convenor-mine.zip")
     with closing(open_database(URL)) as database:
         for _ in range(3):

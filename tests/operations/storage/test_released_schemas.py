@@ -83,7 +83,8 @@ def test_released_data_survives_upgrade_on_both_databases(
 @pytest.mark.slow
 def test_previous_release_can_write_during_upgrade(tmp_path):
     """Its columns must remain, and new ones must be nullable or have a default."""
-    old, new = (sa.MetaData(), sa.MetaData())
+    old = sa.MetaData()
+    new = sa.MetaData()
     for tables, schema in zip((old, new), RELEASED[-2:], strict=True):
         tables.reflect(
             sa.create_engine(unpack(schema, tmp_path), poolclass=sa.NullPool)

@@ -29,7 +29,8 @@ def test_page_start_is_aligned_and_in_range(part, offset, total):
 
 @given(st.sampled_from(list(PAGE_SIZES)), st.integers(0, 500))
 def test_paging_shows_every_entry_once(part, total):
-    seen, offset = [], 0
+    seen = []
+    offset = 0
     while offset is not None:
         start = page_start(part, offset, total)
         seen += range(start, min(start + PAGE_SIZES[part], total))

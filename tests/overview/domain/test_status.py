@@ -103,7 +103,8 @@ def test_draft_withdrawn_or_rejected_is_no_contribution(status, counts):
 def test_predecessor_contributions_count_for_successor():
     old = make_cluster(1, status=OrganisationStatus.MERGED)
     middle = make_cluster(2, status=OrganisationStatus.MERGED)
-    new, other = make_cluster(3), make_cluster(4)
+    new = make_cluster(3)
+    other = make_cluster(4)
     heirs = {1: {2}, 2: {3}}
 
     clusters_without = without_contributions(
@@ -130,7 +131,8 @@ def test_successor_cycles_terminate(heirs, contributors):
 def test_active_clusters_exclude_merged_and_dissolved():
     merged = make_cluster(1, status=OrganisationStatus.MERGED)
     closed = make_cluster(2, status=OrganisationStatus.DISSOLVED)
-    late, early = make_cluster(3, name="b"), make_cluster(4, name="A")
+    late = make_cluster(3, name="b")
+    early = make_cluster(4, name="A")
 
     assert names(active_clusters([merged, closed, late, early])) == ["A", "b"]
 
@@ -153,7 +155,8 @@ def test_next_meeting_is_running_or_earliest_upcoming():
     over = make_meeting(1, hours=-2)
     running = make_meeting(2, hours=-1, status=MeetingStatus.IN_PROGRESS)
     cancelled = make_meeting(3, hours=1, status=MeetingStatus.CANCELLED)
-    soon, later = make_meeting(4, hours=2), make_meeting(5, hours=3)
+    soon = make_meeting(4, hours=2)
+    later = make_meeting(5, hours=3)
 
     assert next_meeting([over, later, running, soon, cancelled], NOW) == running
     assert next_meeting([over, later, soon, cancelled], NOW) == soon

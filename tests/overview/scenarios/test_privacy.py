@@ -128,7 +128,8 @@ def test_erasing_oneself_twice_with_open_form(slack, convenor):
 
 @pytest.mark.slow
 def test_erasure_by_chair_is_finished_after_restart(slack, start):
-    convenor, chair = start(), slack.person("UCHAIR")
+    convenor = start()
+    chair = slack.person("UCHAIR")
     assign_action(convenor, "UOTHER", "Call Island Officer")
     slack.faults.refuse("service_unavailable", 100, method="conversations.history")
     click_privacy(slack, chair, "Delete someone's data")
@@ -163,7 +164,8 @@ def test_last_chair_and_stranger_cannot_erase(slack, convenor, user, words):
 
 @pytest.mark.slow
 def test_external_user_requests_erasure_by_mention(slack, convenor):
-    db, stranger = convenor.deps.db, slack.person("USTRANGER")
+    db = convenor.deps.db
+    stranger = slack.person("USTRANGER")
     with db.begin() as session:
         new = Person(
             team_id="TOTHER", user_id=stranger.id, notice_version=NOTICE_VERSION

@@ -35,7 +35,8 @@ def request_report(
 
 @pytest.mark.slow
 def test_member_gets_summary_and_private_files(slack, convenor):
-    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
 
     message = request_report(slack, member)
     slack.wait_until(lambda: dms_with(member, "Here are the report files for 2021"))

@@ -68,7 +68,8 @@ def test_practices_are_found_read_and_paged(slack, sample):
 
 
 def test_new_practice_is_found_immediately(slack, convenor):
-    member, other = slack.person("UMEMBER"), slack.person("UOTHER")
+    member = slack.person("UMEMBER")
+    other = slack.person("UOTHER")
     share_practice(slack, member, channel=CHANNEL)
     slack.wait_until(
         lambda: messages_with(member, CHANNEL, "has been sent to the chair")
@@ -118,7 +119,8 @@ def test_free_text_can_be_searched(slack, sample):
 
 
 def test_draft_is_found_and_continued_only_by_author(slack, convenor):
-    member, other = slack.person("UMEMBER"), slack.person("UOTHER")
+    member = slack.person("UMEMBER")
+    other = slack.person("UOTHER")
     answer = ask(slack, member, "Beehives on hospital roofs")
     member.press(answer, "Share as a practice")
     slack.wait_until(lambda: member.view is not None)
@@ -142,7 +144,8 @@ def test_every_kind_of_hit_opens(slack, sample, role):
     person = slack.person(role)
     for kind in ("minutes", "decisions", "actions", "recommendations", "paper"):
         answer = ask(slack, person, f"search in:{kind} practices", "/sig")
-        ref, before = refs(answer)[0], len(answers(person))
+        ref = refs(answer)[0]
+        before = len(answers(person))
         title = answer.text.splitlines()[1].replace("*", "").removeprefix(f"{ref} ")
 
         person.press(replace(answer, blocks=answer.blocks[:2]), "Open")

@@ -82,7 +82,8 @@ def test_advice_has_buttons_instead_of_commands(slack, convenor):
 
 def test_guest_and_outsider_cannot_see_status(slack, convenor):
     add_guest(convenor, "UGUEST")
-    guest, stranger = slack.person("UGUEST"), slack.person("USTRANGER")
+    guest = slack.person("UGUEST")
+    stranger = slack.person("USTRANGER")
 
     for text in ("status", "report 2021"):
         reply = ask(slack, guest, text, answer="Only members of the group can see this")

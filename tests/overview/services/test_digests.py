@@ -77,7 +77,8 @@ def schedule(database, sig, day):
 @pytest.mark.slow
 def test_digest_lists_all_pending_items(database):
     group = ReviewGroup(database)
-    clock, denmark = Clock(START), group.people["denmark"]
+    clock = Clock(START)
+    denmark = group.people["denmark"]
     group.moment = START
     group.submit(title="Shared records")
     form = {

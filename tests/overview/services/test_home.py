@@ -155,7 +155,8 @@ def open_round(database, sig, chair, nonce="n"):
     ).record
     day = (NOW + timedelta(days=7)).date().isoformat()
     number = record.recommendation.number
-    version, values = record.version, {"closes_on": day}
+    version = record.version
+    values = {"closes_on": day}
     rounds.open_round(
         database, clock, chair, number=number, version=version, values=values
     )
@@ -255,7 +256,8 @@ def test_page_offset_is_kept_and_clamped_when_list_shrinks(database, sig):
     caller = add_member(database, sig)
     with database.begin() as session:
         add_workload(session, caller, actions=30)
-    db, turn = database, {"origin": origin(), "part": HomeList.ACTIONS}
+    db = database
+    turn = {"origin": origin(), "part": HomeList.ACTIONS}
     home.record_opened(db, clock, origin=origin())
 
     home.turn_page(db, clock, offset=20, **turn)

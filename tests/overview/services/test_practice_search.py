@@ -52,7 +52,8 @@ def search(database, clock, *, caller, words, offset=0):
 
 def find_refs(database, caller, words):
     """Return the references of all exact matches, over all pages."""
-    names, page = [], search(database, clock, caller=caller, words=words)
+    names = []
+    page = search(database, clock, caller=caller, words=words)
     while len(names) < page.total:
         page = search(database, clock, caller=caller, words=words, offset=len(names))
         names += [hit.record.ref for hit in page.hits]

@@ -53,10 +53,12 @@ def member(database):
 
 
 def exact_hits(scene, role, words):
-    hits, total = [], 1
+    hits = []
+    total = 1
     while len(hits) < total:
         page = scene.do(search, role, words=words, offset=len(hits))
-        hits, total = hits + [hit for hit in page.hits if hit.is_exact], page.total
+        hits = hits + [hit for hit in page.hits if hit.is_exact]
+        total = page.total
     return hits
 
 

@@ -191,7 +191,8 @@ def test_empty_group_has_status(database, sig, chair):
 
 
 def test_delivery_problems_are_counted_for_30_days(database, sig, chair):
-    due, long_ago = NOW - timedelta(days=2), NOW - timedelta(days=31)
+    due = NOW - timedelta(days=2)
+    long_ago = NOW - timedelta(days=31)
     sent = MessageState.SENT
     add_message(database, sig, "in time", due=due, sent=due, state=sent)
     almost = due + timedelta(minutes=10)

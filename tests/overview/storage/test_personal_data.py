@@ -49,7 +49,8 @@ from who_may.seed import seed_scene
 
 pytestmark = pytest.mark.slow
 
-NAME, ADDRESS = "Harbour Quartermaster", "quay@example.org"
+NAME = "Harbour Quartermaster"
+ADDRESS = "quay@example.org"
 YEAR = RetentionPeriods(days=dict.fromkeys(RetentionCategory, 365))
 
 
@@ -147,7 +148,9 @@ def test_every_column_declares_its_data_class(table):
 @on_both
 def test_erasure_after_three_months_leaves_no_trace(scene, tmp_path, caplog):
     caplog.set_level(logging.DEBUG)
-    database, caller, months = scene.database, scene.callers["author"], Clock()
+    database = scene.database
+    caller = scene.callers["author"]
+    months = Clock()
     scene.do(privacy.choose, "author", name=NAME, consents={Consent.NAME: True})
     with database.begin() as session:  # mention them in every free-text column
         session.connection().exec_driver_sql("UPDATE edition SET state = 'draft'")
@@ -183,7 +186,8 @@ def test_erasure_after_three_months_leaves_no_trace(scene, tmp_path, caplog):
 
 @on_both
 def test_compaction_waits_for_earlier_reader(scene):
-    database, caller = scene.database, scene.callers["author"]
+    database = scene.database
+    caller = scene.callers["author"]
     with database.read() as backup:
         backup.connection().exec_driver_sql("SELECT * FROM alembic_version").all()
         privacy.erase(database, clock, caller, person_id=caller.person.id)
@@ -274,7 +278,8 @@ def test_erasure_leaves_other_group_intact(scene):
 
 @on_both
 def test_expired_data_is_deleted_and_reported_once(scene):
-    later, before = Clock(clock() + timedelta(500)), build_paper(scene).counts.practices
+    later = Clock(clock() + timedelta(500))
+    before = build_paper(scene).counts.practices
     with scene.database.begin() as session:
         session.connection().exec_driver_sql("UPDATE outbox SET state = 'sent'")
     assert not any(
@@ -300,7 +305,9 @@ def test_expired_data_is_deleted_and_reported_once(scene):
 
 @on_both
 def test_export_and_import_are_lossless(scene, tmp_path):
-    first, second, empty = tmp_path / "1.zip", tmp_path / "2.zip", tmp_path / "empty.db"
+    first = tmp_path / "1.zip"
+    second = tmp_path / "2.zip"
+    empty = tmp_path / "empty.db"
     backups.write(scene.database, clock, first, sig_id=scene.sig.id)
     archives.load(f"sqlite:///{empty}", first)
     moved = replace(scene, database=open_database(f"sqlite:///{empty}"))
@@ -320,7 +327,8 @@ def test_export_and_import_are_lossless(scene, tmp_path):
 
 @on_both
 def test_damaged_backup_changes_nothing(scene, url, built, tmp_path):
-    before, damaged = dump(scene.database), tmp_path / "damaged.zip"
+    before = dump(scene.database)
+    damaged = tmp_path / "damaged.zip"
     with (
         zipfile.ZipFile(built[1] / "backup.zip") as old,
         zipfile.ZipFile(damaged, "w") as new,
@@ -374,10 +382,12 @@ def test_other_names_and_words_are_not_redacted(text):
 
 @on_both
 def test_texts_written_during_erasure_are_redacted(scene, url):
-    database, caller = scene.database, scene.callers["author"]
+    database = scene.database
+    caller = scene.callers["author"]
     other = open_database(url)
     scene.do(privacy.choose, "author", name="Zoë Müller", consents={Consent.NAME: True})
-    old, edition = normalize("NFD", "Ask Zoë Müller."), build_paper(scene).edition
+    old = normalize("NFD", "Ask Zoë Müller.")
+    edition = build_paper(scene).edition
     with database.begin() as session:
         session.connection().execute(sa.update(TEXTS).values(problem=old))
         for number in range(10, 20):
@@ -414,7 +424,9 @@ class HookedDatabase:
     """A database that calls a function before each writing transaction."""
 
     def __init__(self, database, before):
-        self.read, self._database, self._before = database.read, database, before
+        self.read = database.read
+        self._database = database
+        self._before = before
 
     def begin(self):
         self._before()

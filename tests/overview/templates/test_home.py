@@ -120,7 +120,8 @@ def test_pending_round_has_button_and_escaped_title():
 
 
 def test_praise_requires_finished_action():
-    newcomer, worker = render(make_home()), render(make_home(has_finished=True))
+    newcomer = render(make_home())
+    worker = render(make_home(has_finished=True))
 
     assert "Well done" not in newcomer
     assert "No open actions." in newcomer

@@ -81,7 +81,8 @@ def test_paging_buttons_keep_query_and_offset():
     )
 
     assert "*35 results* for “päper “x””, 11 to 20." in post.text
-    earlier, later = buttons(post)["Previous"], buttons(post)["Next"]
+    earlier = buttons(post)["Previous"]
+    later = buttons(post)["Next"]
     assert search.read_button(earlier.value) == (1, "päper “x”", 0)
     assert search.read_button(later.value) == (1, "päper “x”", 20)
     assert earlier.action_id != later.action_id

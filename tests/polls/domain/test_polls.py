@@ -25,9 +25,12 @@ from bot.domain.polls.drafts import (
 
 from support.factories import NOW
 
-YES, MAYBE, NO = PollAnswer.YES, PollAnswer.IF_NEED_BE, PollAnswer.NO
+YES = PollAnswer.YES
+MAYBE = PollAnswer.IF_NEED_BE
+NO = PollAnswer.NO
 CLUSTERS = ("dk", "ee", "lv", "pt", "se")
-BRUSSELS, NEW_YORK = "Europe/Brussels", "America/New_York"
+BRUSSELS = "Europe/Brussels"
+NEW_YORK = "America/New_York"
 NO_MERGERS = Lineage()
 
 # Parses a naive local time.
@@ -379,7 +382,8 @@ def test_new_deadline_must_be_future_and_before_slots(day, message):
 
 
 def test_deadline_is_rejected_once_all_slots_have_passed():
-    poll, later = read(), NOW + timedelta(days=60)
+    poll = read()
+    later = NOW + timedelta(days=60)
 
     with pytest.raises(
         InvalidInputError, match="All the times in this poll have passed"

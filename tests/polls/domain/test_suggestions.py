@@ -20,8 +20,11 @@ from bot.domain.polls.suggestions import outside_hours, suggest_times
 
 from support.factories import NOW
 
-BRUSSELS, TALLINN, LISBON = "Europe/Brussels", "Europe/Tallinn", "Europe/Lisbon"
-NEW_YORK, TOKYO = "America/New_York", "Asia/Tokyo"
+BRUSSELS = "Europe/Brussels"
+TALLINN = "Europe/Tallinn"
+LISBON = "Europe/Lisbon"
+NEW_YORK = "America/New_York"
+TOKYO = "Asia/Tokyo"
 WINTER = datetime(2026, 12, 8, 13, tzinfo=UTC)
 
 
@@ -87,7 +90,8 @@ def test_suggestions_skip_christmas():
 
 
 def test_suggestions_favour_majority_zone():
-    few, many = suggest({BRUSSELS: 9, TOKYO: 1}), suggest({BRUSSELS: 1, TOKYO: 9})
+    few = suggest({BRUSSELS: 9, TOKYO: 1})
+    many = suggest({BRUSSELS: 1, TOKYO: 9})
 
     assert all(9 <= local.hour < 17 for local in few)
     assert all(9 <= in_zone(t, BRUSSELS, TOKYO).hour < 17 for t in many)

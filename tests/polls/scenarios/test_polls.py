@@ -270,7 +270,8 @@ def test_late_vote_is_rejected_in_modal(slack, convenor, clock, chair, member):
     ],
 )
 def test_non_voter_gets_private_refusal(slack, chair, member, user, message):
-    question, intruder = create_poll(slack, chair), slack.person(user)
+    question = create_poll(slack, chair)
+    intruder = slack.person(user)
 
     intruder.press(question, "Vote")
     slack.wait_until(lambda: messages_with(intruder, CHANNEL, message))

@@ -22,9 +22,12 @@ from storage import meetings
 from storage.group import sigs
 from storage.meetings import rsvps
 
-RESULT, OVER = MessageKind.POLL_RESULT, MessageKind.POLL_OVER
-REMINDER, ZONE = MessageKind.POLL_REMINDER, MessageKind.POLL_ZONE
-PENDING, CANCELLED = MessageState.PENDING, MessageState.CANCELLED
+RESULT = MessageKind.POLL_RESULT
+OVER = MessageKind.POLL_OVER
+REMINDER = MessageKind.POLL_REMINDER
+ZONE = MessageKind.POLL_ZONE
+PENDING = MessageState.PENDING
+CANCELLED = MessageState.CANCELLED
 LATER = {"deadline_day": "2026-12-04", "deadline_time": "12:00"}
 
 
@@ -181,7 +184,8 @@ def test_past_slot_cannot_be_chosen(env):
 
 
 def test_slot_of_other_poll_cannot_be_chosen(env):
-    poll, other = closed_poll(env), env.open("other")
+    poll = closed_poll(env)
+    other = env.open("other")
 
     with pytest.raises(
         NotFoundError, match="That time isn't one of the options in Poll 1"

@@ -24,7 +24,8 @@ REMINDER = MessageKind.POLL_REMINDER
 
 
 def test_open_poll_is_idempotent_on_nonce(env):
-    first, repeat = env.open(), env.open()
+    first = env.open()
+    repeat = env.open()
 
     assert repeat == first
     assert (first.number, len(first.slots)) == (1, 2)

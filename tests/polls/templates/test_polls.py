@@ -29,7 +29,8 @@ from support.factories import NOW
 BRUSSELS = "Europe/Brussels"
 HOSTILE = "<!channel> *bold* & <@U1> " + "x" * 90
 # Slack's block limit, and the longest text that it shows in full.
-BLOCKS, TEXT = 50, 4000
+BLOCKS = 50
+TEXT = 4000
 
 
 def make_poll(slots=2, **changes):
@@ -195,7 +196,8 @@ def test_duration_format(minutes, expected):
 
 def submitted(view):
     """Return the view as Slack sends it back when nothing was changed."""
-    body, state = view.to_dict(), {}
+    body = view.to_dict()
+    state = {}
     for block in body["blocks"]:
         if block["type"] == "input":
             element = block["element"]

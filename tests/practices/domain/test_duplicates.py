@@ -37,7 +37,8 @@ def sample_gists():
 
 def add_typos(text, seed):
     """Swap two neighbouring letters in every third word."""
-    rng, words = Random(seed), text.split()  # noqa: S311 - the same each time
+    rng = Random(seed)  # noqa: S311 - the same each time
+    words = text.split()
     for index in range(0, len(words), 3):
         if len(words[index]) > 4:
             cut = rng.randrange(1, len(words[index]) - 2)
@@ -156,7 +157,8 @@ def test_matches_are_sorted_and_limited():
 
 @given(st.text(max_size=100), st.text(max_size=100))
 def test_similarity_is_symmetric(one, other):
-    first, second = PracticeContent(title=one), PracticeContent(title=other)
+    first = PracticeContent(title=one)
+    second = PracticeContent(title=other)
 
     forward = [match.score for match in similar(first, [gist_of(second)])]
     backward = [match.score for match in similar(second, [gist_of(first)])]
@@ -169,7 +171,8 @@ def score(one, other):
     def ratio(mine, theirs):
         return fuzz.ratio(mine, theirs) if mine and theirs else 0
 
-    one, other = fold_gist(gist_of(one)), fold_gist(other)
+    one = fold_gist(gist_of(one))
+    other = fold_gist(other)
     titles = [
         ratio(mine, theirs)
         for mine in (one.title, one.title_original)
@@ -185,7 +188,8 @@ def score(one, other):
 
 @pytest.mark.slow
 def test_optimised_search_agrees_with_plain_scoring():
-    rng, contents = Random(5), sample()  # noqa: S311 - the same each time
+    rng = Random(5)  # noqa: S311 - the same each time
+    contents = sample()
     mixed = []
     for index in range(3000):
         first, second, third = rng.choices(contents, k=3)

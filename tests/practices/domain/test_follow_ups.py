@@ -49,7 +49,8 @@ def test_facts_stated_in_text_are_not_asked():
 
 @given(st.timedeltas(timedelta(), timedelta(days=800)), st.sampled_from(ZONES))
 def test_questions_are_one_week_apart(later, name):
-    now, zone = SOME_DAY + later, ZoneInfo(name)
+    now = SOME_DAY + later
+    zone = ZoneInfo(name)
 
     first = next_question_time(now, zone)
     second = next_question_time(first, zone)

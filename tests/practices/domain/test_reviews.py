@@ -84,7 +84,8 @@ def test_least_busy_reviewers_are_chosen_first():
 def test_one_reviewer_per_other_cluster_is_chosen():
     author = make_candidate(1, cluster_id=9)
     same = make_candidate(2, cluster_id=1)
-    other, colleague = make_candidate(3), make_candidate(4, cluster_id=3)
+    other = make_candidate(3)
+    colleague = make_candidate(4, cluster_id=3)
     no_cluster = make_candidate(5, cluster_id=None)
     unreachable = make_candidate(6, user_id=None)
 
@@ -133,7 +134,9 @@ def test_conflict_of_interest_raises():
     require_independent(replace(PRACTICE, cluster_id=None), person_id=2, cluster_id=1)
 
 
-FOR, AGAINST, ASK = Verdict.ACCEPT, Verdict.DECLINE, Verdict.CHANGES
+FOR = Verdict.ACCEPT
+AGAINST = Verdict.DECLINE
+ASK = Verdict.CHANGES
 
 
 @pytest.mark.parametrize(

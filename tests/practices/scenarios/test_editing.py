@@ -20,7 +20,8 @@ def database_url(request):
 
 
 def test_author_can_edit_before_acceptance(slack, convenor):
-    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
     share_practice(slack, member, channel=CHANNEL)
     slack.wait_until(
         lambda: messages_with(member, CHANNEL, "has been sent to the chair")
@@ -46,7 +47,8 @@ def test_author_can_edit_before_acceptance(slack, convenor):
 
 
 def test_unsaved_edit_is_private(slack, convenor):
-    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
     share_practice(slack, member, channel=CHANNEL)
     slack.wait_until(
         lambda: messages_with(member, CHANNEL, "has been sent to the chair")
@@ -72,7 +74,8 @@ def test_unsaved_edit_is_private(slack, convenor):
 
 
 def test_members_only_edit_hides_title_in_announcement(slack, convenor):
-    member, guest = slack.person("UMEMBER"), slack.person("UGUEST")
+    member = slack.person("UMEMBER")
+    guest = slack.person("UGUEST")
     share_practice(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: messages_with(guest, CHANNEL, STEP_1["title"]))
 
@@ -109,7 +112,8 @@ def test_duplicate_edit_delivery_is_not_conflict(slack, convenor):
 
 @pytest.mark.slow
 def test_stale_accept_button_does_not_accept_newer_revision(slack, convenor):
-    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
     share_practice(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been submitted"))
     (announcement,) = messages_with(chair, CHANNEL, "has been submitted")
@@ -138,7 +142,8 @@ def test_stale_accept_button_does_not_accept_newer_revision(slack, convenor):
 @pytest.mark.slow
 @on_both_databases
 def test_concurrent_edit_warns_and_keeps_both_texts(slack, convenor):
-    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
     share_practice(slack, member, channel=CHANNEL)
     slack.wait_until(
         lambda: messages_with(member, CHANNEL, "has been sent to the chair")

@@ -42,7 +42,8 @@ def send_file(slack, person, name="form.md", data=FORM, *, answer="practice"):
 
 @pytest.mark.slow
 def test_form_sent_by_dm_becomes_draft_then_practice(slack, convenor):
-    member, other = slack.person("UMEMBER"), slack.person("UOTHER")
+    member = slack.person("UMEMBER")
+    other = slack.person("UOTHER")
 
     post = send_file(slack, member, answer="*form.md*: 1 practice, no problems.")
     assert drafts(convenor) == ()
@@ -262,7 +263,8 @@ def test_deleted_file_and_slack_outage_are_reported(slack, convenor):
 
 
 def test_file_of_other_user_is_not_imported(slack, convenor):
-    member, other = slack.person("UMEMBER"), slack.person("UOTHER")
+    member = slack.person("UMEMBER")
+    other = slack.person("UOTHER")
     post = send_file(slack, member, answer="*form.md*")
     stolen = slack.workspace.find_message(post.channel, post.ts)
     theirs = other.new_file("theirs.md", FORM)

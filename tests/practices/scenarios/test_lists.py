@@ -119,7 +119,8 @@ def test_empty_list_offers_share_button(slack, start):
 
 
 def test_csv_export_arrives_by_dm(slack, convenor):
-    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
 
     run_command(slack, member, "export csv country:EE", answer="in a direct message")
     slack.wait_until(lambda: direct_messages(member, "as a CSV file."))
@@ -182,7 +183,8 @@ def test_export_reports_missing_upload_or_dm_permission(slack, convenor):
 
 def test_suggestion_is_for_members_only(slack, convenor):
     assign_role(convenor.deps.db, CHANNEL, "UGUEST", Role.EXTERNAL)
-    member, guest = slack.person("UMEMBER"), slack.person("UGUEST")
+    member = slack.person("UMEMBER")
+    guest = slack.person("UGUEST")
 
     post = run_command(slack, member, "suggest", answer="*Practice of the month:*")
     run_command(

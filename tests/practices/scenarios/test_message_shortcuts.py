@@ -11,7 +11,8 @@ from storage.group import members, sigs, themes
 from support.forms import complete_welcome, messages_with, open_more_questions
 from support.groups import TEAM, assign_role, onboard
 
-CHANNEL, ELSEWHERE = "CSIG", "CELSE"
+CHANNEL = "CSIG"
+ELSEWHERE = "CELSE"
 TEXT = "A nurse with a tablet\nShe records an ECG. Thanks @other"
 REST = {"where": "Estonia", "result": "412 checks", "publish": ["publish"]}
 
@@ -37,7 +38,8 @@ def drafts(convenor, user, channel=CHANNEL):
 
 
 def test_message_becomes_draft_then_practice(slack, convenor):
-    member, other = slack.person("UMEMBER"), slack.person("UOTHER")
+    member = slack.person("UMEMBER")
+    other = slack.person("UOTHER")
     message = other.say(CHANNEL, TEXT)
 
     view = save(slack, member, message)
@@ -59,7 +61,8 @@ def test_message_becomes_draft_then_practice(slack, convenor):
 
 
 def test_same_message_reopens_existing_draft(slack, convenor):
-    member, other = slack.person("UMEMBER"), slack.person("UOTHER")
+    member = slack.person("UMEMBER")
+    other = slack.person("UOTHER")
     message = other.say(CHANNEL, TEXT)
     save(slack, member, message)
     member.fill({"title": "A better title"})
@@ -106,7 +109,8 @@ def test_message_outside_bot_channels_has_no_permalink(slack, convenor):
 
 def test_unresolvable_mention_becomes_neutral_name(slack, convenor):
     slack.installation.methods_off.add("users.info")
-    member, stranger = slack.person("UMEMBER"), slack.person("USTRANGER")
+    member = slack.person("UMEMBER")
+    stranger = slack.person("USTRANGER")
     message = stranger.say(CHANNEL, TEXT)
 
     save(slack, member, message)
@@ -116,7 +120,8 @@ def test_unresolvable_mention_becomes_neutral_name(slack, convenor):
 
 
 def test_deleted_message_is_not_saved(slack, convenor):
-    member, other = slack.person("UMEMBER"), slack.person("UOTHER")
+    member = slack.person("UMEMBER")
+    other = slack.person("UOTHER")
     message = other.say(CHANNEL, TEXT)
     slack.faults.refuse("message_not_found", method="chat.getPermalink")
 
@@ -170,7 +175,8 @@ def test_closing_loading_modal_keeps_draft(slack, convenor):
 
 
 def test_newcomer_joins_before_message_is_saved(slack, convenor):
-    newcomer, other = slack.person("UNEW"), slack.person("UOTHER")
+    newcomer = slack.person("UNEW")
+    other = slack.person("UOTHER")
     message = other.say(CHANNEL, TEXT)
 
     view = save(slack, newcomer, message)
@@ -245,7 +251,8 @@ def two_groups(convenor):
 
 
 def test_member_of_two_groups_is_asked_which(slack, convenor, two_groups):
-    member, other = slack.person("UMEMBER"), slack.person("UOTHER")
+    member = slack.person("UMEMBER")
+    other = slack.person("UOTHER")
 
     member.shortcut("propose_practice")
     slack.wait_until(lambda: member.view is not None)

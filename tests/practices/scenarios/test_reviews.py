@@ -129,8 +129,10 @@ def test_author_colleague_and_guests_cannot_review(slack, convenor, people):
     slack.workspace.add_user(id="UESTONIA", name="estonia")
     slack.workspace.channels[CHANNEL].members.append("UESTONIA")
     assign_role(convenor.deps.db, CHANNEL, "UESTONIA", Role.REVIEWER, "EE")
-    colleague, other = slack.person("UESTONIA"), slack.person("UOTHER")
-    guest, stranger = slack.person("UGUEST"), slack.person("USTRANGER")
+    colleague = slack.person("UESTONIA")
+    other = slack.person("UOTHER")
+    guest = slack.person("UGUEST")
+    stranger = slack.person("USTRANGER")
     share_practice(slack, author, channel=CHANNEL)
     slack.wait_until(lambda: messages_with(denmark, CHANNEL, "has been submitted"))
     (announcement,) = messages_with(denmark, CHANNEL, "has been submitted")
@@ -318,7 +320,8 @@ def test_stale_button_refreshes_its_message(slack, convenor, people):
 
 
 def test_click_repairs_announcement_that_missed_refresh(slack, convenor):
-    author, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    author = slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
     share_practice(slack, author, channel=CHANNEL)
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been submitted"))
     slack.faults.refuse("message_not_found", method="chat.update")

@@ -31,7 +31,8 @@ def database_url(request):
 
 @on_both_databases
 def test_practice_goes_from_form_to_acceptance(slack, convenor):
-    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
 
     share_practice(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: messages_with(member, CHANNEL, "sent to the chair", "P-1"))
@@ -182,7 +183,8 @@ def test_back_keeps_step_2_input(slack, convenor):
 
 
 def test_draft_is_private(slack, convenor):
-    member, other = slack.person("UMEMBER"), slack.person("UOTHER")
+    member = slack.person("UMEMBER")
+    other = slack.person("UOTHER")
     open_form(slack, member, channel=CHANNEL)
     member.fill({"title": "Secret so far"})
     member.press(member.view, "Save and finish later")
@@ -226,7 +228,8 @@ def test_draft_can_be_discarded(slack, convenor):
 
 
 def test_withdrawal_removes_title_from_channel(slack, convenor):
-    member, other = slack.person("UMEMBER"), slack.person("UOTHER")
+    member = slack.person("UMEMBER")
+    other = slack.person("UOTHER")
     share_practice(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: messages_with(other, CHANNEL, STEP_1["title"]))
 

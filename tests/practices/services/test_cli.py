@@ -66,7 +66,8 @@ def imported(database):
 
 
 def test_form_is_printed_without_group(run):
-    text, table = run("practice", "form"), run("practice", "form", "--csv")
+    text = run("practice", "form")
+    table = run("practice", "form", "--csv")
 
     assert text.stdout.startswith("# Practice\n\n> Help: Thank you for sharing")
     assert "ePrescription and medication" in text.stdout

@@ -61,10 +61,8 @@ def test_withdrawn_practice_is_not_compared(group):
 
 
 def test_groups_and_databases_are_isolated(group, second_database):
-    elsewhere, other_group = (
-        ReviewGroup(second_database),
-        ReviewGroup(group.database, channel="COTHER"),
-    )
+    elsewhere = ReviewGroup(second_database)
+    other_group = ReviewGroup(group.database, channel="COTHER")
     group.submit()
     elsewhere.submit(**_fields(OTHER))
     assert duplicate_refs(group, make_content()) == ["P-1"]

@@ -168,7 +168,8 @@ def test_reject_needs_leader_and_reason(group, name):
 
 
 def test_supersede_needs_other_accepted_practice(group):
-    old, new = submit_and_accept(group), submit_and_accept(group)
+    old = submit_and_accept(group)
+    new = submit_and_accept(group)
     waiting = group.submit()
 
     def supersede(name, by):
@@ -192,8 +193,10 @@ def test_supersede_needs_other_accepted_practice(group):
 
 
 def test_only_author_can_discard_draft(group):
-    database, clock = group.database, group.clock
-    author, chair = group.people["author"], group.people["chair"]
+    database = group.database
+    clock = group.clock
+    author = group.people["author"]
+    chair = group.people["chair"]
     practices.save_draft(
         database, clock, caller=author, nonce="n", change=lambda _: make_content()
     )

@@ -32,10 +32,8 @@ NOT_TEXTS |= {"funding_total", "funding_eu"}
 
 
 def views(content, themes):
-    state, context = (
-        PracticeModalState(nonce="n"),
-        PracticeFormContext(themes=themes, declared=DECLARED),
-    )
+    state = PracticeModalState(nonce="n")
+    context = PracticeFormContext(themes=themes, declared=DECLARED)
     return (
         form.step_1(state, content, context),
         form.step_2(state, content, context),
@@ -54,7 +52,8 @@ def fill_view(view, text, *, styled):
     values = {}
     for block in view["blocks"]:
         element = block.get("element") or {}
-        name, kind = block.get("block_id"), element.get("type")
+        name = block.get("block_id")
+        kind = element.get("type")
         if kind == "rich_text_input":
             state = {"rich_text_value": rich(text, styled=styled)}
         elif kind == "plain_text_input" and name not in NOT_TEXTS:

@@ -99,7 +99,8 @@ class History:
         elif action == "supersede":
             group.run(practices.supersede, name, practice, newer=3 - number)
         elif action == "publish":
-            sig, now = group.sig, group.moment
+            sig = group.sig
+            now = group.moment
             with group.database.begin() as session:
                 practices.publish(
                     UnitOfWork(session=session, sig=sig, now=now), practice.id

@@ -294,7 +294,8 @@ def test_import_messages_are_valid():
         assert_valid_post(imports.imported(many, is_repeat=is_repeat))
         assert_valid_post(imports.imported(many[:1], is_repeat=is_repeat))
     assert_valid_post(imports.for_sponsor(many[0]))
-    groups, source = [Sig(name="<!here>" * 20)] * 30, ContentSource(file_id="F1")
+    groups = [Sig(name="<!here>" * 20)] * 30
+    source = ContentSource(file_id="F1")
     assert_valid_post(uploads.group_prompt(groups, source))
     assert_valid_post(uploads.join_prompt(groups[:1], source))
     for upload in UploadOutcome:

@@ -350,7 +350,9 @@ EVENTS = {
 
 @given(st.lists(st.sampled_from(sorted(EVENTS)), max_size=12))
 def test_only_current_ones_have_an_open_round_and_rounds_increase(events):
-    record, numbers, now = make_record(), [0], NOW
+    record = make_record()
+    numbers = [0]
+    now = NOW
     for event in events:
         now += timedelta(hours=1)
         before = record

@@ -49,7 +49,8 @@ def member(slack, convenor):
 
 
 def consult(convenor):
-    db, clock = convenor.deps.db, convenor.deps.clock
+    db = convenor.deps.db
+    clock = convenor.deps.clock
     origin = Origin(team_id=TEAM, user_id="UCHAIR", channel_id=CHANNEL)
     caller = {"caller": members.find(db, origin)}
     record = recommendations.propose(
@@ -61,7 +62,8 @@ def consult(convenor):
 
 
 def position(convenor):
-    db, clock = convenor.deps.db, convenor.deps.clock
+    db = convenor.deps.db
+    clock = convenor.deps.clock
     origin = Origin(team_id=TEAM, user_id="UMEMBER", channel_id=CHANNEL)
     view = recommendations.get_recommendation(
         db, clock, caller=members.find(db, origin), text="R-1"

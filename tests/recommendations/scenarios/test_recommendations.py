@@ -49,7 +49,8 @@ def consult(slack, convenor, chair):
 
 
 def test_objection_in_consultation_goes_to_chair(slack, convenor):
-    chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
     assign_role(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
     question = consult(slack, convenor, chair)
     assert not question.ephemeral
@@ -79,7 +80,8 @@ def card(person):
 
 @pytest.mark.slow
 def test_consultation_without_objection_adopts(slack, convenor):
-    chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
     assign_role(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
     assign_role(convenor.deps.db, CHANNEL, "UCHAIR", Role.CHAIR, "LV")
     question = consult(slack, convenor, chair)
@@ -112,7 +114,8 @@ def test_missing_addressee_keeps_modal_open(slack, convenor):
 
 @pytest.mark.slow
 def test_members_can_list_recommendations(slack, convenor):
-    chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
     propose(slack, chair)
 
     member.command("/whitepaper", "recommendations", channel=CHANNEL)
@@ -194,7 +197,8 @@ def test_conflicting_edit_asks_before_overwriting(slack, convenor):
 
 @pytest.mark.slow
 def test_stale_objection_reopens_modal_with_input(slack, convenor):
-    chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
     assign_role(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
     question = consult(slack, convenor, chair)
     member.press(question, "Object…")

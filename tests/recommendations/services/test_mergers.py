@@ -22,7 +22,8 @@ from storage.common.database import open_database
 from support.people import Group, reload
 
 VALUES = {"title": "Vouchers", "statement": "Do it.", "addressees": ["regional"]}
-ONE, OTHER = "UONE", "UOTHER"
+ONE = "UONE"
+OTHER = "UOTHER"
 
 
 @pytest.fixture(params=["sqlite_url", "postgresql_url"])
@@ -131,7 +132,8 @@ def test_replacement_inherits_objection(vote):
     vote.reply(vote.one, Stance.OBJECT, "Too dear.")
     vote.reply(vote.other, Stance.SUPPORT)
 
-    old, successors = (group.estonia,), (group.latvia,)
+    old = (group.estonia,)
+    successors = (group.latvia,)
     vote.change(SuccessionKind.REPLACEMENT, old, successors=successors)
 
     assert stances(vote.view()) == {"Latvia": Stance.OBJECT}

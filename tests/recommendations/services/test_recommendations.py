@@ -108,7 +108,8 @@ def close_overdue(ctx):
 
 
 def test_propose_is_idempotent(ctx):
-    first, second = propose(ctx), propose(ctx)
+    first = propose(ctx)
+    second = propose(ctx)
 
     assert first == second
     assert first.ref == "R-1"

@@ -199,7 +199,8 @@ def test_concurrent_moves_lose_no_item(database, sig, chair, meeting):
     seen = read(database, sig.id, meeting).agenda
 
     def press(n):
-        caller, item = ((chair, other)[n % 2], seen[n % len(seen)])
+        caller = (chair, other)[n % 2]
+        item = seen[n % len(seen)]
         to = (MoveDirection.UP, MoveDirection.DOWN)[n % 2]
         return agendas.move(
             database, clock, caller=caller, item_id=item.id, version=item.version, to=to

@@ -24,7 +24,8 @@ from support.factories import make_content
 from support.people import Group, reload
 
 FORM = {"text": "What would help you most?", "until": "2026-12-04"}
-ASKED, REMINDER = MessageKind.CALL_ASKED, MessageKind.CALL_REMINDER
+ASKED = MessageKind.CALL_ASKED
+REMINDER = MessageKind.CALL_REMINDER
 
 
 class SurveyGroup:
@@ -90,7 +91,8 @@ def test_representatives_are_asked_once_and_reminded_if_silent(survey_group):
 
 
 def test_same_nonce_is_idempotent_and_duplicate_text_rejected(survey_group):
-    first, repeated = survey_group.ask(), survey_group.ask()
+    first = survey_group.ask()
+    repeated = survey_group.ask()
     assert first == repeated
 
     with pytest.raises(

@@ -19,7 +19,8 @@ texts = lines.map("\n".join)
 
 def apply_changes(old, new):
     """Apply the changes to the old list."""
-    result, at = [], 0
+    result = []
+    at = 0
     for span in changed_ranges(old, new):
         result += [*old[at : span.start], *new[span.new_start : span.new_end]]
         at = span.end
@@ -85,7 +86,8 @@ def test_additions_at_same_position_conflict():
 
 
 def test_identical_addition_is_applied_once():
-    base, extended = "One.\n\nTwo.\n\nThree.", "One.\n\nTwo.\n\nThree.\n\nFour."
+    base = "One.\n\nTwo.\n\nThree."
+    extended = "One.\n\nTwo.\n\nThree.\n\nFour."
 
     assert merge(base, extended, extended.replace("One", "1")) == extended.replace(
         "One", "1"

@@ -26,7 +26,8 @@ from bot.domain.whitepaper.markers import (
 
 from support.factories_paper import AS_OF, make_section, make_snapshot
 
-MARCH, MAY = date(2021, 3, 1), date(2021, 5, 1)
+MARCH = date(2021, 3, 1)
+MAY = date(2021, 5, 1)
 
 
 def make_edition(version, fingerprint, as_of=MARCH):
@@ -43,7 +44,8 @@ def test_first_draft_uses_papers_version():
 
 
 def test_unchanged_draft_reuses_edition():
-    old, newest = make_edition("0.1", "a"), make_edition("0.2", "b")
+    old = make_edition("0.1", "a")
+    newest = make_edition("0.2", "b")
 
     assert stamp((old, newest), "b", first="0.1", as_of=MAY) == Stamp(
         version="0.2", as_of=MARCH, history=(old,), snapshot="b"

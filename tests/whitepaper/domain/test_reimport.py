@@ -295,7 +295,8 @@ def test_unplaced_text_is_not_added_twice():
 @given(st.data())
 def test_any_edit_outside_regions_is_reported(data):
     lines = DRAFT.split("\n")
-    inside, free = False, []
+    inside = False
+    free = []
     for index, line in enumerate(lines):
         inside = (inside or "sig:begin" in line) and "sig:end" not in line
         if not inside and "sig:end" not in line and index > len("---------"):

@@ -76,7 +76,8 @@ def request_coverage(slack, person):
 
 
 def test_coverage_replies_with_summary_and_sends_charts_by_dm(slack, convenor):
-    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
     accept_practice(slack, member, chair)
 
     reply = request_coverage(slack, member)
@@ -142,7 +143,8 @@ def test_coverage_without_practices_has_no_charts(slack, convenor):
 
 
 def test_refused_chart_upload_is_reported(slack, convenor, caplog):
-    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
     accept_practice(slack, member, chair)
     slack.installation.scopes.discard("files:write")
 
@@ -162,7 +164,8 @@ def open_roles(slack, person, text="credit"):
 
 @pytest.mark.slow
 def test_own_role_override_appears_in_next_draft(slack, convenor):
-    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
     accept_practice(slack, member, chair)
     use_long_outline(convenor)
     before = draft(slack, chair)["md"]
@@ -183,7 +186,8 @@ def test_own_role_override_appears_in_next_draft(slack, convenor):
 
 
 def test_only_editors_edit_others_roles(slack, convenor):
-    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
 
     member.command("/whitepaper", "credit <@UCHAIR|chair>", channel=CHANNEL)
     slack.wait_until(
@@ -206,7 +210,8 @@ def test_only_editors_edit_others_roles(slack, convenor):
 
 
 def test_concurrent_role_change_reopens_modal_with_selection(slack, convenor):
-    deps, member = convenor.deps, slack.person("UMEMBER")
+    deps = convenor.deps
+    member = slack.person("UMEMBER")
     assign_role(deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
     member.command("/whitepaper", "credit", channel=CHANNEL)
     slack.wait_until(lambda: member.view is not None)

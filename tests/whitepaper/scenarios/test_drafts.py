@@ -17,7 +17,8 @@ MAIN = ["pdf", "docx", "md"]
 
 @pytest.mark.slow
 def test_draft_contains_submitted_text(slack, convenor):
-    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
     share_practice(slack, member, channel=CHANNEL)
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been submitted"))
     chair.command("/practice", "accept P-1", channel=CHANNEL)
@@ -41,7 +42,8 @@ def test_draft_contains_submitted_text(slack, convenor):
 
 @pytest.mark.slow
 def test_unchanged_draft_reuses_edition(slack, convenor):
-    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
     first = draft(slack, chair)
     second = draft(slack, chair)
 

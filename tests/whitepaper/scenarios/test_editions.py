@@ -20,7 +20,8 @@ def run_command(slack, person, text, expected):
 
 @pytest.mark.slow
 def test_changes_appear_in_draft_diff_and_history(slack, convenor):
-    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
     draft(slack, chair)
     accept_practice(slack, member, chair)
     draft(slack, chair)
@@ -42,7 +43,8 @@ def test_changes_appear_in_draft_diff_and_history(slack, convenor):
 
 @pytest.mark.slow
 def test_publish_with_citation_then_withdraw(slack, convenor):
-    member, chair = slack.person("UMEMBER"), slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
     accept_practice(slack, member, chair)
 
     question = request_proof(slack, chair)

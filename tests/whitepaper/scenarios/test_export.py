@@ -54,7 +54,8 @@ def export(slack, person, text, channel=CHANNEL):
 
 @pytest.mark.slow
 def test_member_gets_every_format_by_dm(slack, convenor, edition):
-    member, other = slack.person("UMEMBER"), slack.person("UOTHER")
+    member = slack.person("UMEMBER")
+    other = slack.person("UOTHER")
 
     contents = {}
     for form in FILES:

@@ -194,7 +194,8 @@ def test_word_file_imports_edits_suggestions_and_comments(slack, convenor, paper
 
 @pytest.mark.slow
 def test_edited_draft_in_channel_is_previewed_for_its_sender(slack, paper):
-    chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
     edited = paper.replace("Our thanks.", "Thanks.").encode()
 
     member.upload(CHANNEL, "white-paper-0.1.md", edited)
@@ -229,7 +230,8 @@ def test_empty_word_file_is_rejected(slack, convenor):
 @pytest.mark.slow
 def test_edits_to_generated_text_become_comments(slack, convenor, paper):
     chair = slack.person("UCHAIR")
-    before, after = "How to cite", "Citation"
+    before = "How to cite"
+    after = "Citation"
 
     upload_draft(slack, chair, paper.replace(before, after, 1))
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "There's nothing to import"))

@@ -60,7 +60,8 @@ def test_unedited_cli_draft_has_nothing_to_import(draft, reimport):
 
 
 def test_cli_draft_creates_no_edition(paper, draft):
-    first, second = draft().read_bytes(), draft().read_bytes()
+    first = draft().read_bytes()
+    second = draft().read_bytes()
 
     assert first == second
     with paper.group.database.read() as session:

@@ -140,7 +140,8 @@ def test_publish_creates_1_0_and_publishes_practices(paper):
 def test_publish_is_idempotent(paper):
     accept_practice(paper)
 
-    first, second = publish(paper), publish(paper)
+    first = publish(paper)
+    second = publish(paper)
 
     assert first == second
     assert len(paper.do(whitepaper.list_editions)) == 1

@@ -110,7 +110,8 @@ def test_new_group_imports_markdown_paper(new_paper):
 
 
 def test_new_group_imports_word_paper(new_paper):
-    document, output = docx.Document(), BytesIO()
+    document = docx.Document()
+    output = BytesIO()
     document.add_heading("Care at a distance", 0)
     document.add_paragraph("By the clusters")
     document.add_heading("Our regions", 1)
@@ -278,9 +279,11 @@ def test_applied_import_matches_preview(paper, seed):
         result = paper.apply_import(preview)
         if not result.is_applied:  # nothing was applied; this is the new preview
             assert load_paper(paper) == before
-            preview, result = result, paper.apply_import(result)
+            preview = result
+            result = paper.apply_import(result)
 
-        plan, after = preview.plan, load_paper(paper).sections
+        plan = preview.plan
+        after = load_paper(paper).sections
         expected = {
             section.key: section.body for section in before.sections if section.body
         }

@@ -68,7 +68,9 @@ def edit(paper, practice, new_content):
 
 def part_ids(markdown):
     """Return the heading or region id of each line."""
-    ids, heading, region = [], "title-page", None
+    ids = []
+    heading = "title-page"
+    region = None
     for line in markdown.split("\n"):
         if line.startswith("<!-- sig:begin "):
             region = "body-" + line.split()[2]

@@ -457,7 +457,8 @@ def test_only_changed_lines_differ_between_drafts(corpus):
     )
     updated = replace(snapshot, paper=replace(snapshot.paper, sections=sections))
     draft = documents.build_draft(updated, as_of=AS_OF)
-    old, new = corpus.markdown.splitlines(), draft.markdown.splitlines()
+    old = corpus.markdown.splitlines()
+    new = draft.markdown.splitlines()
 
     stamped = ("snapshot: ", "<!-- sig:begin introduction")
 

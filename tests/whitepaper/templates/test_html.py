@@ -59,7 +59,8 @@ TOKENS = st.sampled_from(
 @given(st.lists(TOKENS, max_size=30).map("".join))
 @example('**a *b* `c` [d](e "f") ![g](h)** <i@j.k> &lt; \\*  \nl')
 def test_fast_inline_processor_matches_standard_one(text):
-    fast, standard = sanitised_html._parser(), sanitised_html._parser()
+    fast = sanitised_html._parser()
+    standard = sanitised_html._parser()
     for parser in (fast, standard):
         parser.registerExtensions([FootnoteExtension()], {})
     standard.treeprocessors.register(InlineProcessor(standard), "inline", 20)

@@ -52,10 +52,15 @@ class RandomAuthor:
     """Generates random Word content, and records what Word would show of it."""
 
     def __init__(self, seed, word):
-        self.chance, self.word = random.Random(seed), word  # noqa: S311 - no secret
+        self.chance = random.Random(seed)  # noqa: S311 - no secret
+        self.word = word
         self.numbers = count()
-        self.shown, self.unreadable, self.hidden, self.suggested = [], [], [], []
-        self.columns, self.labels = {}, {}
+        self.shown = []
+        self.unreadable = []
+        self.hidden = []
+        self.suggested = []
+        self.columns = {}
+        self.labels = {}
         self.counters = {w.NUMBERS: 0, w.LETTERS: 0}
 
     def new(self, bucket=None):
@@ -88,7 +93,8 @@ class RandomAuthor:
         return first + "".join(self.inline(**options) for _ in more)
 
     def item(self):
-        numbering, at = self.chance.choice([*self.counters]), len(self.shown)
+        numbering = self.chance.choice([*self.counters])
+        at = len(self.shown)
         self.counters[numbering] = number = self.counters[numbering] + 1
         markup = item(numbering, self.line())
         label = f"{number}." if numbering == w.NUMBERS else f"{chr(96 + number)})"
@@ -130,7 +136,8 @@ class RandomAuthor:
 
     def check(self, markdown, losses, notes):
         page = parse_html(render_handwritten(markdown, "key").html)
-        printed, reported = page.text(), " ".join(loss.text for loss in losses)
+        printed = page.text()
+        reported = " ".join(loss.text for loss in losses)
         suggested = " ".join(note.after for note in notes)
         assert [text for text in self.shown if printed.count(text) != 1] == []
         for words, report in (

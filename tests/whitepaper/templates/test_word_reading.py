@@ -20,7 +20,8 @@ from support.word_builder import WordBuilder, cell, item, para, row, run, table
 from support.word_editor import WordEditor
 
 _DATA = DATA
-_BOLD, _HIDDEN = "<w:b/>", "<w:vanish/>"
+_BOLD = "<w:b/>"
+_HIDDEN = "<w:vanish/>"
 _RAISED = '<w:vertAlign w:val="superscript"/>'
 _YEARS = row("Country", "2025", "2026")
 _HEAD = "| Country | 2025 | 2026 |\n|---|---|---|\n"

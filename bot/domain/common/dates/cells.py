@@ -59,7 +59,8 @@ def parse_partial(text: str) -> str:
     text = text.strip(" \t\n.,;")
     if first_day(text):
         return text
-    tokens, quoted = tokenise(text), f"“{text[:_MAX_QUOTED]}”"
+    tokens = tokenise(text)
+    quoted = f"“{text[:_MAX_QUOTED]}”"
     kinds = encode(tokens)
     is_month = _MONTH.fullmatch(kinds)
     if not is_month and not _OTHER_FORMATS.fullmatch(kinds):
@@ -96,12 +97,14 @@ _YEAR_FIRST = re.compile(
     r"\b(\d{4})[./-] ?(\d\d?)[./-] ?(\d\d?)(?!\d)|^(20\d\d)([01]\d)([0-3]\d)$"
 )
 # A spreadsheet date that has lost its format is a count of days from this one.
-_SERIAL, _DAY_ZERO = re.compile(r"([345]\d{4})(?:[.,]\d+)?"), date(1899, 12, 30)
+_SERIAL = re.compile(r"([345]\d{4})(?:[.,]\d+)?")
+_DAY_ZERO = date(1899, 12, 30)
 _NUMERIC_DATE = re.compile(
     r"(?<!\d)(\d\d?)([./-]) ?(\d\d?)\2 ?(\d{4}|\d\d)(?![\d./:-]\d)"
 )
 _AND = r" ?(?:[-\u2013\u2014/&+]|and|to|und|bis|et|au|en|t/m|y|al) ?"
-_DAY, _NAME = r"\d\d?(?:st|nd|rd|th|er|\.)?", r"[^\W\d]{3,12}\.?"
+_DAY = r"\d\d?(?:st|nd|rd|th|er|\.)?"
+_NAME = r"[^\W\d]{3,12}\.?"
 # Two days in one cell; the first takes any missing parts from the second.
 _RANGES = (
     (
@@ -137,7 +140,8 @@ _MONTHS = {
     "November": "nov lis marras",
     "December": "dec dic dez dese gru pros joulu",
 }
-_MONTHS_IN_A_YEAR, _LAST_SHORT_YEAR = 12, 50
+_MONTHS_IN_A_YEAR = 12
+_LAST_SHORT_YEAR = 50
 
 
 def normalise_cell(cell: str, column: Iterable[str]) -> tuple[str, bool]:
@@ -157,7 +161,9 @@ def normalise_cell(cell: str, column: Iterable[str]) -> tuple[str, bool]:
         any(int(other[group]) > _MONTHS_IN_A_YEAR for other in (match, *others))
         for group in (1, 3)
     )
-    day, month, year = int(match[1]), int(match[3]), int(match[4])
+    day = int(match[1])
+    month = int(match[3])
+    year = int(match[4])
     if month > _MONTHS_IN_A_YEAR or (month_first and not day_first):
         day, month = month, day
     if len(match[4]) < len("2000"):

@@ -10,9 +10,11 @@ from dateutil.relativedelta import relativedelta
 
 from bot.domain.common.dates import tokeniser
 
-DAY, WEEK = timedelta(days=1), timedelta(days=7)
+DAY = timedelta(days=1)
+WEEK = timedelta(days=7)
 _HALF_A_YEAR = timedelta(days=183)
-_FRIDAY, _SATURDAY = 4, 5
+_FRIDAY = 4
+_SATURDAY = 5
 _LEAP_DAY = (2, 29)
 _MONTHS = {tokeniser.MONTH: 1, tokeniser.QUARTER: 3, tokeniser.YEAR: 12}
 _DAYS = {tokeniser.DAY: 1, tokeniser.WEEK: 7, tokeniser.FORTNIGHT: 14}

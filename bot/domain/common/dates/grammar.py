@@ -27,7 +27,8 @@ from bot.domain.common.dates.days import (
 from bot.domain.common.dates.tokens import Token, TokenKind, encode, grammar, kind_set
 
 TokenValues = Mapping[str, int]
-_THIS, _NEXT = 0, 1
+_THIS = 0
+_NEXT = 1
 # Kinds that are equivalent once a form has matched.
 _EQUIVALENT = {
     TokenKind.ORDINAL: TokenKind.NUMBER,
@@ -70,7 +71,8 @@ def _on_weekday(result: DateMeaning, v: TokenValues) -> DateMeaning:
 
 def _slash_date(v: TokenValues, today: date) -> DateMeaning | None:
     """Read 31/12; where both numbers may be the month there are two readings."""
-    first, second = v["slash_first"], v["slash_second"]
+    first = v["slash_first"]
+    second = v["slash_second"]
     orders = [{"number": first, "month": second}, {"number": second, "month": first}]
     if first == second or max(first, second) > _MONTHS_PER_YEAR:
         return _day_and_month({**v, **orders[second > _MONTHS_PER_YEAR]}, today)

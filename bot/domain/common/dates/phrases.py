@@ -122,7 +122,8 @@ def _in_run(run: Sequence[Token], now: DateContext) -> Iterator[DatePhrase]:
 
 def _is_modified(run: Sequence[Token], start: int, end: int, lead: Lead) -> bool:
     """Whether an adjacent word changes the meaning of a phrase."""
-    before, after = _next_kind(run[:start][::-1]), _next_kind(run[end:])
+    before = _next_kind(run[:start][::-1])
+    after = _next_kind(run[end:])
     if after not in _PHRASE_STARTS or before is TokenKind.QUALIFIER:
         return True
     return not lead[1:] and _SEQUENCE.issuperset(lead) and before not in _PHRASE_STARTS
@@ -192,7 +193,8 @@ def _meaning(
     tokens: Sequence[Token], lead: Lead, now: DateContext
 ) -> DateMeaning | None:
     """Interpret a plain form, a part of a period, or an offset from another date."""
-    kinds, first = encode(tokens), tokens[0].kind
+    kinds = encode(tokens)
+    first = tokens[0].kind
     if first is TokenKind.MEETING:
         return _meeting(tokens, lead, now)
     if match := _PART.fullmatch(kinds) or _NTH.fullmatch(kinds):
@@ -324,8 +326,10 @@ def find(text: str, now: DateContext) -> DueDateMatch:
         return DueDateMatch(title=text, whole=text)
     rest = _CLAUSE.match(text, phrase.end) if phrase.meaning is UNCLEAR else None
     words = text[phrase.start : rest.end() if rest else phrase.end].strip()
-    reading, title = _reading(phrase, words, now.day), text
-    is_last, is_heading = _is_last(text, phrase), _is_heading(text, phrase)
+    reading = _reading(phrase, words, now.day)
+    title = text
+    is_last = _is_last(text, phrase)
+    is_heading = _is_heading(text, phrase)
     is_until = TokenKind.UNTIL in phrase.lead
     if isinstance(reading, ExactDate) and not (is_last or is_heading or is_until):
         reading = AmbiguousDate(

@@ -31,7 +31,9 @@ _FILLERS = re.compile(
 )
 _DURATION = re.compile(r"(\d{1,4}(?:[.,]\d+)?) ?([a-z:']*)\.? ?(\d\d?(?!\d))?")
 _HOUR_UNITS = ("h", ":", "st", "or", "u", "godz", "t")
-_NOON, _MINUTES_PER_DAY, _MAX_LENGTH = 12, 24 * 60, 200
+_NOON = 12
+_MINUTES_PER_DAY = 24 * 60
+_MAX_LENGTH = 200
 
 
 class ParsedTimes(NamedTuple):
@@ -116,7 +118,8 @@ def parse_minutes(cell: str) -> int | None:
     """Parse a duration into minutes: 90 min, 1,5 uur, 1h30, 1 hour 30 minutes, 2."""
     if not (match := _DURATION.match(cell.lower())):
         return None
-    number, unit = float(match[1].replace(",", ".")), match[2]
+    number = float(match[1].replace(",", "."))
+    unit = match[2]
     if re.fullmatch(r"0[.,]\d{3,}", cell):
         return round(number * _MINUTES_PER_DAY)
     if unit.startswith(("m", "'")) or (not unit and number > _NOON):

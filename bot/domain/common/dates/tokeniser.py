@@ -14,7 +14,8 @@ from bot.domain.common.dates.tokens import Token, TokenKind, encode, grammar, ki
 DAY, WEEK, FORTNIGHT, MONTH, QUARTER, YEAR, WORKDAY = range(7)
 START, MIDDLE, END = range(3)
 # Seasons have no day and Easter moves; other holidays are month and day, such as 1225.
-SEASON, EASTER = -1, 0
+SEASON = -1
+EASTER = 0
 VOCABULARY = """
 MONTH 1: jan, january, januar, jänner, jaenner, janvier, janv, januari, enero
 MONTH 2: feb, february, februar, feber, février, févr, fév, febuary, feburary
@@ -245,7 +246,9 @@ _TIGHT = re.compile(r"(?<=\d) ?[-\u2013] ?(?=\d)|(?<=[\w.])[-\u2013](?=\w)")
 
 def tokenise(text: str) -> list[Token]:
     """Split a text into words, numbers and punctuation."""
-    folded, tokens, at = _fold(text), list[Token](), 0
+    folded = _fold(text)
+    tokens = list[Token]()
+    at = 0
     while at < len(folded):
         if folded[at] == " ":
             at += 1

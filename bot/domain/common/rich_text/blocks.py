@@ -115,7 +115,8 @@ def _split(spans: list[TextSpan]) -> Iterator[list[TextSpan]]:
     cuts = [match.span() for match in _EMPTY_LINES.finditer(text)]
     edges = [0, *(edge for cut in cuts for edge in cut), len(text)]
     for begin, end in zip(edges[::2], edges[1::2], strict=True):
-        part, at = [], 0
+        part = []
+        at = 0
         for span in spans:
             piece = span.text[max(begin - at, 0) : max(end - at, 0)]
             if piece:
@@ -178,7 +179,8 @@ def _renumber(blocks: Iterable[RichBlock]) -> Iterator[RichBlock]:
             yield RichBlock(kind=block.kind, spans=block.spans)
             continue
         level = max(0, min(block.level, max(last, default=-1) + 1, MAX_DEPTH))
-        number, before = block.number, last.get(level)
+        number = block.number
+        before = last.get(level)
         if number is not None:
             number = min(max(number, 1), _LAST_NUMBER) if before is None else before + 1
         last = {above: at for above, at in last.items() if above < level}
@@ -300,7 +302,8 @@ def _emoji(element: Json) -> str:
 
 def _element(block: RichBlock) -> dict[str, Any]:
     kinds = {BlockKind.QUOTE: "quote", BlockKind.CODE: "preformatted"}
-    name, spans = kinds.get(block.kind, "section"), [*map(_span, block.spans)]
+    name = kinds.get(block.kind, "section")
+    spans = [*map(_span, block.spans)]
     section = {"type": f"rich_text_{name}", "elements": spans}
     if block.kind is not BlockKind.ITEM:
         return section

@@ -69,7 +69,8 @@ EXTRA_PREFIX = "+"
 EMAIL_ADDRESS = re.compile(r"[^\s<>;,:()]{1,64}@[^\s<>;,()]+")
 _DATE = re.compile(r"\b(19|20)\d\d\b|^\w{3,5}\.?-\d\d$|\d\d?[./-]\d\d?[./-]\d\d$")
 _STATE = re.compile("|".join(STATES.values()).replace(".*", r"\w*"))
-_MIN_TEXT_LENGTH, _SHORT = 10, 32
+_MIN_TEXT_LENGTH = 10
+_SHORT = 32
 # Cell type detectors, most specific first.
 _CELL_TYPES: Mapping[str, Callable[[str], object]] = {
     "email": EMAIL_ADDRESS.search,
@@ -104,8 +105,12 @@ _KIND_INDICATORS = {
     TableKind.DATES: "meeting",
 }
 _ZONE = re.compile(r"time ?zone|zeitzone|fuseau|tijdzone|zona horaria|^(tz|zone)$")
-_CONTENT_ONLY_SCORE, _TYPE_MATCH_SCORE, _TIMES_BONUS, _FORM_LABEL_SCORE = 0.9, 1.5, 4, 5
-_SAMPLE, _MIN_SCORE = 20, 0.01
+_CONTENT_ONLY_SCORE = 0.9
+_TYPE_MATCH_SCORE = 1.5
+_TIMES_BONUS = 4
+_FORM_LABEL_SCORE = 5
+_SAMPLE = 20
+_MIN_SCORE = 0.01
 
 
 def cell_type(cell: str) -> str:
@@ -136,6 +141,13 @@ def is_guess(kind: TableKind, columns: Sequence[MatchedColumn]) -> bool:
     return indicators.isdisjoint(_KIND_INDICATORS[kind].split())
 
 
+def _column_type(cell_types: Sequence[str]) -> str:
+    """Return the most common type among a column's cells; "" stands for text."""
+    # Text wins only with a majority: date columns often contain "ongoing".
+    text_last = sorted({"", *cell_types}, reverse=True)
+    return max(text_last, key=cell_types.count)
+
+
 def match_columns(
     heads: Sequence[str],
     rows: Sequence[Sequence[str]],
@@ -161,11 +173,7 @@ def match_columns(
         [_cell_type_under(head, cell) for cell in cells]
         for head, cells in zip(heads, filled, strict=True)
     ]
-    # Text wins only with a majority: date columns often contain "ongoing".
-    column_types = [
-        max(sorted({"", *seen}, reverse=True), key=seen.count) if seen else ""
-        for seen in types
-    ]
+    column_types = [_column_type(cell_types) for cell_types in types]
     assignments = {
         column: _assign_columns(
             column, heads, column_types, labels if column is TableKind.PRACTICES else {}
@@ -178,7 +186,8 @@ def match_columns(
             map(_are_meeting_times, heads, filled)
         )
     best = max(scores, key=lambda column: scores[column])
-    columns, first = assignments[best][1], next(iter(FIELDS[best]))
+    columns = assignments[best][1]
+    first = next(iter(FIELDS[best]))
     if first not in {column.field for column in columns}:
         texts = [
             at for at, cells in enumerate(filled) if cells and not column_types[at]
@@ -244,7 +253,8 @@ def _assign_columns(
             )
         if question := names.same_as(head, labels.items()):
             scores[at, question] = scores.get((at, question), 0) or _FORM_LABEL_SCORE
-    columns, taken = [MatchedColumn(head) for head in heads], dict[str, float]()
+    columns = [MatchedColumn(head) for head in heads]
+    taken = dict[str, float]()
     for (at, field), score in sorted(scores.items(), key=lambda item: -item[1]):
         if score and field not in taken and not columns[at].field:
             columns[at] = MatchedColumn(

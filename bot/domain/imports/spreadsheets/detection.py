@@ -26,7 +26,8 @@ from bot.domain.imports.spreadsheets.columns import (
 from bot.domain.imports.spreadsheets.headings import fold, meanings
 from bot.domain.imports.spreadsheets.markup import label_and_link, split_struck
 
-MAX_ROWS, MAX_COLUMNS = 500, 60
+MAX_ROWS = 500
+MAX_COLUMNS = 60
 # Including titles, notes and blank lines.
 MAX_LINES = 4 * MAX_ROWS
 _TOTAL = re.compile(
@@ -37,7 +38,9 @@ _TOTAL = re.compile(
 # Excel saves a number that is too wide for its column as 1.2E+06.
 _EXPONENT = re.compile(r"\d[.,]\d+E\+0\d")
 _COMPACT = re.compile(r"^(20\d\d)(\d\d)(\d\d)T(\d\d)(\d\d)(?=\d\dZ?$)")
-_MIN_HEADINGS, _MAX_CONTEXT_ROWS, _EXCERPT_LENGTH = 2, 20, 60
+_MIN_HEADINGS = 2
+_MAX_CONTEXT_ROWS = 20
+_EXCERPT_LENGTH = 60
 Cells = Sequence[str]
 
 
@@ -215,7 +218,8 @@ def _table(
     labels: Mapping[str, str],
     mapping: ColumnMapping | None,
 ) -> DetectedTable:
-    rows, records = sheet.rows, []
+    rows = sheet.rows
+    records = []
     full = [row for row in rows[head + 1 : end] if _count_filled(row) > 1]
     headings = [label_and_link(cell)[0] for cell in rows[head]]
     kind, matched_columns = match_columns(
@@ -253,7 +257,9 @@ def _table(
 
 
 def _record(number: int, row: Cells, columns: Sequence[MatchedColumn]) -> SheetRow:
-    cells, others, struck = dict[str, str](), [], []
+    cells = dict[str, str]()
+    others = []
+    struck = []
     for column, cell in zip(columns, row, strict=True):
         text, struck_parts = split_struck(cell)
         struck += [(column.key, part) for part in struck_parts if column.key]
@@ -277,7 +283,8 @@ def _header_rows(rows: Sequence[Cells]) -> Iterator[int]:
         ):
             continue
         later = filter(_has_words, rows[at + 1 : at + 4])
-        heading_count, below = _count_headings(row), next(later, ())
+        heading_count = _count_headings(row)
+        below = next(later, ())
         if not is_first:
             is_short = len(" ".join(row).split()) <= 2 * _count_filled(row)
             if is_short and heading_count >= max(

@@ -157,7 +157,8 @@ _FUZZY_HEADINGS = (
     *("budget", "deadline", "responsible", "website", "location", "duration"),
     *("status", "cluster"),
 )
-_MAX_WHOLE_WORD, _MAX_PREFIX = 3, 6
+_MAX_WHOLE_WORD = 3
+_MAX_PREFIX = 6
 
 
 def fold(text: str) -> str:
@@ -170,7 +171,8 @@ def meanings(heading: str) -> Mapping[str, float]:
     """Return a heading's possible meanings with scores; its first word weighs most."""
     from rapidfuzz import fuzz, process  # noqa: PLC0415 - lazy, for a fast start
 
-    words, scores = fold(heading[:200]), dict[str, float]()
+    words = fold(heading[:200])
+    scores = dict[str, float]()
     for meaning, weight, pattern in _patterns():
         if match := pattern.search(words):
             score = weight + (" " in match[0]) + 0.4 * (match.start() == 0)

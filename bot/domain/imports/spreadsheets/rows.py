@@ -54,7 +54,8 @@ _TITLE_STATUS = re.compile(
 _FORMER = re.compile(r"former( member)?|left|resigned|inactive|ausgetreten|ehemalig")
 # In a notes column, "cancelled" counts only on its own or followed by a reason.
 _REASON = r"(?=$| (to|until|due|by|on|auf|wegen|au)\b)"
-_MAX_PLACE, _MAX_CELL = 100, 200
+_MAX_PLACE = 100
+_MAX_CELL = 200
 
 
 @dataclass(slots=True)
@@ -166,7 +167,8 @@ class RowReader:
 
     def due(self) -> date | None:
         """Return the due date; a cell with extra detail is also kept as text."""
-        days, cell = self.days("due"), self["due"]
+        days = self.days("due")
+        cell = self["due"]
         if not days or days[-1] < self.today:
             self.keep_as_text("due", "is in the past" if days else "isn't a date")
             return None

@@ -153,11 +153,13 @@ class ActionReader:
         """Take "(Anna, 3 March)" or "- Anna" from the end of the text."""
         text = action.text.rstrip(EDGES)
         if tail := TAIL.search(text):
-            start, details = tail.start(), tail[1]
+            start = tail.start()
+            details = tail[1]
         elif dashes := list(_DASH.finditer(text)):
             if dashes[-1][0] == " ":  # after a full stop or comma: known names only
                 dashes = [d for d in dashes if d[0] != " "] or dashes
-            start, details = dashes[-1].start(), text[dashes[-1].end() :]
+            start = dashes[-1].start()
+            details = text[dashes[-1].end() :]
             is_plain = dashes[-1][0] == " " and not details.startswith("@")
             if is_plain and (
                 text[start - 1] == "," or not self.people.is_person(details)

@@ -174,8 +174,9 @@ def _parse_row(cells: Sequence[str], header: Sequence[str]) -> Iterator[Attendee
     filled = [cell for cell in cells if cell[1:] and not cell.isdigit()]
     names, organisation = (*filled, "", "")[:2]
     for title, cell in zip(header, cells, strict=False):
-        if pattern(words.NAME).fullmatch(title):
-            names, organisation = cell, organisation if cell == names else names
+        if pattern(words.NAME).fullmatch(title) and cell != names:
+            organisation = names
+            names = cell
     for title, cell in zip(header, cells, strict=False):
         if pattern(words.ORGANISATION).match(title):
             organisation = cell

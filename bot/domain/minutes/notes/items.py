@@ -63,8 +63,11 @@ class ItemCollector:
     def add(self, section: NotesSection, line: NotesLine | None) -> None:
         """Consume the next line. None stands for a heading that starts a section."""
         if line is None or section is not self._section:
-            self._section, self._item, self._subheading = section, None, None
-            self._list, self._has_bullets = self._list + 1, False
+            self._section = section
+            self._item = None
+            self._subheading = None
+            self._list = self._list + 1
+            self._has_bullets = False
             self._has_action_table = False
             self._has_remarks = False
         if line is None or not line.cells:
@@ -171,9 +174,11 @@ class ItemCollector:
         if self._subheading and _ends_subheading(self._subheading[0], line):
             self._subheading = None
         if (owners := self._subheading_owners(line)) is not None:
-            self._subheading, self._item = (line, owners), None
+            self._subheading = (line, owners)
+            self._item = None
             return
-        section, actions = self._section, self._reader.read_all(line.text)
+        section = self._section
+        actions = self._reader.read_all(line.text)
         action = actions[0]
         is_task = bool(action.owners) or starts_with_verb(line.text)
         if self._subheading and not action.owners and (line.is_bullet or is_task):

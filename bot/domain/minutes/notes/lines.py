@@ -109,7 +109,8 @@ def read_lines(text: str) -> list[NotesLine]:
 
 def _physical_lines(text: str) -> Iterator[tuple[NotesLine, int]]:
     """Yield each non-empty line with its length, and each heading underline."""
-    follows_blank, follows_rule = True, False
+    follows_blank = True
+    follows_rule = False
     for raw in _with_table_edges(text.split("\n")):
         content = raw[quote.end() :] if (quote := QUOTE.match(raw)) else raw
         bare = content.strip()
@@ -181,7 +182,8 @@ def _continues(
     group: list[NotesLine], line: NotesLine, width: int, *, is_mail: bool
 ) -> bool:
     """Whether a line continues the previous one, whose length was ``width``."""
-    first, last = group[0], group[-1]
+    first = group[0]
+    last = group[-1]
     is_new = line.follows_blank or line.is_bullet or line.level or line.cells
     is_closed = first.level or first.cells or last.is_bold or last.text.endswith(":")
     if is_new or is_closed or _LABEL.match(line.text):

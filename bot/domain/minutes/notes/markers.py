@@ -50,7 +50,8 @@ def marked_items(
     begin = 0
     for marker, end in zip(markers, ends, strict=False):
         before = text[begin : marker.match.start()].strip()
-        body, begin = text[marker.item_start : end].strip(), marker.item_start
+        body = text[marker.item_start : end].strip()
+        begin = marker.item_start
         closing = _CLOSING.get(marker.match["open"])
         if closing and closing not in text[marker.match.end() : marker.item_start]:
             # "(Action: Anna) More text" ends at the bracket, "[Action Anna] Do" not.
@@ -89,7 +90,8 @@ def _action(
 def _marker(text: str, match: re.Match[str], reader: ActionReader) -> _Marker | None:
     """Return a marker; None if it is just a word, as in "call to action: join us"."""
     start, end = match.span()
-    word, rest = text[slice(*match.span("word"))], text[end : end + MAX_ITEM_LENGTH]
+    word = text[slice(*match.span("word"))]
+    rest = text[end : end + MAX_ITEM_LENGTH]
     before = text[max(0, start - 3) : start].rstrip()
     starts_clause = bool(match["open"]) or not before[-1:].isalnum()
     stands_out = starts_clause or word.isupper()

@@ -112,7 +112,8 @@ class NameRecogniser:
         # The name Will is not a verb.
         start = fold(text[:MAX_NAME].replace("Will", "Bill"))
         for cut in pattern(_AFTER_OWNER).finditer(start):
-            head, rest = text[: cut.start()], text[cut.end() :]
+            head = text[: cut.start()]
+            rest = text[cut.end() :]
             if cut["will"] and rest.startswith("be ") and not self.is_person(head):
                 break  # "Survey to be sent out"
             is_handle = (
@@ -186,14 +187,16 @@ class NameRecogniser:
         """Find the owners of "@anna send it" and "Anna schickt die Folien"."""
         parts = text[:MAX_NAME].split(" ")
         for count in range(min(len(parts) - 1, 2 * _MAX_NAME_WORDS), 0, -1):
-            head, verb = " ".join(parts[:count]), parts[count]
+            head = " ".join(parts[:count])
+            verb = parts[count]
             is_mention = head.startswith("@")
             is_report = verb == "also" or verb.endswith("ed")  # "Anna mentioned"
             if is_report or not (
                 verb.islower() or is_mention or starts_with_verb(verb)
             ):
                 continue
-            owners, rest = self.names(head), text[len(head) :]
+            owners = self.names(head)
+            rest = text[len(head) :]
             if owners and all(o[0] == "@" or self.is_known(o) for o in owners):
                 return owners, strip_modal_verb(rest) if is_mention or starts_with_verb(
                     verb

@@ -76,7 +76,8 @@ def row_items(
     elif "owner" not in row and (names := reader.people.names(text)) and longest:
         # British minutes have a column "Action" with the owner's initials.
         action = reader.read(SENTENCE_END.split(longest)[-1])
-        text, owners = action.text, names
+        text = action.text
+        owners = names
         row.setdefault("due", str(action.due or ""))
     if not text:
         return

@@ -119,7 +119,8 @@ def practice_record(
     practice: Practice, labels: PracticeLabels, when: date | datetime
 ) -> SearchRecord:
     """Return one version of a practice as a searchable record."""
-    content, texts = practice.content, passages(practice, labels)
+    content = practice.content
+    texts = passages(practice, labels)
     return SearchRecord(
         kind=RecordKind.PRACTICE,
         sig_id=practice.sig_id,
@@ -218,7 +219,8 @@ def hit_for(
         stems = {*words, *(prefix for w in words if w.startswith(prefix))}
         return len(terms) - sum(map(stems.isdisjoint, terms))
 
-    best, best_score = next(iter(record.passages), Passage("", "")), 0
+    best = next(iter(record.passages), Passage("", ""))
+    best_score = 0
     for passage in record.passages:
         # Most passages have none of the words, and a substring test is much cheaper.
         folded = fold(passage.text).replace("-", "")
@@ -226,7 +228,8 @@ def hit_for(
         if present and count(present) > best_score:
             score = count(matched(words_of(passage.text)))
             if score > best_score:
-                best, best_score = passage, score
+                best = passage
+                best_score = score
         if best_score == len(terms):
             break
     highlights = matched(words_of(f"{record.title} {best.text}"))

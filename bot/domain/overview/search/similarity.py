@@ -129,7 +129,8 @@ def similarity(needle: str, word: str) -> float:
         return 0
     if _ENDING.sub("", needle) == _ENDING.sub("", word):
         return 0.95
-    first, second = _skeleton(needle), _skeleton(word)
+    first = _skeleton(needle)
+    second = _skeleton(word)
     if min(len(first), len(second)) < _MIN_STEM:
         return 0
     ratings = [0.0]

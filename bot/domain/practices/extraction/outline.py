@@ -21,7 +21,8 @@ _INLINE_LABEL = re.compile(r"(?<=[.!?]) (?=([^\W\d][^.:!?]{1,30}): )")
 _NOTE = re.compile(r"\[\d+\] ")
 # A cell with more text is the answer to a question, not an entry of a table.
 _MAX_CELL_LENGTH = 300
-_MIN_WRAPPED_LENGTH, _MAX_HEADING_LENGTH = 55, 60
+_MIN_WRAPPED_LENGTH = 55
+_MAX_HEADING_LENGTH = 60
 # Headings that are only recognised by their look rank below those marked with #.
 _UNMARKED = 7
 _PAIR = 2
@@ -235,7 +236,8 @@ def _unwrap(lines: Iterable[str]) -> Iterator[str]:
         )
         if parts and not is_wrapped:
             yield " ".join(parts)
-            is_first, parts = is_first and not last, []
+            is_first = is_first and not last
+            parts = []
         parts.append(line)
     yield " ".join(parts)
 

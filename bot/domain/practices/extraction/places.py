@@ -114,9 +114,11 @@ def _mentions(
     In prose, a place counts only as a location: "in Graz", not "University of Graz".
     """
     text = _ADDRESS.sub("", text)
-    words, index = [*_WORD.finditer(text)], 0
+    words = [*_WORD.finditer(text)]
+    index = 0
     while index < len(words):
-        word, before = words[index], fold(words[index - 1][0]) if index else ""
+        word = words[index]
+        before = fold(words[index - 1][0]) if index else ""
         factor = weight * (2 if word.start() < _OPENING else 1)
         # The longest name counts: Northern Ireland is not Ireland.
         ends = words[index : index + _MAX_NAME_WORDS] if word[0][0].isupper() else []

@@ -21,7 +21,8 @@ _UNANSWERED = "None of the questions in this form has been answered."
 _EMPTY = f"{_UNANSWERED} The file is empty, so please save it again."
 MAX_BYTES = 200_000
 _SAVE_AS = "Please save the form as plain text (.md) or as CSV UTF-8 (.csv)."
-_TEXTS, _TABLES = (".md", ".markdown", ".txt"), (".csv", ".tsv")
+_TEXTS = (".md", ".markdown", ".txt")
+_TABLES = (".csv", ".tsv")
 
 
 def require_form(name: str, size: int) -> None:
@@ -79,7 +80,8 @@ def read(
         problems.append(FileProblem(FilePosition(), "", message))
     notes = [*parsed.notes]
     if decoded.code_page is not None and not decoded.candidates:
-        encoding, word = CODE_PAGES[decoded.code_page.page], decoded.code_page.word
+        encoding = CODE_PAGES[decoded.code_page.page]
+        word = decoded.code_page.word
         notes.append(
             f"This file isn't UTF-8, so I read it as {encoding}. Is “{word}” spelt "
             "correctly?"

@@ -202,7 +202,8 @@ class _MarkdownParser:
 
     def add_line(self, number: int, line: str) -> None:
         """Process the next line of the file."""
-        title, heading = _TITLE.fullmatch(line), _HEADING.fullmatch(line)
+        title = _TITLE.fullmatch(line)
+        heading = _HEADING.fullmatch(line)
         if title and names.keys(title[1]) & _PRACTICE_KEYS:
             self._start_practice(number)
         elif heading:
@@ -222,10 +223,12 @@ class _MarkdownParser:
             message = f"A file can contain up to {MAX_PRACTICES} practices."
             self.problems.append(FileProblem(FilePosition(number), "", message))
         self.practices.append({})
-        self.answer, self.has_stray_text = None, False
+        self.answer = None
+        self.has_stray_text = False
 
     def _start_question(self, number: int, heading: str) -> None:
-        question, answer = find_question(heading, self.questions), ""
+        question = find_question(heading, self.questions)
+        answer = ""
         if question is None:
             # The answer may follow on the same line: ## Title: Remote checks
             label, _, answer = heading.partition(":")

@@ -19,7 +19,10 @@ from bot.domain.practices.offline_form.answers import (
     index_questions,
 )
 
-QUESTION, HELP, ANSWER = HEADER = ("Question", "Help", "Answer")
+QUESTION = "Question"
+HELP = "Help"
+ANSWER = "Answer"
+HEADER = (QUESTION, HELP, ANSWER)
 _QUOTE_LIMIT = 60
 _MAX_LABEL_LENGTH = 100
 # This much of a hint distinguishes it from an answer, even if its end has changed.

@@ -59,7 +59,8 @@ def replan(work: UnitOfWork) -> None:
     The warnings are scheduled outbox rows, so they survive a restart. None is sent
     twice for the same expiry date, even if the recipient changes.
     """
-    session, sig = work.session, work.sig
+    session = work.session
+    sig = work.sig
     group = queries.load(session, sig)
     states = guest_rows.lock_warnings(session, sig.id)
     started = {
@@ -101,7 +102,9 @@ def _warnings(
 
     No warning is sent for a date that was set less than a week ahead.
     """
-    last_day, prefix, now = _last_day(guest), _key_prefix(guest), work.now
+    last_day = _last_day(guest)
+    prefix = _key_prefix(guest)
+    now = work.now
     if last_day is None or group.sig.end_of(last_day) <= now:
         return
     was_planned = any(key.startswith(prefix) for key in existing_keys)
@@ -202,7 +205,8 @@ def change(
 
     ``version`` is the membership version shown in the form, or 0 for someone new.
     """
-    group, person = queries.lock(work.session, work.sig.id), account.find(work.session)
+    group = queries.lock(work.session, work.sig.id)
+    person = account.find(work.session)
     member = group.find(person.id) if person else None
     blank = Membership(sig_id=work.sig.id, person_id=0, role=role, version=0)
     membership = member.membership if member else blank
@@ -255,7 +259,8 @@ def restore(work: UserUnitOfWork, *, person_id: int) -> MemberEntry:
 
 def end_membership(work: UnitOfWork, person_id: int) -> Member:
     """End a membership, unless it is that of the last chair."""
-    group, by = queries.lock(work.session, work.sig.id), work.actor_id or person_id
+    group = queries.lock(work.session, work.sig.id)
+    by = work.actor_id or person_id
     if member := group.find(person_id):
         rules.require_another_chair(group.members, person_id)
         member_rows.end(work.session, work.sig.id, person_id, by=by, now=work.now)

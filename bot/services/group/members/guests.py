@@ -40,7 +40,8 @@ def invitation_form(
     work: UserUnitOfWork, *, person_id: int | None = None
 ) -> InvitationForm:
     """Return the invitation form's data for a new or existing guest."""
-    group, entry = queries.load(work.session, work.sig), None
+    group = queries.load(work.session, work.sig)
+    entry = None
     if person_id is not None:
         _require_sponsor(work, group, person_id)
         entry = group.entry(person_id)
@@ -60,7 +61,9 @@ def invite(
 
     ``version`` is the membership version shown in the form, or 0 for a new guest.
     """
-    form, session, sig_id = FormReader(values), work.session, work.sig.id
+    form = FormReader(values)
+    session = work.session
+    sig_id = work.sig.id
     group = queries.lock(session, sig_id)
     person = account.find(session)
     existing = (
@@ -169,7 +172,8 @@ def _store(
     terms: InvitationTerms,
     existing: Membership | None,
 ) -> None:
-    session, sig_id = work.session, work.sig.id
+    session = work.session
+    sig_id = work.sig.id
     by = (existing.invited_by if existing else None) or work.actor_id
     identity = {"sig_id": sig_id, "person_id": person.id, "invited_by": by}
     member_rows.admit(

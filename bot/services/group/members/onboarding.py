@@ -80,7 +80,8 @@ def load_welcome(db: Database, origin: Origin) -> WelcomeData:
         SetupNeededError: Neither the channel nor the person identifies a group.
     """
     with db.read() as session:
-        sig, person = sig_of(session, origin), _account(origin).find(session)
+        sig = sig_of(session, origin)
+        person = _account(origin).find(session)
         membership = _membership(session, sig, origin, person)
         clusters = {c.id: c for c in cluster_rows.clusters(session, sig.id)}
         return WelcomeData(
@@ -103,7 +104,8 @@ def search_clusters(db: Database, origin: Origin, text: str) -> tuple[Cluster, .
         SetupNeededError: Neither the channel nor the person identifies a group.
     """
     with db.read() as session:
-        sig, person = sig_of(session, origin), _account(origin).find(session)
+        sig = sig_of(session, origin)
+        person = _account(origin).find(session)
         membership = (
             member_rows.any_membership(session, sig.id, person.id) if person else None
         )
@@ -133,8 +135,10 @@ def join(
         SetupNeededError: Neither the channel nor the person identifies a group.
     """
     with db.begin() as session:
-        sig, account = sig_of(session, origin), _account(origin, zone)
-        group, person = queries.lock(session, sig.id), account.find(session)
+        sig = sig_of(session, origin)
+        account = _account(origin, zone)
+        group = queries.lock(session, sig.id)
+        person = account.find(session)
         membership = _membership(session, sig, origin, person)
         if cluster_id not in {None, *(c.id for c in group.active)}:
             raise InvalidInputError({"cluster": queries.CLUSTER_NOT_LISTED})
@@ -143,7 +147,8 @@ def join(
         is_added = False
         if proposed is not None and rules.needs_cluster(membership):
             cluster, is_added = add_own_cluster(work, group, person, proposed)
-            group, cluster_id = queries.load(session, sig), cluster.id
+            group = queries.load(session, sig)
+            cluster_id = cluster.id
         has_changed = membership is None or bool(
             cluster_id and membership.cluster_id is None
         )
@@ -158,14 +163,11 @@ def join(
         if has_changed and cluster_id:
             filters = {"sig_id": sig.id, "author_id": person.id, "cluster_id": None}
             cluster_rows.assign_cluster(session, cluster_id, **filters)
-        person = record_notice_seen(work, person)
-        actor = member_rows.actor(session, sig.id, person.id)
-        if actor is None:
-            raise NotAllowedError(_NOT_A_MEMBER)
-        voter = rules.representatives(work.roster()).get(actor.cluster_id or 0)
+        caller = _as_caller(work, record_notice_seen(work, person))
+        voter = rules.representatives(work.roster()).get(caller.actor.cluster_id or 0)
         return JoinResult(
-            caller=Caller(sig=sig, person=person, actor=actor),
-            cluster=group.cluster(actor.cluster_id),
+            caller=caller,
+            cluster=group.cluster(caller.actor.cluster_id),
             voter=group.member(voter).person if voter and voter != person.id else None,
             has_proposed=is_added,
             has_changed=has_changed,
@@ -175,13 +177,21 @@ def join(
         )
 
 
+def _as_caller(work: UnitOfWork, person: Person) -> Caller:
+    actor = member_rows.actor(work.session, work.sig.id, person.id)
+    if actor is None:
+        raise NotAllowedError(_NOT_A_MEMBER)
+    return Caller(sig=work.sig, person=person, actor=actor)
+
+
 def reactivate(db: Database, clock: Clock, origin: Origin) -> Caller | None:
     """Reactivate a deactivated person who makes a request; otherwise return None.
 
     Slack also sends an event, but a request already proves that the account works.
     """
     with db.read() as session:
-        sig, person = sig_of(session, origin), _account(origin).find(session)
+        sig = sig_of(session, origin)
+        person = _account(origin).find(session)
     if person is None or person.state is not PersonState.LEFT:
         return None
     with db.begin() as session:
@@ -230,6 +240,7 @@ def record_notice_seen(work: UnitOfWork, person: Person) -> Person:
     if privacy.has_seen(person.notice_version):
         return person
     work.audit("saw_notice", "person", person.id)
-    version, now = privacy.NOTICE_VERSION, work.now
+    version = privacy.NOTICE_VERSION
+    now = work.now
     seen = replace(person, notice_version=version, notice_seen_at=now)
     return member_rows.save_person(work.session, seen)

@@ -151,7 +151,8 @@ def list_members(work: UserUnitOfWork, *, only: str = "") -> Roster:
 def member_card(work: UserUnitOfWork, *, person_id: int) -> MemberCard:
     """Return one member's card, with the caller's permissions."""
     group = load(work.session, work.sig)
-    member_entry, reader = group.entry(person_id), group.member(work.caller.person.id)
+    member_entry = group.entry(person_id)
+    reader = group.member(work.caller.person.id)
     may_invite = work.may(Permission.INVITE_EXTERNAL)
     return MemberCard(
         entry=member_entry,
@@ -169,7 +170,8 @@ def id_of(work: UserUnitOfWork, *, user_id: str) -> int:
 
 
 def _sort_key(entry: MemberEntry) -> tuple[bool, bool, bool, str, bool, int, int]:
-    cluster, membership = entry.cluster, entry.member.membership
+    cluster = entry.cluster
+    membership = entry.member.membership
     return (
         membership.role is Role.EXTERNAL,
         cluster is None,

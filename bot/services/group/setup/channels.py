@@ -86,7 +86,8 @@ def welcome(db: Database, clock: Clock, *, origin: Origin) -> None:
         groups = sig_rows.of_person(session, origin.home_team_id, origin.user_id)
         if sig is None or sig.id in {group.id for group in groups}:
             return
-        work, user = UnitOfWork(session=session, sig=sig, now=clock()), origin.user_id
+        work = UnitOfWork(session=session, sig=sig, now=clock())
+        user = origin.user_id
         key = f"welcome:{sig.id}:{user}"
         work.enqueue(MessageKind.MEMBER_GREETING, sig.id, to=user, key=key)
 

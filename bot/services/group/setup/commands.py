@@ -189,7 +189,8 @@ def move(
     """
     with db.begin() as session:
         lock_globally(session)
-        sig, team_id = sig_rows.lock(session, sig_id), founder.team_id
+        sig = sig_rows.lock(session, sig_id)
+        team_id = founder.team_id
         if sig.team_id != team_id and sig not in sig_rows.movable(session, team_id):
             raise NotFoundError("I can't find that group.")
         if not (founder.is_admin or _is_leader(session, clock, sig, founder)):
@@ -295,7 +296,8 @@ def _require_not_chairs_channel(
 
 def save_objectives(work: UnitOfWork, sig: Sig) -> None:
     """Store a revision of the objectives with its date and author."""
-    day, by = today(work.clock, sig), work.actor_id
+    day = today(work.clock, sig)
+    by = work.actor_id
     sig_rows.add_objectives(
         work.session, sig.id, sig.objectives, set_on=day, author_id=by
     )

@@ -71,7 +71,8 @@ def set_up(
 
 def _assign_channel(session: Session, new: Sig) -> Sig:
     """Assign the channel to a group without one, the only group, or a new group."""
-    team_id, channel_id = str(new.team_id), str(new.channel_id)
+    team_id = str(new.team_id)
+    channel_id = str(new.channel_id)
     configured = sig_rows.configured(session, team_id)
     existing = sig_rows.without_channel(session)
     if existing is None and len(configured) == 1:

@@ -28,7 +28,8 @@ from storage.minutes import drafts as draft_rows
 
 # Generates the minutes from the meeting's record and the text of the notes.
 Compose = Callable[[MinutesSource, str], str]
-_DEFAULT_START, _DEFAULT_MINUTES = time(10), 90
+_DEFAULT_START = time(10)
+_DEFAULT_MINUTES = 90
 
 
 @command(Permission.WRITE_MINUTES)

@@ -87,7 +87,8 @@ def edit_item(
     work: UserUnitOfWork, *, token: str, index: int, values: FormValues
 ) -> NotesPreview:
     """Correct and tick an item; an index past the end adds one."""
-    draft, form = load(work, token), FormReader(values)
+    draft = load(work, token)
+    form = FormReader(values)
     kinds = [NotesItemKind.DECISION.value, NotesItemKind.ACTION.value]
     kind = NotesItemKind(form.choice("kind", kinds) or NotesItemKind.ACTION)
     text = form.line("text", MAX_DECISION, missing="Please enter the text.") or ""
@@ -116,7 +117,8 @@ def change_meeting(
     If the meeting changes, also return its number or date. The text must then be parsed
     again, because due dates and matching actions depend on the meeting.
     """
-    draft, form = load(work, token), FormReader(values)
+    draft = load(work, token)
+    form = FormReader(values)
     clusters = list(work.directory().clusters.values())
     present, apologies = (
         form.choices(name, clusters) for name in ("present", "apologies")
@@ -150,13 +152,15 @@ def discard(work: UserUnitOfWork, *, token: str) -> None:
 @command(Permission.READ_MINUTES)
 def forward(work: UserUnitOfWork, *, token: str) -> tuple[str, ...]:
     """Forward a draft to the minute-takers and return their Slack user ids."""
-    draft, writers = load(work, token), meeting_reminders.minute_takers(work)
+    draft = load(work, token)
+    writers = meeting_reminders.minute_takers(work)
     if not writers:
         raise NotFoundError("The group currently has no chair or secretariat in Slack.")
     draft_rows.delete(work.session, work.sig.id, work.caller.person.id, token)
     for writer in writers:
         draft_rows.save(work.session, work.sig.id, writer.id, draft)
-        kind, key = MessageKind.NOTES_FORWARDED, f"notes:{token}:{writer.id}"
+        kind = MessageKind.NOTES_FORWARDED
+        key = f"notes:{token}:{writer.id}"
         work.notify_user(
             writer, kind, work.caller.person.id, key=key, until=_FORWARD_LIFETIME
         )
@@ -227,7 +231,8 @@ def _undo_token(meeting: Meeting, revision: int) -> str:
 
 def preview_of(work: UnitOfWork, draft: NotesDraft) -> NotesPreview:
     """Return a draft with the group data that its preview needs."""
-    directory, past = work.directory(), parser.past_meetings(work)
+    directory = work.directory()
+    past = parser.past_meetings(work)
     meeting = meeting_rows.find(work.session, work.sig.id, draft.meeting or 0)
     people = [m.person for m in work.roster() if m.person.id in directory.people]
     display_names = {

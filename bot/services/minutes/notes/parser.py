@@ -68,7 +68,8 @@ def read(
     Raises:
         InvalidInputError: The text is empty or too long.
     """
-    text, index = clean_with_tabs(text).strip(), owners.index_of(work, names)
+    text = clean_with_tabs(text).strip()
+    index = owners.index_of(work, names)
     past = past_meetings(work)
     likely = find_meeting(past, held) or next(iter(past), None)
     guess = likely.starts_local.date() if likely else work.today
@@ -170,7 +171,9 @@ def _attendance(
     def resolve(
         attendees: Iterable[Attendee],
     ) -> tuple[list[str], list[str], list[str]]:
-        clusters, externals, unknown = list[str](), list[str](), list[str]()
+        clusters = list[str]()
+        externals = list[str]()
+        unknown = list[str]()
         for attendee in attendees:
             match = index.attendee(attendee.name, attendee.organisation)
             keys = {c.cluster.key if c.cluster else "" for c in match.candidates}
@@ -216,7 +219,8 @@ def _items(
     has_text: bool,
 ) -> tuple[NotesItem, ...]:
     """Return the proposed items, each linked to any stored record it duplicates."""
-    directory, number = work.directory(), meeting.number if meeting else 0
+    directory = work.directory()
+    number = meeting.number if meeting else 0
     stored = action_rows.all_actions(work.session, work.sig.id, parties=directory)
     titles = {a.number: a.title for a in stored}
     decisions = [
@@ -256,7 +260,8 @@ def _action(
     matches = [index.resolve(name) for name in action.owners]
     keys = [owners.key_of(m.owner, directory) for m in matches if m.owner]
     if any(m.is_all for m in matches):
-        keys, matches = [ALL_CLUSTERS], []
+        keys = [ALL_CLUSTERS]
+        matches = []
     ambiguous = next((m for m in matches if m.is_ambiguous), None)
     # Other groups number their actions too: A-3 is ours only if the words fit.
     number = action.number or 0

@@ -231,11 +231,13 @@ def _finish(
     actions: Sequence[ActionItem],
 ) -> bool:
     """Mark open actions as done or cancel them; return whether there were any."""
-    is_done, still_open = kind is NotesItemKind.DONE, [a for a in actions if a.is_open]
+    is_done = kind is NotesItemKind.DONE
+    still_open = [a for a in actions if a.is_open]
     event, comment = (
         (ActionEvent.DONE, "") if is_done else (ActionEvent.CANCEL, _CANCEL_REASON)
     )
-    day, by = meeting.starts_local.date(), work.caller.person.id
+    day = meeting.starts_local.date()
+    by = work.caller.person.id
     for action in still_open:
         finished = action_rules.apply_event(
             action, event=event, today=day, by=by, words=comment

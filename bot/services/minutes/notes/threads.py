@@ -74,10 +74,12 @@ def save_replies(
 ) -> int:
     """Store replies as notes, each once; return how many are new or edited."""
     minutes_rows.lock(work.session, work.sig.id, number)
-    meeting, changed = live.get_meeting(work, number), 0
+    meeting = live.get_meeting(work, number)
+    changed = 0
     people = {m.person.user_id: m.person.id for m in work.roster()}
     for reply in replies:
-        text, source = normalise(reply.text), f"reply:{meeting.id}:{reply.source}"
+        text = normalise(reply.text)
+        source = f"reply:{meeting.id}:{reply.source}"
         existing = minutes_rows.note_by_source(work.session, source)
         if not text or (existing and existing.text == text):
             continue

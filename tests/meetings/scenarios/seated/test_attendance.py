@@ -19,7 +19,8 @@ CHANNEL = "CSIG"
 @pytest.fixture
 def meeting(convenor, sig):
     """A meeting that started an hour ago, with one acceptance and one apology."""
-    db, now = convenor.deps.db, convenor.deps.clock() - timedelta(hours=1)
+    db = convenor.deps.db
+    now = convenor.deps.clock() - timedelta(hours=1)
     invite_guest(db, CHANNEL, "UEXT")
     meeting = add_meeting(db, sig.id, now=now, days=0, status=MeetingStatus.IN_PROGRESS)
     replies = {"UMEMBER": Rsvp.YES, "UTHIRD": Rsvp.NO, "UEXT": Rsvp.YES}

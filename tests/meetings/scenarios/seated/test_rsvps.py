@@ -155,7 +155,9 @@ def test_replies_are_batched_into_one_refresh(db, sig, card, meeting, convenor):
         )
         outbox.enqueue(session, announced)
         row = session.exec(select(OutboxRow).where(OutboxRow.key == "announced")).one()
-        row.state, row.ts, row.channel_id = "sent", "1.1", CHANNEL
+        row.state = "sent"
+        row.ts = "1.1"
+        row.channel_id = CHANNEL
     for button in ("Attending", "Not attending", "Maybe", "Attending"):
         card("UMEMBER", button, "Thank you.")
 
@@ -181,7 +183,8 @@ def test_remind_messages_silent_clusters_once(slack, convenor, meeting):
 
 
 def test_move_command_prefills_form(slack, meeting):
-    chair, day = slack.person("UCHAIR"), meeting.starts_local.date()
+    chair = slack.person("UCHAIR")
+    day = meeting.starts_local.date()
     chair.command("/meeting", "move to Thursday at 10:00", channel=CHANNEL)
     slack.wait_until(lambda: chair.view)
 

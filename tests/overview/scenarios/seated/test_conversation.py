@@ -192,7 +192,8 @@ def test_newcomer_change_request_is_not_run_after_joining(
 
 
 def test_messages_outside_group_channel(slack, bot, sig, meeting):
-    newcomer, member = slack.person("UNEW"), slack.person("UMEMBER")
+    newcomer = slack.person("UNEW")
+    member = slack.person("UMEMBER")
     send_dm(slack, newcomer, "hello")
     assert wait_for_dm(slack, newcomer, "You're not in a group yet")
     newcomer.say("CELSE", f"{bot} hello")

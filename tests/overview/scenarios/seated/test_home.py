@@ -157,7 +157,8 @@ def test_cards_and_forms_open_from_home(slack, sig, meeting):
 @pytest.mark.slow
 def test_home_is_refreshed_after_others_changes(slack, convenor, clock, sig, meeting):
     member = open_home(slack, "UMEMBER")
-    other, watcher = open_expanded(slack, "UOTHER"), open_expanded(slack, "UWATCH")
+    other = open_expanded(slack, "UOTHER")
+    watcher = open_expanded(slack, "UWATCH")
     before = publish_count(slack, "UWATCH")
     clock.advance(seconds=10)
     member.press(member.home, "Attending")
@@ -210,7 +211,8 @@ def test_stale_publish_does_not_overwrite_newer_home(
     slack, convenor, clock, sig, meeting
 ):
     member = open_home(slack, "UMEMBER")
-    db, origin = convenor.deps.db, Origin(team_id=TEAM, user_id="UMEMBER")
+    db = convenor.deps.db
+    origin = Origin(team_id=TEAM, user_id="UMEMBER")
     client = WebClient(slack.bot_token, base_url=slack.api_url)
     tabs = HomeTabs(db=db, clock=clock, client=client)
     slack.wait_until(lambda: home.screen(db, clock, origin=origin).tab.shown_hash)

@@ -17,7 +17,8 @@ class Chat:
     """One person's direct messages with the bot."""
 
     def __init__(self, slack, user):
-        self.slack, self.person = slack, slack.person(user)
+        self.slack = slack
+        self.person = slack.person(user)
 
     def answers(self):
         bot = self.slack.workspace.bot.id

@@ -75,7 +75,8 @@ def test_pending_action_is_completed_with_one_click(slack, convenor, sig):
 
 
 def test_only_chair_sees_alert_line(slack, convenor, sig, meeting):
-    chair, member = slack.person("UCHAIR"), slack.person("UMEMBER")
+    chair = slack.person("UCHAIR")
+    member = slack.person("UMEMBER")
     origin = Origin(team_id=TEAM, user_id="UCHAIR", channel_id=CHANNEL)
     caller = members.find(convenor.deps.db, origin)
     with convenor.deps.db.begin() as session:

@@ -243,7 +243,8 @@ def test_concurrent_edit_shows_both_titles(slack, db, sig, meeting, command):
     slack.wait_until(lambda: chair.view is not None)
     with db.begin() as session:
         from_elsewhere = read_item(session, item.id)
-        from_elsewhere.title, from_elsewhere.version = "Second words", 2
+        from_elsewhere.title = "Second words"
+        from_elsewhere.version = 2
     fill(slack, chair, {"title": "Third words"})
 
     assert chair.submit().errors == {}

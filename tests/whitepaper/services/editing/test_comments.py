@@ -98,10 +98,8 @@ def test_late_comment_is_deferred(group):
 def test_next_period_reopens_unanswered_late_comments(group):
     open_period(group, days=3)
     group.elapsed = timedelta(days=5)
-    late, answered = (
-        add_comment(group, "member", "Late."),
-        add_comment(group, "member", "Settled."),
-    )
+    late = add_comment(group, "member", "Late.")
+    answered = add_comment(group, "member", "Settled.")
     values = {"state": "kept", "answer": "Not this year."}
     group.do(
         comments.save_reply, "editor", comment_id=answered.id, version=1, values=values
@@ -156,10 +154,8 @@ def test_members_see_own_clusters_comments_and_all_positions(group):
 
 def test_cluster_has_one_position_with_consolidated_comments(group):
     open_period(group)
-    first, second = (
-        add_comment(group, "member", "One."),
-        add_comment(group, "colleague", "Two."),
-    )
+    first = add_comment(group, "member", "One.")
+    second = add_comment(group, "colleague", "Two.")
 
     form = group.do(comments.position, "member", name="analysis")
     saved = save_position(

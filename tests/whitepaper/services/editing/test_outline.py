@@ -150,7 +150,8 @@ def test_duplicate_or_empty_title_is_rejected(group, title):
 
 def test_removed_section_is_restored_with_text_and_position(group):
     write(group, "analysis")
-    before, section_id = group.order(), group.section("analysis").id
+    before = group.order()
+    section_id = group.section("analysis").id
 
     group.do(outline.remove, "chair", section_id=section_id)
     group.do(outline.remove, "chair", section_id=section_id)

@@ -253,7 +253,8 @@ def test_revisions_survive_any_operation_sequence(group, steps):
 
 
 def _apply_step(group, name, key, body, expected):
-    stored, texts = group.section(key), expected[key]
+    stored = group.section(key)
+    texts = expected[key]
     target = {"section_id": stored.id}
     if name == "write" and not stored.section.is_removed:
         if body != (texts[-1] if texts else ""):
@@ -293,7 +294,8 @@ def test_section_file_round_trips(group):
 
 
 def test_one_concurrent_save_wins_and_all_texts_are_kept(group):
-    base, barrier = group.section("analysis").section.revision, Barrier(3)
+    base = group.section("analysis").section.revision
+    barrier = Barrier(3)
 
     def write(user):
         barrier.wait()
