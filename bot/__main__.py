@@ -2,7 +2,7 @@
 
 import gc
 
-from bot import cli
+from bot.cli import application
 
 
 def main() -> None:
@@ -12,7 +12,7 @@ def main() -> None:
     time.
     """
     gc.disable()
-    cli.main()
+    application.main()
 
 
 if __name__ == "__main__":

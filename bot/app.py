@@ -13,14 +13,13 @@ from slack_bolt import BoltContext
 from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
 
-from bot import features
 from bot.delivery import LEASE, BackgroundWorker, OutboxWorker, factory
 from bot.domain.common.clock import Clock, system_clock
 from bot.domain.common.errors import ConvenorError, NotSavedError
 from bot.domain.common.outbox import LATE
 from bot.embeddings.model import search_model
+from bot.features import registry
 from bot.jobs.clocks import ClockGuard
-from bot.jobs.leases import JobLeases
 from bot.jobs.maintenance import MaintenanceJobs
 from bot.jobs.periodic import PeriodicJobs
 from bot.memory import budget
@@ -28,11 +27,12 @@ from bot.metrics import Metrics
 from bot.services import practices
 from bot.services.group import setup
 from bot.services.meetings import feeds
-from bot.services.overview import backups, heartbeat
-from bot.services.overview import delivery as delivery_service
+from bot.services.overview import backups, delivery, heartbeat
 from bot.settings import Settings
-from bot.slack import bolt, errors, jobs, oauth
+from bot.slack import bolt, errors, oauth
 from bot.slack.deps import Deps
+from bot.slack.durable_jobs import runner as job_runner
+from bot.slack.durable_jobs.leases import JobLeases
 from bot.slack.home_tabs import HomeRefresher
 from bot.slack.oauth import OAuthWorkspaces
 from bot.slack.socket_mode import SocketConnection
@@ -109,7 +109,7 @@ class Convenor:
         self._is_shared = False
         self._is_closing = False
         _set_up_with_first_command(self)
-        self._listeners = features.register(self.slack, deps)
+        self._listeners = registry.register(self.slack, deps)
 
     def start(self) -> None:
         """Start the scheduler and the connection to Slack, without blocking."""
@@ -252,7 +252,9 @@ class Convenor:
             return
         with suppress(NotSavedError):
             while self._is_identified and len(self.deps.jobs.held) < SLOW_THREADS:
-                if self._is_closing or not jobs.resume_next(self._listeners, self.deps):
+                if self._is_closing or not job_runner.resume_next(
+                    self._listeners, self.deps
+                ):
                     return
 
     def _try_set_up(self) -> None:
@@ -344,9 +346,7 @@ class Convenor:
         elif not self._is_identified:
             problems.append("Slack has not responded yet")
         # One workspace's errors must not mark the server as unready for the others.
-        overdue = delivery_service.overdue_since(
-            self.deps.db, untried=self._oauth is not None
-        )
+        overdue = delivery.overdue_since(self.deps.db, untried=self._oauth is not None)
         if overdue and self.deps.clock() - overdue > LATE:
             problems.append("messages have been waiting for more than 10 minutes")
         return problems

@@ -26,12 +26,18 @@ from bot.slack.scopes import SAVE_ACTION_SHORTCUT
 from handlers.group.names import slack_names
 from templates.actions import (
     cards,
-    confirmations,
     create_modal,
     edit_modals,
-    files,
-    formatting,
     previews,
+)
+from templates.actions import (
+    confirmations as action_confirmations,
+)
+from templates.actions import (
+    files as action_files,
+)
+from templates.actions import (
+    formatting as action_formatting,
 )
 from templates.common.messages import Post
 from templates.meetings import cards as meeting_cards
@@ -47,17 +53,17 @@ class _Operation(NamedTuple):
     """
 
     use_case: Callable[..., ActionResult]
-    confirm: Callable[[ActionResult], Post] = confirmations.status_changed
+    confirm: Callable[[ActionResult], Post] = action_confirmations.status_changed
     parameter: str = ""
     form: Callable[[ActionDetails], View] | None = None
 
 
 _SNOOZE = _Operation(
-    action_commands.snooze, confirmations.snoozed, "phrase", edit_modals.snooze
+    action_commands.snooze, action_confirmations.snoozed, "phrase", edit_modals.snooze
 )
 _DUE = _Operation(
     action_commands.set_due_date,
-    confirmations.due_date_changed,
+    action_confirmations.due_date_changed,
     "phrase",
     edit_modals.due,
 )
@@ -66,27 +72,31 @@ _CANCEL = _Operation(
     action_commands.cancel, parameter="reason", form=edit_modals.cancel
 )
 _EVIDENCE = _Operation(
-    action_commands.add_evidence, confirmations.result_added, form=edit_modals.evidence
+    action_commands.add_evidence,
+    action_confirmations.result_added,
+    form=edit_modals.evidence,
 )
-_ASSIGN = _Operation(action_commands.assign, confirmations.assigned, "text")
+_ASSIGN = _Operation(action_commands.assign, action_confirmations.assigned, "text")
 # Keyed by action id. The subcommand is the id without its prefix.
 _OPERATIONS: Mapping[str, _Operation] = {
-    formatting.DONE: _Operation(action_commands.complete, parameter="evidence"),
-    formatting.START: _Operation(action_commands.start),
-    formatting.REOPEN: _Operation(action_commands.reopen),
-    formatting.UNBLOCK: _Operation(action_commands.unblock),
-    formatting.TAKE: _Operation(action_commands.assign_to_self, confirmations.taken),
-    formatting.BLOCK: _BLOCK,
-    formatting.CANCEL: _CANCEL,
-    formatting.SNOOZE: _SNOOZE,
-    formatting.DUE: _DUE,
-    formatting.ASSIGN: _ASSIGN,
-    formatting.LINK: _Operation(
-        action_commands.link, confirmations.linked, "to", edit_modals.link
+    action_formatting.DONE: _Operation(action_commands.complete, parameter="evidence"),
+    action_formatting.START: _Operation(action_commands.start),
+    action_formatting.REOPEN: _Operation(action_commands.reopen),
+    action_formatting.UNBLOCK: _Operation(action_commands.unblock),
+    action_formatting.TAKE: _Operation(
+        action_commands.assign_to_self, action_confirmations.taken
+    ),
+    action_formatting.BLOCK: _BLOCK,
+    action_formatting.CANCEL: _CANCEL,
+    action_formatting.SNOOZE: _SNOOZE,
+    action_formatting.DUE: _DUE,
+    action_formatting.ASSIGN: _ASSIGN,
+    action_formatting.LINK: _Operation(
+        action_commands.link, action_confirmations.linked, "to", edit_modals.link
     ),
 }
 _UNLINK = _Operation(
-    action_commands.unlink, confirmations.linked, "to", edit_modals.link
+    action_commands.unlink, action_confirmations.linked, "to", edit_modals.link
 )
 _FORMS: Mapping[
     str, tuple[_Operation, Callable[[Mapping[str, Any]], dict[str, Any]]]
@@ -97,7 +107,7 @@ _FORMS: Mapping[
     edit_modals.DUE: (_DUE, edit_modals.read_due),
     edit_modals.EVIDENCE: (_EVIDENCE, edit_modals.read_text),
     edit_modals.LINK: (
-        _Operation(action_commands.relink, confirmations.linked),
+        _Operation(action_commands.relink, action_confirmations.linked),
         edit_modals.read_links,
     ),
     edit_modals.ASSIGN: (_ASSIGN, edit_modals.read_owner),
@@ -130,14 +140,16 @@ def register(on: Router) -> None:
     )
     on.action(cards.BEFORE, cards.AFTER, handler=_turn_page)
     on.subcommand(COMMAND, "show", handler=_show)
-    on.action(formatting.SHOW, handler=lambda request: _show(*_button_target(request)))
+    on.action(
+        action_formatting.SHOW, handler=lambda request: _show(*_button_target(request))
+    )
     on.subcommand(COMMAND, "export", handler=_export)
     for action_id, operation in _OPERATIONS.items():
         word = action_id.removeprefix("action_")
         on.subcommand(COMMAND, word, handler=partial(_run_command, word, operation))
         on.action(action_id, handler=partial(_run_button, operation))
     on.subcommand(COMMAND, "unlink", handler=partial(_run_command, "unlink", _UNLINK))
-    on.action(formatting.EVIDENCE, handler=partial(_run_button, _EVIDENCE))
+    on.action(action_formatting.EVIDENCE, handler=partial(_run_button, _EVIDENCE))
     on.form(*_FORMS, on_submit=_submit)
     _allow_leading_verbs(on)
 
@@ -311,8 +323,8 @@ def _show(request: Request, reference: str | int) -> None:
 
 def _export(request: Request, filters: str) -> None:
     listing = request.read(action_queries.export, text=filters)
-    make = partial(files.export_files, listing, group=request.caller.sig.name)
-    request.send_files(make, files.delivery_messages(listing))
+    make = partial(action_files.export_files, listing, group=request.caller.sig.name)
+    request.send_files(make, action_files.delivery_messages(listing))
 
 
 def _run_command(word: str, operation: _Operation, request: Request, rest: str) -> None:

@@ -7,7 +7,7 @@ from bot.slack.router import Request, Router
 from handlers.practices.lookup import find_practice, read_button
 from handlers.practices.reviews import open_review
 from templates import inbox as inbox_views
-from templates.practices import buttons
+from templates.practices import buttons as practice_buttons
 from templates.practices import reviews as review_views
 
 
@@ -16,7 +16,7 @@ def register(on: Router) -> None:
     on.action(inbox_views.ACCEPT_ALL, inbox_views.ACCEPT_AND_DRAFT, handler=_accept_all)
     on.action(inbox_views.UNDO_ALL, handler=_undo_all)
     on.subcommand("/practice", "review", handler=_review)
-    on.action(buttons.REMIND, handler=_remind)
+    on.action(practice_buttons.REMIND, handler=_remind)
 
 
 def _accept_all(request: Request) -> None:

@@ -10,7 +10,7 @@ from bot.services import matching
 from bot.slack.router import Request, Router, SelectOptions
 from templates.common.messages import Post
 from templates.matching import messages as matching_messages
-from templates.matching import offers as offer_views
+from templates.matching import offers
 from templates.matching.offers import (
     OfferFormValues,
     OfferListPosition,
@@ -24,20 +24,20 @@ def register(on: Router) -> None:
     """Register this feature's listeners."""
     on.subcommand(COMMAND, "offer", handler=_offer)
     on.subcommand(COMMAND, "match", handler=lambda request, _: _matches(request))
-    on.form(offer_views.OFFER_FORM, on_submit=_submit, expand=_expanded_form)
-    on.options(offer_views.PRACTICE_SEARCH, handler=_search)
+    on.form(offers.OFFER_FORM, on_submit=_submit, expand=_expanded_form)
+    on.options(offers.PRACTICE_SEARCH, handler=_search)
     on.action(
-        *offer_views.SHOW.values(),
-        offer_views.BEFORE,
-        offer_views.AFTER,
+        *offers.SHOW.values(),
+        offers.BEFORE,
+        offers.AFTER,
         handler=_change_page,
     )
-    on.action(offer_views.NEW, handler=_open)
-    on.action(offer_views.EDIT, handler=_edit)
-    on.action(offer_views.CLOSE, handler=_close)
-    on.action(offer_views.REOPEN, handler=_reopen)
-    on.pagination(offer_views.MATCHES, matching.list_matches, offer_views.matches)
-    on.action(offer_views.INTRODUCE, handler=_introduce)
+    on.action(offers.NEW, handler=_open)
+    on.action(offers.EDIT, handler=_edit)
+    on.action(offers.CLOSE, handler=_close)
+    on.action(offers.REOPEN, handler=_reopen)
+    on.pagination(offers.MATCHES, matching.list_matches, offers.matches)
+    on.action(offers.INTRODUCE, handler=_introduce)
     on.action(matching_messages.YES, matching_messages.NO, handler=_answer)
 
 
@@ -62,36 +62,32 @@ def _open(request: Request, kind: OfferKind | None = None, text: str = "") -> No
         nonce=request.new_modal_state().nonce, sig_id=request.caller.sig.id
     )
     form = OfferFormValues(values=OfferInput(kind=kind, text=text, until=options.until))
-    request.open_modal(offer_views.offer_modal(state, form, options.themes))
+    request.open_modal(offers.offer_modal(state, form, options.themes))
 
 
 def _edit(request: Request) -> None:
     offer = request.read(
-        matching.get_editable, offer_id=offer_views.read_row(request.value)[0]
+        matching.get_editable, offer_id=offers.read_row(request.value)[0]
     )
     state = OfferModalState(
         sig_id=request.caller.sig.id, offer_id=offer.id, version=offer.version
     )
     themes = request.read(matching.form_options).themes
-    request.open_modal(
-        offer_views.offer_modal(state, offer_views.form_values(offer), themes)
-    )
+    request.open_modal(offers.offer_modal(state, offers.form_values(offer), themes))
 
 
 def _expanded_form(request: Request) -> View:
     state = OfferModalState.read(request.view)
-    form = offer_views.read_form_values(request.view)
+    form = offers.read_form_values(request.view)
     if state.offer_id is not None and not form.practice:
         offer = request.read(matching.get_editable, offer_id=state.offer_id)
-        form = replace(form, practice=offer_views.form_values(offer).practice)
-    return offer_views.offer_modal(
-        state, form, request.read(matching.form_options).themes
-    )
+        form = replace(form, practice=offers.form_values(offer).practice)
+    return offers.offer_modal(state, form, request.read(matching.form_options).themes)
 
 
 def _submit(request: Request) -> Post | View:
     state = OfferModalState.read(request.view)
-    form = offer_views.read_form_values(request.view)
+    form = offers.read_form_values(request.view)
     values = form.values
     confirmed = state.confirmed
     if state.offer_id is None:
@@ -107,25 +103,23 @@ def _submit(request: Request) -> Post | View:
             confirmed=confirmed,
         )
     if saved.offer is not None:
-        return offer_views.saved(saved.offer)
+        return offers.saved(saved.offer)
     if saved.newer is not None:
         state = replace(state, version=saved.newer.version)
     if saved.contacts:
         state = replace(state, confirmed=fingerprint(values.text))
     themes = request.read(matching.form_options).themes
-    return offer_views.offer_modal(
+    return offers.offer_modal(
         state, form, themes, contacts=saved.contacts, newer=saved.newer
     )
 
 
 def _search(request: Request, text: str) -> SelectOptions:
-    return offer_views.practice_options(
-        request.read(matching.search_practices, text=text)
-    )
+    return offers.practice_options(request.read(matching.search_practices, text=text))
 
 
 def _list(request: Request, position: OfferListPosition, *, notice: str = "") -> Post:
-    return offer_views.listing(
+    return offers.listing(
         request.read(matching.list_offers, offer_filter=position.filter),
         position,
         notice=notice,
@@ -133,36 +127,32 @@ def _list(request: Request, position: OfferListPosition, *, notice: str = "") ->
 
 
 def _change_page(request: Request) -> None:
-    request.reply(
-        _list(request, offer_views.read_position(request.value)), instead=True
-    )
+    request.reply(_list(request, offers.read_position(request.value)), instead=True)
 
 
 def _close(request: Request) -> None:
-    offer_id, position = offer_views.read_row(request.value)
-    confirmation = offer_views.closed(request.save(matching.close, offer_id=offer_id))
+    offer_id, position = offers.read_row(request.value)
+    confirmation = offers.closed(request.save(matching.close, offer_id=offer_id))
     request.reply(_list(request, position, notice=confirmation), instead=True)
 
 
 def _reopen(request: Request) -> None:
-    offer_id, position = offer_views.read_row(request.value)
-    confirmation = offer_views.reopened(
-        request.save(matching.reopen, offer_id=offer_id)
-    )
+    offer_id, position = offers.read_row(request.value)
+    confirmation = offers.reopened(request.save(matching.reopen, offer_id=offer_id))
     request.reply(_list(request, position, notice=confirmation), instead=True)
 
 
 def _matches(request: Request) -> None:
-    request.reply(offer_views.matches(request.read(matching.list_matches)))
+    request.reply(offers.matches(request.read(matching.list_matches)))
 
 
 def _introduce(request: Request) -> None:
     need_id, offer_id, offset = request.numbers
     match = request.save(matching.propose, need_id=need_id, offer_id=offer_id)
     matches = request.read(matching.list_matches)
-    confirmation = offer_views.introduction_requested(match)
+    confirmation = offers.introduction_requested(match)
     request.reply(
-        offer_views.matches(matches, offset=offset, notice=confirmation), instead=True
+        offers.matches(matches, offset=offset, notice=confirmation), instead=True
     )
 
 

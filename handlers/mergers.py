@@ -7,7 +7,7 @@ from bot.domain.mergers import SuccessionPreview
 from bot.services import mergers
 from bot.slack.router import Request, Router
 from templates.common.messages import Post, paragraph
-from templates.mergers import messages as merger_views
+from templates.mergers import messages as merger_messages
 from templates.mergers import modals as merger_modals
 
 COMMAND = "/sig"
@@ -18,15 +18,15 @@ def register(on: Router) -> None:
     on.form(merger_modals.STEP_1, on_submit=_preview, expand=_expanded_form)
     on.form(merger_modals.STEP_2, on_submit=_commit)
     on.action(merger_modals.BACK, handler=_go_back)
-    on.action(merger_views.UNDO, handler=_undo)
-    on.action(merger_views.PREVIOUS, merger_views.NEXT, handler=_change_page)
+    on.action(merger_messages.UNDO, handler=_undo)
+    on.action(merger_messages.PREVIOUS, merger_messages.NEXT, handler=_change_page)
 
 
 def _merge(request: Request, rest: str) -> None:
     if rest.lower() == "list":
         request.reply(_list(request))
     elif rest:
-        request.reply(paragraph(merger_views.USAGE))
+        request.reply(paragraph(merger_messages.USAGE))
     else:
         _open(request)
 
@@ -34,7 +34,7 @@ def _merge(request: Request, rest: str) -> None:
 def _open(request: Request) -> None:
     choices = request.read(mergers.form_data)
     if not choices.clusters:
-        request.reply(paragraph(merger_views.NO_CLUSTERS))
+        request.reply(paragraph(merger_messages.NO_CLUSTERS))
         return
     plan = SuccessionPlan(effective_on=choices.today)
     state = merger_modals.MergerModalState(
@@ -56,7 +56,7 @@ def _commit(request: Request) -> Post | View:
     result = request.save(mergers.commit, plan=plan, nonce=nonce, digest=digest)
     if isinstance(result, SuccessionPreview):
         return merger_modals.step_2(state, result, is_changed=True)
-    return merger_views.confirmation(result, sig_id=request.caller.sig.id)
+    return merger_messages.confirmation(result, sig_id=request.caller.sig.id)
 
 
 def _go_back(request: Request) -> None:
@@ -71,7 +71,7 @@ def _expanded_form(request: Request) -> View:
 def _undo(request: Request) -> None:
     sig_id, succession_id = request.numbers
     undone = request.for_group(sig_id).save(mergers.undo, succession_id=succession_id)
-    request.reply(merger_views.undone(undone), instead=True)
+    request.reply(merger_messages.undone(undone), instead=True)
 
 
 def _change_page(request: Request) -> None:
@@ -81,6 +81,6 @@ def _change_page(request: Request) -> None:
 
 def _list(request: Request, offset: int = 0) -> Post:
     page = request.read(
-        mergers.list_successions, limit=merger_views.PAGE_SIZE, offset=offset
+        mergers.list_successions, limit=merger_messages.PAGE_SIZE, offset=offset
     )
-    return merger_views.listing(page, sig_id=request.caller.sig.id)
+    return merger_messages.listing(page, sig_id=request.caller.sig.id)

@@ -10,20 +10,26 @@ from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, is_reference
 from bot.domain.polls import Poll
 from bot.domain.polls.drafts import TITLE_LIMIT, PollDraft
-from bot.services import polls
 from bot.services.group.callers import today
 from bot.services.group.unit_of_work import UseCase
-from bot.services.scheduling import commands as scheduling
+from bot.services.polls import commands as poll_commands
+from bot.services.scheduling import commands as scheduling_commands
 from bot.slack.router import Request, Router
-from templates import polls as cards
 from templates.common import pagination
 from templates.common.messages import Post
+from templates.polls import messages as poll_messages
 from templates.polls import modals as poll_modals
 from templates.polls.modals import PollModalState
 
 COMMAND = "/meeting"
-_CHAIR_ACTIONS = {cards.CLOSE: polls.close, cards.CANCEL: polls.cancel}
-_FORMS = {cards.DEADLINE: poll_modals.deadline, cards.ZONE: poll_modals.zone}
+_CHAIR_ACTIONS = {
+    poll_messages.CLOSE: poll_commands.close,
+    poll_messages.CANCEL: poll_commands.cancel,
+}
+_FORMS = {
+    poll_messages.DEADLINE: poll_modals.deadline,
+    poll_messages.ZONE: poll_modals.zone,
+}
 
 
 def register(on: Router) -> None:
@@ -32,13 +38,13 @@ def register(on: Router) -> None:
     on.form(poll_modals.BALLOT, on_submit=_submit_ballot)
     on.form(poll_modals.NEW_DEADLINE, poll_modals.NEW_ZONE, on_submit=_submit_change)
     on.action(poll_modals.SUGGEST, poll_modals.MORE, handler=_redraw)
-    on.action(cards.ANSWER, handler=_open_ballot)
-    on.action(cards.SHOW, handler=_show)
+    on.action(poll_messages.ANSWER, handler=_open_ballot)
+    on.action(poll_messages.SHOW, handler=_show)
     on.action(*_CHAIR_ACTIONS, handler=_close_or_cancel)
-    on.action(cards.DECIDE, handler=_decide)
-    on.action(cards.SET_MEETING, handler=_set_meeting)
+    on.action(poll_messages.DECIDE, handler=_decide)
+    on.action(poll_messages.SET_MEETING, handler=_set_meeting)
     on.action(*_FORMS, handler=_open_change)
-    on.action(*pagination.paging_action_ids(cards.FEATURE), handler=_turn_page)
+    on.action(*pagination.paging_action_ids(poll_messages.FEATURE), handler=_turn_page)
 
 
 def _poll_command(request: Request, text: str) -> None:
@@ -46,17 +52,21 @@ def _poll_command(request: Request, text: str) -> None:
         case [] | ["new", *_]:
             _open_form(request, _default_draft(request, text.partition(" ")[2]))
         case [name] if is_reference(name, RecordKind.MEETING):
-            meeting = request.read(scheduling.editable, text=name).meeting
-            draft = request.read(polls.form_defaults)
+            meeting = request.read(scheduling_commands.editable, text=name).meeting
+            draft = request.read(poll_commands.form_defaults)
             values = {"meeting": meeting.ref, "title": meeting.title[:TITLE_LIMIT]}
             _open_form(request, replace(draft, values={**draft.values, **values}))
         case ["list"]:
-            all_polls = request.read(polls.list_polls)
+            all_polls = request.read(poll_commands.list_polls)
             sig_id = request.caller.sig.id
             may_add = request.caller.may(request.deps.clock, Permission.POLL_DATES)
-            request.reply(cards.listing(all_polls, sig_id=sig_id, may_add=may_add))
+            request.reply(
+                poll_messages.listing(all_polls, sig_id=sig_id, may_add=may_add)
+            )
         case _:
-            request.reply(cards.card(request.read(polls.get_by_number, text=text)))
+            request.reply(
+                poll_messages.card(request.read(poll_commands.get_by_number, text=text))
+            )
 
 
 def _open_form(request: Request, draft: PollDraft) -> None:
@@ -70,7 +80,7 @@ def _open_form(request: Request, draft: PollDraft) -> None:
 
 def _default_draft(request: Request, first_day: str) -> PollDraft:
     """Return a new poll's defaults, with suggestions from ``first_day`` onwards."""
-    draft = request.read(polls.form_defaults)
+    draft = request.read(poll_commands.form_defaults)
     now = today(request.deps.clock, request.caller.sig)
     day = day_and_time(first_day, today=now, near=now).get("day", "")
     deadline = str(draft.values["deadline_day"])
@@ -81,15 +91,17 @@ def _default_draft(request: Request, first_day: str) -> PollDraft:
         k: v for k, v in draft.values.items() if not k.startswith(("day_", "time_"))
     }
     values["deadline_day"] = str(date.fromisoformat(day) - timedelta(days=1))
-    later = request.read(polls.suggest, values=values, slot_count=draft.slot_count)
+    later = request.read(
+        poll_commands.suggest, values=values, slot_count=draft.slot_count
+    )
     return replace(later, values={**later.values, "deadline_day": deadline})
 
 
 def _turn_page(request: Request) -> None:
-    all_polls = request.read(polls.list_polls)
+    all_polls = request.read(poll_commands.list_polls)
     offset = int(request.value)
     request.reply(
-        cards.listing(all_polls, sig_id=request.caller.sig.id, offset=offset),
+        poll_messages.listing(all_polls, sig_id=request.caller.sig.id, offset=offset),
         instead=True,
     )
 
@@ -97,13 +109,15 @@ def _turn_page(request: Request) -> None:
 def _redraw(request: Request) -> None:
     """Redraw the modal with different fields, keeping what has been entered."""
     use_case = (
-        polls.suggest if request.action_id == poll_modals.SUGGEST else polls.add_slots
+        poll_commands.suggest
+        if request.action_id == poll_modals.SUGGEST
+        else poll_commands.add_slots
     )
     request.update_modal(_expanded_form(request, use_case))
 
 
 def _expanded_form(
-    request: Request, use_case: UseCase[..., PollDraft] = polls.add_slots
+    request: Request, use_case: UseCase[..., PollDraft] = poll_commands.add_slots
 ) -> View:
     state, values = poll_modals.read(request.view)
     draft = request.read(use_case, values=values, slot_count=state.shown)
@@ -114,12 +128,16 @@ def _expanded_form(
 
 def _submit_new(request: Request) -> Post:
     state, values = poll_modals.read(request.view)
-    return cards.opened(request.save(polls.open_poll, nonce=state.nonce, values=values))
+    return poll_messages.opened(
+        request.save(poll_commands.open_poll, nonce=state.nonce, values=values)
+    )
 
 
 def _open_ballot(request: Request) -> None:
     poll_id, sig_id, _ = request.numbers
-    ballot = request.for_group(sig_id).read(polls.voter_answers, poll_id=poll_id)
+    ballot = request.for_group(sig_id).read(
+        poll_commands.voter_answers, poll_id=poll_id
+    )
     request.open_modal(poll_modals.ballot(_form_state(sig_id, ballot.poll), ballot))
 
 
@@ -127,17 +145,19 @@ def _submit_ballot(request: Request) -> Post | View:
     state, values = poll_modals.read(request.view)
     answers = poll_modals.read_answers(values)
     ballot = request.save(
-        polls.answer, poll_id=state.poll_id, zone=state.zone, answers=answers
+        poll_commands.answer, poll_id=state.poll_id, zone=state.zone, answers=answers
     )
     if ballot.is_saved:
-        return cards.answered(ballot.poll)
+        return poll_messages.answered(ballot.poll)
     return poll_modals.ballot(replace(state, zone=ballot.poll.zone), ballot)
 
 
 def _show(request: Request) -> None:
     poll_id, sig_id, _ = request.numbers
     request.reply(
-        cards.card(request.for_group(sig_id).read(polls.get_poll, poll_id=poll_id))
+        poll_messages.card(
+            request.for_group(sig_id).read(poll_commands.get_poll, poll_id=poll_id)
+        )
     )
 
 
@@ -146,28 +166,28 @@ def _close_or_cancel(request: Request) -> None:
     view = request.for_group(sig_id).save(
         _CHAIR_ACTIONS[request.action_id], poll_id=poll_id
     )
-    request.reply(cards.card(view), instead=request.is_private)
+    request.reply(poll_messages.card(view), instead=request.is_private)
 
 
 def _decide(request: Request) -> None:
     poll_id, sig_id, slot_id = request.numbers
     view = request.for_group(sig_id).save(
-        polls.decide, poll_id=poll_id, slot_id=slot_id
+        poll_commands.decide, poll_id=poll_id, slot_id=slot_id
     )
-    request.reply(cards.card(view), instead=request.is_private)
+    request.reply(poll_messages.card(view), instead=request.is_private)
 
 
 def _set_meeting(request: Request) -> None:
     poll_id, sig_id, meeting = request.value.split(":")
     view = request.for_group(int(sig_id)).save(
-        polls.set_meeting, poll_id=int(poll_id), meeting=meeting
+        poll_commands.set_meeting, poll_id=int(poll_id), meeting=meeting
     )
-    request.reply(cards.card(view), instead=request.is_private)
+    request.reply(poll_messages.card(view), instead=request.is_private)
 
 
 def _open_change(request: Request) -> None:
     poll_id, sig_id, _ = request.numbers
-    poll = request.for_group(sig_id).read(polls.get_editable, poll_id=poll_id)
+    poll = request.for_group(sig_id).read(poll_commands.get_editable, poll_id=poll_id)
     request.open_modal(_FORMS[request.action_id](_form_state(sig_id, poll), poll))
 
 
@@ -175,14 +195,14 @@ def _submit_change(request: Request) -> Post:
     """Save a new deadline or time zone, depending on the modal."""
     state, values = poll_modals.read(request.view)
     use_case = (
-        polls.extend
+        poll_commands.extend
         if request.callback_id == poll_modals.NEW_DEADLINE
-        else polls.correct_zone
+        else poll_commands.correct_zone
     )
     view = request.save(
         use_case, poll_id=state.poll_id, version=state.version, values=values
     )
-    return cards.card(view)
+    return poll_messages.card(view)
 
 
 def _form_state(sig_id: int, poll: Poll) -> PollModalState:

@@ -16,32 +16,40 @@ from bot.domain.recommendations.rounds import (
     Stance,
 )
 from bot.domain.recommendations.rules import from_sentence
-from bot.services import recommendations
 from bot.services.group.callers import today
+from bot.services.recommendations import commands as recommendation_commands
 from bot.services.recommendations import rounds
 from bot.slack.replies import AnyView
 from bot.slack.router import Request, Router
-from templates import recommendations as cards
 from templates.common import expandable
 from templates.common.forms import RecordModalState
 from templates.common.messages import Post
+from templates.recommendations import messages as recommendation_messages
 from templates.recommendations import modals as recommendation_modals
 
 COMMAND = "/whitepaper"
 _DEFAULT_ROUND = timedelta(weeks=2)
 # The modal that each button opens.
 _FORMS = {
-    cards.ASK: recommendation_modals.ROUND,
-    cards.STANCE_ACTIONS[Stance.OBJECT]: recommendation_modals.OBJECTION,
-    cards.ADOPT: recommendation_modals.DECISION_MODALS[RecommendationStatus.ADOPTED],
-    cards.REJECT: recommendation_modals.DECISION_MODALS[RecommendationStatus.REJECTED],
-    cards.MERGE: recommendation_modals.DECISION_MODALS[RecommendationStatus.MERGED],
-    cards.SUPERSEDE: recommendation_modals.DECISION_MODALS[
+    recommendation_messages.ASK: recommendation_modals.ROUND,
+    recommendation_messages.STANCE_ACTIONS[
+        Stance.OBJECT
+    ]: recommendation_modals.OBJECTION,
+    recommendation_messages.ADOPT: recommendation_modals.DECISION_MODALS[
+        RecommendationStatus.ADOPTED
+    ],
+    recommendation_messages.REJECT: recommendation_modals.DECISION_MODALS[
+        RecommendationStatus.REJECTED
+    ],
+    recommendation_messages.MERGE: recommendation_modals.DECISION_MODALS[
+        RecommendationStatus.MERGED
+    ],
+    recommendation_messages.SUPERSEDE: recommendation_modals.DECISION_MODALS[
         RecommendationStatus.SUPERSEDED
     ],
 }
 _STANCES = {
-    cards.STANCE_ACTIONS[stance]: stance
+    recommendation_messages.STANCE_ACTIONS[stance]: stance
     for stance in (Stance.SUPPORT, Stance.LIVE_WITH)
 }
 
@@ -53,17 +61,24 @@ def register(on: Router) -> None:
     on.subcommand(COMMAND, "reopen", handler=_reopen_command)
     on.subcommand(COMMAND, "recommendations", handler=lambda request, _: _list(request))
     on.pagination(
-        cards.FEATURE, recommendations.list_recommendations, cards.recommendation_list
+        recommendation_messages.FEATURE,
+        recommendation_commands.list_recommendations,
+        recommendation_messages.recommendation_list,
     )
-    on.action(cards.SHOW, handler=lambda request: _show(request, request.value))
     on.action(
-        cards.OPEN,
-        handler=lambda request: request.reply(cards.card(_button_target(request)[1])),
+        recommendation_messages.SHOW,
+        handler=lambda request: _show(request, request.value),
     )
-    on.action(cards.EDIT, handler=_edit)
-    on.action(cards.END, handler=_close_round)
-    on.action(cards.REOPEN, handler=_reopen)
-    on.action(cards.EDITORIAL, handler=_mark_editorial)
+    on.action(
+        recommendation_messages.OPEN,
+        handler=lambda request: request.reply(
+            recommendation_messages.card(_button_target(request)[1])
+        ),
+    )
+    on.action(recommendation_messages.EDIT, handler=_edit)
+    on.action(recommendation_messages.END, handler=_close_round)
+    on.action(recommendation_messages.REOPEN, handler=_reopen)
+    on.action(recommendation_messages.EDITORIAL, handler=_mark_editorial)
     on.action(*_STANCES, handler=_record_stance)
     on.action(*_FORMS, handler=_open_step_modal)
     on.form(
@@ -80,7 +95,7 @@ def _recommend(request: Request, text: str) -> None:
     if is_reference(text, RecordKind.RECOMMENDATION):
         _show(request, text)
         return
-    options, _ = request.read(recommendations.form_options)
+    options, _ = request.read(recommendation_commands.form_options)
     start = from_sentence(decode_slack(text))
     sig_id = request.caller.sig.id
     request.open_modal(
@@ -92,18 +107,22 @@ def _recommend(request: Request, text: str) -> None:
 
 def _list(request: Request) -> None:
     request.reply(
-        cards.recommendation_list(request.read(recommendations.list_recommendations))
+        recommendation_messages.recommendation_list(
+            request.read(recommendation_commands.list_recommendations)
+        )
     )
 
 
 def _show(request: Request, name: str) -> None:
     request.reply(
-        cards.card(request.read(recommendations.get_recommendation, text=name))
+        recommendation_messages.card(
+            request.read(recommendation_commands.get_recommendation, text=name)
+        )
     )
 
 
 def _edit(request: Request) -> None:
-    number, sig_id, _ = cards.read_button(request.value)
+    number, sig_id, _ = recommendation_messages.read_button(request.value)
     _open_edit_modal(request.for_group(sig_id), number)
 
 
@@ -112,7 +131,7 @@ def _amend(request: Request, text: str) -> None:
 
 
 def _open_edit_modal(request: Request, number: int) -> None:
-    options, record = request.read(recommendations.form_options, number=number)
+    options, record = request.read(recommendation_commands.form_options, number=number)
     if record is not None:
         state = _modal_state(request, record)
         sig_id = request.caller.sig.id
@@ -123,7 +142,8 @@ def _open_edit_modal(request: Request, number: int) -> None:
 
 def _expanded_edit_modal(request: Request) -> View:
     options, record = request.read(
-        recommendations.form_options, number=request.modal_state.record_id or None
+        recommendation_commands.form_options,
+        number=request.modal_state.record_id or None,
     )
     view = recommendation_modals.edit_modal(
         request.modal_state, options, record, sig_id=request.caller.sig.id
@@ -136,11 +156,11 @@ def _submit_recommendation(request: Request) -> Post | AnyView:
     values = request.inputs
     if not state.record_id:
         created = request.save(
-            recommendations.propose, nonce=state.nonce, values=values
+            recommendation_commands.propose, nonce=state.nonce, values=values
         )
-        return cards.saved_confirmation(created)
+        return recommendation_messages.saved_confirmation(created)
     outcome = request.save(
-        recommendations.edit,
+        recommendation_commands.edit,
         number=state.record_id,
         version=state.version,
         values=values,
@@ -148,7 +168,7 @@ def _submit_recommendation(request: Request) -> Post | AnyView:
         seen=recommendation_modals.read_seen(request.view),
     )
     if outcome.is_saved:
-        return cards.saved_confirmation(outcome.view)
+        return recommendation_messages.saved_confirmation(outcome.view)
     return recommendation_modals.conflict_modal(request.view, outcome)
 
 
@@ -184,19 +204,19 @@ def _submit_round(request: Request) -> Post | View:
         seen=recommendation_modals.read_seen(request.view),
     )
     return (
-        cards.card(outcome.view)
+        recommendation_messages.card(outcome.view)
         if outcome.is_saved
         else _refreshed_modal(request, outcome)
     )
 
 
 def _record_stance(request: Request) -> None:
-    number, sig_id, seen = cards.read_button(request.value)
+    number, sig_id, seen = recommendation_messages.read_button(request.value)
     reply = RoundReply(stance=_STANCES[request.action_id], seen=seen)
     outcome = request.for_group(sig_id).read(
         rounds.record_reply, number=number, reply=reply
     )
-    request.reply(cards.reply_confirmation(outcome))
+    request.reply(recommendation_messages.reply_confirmation(outcome))
 
 
 def _submit_objection(request: Request) -> Post | View:
@@ -210,16 +230,16 @@ def _submit_objection(request: Request) -> Post | View:
         rounds.record_reply, number=request.modal_state.record_id, reply=reply
     )
     return (
-        cards.reply_confirmation(outcome)
+        recommendation_messages.reply_confirmation(outcome)
         if outcome.is_saved
         else _refreshed_modal(request, outcome)
     )
 
 
 def _close_round(request: Request) -> None:
-    number, sig_id, _ = cards.read_button(request.value)
+    number, sig_id, _ = recommendation_messages.read_button(request.value)
     ended = request.for_group(sig_id).save(rounds.close_round, number=number)
-    request.reply(cards.decided(ended), instead=request.is_private)
+    request.reply(recommendation_messages.decided(ended), instead=request.is_private)
 
 
 def _submit_ruling(request: Request) -> Post | View:
@@ -235,7 +255,7 @@ def _submit_ruling(request: Request) -> Post | View:
         rounds.decide_as_chair, number=request.modal_state.record_id, ruling=ruling
     )
     return (
-        cards.decided(outcome.view)
+        recommendation_messages.decided(outcome.view)
         if outcome.is_saved
         else _refreshed_modal(request, outcome)
     )
@@ -243,28 +263,32 @@ def _submit_ruling(request: Request) -> Post | View:
 
 def _reopen_command(request: Request, text: str) -> None:
     number = parse(text, RecordKind.RECOMMENDATION)
-    request.reply(cards.reopened(request.save(rounds.reopen, number=number)))
+    request.reply(
+        recommendation_messages.reopened(request.save(rounds.reopen, number=number))
+    )
 
 
 def _reopen(request: Request) -> None:
-    number, sig_id, seen = cards.read_button(request.value)
+    number, sig_id, seen = recommendation_messages.read_button(request.value)
     result = request.for_group(sig_id).save(rounds.reopen, number=number, seen=seen)
-    request.reply(cards.reopened(result), instead=request.is_private)
+    request.reply(recommendation_messages.reopened(result), instead=request.is_private)
 
 
 def _mark_editorial(request: Request) -> None:
-    number, sig_id, seen = cards.read_button(request.value)
+    number, sig_id, seen = recommendation_messages.read_button(request.value)
     request = request.for_group(sig_id)
     result = request.save(rounds.mark_editorial, number=number, seen=seen)
-    request.reply(cards.marked_editorial(result), instead=request.is_private)
+    request.reply(
+        recommendation_messages.marked_editorial(result), instead=request.is_private
+    )
 
 
 def _button_target(request: Request) -> tuple[Request, RecommendationView]:
     """Return the request scoped to a button's group, and its recommendation."""
-    number, sig_id, _ = cards.read_button(request.value)
+    number, sig_id, _ = recommendation_messages.read_button(request.value)
     group_request = request.for_group(sig_id)
     return group_request, group_request.read(
-        recommendations.get_recommendation, text=number
+        recommendation_commands.get_recommendation, text=number
     )
 
 

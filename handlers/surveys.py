@@ -10,12 +10,15 @@ from bot.services.group.callers import today
 from bot.slack.router import Request, Router
 from handlers.practices.short_form import open_new
 from templates.common.messages import Post
-from templates.surveys import messages as cards
+from templates.surveys import messages as survey_messages
 from templates.surveys import modals as survey_modals
 from templates.surveys.modals import SurveyModalState
 
 COMMAND = "/sig"
-_CHAIR_ACTIONS = {cards.END: surveys.end, cards.WITHDRAW: surveys.withdraw}
+_CHAIR_ACTIONS = {
+    survey_messages.END: surveys.end,
+    survey_messages.WITHDRAW: surveys.withdraw,
+}
 
 
 def register(on: Router) -> None:
@@ -24,18 +27,20 @@ def register(on: Router) -> None:
     on.form(survey_modals.SEND, on_submit=_send, closes_all=True)
     on.form(survey_modals.ANSWER_FORM, on_submit=_submit_answer)
     on.form(survey_modals.DEADLINE_FORM, on_submit=_submit_deadline)
-    on.action(cards.SHARE, handler=_share_practice)
-    on.action(cards.ANSWER, handler=_open_answer)
-    on.action(cards.NOTHING, handler=_answer_nothing)
-    on.action(cards.SHOW, handler=_show)
+    on.action(survey_messages.SHARE, handler=_share_practice)
+    on.action(survey_messages.ANSWER, handler=_open_answer)
+    on.action(survey_messages.NOTHING, handler=_answer_nothing)
+    on.action(survey_messages.SHOW, handler=_show)
     on.action(*_CHAIR_ACTIONS, handler=_handle_chair_action)
-    on.action(cards.EXTEND, handler=_open_deadline)
-    on.pagination(cards.FEATURE, surveys.list_surveys, cards.listing)
+    on.action(survey_messages.EXTEND, handler=_open_deadline)
+    on.pagination(
+        survey_messages.FEATURE, surveys.list_surveys, survey_messages.listing
+    )
 
 
 def _handle_command(request: Request, text: str) -> None:
     if text.lower() == "list":
-        request.reply(cards.listing(request.read(surveys.list_surveys)))
+        request.reply(survey_messages.listing(request.read(surveys.list_surveys)))
         return
     state = SurveyModalState(
         sig_id=request.caller.sig.id, nonce=request.new_modal_state().nonce
@@ -55,7 +60,7 @@ def _submit_survey(request: Request) -> View:
 
 def _send(request: Request) -> Post:
     state = SurveyModalState.read(request.view)
-    return cards.sent(
+    return survey_messages.sent(
         request.save(surveys.send_survey, nonce=state.nonce, values=state.values)
     )
 
@@ -70,7 +75,7 @@ def _open_answer(request: Request) -> None:
 
 def _submit_answer(request: Request) -> Post:
     survey_id = SurveyModalState.read(request.view).call_id
-    return cards.answer_saved(
+    return survey_messages.answer_saved(
         request.save(surveys.answer, survey_id=survey_id, values=request.inputs)
     )
 
@@ -80,13 +85,13 @@ def _answer_nothing(request: Request) -> None:
     survey = request.for_group(sig_id).save(
         surveys.answer, survey_id=survey_id, values={}
     )
-    request.reply(cards.answer_saved(survey), instead=request.is_private)
+    request.reply(survey_messages.answer_saved(survey), instead=request.is_private)
 
 
 def _show(request: Request) -> None:
     survey_id, sig_id = request.numbers
     request.reply(
-        cards.card(
+        survey_messages.card(
             request.for_group(sig_id).read(surveys.get_survey, survey_id=survey_id)
         )
     )
@@ -97,7 +102,7 @@ def _handle_chair_action(request: Request) -> None:
     survey = request.for_group(sig_id).save(
         _CHAIR_ACTIONS[request.action_id], survey_id=survey_id
     )
-    request.reply(cards.card(survey), instead=request.is_private)
+    request.reply(survey_messages.card(survey), instead=request.is_private)
 
 
 def _open_deadline(request: Request) -> None:
@@ -111,7 +116,7 @@ def _open_deadline(request: Request) -> None:
 
 def _submit_deadline(request: Request) -> Post:
     survey_id = SurveyModalState.read(request.view).call_id
-    return cards.card(
+    return survey_messages.card(
         request.save(surveys.extend, survey_id=survey_id, values=request.inputs)
     )
 

@@ -25,8 +25,8 @@ from storage.group.directory import KEY
 from storage.group.registers import ids_of
 from storage.group.sigs import next_number
 from storage.group.themes import ids_by_slug
-from storage.meetings import decision_ids, practice_ids
 from storage.meetings.child_rows import write_numbered
+from storage.meetings.records import decision_ids, practice_ids
 from storage.tables import (
     DecisionRow,
     PracticeRow,

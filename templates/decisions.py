@@ -10,18 +10,16 @@ from slack_sdk.models.views import View
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.form_input import FormValues
 from bot.domain.common.records import declared_fields
-from bot.domain.group.clusters import Cluster
-from bot.domain.meetings import Decision, DecisionStatus, Meeting
-from bot.domain.meetings.decisions import (
-    DecisionKind,
+from bot.domain.decisions import (
     DecisionOptions,
     DecisionProposal,
     DecisionView,
-    RecordedDecision,
-    VoteChoice,
     VoteResult,
     parse_superseded,
 )
+from bot.domain.group.clusters import Cluster
+from bot.domain.meetings import Decision, DecisionStatus, Meeting
+from bot.domain.meetings.decisions import DecisionKind, RecordedDecision, VoteChoice
 from templates.common import fields, forms, pagination
 from templates.common.expandable import ExpandableModal
 from templates.common.forms import RecordModalState

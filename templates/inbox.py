@@ -9,9 +9,8 @@ from bot.domain.inbox import Inbox
 from bot.domain.practices import Practice, PracticeStatus
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.rounds import RecommendationRecord, Stance
-from templates import recommendations
 from templates.actions import formatting as action_formatting
-from templates.common import buttons as home_buttons
+from templates.common import buttons
 from templates.common.messages import (
     Post,
     blocks_of,
@@ -22,10 +21,12 @@ from templates.common.messages import (
 )
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count
-from templates.group import members
-from templates.practices import buttons, corrections
+from templates.group import members as member_views
+from templates.practices import buttons as practice_buttons
+from templates.practices import corrections as correction_views
 from templates.practices.formatting import quoted_title
 from templates.practices.themes import themes_button
+from templates.recommendations import messages as recommendation_messages
 
 ACCEPT_ALL = "inbox_accept_all"
 ACCEPT_AND_DRAFT = "inbox_accept_and_draft"
@@ -46,7 +47,7 @@ def blocks(inbox: Inbox, *, limit: int = _PREVIEW_ITEMS) -> list[Block]:
         more.append(_accept_all("Accept all practices", ACCEPT_ALL, inbox))
     if len(inbox) > limit and limit < _MAX_ITEMS:
         label = f"Show all {len(inbox)}"
-        more.append(home_buttons.button(label, home_buttons.INBOX, inbox.sig_id))
+        more.append(buttons.button(label, buttons.INBOX, inbox.sig_id))
     counter = f"{limit} of {len(inbox)}" if len(inbox) > limit else len(inbox)
     return blocks_of(f"*{HEADING}* ({counter})", items, more)
 
@@ -68,7 +69,7 @@ def waiting_for_draft(inbox: Inbox) -> Post | None:
     note = (
         f"{_ideas(ideas)} not included: no permission to publish yet." if ideas else ""
     )
-    review = home_buttons.button("Review", home_buttons.INBOX, inbox.sig_id)
+    review = buttons.button("Review", buttons.INBOX, inbox.sig_id)
     if not waiting:
         return paragraph(note, *([review] if inbox.ideas else [])) if note else None
     head = (
@@ -96,7 +97,7 @@ def accepted(
     head = f"{count(done, 'practice')} accepted. I've notified the authors."
     steps = []
     if draft_of is not None:
-        steps.append(home_buttons.button("Create draft", home_buttons.DRAFT, draft_of))
+        steps.append(buttons.button("Create draft", buttons.DRAFT, draft_of))
         steps.append(themes_button(draft_of))
     if undo:
         steps.append(button("Undo", UNDO_ALL, undo))
@@ -112,7 +113,7 @@ def reopened(total: int, refused: list[str], *, sig_id: int) -> Post:
             f"{count(done, 'practice')} reopened. I've sent the authors a correction."
         )
         lines.insert(0, head)
-    review = home_buttons.button("Review", home_buttons.INBOX, sig_id)
+    review = buttons.button("Review", buttons.INBOX, sig_id)
     return paragraph("\n".join(lines), review)
 
 
@@ -144,21 +145,27 @@ def _items(inbox: Inbox) -> Iterator[list[Block]]:
     for practice in inbox.acceptable:
         yield _practice(practice)
     for objection in inbox.objections:
-        text = corrections.objection_text(objection)
-        yield blocks_of(text, corrections.objection_buttons(objection))
+        text = correction_views.objection_text(objection)
+        yield blocks_of(text, correction_views.objection_buttons(objection))
     for proposal in inbox.clusters:
         cluster = proposal.cluster
         country = COUNTRIES.get(cluster.country, cluster.country)
         text = f"*{mrkdwn(cluster.name)}* ({country})\nNew cluster, no vote yet"
-        yield [section(text, members.confirm_button(proposal))]
+        yield [section(text, member_views.confirm_button(proposal))]
     for record in inbox.recommendations:
         title = mrkdwn(truncate(record.recommendation.title, _MAX_TITLE))
         text = f"*{record.ref}* {title}\n{_why_waiting(record)}"
-        yield [section(text, recommendations.decide_button(record))]
+        yield [section(text, recommendation_messages.decide_button(record))]
     for idea in inbox.ideas:
         text = f"{quoted_title(idea)}\nIdea, no permission to publish yet"
-        remind = buttons.button("Ask the author", buttons.REMIND, idea)
-        yield [section(text, remind if idea.author_user_id else buttons.read(idea))]
+        remind = practice_buttons.button(
+            "Ask the author", practice_buttons.REMIND, idea
+        )
+        yield [
+            section(
+                text, remind if idea.author_user_id else practice_buttons.read(idea)
+            )
+        ]
     for action in inbox.overdue_actions:
         line = action_formatting.line(action, inbox.today)
         yield blocks_of(line, action_formatting.overdue_buttons(action))
@@ -181,9 +188,13 @@ def _practice(practice: Practice) -> list[Block]:
         facts.append(f"from {mrkdwn(practice.cluster_name)}")
     if practice.status is PracticeStatus.UNDER_REVIEW:
         facts.append("(under review)")
-    view_button = buttons.compare(practice) if is_edit else buttons.read(practice)
+    view_button = (
+        practice_buttons.compare(practice)
+        if is_edit
+        else practice_buttons.read(practice)
+    )
     text = f"{quoted_title(practice)}\n{' '.join(facts)}"
-    return blocks_of(text, buttons.approval(practice), view_button)
+    return blocks_of(text, practice_buttons.approval(practice), view_button)
 
 
 def _new_ideas(inbox: Inbox) -> str:

@@ -15,7 +15,6 @@ import typer
 from starlette.routing import Mount, Router
 
 from bot import app as composition
-from bot import web
 from bot.app import Convenor
 from bot.cli import demo_group, demo_steps, first_day, story
 from bot.cli.demo_group import CAST, CHAIR, CHANNEL, ZONE
@@ -23,12 +22,14 @@ from bot.cli.story import DemoStage, SimulatedClock
 from bot.domain.common.clock import Clock, system_clock
 from bot.domain.common.errors import ConvenorError
 from bot.domain.common.zones import resolve, zone_of
-from bot.features import HELP
-from bot.playground import manifest, page
+from bot.features.registry import HELP
+from bot.playground import manifest
 from bot.playground.mailbox import LocalMailbox
+from bot.playground.page import endpoints
 from bot.playground.server import Playground
 from bot.settings import load
 from bot.slack import scopes
+from bot.web import routes
 from storage import migrate
 from storage.common.database import open_database
 
@@ -172,7 +173,7 @@ def _local_services(
         port=port, commands=HELP.commands, events=scopes.EVENTS, clock=clock.now
     )
     mailbox = LocalMailbox(on_receive=slack.workspace.touch)
-    slack.extra_routes += page.routes(
+    slack.extra_routes += endpoints.routes(
         slack, manifest=manifest.load_manifest(), steps=steps, mailbox=mailbox
     )
     # Empty for now: the bot can be built only when the server's address is known.
@@ -204,7 +205,7 @@ def _bot(
         **group,
     )
     convenor = composition.build(settings, clock=clock.now)
-    pages = web.create(
+    pages = routes.create(
         convenor,
         slack_over_http=False,
         has_calendars=True,

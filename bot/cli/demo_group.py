@@ -20,17 +20,19 @@ from bot.domain.common.errors import NotFoundError
 from bot.domain.common.form_input import FormValues
 from bot.domain.common.zones import resolve
 from bot.domain.meetings import Meeting, Rsvp
-from bot.domain.meetings.views import ScheduledMeetings
 from bot.domain.polls import Poll, PollAnswer
+from bot.domain.scheduling.views import ScheduledMeetings
 from bot.domain.whitepaper.editions import ExportFormat
-from bot.services import exchange, polls, whitepaper
+from bot.services import exchange
 from bot.services.group import callers, setup
 from bot.services.group.members import Caller, Origin, onboarding
 from bot.services.meetings import rsvps
+from bot.services.polls import commands as poll_commands
 from bot.services.scheduling import creation
+from bot.services.whitepaper import editions as edition_service
 from storage.common.database import Database
-from storage.group import sigs
-from templates.whitepaper import documents
+from storage.group import sigs as sig_rows
+from templates.whitepaper.documents import drafts as paper_drafts
 from templates.whitepaper.documents import figures
 from templates.whitepaper.documents.export import export, file_name, word_file
 
@@ -185,7 +187,7 @@ def seed(db: Database, clock: Clock, *, team_id: str) -> datetime | None:
     sig = exchange.import_file(db, clock, sample).sig
     with db.begin() as session:
         # The channel has always been shared, so its chair needs no warning about that.
-        sigs.save(session, replace(sig, is_shared=True))
+        sig_rows.save(session, replace(sig, is_shared=True))
     for user in CAST:
         if user.is_known:
             onboarding.join(
@@ -208,7 +210,7 @@ def write_paper(db: Database, clock: Clock, *, team_id: str, folder: Path) -> Pa
 
     It is the stored edition, so it can be edited and imported again.
     """
-    edition, images = whitepaper.get_edition(
+    edition, images = edition_service.get_edition(
         db, clock, _find_chair(db, team_id), version=""
     )
     for file_format in (ExportFormat.MARKDOWN, ExportFormat.HTML):
@@ -297,12 +299,14 @@ def _schedule_calls(db: Database, clock: Clock, chair: Caller) -> ScheduledMeeti
 
 
 def _open_poll(db: Database, clock: Clock, chair: Caller) -> Poll:
-    defaults = polls.form_defaults(db, clock, chair)
+    defaults = poll_commands.form_defaults(db, clock, chair)
     values = {**defaults.values, "title": "Workshop: next year's priorities"}
-    suggestion = polls.suggest(
+    suggestion = poll_commands.suggest(
         db, clock, chair, values=values, slot_count=defaults.slot_count
     )
-    return polls.open_poll(db, clock, chair, nonce="workshop", values=suggestion.values)
+    return poll_commands.open_poll(
+        db, clock, chair, nonce="workshop", values=suggestion.values
+    )
 
 
 def _answer(
@@ -312,15 +316,17 @@ def _answer(
     rsvps.answer(db, clock, caller, meeting_id=meeting.id, rsvp=Rsvp.YES)
     replies = cycle((PollAnswer.YES, PollAnswer.YES, PollAnswer.NO))
     answers = {slot.id: next(replies).value for slot in poll.slots}
-    polls.answer(db, clock, caller, poll_id=poll.id, zone=poll.zone, answers=answers)
+    poll_commands.answer(
+        db, clock, caller, poll_id=poll.id, zone=poll.zone, answers=answers
+    )
 
 
 def _save_draft(db: Database, clock: Clock, chair: Caller) -> None:
-    snapshot, as_of = whitepaper.load_snapshot(db, clock, caller=chair)
-    draft = documents.build_draft(
+    snapshot, as_of = edition_service.load_snapshot(db, clock, caller=chair)
+    draft = paper_drafts.build_draft(
         snapshot, as_of=as_of, draw=figures.render_for_readers
     )
-    whitepaper.save_edition(
+    edition_service.save_edition(
         db, clock, caller=chair, edition=draft.edition, pictures=draft.pictures
     )
 

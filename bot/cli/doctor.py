@@ -21,7 +21,7 @@ import typer
 from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
 
-from bot import settings as configuration
+from bot import settings as bot_settings
 from bot.cli import extras
 from bot.cli.checks import CheckResult
 from bot.cli.mail_checks import check_mail
@@ -96,7 +96,7 @@ def run_checks(*, mail_to: str | None = None) -> Iterator[CheckResult]:
     """Run the checks, skipping those that depend on a failed one."""
     yield _check_time_zones()
     try:
-        settings = configuration.load()
+        settings = bot_settings.load()
     except SettingsError as error:
         yield CheckResult("Settings", str(error))
         return

@@ -32,23 +32,23 @@ from bot.domain.practices.extraction import extract_practice
 from bot.domain.practices.offline_form import ParsedForm, ParsedPractice
 from bot.sandbox import run
 from bot.services import exchange, practices
-from bot.services.actions import common
+from bot.services.actions import common as action_common
 from bot.services.group import setup
 from bot.services.group.members import today
 from bot.services.imports.spreadsheets import apply_plan, operator_caller
 from bot.settings import load_database_url
 from bot.uploads import spreadsheets, workbooks
 from bot.uploads.classification import classify
-from storage import actions as action_rows
 from storage import migrate
-from storage import practices as practice_rows
+from storage.actions import records as action_rows
 from storage.common.database import Database
 from storage.group.directory import directory
-from templates.actions import files as action_tables
+from storage.practices import records as practice_rows
+from templates.actions import files as action_files
 from templates.imports import reimport as reimport_views
 from templates.imports import spreadsheets as spreadsheet_views
-from templates.practices import exports as practice_files
-from templates.practices import imports as practice_views
+from templates.practices import exports as practice_exports
+from templates.practices import imports as practice_imports
 from templates.practices import offline_form as offline_form_views
 
 commands = typer.Typer(
@@ -141,7 +141,7 @@ class FileImport:
     def is_edited_export(self) -> bool:
         """Whether it is an edited copy of a table that was exported from Slack."""
         data = self.source[1] if self.file.exists() else b""
-        is_ours = _is_practice_export(data[:_HEAD_BYTES]) or action_tables.is_export(
+        is_ours = _is_practice_export(data[:_HEAD_BYTES]) or action_files.is_export(
             data[:_HEAD_BYTES]
         )
         return is_ours and not workbooks.is_table(data)
@@ -219,7 +219,7 @@ class FileImport:
                 practices.offline_form_themes(db, sig.id)[0]
             )
             parsed = run(offline_form.read, name, data, questions, page=self.encoding)
-        typer.echo(practice_views.plain_text(self.file.name, parsed))
+        typer.echo(practice_imports.plain_text(self.file.name, parsed))
         if not parsed.is_valid:
             typer.echo(_NOT_IMPORTED, err=True)
             raise typer.Exit(1)
@@ -282,7 +282,7 @@ class FileImport:
 
 
 def _is_practice_export(data: bytes) -> bool:
-    return reimport.is_table(data, practice_files.COLUMNS)
+    return reimport.is_table(data, practice_exports.COLUMNS)
 
 
 def _read_edited_table(db: Database, sig: Sig, data: bytes) -> TableReimport:
@@ -291,9 +291,9 @@ def _read_edited_table(db: Database, sig: Sig, data: bytes) -> TableReimport:
             names = directory(session, sig.id)
             day = today(system_clock, sig)
             items = action_rows.all_actions(session, sig.id, parties=names)
-            action_views = common.views_of(session, sig.id, items, parties=names)
-            return run(action_tables.read, data, action_views, names.names, today=day)
+            action_views = action_common.views_of(session, sig.id, items, parties=names)
+            return run(action_files.read, data, action_views, names.names, today=day)
         rows = practice_rows.list_numbered(session, sig.id)
     return run(
-        practice_files.read, data, rows, practices.offline_form_themes(db, sig.id)[0]
+        practice_exports.read, data, rows, practices.offline_form_themes(db, sig.id)[0]
     )

@@ -14,7 +14,7 @@ from urllib.parse import quote
 import typer
 from dotenv import dotenv_values
 
-from bot import settings
+from bot import settings as bot_settings
 from bot.cli.doctor import check_tokens, doctor, report
 from bot.playground import manifest
 from bot.settings import SettingsError
@@ -118,21 +118,21 @@ def _require_working_tokens(text: str) -> None:
         if value and name.upper() in _SLACK_SETTINGS
     }
     typer.echo("\nChecking the new tokens…")
-    if report(check_tokens(settings.load(None, **values))):
+    if report(check_tokens(bot_settings.load(None, **values))):
         raise SettingsError(".env hasn't been changed, because the check failed.")
 
 
 def _token(label: str, argument: str, prefix: str, instructions: str) -> str:
     """Return the token that was passed, or ask until a plausible one is pasted."""
     if argument:
-        if problem := settings.token_problem(argument.strip(), prefix):
+        if problem := bot_settings.token_problem(argument.strip(), prefix):
             raise SettingsError(f"The {label.lower()} {problem}.")
         return argument.strip()
     typer.echo(instructions)
     while True:
         prompt = f"{label} ({prefix}…, hidden as you paste)"
         token = str(typer.prompt(prompt, hide_input=True)).strip()
-        if not (problem := settings.token_problem(token, prefix)):
+        if not (problem := bot_settings.token_problem(token, prefix)):
             return token
         typer.echo(f"The {label.lower()} {problem}. Please try again.")
 

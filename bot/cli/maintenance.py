@@ -17,7 +17,7 @@ from bot.settings import load_database_url, load_without_slack
 from storage import migrate
 from storage.common import archives
 from storage.common.database import open_database
-from storage.group import sigs
+from storage.group import sigs as sig_rows
 
 _Archive = Annotated[Path, typer.Argument(help="For example backup.zip.")]
 _TABLE_LABELS = {
@@ -80,7 +80,7 @@ def import_archive(url: str, file: Path) -> None:
     manifest = archives.read_manifest(file)
     if migrate.present(url):
         with current_database(url) as database, database.read() as session:
-            if sigs.all_sigs(session):
+            if sig_rows.all_sigs(session):
                 advice = (
                     "To add the group to an existing database, import its "
                     "convenor.json."
@@ -119,7 +119,7 @@ def erase(
     """Delete a group and all its data, after showing a summary."""
     with current_database(database_url) as database:
         with database.read() as session:
-            groups = sigs.all_sigs(session)
+            groups = sig_rows.all_sigs(session)
         matches = [sig for sig in groups if group in {str(sig.id), sig.name}]
         if len(matches) != 1:
             available = ", ".join(f"{sig.id} ({sig.name})" for sig in groups) or "none"

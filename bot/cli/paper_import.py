@@ -7,7 +7,7 @@ from bot.domain.common.errors import ConvenorError
 from bot.domain.group.models import Sig
 from bot.domain.recommendations.amendments import ChangeKind
 from bot.domain.whitepaper.reimport import PaperImportPlan
-from bot.services.whitepaper import imports
+from bot.services.whitepaper import imports as paper_imports
 from bot.uploads.whitepaper import FileVersion, PaperUpload
 from storage.common.database import Database
 from templates.whitepaper import import_previews
@@ -37,7 +37,7 @@ def import_upload(
 def _import_version(
     database: Database, sig: Sig, version: FileVersion, *, yes: bool
 ) -> None:
-    preview = imports.preview_import_as(
+    preview = paper_imports.preview_import_as(
         database, sig, file_name=version.name, data=version.data, notes=version.notes
     )
     plan = preview.plan
@@ -71,7 +71,7 @@ def _ask_kinds(plan: PaperImportPlan) -> dict[str, ChangeKind]:
 def _apply(
     database: Database, sig: Sig, import_id: int, kinds: dict[str, ChangeKind]
 ) -> str:
-    result = imports.apply_import_as(
+    result = paper_imports.apply_import_as(
         database, system_clock, sig, import_id=import_id, kinds=kinds
     )
     if not result.is_applied:

@@ -9,9 +9,9 @@ import threading
 import uvicorn
 
 from bot import app as composition
-from bot import settings as configuration
-from bot import web
+from bot import settings as bot_settings
 from bot.settings import Settings, SettingsError
+from bot.web import routes
 
 logger = logging.getLogger(__name__)
 # uvicorn waits this long for HTTP requests before the bot itself is drained; both
@@ -21,7 +21,7 @@ _HTTP_DRAIN_SECONDS = 2
 
 def run() -> None:
     """Run the bot until it is stopped (SIGTERM or Ctrl-C)."""
-    settings = configuration.load()
+    settings = bot_settings.load()
     configure_logging(settings.log_level)
     serve(settings)
 
@@ -37,7 +37,7 @@ def _serve(settings: Settings, listener: socket.socket) -> None:
     drained: list[bool] = []
     server = uvicorn.Server(
         uvicorn.Config(
-            web.create(
+            routes.create(
                 convenor,
                 slack_over_http=not settings.uses_socket,
                 has_calendars=settings.convenor_url is not None,

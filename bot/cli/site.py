@@ -9,8 +9,8 @@ import typer
 from bot.cli.common import DatabaseUrl, GroupOption, open_group, write_all
 from bot.cli.whitepaper import build_draft
 from bot.domain.common.errors import ConvenorError
-from bot.services import whitepaper
-from templates.whitepaper import site as pages
+from bot.services.whitepaper import editions as edition_service
+from templates.whitepaper.site import builder as site_builder
 
 # Lists the files written, so that the next run can remove what is no longer public.
 _INDEX_FILE = ".convenor-site"
@@ -25,8 +25,8 @@ def site(
     """Export approved public content as a static website."""
     with open_group(database_url, sig) as (database, group):
         draft, pictures = build_draft(database, group)
-        published = whitepaper.latest_published(database, group.id)
-    files = pages.files(draft, pictures, published)
+        published = edition_service.latest_published(database, group.id)
+    files = site_builder.files(draft, pictures, published)
     _remove_obsolete(folder, files)
     write_all(folder, {_INDEX_FILE: "\n".join(files).encode(), **files})
     typer.echo(f"Practices: {draft.counts.practices}. Open {folder / 'index.html'}")

@@ -30,21 +30,22 @@ from bot.domain.practices.images import MAX_BYTES as PICTURE_BYTES
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
 from bot.domain.whitepaper.markers import MAX_BYTES, decode_draft
 from bot.sandbox import run
-from bot.services import whitepaper
 from bot.services.group.members import today
 from bot.services.practices import images as image_service
 from bot.services.whitepaper import automatic_text, publishing
+from bot.services.whitepaper import editions as edition_service
 from bot.settings import load_templates_folder
-from bot.uploads import whitepaper as whitepaper_rules
+from bot.uploads import whitepaper as paper_uploads
 from storage.common.database import Database
 from templates.practices.image_files import shrink_image
-from templates.whitepaper import checks, documents
+from templates.whitepaper import checks
 from templates.whitepaper.documents import (
     custom_templates,
     figures,
     publications,
     summaries,
 )
+from templates.whitepaper.documents import drafts as paper_drafts
 
 commands = typer.Typer(
     help="Draft and check the white paper, and import edits.", no_args_is_help=True
@@ -120,7 +121,7 @@ def write(
         paper, images = build_draft(database, group, as_of)
         editable_formats = {ExportFormat.MARKDOWN, ExportFormat.DOCX} & {*formats}
         if editable_formats and kind is PublicationKind.REPORT:
-            whitepaper_rules.save_export_base(database, group.id, paper.markdown)
+            paper_uploads.save_export_base(database, group.id, paper.markdown)
             checksums = summaries.new_checksums(paper.document)
             automatic_text.remember_for_operator(database, group, checksums)
     files = publications.files(paper, kind, images, forms=formats, numbers=numbers)
@@ -129,13 +130,13 @@ def write(
 
 def build_draft(
     database: Database, sig: Sig, as_of: date | None = None
-) -> tuple[documents.PaperDraft, Sequence[Picture]]:
+) -> tuple[paper_drafts.PaperDraft, Sequence[Picture]]:
     """Return the paper, with the logo and the images of its practices."""
-    snapshot = whitepaper.snapshot_for_operator(database, sig.id)
+    snapshot = edition_service.snapshot_for_operator(database, sig.id)
     custom = custom_templates.load(load_templates_folder())
     # The default is today in the group's time zone, as in Slack.
     day = as_of or today(system_clock, sig)
-    paper = documents.build_draft(
+    paper = paper_drafts.build_draft(
         snapshot, as_of=day, custom=custom, draw=figures.render_for_readers
     )
     numbers = (entry.number for entry in paper.document.register)
@@ -166,7 +167,7 @@ def picture(
     form.raise_errors()
     content = shrink_image(read_up_to(file, PICTURE_BYTES))
     with open_group(database_url, sig) as (database, group):
-        submitted = whitepaper.snapshot_for_operator(database, group.id).practices
+        submitted = edition_service.snapshot_for_operator(database, group.id).practices
         if number and number not in {practice.number for practice in submitted}:
             raise NotFoundError(f"This group has no submitted practice P-{number}.")
         new = Picture(name=image_name(number), alt=alt_text, content=content)
@@ -196,7 +197,7 @@ def import_paper(database: Database, sig: Sig, file: Path, *, yes: bool) -> None
     """Preview a file's changes to the paper, ask for confirmation and import it."""
     data = read_up_to(file, MAX_BYTES)
     custom = custom_templates.load(load_templates_folder())
-    upload = whitepaper_rules.read_upload(
+    upload = paper_uploads.read_upload(
         database,
         sig.id,
         data,

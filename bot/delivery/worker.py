@@ -10,7 +10,7 @@ from slack_sdk.errors import SlackApiError
 
 from bot.domain.common.clock import Clock
 from bot.domain.common.outbox import LATE, MessageKind, MessageState, OutboxMessage
-from bot.features import FALLBACKS, RENDERERS, UPDATES
+from bot.features.registry import FALLBACKS, RENDERERS, UPDATES
 from bot.services.overview import delivery, message_limits
 from bot.services.waiting.notifications import is_unwanted
 from bot.slack import errors

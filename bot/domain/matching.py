@@ -16,10 +16,10 @@ from enum import StrEnum
 from functools import lru_cache
 from typing import Annotated
 
-from anyascii import anyascii
 from dateutil.relativedelta import relativedelta
 
 from bot.domain.common.errors import InvalidTransitionError
+from bot.domain.common.folding import fold
 from bot.domain.common.records import (
     KEY,
     Day,
@@ -423,7 +423,7 @@ def text_similarity(first: str, second: str) -> int:
 
 @lru_cache(maxsize=2000)
 def _keywords(text: str) -> str:
-    words = set(_WORD.findall(anyascii(text).casefold())) - _STOP_WORDS
+    words = set(_WORD.findall(fold(text))) - _STOP_WORDS
     return " ".join(sorted(words))
 
 

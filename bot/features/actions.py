@@ -11,7 +11,7 @@ from bot.services.actions import notifications as action_notifications
 from bot.services.actions import queries as action_queries
 from handlers import actions as actions_handlers
 from templates.actions import confirmations as action_confirmations
-from templates.actions import create_modal as action_views
+from templates.actions import create_modal
 from templates.actions import reminders as action_reminders
 from templates.common.help import HelpLine
 
@@ -19,10 +19,10 @@ FEATURE = Feature(
     listeners=(actions_handlers.register,),
     renderers={
         MessageKind.ACTION_RECORDED: renderer(
-            actions.load_announcement, action_views.announcement
+            actions.load_announcement, create_modal.announcement
         ),
         MessageKind.ACTION_REFRESH: renderer(
-            actions.load_announcement, action_views.announcement
+            actions.load_announcement, create_modal.announcement
         ),
         MessageKind.ACTION_CHANGED: renderer(
             action_commands.load_notification, action_confirmations.notice

@@ -20,7 +20,7 @@ from templates.common.help import HelpLine
 from templates.common.messages import Post
 from templates.group import members as member_views
 from templates.group import messages as group_messages
-from templates.group import roles as role_views
+from templates.group import roles
 
 
 def _greeting(db: Database, message: OutboxMessage) -> Post | None:
@@ -66,16 +66,16 @@ FEATURE = Feature(
             members.load_vacancy_message, member_views.chair_deactivated
         ),
         MessageKind.CHAIR_CHANGED: renderer(
-            member_notifications.load_chair_notice, role_views.chair_changed
+            member_notifications.load_chair_notice, roles.chair_changed
         ),
         MessageKind.ROLE_CHANGED: renderer(
-            member_notifications.load_role_notice, role_views.role_changed
+            member_notifications.load_role_notice, roles.role_changed
         ),
         MessageKind.MEMBER_LEFT: renderer(
-            member_notifications.load_departure, role_views.member_left
+            member_notifications.load_departure, roles.member_left
         ),
         MessageKind.CLUSTER_UNREPRESENTED: renderer(
-            member_notifications.load_unrepresented, role_views.cluster_unrepresented
+            member_notifications.load_unrepresented, roles.cluster_unrepresented
         ),
     },
     updates={

@@ -4,13 +4,13 @@ from bot.features.base import Feature
 from handlers.imports import practices as practices_handlers
 from handlers.imports import reimport as reimport_handlers
 from handlers.imports import spreadsheets as spreadsheets_handlers
-from handlers.imports import uploads as uploads_handlers
+from handlers.imports import uploads
 
 FEATURE = Feature(
     listeners=(
         reimport_handlers.register,
         spreadsheets_handlers.register,
-        uploads_handlers.register,
+        uploads.register,
         practices_handlers.register,
     ),
 )

@@ -6,20 +6,22 @@ from bot.features.base import Feature, renderer
 from bot.services import matching
 from handlers import matching as matching_handlers
 from templates.common.help import HelpLine
-from templates.matching import messages
+from templates.matching import messages as matching_messages
 
 FEATURE = Feature(
     listeners=(matching_handlers.register,),
     renderers={
         MessageKind.INTRODUCTION_ASKED: renderer(
-            matching.load_request, messages.introduction_request
+            matching.load_request, matching_messages.introduction_request
         ),
         MessageKind.INTRODUCTION_ANSWERED: renderer(
-            matching.load_request, messages.introduction_request
+            matching.load_request, matching_messages.introduction_request
         ),
-        MessageKind.INTRODUCTION: renderer(matching.load_agreed, messages.introduction),
+        MessageKind.INTRODUCTION: renderer(
+            matching.load_agreed, matching_messages.introduction
+        ),
         MessageKind.INTRODUCTION_DIRECT: renderer(
-            matching.load_direct, messages.direct_introduction
+            matching.load_direct, matching_messages.direct_introduction
         ),
     },
     updates={MessageKind.INTRODUCTION_ANSWERED: matching.load_original_request},

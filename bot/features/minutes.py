@@ -3,18 +3,17 @@
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
-from bot.services import minutes
 from bot.services.meetings import reminders as meeting_reminders
+from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes import live, withdrawals
 from bot.services.minutes.notes import drafts
 from handlers.minutes import approval as approval_handlers
 from handlers.minutes import live as live_handlers
 from handlers.minutes import withdrawals as withdrawal_handlers
-from templates import minutes as minutes_views
 from templates.common.help import HelpLine
 from templates.minutes import live as live_views
-from templates.minutes import notes as notes_views
-from templates.minutes import requests
+from templates.minutes import messages as minutes_messages
+from templates.minutes import notes, requests
 from templates.minutes import withdrawals as withdrawal_views
 
 FEATURE = Feature(
@@ -38,26 +37,24 @@ FEATURE = Feature(
         MessageKind.MEETING_NOTE_REFRESH: renderer(
             live.load_note, live_views.thread_note
         ),
-        MessageKind.NOTES_FORWARDED: renderer(
-            drafts.load_forwarded, notes_views.forwarded
-        ),
+        MessageKind.NOTES_FORWARDED: renderer(drafts.load_forwarded, notes.forwarded),
         MessageKind.MINUTES_CIRCULATED: renderer(
-            minutes.load_message, minutes_views.channel_post
+            minutes_commands.load_message, minutes_messages.channel_post
         ),
         MessageKind.MINUTES_REFRESH: renderer(
-            minutes.load_message, minutes_views.channel_post
+            minutes_commands.load_message, minutes_messages.channel_post
         ),
         MessageKind.MINUTES_WITHDRAWN: renderer(
             withdrawals.load_correction, withdrawal_views.correction
         ),
         MessageKind.MINUTES_CORRECTION: renderer(
-            minutes.load_correction, minutes_views.correction
+            minutes_commands.load_correction, minutes_messages.correction
         ),
     },
     updates={
         MessageKind.MEETING_CLOSED: live.thread_message,
         MessageKind.MEETING_NOTE_REFRESH: live.note_message,
-        MessageKind.MINUTES_REFRESH: minutes.circulated_message,
+        MessageKind.MINUTES_REFRESH: minutes_commands.circulated_message,
     },
     help=(
         HelpLine(

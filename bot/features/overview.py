@@ -8,7 +8,7 @@ from bot.features.base import Feature, renderer
 from bot.services.actions import notifications as action_notifications
 from bot.services.group import setup
 from bot.services.overview import backups, delivery, digests, heartbeat, privacy_reviews
-from bot.slack import shortcuts as shortcuts_handlers
+from bot.slack import shortcuts
 from handlers.overview import briefings as briefings_handlers
 from handlers.overview import conversation as conversation_handlers
 from handlers.overview import digests as digests_handlers
@@ -21,9 +21,10 @@ from handlers.overview import status as status_handlers
 from templates.common import notices
 from templates.common.help import HelpLine
 from templates.common.messages import sentence
-from templates.overview import conversation, privacy
+from templates.overview import conversation
 from templates.overview import digests as digest_views
-from templates.overview import privacy_reviews as review_views
+from templates.overview import privacy as privacy_views
+from templates.overview import privacy_reviews as privacy_review_views
 
 _group = partial(renderer, setup.load_message)
 
@@ -36,7 +37,7 @@ FEATURE = Feature(
         digests_handlers.register,
         home_handlers.register,
         search_handlers.register,
-        shortcuts_handlers.register,
+        shortcuts.register,
         help_handlers.register,
         briefings_handlers.register,
         conversation_handlers.register,
@@ -54,9 +55,9 @@ FEATURE = Feature(
             backups.load_failure, lambda status: notices.backup_failed(status.last_good)
         ),
         MessageKind.ERASURE_REVIEW: renderer(
-            privacy_reviews.load_review, review_views.review
+            privacy_reviews.load_review, privacy_review_views.review
         ),
-        MessageKind.RETENTION: lambda _, message: privacy.retention_report(
+        MessageKind.RETENTION: lambda _, message: privacy_views.retention_report(
             message.object_id
         ),
         MessageKind.DELIVERY_FAILED: renderer(

@@ -3,26 +3,40 @@
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
-from bot.services import polls
+from bot.services.polls import notifications as poll_notifications
 from handlers import polls as polls_handlers
-from templates import polls as poll_cards
 from templates.common.help import HelpLine
+from templates.polls import messages as poll_messages
 
 FEATURE = Feature(
     listeners=(polls_handlers.register,),
     renderers={
-        MessageKind.POLL_OPENED: renderer(polls.load_poll, poll_cards.question),
-        MessageKind.POLL_REFRESH: renderer(polls.load_poll, poll_cards.question),
-        MessageKind.POLL_OVER: renderer(polls.load_poll, poll_cards.question),
-        MessageKind.POLL_REMINDER: renderer(polls.load_poll, poll_cards.reminder),
-        MessageKind.POLL_RESULT: renderer(polls.load_poll, poll_cards.result),
-        MessageKind.POLL_RESULT_REFRESH: renderer(polls.load_poll, poll_cards.result),
-        MessageKind.POLL_ZONE: renderer(polls.load_poll, poll_cards.zone_corrected),
+        MessageKind.POLL_OPENED: renderer(
+            poll_notifications.load_poll, poll_messages.question
+        ),
+        MessageKind.POLL_REFRESH: renderer(
+            poll_notifications.load_poll, poll_messages.question
+        ),
+        MessageKind.POLL_OVER: renderer(
+            poll_notifications.load_poll, poll_messages.question
+        ),
+        MessageKind.POLL_REMINDER: renderer(
+            poll_notifications.load_poll, poll_messages.reminder
+        ),
+        MessageKind.POLL_RESULT: renderer(
+            poll_notifications.load_poll, poll_messages.result
+        ),
+        MessageKind.POLL_RESULT_REFRESH: renderer(
+            poll_notifications.load_poll, poll_messages.result
+        ),
+        MessageKind.POLL_ZONE: renderer(
+            poll_notifications.load_poll, poll_messages.zone_corrected
+        ),
     },
     updates={
-        MessageKind.POLL_REFRESH: polls.load_announcement,
-        MessageKind.POLL_OVER: polls.load_announcement,
-        MessageKind.POLL_RESULT_REFRESH: polls.load_result,
+        MessageKind.POLL_REFRESH: poll_notifications.load_announcement,
+        MessageKind.POLL_OVER: poll_notifications.load_announcement,
+        MessageKind.POLL_RESULT_REFRESH: poll_notifications.load_result,
     },
     help=(
         HelpLine(

@@ -15,9 +15,10 @@ from handlers.practices import reviews as reviews_handlers
 from storage.common.database import Database
 from templates.common.help import HelpLine
 from templates.common.messages import Post
-from templates.practices import cards, follow_ups, imports, notifications
+from templates.practices import cards, follow_ups, notifications
 from templates.practices import corrections as correction_views
-from templates.practices import reviews as review_messages
+from templates.practices import imports as practice_imports
+from templates.practices import reviews as review_views
 
 
 def _edited(db: Database, message: OutboxMessage) -> Post | None:
@@ -79,24 +80,22 @@ FEATURE = Feature(
             practices.load_permission_request, follow_ups.permission_request
         ),
         MessageKind.PRACTICE_IMPORTED: renderer(
-            practices.load_imported_draft, imports.for_sponsor
+            practices.load_imported_draft, practice_imports.for_sponsor
         ),
-        MessageKind.REVIEW_ASKED: _review(review_messages.review_request),
-        MessageKind.REVIEW_NUDGE: _review(review_messages.review_reminder),
+        MessageKind.REVIEW_ASKED: _review(review_views.review_request),
+        MessageKind.REVIEW_NUDGE: _review(review_views.review_reminder),
         MessageKind.REVIEW_OVER: _review(
-            lambda practice, _: review_messages.review_cancelled(practice)
+            lambda practice, _: review_views.review_cancelled(practice)
         ),
         MessageKind.REVIEW_MISSING: _reviewed(
             lambda summary: (
-                review_messages.too_few_reviewers(
-                    summary.practice, len(summary.reviews)
-                )
+                review_views.too_few_reviewers(summary.practice, len(summary.reviews))
                 if summary.has_reviewers
-                else review_messages.approval_request(summary.practice)
+                else review_views.approval_request(summary.practice)
             )
         ),
         MessageKind.REVIEW_ADVICE: _reviewed(
-            lambda summary: review_messages.decision_request(
+            lambda summary: review_views.decision_request(
                 summary.practice, summary.reviews
             )
         ),

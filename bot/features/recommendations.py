@@ -5,35 +5,35 @@ from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
 from bot.services.recommendations import rounds
 from handlers import recommendations as recommendations_handlers
-from templates import recommendations as recommendation_views
 from templates.common.help import HelpLine
+from templates.recommendations import messages as recommendation_messages
 
 FEATURE = Feature(
     listeners=(recommendations_handlers.register,),
     renderers={
         MessageKind.ROUND_OPENED: renderer(
-            rounds.load_message, recommendation_views.round_opened
+            rounds.load_message, recommendation_messages.round_opened
         ),
         MessageKind.ROUND_REMINDER: renderer(
-            rounds.load_message, recommendation_views.reminder
+            rounds.load_message, recommendation_messages.reminder
         ),
         MessageKind.ROUND_ENDED: renderer(
-            rounds.load_message, recommendation_views.round_adopted
+            rounds.load_message, recommendation_messages.round_adopted
         ),
         MessageKind.ROUND_DISPUTED: renderer(
-            rounds.load_message, recommendation_views.round_disputed
+            rounds.load_message, recommendation_messages.round_disputed
         ),
         MessageKind.ROUND_REFRESH: renderer(
-            rounds.load_message, recommendation_views.round_closed
+            rounds.load_message, recommendation_messages.round_closed
         ),
         MessageKind.LATE_OBJECTION: renderer(
-            rounds.load_message, recommendation_views.late_objection
+            rounds.load_message, recommendation_messages.late_objection
         ),
         MessageKind.RECOMMENDATION_PROPOSED: renderer(
-            rounds.load_message, recommendation_views.proposal_notice
+            rounds.load_message, recommendation_messages.proposal_notice
         ),
         MessageKind.RECOMMENDATION_RULED: renderer(
-            rounds.load_message, recommendation_views.decision_announcement
+            rounds.load_message, recommendation_messages.decision_announcement
         ),
     },
     updates={MessageKind.ROUND_REFRESH: rounds.load_question},

@@ -12,21 +12,20 @@ from bot.domain.meetings.views import MeetingView
 from bot.features.base import Feature, MessageRenderer, renderer
 from bot.services.actions import notifications as action_notifications
 from bot.services.group.unit_of_work import MessageLoader
-from bot.services.meetings import calendars as calendar_service
-from bot.services.meetings import notifications as meeting_notifications
+from bot.services.meetings import calendars, rsvps
 from bot.services.meetings import queries as meeting_queries
 from bot.services.meetings import reminders as meeting_reminders
-from bot.services.meetings import rsvps
 from bot.services.scheduling import agendas, creation
+from bot.services.scheduling import notifications as meeting_notifications
 from handlers.scheduling import agendas as agendas_handlers
 from handlers.scheduling import meetings as meetings_handlers
 from storage.common.database import Database
 from templates.actions import reminders as action_reminders
 from templates.common.help import HelpLine
 from templates.common.messages import Post
-from templates.meetings import calendars
-from templates.meetings import messages as meeting_messages
+from templates.meetings import calendars as calendar_views
 from templates.scheduling import agendas as agenda_views
+from templates.scheduling import messages as meeting_messages
 
 
 def _rerender(db: Database, message: OutboxMessage) -> Post | None:
@@ -107,7 +106,7 @@ FEATURE = Feature(
             meeting_reminders.load_missing_link, meeting_messages.missing_link
         ),
         MessageKind.MEETING_FILE_NOTE: renderer(
-            calendar_service.load_note, calendars.note
+            calendars.load_note, calendar_views.note
         ),
         MessageKind.MEETING_ANSWERS: _rerender,
         MessageKind.AGENDA_PROPOSED: renderer(

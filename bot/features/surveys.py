@@ -8,19 +8,19 @@ from bot.features.base import Feature, renderer
 from bot.services import surveys
 from handlers import surveys as surveys_handlers
 from templates.common.help import HelpLine
-from templates.surveys import messages
+from templates.surveys import messages as survey_messages
 
 _survey = partial(renderer, surveys.load_message)
 
 FEATURE = Feature(
     listeners=(surveys_handlers.register,),
     renderers={
-        MessageKind.CALL_OPENED: _survey(messages.announcement),
-        MessageKind.CALL_REFRESH: _survey(messages.announcement),
-        MessageKind.CALL_ASKED: _survey(messages.question),
-        MessageKind.CALL_REMINDER: _survey(messages.reminder),
-        MessageKind.CALL_OVER: _survey(messages.announcement),
-        MessageKind.CALL_RESULT: _survey(messages.result),
+        MessageKind.CALL_OPENED: _survey(survey_messages.announcement),
+        MessageKind.CALL_REFRESH: _survey(survey_messages.announcement),
+        MessageKind.CALL_ASKED: _survey(survey_messages.question),
+        MessageKind.CALL_REMINDER: _survey(survey_messages.reminder),
+        MessageKind.CALL_OVER: _survey(survey_messages.announcement),
+        MessageKind.CALL_RESULT: _survey(survey_messages.result),
     },
     updates={
         MessageKind.CALL_REFRESH: surveys.load_announcement,

@@ -4,7 +4,8 @@ from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
 from bot.services.whitepaper import comments as comment_service
-from bot.services.whitepaper import import_suggestions, imports, publishing
+from bot.services.whitepaper import import_suggestions, publishing
+from bot.services.whitepaper import imports as paper_imports
 from handlers import whitepaper as whitepaper_handlers
 from handlers.whitepaper.imports import suggestions_message
 from templates.common.help import HelpLine
@@ -21,7 +22,7 @@ FEATURE = Feature(
             import_suggestions.load_suggestions, suggestions_message
         ),
         MessageKind.PURPOSE_SUGGESTED: renderer(
-            imports.load_open_conflict, purpose_suggested
+            paper_imports.load_open_conflict, purpose_suggested
         ),
         MessageKind.COMMENTS_OPENED: renderer(
             comment_service.load_period_notice, comments.period_announcement
@@ -36,7 +37,7 @@ FEATURE = Feature(
             publishing.load_message, editions.withdrawal_announcement
         ),
     },
-    jobs=(imports.purge_expired_imports,),
+    jobs=(paper_imports.purge_expired_imports,),
     help=(
         HelpLine(
             "/whitepaper draft",

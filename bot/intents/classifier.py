@@ -16,7 +16,8 @@ from itertools import pairwise
 from pathlib import Path
 from typing import NamedTuple
 
-from bot.intents.slots import REFERENCE, URL, fold, word_class
+from bot.domain.common.folding import fold
+from bot.intents.slots import REFERENCE, URL, word_class
 
 HERE = Path(__file__).parent
 MODEL_FILE = HERE / "learned.gz"

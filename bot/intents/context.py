@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from dateutil.relativedelta import relativedelta
 
+from bot.domain.common import folding
 from bot.domain.common.text import MENTION
 from bot.domain.meetings import Meeting
 from bot.intents import classifier, slots
@@ -206,7 +207,7 @@ def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
             values["text"] = f"{owner}: {values['text']}"
     mention = MENTION.search(line)
     sections = (
-        name for name, words in _SECTIONS.items() if re.match(words, slots.fold(text))
+        name for name, words in _SECTIONS.items() if re.match(words, folding.fold(text))
     )
     return values | {
         "section": next(sections, text),
@@ -338,8 +339,8 @@ def _format_day(day: date) -> str:
 def _cluster(line: str, context: Context | None) -> str:
     """Return the cluster that is named, or the only one in a country that is named."""
     clusters = context.clusters if context else ()
-    folded = slots.fold(line)
-    by_name = [c for c in clusters if slots.fold(c.name) in folded]
+    folded = folding.fold(line)
+    by_name = [c for c in clusters if folding.fold(c.name) in folded]
     country = slots.find_country(line)
     matches = by_name or [c for c in clusters if country and c.country == country]
     return matches[0].name if len(matches) == 1 else ""

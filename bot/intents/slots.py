@@ -11,11 +11,11 @@ from contextlib import suppress
 from datetime import date, timedelta
 from functools import lru_cache
 
-from anyascii import anyascii
 from dateutil.relativedelta import relativedelta
 
 from bot.domain.common import dates
 from bot.domain.common.countries import CONTINENTS, COUNTRIES
+from bot.domain.common.folding import fold
 
 REFERENCE = re.compile(r"(?<![\w-])[PMADR]-[1-9]\d{0,8}\b", re.IGNORECASE)
 URL = re.compile(r"<https?://[^<>]*>|https?://[^\s<>]+")
@@ -201,11 +201,6 @@ LV: latvian lett[lo]* letland
 _DEADLINE = re.compile(
     r"(.+?) (?:entro|do|voor|uiterlijk|antes del?|para el) ((?:\S+ ){0,4}\S+)"
 )
-
-
-def fold(text: str) -> str:
-    """Return text in lower case and without accents."""
-    return anyascii(text).lower()
 
 
 @lru_cache(maxsize=65536)

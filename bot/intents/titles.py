@@ -4,8 +4,8 @@ import re
 from collections.abc import Mapping
 from typing import NamedTuple
 
+from bot.domain.common.folding import fold
 from bot.domain.common.words import STOP_WORDS
-from bot.intents.slots import fold
 
 _WORD = re.compile(r"\w+")
 # Enough to tell words apart, and short enough to ignore most endings.

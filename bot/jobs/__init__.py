@@ -1,5 +1,1 @@
-"""Background work: worker threads, periodic jobs and durable jobs.
-
-A durable job (a draft, export or import) is a row with a lease and the Slack request
-that started it. When the lease expires, any process replays that request.
-"""
+"""Work that the scheduler starts: periodic jobs, maintenance and the clock check."""

@@ -7,11 +7,11 @@ from functools import partial
 from pathlib import Path
 
 from bot.domain.group.models import Sig
-from bot.jobs import erasures, group_pages
+from bot.jobs import erasures
 from bot.jobs.periodic import PeriodicJobs, PeriodicTask
 from bot.services.overview import backups, privacy
 from bot.services.overview.search import refresh_index, refresh_vectors
-from bot.slack import name_refresh
+from bot.slack import group_pages, name_refresh
 from bot.slack.deps import Deps
 
 

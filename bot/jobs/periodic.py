@@ -8,9 +8,9 @@ from functools import partial
 
 from bot.domain.common.clock import Clock
 from bot.domain.group.models import Sig
-from bot.features import FEATURES
+from bot.features.registry import FEATURES
 from storage.common.database import Database
-from storage.group import sigs
+from storage.group import sigs as sig_rows
 
 PeriodicTask = Callable[[], object]
 GROUPS_PER_ROUND = 20
@@ -42,11 +42,11 @@ class PeriodicJobs:
         self.last_run_at = now
         with self.db.read() as session:
             if not self.pending_ids:
-                self.pending_ids = [*sigs.ids(session)]
+                self.pending_ids = [*sig_rows.ids(session)]
                 # So that several processes, or a restarted one, begin with different
                 # groups.
                 random.shuffle(self.pending_ids)
-            groups = sigs.all_sigs(session, self.pending_ids[:GROUPS_PER_ROUND])
+            groups = sig_rows.all_sigs(session, self.pending_ids[:GROUPS_PER_ROUND])
         del self.pending_ids[:GROUPS_PER_ROUND]
         yield from self.tasks(groups)
 
@@ -65,6 +65,6 @@ class PeriodicJobs:
     def run(self) -> None:
         """Run all jobs now, for all groups."""
         with self.db.read() as session:
-            groups = sigs.all_sigs(session)
+            groups = sig_rows.all_sigs(session)
         for task in self.tasks(groups):
             task()

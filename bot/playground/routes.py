@@ -12,7 +12,7 @@ from starlette.requests import Request
 from starlette.responses import HTMLResponse, JSONResponse, PlainTextResponse, Response
 from starlette.routing import BaseRoute, Route, WebSocketRoute
 
-from bot.playground import api
+from bot.playground.api import dispatch
 from bot.playground.api.chat import use_response_url
 from bot.playground.context import SimulatorContext
 from bot.playground.faults import Faults
@@ -72,7 +72,7 @@ class Endpoints:
         channel = args.get("channel")
         if refusal := self._inject_fault(name, token, args):
             return refusal
-        limits = api.workspace_of(self.sim, token, args).rate_limits
+        limits = dispatch.workspace_of(self.sim, token, args).rate_limits
         if limits and (seconds := limits.admit(name, args.text("channel"))):
             return self._refuse(name, args, "ratelimited", seconds)
         body = self._run(name, token, args)
@@ -104,7 +104,7 @@ class Endpoints:
 
     def _run(self, name: str, token: str | None, args: Args) -> Json:
         try:
-            return api.call(self.sim, name, token=token, args=args)
+            return dispatch.call(self.sim, name, token=token, args=args)
         except SlackError as error:
             if name in METHODS and not is_known(name, error.error):
                 complaint = f"{name}: Slack does not document {error.error}"

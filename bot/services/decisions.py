@@ -3,6 +3,7 @@
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 
+from bot.domain import decisions as decision_rules
 from bot.domain.common.errors import (
     InvalidInputError,
     InvalidTransitionError,
@@ -12,6 +13,12 @@ from bot.domain.common.form_input import FormValues
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, parse
+from bot.domain.decisions import (
+    DecisionOptions,
+    DecisionProposal,
+    DecisionView,
+    VoteResult,
+)
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.registers import EditResult
 from bot.domain.meetings import (
@@ -21,16 +28,11 @@ from bot.domain.meetings import (
     MinutesStatus,
     require_agenda_item,
 )
-from bot.domain.meetings import decisions as rules
 from bot.domain.meetings.decisions import (
     BALLOTED,
     DecisionKind,
-    DecisionOptions,
-    DecisionProposal,
-    DecisionView,
     RecordedDecision,
     VoteChoice,
-    VoteResult,
 )
 from bot.services.group.unit_of_work import (
     UnitOfWork,
@@ -41,11 +43,12 @@ from bot.services.group.unit_of_work import (
     query,
     writing_message_loader,
 )
-from bot.services.meetings import quorum_count, seats_of, threads, voting_cluster_of
-from storage import meetings as meeting_rows
+from bot.services.meetings import threads
+from bot.services.meetings.lookup import quorum_count, seats_of, voting_cluster_of
 from storage.common import outbox
 from storage.group.successions import lineage
 from storage.meetings import decisions as decision_rows
+from storage.meetings import records as meeting_rows
 
 
 @query(Permission.READ_DECISIONS)
@@ -81,7 +84,7 @@ def decision_view(work: UnitOfWork, recorded: RecordedDecision) -> DecisionView:
     """
     history = lineage(work.session, work.sig.id)
     meeting = meeting_of(work, recorded)
-    tally = rules.tally(recorded.ballots, history.vote_holder)
+    tally = decision_rules.tally(recorded.ballots, history.vote_holder)
     present = meeting.attendance.present if meeting else ()
     return DecisionView(
         recorded=recorded,
@@ -149,7 +152,7 @@ def form_options(work: UserUnitOfWork, *, supersedes: str = "") -> DecisionOptio
         old = decision_rows.find(
             work.session, work.sig.id, parse(supersedes, RecordKind.DECISION)
         )
-        rules.require_in_force(old.decision)
+        decision_rules.require_in_force(old.decision)
     excluded = set() if work.may(Permission.RULE) else {DecisionKind.RULING}
     if meeting is None:
         excluded |= {DecisionKind.CONSENSUS, DecisionKind.VOTE}
@@ -175,19 +178,19 @@ def record(
         if existing.decision.author_id != work.caller.person.id:
             raise NotAllowedError("This form belongs to someone else.")
         return existing
-    proposal = rules.validate_proposal(proposal, now=work.now, zone=sig.zone)
+    proposal = decision_rules.validate_proposal(proposal, now=work.now, zone=sig.zone)
     meeting = _meeting_for(work, proposal)
     old = None
     if proposal.supersedes is not None:
         old = decision_rows.lock(session, sig.id, proposal.supersedes)
-        rules.require_in_force(old.decision)
+        decision_rules.require_in_force(old.decision)
     decision = _new_decision(work, proposal, meeting)
     meeting_id = meeting.id if meeting else None
     stored = decision_rows.add(
         session, sig.id, decision, meeting_id=meeting_id, source=nonce
     )
     if old is not None and stored.decision.status is DecisionStatus.ADOPTED:
-        store(work, rules.supersede(old.decision), "superseded")
+        store(work, decision_rules.supersede(old.decision), "superseded")
     post(work, stored, MessageKind.DECISION_RECORDED, "recorded")
     decision_id = stored.decision.id
     due = stored.decision.due_at
@@ -214,7 +217,7 @@ def reword(
     recorded = _require_rewordable(
         work, decision_rows.lock(work.session, work.sig.id, number)
     )
-    after = rules.reword(recorded.decision, values)
+    after = decision_rules.reword(recorded.decision, values)
     if after == recorded.decision:
         return EditResult(stored=recorded)
     if recorded.decision.version != version:
@@ -233,12 +236,12 @@ def supersede(work: UserUnitOfWork, *, old: int, new: int) -> RecordedDecision:
         return after
     decisions = [row.decision for row in decision_rows.all_decisions(session, sig_id)]
     replaced = {d.number: d.supersedes for d in decisions if d.supersedes}
-    rules.require_no_cycle(old, new, replaced)
-    rules.require_in_force(before.decision)
-    rules.require_in_force(after.decision)
+    decision_rules.require_no_cycle(old, new, replaced)
+    decision_rules.require_in_force(before.decision)
+    decision_rules.require_in_force(after.decision)
     if other := after.decision.supersedes:
         raise InvalidTransitionError(f"{after.ref} already supersedes D-{other}.")
-    store(work, rules.supersede(before.decision), "superseded")
+    store(work, decision_rules.supersede(before.decision), "superseded")
     return store(work, replace(after.decision, supersedes=old))
 
 
@@ -272,13 +275,13 @@ def _new_decision(
     present = meeting.attendance.present if meeting else ()
     if proposal.kind is DecisionKind.RULING or not present:
         # The quorum is not checked if attendance has not been recorded.
-        return rules.adopt(new, on=work.today, quorum=None)
+        return decision_rules.adopt(new, on=work.today, quorum=None)
     count = quorum_count(work, present)
     if not count.is_met:
         raise InvalidInputError(
-            {"kind": _NO_QUORUM.format(rules.describe_quorum(count))}
+            {"kind": _NO_QUORUM.format(decision_rules.describe_quorum(count))}
         )
-    return rules.adopt(new, on=work.today, quorum=True)
+    return decision_rules.adopt(new, on=work.today, quorum=True)
 
 
 def _require_rewordable(
@@ -351,7 +354,7 @@ def enter_votes(
     recorded = _require_enterable(
         work, decision_rows.lock(work.session, work.sig.id, number)
     )
-    votes = rules.parse_votes(choices)
+    votes = decision_rules.parse_votes(choices)
     cluster_ids = {c.key: c.id for c in work.active_clusters()}
     if not votes.keys() <= cluster_ids.keys():
         unknown = (
@@ -362,7 +365,7 @@ def enter_votes(
         _cast(work, recorded, cluster_ids[key], choice)
     view = decision_view(work, decision_rows.find(work.session, work.sig.id, number))
     if not view.count.is_met:
-        message = f"There's no quorum: {rules.describe_quorum(view.count)}"
+        message = f"There's no quorum: {decision_rules.describe_quorum(view.count)}"
         raise InvalidInputError({VoteChoice.FOR.value: message})
     return _close_vote(work, view)
 
@@ -376,8 +379,9 @@ def close(work: UserUnitOfWork, *, number: int) -> DecisionView:
         return view
     if not view.count.is_met and not recorded.is_over(work.now):
         raise InvalidTransitionError(
-            f"There's no quorum on {recorded.ref}: {rules.describe_quorum(view.count)} "
-            "Leave the vote open until more have voted, or withdraw the proposal."
+            f"There's no quorum on {recorded.ref}: "
+            f"{decision_rules.describe_quorum(view.count)} Leave the vote open until "
+            "more have voted, or withdraw the proposal."
         )
     closed = _close_vote(work, view)
     if recorded.decision.kind == DecisionKind.WRITTEN:
@@ -393,7 +397,9 @@ def withdraw(work: UserUnitOfWork, *, number: int) -> DecisionView:
     recorded = decision_rows.lock(work.session, work.sig.id, number)
     if recorded.decision.status is not DecisionStatus.REJECTED:
         recorded = store(
-            work, rules.withdraw(recorded.decision, on=work.today), "withdrew"
+            work,
+            decision_rules.withdraw(recorded.decision, on=work.today),
+            "withdrew",
         )
         key = key_of(recorded.decision.id, "due")
         outbox.cancel(work.session, key, reason="it was withdrawn")
@@ -423,13 +429,15 @@ def load_result(work: UnitOfWork, message: OutboxMessage) -> DecisionView | None
 def _close_vote(work: UnitOfWork, view: DecisionView) -> DecisionView:
     """Close a vote: count it, supersede any earlier decision and refresh its post."""
     is_met = view.count.is_met
-    decision = rules.apply_vote(view.decision, view.tally, on=work.today, quorum=is_met)
+    decision = decision_rules.apply_vote(
+        view.decision, view.tally, on=work.today, quorum=is_met
+    )
     if decision.status is DecisionStatus.ADOPTED and decision.supersedes is not None:
         old = decision_rows.lock(
             work.session, work.sig.id, decision.supersedes
         ).decision
         if old.status is DecisionStatus.ADOPTED:
-            store(work, rules.supersede(old))
+            store(work, decision_rules.supersede(old))
         else:  # another decision superseded it first, so both stay in force
             decision = replace(decision, supersedes=None)
     return replace(view, recorded=store(work, decision, "closed"))

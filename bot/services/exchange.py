@@ -44,9 +44,9 @@ from bot.sandbox import isolated
 from bot.services.group.members import Caller, replan, require_permission, today
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.practices.queries import may_read
-from storage import exchange as exchange_rows
 from storage.common.database import Database, lock_globally
 from storage.common.mapping import record_of
+from storage.exchange import documents as exchange_rows
 from storage.group import sigs as sig_rows
 
 JSON_NAME = "convenor.json"

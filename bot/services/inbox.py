@@ -9,8 +9,8 @@ from bot.services.actions.queries import long_overdue
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
 from bot.services.practices.corrections import open_objections
 from bot.services.practices.queries import may_accept
-from storage import recommendations
-from storage.group import cluster_proposals
+from storage import recommendations as recommendation_rows
+from storage.group import cluster_proposals as cluster_proposal_rows
 from storage.practices.queries import load
 
 _WAITING = (*sorted(IN_REVIEW), PracticeStatus.IDEA)
@@ -25,7 +25,7 @@ def pending(work: UnitOfWork) -> Inbox:
     ideas = [p for p in practices if p.status is PracticeStatus.IDEA]
     cutoff = work.now - STALLED_AFTER
     stalled = tuple(p for p in ideas if (p.submitted_at or cutoff) <= cutoff)
-    records = recommendations.list_records(session, sig_id)
+    records = recommendation_rows.list_records(session, sig_id)
     return Inbox(
         sig_id=sig_id,
         submitted=tuple(p for p in in_review if not p.has_pending_revision),
@@ -33,7 +33,7 @@ def pending(work: UnitOfWork) -> Inbox:
         ideas=stalled,
         new_ideas=len(ideas) - len(stalled),
         recommendations=tuple(record for record in records if record.awaits_chair),
-        clusters=cluster_proposals.undecided(session, sig_id),
+        clusters=cluster_proposal_rows.undecided(session, sig_id),
         objections=open_objections(work),
         overdue_actions=long_overdue(work),
         today=work.today,

@@ -43,7 +43,7 @@ from storage.common import outbox
 from storage.common.database import lock_globally
 from storage.group import clusters as cluster_rows
 from storage.group import networks as network_rows
-from storage.group import sigs
+from storage.group import sigs as sig_rows
 from storage.group import successions as succession_rows
 
 # An announcement that could not be sent within a week is dropped.
@@ -80,7 +80,7 @@ def commit(
     nothing is applied and a new preview is returned.
     """
     lock_globally(work.session)  # concurrent changes must not create duplicate names
-    sigs.lock_weakly(work.session, work.sig.id)
+    sig_rows.lock_weakly(work.session, work.sig.id)
     if existing := merger_rows.first(work.session, work.sig.id, nonce=nonce):
         return existing
     plan = normalise_plan(plan)
@@ -97,7 +97,7 @@ def commit(
 def undo(work: UserUnitOfWork, *, succession_id: int) -> Succession:
     """Undo a succession completely; idempotent."""
     lock_globally(work.session)  # a restored name must still be unique
-    sigs.lock_weakly(work.session, work.sig.id)
+    sig_rows.lock_weakly(work.session, work.sig.id)
     succession = merger_rows.get(work.session, work.sig.id, succession_id)
     if succession.undone_at is not None:
         return succession

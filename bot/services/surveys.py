@@ -9,7 +9,7 @@ import uuid
 from collections.abc import Collection, Iterator
 from dataclasses import replace
 
-from bot.domain import surveys as rules
+from bot.domain import surveys as survey_rules
 from bot.domain.common.clock import Clock
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.outbox import FILE, MessageKind, OutboxMessage
@@ -32,7 +32,7 @@ from bot.services.group.unit_of_work import (
     message_loader,
     query,
 )
-from bot.services.meetings import cluster_of, seats_of
+from bot.services.meetings.lookup import cluster_of, seats_of
 from storage import surveys as survey_rows
 from storage.common.database import Database
 from storage.common.outbox_plans import (
@@ -42,7 +42,8 @@ from storage.common.outbox_plans import (
     diff,
     pending_rows,
 )
-from storage.group import mailboxes, sigs
+from storage.group import mailboxes as mailbox_rows
+from storage.group import sigs as sig_rows
 
 _DIRECT_KINDS = (MessageKind.CALL_ASKED, MessageKind.CALL_REMINDER)
 _CHANNEL_KINDS = (
@@ -79,7 +80,7 @@ def plan_all(db: Database, clock: Clock, only: Collection[Sig] = ()) -> None:
     with db.read() as session:
         stale = [
             (sig, survey.id)
-            for sig in only or sigs.all_sigs(session)
+            for sig in only or sig_rows.all_sigs(session)
             for survey in survey_rows.list_open(session, sig.id, now)
             if not _plan(UnitOfWork(session=session, sig=sig, now=now), survey).is_empty
         ]
@@ -209,7 +210,7 @@ def _channel_messages(work: UnitOfWork, survey: Survey) -> Iterator[OutboxMessag
     The announcement is posted once and kept up to date. If the survey closes at
     midnight, the results are held until the morning.
     """
-    channel = sigs.get(work.session, work.sig.id).channel_id
+    channel = sig_rows.get(work.session, work.sig.id).channel_id
     if channel is None:
         return
     (opened, _, result, files) = _CHANNEL_KINDS
@@ -251,7 +252,7 @@ _DUPLICATE = (
 @query(Permission.ASK_CLUSTERS)
 def form_defaults(work: UserUnitOfWork, *, text: str) -> SurveyDefaults:
     """Return the initial values for the new survey form, parsed from ``text``."""
-    return rules.parse_command(text, work.today)
+    return survey_rules.parse_command(text, work.today)
 
 
 @query(Permission.ASK_CLUSTERS)
@@ -260,7 +261,7 @@ def preview_survey(work: UserUnitOfWork, *, values: FormValues) -> SurveyDraft:
     survey = _read_form(work, "", values)
     representatives = reachable_representatives(work.roster())
     active = work.active_clusters()
-    group_mailboxes = mailboxes.of_group(work.session, work.sig.id).values()
+    group_mailboxes = mailbox_rows.of_group(work.session, work.sig.id).values()
     mailed = {
         mailbox.member.membership.cluster_id
         for mailbox in group_mailboxes
@@ -282,7 +283,7 @@ def preview_survey(work: UserUnitOfWork, *, values: FormValues) -> SurveyDraft:
 @command(Permission.ASK_CLUSTERS)
 def send_survey(work: UserUnitOfWork, *, nonce: str, values: FormValues) -> SurveyView:
     """Send a survey to each cluster's representative; idempotent per ``nonce``."""
-    sigs.lock(work.session, work.sig.id)  # also serialises the duplicate text check
+    sig_rows.lock(work.session, work.sig.id)  # also serialises the duplicate text check
     if existing := survey_rows.first(work.session, work.sig.id, nonce=nonce):
         return _view(work, existing)
     survey = survey_rows.add(work.session, work.sig.id, _read_form(work, nonce, values))
@@ -310,7 +311,7 @@ def get_answerable(work: UserUnitOfWork, *, survey_id: int) -> SurveyView:
     """Return a survey that the caller can answer, with their cluster's answer."""
     cluster_of(work)
     survey = survey_rows.get(work.session, work.sig.id, survey_id)
-    rules.require_open(survey, work.now)
+    survey_rules.require_open(survey, work.now)
     return _view(work, survey)
 
 
@@ -321,13 +322,13 @@ def answer(work: UserUnitOfWork, *, survey_id: int, values: FormValues) -> Surve
     Empty text means "nothing this time".
     """
     survey = survey_rows.lock(work.session, work.sig.id, survey_id)
-    rules.require_open(survey, work.now)
+    survey_rules.require_open(survey, work.now)
     cluster = cluster_of(work)
     form = FormReader(values)
     new = SurveyAnswer(
         cluster=cluster.key,
-        text=form.text("text", rules.ANSWER_LIMIT) or "",
-        is_named=bool(form.choices("name", (rules.NAMED,))),
+        text=form.text("text", survey_rules.ANSWER_LIMIT) or "",
+        is_named=bool(form.choices("name", (survey_rules.NAMED,))),
         said_at=work.now,
         person_id=work.caller.person.id,
     )
@@ -344,7 +345,7 @@ def answer(work: UserUnitOfWork, *, survey_id: int, values: FormValues) -> Surve
 def extend(work: UserUnitOfWork, *, survey_id: int, values: FormValues) -> SurveyView:
     """Change the closing date, reopening the survey if it has closed."""
     form = FormReader(values)
-    day = rules.read_closing_date(form, work.today)
+    day = survey_rules.read_closing_date(form, work.today)
     form.raise_errors()
     survey = survey_rows.lock(work.session, work.sig.id, survey_id)
     return _save(work, survey, replace(survey, closes_at=work.sig.end_of(day)), "moved")
@@ -375,9 +376,9 @@ def _save(work: UserUnitOfWork, before: Survey, after: Survey, verb: str) -> Sur
 
 def _read_form(work: UserUnitOfWork, nonce: str, values: FormValues) -> Survey:
     form = FormReader(values)
-    kind = form.choice("kind", (rules.PRACTICES, rules.QUESTION))
-    text = form.line("text", rules.TEXT_LIMIT, missing=_TEXT_REQUIRED) or ""
-    day = rules.read_closing_date(form, work.today)
+    kind = form.choice("kind", (survey_rules.PRACTICES, survey_rules.QUESTION))
+    text = form.line("text", survey_rules.TEXT_LIMIT, missing=_TEXT_REQUIRED) or ""
+    day = survey_rules.read_closing_date(form, work.today)
     open_surveys = survey_rows.list_open(work.session, work.sig.id, work.now)
     if text.casefold() in {survey.text.casefold() for survey in open_surveys}:
         form.add_error("text", _DUPLICATE)
@@ -387,7 +388,7 @@ def _read_form(work: UserUnitOfWork, nonce: str, values: FormValues) -> Survey:
         text=text,
         opened_at=work.now,
         closes_at=work.sig.end_of(day),
-        is_for_practices=kind == rules.PRACTICES,
+        is_for_practices=kind == survey_rules.PRACTICES,
         author_id=work.caller.person.id,
     )
 

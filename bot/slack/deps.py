@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 from bot.domain.common.clock import Clock
 from bot.domain.common.privacy import RetentionPeriods
 from bot.domain.practices import DEFAULT_REVIEWS
-from bot.jobs.leases import JobLeases
 from bot.metrics import Metrics
+from bot.slack.durable_jobs.leases import JobLeases
 from bot.slack.names import NameCache
 from bot.slack.workspaces import Workspaces
 from storage.common.database import Database

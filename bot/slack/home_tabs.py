@@ -19,11 +19,11 @@ from slack_sdk.errors import SlackApiError
 
 from bot.domain.common.clock import Clock
 from bot.domain.overview.home import HomeScreen
-from bot.jobs.worker import BackgroundWorker
 from bot.services.group.members import Origin
 from bot.services.overview import home
 from bot.slack import errors
 from bot.slack.workspaces import Workspaces
+from bot.worker import BackgroundWorker
 from storage.common.database import Database
 from templates.overview.home import page
 

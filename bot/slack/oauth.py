@@ -33,8 +33,8 @@ from bot.slack.workspaces import Workspace, client
 from storage.common import installations as installation_rows
 from storage.common.database import Database
 from storage.common.installations import Installation
-from storage.group import sigs
-from storage.overview.privacy import erasure
+from storage.group import sigs as sig_rows
+from storage.overview.privacy import erasure as erasure_rows
 from templates.overview import link_pages
 from templates.overview.link_pages import WebPage
 
@@ -80,7 +80,7 @@ class OAuthWorkspaces:
         if not message.sig_id:
             return self.of(message.key.split(":")[1])
         with self._db.read() as session:
-            team_id = sigs.get(session, message.sig_id).team_id
+            team_id = sig_rows.get(session, message.sig_id).team_id
             return self._workspace(installation_rows.find(session, team_id or ""))
 
     def list_all(self) -> Sequence[Workspace]:
@@ -200,8 +200,8 @@ class OAuthWorkspaces:
     def _erase(self, installation: Installation) -> None:
         with self._db.begin() as session:
             if installation_rows.delete(session, installation):
-                for sig in sigs.of_team(session, installation.team_id):
-                    erasure.erase_group(session, sig.id)
+                for sig in sig_rows.of_team(session, installation.team_id):
+                    erasure_rows.erase_group(session, sig.id)
                 logger.info("Workspace %s has been erased.", installation.team_id)
 
     def _update(self, installation: Installation, **values: Any) -> Installation | None:

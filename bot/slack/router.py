@@ -19,8 +19,8 @@ from bot.services.group.callers import Caller, Origin, require_permission
 from bot.services.group.unit_of_work import UseCase
 from bot.slack.callers import caller, is_in_modal, origin_of
 from bot.slack.deps import Deps
+from bot.slack.durable_jobs.runner import JobWork, deliver_files, start_job
 from bot.slack.files import SharedFile
-from bot.slack.jobs import JobWork, deliver_files, start_job
 from bot.slack.listeners import FileKind, Listeners, SubcommandHandler
 from bot.slack.payloads import channel_of, is_from_home
 from bot.slack.replies import (

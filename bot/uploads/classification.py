@@ -16,7 +16,7 @@ from bot.domain.whitepaper.markers import MAX_BYTES, looks_like_a_draft
 from bot.sandbox import isolated
 from bot.uploads import workbooks
 from templates.actions import files as action_files
-from templates.practices import exports as practice_files
+from templates.practices import exports as practice_exports
 from templates.practices import offline_form as offline_form_views
 from templates.whitepaper.documents.word import snapshot_of
 
@@ -84,10 +84,10 @@ def _native_format(name: str, data: bytes) -> ContentKind | None:
 
 def _is_export(data: bytes) -> bool:
     return (
-        reimport.is_table(data, practice_files.COLUMNS)
+        reimport.is_table(data, practice_exports.COLUMNS)
         or action_files.is_export(data)
-        or practice_files.is_json_export(data)
-        or practice_files.is_markdown_export(data)
+        or practice_exports.is_json_export(data)
+        or practice_exports.is_markdown_export(data)
     )
 
 

@@ -25,7 +25,7 @@ from bot.services.imports import table_plans
 from bot.services.scheduling import creation
 from bot.uploads import workbooks
 from storage.common.database import Database
-from templates.practices import offline_form
+from templates.practices import offline_form as offline_form_views
 
 _NO_TABLE = (
     "I can't find a table here. It needs headings such as Title, Country or Date, and "
@@ -42,7 +42,7 @@ def read(
     Raises:
         InvalidInputError: The file has no table, or too many rows.
     """
-    questions = offline_form.questions(())
+    questions = offline_form_views.questions(())
     labels = {label: q.name for q in questions for label in q.all_labels}
     tables = list[DetectedTable]()
     notes = list[str]()
@@ -84,7 +84,7 @@ def plan(
         clock,
         caller,
         tables=tables,
-        questions=offline_form.questions(
+        questions=offline_form_views.questions(
             practices.form_options(db, clock, caller).themes
         ),
         defaults=creation.form_defaults(db, clock, caller) if may_schedule else {},

@@ -21,10 +21,10 @@ from bot.domain.whitepaper.markers import (
 )
 from bot.domain.whitepaper.reimport import GeneratedEdit
 from bot.domain.whitepaper.tracking import KnownNames
-from bot.services.practices import images
+from bot.services.practices import images as image_service
 from bot.services.whitepaper import import_bases, import_records
 from storage.common.database import Database
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as paper_drafts
 from templates.whitepaper.documents.pages import read_front_matter
 from templates.whitepaper.documents.template_sources import (
     NO_CUSTOM_TEMPLATES,
@@ -126,7 +126,7 @@ def read_upload(
         marked = sandbox.run(unmarked.restore_markers, decode_draft(data), draft)
         return PaperUpload(plain=FileVersion(name=name, data=marked.encode()))
     parsed, losses = sandbox.run(manuscript.split_chapters, source, PurePath(name).stem)
-    images.save_all(db, sig_id, source.pictures)
+    image_service.save_all(db, sig_id, source.pictures)
     notes = [*source.notes, *map(as_note, losses)]
     return PaperUpload(plain=FileVersion(name=name, data=parsed.to_json(), notes=notes))
 
@@ -144,7 +144,7 @@ def _read_word_draft(
         word_tracking.read_versions, data, draft, base, purposes, names
     )
     untracked = versions.untracked
-    images.save_all(db, sig_id, untracked.pictures)
+    image_service.save_all(db, sig_id, untracked.pictures)
     losses = [*map(as_note, untracked.losses)]
     changes = set(untracked.tracked)
     without_tracked = [note for note in untracked.notes if note not in changes]
@@ -208,7 +208,9 @@ def rebuild_base(
     if rebuild_data is None or facts.as_of is None:
         return
     snapshot, bodies = rebuild_data
-    edition = documents.build_draft(snapshot, as_of=facts.as_of, custom=custom).edition
+    edition = paper_drafts.build_draft(
+        snapshot, as_of=facts.as_of, custom=custom
+    ).edition
     base = edition.markdown
     is_exact = edition.fingerprint.startswith(incoming.snapshot)
     keys = [part.key for part in split_regions(base) if isinstance(part, Region)]

@@ -17,9 +17,9 @@ from bot.domain.practices.offline_form import markdown
 from bot.domain.practices.offline_form.answers import find_question, index_questions
 from bot.domain.whitepaper.markers import MAX_BYTES
 from bot.sandbox import isolated
-from templates.actions import files as action_tables
-from templates.practices import exports as practice_tables
-from templates.practices import offline_form
+from templates.actions import files as action_files
+from templates.practices import exports as practice_exports
+from templates.practices import offline_form as offline_form_views
 from templates.whitepaper.documents.word import snapshot_of
 
 _MAX_TEXT_BYTES = 2_000_000
@@ -150,7 +150,7 @@ def sheets(data: bytes, page: str | None = None) -> Sequence[SheetGrid]:
 
 def _has_form_layout(sheet: SheetGrid) -> bool:
     """Return whether the form's questions run down an early column or along a row."""
-    questions = index_questions(offline_form.questions(()))
+    questions = index_questions(offline_form_views.questions(()))
     question_columns = [
         {
             at
@@ -173,7 +173,7 @@ def _is_own_export(sheet: SheetGrid) -> bool:
     rows = sheet.rows[:100]
     cells = {cell.strip() for row in rows for cell in row}
     is_numbered = reimport.VERSION in cells or any(map(_REFERENCE.fullmatch, cells))
-    layouts = (practice_tables.COLUMNS, action_tables.COLUMNS)
+    layouts = (practice_exports.COLUMNS, action_files.COLUMNS)
     return _has_form_layout(sheet) or any(
         cols[0] in cells
         and (is_numbered or cols[1] in cells)
@@ -191,7 +191,7 @@ def _has_titles(rows: Sequence[Sequence[str]], heading: str) -> bool:
 
 
 def _count_questions(lines: Sequence[str]) -> int:
-    questions = index_questions(offline_form.questions(()))
+    questions = index_questions(offline_form_views.questions(()))
     matches = (find_question(line[:100], questions) for line in lines[:_FORM_LINES])
     return len({q.name for q in matches if q})
 
@@ -208,7 +208,7 @@ def _is_form(lines: Sequence[str]) -> bool:
 
 def _form_lines(document: WordDocument) -> Iterator[str]:
     """Yield a form as Markdown, making questions headings whatever their style."""
-    questions = index_questions(offline_form.questions(()))
+    questions = index_questions(offline_form_views.questions(()))
     for paragraph in document.paragraphs():
         if find_question(paragraph.text[:100], questions):
             yield f"## {paragraph.text.lstrip('# ')}"

@@ -14,7 +14,7 @@ from bot.slack.callers import account_of
 from bot.slack.router import Request, Router, SelectOptions
 from templates.common.messages import Post, paragraph
 from templates.group import member_modals, roles
-from templates.group import members as messages
+from templates.group import members as member_views
 from templates.group.member_modals import MemberModalState
 
 COMMAND = "/sig"
@@ -28,13 +28,15 @@ def register(on: Router) -> None:
     on.subcommand(COMMAND, "leave", handler=lambda request, _: _ask_to_leave(request))
     on.subcommand(COMMAND, "handover", handler=_open_handover)
     on.form(roles.HANDOVER, on_submit=_submit_handover)
-    on.action(messages.PREVIOUS_PAGE, messages.NEXT_PAGE, handler=_change_page)
-    on.action(messages.REMOVE, handler=_remove)
-    on.action(messages.RESTORE, handler=_restore)
-    on.action(messages.LEAVE, handler=_leave)
-    on.action(messages.CHANGE, handler=lambda request: _open_role_form(request, None))
+    on.action(member_views.PREVIOUS_PAGE, member_views.NEXT_PAGE, handler=_change_page)
+    on.action(member_views.REMOVE, handler=_remove)
+    on.action(member_views.RESTORE, handler=_restore)
+    on.action(member_views.LEAVE, handler=_leave)
     on.action(
-        messages.CHANGE_ONE,
+        member_views.CHANGE, handler=lambda request: _open_role_form(request, None)
+    )
+    on.action(
+        member_views.CHANGE_ONE,
         handler=lambda request: _open_role_form(request, request.value),
     )
     on.form(
@@ -43,23 +45,23 @@ def register(on: Router) -> None:
     )
     on.form(member_modals.CHANGE, on_submit=_submit_role)
     on.options(member_modals.CLUSTER_FIND, handler=_find_cluster)
-    on.action(messages.INVITE, handler=_open_invitation)
+    on.action(member_views.INVITE, handler=_open_invitation)
     on.action(
-        messages.INVITATION,
+        member_views.INVITATION,
         handler=lambda request: _open_invitation(request, person_id=int(request.value)),
     )
     on.form(
         member_modals.INVITE, on_submit=_submit_invitation, expand=_expanded_invitation
     )
-    on.action(messages.EXTEND, handler=_extend)
-    on.action(messages.LET_EXPIRE, handler=_let_expire)
+    on.action(member_views.EXTEND, handler=_extend)
+    on.action(member_views.LET_EXPIRE, handler=_let_expire)
     # Button equivalents of commands, for guests: Slack only offers slash commands to
     # people in the bot's own workspace.
     on.action(
-        messages.SHARE, handler=lambda request: _run_practice_command(request, "")
+        member_views.SHARE, handler=lambda request: _run_practice_command(request, "")
     )
     on.action(
-        messages.MY_PRACTICES,
+        member_views.MY_PRACTICES,
         handler=lambda request: _run_practice_command(request, "mine"),
     )
 
@@ -70,7 +72,7 @@ def _command(request: Request, rest: str) -> None:
     user = mentioned_user(str(request.args.body.get("text") or ""))
     match word:
         case "show" | "remove" if user is None:
-            request.reply(paragraph(messages.MENTION_REQUIRED))
+            request.reply(paragraph(member_views.MENTION_REQUIRED))
         case "show" | "remove":
             request.reply(
                 _show_or_confirm_removal(
@@ -85,7 +87,7 @@ def _command(request: Request, rest: str) -> None:
             _open_invitation(request, user=user)
         case "cluster":
             value = str(request.caller.sig.id)
-            choose = {"action_id": messages.CHOOSE_CLUSTER, "value": value}
+            choose = {"action_id": member_views.CHOOSE_CLUSTER, "value": value}
             request.redispatch({"actions": [choose]})
         case _:
             request.reply(
@@ -96,30 +98,30 @@ def _command(request: Request, rest: str) -> None:
 def _show_or_confirm_removal(request: Request, word: str, person_id: int) -> Post:
     """Show a member's card, or ask for confirmation before removing them."""
     if word == "show":
-        return messages.card(request.read(members.member_card, person_id=person_id))
-    return messages.confirm_removal(
+        return member_views.card(request.read(members.member_card, person_id=person_id))
+    return member_views.confirm_removal(
         request.read(members.get_removable, person_id=person_id)
     )
 
 
 def _list(request: Request, only: str, offset: int = 0) -> Post:
     roster = request.read(members.list_members, only=only)
-    return messages.listing(roster, request.caller.sig, offset=offset, only=only)
+    return member_views.listing(roster, request.caller.sig, offset=offset, only=only)
 
 
 def _change_page(request: Request) -> None:
-    offset, only = messages.read_page(request.value)
+    offset, only = member_views.read_page(request.value)
     request.reply(_list(request, only, offset), instead=True)
 
 
 def _remove(request: Request) -> None:
     member = request.save(members.remove, person_id=int(request.value))
-    request.reply(messages.removed(member), instead=True)
+    request.reply(member_views.removed(member), instead=True)
 
 
 def _restore(request: Request) -> None:
     entry = request.save(members.restore, person_id=int(request.value))
-    request.reply(messages.changed(entry), instead=True)
+    request.reply(member_views.changed(entry), instead=True)
 
 
 def _open_handover(request: Request, _: str) -> None:
@@ -146,13 +148,13 @@ def _ask_to_leave(request: Request) -> None:
     except NotAllowedError:
         request.reply(roles.must_hand_over(sig))
     else:
-        request.reply(messages.confirm_leaving(sig))
+        request.reply(member_views.confirm_leaving(sig))
 
 
 def _leave(request: Request) -> None:
     group_request = request.for_group(int(request.value))
     group_request.save(members.leave)
-    request.reply(messages.left(group_request.caller.sig), instead=True)
+    request.reply(member_views.left(group_request.caller.sig), instead=True)
 
 
 def _open_role_form(request: Request, user: str | None) -> None:
@@ -187,7 +189,7 @@ def _submit_role(request: Request) -> Post:
         role=Role(inputs.get("role") or ""),
         cluster_id=int(inputs.get("cluster") or 0) or None,
     )
-    return messages.changed(entry)
+    return member_views.changed(entry)
 
 
 def _find_cluster(request: Request, text: str) -> SelectOptions:
@@ -225,22 +227,22 @@ def _submit_invitation(request: Request) -> Post:
     entry = request.save(
         members.invite, account=account, version=state.version, values=request.inputs
     )
-    return messages.invitation_sent(entry)
+    return member_views.invitation_sent(entry)
 
 
 def _extend(request: Request) -> None:
-    sig_id, person_id, seen = messages.read_ids(request.value)
+    sig_id, person_id, seen = member_views.read_ids(request.value)
     last_day = date.fromisoformat(seen)
     entry = request.for_group(sig_id).save(
         members.extend, person_id=person_id, seen=last_day
     )
-    request.reply(messages.access_extended(entry, is_extended=True), instead=True)
+    request.reply(member_views.access_extended(entry, is_extended=True), instead=True)
 
 
 def _let_expire(request: Request) -> None:
-    sig_id, person_id, _ = messages.read_ids(request.value)
+    sig_id, person_id, _ = member_views.read_ids(request.value)
     entry = request.for_group(sig_id).save(members.let_expire, person_id=person_id)
-    request.reply(messages.access_extended(entry, is_extended=False), instead=True)
+    request.reply(member_views.access_extended(entry, is_extended=False), instead=True)
 
 
 def _run_practice_command(request: Request, text: str) -> None:

@@ -15,7 +15,7 @@ from bot.slack.replies import in_same_modal
 from bot.slack.router import Request, Router, SelectOptions
 from templates.common.messages import paragraph
 from templates.group import member_modals
-from templates.group import members as messages
+from templates.group import members as member_views
 from templates.group.member_modals import MemberModalState, read_state
 
 
@@ -31,8 +31,8 @@ def register(on: Router) -> None:
     )
     on.options(member_modals.CLUSTER_SEARCH, handler=_find_cluster)
     on.event("user_change", handler=_account_changed)
-    on.action(messages.CHOOSE_CLUSTER, handler=_choose_cluster)
-    on.action(messages.ADD_CLUSTER, messages.DECLINE_CLUSTER, handler=_decide)
+    on.action(member_views.CHOOSE_CLUSTER, handler=_choose_cluster)
+    on.action(member_views.ADD_CLUSTER, member_views.DECLINE_CLUSTER, handler=_decide)
 
 
 def _choose_cluster(request: Request) -> None:
@@ -48,7 +48,7 @@ def _welcome(
     """Open the welcome modal; ``pending`` is the request to resume afterwards."""
     welcome = members.load_welcome(request.deps.db, newcomer.origin)
     if welcome.cluster is not None and not welcome.shows_notice:
-        request.reply(messages.already_in_cluster(welcome.cluster.name))
+        request.reply(member_views.already_in_cluster(welcome.cluster.name))
         return
     state = MemberModalState(
         sig_id=welcome.sig.id,
@@ -122,12 +122,12 @@ def _resume(request: Request, result: members.JoinResult) -> None:
 def _decide(request: Request) -> None:
     """Confirm a new cluster's vote, or decline the cluster."""
     sig_id, proposal_id, version = request.numbers
-    is_added = request.action_id == messages.ADD_CLUSTER
+    is_added = request.action_id == member_views.ADD_CLUSTER
     decide = members.accept_cluster if is_added else members.decline_cluster
     notice = request.for_group(sig_id).save(
         decide, proposal_id=proposal_id, version=version
     )
-    request.reply(messages.decided_for_actor(notice))
+    request.reply(member_views.decided_for_actor(notice))
 
 
 def _account_changed(request: Request) -> None:

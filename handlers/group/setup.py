@@ -26,8 +26,7 @@ from bot.domain.group import settings as group_settings
 from bot.domain.group.models import ChannelState, ChannelStatus, Sig, SigState
 from bot.domain.group.settings import form_values
 from bot.services.group import checklist as checklist_service
-from bot.services.group import members
-from bot.services.group import setup as setup_service
+from bot.services.group import members, setup
 from bot.services.group.callers import Origin
 from bot.services.group.setup import Founder
 from bot.slack.callers import profile_of
@@ -37,7 +36,7 @@ from bot.slack.router import AfterAck, Request, Router, SelectOptions
 from bot.slack.scopes import UNINSTALL_EVENTS
 from bot.slack.workspaces import Workspace
 from templates.group import checklist, picker
-from templates.group import messages as group_views
+from templates.group import messages as group_messages
 from templates.group import modals as group_modals
 from templates.group.modals import SettingsModalState
 
@@ -73,12 +72,12 @@ def register(on: Router) -> None:
     on.form(*group_modals.SETUP, on_submit=_submit_setup, anybody=True)
     on.action(group_modals.BACK, handler=_go_back, anybody=True)
     on.action(
-        group_views.CREATE_GROUP, handler=partial(_set_up, is_new=True), anybody=True
+        group_messages.CREATE_GROUP, handler=partial(_set_up, is_new=True), anybody=True
     )
-    on.action(group_views.MOVE, handler=_move, anybody=True)
-    on.action(group_views.TAKE_OVER, handler=_take_over, anybody=True)
+    on.action(group_messages.MOVE, handler=_move, anybody=True)
+    on.action(group_messages.TAKE_OVER, handler=_take_over, anybody=True)
     on.options(group_modals.ZONE, handler=_find_zone)
-    on.action(group_views.CHANGE, handler=_edit_settings)
+    on.action(group_messages.CHANGE, handler=_edit_settings)
     on.action(group_modals.OVERVIEW, handler=_show_settings)
     on.form(*group_modals.SETTINGS, on_submit=_submit_settings)
     on.event(*_EVENT_STATES, handler=_channel_changed)
@@ -124,18 +123,16 @@ def _set_up(request: Request, *, is_new: bool = False) -> None:
         return
     channel = _channel(request)
     status = _require_usable_channel(request.args.client, channel)
-    setup_service.require_free(
+    setup.require_free(
         request.deps.db, team_id=request.origin.team_id, channel_id=channel
     )
     founder = _founder(request)
     if not is_new and (
-        movable := setup_service.movable_groups(
-            *request.deps.db_and_clock, founder=founder
-        )
+        movable := setup.movable_groups(*request.deps.db_and_clock, founder=founder)
     ):
-        request.reply(group_views.offer_move(movable, may_create=founder.is_admin))
+        request.reply(group_messages.offer_move(movable, may_create=founder.is_admin))
         return
-    setup_service.require_founder(founder)
+    setup.require_founder(founder)
     values = form_values(Sig(name="", zone=founder.zone or Sig().zone))
     state = SettingsModalState(
         channel=channel, typed=values, is_shared=bool(status.is_shared)
@@ -148,16 +145,16 @@ def _open_settings(request: Request, sig: Sig) -> None:
     if sig.state is SigState.ARCHIVED:
         # The channel is in use, so an unarchive event must have been missed.
         _refresh_channel(request, _channel(request), _OPEN)
-    if setup_service.is_leaderless(request.deps.db, sig.id):
-        setup_service.require_successor(_founder(request), sig)
-        request.reply(group_views.offer_chair(sig))
+    if setup.is_leaderless(request.deps.db, sig.id):
+        setup.require_successor(_founder(request), sig)
+        request.reply(group_messages.offer_chair(sig))
     else:
-        request.open_modal(_settings_overview(request.read(setup_service.read)))
+        request.open_modal(_settings_overview(request.read(setup.read)))
 
 
 def _move(request: Request) -> None:
     status = _require_usable_channel(request.args.client, _channel(request))
-    sig = setup_service.move(
+    sig = setup.move(
         *request.deps.db_and_clock,
         founder=_founder(request),
         sig_id=int(request.value),
@@ -165,16 +162,16 @@ def _move(request: Request) -> None:
         is_shared=bool(status.is_shared),
     )
     request.deps.wake()
-    request.reply(group_views.moved(sig), instead=True)
+    request.reply(group_messages.moved(sig), instead=True)
 
 
 def _take_over(request: Request) -> None:
     founder = _founder(request)
     channel = _channel(request)
-    sig = setup_service.take_over(
+    sig = setup.take_over(
         *request.deps.db_and_clock, founder=founder, channel_id=channel
     )
-    request.reply(group_views.took_over(sig), instead=True)
+    request.reply(group_messages.took_over(sig), instead=True)
 
 
 def _find_zone(_: Request, text: str) -> SelectOptions:
@@ -187,7 +184,7 @@ def _find_zone(_: Request, text: str) -> SelectOptions:
 def _submit_setup(request: Request) -> View | AfterAck:
     state = group_modals.read_form(request.view)
     _check_chairs_channel(request, state)
-    result = setup_service.create_group(
+    result = setup.create_group(
         *request.deps.db_and_clock,
         founder=_founder(request),
         channel_id=state.channel,
@@ -196,7 +193,7 @@ def _submit_setup(request: Request) -> View | AfterAck:
     )
     if result.is_created:
         return partial(_confirm, request, result.sig)
-    return group_views.already_set_up(
+    return group_messages.already_set_up(
         result.sig, state.typed, may_change=result.may_change
     )
 
@@ -213,7 +210,7 @@ def _go_back(request: Request) -> None:
 
 
 def _edit_settings(request: Request) -> None:
-    sig = request.read(setup_service.read).sig
+    sig = request.read(setup.read).sig
     step = int(request.value)
     state = SettingsModalState(
         channel=_channel(request), typed=form_values(sig), version=sig.version
@@ -222,7 +219,7 @@ def _edit_settings(request: Request) -> None:
 
 
 def _show_settings(request: Request) -> None:
-    request.update_modal(_settings_overview(request.read(setup_service.read)))
+    request.update_modal(_settings_overview(request.read(setup.read)))
 
 
 def _submit_settings(request: Request) -> View:
@@ -231,24 +228,20 @@ def _submit_settings(request: Request) -> View:
     values = state.typed
     fields = state.fields
     if stored := request.read(
-        setup_service.find_conflict, version=version, values=values, fields=fields
+        setup.find_conflict, version=version, values=values, fields=fields
     ):
-        warning = group_views.conflict_warning(stored, state.step)
+        warning = group_messages.conflict_warning(stored, state.step)
         return group_modals.settings(
             replace(state, version=stored.version), warning=warning
         )
     if "chairs_channel_id" in fields:
         _check_chairs_channel(request, state)
-    saved = request.save(
-        setup_service.save, version=version, values=values, fields=fields
-    )
-    return _settings_overview(saved, note=group_views.SAVED)
+    saved = request.save(setup.save, version=version, values=values, fields=fields)
+    return _settings_overview(saved, note=group_messages.SAVED)
 
 
-def _settings_overview(
-    settings: setup_service.GroupSettings, *, note: str = ""
-) -> View:
-    return group_views.overview(
+def _settings_overview(settings: setup.GroupSettings, *, note: str = "") -> View:
+    return group_messages.overview(
         settings.sig, objectives_since=settings.objectives_since, note=note
     )
 
@@ -271,14 +264,14 @@ def _founder(request: Request) -> Founder:
 
 
 def _channel_group(request: Request) -> Sig | None:
-    return setup_service.group_in_channel(
+    return setup.group_in_channel(
         request.deps.db, team_id=request.origin.team_id, channel_id=_channel(request)
     )
 
 
 def _channel(request: Request) -> str:
     if not _is_in_channel(request):
-        raise SetupNeededError(group_views.NOT_A_CHANNEL)
+        raise SetupNeededError(group_messages.NOT_A_CHANNEL)
     return str(request.channel)
 
 
@@ -298,7 +291,7 @@ def refresh_channels(workspace: Workspace, deps: Deps) -> None:
     team_id = workspace.team_id
     if team_id is None:
         return
-    for channel_id in setup_service.used_channels(deps.db, team_id):
+    for channel_id in setup.used_channels(deps.db, team_id):
         with _LOOKUP_LOCKS[channel_id]:
             state = _look_up_channel(client, channel_id, hidden=_LEFT)
             _record_state(deps, team_id, channel_id, state)
@@ -313,7 +306,7 @@ def _channel_id_changed(request: Request) -> None:
     event = request.args.body["event"]
     old = str(event["old_channel_id"])
     new = str(event["new_channel_id"])
-    setup_service.change_channel_id(
+    setup.change_channel_id(
         *request.deps.db_and_clock, team_id=request.origin.team_id, old=old, new=new
     )
     # Sharing a channel changes its id, and the sharing event may have arrived first.
@@ -327,25 +320,23 @@ def _member_joined(request: Request) -> None:
     channel_id = str(event["channel"])
     user = str(event["user"])
     is_bot = user == request.args.context.bot_user_id
-    is_used = channel_id in setup_service.used_channels(request.deps.db, team_id)
+    is_used = channel_id in setup.used_channels(request.deps.db, team_id)
     if is_bot and is_used:
         _refresh_channel(request, channel_id, _OPEN)
     elif is_bot:
-        setup_service.greet(
-            *request.deps.db_and_clock, team_id=team_id, channel_id=channel_id
-        )
+        setup.greet(*request.deps.db_and_clock, team_id=team_id, channel_id=channel_id)
         request.deps.wake()
     elif is_used:
         origin = replace(request.origin, user_id=user, channel_id=channel_id)
         members.require_may_join(profile_of(request.args, origin))
-        setup_service.welcome(*request.deps.db_and_clock, origin=origin)
+        setup.welcome(*request.deps.db_and_clock, origin=origin)
         request.deps.wake()
 
 
 def _refresh_channel(request: Request, channel_id: str, fallback: ChannelState) -> None:
     """Refresh a channel's state, using ``fallback`` if Slack does not answer."""
     team_id = request.origin.team_id
-    if channel_id not in setup_service.used_channels(request.deps.db, team_id):
+    if channel_id not in setup.used_channels(request.deps.db, team_id):
         return
     with _LOOKUP_LOCKS[channel_id]:
         state = _look_up_channel(request.args.client, channel_id, hidden=fallback)
@@ -359,7 +350,7 @@ def _refresh_channel(request: Request, channel_id: str, fallback: ChannelState) 
 def _record_state(
     deps: Deps, team_id: str, channel_id: str, state: ChannelState
 ) -> None:
-    setup_service.record_state(
+    setup.record_state(
         *deps.db_and_clock, team_id=team_id, channel_id=channel_id, state=state
     )
     deps.wake()
@@ -390,9 +381,9 @@ def _require_usable_channel(client: WebClient, channel: str) -> ChannelState:
     """
     info = _channel_info(client, channel)
     if info and (info.get("is_im") or info.get("is_mpim")):
-        raise SetupNeededError(group_views.NOT_A_CHANNEL)
+        raise SetupNeededError(group_messages.NOT_A_CHANNEL)
     if info is None or not info.get("is_member", True):
-        raise SetupNeededError(group_views.INVITE_ME)
+        raise SetupNeededError(group_messages.INVITE_ME)
     return _parse_channel(info)
 
 
@@ -406,11 +397,11 @@ def _require_chairs_channel(client: WebClient, channel: str) -> None:
     info = _channel_info(client, channel)
     field = "chairs_channel_id"
     if info is None or not info.get("is_member", True):
-        raise InvalidInputError({field: group_views.INVITE_ME_THERE})
+        raise InvalidInputError({field: group_messages.INVITE_ME_THERE})
     if not info.get("is_private", True) or info.get("is_ext_shared"):
-        raise InvalidInputError({field: group_views.NOT_PRIVATE})
+        raise InvalidInputError({field: group_messages.NOT_PRIVATE})
     if info.get("is_archived"):
-        raise InvalidInputError({field: group_views.ARCHIVED})
+        raise InvalidInputError({field: group_messages.ARCHIVED})
 
 
 def _channel_info(client: WebClient, channel: str) -> dict[str, Any] | None:

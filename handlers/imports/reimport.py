@@ -18,10 +18,10 @@ from bot.slack import files as slack_files
 from bot.slack.files import SharedFile
 from bot.slack.router import Request, Router
 from handlers.group.names import slack_names
-from templates.actions import files as action_tables
+from templates.actions import files as action_files
 from templates.common.messages import Post, read_value
 from templates.imports import reimport as reimport_views
-from templates.practices import exports as practice_files
+from templates.practices import exports as practice_exports
 
 
 def register(on: Router) -> None:
@@ -31,8 +31,8 @@ def register(on: Router) -> None:
 
 
 def _on_file_shared(request: Request, file: SharedFile, _: str) -> None:
-    if practice_files.is_markdown_export(file.data):
-        request.reply(practice_files.read_only_notice())
+    if practice_exports.is_markdown_export(file.data):
+        request.reply(practice_exports.read_only_notice())
     else:
         request.reply(_preview(request, file, request.args.body["file_id"]))
 
@@ -85,20 +85,20 @@ def _read(request: Request, file: SharedFile) -> TableReimport:
         raise NotAllowedError(
             "Someone else shared this spreadsheet. Upload it yourself to import it."
         )
-    if action_tables.is_export(file.data):
+    if action_files.is_export(file.data):
         export = request.read(action_queries.export)
         names = request.read(actions.owner_names)
         owners = request.read(actions.owner_keys, names=slack_names(request))
-        read = partial(action_tables.read, today=export.today, owners=owners)
+        read = partial(action_files.read, today=export.today, owners=owners)
         return run(read, file.data, export.actions, names)
     themes = request.read(practices.form_options).themes
     stored = request.read(practices.list_practices)
-    if practice_files.is_json_export(file.data):
+    if practice_exports.is_json_export(file.data):
         records = exchange.practices_in(
             *request.deps.db_and_clock, caller=request.caller, data=file.data
         )
-        return practice_files.compare(records, stored, themes)
-    return run(practice_files.read, file.data, stored, themes)
+        return practice_exports.compare(records, stored, themes)
+    return run(practice_exports.read, file.data, stored, themes)
 
 
 def _validate(request: Request, change: RecordChange) -> Iterator[FileProblem | str]:

@@ -17,8 +17,8 @@ from bot.domain.imports.spreadsheets.plans import ImportPlan
 from bot.services.group import form_drafts
 from bot.services.imports.spreadsheets import apply_plan
 from bot.slack import files as slack_files
+from bot.slack.durable_jobs.job import Job
 from bot.slack.files import SharedFile
-from bot.slack.job import Job
 from bot.slack.router import Request, Router
 from bot.uploads import spreadsheets
 from handlers.group.names import slack_names

@@ -20,8 +20,8 @@ from bot.services.group import callers, members
 from bot.slack import files as slack_files
 from bot.slack import lookups
 from bot.slack.callers import profile_of
+from bot.slack.durable_jobs.job import button_request
 from bot.slack.files import SharedFile
-from bot.slack.job import button_request
 from bot.slack.router import Request, Router
 from bot.slack.shortcuts import in_loading_view
 from bot.uploads.classification import classify, read_as

@@ -1,7 +1,7 @@
 """RSVPs: the reply buttons on meeting cards, and `/meeting rsvp`."""
 
 from bot.domain.meetings import Rsvp
-from bot.domain.meetings import rsvps as rules
+from bot.domain.meetings import rsvps as rsvp_rules
 from bot.services.meetings import rsvps
 from bot.slack.router import Request, Router
 from templates.common import pagination
@@ -59,7 +59,7 @@ def _reply(request: Request, reply: Rsvp, meeting_id: int) -> None:
 
 def _submit_substitute(request: Request) -> Post:
     values = request.inputs
-    substitute = rules.parse_substitute(
+    substitute = rsvp_rules.parse_substitute(
         str(values.get("represented_by") or ""),
         person=str(values.get("person") or "") or None,
         own_user_id=request.caller.person.user_id,

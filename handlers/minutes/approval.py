@@ -9,15 +9,11 @@ from bot.domain.common.errors import InvalidInputError, NotFoundError
 from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, is_reference, parse
 from bot.domain.meetings import MinutesStatus
-from bot.domain.minutes import (
-    MinutesSource,
-    MinutesVersion,
-    fits_form,
-    normalise_spacing,
-)
+from bot.domain.minutes import MinutesSource, MinutesVersion
+from bot.domain.minutes.text import fits_form, normalise_spacing
 from bot.sandbox import run
-from bot.services import minutes
 from bot.services.group.setup import channels
+from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes import live
 from bot.services.scheduling import commands as scheduling_commands
 from bot.slack import canvases
@@ -26,10 +22,11 @@ from bot.slack.canvases import CanvasLocation
 from bot.slack.router import AfterAck, Request, Router
 from handlers.group.names import plain_text, slack_names
 from handlers.minutes import notes
-from templates import minutes as cards
 from templates.common import forms
 from templates.common.messages import Post
 from templates.minutes import document, requests
+from templates.minutes import messages as minutes_messages
+from templates.minutes import modals as minutes_modals
 from templates.minutes.live import MINUTES
 
 COMMAND = "/meeting"
@@ -44,25 +41,28 @@ def register(on: Router) -> None:
     on.action(
         requests.WAIVE, requests.NOT_HELD, requests.WAS_HELD, handler=_answer_request
     )
-    on.action(cards.EDIT, handler=_edit)
-    on.action(cards.UPLOAD, handler=_upload)
-    on.action(cards.CIRCULATE, handler=_circulate)
-    on.action(cards.APPROVE, handler=_approve)
-    on.action(cards.CONFIRM, handler=_confirm)
-    on.action(cards.CORRECT, handler=_open_correction)
-    on.action(cards.RESOLVE, handler=_resolve_correction)
+    on.action(minutes_messages.EDIT, handler=_edit)
+    on.action(minutes_messages.UPLOAD, handler=_upload)
+    on.action(minutes_messages.CIRCULATE, handler=_circulate)
+    on.action(minutes_messages.APPROVE, handler=_approve)
+    on.action(minutes_messages.CONFIRM, handler=_confirm)
+    on.action(minutes_messages.CORRECT, handler=_open_correction)
+    on.action(minutes_messages.RESOLVE, handler=_resolve_correction)
     on.action(
-        cards.VERSIONS,
-        handler=lambda request: request.reply(cards.versions(_load_record(request))),
+        minutes_messages.VERSIONS,
+        handler=lambda request: request.reply(
+            minutes_messages.versions(_load_record(request))
+        ),
     )
-    on.action(cards.RESTORE, handler=_restore)
+    on.action(minutes_messages.RESTORE, handler=_restore)
     on.action(
-        cards.FILES, handler=lambda request: _send_files(request, _load_record(request))
+        minutes_messages.FILES,
+        handler=lambda request: _send_files(request, _load_record(request)),
     )
-    on.action(cards.CANVAS, handler=_make_canvas)
-    on.form(cards.TEXT_FORM, on_submit=_submit_text)
-    on.form(cards.CORRECTION_FORM, on_submit=_submit_correction)
-    on.form(cards.FILE_FORM, on_submit=_submit_file)
+    on.action(minutes_messages.CANVAS, handler=_make_canvas)
+    on.form(minutes_modals.TEXT_FORM, on_submit=_submit_text)
+    on.form(minutes_modals.CORRECTION_FORM, on_submit=_submit_correction)
+    on.form(minutes_modals.FILE_FORM, on_submit=_submit_file)
 
 
 def _minutes_command(request: Request, text: str) -> None:
@@ -107,7 +107,7 @@ def _show(request: Request, name: str) -> None:
     if has_form and record.is_blank and not record.meeting.began_at:
         notes.open_form(request, record.meeting)
         return
-    card = cards.card(
+    card = minutes_messages.card(
         record,
         document.text_of(record),
         sig_id=request.caller.sig.id,
@@ -128,7 +128,9 @@ def _answer_request(request: Request) -> None:
     sig_id, number = request.numbers
     request = request.for_group(sig_id)
     if request.action_id == requests.WAIVE:
-        post = requests.waived(sig_id, request.save(minutes.waive, number=number))
+        post = requests.waived(
+            sig_id, request.save(minutes_commands.waive, number=number)
+        )
     elif request.action_id == requests.NOT_HELD:
         post = requests.not_held(
             sig_id, request.save(scheduling_commands.mark_not_held, number=number)
@@ -145,30 +147,32 @@ def _load_record(request: Request) -> MinutesSource:
     return request.read(live.get_record, text=str(request.numbers[0]))
 
 
-def _load_for_edit(request: Request) -> tuple[cards.EditBase, str]:
+def _load_for_edit(request: Request) -> tuple[minutes_modals.EditBase, str]:
     """Return the base revision and the text of the minutes, to edit or circulate."""
-    record = request.read(minutes.get_for_edit, number=request.numbers[0])
-    base = cards.EditBase(record.meeting.number, record.revision, record.takes_in)
+    record = request.read(minutes_commands.get_for_edit, number=request.numbers[0])
+    base = minutes_modals.EditBase(
+        record.meeting.number, record.revision, record.takes_in
+    )
     return base, document.text_of(record)
 
 
 def _edit(request: Request) -> None:
     base, text = _load_for_edit(request)
     if fits_form(text):
-        request.open_modal(cards.text_form(base, text))
+        request.open_modal(minutes_modals.text_form(base, text))
     else:
-        request.open_modal(cards.file_form(base, cards.TOO_LONG))
+        request.open_modal(minutes_modals.file_form(base, minutes_messages.TOO_LONG))
 
 
 def _upload(request: Request) -> None:
-    request.open_modal(cards.file_form(_load_for_edit(request)[0]))
+    request.open_modal(minutes_modals.file_form(_load_for_edit(request)[0]))
 
 
 def _save_text(request: Request, body: str, reason: str) -> Post | MinutesVersion:
     """Save the text and return a confirmation, or the conflicting newer version."""
-    base = cards.read_base(request.view)
+    base = minutes_modals.read_base(request.view)
     edited = request.save(
-        minutes.edit,
+        minutes_commands.edit,
         number=base.number,
         revision=base.revision,
         body=body,
@@ -177,25 +181,28 @@ def _save_text(request: Request, body: str, reason: str) -> Post | MinutesVersio
     )
     if edited.unsaved is not None:
         return edited.stored
-    return cards.saved(request.read(live.get_record, text=str(base.number)))
+    return minutes_messages.saved(request.read(live.get_record, text=str(base.number)))
 
 
 def _submit_text(request: Request) -> Post | View:
-    body = cards.read_text(request.inputs)
+    body = minutes_modals.read_text(request.inputs)
     reason = request.text("reason")
     result = _save_text(request, body, reason)
     if isinstance(result, Post):
         return result
-    new_base = cards.read_base(request.view)._replace(revision=result.revision)
-    return cards.text_form(
+    new_base = minutes_modals.read_base(request.view)._replace(revision=result.revision)
+    return minutes_modals.text_form(
         new_base, normalise_spacing(body), reason=reason, newer=result
     )
 
 
 def _submit_file(request: Request) -> AfterAck:
-    request.read(minutes.get_for_edit, number=cards.read_base(request.view).number)
-    if (file := forms.read_file(request.view, cards.FILE)) is None:
-        raise InvalidInputError({cards.FILE: "Please attach the file."})
+    request.read(
+        minutes_commands.get_for_edit,
+        number=minutes_modals.read_base(request.view).number,
+    )
+    if (file := forms.read_file(request.view, minutes_modals.FILE)) is None:
+        raise InvalidInputError({minutes_modals.FILE: "Please attach the file."})
     return partial(_save_upload, request, file.id)
 
 
@@ -204,7 +211,9 @@ def _save_upload(request: Request, file_id: str) -> None:
     file = slack_files.fetch(request.args.client, file_id)
     reason = request.text("reason") or f"Uploaded from {file.name}"
     result = _save_text(request, run(decode_unambiguous, file.data, _SAVE_AS), reason)
-    request.reply(result if isinstance(result, Post) else cards.upload_conflict(result))
+    request.reply(
+        result if isinstance(result, Post) else minutes_messages.upload_conflict(result)
+    )
 
 
 def _circulate(request: Request) -> None:
@@ -214,34 +223,38 @@ def _circulate(request: Request) -> None:
         return
     base, body = _load_for_edit(request)
     record = request.save(
-        minutes.circulate,
+        minutes_commands.circulate,
         number=number,
         revision=revision,
         body=body,
         takes_in=base.takes_in,
     )
-    request.reply(cards.circulated(record, request.caller.sig.id))
+    request.reply(minutes_messages.circulated(record, request.caller.sig.id))
 
 
 def _approve(request: Request) -> None:
     number, revision = _button_value(request)
     request.reply(
-        cards.approved(request.save(minutes.approve, number=number, revision=revision))
+        minutes_messages.approved(
+            request.save(minutes_commands.approve, number=number, revision=revision)
+        )
     )
 
 
 def _confirm(request: Request) -> None:
     request.reply(
-        cards.feedback_received(
-            request.save(minutes.confirm, number=request.numbers[0])
+        minutes_messages.feedback_received(
+            request.save(minutes_commands.confirm, number=request.numbers[0])
         )
     )
 
 
 def _open_correction(request: Request) -> None:
-    meeting = request.read(minutes.get_for_correction, number=request.numbers[0])
+    meeting = request.read(
+        minutes_commands.get_for_correction, number=request.numbers[0]
+    )
     request.open_modal(
-        cards.correction_form(request.new_modal_state(meeting.number), meeting)
+        minutes_modals.correction_form(request.new_modal_state(meeting.number), meeting)
     )
 
 
@@ -251,25 +264,25 @@ def _submit_correction(request: Request) -> Post:
     number = state.record_id
     nonce = state.nonce
     reply = request.save(
-        minutes.suggest_correction, number=number, nonce=nonce, text=text
+        minutes_commands.suggest_correction, number=number, nonce=nonce, text=text
     )
-    return cards.feedback_received(reply)
+    return minutes_messages.feedback_received(reply)
 
 
 def _resolve_correction(request: Request) -> None:
-    request.save(minutes.resolve_correction, answer_id=request.numbers[0])
-    request.reply(cards.RESOLVED)
+    request.save(minutes_commands.resolve_correction, answer_id=request.numbers[0])
+    request.reply(minutes_messages.RESOLVED)
 
 
 def _restore(request: Request) -> None:
     number, revision = _button_value(request)
-    request.save(minutes.restore, number=number, revision=revision)
-    request.reply(cards.restored(_load_record(request)))
+    request.save(minutes_commands.restore, number=number, revision=revision)
+    request.reply(minutes_messages.restored(_load_record(request)))
 
 
 def _send_files(request: Request, record: MinutesSource) -> None:
     make = partial(document.files, record, language=request.caller.sig.language)
-    request.send_files(make, cards.sending(record))
+    request.send_files(make, minutes_messages.sending(record))
 
 
 def _make_canvas(request: Request) -> None:
@@ -284,12 +297,12 @@ def _make_canvas(request: Request) -> None:
     )
     if location is not CanvasLocation.NOWHERE:
         request.reply(
-            cards.canvas_created(
+            minutes_messages.canvas_created(
                 record, is_shared=location is CanvasLocation.IN_CHANNEL
             )
         )
         return
-    request.reply(cards.NO_CANVAS)
+    request.reply(minutes_messages.NO_CANVAS)
     _send_files(request, record)
 
 

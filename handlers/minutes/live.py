@@ -6,9 +6,9 @@ from bot.domain.common.permissions import Permission
 from bot.services.minutes import live
 from bot.slack.router import Request, Router
 from handlers.minutes import notes
-from templates import decisions
+from templates import decisions as decision_views
 from templates.common.messages import Post
-from templates.minutes import live as cards
+from templates.minutes import live as live_views
 
 COMMAND = "/meeting"
 
@@ -17,15 +17,15 @@ def register(on: Router) -> None:
     on.subcommand(COMMAND, "start", handler=_start)
     on.subcommand(COMMAND, "note", handler=_note)
     on.subcommand(COMMAND, "end", handler=_end)
-    on.action(cards.NOTE, handler=_open_note)
-    on.action(cards.NOTE_CHANGE, handler=_open_edit)
-    on.action(cards.END, handler=lambda request: _end(request, request.value))
-    on.form(cards.NEW_FORM, on_submit=_submit_note)
-    on.form(cards.CHANGE_FORM, on_submit=_submit_edit)
+    on.action(live_views.NOTE, handler=_open_note)
+    on.action(live_views.NOTE_CHANGE, handler=_open_edit)
+    on.action(live_views.END, handler=lambda request: _end(request, request.value))
+    on.form(live_views.NEW_FORM, on_submit=_submit_note)
+    on.form(live_views.CHANGE_FORM, on_submit=_submit_edit)
 
 
 def _start(request: Request, name: str) -> None:
-    request.reply(cards.started(request.save(live.start, text=name)))
+    request.reply(live_views.started(request.save(live.start, text=name)))
 
 
 def _end(request: Request, name: str) -> None:
@@ -33,7 +33,7 @@ def _end(request: Request, name: str) -> None:
     request.require(Permission.RUN_MEETING)
     number = request.read(live.get_record, text=name).meeting.number
     has_replies = notes.read_thread(request, number)
-    request.reply(cards.ended(request.save(live.end, text=name)))
+    request.reply(live_views.ended(request.save(live.end, text=name)))
     if has_replies:
         notes.receive(request, "", held=number)
 
@@ -44,14 +44,16 @@ def _note(request: Request, text: str) -> None:
         return
     source = f"command:{request.args.body['trigger_id']}"
     request.reply(
-        cards.note_saved(request.save(live.add_note, text=text, source=source))
+        live_views.note_saved(request.save(live.add_note, text=text, source=source))
     )
 
 
 def _open_note(request: Request) -> None:
     meeting = request.read(live.meeting_for_note)
     request.open_modal(
-        cards.note_form(request.new_modal_state(meeting.number, version=0), meeting)
+        live_views.note_form(
+            request.new_modal_state(meeting.number, version=0), meeting
+        )
     )
 
 
@@ -59,17 +61,17 @@ def _submit_note(request: Request) -> Post:
     saved = request.save(
         live.add_note,
         text=request.text("text"),
-        agenda_item_id=decisions.read_agenda_item(request.inputs),
+        agenda_item_id=decision_views.read_agenda_item(request.inputs),
         number=request.modal_state.record_id,
         source=f"form:{request.modal_state.nonce}",
     )
-    return cards.note_saved(saved)
+    return live_views.note_saved(saved)
 
 
 def _open_edit(request: Request) -> None:
     editable = request.read(live.get_note_for_edit, note_id=int(request.value))
     request.open_modal(
-        cards.note_form(
+        live_views.note_form(
             request.new_modal_state().of(editable.note), editable.meeting, editable.note
         )
     )
@@ -82,10 +84,12 @@ def _submit_edit(request: Request) -> Post | View:
         note_id=state.record_id,
         version=state.version,
         text=request.text("text"),
-        agenda_item_id=decisions.read_agenda_item(request.inputs),
+        agenda_item_id=decision_views.read_agenda_item(request.inputs),
     )
     if edited.unsaved is None:
-        return cards.CHANGED
+        return live_views.CHANGED
     editable = request.read(live.get_note_for_edit, note_id=state.record_id)
     stored = edited.stored
-    return cards.note_form(state.of(stored), editable.meeting, stored, edited.unsaved)
+    return live_views.note_form(
+        state.of(stored), editable.meeting, stored, edited.unsaved
+    )

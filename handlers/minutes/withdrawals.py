@@ -1,17 +1,19 @@
 """Undo the posting of minutes, or withdraw them later."""
 
-from bot.services import minutes
+from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes import withdrawals
 from bot.slack.router import Request, Router
 from templates.common.messages import Post
 from templates.minutes import preview
-from templates.minutes import withdrawals as views
+from templates.minutes import withdrawals as withdrawal_views
 
 
 def register(on: Router) -> None:
-    on.action(views.UNDO_NOTES, views.UNDO_CIRCULATE, handler=_undo)
-    on.action(views.WITHDRAW, handler=_open_form)
-    on.form(views.FORM, on_submit=_submit)
+    on.action(
+        withdrawal_views.UNDO_NOTES, withdrawal_views.UNDO_CIRCULATE, handler=_undo
+    )
+    on.action(withdrawal_views.WITHDRAW, handler=_open_form)
+    on.form(withdrawal_views.FORM, on_submit=_submit)
 
 
 def _undo(request: Request) -> None:
@@ -21,18 +23,20 @@ def _undo(request: Request) -> None:
         withdrawals.undo,
         number=number,
         revision=revision,
-        keep_draft=request.action_id == views.UNDO_CIRCULATE,
+        keep_draft=request.action_id == withdrawal_views.UNDO_CIRCULATE,
     )
-    confirmation = views.confirmation(withdrawal, has_preview=notes is not None)
+    confirmation = withdrawal_views.confirmation(
+        withdrawal, has_preview=notes is not None
+    )
     request.reply(confirmation, instead=True)
     if notes is not None:
         request.reply(preview.preview(notes))
 
 
 def _open_form(request: Request) -> None:
-    record = request.read(minutes.get_for_edit, number=request.numbers[0])
+    record = request.read(minutes_commands.get_for_edit, number=request.numbers[0])
     state = request.new_modal_state(record.meeting.number)
-    request.open_modal(views.form(state, record))
+    request.open_modal(withdrawal_views.form(state, record))
 
 
 def _submit(request: Request) -> Post:
@@ -40,6 +44,6 @@ def _submit(request: Request) -> Post:
         withdrawals.withdraw,
         number=request.modal_state.record_id,
         reason=request.text("reason"),
-        with_records=bool(request.inputs.get(views.WITH_RECORDS)),
+        with_records=bool(request.inputs.get(withdrawal_views.WITH_RECORDS)),
     )
-    return views.confirmation(withdrawal)
+    return withdrawal_views.confirmation(withdrawal)

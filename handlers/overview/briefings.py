@@ -5,12 +5,12 @@ from datetime import date, timedelta
 from bot.domain.common.errors import InvalidInputError, NotFoundError
 from bot.domain.common.permissions import Permission
 from bot.intents import slots
-from bot.services import whitepaper
 from bot.services.group.callers import today
 from bot.services.meetings import queries as meeting_queries
 from bot.services.overview import home, recap
 from bot.services.waiting import queries as waiting_queries
 from bot.services.waiting import settings
+from bot.services.whitepaper import editions as edition_service
 from bot.slack.router import Request, Router
 from templates import waiting as waiting_views
 from templates.overview import briefings
@@ -58,7 +58,7 @@ def _pending(request: Request, text: str) -> None:
     """Show who hasn't replied to whatever is open, or who has shared no practice."""
     sig = request.caller.sig
     if text.lower().startswith(("practice", "contribution")):
-        document = request.read(whitepaper.current_document, with_unconfirmed=True)
+        document = request.read(edition_service.current_document, with_unconfirmed=True)
         contributions = document.contributions
         names = [row.name for row in contributions if not row.practices]
         post = briefings.without_practice(sig, names, has_clusters=bool(contributions))

@@ -17,16 +17,15 @@ from bot.domain.common.text import MENTION, decode_slack
 from bot.domain.group.models import Sig
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.views import MeetingFilter
-from bot.intents import (
+from bot.intents import catalogue, slots
+from bot.intents.context import ClusterName, Context
+from bot.intents.recognition import (
     Commands,
+    Invocation,
     Recognition,
-    Wish,
-    catalogue,
     recognise,
-    slots,
     with_references,
 )
-from bot.intents.context import ClusterName, Context
 from bot.services.actions import queries as action_queries
 from bot.services.group import callers, clusters, members
 from bot.services.group.callers import today
@@ -147,9 +146,9 @@ def _answer_in(request: Request, sig: Sig, text: str) -> None:
     if context is not None:
         context = offers.with_open_actions(request, context)
     recognition = offers.screen(request, recognise(text, _commands(request), context))
-    if wish := _immediate(recognition):
+    if invocation := _immediate(recognition):
         try:
-            _run(request, wish)
+            _run(request, invocation)
         except UnavailableError:
             if request.args.body.get("trigger_id"):
                 raise
@@ -168,22 +167,24 @@ def _answer_in(request: Request, sig: Sig, text: str) -> None:
         request.reply(conversation.small_talk(sig, recognition.intent))
 
 
-def _run(request: Request, wish: Wish) -> None:
+def _run(request: Request, invocation: Invocation) -> None:
     body = request.args.body
     sig = request.caller.sig
     target = {"answer_in": (body.get("answer_in") or {}) | {"g": sig.id}}
     if "response_url" in body:  # answer where the button was pressed
         target = {"response_url": body["response_url"]}
-    payload = {"command": wish.command, "text": wish.about, **target}
+    payload = {"command": invocation.command, "text": invocation.about, **target}
     request.redispatch(payload, channel=sig.channel_id)
 
 
-def _immediate(recognition: Recognition) -> Wish | None:
+def _immediate(recognition: Recognition) -> Invocation | None:
     """Return the command to run without asking: understood, and read-only."""
     if not (recognition.is_sure and recognition.choices):
         return None
     choice = recognition.choices[0]
-    return None if choice.wish.asks_first or choice.unmatched else choice.wish
+    return (
+        None if choice.invocation.asks_first or choice.unmatched else choice.invocation
+    )
 
 
 def _commands(request: Request) -> Commands:
@@ -244,13 +245,17 @@ def _search(request: Request, text: str, *, only_exact: bool) -> Post | None:
     return search_views.results(results) if is_useful else None
 
 
-def _invite(request: Request, origin: Origin, sig: Sig, wish: Wish | None) -> None:
+def _invite(
+    request: Request, origin: Origin, sig: Sig, invocation: Invocation | None
+) -> None:
     """Invite someone to join; a guest is told why they can't."""
     arrival = members.load_welcome(request.deps.db, origin)
     if arrival.is_new:
         members.require_may_join(profile_of(request.args, origin))
     request.reply(
-        conversation.join_prompt(sig, asks_cluster=arrival.asks_cluster, wish=wish)
+        conversation.join_prompt(
+            sig, asks_cluster=arrival.asks_cluster, invocation=invocation
+        )
     )
 
 

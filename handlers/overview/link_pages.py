@@ -15,16 +15,16 @@ from bot.domain.group.mailboxes import LinkPurpose, SignedLink
 from bot.domain.meetings import Rsvp
 from bot.domain.practices import FOLLOW_UP_FIELDS, ShortFormAnswers, offline_form
 from bot.domain.practices.offline_form.answers import parse_answers
-from bot.services import polls, practices, surveys
-from bot.services.email import subscriptions
+from bot.services import practices, surveys
+from bot.services.email import subscriptions as subscription_service
 from bot.services.group.callers import Caller
 from bot.services.group.unit_of_work import UseCase
 from bot.services.meetings import rsvps
 from bot.services.overview import privacy
+from bot.services.polls import commands as poll_commands
 from bot.services.practices import follow_ups
 from bot.slack.deps import Deps
-from templates.overview import link_pages as link_page_views
-from templates.overview import privacy_texts
+from templates.overview import link_pages, privacy_texts
 from templates.overview.link_pages import NOTHING, SEND, WebPage
 from templates.practices import offline_form as offline_form_views
 
@@ -64,14 +64,12 @@ class LinkRequest:
 def page(deps: Deps, token: str, values: Mapping[str, str]) -> WebPage:
     """Return the page for a link; ``values`` holds the submitted form data, if any."""
     try:
-        link, caller = subscriptions.verify_link(*deps.db_and_clock, token)
+        link, caller = subscription_service.verify_link(*deps.db_and_clock, token)
         response = _render(LinkRequest(deps, link, caller, values))
     except NotSavedError as error:
-        return link_page_views.error_page(
-            str(error), values, HTTPStatus.SERVICE_UNAVAILABLE
-        )
+        return link_pages.error_page(str(error), values, HTTPStatus.SERVICE_UNAVAILABLE)
     except ConvenorError as error:
-        return link_page_views.error_page(str(error), values, HTTPStatus.GONE)
+        return link_pages.error_page(str(error), values, HTTPStatus.GONE)
     recipient = caller.person.display_name or "the recipient of the email"
     return replace(response, group=caller.sig.name, whose=recipient)
 
@@ -98,40 +96,43 @@ def _render(request: LinkRequest) -> WebPage:
 def _meeting(request: LinkRequest) -> WebPage:
     """Show or save an RSVP."""
     meeting_id = request.link.record_id
-    if request["do"] not in link_page_views.RSVP_LABELS:
-        return link_page_views.meeting(
+    if request["do"] not in link_pages.RSVP_LABELS:
+        return link_pages.meeting(
             request.run(rsvps.get_answerable, meeting_id=meeting_id)
         )
     request.run(rsvps.answer, meeting_id=meeting_id, rsvp=Rsvp(request["do"]))
-    return link_page_views.thanks()
+    return link_pages.thanks()
 
 
 def _poll(request: LinkRequest) -> WebPage:
     """Show or save the response to a date poll."""
-    ballot = request.run(polls.voter_answers, poll_id=request.link.record_id)
+    ballot = request.run(poll_commands.voter_answers, poll_id=request.link.record_id)
     if not request["do"]:
-        return link_page_views.poll(ballot)
+        return link_pages.poll(ballot)
     answers = {
         s.id: word for s in ballot.poll.slots if (word := request[f"slot_{s.id}"])
     }
     result = request.run(
-        polls.answer, poll_id=ballot.poll.id, zone=request["zone"], answers=answers
+        poll_commands.answer,
+        poll_id=ballot.poll.id,
+        zone=request["zone"],
+        answers=answers,
     )
     if not result.is_saved:
         raise InvalidInputError({"zone": _ZONE_CHANGED})
-    return link_page_views.thanks()
+    return link_pages.thanks()
 
 
 def _survey(request: LinkRequest) -> WebPage:
     """Answer a survey, or share a practice in response to it."""
     survey = request.run(surveys.get_answerable, survey_id=request.link.record_id)
     if not request["do"]:
-        return link_page_views.survey(survey)
+        return link_pages.survey(survey)
     if request["do"] != NOTHING and survey.survey.is_for_practices:
-        return _share(request, link_page_views.survey(survey))
+        return _share(request, link_pages.survey(survey))
     text = "" if request["do"] == NOTHING else _text(request)
     request.run(surveys.answer, survey_id=survey.survey.id, values={"text": text})
-    return link_page_views.thanks()
+    return link_pages.thanks()
 
 
 def _share(request: LinkRequest, form: WebPage) -> WebPage:
@@ -153,7 +154,7 @@ def _share(request: LinkRequest, form: WebPage) -> WebPage:
     practice = request.run(
         practices.share, nonce=nonce, idea=idea, survey_id=request.link.record_id
     )
-    return link_page_views.thanks(
+    return link_pages.thanks(
         f"It has been shared with the group as {practice.ref}. You can add details "
         "later."
     )
@@ -171,19 +172,17 @@ def _practice(request: LinkRequest) -> WebPage:
             revision=revision,
             needed=needed,
         )
-        return link_page_views.thanks("Your practice has been submitted for approval.")
+        return link_pages.thanks("Your practice has been submitted for approval.")
     themes = request.run(practices.form_options).themes
     by_name = {q.name: q for q in offline_form_views.questions(themes)}
     if request["name"] in FOLLOW_UP_FIELDS:
         _answer(request, by_name[request["name"]])
     pending = request.run(follow_ups.get_next_question, practice_id=practice_id)
     if pending is None:
-        return link_page_views.thanks(
-            "There are no more questions about this practice."
-        )
+        return link_pages.thanks("There are no more questions about this practice.")
     if pending.name is None:
-        return link_page_views.complete(pending)
-    return link_page_views.question(pending, by_name[pending.name])
+        return link_pages.complete(pending)
+    return link_pages.question(pending, by_name[pending.name])
 
 
 def _answer(request: LinkRequest, question: offline_form.FormQuestion) -> None:
@@ -214,30 +213,32 @@ def _text(request: LinkRequest) -> str:
 def _settings(request: LinkRequest) -> WebPage:
     """Opt in to emails, unsubscribe or request new links."""
     if request["do"] == SEND:
-        request.run(subscriptions.confirm)
-        return link_page_views.thanks(
+        request.run(subscription_service.confirm)
+        return link_pages.thanks(
             "You're now subscribed. Every email includes a link to unsubscribe."
         )
     if request["do"] == NOTHING or request["List-Unsubscribe"] == "One-Click":
-        request.run(subscriptions.unsubscribe, person_id=request.link.person_id)
-        return link_page_views.thanks(
+        request.run(subscription_service.unsubscribe, person_id=request.link.person_id)
+        return link_pages.thanks(
             "Your address has been deleted. You won't receive any more emails."
         )
     if request["do"] in {"renew", "data"}:
         request.run(
-            subscriptions.renew_links if request["do"] == "renew" else privacy.send_link
+            subscription_service.renew_links
+            if request["do"] == "renew"
+            else privacy.send_link
         )
-        return link_page_views.thanks(
+        return link_pages.thanks(
             "Please check your inbox for today's email with the new link."
         )
     notice = privacy_texts.notice(
         request.caller.sig.name, privacy.uses(), request.deps.retention
     )
-    subscription = request.run(subscriptions.list_subscriptions).own
+    subscription = request.run(subscription_service.list_subscriptions).own
     has_agreed = bool(subscription and subscription.agreed_at)
     if request.link.purpose is LinkPurpose.AGREE and not has_agreed:
-        return link_page_views.opt_in(privacy_texts.lines(notice))
-    return link_page_views.settings(privacy_texts.lines(notice), has_agreed=has_agreed)
+        return link_pages.opt_in(privacy_texts.lines(notice))
+    return link_pages.settings(privacy_texts.lines(notice), has_agreed=has_agreed)
 
 
 def _data(request: LinkRequest) -> WebPage:
@@ -258,13 +259,13 @@ def _data(request: LinkRequest) -> WebPage:
             return WebPage("Delete your data?", lines, {"erase": "Delete permanently"})
         case "erase":
             request.run(privacy.erase, person_id=person_id)
-            return link_page_views.thanks(privacy_texts.DELETED)
-        case link_page_views.SEND:
+            return link_pages.thanks(privacy_texts.DELETED)
+        case link_pages.SEND:
             submitted = {key: request[f"may_{key}"] for key in choices.consents}
             answers = {key: word == "yes" for key, word in submitted.items() if word}
             request.run(privacy.choose, name=request["name"], consents=answers)
-            return link_page_views.thanks(privacy_texts.CHOICES_SAVED)
-    return link_page_views.data(
+            return link_pages.thanks(privacy_texts.CHOICES_SAVED)
+    return link_pages.data(
         choices, privacy_texts.lines(privacy_texts.stored(request.run(privacy.copy)))
     )
 

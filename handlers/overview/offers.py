@@ -19,14 +19,15 @@ from bot.domain.common.references import RecordKind, is_reference, parse
 from bot.domain.meetings import MeetingStatus
 from bot.domain.meetings.views import MeetingFilter
 from bot.domain.practices.models import PracticeEvent
-from bot.intents import Recognition, Wish
 from bot.intents.context import Context
-from bot.services import decisions, practices, recommendations
+from bot.intents.recognition import Invocation, Recognition
+from bot.services import decisions, practices
 from bot.services.actions import queries as action_queries
 from bot.services.group.callers import today
 from bot.services.meetings import queries as meeting_queries
 from bot.services.minutes import live
-from bot.services.scheduling import commands as scheduling
+from bot.services.recommendations import commands as recommendation_commands
+from bot.services.scheduling import commands as scheduling_commands
 from bot.services.whitepaper import publishing
 from bot.slack.router import Request
 from handlers.practices.lookup import find_practice
@@ -70,38 +71,40 @@ def screen(request: Request, recognition: Recognition) -> Recognition:
         ConvenorError: The request was understood but cannot be met; it says why.
     """
     if not recognition.is_sure:
-        choices = [c for c in recognition.choices if _is_available(request, c.wish)]
+        choices = [
+            c for c in recognition.choices if _is_available(request, c.invocation)
+        ]
         return recognition._replace(choices=choices)
     for choice in recognition.choices:
-        if choice.wish.asks_first:
-            _require_available(request, choice.wish)
+        if choice.invocation.asks_first:
+            _require_available(request, choice.invocation)
     return recognition
 
 
-def _is_available(request: Request, wish: Wish) -> bool:
+def _is_available(request: Request, invocation: Invocation) -> bool:
     try:
-        _require_available(request, wish)
+        _require_available(request, invocation)
     except ConvenorError:
         return False
     return True
 
 
-def _require_available(request: Request, wish: Wish) -> None:
-    if permission := _permission_for(request, wish):
+def _require_available(request: Request, invocation: Invocation) -> None:
+    if permission := _permission_for(request, invocation):
         request.require(permission)
-    word, _, arguments = wish.about.partition(" ")
-    check = _CHECKS.get(f"{wish.command} {word}")
-    if check and wish.asks_first:
+    word, _, arguments = invocation.about.partition(" ")
+    check = _CHECKS.get(f"{invocation.command} {word}")
+    if check and invocation.asks_first:
         check(request, word, arguments.partition(" ")[0])
 
 
-def _permission_for(request: Request, wish: Wish) -> Permission | None:
+def _permission_for(request: Request, invocation: Invocation) -> Permission | None:
     """Return the permission of the shortest help line that starts most like it."""
-    if wish.line in _STRICTER:
-        return _STRICTER[wish.line]
-    words = _pattern(wish.line)
+    if invocation.line in _STRICTER:
+        return _STRICTER[invocation.line]
+    words = _pattern(invocation.line)
     lines = sorted(
-        request.listeners.help.commands[wish.command],
+        request.listeners.help.commands[invocation.command],
         key=lambda line: len(line.example),
     )
     nearest = max(lines, key=lambda line: _common_length(_pattern(line.example), words))
@@ -163,11 +166,13 @@ def _check_meeting_exists(request: Request, _: str, argument: str) -> None:
 
 
 def _check_meeting_editable(request: Request, _: str, argument: str) -> None:
-    request.read(scheduling.editable, text=_meeting_name(argument))
+    request.read(scheduling_commands.editable, text=_meeting_name(argument))
 
 
 def _check_start(request: Request, _: str, argument: str) -> None:
-    meeting = request.read(scheduling.editable, text=_meeting_name(argument)).meeting
+    meeting = request.read(
+        scheduling_commands.editable, text=_meeting_name(argument)
+    ).meeting
     if meeting.starts_local.date() > today(request.deps.clock, request.caller.sig):
         raise InvalidTransitionError(
             f"{meeting.ref} isn't until {meeting.starts_local:%-d %B}. If it's taking "
@@ -189,14 +194,16 @@ def _check_restore(request: Request, _: str, argument: str) -> None:
 
 
 def _check_reopen_recommendation(request: Request, _: str, name: str) -> None:
-    if request.read(recommendations.get_recommendation, text=name).record.is_open:
+    if request.read(
+        recommendation_commands.get_recommendation, text=name
+    ).record.is_open:
         message = f"{name} hasn't been decided yet, so there's nothing to undo."
         raise InvalidTransitionError(message)
 
 
 def _check_amend(request: Request, _: str, name: str) -> None:
     number = parse(name, RecordKind.RECOMMENDATION)
-    request.read(recommendations.form_options, number=number)
+    request.read(recommendation_commands.form_options, number=number)
 
 
 def _check_note(request: Request, *_: str) -> None:

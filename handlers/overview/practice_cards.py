@@ -1,20 +1,22 @@
 """`/practice show`: a practice with its offers, recommendations and actions."""
 
 from bot.domain.common.references import RecordKind
-from bot.services import matching, practices, recommendations
+from bot.services import matching, practices
 from bot.services.actions import queries as action_queries
 from bot.services.practices import reviews
+from bot.services.recommendations import commands as recommendation_commands
 from bot.slack.router import Request, Router
 from handlers.practices.lookup import find_practice, read_button
-from templates import recommendations as recommendation_views
 from templates.actions.cards import with_actions
 from templates.matching import messages as matching_messages
-from templates.practices import buttons, cards
+from templates.practices import buttons as practice_buttons
+from templates.practices import cards
+from templates.recommendations import messages as recommendation_messages
 
 
 def register(on: Router) -> None:
     on.subcommand("/practice", "show", handler=show)
-    on.action(buttons.READ, handler=_open)
+    on.action(practice_buttons.READ, handler=_open)
 
 
 def _open(request: Request) -> None:
@@ -29,13 +31,15 @@ def show(request: Request, name: str) -> None:
     """Show the card of a practice."""
     practice = find_practice(request, name)
     offers = request.read(matching.offers_for_practice, practice_id=practice.id)
-    citations = request.read(recommendations.citing_practice, practice=practice.number)
+    citations = request.read(
+        recommendation_commands.citing_practice, practice=practice.number
+    )
     card = cards.card(
         practice,
         events=practices.allowed_events(request.deps.clock, request.caller, practice),
         related=[
             matching_messages.practice_offers(offers) if offers else "",
-            recommendation_views.related_list(citations) if citations else "",
+            recommendation_messages.related_list(citations) if citations else "",
         ],
         has_reviewers=request.read(reviews.has_reviewers),
     )

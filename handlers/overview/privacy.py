@@ -11,14 +11,14 @@ from bot.services.group import members
 from bot.services.group.callers import Caller
 from bot.services.group.owners import SlackNames
 from bot.services.overview import privacy, privacy_reviews
-from bot.slack.job import Job
+from bot.slack.durable_jobs.job import Job
 from bot.slack.lookups import profile_names
 from bot.slack.router import Request, Router
 from handlers.group.names import slack_names
 from templates.common.messages import Post, as_view, read_value, sentence
 from templates.group import privacy_notice
 from templates.overview import privacy as privacy_views
-from templates.overview import privacy_reviews as review_views
+from templates.overview import privacy_reviews as privacy_review_views
 from templates.overview import privacy_texts
 
 
@@ -48,7 +48,9 @@ def register(on: Router) -> None:
         privacy_views.ERASE: _erase,
     }.items():
         on.action(action_id, handler=partial(pressed, handler), anybody=True)
-    on.action(review_views.REMOVE, review_views.KEEP, handler=_settle_places)
+    on.action(
+        privacy_review_views.REMOVE, privacy_review_views.KEEP, handler=_settle_places
+    )
     on.form(privacy_views.CHOOSE, on_submit=_choose, enrol=_subject)
     on.form(privacy_views.OTHER, on_submit=_submit_other)
 
@@ -174,7 +176,7 @@ def _settle_places(request: Request) -> None:
     sig_id, token, *numbers = request.value.split(":")
     request = request.for_group(int(sig_id))
     places = [int(number) for number in numbers]
-    is_removal = request.action_id == review_views.REMOVE
+    is_removal = request.action_id == privacy_review_views.REMOVE
     review = request.save(
         privacy_reviews.settle,
         token=token,
@@ -182,4 +184,4 @@ def _settle_places(request: Request) -> None:
         keep=() if is_removal else places,
         member_names=slack_names(request) if is_removal else None,
     )
-    request.reply(review_views.review(review), instead=True)
+    request.reply(privacy_review_views.review(review), instead=True)

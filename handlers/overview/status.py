@@ -2,11 +2,11 @@
 
 from dataclasses import replace
 
-from bot.jobs import group_pages
-from bot.services.email import outlook
+from bot.services.email import upcoming as upcoming_service
 from bot.services.overview import reports, status
+from bot.slack import group_pages
 from bot.slack.router import Request, Router
-from templates.email import outlook as page_views
+from templates.email import upcoming as upcoming_views
 from templates.overview import reports as report_views
 from templates.overview import status as status_views
 
@@ -43,10 +43,12 @@ def _make_page(request: Request, _: str) -> None:
     db = request.deps.db
     client = request.args.client
     # Writing to the existing canvas reveals whether it has been deleted.
-    if existing := request.read(outlook.get_page):
+    if existing := request.read(upcoming_service.get_page):
         page, upcoming = existing
         group_pages.write(db, client, replace(page, fingerprint=""), upcoming)
-    new = request.save(outlook.reserve_page)
+    new = request.save(upcoming_service.reserve_page)
     request.reply(
-        page_views.canvas_created(group_pages.write(db, client, *new) if new else "")
+        upcoming_views.canvas_created(
+            group_pages.write(db, client, *new) if new else ""
+        )
     )

@@ -6,37 +6,39 @@ from bot.services.practices import corrections
 from bot.slack.router import Request, Router
 from handlers.practices.lookup import read_button
 from templates.common.messages import Post, info_modal
-from templates.practices import comparison
-from templates.practices import corrections as views
+from templates.practices import comparison as comparison_views
+from templates.practices import corrections as correction_views
 
 
 def register(on: Router) -> None:
     """Register the listeners for objections."""
-    on.action(views.OBJECT, handler=_open_objection)
-    on.form(views.OBJECTION_MODAL, on_submit=_submit_objection)
-    on.action(views.RESTORE, handler=partial(_decide, restores=True))
-    on.action(views.KEEP, handler=partial(_decide, restores=False))
-    on.action(comparison.RESTORE, handler=_restore_text)
+    on.action(correction_views.OBJECT, handler=_open_objection)
+    on.form(correction_views.OBJECTION_MODAL, on_submit=_submit_objection)
+    on.action(correction_views.RESTORE, handler=partial(_decide, restores=True))
+    on.action(correction_views.KEEP, handler=partial(_decide, restores=False))
+    on.action(comparison_views.RESTORE, handler=_restore_text)
 
 
 def _open_objection(request: Request) -> None:
-    target = views.read_target(request.value)
+    target = correction_views.read_target(request.value)
     request = request.for_group(target.sig_id)
     view = request.read(corrections.own_correction, correction_id=target.id)
-    request.open_modal(views.objection_modal(view, request.new_modal_state(target.id)))
+    request.open_modal(
+        correction_views.objection_modal(view, request.new_modal_state(target.id))
+    )
 
 
 def _submit_objection(request: Request) -> Post:
     view = request.save(
         corrections.object_to,
         correction_id=request.modal_state.record_id,
-        reason=request.text(views.REASON),
+        reason=request.text(correction_views.REASON),
     )
-    return views.objection_sent(view)
+    return correction_views.objection_sent(view)
 
 
 def _decide(request: Request, *, restores: bool) -> None:
-    target = views.read_target(request.value)
+    target = correction_views.read_target(request.value)
     request = request.for_group(target.sig_id)
     view = request.save(
         corrections.decide,
@@ -44,7 +46,7 @@ def _decide(request: Request, *, restores: bool) -> None:
         restores=restores,
         needed=request.deps.reviews,
     )
-    request.reply(views.decision(view))
+    request.reply(correction_views.decision(view))
 
 
 def _restore_text(request: Request) -> None:
@@ -56,5 +58,5 @@ def _restore_text(request: Request) -> None:
         revision=revision,
         needed=request.deps.reviews,
     )
-    text = views.text_restored(practice, revision)
+    text = correction_views.text_restored(practice, revision)
     request.update_modal(info_modal(f"{practice.ref}: changes", text))

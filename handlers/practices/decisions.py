@@ -16,23 +16,24 @@ from handlers.practices.lookup import (
 )
 from handlers.practices.themes import with_suggestions
 from templates.common.messages import Post
-from templates.practices import buttons, cards, modals, notifications
+from templates.practices import buttons as practice_buttons
+from templates.practices import cards, modals, notifications
 
 
 def register(on: Router) -> None:
     """Register this module's listeners."""
     on.subcommand(COMMAND, "accept", handler=_accept_command)
     on.subcommand(COMMAND, "withdraw", handler=_confirm_withdrawal)
-    on.action(buttons.ACCEPT, handler=_accept_button)
-    on.action(buttons.WITHDRAW, handler=_withdraw)
+    on.action(practice_buttons.ACCEPT, handler=_accept_button)
+    on.action(practice_buttons.WITHDRAW, handler=_withdraw)
     on.subcommand(COMMAND, "reopen", handler=_reopen_command)
-    on.action(buttons.REOPEN, handler=_reopen_button)
-    on.action(buttons.UNDO, handler=_undo)
-    on.action(buttons.REQUEST_CHANGES, handler=_ask_for_comment)
+    on.action(practice_buttons.REOPEN, handler=_reopen_button)
+    on.action(practice_buttons.UNDO, handler=_undo)
+    on.action(practice_buttons.REQUEST_CHANGES, handler=_ask_for_comment)
     on.form(modals.CHANGES_FORM, on_submit=_submit_comment)
     for word, button, event in (
-        ("reject", buttons.REJECT, PracticeEvent.REJECT),
-        ("supersede", buttons.SUPERSEDE, PracticeEvent.SUPERSEDE),
+        ("reject", practice_buttons.REJECT, PracticeEvent.REJECT),
+        ("supersede", practice_buttons.SUPERSEDE, PracticeEvent.SUPERSEDE),
     ):
         on.subcommand(COMMAND, word, handler=partial(_decision_command, event))
         on.action(button, handler=partial(_decision_button, event))

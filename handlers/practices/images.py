@@ -4,7 +4,7 @@ from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.form_input import FormReader
 from bot.domain.common.references import RecordKind, parse
 from bot.domain.practices.images import ALT_LIMIT, require_size
-from bot.services.practices import images
+from bot.services.practices import images as image_service
 from bot.slack import files as slack_files
 from bot.slack.router import Request, Router
 from templates.common import forms
@@ -28,7 +28,7 @@ def _open(request: Request, number: int) -> None:
     request.open_modal(
         image_views.form(
             request.new_modal_state(number),
-            request.read(images.get_image, number=number),
+            request.read(image_service.get_image, number=number),
         )
     )
 
@@ -36,7 +36,7 @@ def _open(request: Request, number: int) -> None:
 def _submit(request: Request) -> None:
     number = request.modal_state.record_id
     form = FormReader(request.inputs)
-    request.read(images.get_image, number=number)
+    request.read(image_service.get_image, number=number)
     alt = (
         form.line(image_views.ALT, ALT_LIMIT, missing="Please describe the image.")
         or ""
@@ -50,7 +50,7 @@ def _submit(request: Request) -> None:
     def store() -> None:
         file = slack_files.fetch(request.args.client, upload.id, require=require_size)
         request.save(
-            images.save, number=number, alt=alt, content=shrink_image(file.data)
+            image_service.save, number=number, alt=alt, content=shrink_image(file.data)
         )
         request.reply(image_views.saved(number))
 
@@ -61,5 +61,5 @@ def _submit(request: Request) -> None:
 
 
 def _remove(request: Request) -> None:
-    request.save(images.remove, number=int(request.value))
+    request.save(image_service.remove, number=int(request.value))
     request.update_modal(image_views.form(request.modal_state, None))

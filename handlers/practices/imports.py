@@ -32,7 +32,7 @@ from bot.uploads import workbooks
 from handlers.practices.lookup import COMMAND
 from handlers.practices.short_form import open_draft
 from templates.common import forms
-from templates.practices import imports
+from templates.practices import imports as practice_imports
 from templates.practices import offline_form as offline_form_views
 from templates.practices.imports import ImportTarget
 
@@ -45,41 +45,43 @@ _NEW = {"command": "/practice", "text": "new"}
 def register(on: Router) -> None:
     """Register this module's listeners."""
     on.subcommand(COMMAND, "import", handler=_open)
-    on.form(imports.IMPORT, on_submit=_submit_file)
-    on.action(imports.SEND_FORM, handler=_send_form)
-    on.action(imports.CONFIRM_IMPORT, handler=_import)
-    on.action(*(f"{imports.READ_AS}{index}" for index in range(2)), handler=_read_as)
+    on.form(practice_imports.IMPORT, on_submit=_submit_file)
+    on.action(practice_imports.SEND_FORM, handler=_send_form)
+    on.action(practice_imports.CONFIRM_IMPORT, handler=_import)
+    on.action(
+        *(f"{practice_imports.READ_AS}{index}" for index in range(2)), handler=_read_as
+    )
     on.content(ContentKind.FORM, handler=_preview)
     on.shortcut(SAVE_SHORTCUT, handler=_save_message)
     on.shortcut(PROPOSE_SHORTCUT, handler=_propose)
     # The caller can only be identified once the group has been chosen.
-    on.form(imports.GROUP_FORM, on_submit=_submit_group, anybody=True)
+    on.form(practice_imports.GROUP_FORM, on_submit=_submit_group, anybody=True)
 
 
 def _open(request: Request, _: str) -> None:
     request.require(Permission.SUBMIT_PRACTICE)
-    request.open_modal(imports.import_modal(request.caller.sig.id))
+    request.open_modal(practice_imports.import_modal(request.caller.sig.id))
 
 
 def _submit_file(request: Request) -> AfterAck:
     request.require(Permission.SUBMIT_PRACTICE)
-    upload = forms.read_file(request.view, imports.FILE)
+    upload = forms.read_file(request.view, practice_imports.FILE)
     if upload is None and not _pasted_table(request):
         raise InvalidInputError(
-            {imports.FILE: "Please upload a file or paste a table."}
+            {practice_imports.FILE: "Please upload a file or paste a table."}
         )
     if _pasted_table(request) and (
         upload or not workbooks.is_table(_pasted_table(request))
     ):
         message = "Please either paste a table with its headings or upload a file."
-        raise InvalidInputError({imports.PASTED: message})
+        raise InvalidInputError({practice_imports.PASTED: message})
     if upload:
         require_size(upload.size)
     return partial(_route_file, request, upload.id if upload else "")
 
 
 def _pasted_table(request: Request) -> bytes:
-    return request.text(imports.PASTED).encode(errors="replace")
+    return request.text(practice_imports.PASTED).encode(errors="replace")
 
 
 def _route_file(request: Request, file_id: str) -> None:
@@ -97,7 +99,7 @@ def _route_file(request: Request, file_id: str) -> None:
 def _preview(request: Request, file: SharedFile, _: str) -> None:
     """Preview a completed offline form."""
     target = ImportTarget(request.args.body["file_id"], request.caller.sig.id)
-    request.reply(imports.preview(file.name, _read(request, file), target))
+    request.reply(practice_imports.preview(file.name, _read(request, file), target))
 
 
 def _read(request: Request, file: SharedFile, page: str | None = None) -> ParsedForm:
@@ -112,13 +114,13 @@ def _read(request: Request, file: SharedFile, page: str | None = None) -> Parsed
 def _read_as(request: Request) -> None:
     """Preview the form again in the chosen code page."""
     _, file, form, target = _read_target_file(request)
-    request.reply(imports.preview(file.name, form, target), instead=True)
+    request.reply(practice_imports.preview(file.name, form, target), instead=True)
 
 
 def _read_target_file(
     request: Request,
 ) -> tuple[Request, SharedFile, ParsedForm, ImportTarget]:
-    target = imports.read_file(request.value)
+    target = practice_imports.read_file(request.value)
     request = request.for_group(target.sig_id)
     request.require(Permission.SUBMIT_PRACTICE)
     file = slack_files.fetch(request.args.client, target.file_id, require=require_size)
@@ -128,12 +130,12 @@ def _read_target_file(
 def _import(request: Request) -> None:
     request, file, form, target = _read_target_file(request)
     if not form.is_valid:  # a theme may have been removed since the preview
-        request.reply(imports.preview(file.name, form, target), instead=True)
+        request.reply(practice_imports.preview(file.name, form, target), instead=True)
         return
     stored = request.save(practices.import_form, form=form)
     is_repeat = not any(draft.is_new for draft in stored)
     drafts = [draft.practice for draft in stored]
-    request.reply(imports.imported(drafts, is_repeat=is_repeat), instead=True)
+    request.reply(practice_imports.imported(drafts, is_repeat=is_repeat), instead=True)
 
 
 def _send_form(request: Request) -> None:
@@ -141,13 +143,13 @@ def _send_form(request: Request) -> None:
         request.read(practices.form_options).themes
     )
     files = offline_form_views.files(questions, group=request.caller.sig.name)
-    request.send_files(lambda: files, imports.SENDING)
+    request.send_files(lambda: files, practice_imports.SENDING)
 
 
 def _propose(request: Request) -> None:
     groups = shortcuts.groups_of(request)
     if len(groups) > 1:
-        request.open_modal(imports.group_modal(groups))
+        request.open_modal(practice_imports.group_modal(groups))
     else:
         request.redispatch(_NEW, channel=groups[0].channel_id)
 
@@ -159,7 +161,7 @@ def _save_message(request: Request) -> None:
         request = replace(request, known_caller=request.for_group(groups[0].id).caller)
     task = partial(_save, request, groups)
     shortcuts.in_loading_view(
-        request, task, title=imports.SAVE_AS, message=imports.SAVING
+        request, task, title=practice_imports.SAVE_AS, message=practice_imports.SAVING
     )
 
 
@@ -168,7 +170,7 @@ def _save(request: Request, groups: tuple[Sig, ...]) -> None:
     document, permalink = shortcuts.read(request, _with_permalink, mentioned_users)
     if len(groups) > 1:
         request.open_modal(
-            imports.group_modal(groups, document=document, permalink=permalink)
+            practice_imports.group_modal(groups, document=document, permalink=permalink)
         )
     else:
         _open_draft(request, document, permalink)
@@ -188,7 +190,7 @@ def _open_draft(request: Request, document: RichDocument, permalink: str) -> Non
 
 
 def _submit_group(request: Request) -> View | None:
-    choice = imports.read_group_choice(request.view)
+    choice = practice_imports.read_group_choice(request.view)
     request = shortcuts.in_group(request, choice.sig_id)
     if choice.document:
         task = partial(_open_draft, request, choice.document, choice.permalink)

@@ -19,7 +19,8 @@ from bot.slack.router import Request, Router
 from handlers.practices.lookup import COMMAND, find_practice, read_button
 from templates.common import forms
 from templates.common.messages import Post
-from templates.practices import buttons, form, modals, notifications
+from templates.practices import buttons as practice_buttons
+from templates.practices import form, modals, notifications
 from templates.practices.fields import PracticeFormContext
 from templates.practices.form import PracticeFormValues, PracticeModalState
 
@@ -36,7 +37,7 @@ def register(on: Router) -> None:
             request, find_practice(request, name)
         ),
     )
-    on.action(buttons.EDIT, handler=_edit_button)
+    on.action(practice_buttons.EDIT, handler=_edit_button)
     on.action(form.RESUME, handler=_resume)
     on.form(
         form.STEP_1,

@@ -10,8 +10,11 @@ from bot.slack.router import Request, Router
 from handlers.practices.lookup import COMMAND, find_practice, read_button
 from templates.common.files import OutgoingFile
 from templates.common.messages import Post
-from templates.practices import buttons, cards, exports, lists
+from templates.practices import buttons as practice_buttons
+from templates.practices import cards
 from templates.practices import comparison as comparison_views
+from templates.practices import exports as practice_exports
+from templates.practices import lists as practice_lists
 
 
 def register(on: Router) -> None:
@@ -24,9 +27,9 @@ def register(on: Router) -> None:
     )
     on.subcommand(COMMAND, "export", handler=_export)
     on.subcommand(COMMAND, "suggest", handler=_suggest)
-    on.action(lists.BEFORE, lists.AFTER, handler=_change_page)
+    on.action(practice_lists.BEFORE, practice_lists.AFTER, handler=_change_page)
     on.subcommand(COMMAND, "compare", handler=_compare)
-    on.action(buttons.COMPARE, handler=_compare_button)
+    on.action(practice_buttons.COMPARE, handler=_compare_button)
     on.action(comparison_views.FIRST, comparison_views.SECOND, handler=_show_revision)
     on.action(
         comparison_views.BEFORE, comparison_views.AFTER, handler=_change_comparison_page
@@ -38,12 +41,14 @@ def _mine(request: Request, _: str) -> None:
 
 
 def _change_page(request: Request) -> None:
-    request.reply(_list(request, *lists.read_position(request.value)), instead=True)
+    request.reply(
+        _list(request, *practice_lists.read_position(request.value)), instead=True
+    )
 
 
 def _list(request: Request, filters: str, offset: int = 0) -> Post:
     selection = request.read(practices.filter_practices, filters=filters)
-    return lists.listing(
+    return practice_lists.listing(
         selection.practices,
         selection.filters,
         total=selection.total,
@@ -54,20 +59,22 @@ def _list(request: Request, filters: str, offset: int = 0) -> Post:
 
 def _suggest(request: Request, _: str) -> None:
     suggestion = request.read(practices.suggest)
-    request.reply(lists.suggestion(suggestion.practice, waiting=suggestion.waiting))
+    request.reply(
+        practice_lists.suggestion(suggestion.practice, waiting=suggestion.waiting)
+    )
 
 
 def _export(request: Request, text: str) -> None:
     format_name, _, filters = text.partition(" ")
-    kind = exports.read_format(format_name)
+    kind = practice_exports.read_format(format_name)
     sig = request.caller.sig
     if kind is None:
-        request.reply(exports.format_prompt(format_name))
+        request.reply(practice_exports.format_prompt(format_name))
         return
     selection = request.run(practices.export, filters=filters)
 
     def build_files() -> Iterable[OutgoingFile]:
-        yield exports.export_file(
+        yield practice_exports.export_file(
             kind,
             selection.practices,
             group=sig.name,
@@ -79,7 +86,7 @@ def _export(request: Request, text: str) -> None:
         )
 
     request.send_files(
-        build_files, exports.delivery_messages(kind, len(selection.practices))
+        build_files, practice_exports.delivery_messages(kind, len(selection.practices))
     )
 
 

@@ -9,15 +9,15 @@ from bot.services.practices.reviews import ReviewSubmission
 from bot.slack.router import Request, Router
 from handlers.practices.lookup import handle_stale_button, read_button
 from templates.common.messages import Post
-from templates.practices import buttons
+from templates.practices import buttons as practice_buttons
 from templates.practices import reviews as review_views
 from templates.practices.buttons import PracticeTarget
 
 
 def register(on: Router) -> None:
     """Register this feature's listeners."""
-    on.action(buttons.REVIEW, handler=_review_button)
-    on.action(buttons.REVIEWS, handler=_show_reviews)
+    on.action(practice_buttons.REVIEW, handler=_review_button)
+    on.action(practice_buttons.REVIEWS, handler=_show_reviews)
     on.form(review_views.STEP_1, on_submit=_submit_step_1)
     on.form(review_views.STEP_2, on_submit=_submit)
 

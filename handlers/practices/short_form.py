@@ -35,8 +35,10 @@ from handlers.practices import long_form
 from handlers.practices.lookup import COMMAND, read_button
 from templates.common.forms import pack_metadata
 from templates.common.messages import Post, as_view
-from templates.group import member_modals as member_forms
-from templates.practices import buttons, form, lists, short_form
+from templates.group import member_modals
+from templates.practices import buttons as practice_buttons
+from templates.practices import form, short_form
+from templates.practices import lists as practice_lists
 from templates.practices.form import PracticeModalState
 
 
@@ -46,9 +48,9 @@ def register(on: Router) -> None:
     on.subcommand(COMMAND, "", "new", handler=_start, anybody=True)
     on.fallback(COMMAND, handler=_free_text, anybody=True)
     on.listeners.command(COMMAND).takes_pasted_text = True
-    on.action(lists.BEGIN, handler=_start_with_title)
-    on.action(buttons.CONTINUE, buttons.COMPLETE, handler=_continue)
-    on.action(buttons.CONFIRM, handler=_allow_publication)
+    on.action(practice_lists.BEGIN, handler=_start_with_title)
+    on.action(practice_buttons.CONTINUE, practice_buttons.COMPLETE, handler=_continue)
+    on.action(practice_buttons.CONFIRM, handler=_allow_publication)
     on.action(short_form.MORE, handler=_switch_to_long_form)
     on.form(form.IDEA, on_submit=_submit)
     on.form(form.FIRST_IDEA, on_submit=_submit_as_newcomer, enrol=_join)
@@ -61,7 +63,7 @@ def _free_text(request: Request, text: str) -> None:
         request.redispatch({"command": COMMAND, "text": f"show {text}"})
     else:
         closest = request.listeners.help.nearest(COMMAND, text.partition(" ")[0])
-        request.reply(lists.share_or_search(text, closest))
+        request.reply(practice_lists.share_or_search(text, closest))
 
 
 def _start(request: Request, text: str) -> None:
@@ -77,7 +79,7 @@ def _start(request: Request, text: str) -> None:
 
 
 def _start_with_title(request: Request) -> None:
-    content = lists.read_initial_content(request.value)
+    content = practice_lists.read_initial_content(request.value)
     open_new(
         request, replace(content, description=content.description or content.title)
     )
@@ -279,16 +281,19 @@ def _submit_as_newcomer(request: Request) -> Post | View:
     if isinstance(outcome, View):
         return outcome
     post = _confirmation(request, outcome)
-    if member_forms.read_selection(request.view).is_unlisted and joined.cluster is None:
+    if (
+        member_modals.read_selection(request.view).is_unlisted
+        and joined.cluster is None
+    ):
         request.run_in_background(partial(request.reply, post))
-        state = member_forms.MemberModalState(
+        state = member_modals.MemberModalState(
             sig_id=outcome.sig_id, team=request.caller.person.team_id
         )
-        return member_forms.not_listed(state)
+        return member_modals.not_listed(state)
     if not joined.has_changed:
         return post
     voter = joined.voter.user_id if joined.voter else None
-    greeting = member_forms.greeting(joined.cluster, voter=voter, is_added=False)
+    greeting = member_modals.greeting(joined.cluster, voter=voter, is_added=False)
     return Post.of(greeting, post.blocks, text=f"{greeting}\n{post.text}")
 
 
@@ -300,7 +305,7 @@ def _join(request: Request) -> Caller:
         newcomer_origin(request.args, request.deps, team=state.team),
         nonce=request.view["id"],
         zone=state.zone,
-        cluster_id=member_forms.read_selection(request.view).cluster_id,
+        cluster_id=member_modals.read_selection(request.view).cluster_id,
     )
     request.args.context["joined"] = joined
     return joined.caller

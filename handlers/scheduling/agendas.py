@@ -5,8 +5,8 @@ from dataclasses import replace
 
 from slack_sdk.models.views import View
 
-from bot.domain.meetings.agendas import split_reference
-from bot.domain.scheduling import Agenda, AgendaItemOptions
+from bot.domain.scheduling.agenda_views import Agenda, AgendaItemOptions
+from bot.domain.scheduling.agendas import split_reference
 from bot.services.scheduling import agendas
 from bot.slack.router import Request, Router
 from templates.common import pagination

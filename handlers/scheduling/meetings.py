@@ -8,14 +8,15 @@ from slack_sdk.models.views import View
 from bot.domain.common.dates.times import day_and_time
 from bot.domain.common.form_input import FormValues
 from bot.domain.common.references import RecordKind, label
-from bot.domain.meetings.planning import (
+from bot.domain.meetings.views import MeetingFilter
+from bot.domain.scheduling.planning import (
     REASON_LIMIT,
     SeriesScope,
     meeting_form_values,
     prefill_schedule,
     recurrence_form_values,
 )
-from bot.domain.meetings.views import MeetingChange, MeetingFilter, SeenVersions
+from bot.domain.scheduling.views import MeetingChange, SeenVersions
 from bot.services.actions import queries as action_queries
 from bot.services.group.callers import today
 from bot.services.meetings import queries as meeting_queries
@@ -25,8 +26,8 @@ from bot.services.scheduling import series as series_service
 from bot.slack.router import Request, Router
 from templates.actions.cards import with_actions
 from templates.common.messages import Post
-from templates.meetings import cards
-from templates.meetings import messages as meeting_messages
+from templates.meetings import cards as meeting_cards
+from templates.scheduling import messages as meeting_messages
 from templates.scheduling import modals as scheduling_modals
 from templates.scheduling import previews
 from templates.scheduling.modals import MeetingModalState
@@ -40,9 +41,9 @@ _FILTERS = {
 
 def register(on: Router) -> None:
     on.subcommand(COMMAND, "list", handler=_list)
-    on.action(*cards.FILTERS.values(), *cards.PAGES, handler=_turn_page)
-    _register_for_meeting(on, cards.SHOW, "show", "next", handler=_show)
-    _register_for_meeting(on, cards.NEW, "schedule", handler=_schedule)
+    on.action(*meeting_cards.FILTERS.values(), *meeting_cards.PAGES, handler=_turn_page)
+    _register_for_meeting(on, meeting_cards.SHOW, "show", "next", handler=_show)
+    _register_for_meeting(on, meeting_cards.NEW, "schedule", handler=_schedule)
     on.form(
         scheduling_modals.SCHEDULE,
         on_submit=_preview,
@@ -50,7 +51,7 @@ def register(on: Router) -> None:
         expand=_expanded(scheduling_modals.schedule_modal),
     )
     on.form(previews.PREVIEW, on_submit=_submit_schedule, closes_all=True)
-    _register_for_meeting(on, cards.MOVE, "move", "change", handler=_reschedule)
+    _register_for_meeting(on, meeting_cards.MOVE, "move", "change", handler=_reschedule)
     on.form(
         scheduling_modals.CHANGE, on_submit=_submit_edit, expand=_expanded_edit_form
     )
@@ -61,12 +62,12 @@ def register(on: Router) -> None:
         expand=_expanded(scheduling_modals.series_modal),
     )
     on.form(previews.RULE_PREVIEW, on_submit=_submit_recurrence, closes_all=True)
-    _register_for_meeting(on, cards.CANCEL, "cancel", handler=_cancel)
+    _register_for_meeting(on, meeting_cards.CANCEL, "cancel", handler=_cancel)
     on.form(scheduling_modals.CANCEL, on_submit=_submit_cancel)
-    _register_for_meeting(on, cards.REOPEN, "reopen", handler=_reopen)
+    _register_for_meeting(on, meeting_cards.REOPEN, "reopen", handler=_reopen)
     on.subcommand(COMMAND, "link", handler=_link)
     on.action(
-        cards.LINK,
+        meeting_cards.LINK,
         handler=lambda request: _link(
             request.for_group(request.numbers[0]), str(request.numbers[1])
         ),
@@ -103,13 +104,13 @@ def _list(request: Request, rest: str) -> None:
 
 
 def _turn_page(request: Request) -> None:
-    period, offset = cards.read_page(request.value)
+    period, offset = meeting_cards.read_page(request.value)
     request.reply(_listing(request, period, offset=offset), instead=True)
 
 
 def _listing(request: Request, period: MeetingFilter, *, offset: int = 0) -> Post:
     meetings = request.read(meeting_queries.list_meetings, period=period)
-    return cards.listing(meetings, offset=offset, reader=request.zone)
+    return meeting_cards.listing(meetings, offset=offset, reader=request.zone)
 
 
 def _show(request: Request, text: str) -> None:
@@ -118,7 +119,7 @@ def _show(request: Request, text: str) -> None:
     related = request.read(
         action_queries.related_to, kind=RecordKind.MEETING, number=number
     )
-    request.reply(with_actions(cards.card(view, reader=request.zone), related))
+    request.reply(with_actions(meeting_cards.card(view, reader=request.zone), related))
 
 
 def _schedule(request: Request, text: str) -> None:

@@ -9,21 +9,22 @@ from bot.domain.common.errors import UnavailableError
 from bot.domain.whitepaper import Document, Snapshot
 from bot.services.whitepaper import automatic_text
 from bot.slack import errors
+from bot.slack.durable_jobs.job import Job
 from bot.slack.files import FileUpload
-from bot.slack.job import Job
 from bot.slack.router import Request
 from templates.common import notices
 from templates.common.files import OutgoingFile, UploadOutcome
 from templates.common.messages import Post
-from templates.whitepaper import documents
 from templates.whitepaper import drafts as draft_views
-from templates.whitepaper.documents import PaperDraft, figures, summaries
+from templates.whitepaper.documents import drafts as paper_drafts
+from templates.whitepaper.documents import figures, summaries
+from templates.whitepaper.documents.drafts import PaperDraft
 from templates.whitepaper.documents.export import split_for_thread
 
 
 def build(request: Request, snapshot: Snapshot, as_of: date) -> PaperDraft:
     """Build the paper with its charts; this takes seconds, so call it in a job."""
-    draft = documents.build_draft(
+    draft = paper_drafts.build_draft(
         snapshot,
         as_of=as_of,
         custom=request.deps.custom,

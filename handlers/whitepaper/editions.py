@@ -15,22 +15,25 @@ from bot.domain.whitepaper.editions import (
     parse_publication,
 )
 from bot.domain.whitepaper.outline import PAPER_TITLE_LIMIT
-from bot.services import inbox, whitepaper
+from bot.services import inbox
 from bot.services.group.setup import channels
-from bot.services.practices import images as practice_images
-from bot.services.whitepaper import credit, outline, publishing
+from bot.services.practices import images as image_service
+from bot.services.whitepaper import credit, publishing
+from bot.services.whitepaper import editions as edition_service
+from bot.services.whitepaper import outline as outline_service
 from bot.slack import canvases
 from bot.slack.canvases import CanvasLocation
+from bot.slack.durable_jobs.job import Job
 from bot.slack.files import FileUpload
-from bot.slack.job import Job
 from bot.slack.router import Request, Router
 from handlers.whitepaper.building import build, start_in_channel, upload_publication
 from templates import inbox as inbox_views
 from templates.common.messages import Post, paragraph
 from templates.whitepaper import checks, coverage, editions
 from templates.whitepaper import drafts as draft_views
-from templates.whitepaper.documents import PaperDraft, figures
+from templates.whitepaper.documents import figures
 from templates.whitepaper.documents.canvas import canvas_text
+from templates.whitepaper.documents.drafts import PaperDraft
 from templates.whitepaper.documents.export import (
     export,
     pdf_and_word,
@@ -48,7 +51,7 @@ def register(on: Router) -> None:
     on.subcommand(COMMAND, "withdraw", handler=_open_withdrawal)
     on.form(editions.WITHDRAW, on_submit=_withdraw)
     on.subcommand(COMMAND, "history", handler=_history)
-    on.pagination(editions.FEATURE, whitepaper.list_editions, editions.history)
+    on.pagination(editions.FEATURE, edition_service.list_editions, editions.history)
     on.subcommand(COMMAND, "diff", handler=_compare)
     on.subcommand(COMMAND, "export", handler=_export)
     on.subcommand(COMMAND, "status", handler=_status)
@@ -59,28 +62,28 @@ def register(on: Router) -> None:
 
 def _draft(request: Request, text: str) -> None:
     # Check permission before posting anything, so that a refusal stays private.
-    snapshot, as_of = request.read(whitepaper.load_snapshot)
+    snapshot, as_of = request.read(edition_service.load_snapshot)
     kind, numbers = parse_publication(text)
 
     def post_excerpt(draft: PaperDraft, uploader: FileUpload) -> None:
         from templates.whitepaper.documents import publications  # noqa: PLC0415 - not at the start
 
         printed = (box.number for box in draft.document.register)
-        images = practice_images.for_publication(
+        images = image_service.for_publication(
             request.deps.db, request.caller.sig.id, printed
         )
         forms = publications.formats()
         files = publications.files(draft, kind, images, forms=forms, numbers=numbers)
         # The excerpt cites its source edition, so that edition must be saved.
         request.save(
-            whitepaper.save_edition, edition=draft.edition, pictures=draft.pictures
+            edition_service.save_edition, edition=draft.edition, pictures=draft.pictures
         )
         outcome = upload_publication(uploader, files, comment=kind.word)
         uploader.show(draft_views.publication_ready(kind, draft, outcome))
 
     def save_and_post(draft: PaperDraft, uploader: FileUpload) -> None:
         edition = request.save(
-            whitepaper.save_edition, edition=draft.edition, pictures=draft.pictures
+            edition_service.save_edition, edition=draft.edition, pictures=draft.pictures
         )
         files, error = pdf_and_word(edition, draft.pictures)
         comment = draft_views.file_comment(edition)
@@ -104,14 +107,15 @@ def _check(request: Request, *, limit: int = checks.FULL_REPORT) -> None:
 
 def _open_title(request: Request, title: str) -> None:
     request.require(Permission.OUTLINE_WHITEPAPER)
-    paper = request.read(whitepaper.current_document)
+    paper = request.read(edition_service.current_document)
     paper = replace(paper, title=title[:PAPER_TITLE_LIMIT] or paper.title)
     request.open_modal(checks.title_form(request.new_modal_state(), paper))
 
 
 def _submit_title(request: Request) -> Post:
     return checks.title_saved(
-        request.save(outline.update_title, values=request.inputs), request.caller.sig.id
+        request.save(outline_service.update_title, values=request.inputs),
+        request.caller.sig.id,
     )
 
 
@@ -149,7 +153,7 @@ def _withdraw(request: Request) -> Post:
 
 
 def _history(request: Request, _: str) -> None:
-    request.reply(editions.history(request.read(whitepaper.list_editions)))
+    request.reply(editions.history(request.read(edition_service.list_editions)))
 
 
 def _status(request: Request, _: str) -> None:
@@ -158,7 +162,7 @@ def _status(request: Request, _: str) -> None:
 
 def _compare(request: Request, text: str) -> None:
     """Show the changes between two editions, and send the full comparison by DM."""
-    changes, newer = request.read(whitepaper.compare, text=text)
+    changes, newer = request.read(edition_service.compare, text=text)
 
     def run(job: Job) -> None:
         request.reply(editions.comparison(changes, has_file=bool(changes.changes)))
@@ -173,7 +177,7 @@ def _compare(request: Request, text: str) -> None:
 
 def _show_coverage(request: Request, _: str) -> None:
     """Summarise the paper's coverage, and send the charts by DM."""
-    document = request.read(whitepaper.current_document, with_unconfirmed=True)
+    document = request.read(edition_service.current_document, with_unconfirmed=True)
     request.reply(coverage.coverage(document))
     if figures.alt_texts_by_name(document):
         request.send_files(
@@ -185,7 +189,7 @@ def _show_coverage(request: Request, _: str) -> None:
 def _export(request: Request, text: str) -> None:
     """Send a stored edition to the user as a file or canvas."""
     requested, version = parse_export_request(text)
-    edition, images = request.read(whitepaper.get_edition, version=version)
+    edition, images = request.read(edition_service.get_edition, version=version)
 
     def send(uploader: FileUpload, form: ExportFormat) -> None:
         exported = export(edition, form, pictures=images)

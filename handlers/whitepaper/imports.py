@@ -10,19 +10,19 @@ from bot.domain.common.permissions import Permission
 from bot.domain.whitepaper.markers import require_size
 from bot.domain.whitepaper.tracking import KnownNames
 from bot.services.whitepaper import import_suggestions
-from bot.services.whitepaper import imports as whitepaper_imports
+from bot.services.whitepaper import imports as paper_imports
 from bot.services.whitepaper.imports import PaperImportPreview
 from bot.slack import files as slack_files
+from bot.slack.durable_jobs.job import Job
 from bot.slack.files import SharedFile
-from bot.slack.job import Job
 from bot.slack.router import Request, Router
-from bot.uploads import whitepaper
+from bot.uploads import whitepaper as paper_uploads
 from bot.uploads.whitepaper import FileVersion, PaperUpload
 from handlers.group.names import slack_names
 from templates.common import forms
 from templates.common.messages import Post
 from templates.whitepaper import import_conflicts
-from templates.whitepaper import imports as whitepaper_views
+from templates.whitepaper import imports as paper_import_views
 from templates.whitepaper.import_buttons import ImportTarget, PreviewKind, read_target
 
 COMMAND = "/whitepaper"
@@ -31,21 +31,21 @@ COMMAND = "/whitepaper"
 def register(on: Router) -> None:
     """Register the import and conflict listeners."""
     on.subcommand(COMMAND, "import", handler=_open)
-    on.form(whitepaper_views.IMPORT, on_submit=_submit_file)
+    on.form(paper_import_views.IMPORT, on_submit=_submit_file)
     on.content(
         ContentKind.PAPER, handler=lambda request, file, _: _preview_file(request, file)
     )
-    on.action(whitepaper_views.APPLY, handler=_apply_import)
+    on.action(paper_import_views.APPLY, handler=_apply_import)
     on.action(
-        whitepaper_views.UNTRACKED,
-        whitepaper_views.PREVIOUS,
-        whitepaper_views.NEXT,
-        *whitepaper_views.KIND_ACTIONS.values(),
+        paper_import_views.UNTRACKED,
+        paper_import_views.PREVIOUS,
+        paper_import_views.NEXT,
+        *paper_import_views.KIND_ACTIONS.values(),
         handler=_show_again,
     )
-    on.action(whitepaper_views.SEND, handler=_send_suggestions)
-    on.action(whitepaper_views.DISCARD, handler=_discard)
-    on.action(whitepaper_views.SAVE_AS_COMMENTS, handler=_save_as_comments)
+    on.action(paper_import_views.SEND, handler=_send_suggestions)
+    on.action(paper_import_views.DISCARD, handler=_discard)
+    on.action(paper_import_views.SAVE_AS_COMMENTS, handler=_save_as_comments)
     on.subcommand(COMMAND, "conflicts", handler=_list_conflicts)
     on.action(import_conflicts.RESOLVE, handler=_open_conflict)
     on.form(import_conflicts.RESOLVE_MODAL, on_submit=_resolve_conflict)
@@ -64,7 +64,7 @@ def _require_may_upload(request: Request) -> None:
 def _open(request: Request, _: str) -> None:
     _require_may_upload(request)
     request.open_modal(
-        whitepaper_views.upload_modal(
+        paper_import_views.upload_modal(
             channel=request.channel, sig_id=request.caller.sig.id
         )
     )
@@ -72,9 +72,9 @@ def _open(request: Request, _: str) -> None:
 
 def _submit_file(request: Request) -> None:
     _require_may_upload(request)
-    upload = forms.read_file(request.view, whitepaper_views.FILE)
+    upload = forms.read_file(request.view, paper_import_views.FILE)
     if upload is None:
-        raise InvalidInputError({whitepaper_views.FILE: "Please upload a file."})
+        raise InvalidInputError({paper_import_views.FILE: "Please upload a file."})
 
     def fetch(_: Job) -> None:
         _preview_file(
@@ -90,13 +90,13 @@ def _preview_file(request: Request, file: SharedFile) -> None:
     """Preview what an edited draft or an existing paper would change."""
     _require_may_upload(request)
     may_import = _may_import(request)
-    upload = whitepaper.read_upload(
+    upload = paper_uploads.read_upload(
         request.deps.db,
         request.caller.sig.id,
         file.data,
         request.deps.custom,
         name=file.name or "Pasted text",
-        names=partial(_known_names, request) if may_import else whitepaper.everyone,
+        names=partial(_known_names, request) if may_import else paper_uploads.everyone,
     )
     if may_import:
         preview, target = _own_preview(request, upload)
@@ -140,7 +140,7 @@ def _suggestions_target(request: Request, preview: PaperImportPreview) -> Import
 
 def _store_preview(request: Request, version: FileVersion) -> PaperImportPreview:
     use_case = (
-        whitepaper_imports.preview_import
+        paper_imports.preview_import
         if _may_import(request)
         else import_suggestions.preview_suggestions
     )
@@ -156,7 +156,7 @@ def _preview_message(
     *,
     is_refreshed: bool = False,
 ) -> Post:
-    return whitepaper_views.preview(
+    return paper_import_views.preview(
         preview.name,
         preview.plan,
         target,
@@ -169,7 +169,7 @@ def _preview_message(
 def _show_again(request: Request) -> None:
     request, target = _button_target(request)
     use_case = (
-        whitepaper_imports.get_preview
+        paper_imports.get_preview
         if _may_import(request)
         else import_suggestions.own_suggestions
     )
@@ -180,21 +180,22 @@ def _show_again(request: Request) -> None:
 def _send_suggestions(request: Request) -> None:
     request, target = _button_target(request)
     name = request.save(import_suggestions.send_suggestions, import_id=target.id)
-    request.reply(whitepaper_views.suggestions_sent(name), instead=True)
+    request.reply(paper_import_views.suggestions_sent(name), instead=True)
 
 
 def _apply_import(request: Request) -> None:
     request, target = _button_target(request)
     result = request.save(
-        whitepaper_imports.apply_import,
+        paper_imports.apply_import,
         import_id=target.id,
         kinds=target.answers,
         needed=request.deps.reviews,
     )
     if result.is_applied:
-        conflicts = request.read(whitepaper_imports.list_conflicts)
+        conflicts = request.read(paper_imports.list_conflicts)
         request.reply(
-            whitepaper_views.import_result(result.plan, conflicts, target), instead=True
+            paper_import_views.import_result(result.plan, conflicts, target),
+            instead=True,
         )
     else:
         request.reply(
@@ -204,27 +205,27 @@ def _apply_import(request: Request) -> None:
 
 def _discard(request: Request) -> None:
     request, target = _button_target(request)
-    name = request.save(whitepaper_imports.discard, import_id=target.id)
-    request.reply(whitepaper_views.discarded(name), instead=True)
+    name = request.save(paper_imports.discard, import_id=target.id)
+    request.reply(paper_import_views.discarded(name), instead=True)
 
 
 def _save_as_comments(request: Request) -> None:
     request, target = _button_target(request)
-    result = request.save(whitepaper_imports.save_as_comments, import_id=target.id)
-    request.reply(whitepaper_views.comments_saved(result.titles, result.skipped))
+    result = request.save(paper_imports.save_as_comments, import_id=target.id)
+    request.reply(paper_import_views.comments_saved(result.titles, result.skipped))
 
 
 def _list_conflicts(request: Request, _: str) -> None:
     request.reply(
         import_conflicts.conflict_list(
-            request.read(whitepaper_imports.list_conflicts), request.caller.sig.id
+            request.read(paper_imports.list_conflicts), request.caller.sig.id
         )
     )
 
 
 def _open_conflict(request: Request) -> None:
     request, target = _button_target(request)
-    view = request.read(whitepaper_imports.get_conflict, conflict_id=target.id)
+    view = request.read(paper_imports.get_conflict, conflict_id=target.id)
     request.open_modal(
         import_conflicts.conflict_modal(
             view, channel=request.channel, sig_id=request.caller.sig.id
@@ -235,7 +236,7 @@ def _open_conflict(request: Request) -> None:
 def _resolve_conflict(request: Request) -> Post | View:
     resolution = import_conflicts.read_resolution(request.view)
     view = request.save(
-        whitepaper_imports.resolve_conflict,
+        paper_imports.resolve_conflict,
         resolution=resolution,
         needed=request.deps.reviews,
     )
@@ -259,6 +260,6 @@ def suggestions_message(data: tuple[PaperImportPreview, int]) -> Post:
     """Show an editor the changes that a member suggests."""
     preview, sig_id = data
     target = ImportTarget(preview.import_id, sig_id, PreviewKind.SUGGESTIONS)
-    return whitepaper_views.preview(
+    return paper_import_views.preview(
         preview.name, preview.plan, target, sender=preview.sender
     )

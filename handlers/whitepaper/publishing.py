@@ -10,8 +10,8 @@ from bot.domain.whitepaper import Edition
 from bot.domain.whitepaper.coverage import Readiness
 from bot.services import inbox
 from bot.services.whitepaper import proofs, publishing
+from bot.slack.durable_jobs.job import Job
 from bot.slack.files import FileUpload
-from bot.slack.job import Job
 from bot.slack.router import Request, Router
 from handlers.whitepaper.building import build, start_in_channel, upload_publication
 from templates import inbox as inbox_views
@@ -19,7 +19,7 @@ from templates.common.messages import paragraph
 from templates.whitepaper import drafts as draft_views
 from templates.whitepaper import editions
 from templates.whitepaper import proofs as proof_views
-from templates.whitepaper.documents import PaperDraft
+from templates.whitepaper.documents.drafts import PaperDraft
 from templates.whitepaper.documents.export import citation_file, pdf_and_word
 from templates.whitepaper.proofs import PublishButton
 

@@ -11,10 +11,10 @@ from bot.domain.whitepaper import Section, SectionState
 from bot.domain.whitepaper.models import SUMMARY
 from bot.domain.whitepaper.outline import OutlineTemplate
 from bot.domain.whitepaper.sections import FORM_LIMIT, StoredSection
-from bot.services import whitepaper
 from bot.services.actions import queries as action_queries
 from bot.services.group.callers import today
 from bot.services.whitepaper import comments as comment_service
+from bot.services.whitepaper import editions as edition_service
 from bot.services.whitepaper import outline as outline_service
 from bot.services.whitepaper import sections as section_service
 from bot.slack.router import Request, Router
@@ -228,7 +228,7 @@ def _default_text(request: Request, section: Section) -> str:
     """Return the text that is printed, if all or part of it is automatic."""
     if not (section.key == SUMMARY or (section.is_opening and not section.has_words)):
         return ""
-    paper = request.read(whitepaper.current_document)
+    paper = request.read(edition_service.current_document)
     remember_automatic_text(request, paper)
     if not section.has_words:
         return summaries.default_texts(paper).get(section.key, "")

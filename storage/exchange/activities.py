@@ -18,12 +18,13 @@ from bot.domain.exchange.practices import PracticeRecord
 from bot.domain.exchange.rules import sorted_by
 from bot.domain.practices import PracticeContent, PracticeStatus
 from bot.domain.recommendations import Recommendation
-from storage import practices, recommendations
+from storage import recommendations as recommendation_rows
 from storage.common.conditions import Not
 from storage.common.mapping import values_of
 from storage.common.statements import add_links
 from storage.exchange.rows import GroupRows
 from storage.group.registers import ids_of
+from storage.practices import records as practice_rows
 from storage.practices import survey_links
 from storage.practices.queries import load
 from storage.tables import (
@@ -111,7 +112,7 @@ def _new_row(rows: GroupRows, practice: PracticeRecord) -> PracticeRow:
         accepted_revision=1 if practice.accepted else accepted,
         cluster_id=rows.ids("cluster").get(practice.cluster_key),
         author_id=rows.ids("person").get(practice.author),
-        **{name: getattr(practice, name) for name in practices.WORKFLOW},
+        **{name: getattr(practice, name) for name in practice_rows.WORKFLOW},
     )
 
 
@@ -124,16 +125,16 @@ def _accepted_text(session: Session, practice_id: int) -> PracticeContent | None
 
 def _update_practice(rows: GroupRows, row: PracticeRow, record: PracticeRecord) -> None:
     session = rows.session
-    before = practices.by_id(session, row.id)
+    before = practice_rows.by_id(session, row.id)
     after = replace(record, id=row.id, sig_id=row.sig_id, revision=before.revision)
     if record.accepted and record.accepted != _accepted_text(session, row.id):
         accepted = replace(after, content=record.accepted)
-        before = practices.revise(session, before, accepted)
+        before = practice_rows.revise(session, before, accepted)
         row.accepted_revision = before.revision
     if after.content == before.content:
-        practices.change_status(session, before, after)
+        practice_rows.change_status(session, before, after)
     else:
-        practices.revise(session, before, after)
+        practice_rows.revise(session, before, after)
     session.flush()
     session.refresh(row)
     if after.status in _PRINTABLE:
@@ -145,7 +146,7 @@ def _update_practice(rows: GroupRows, row: PracticeRow, record: PracticeRecord) 
         row.author_id = rows.ids("person").get(record.author)
     session.flush()
     if after.consent:
-        practices.set_consent(session, row.id, row.author_id, after.consent)
+        practice_rows.set_consent(session, row.id, row.author_id, after.consent)
 
 
 def load_recommendations(rows: GroupRows) -> list[RecommendationRecord]:
@@ -168,14 +169,14 @@ def load_recommendations(rows: GroupRows) -> list[RecommendationRecord]:
         rows.record(
             RecommendationRecord, p, row, rounds=(*map(to_record, rounds[row.id]),)
         )
-        for row, p in recommendations.with_rows(rows.session, sig_id=rows.sig_id)
+        for row, p in recommendation_rows.with_rows(rows.session, sig_id=rows.sig_id)
     ]
 
 
 def save_recommendations(rows: GroupRows, document: ExchangeDocument) -> None:
     """Store recommendations; each cluster's latest position in a round wins."""
     records = document.all(RecommendationRecord)
-    recommendations.save(rows.session, rows.sig_id, records)
+    recommendation_rows.save(rows.session, rows.sig_id, records)
     stored = rows.by(RecommendationRow, "number") if records else {}
     for record in records:
         rows.update(

@@ -13,12 +13,14 @@ from bot.domain.group.clusters import Cluster
 from bot.domain.group.models import Membership, Person, PersonState
 from bot.domain.group.successions import Succession
 from bot.domain.whitepaper.credit import CreditRole
-from storage import mergers
+from storage import mergers as merger_rows
 from storage.common.conditions import Not
 from storage.common.mapping import record_of
 from storage.common.statements import update_rows
 from storage.exchange.rows import GroupRows
-from storage.group import clusters, members, sigs
+from storage.group import clusters as cluster_rows
+from storage.group import members as member_rows
+from storage.group import sigs as sig_rows
 from storage.group.directory import person_key
 from storage.tables import (
     ContributorCreditRow,
@@ -33,7 +35,7 @@ from storage.tables import (
 
 def load_sig(rows: GroupRows) -> SigRecord:
     """Load the group with the history of its objectives."""
-    sig = sigs.get(rows.session, rows.sig_id)
+    sig = sig_rows.get(rows.session, rows.sig_id)
     revisions = rows.parts(ObjectivesRevision, SigObjectivesRow.sig_id, "revision")
     return rows.record(SigRecord, sig, history=revisions[sig.id])
 
@@ -58,12 +60,12 @@ def save_clusters(rows: GroupRows, document: ExchangeDocument) -> None:
     """
     for cluster in document.all(Cluster):
         is_known = cluster.key in rows.ids("cluster")
-        save = clusters.update_cluster if is_known else clusters.add_cluster
+        save = cluster_rows.update_cluster if is_known else cluster_rows.add_cluster
         save(rows.session, rows.sig_id, cluster)
     stored = rows.by(SuccessionRow, "nonce")
     for succession in document.all(Succession):
         if (row := stored.get(succession.nonce)) is None:
-            mergers.add(rows.session, rows.sig_id, succession)
+            merger_rows.add(rows.session, rows.sig_id, succession)
         elif row.undone_at is None:
             row.effective_on = succession.effective_on
             row.note = succession.note
@@ -166,7 +168,7 @@ def save_people(rows: GroupRows, document: ExchangeDocument) -> None:
 def _save_membership(
     rows: GroupRows, person_id: int, member: MemberRecord
 ) -> MembershipRow:
-    existing = members.any_membership(rows.session, rows.sig_id, person_id)
+    existing = member_rows.any_membership(rows.session, rows.sig_id, person_id)
     membership = record_of(
         Membership,
         member,
@@ -176,7 +178,7 @@ def _save_membership(
         sponsor_cluster_id=rows.directory.find(member.sponsor)[1],
         invited_by=existing.invited_by if existing else None,
     )
-    members.set_membership(rows.session, membership)
+    member_rows.set_membership(rows.session, membership)
     # Release the key if an erased person still holds it.
     others = {"sig_id": rows.sig_id, "key": member.key, "person_id": Not(person_id)}
     update_rows(rows.session, MembershipRow, {"key": None}, **others)
@@ -191,7 +193,7 @@ def _save_person(rows: GroupRows, member: MemberRecord, person_id: int) -> int:
         if row.user_id is not None:
             message = f"{member.key} belongs to another Slack account."
             raise InvalidInputError({"people": message})
-        members.link_person(
+        member_rows.link_person(
             session, person_id, team_id=member.team_id, user_id=member.user_id
         )
     row.display_name = member.name
@@ -204,10 +206,10 @@ def _add_person(rows: GroupRows, member: MemberRecord) -> int:
     session = rows.session
     existing = None
     if member.user_id and member.team_id:
-        existing = members.find_person(session, member.team_id, member.user_id)
+        existing = member_rows.find_person(session, member.team_id, member.user_id)
     if existing is None:
         new = record_of(Person, member, display_name=member.name)
-        return members.add_person(session, new).id
+        return member_rows.add_person(session, new).id
     membership = session.get(
         MembershipRow, (rows.sig_id, existing.id), populate_existing=True
     )

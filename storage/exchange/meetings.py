@@ -24,8 +24,9 @@ from bot.domain.exchange.meetings import (
 )
 from bot.domain.exchange.rules import index_by, sorted_by
 from bot.domain.meetings import AgendaItem, Decision
-from storage import actions, meetings
+from storage.actions import records as action_rows
 from storage.exchange.rows import GroupRows
+from storage.meetings import records as meeting_rows
 from storage.tables import (
     ActionCarryRow,
     ActionItemRow,
@@ -100,11 +101,11 @@ def load_meetings(rows: GroupRows) -> dict[str, list[Any]]:
             answers=answers[r.id],
             approval=next(iter(approvals[r.id]), None),
         )
-        for r in meetings.all_meetings(
+        for r in meeting_rows.all_meetings(
             rows.session, rows.sig_id, parties=rows.directory
         )
     ]
-    outside = meetings.decisions_outside(rows.session, rows.sig_id)
+    outside = meeting_rows.decisions_outside(rows.session, rows.sig_id)
     return {"meetings": records, "decisions": list(map(decision, outside))}
 
 
@@ -121,7 +122,7 @@ def load_actions(rows: GroupRows) -> list[ActionRecord]:
             doer=people.get(action.done_by or 0),
             carries=sorted_by(carries[action.id], "meeting"),
         )
-        for action in actions.all_actions(
+        for action in action_rows.all_actions(
             rows.session, rows.sig_id, parties=rows.directory
         )
     ]

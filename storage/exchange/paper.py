@@ -16,7 +16,6 @@ from bot.domain.exchange.paper import (
 from bot.domain.whitepaper import Section
 from bot.domain.whitepaper.comments import CommentKind, CommentState, position_nonce
 from bot.domain.whitepaper.conflicts import ImportState
-from storage import whitepaper
 from storage.exchange.rows import GroupRows
 from storage.tables import (
     CommentWindowRow,
@@ -26,14 +25,15 @@ from storage.tables import (
     SectionRevisionRow,
 )
 from storage.whitepaper import comments as comment_rows
-from storage.whitepaper import editions
+from storage.whitepaper import editions as edition_rows
+from storage.whitepaper import papers as paper_rows
 
 
 def load(rows: GroupRows) -> list[PaperRecord]:
     """Load the group's paper for export, if it has one."""
     session = rows.session
     sig_id = rows.sig_id
-    paper = whitepaper.paper(session, sig_id, parties=rows.directory, with_removed=True)
+    paper = paper_rows.paper(session, sig_id, parties=rows.directory, with_removed=True)
     if paper is None:
         return []
     texts = rows.by_parent(SectionRevisionRow.section_id, "revision")
@@ -42,7 +42,7 @@ def load(rows: GroupRows) -> list[PaperRecord]:
         PaperRecord,
         paper,
         sections=tuple(_section(rows, s, texts[s.id]) for s in paper.sections),
-        editions=editions.all_editions(session, sig_id),
+        editions=edition_rows.all_editions(session, sig_id),
         windows=rows.parts(WindowRecord, CommentWindowRow.sig_id)[sig_id],
         comments=_comments(rows, {s.id: s.key for s in paper.sections}),
         imports=tuple(
@@ -91,11 +91,13 @@ def save(rows: GroupRows, paper: PaperRecord) -> None:
     """Store the paper and its parts, leaving existing parts unchanged."""
     session = rows.session
     sig_id = rows.sig_id
-    whitepaper.update_paper(session, sig_id, paper)
-    versions = {edition.version for edition in editions.all_editions(session, sig_id)}
+    paper_rows.update_paper(session, sig_id, paper)
+    versions = {
+        edition.version for edition in edition_rows.all_editions(session, sig_id)
+    }
     for edition in paper.editions:
         if edition.version not in versions:
-            editions.add(session, sig_id, edition)
+            edition_rows.add(session, sig_id, edition)
     for section in paper.sections:
         for text in section.texts:
             _save_text(rows, rows.ids("section")[section.key], text)

@@ -11,7 +11,7 @@ from storage.common.conditions import Not
 from storage.common.mapping import record_of
 from storage.common.queries import column
 from storage.common.statements import delete_rows, insert_new, update_rows
-from storage.group import members
+from storage.group import members as member_rows
 from storage.tables import MailboxRow, MembershipRow
 
 
@@ -24,7 +24,7 @@ def of_group(session: Session, sig_id: int) -> Mapping[int, Mailbox]:
         MembershipRow.email != "",
     )
     rows = session.exec(query.execution_options(populate_existing=True)).all()
-    roster = members.roster(session, sig_id) if rows else ()
+    roster = member_rows.roster(session, sig_id) if rows else ()
     people = {m.person.id: m for m in roster if m.is_active}
     return {
         row.person_id: record_of(Mailbox, row, member=people[row.person_id], address=to)

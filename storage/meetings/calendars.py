@@ -15,7 +15,8 @@ from bot.domain.meetings import AgendaState
 from storage.common.conditions import Not
 from storage.common.queries import Row, column, columns, pairs
 from storage.common.statements import delete_rows, insert_new, update_rows
-from storage.group import mailboxes, members
+from storage.group import mailboxes as mailbox_rows
+from storage.group import members as member_rows
 from storage.tables import (
     AgendaItemRow,
     CalendarFeedRow,
@@ -69,7 +70,7 @@ def guests(session: Session, sig_id: int) -> tuple[EmailRecipient, ...]:
     addresses = pairs(session, MembershipRow.person_id, MembershipRow.email, **where)
     return tuple(
         EmailRecipient(member=member, email=addresses[member.person.id])
-        for member in members.roster(session, sig_id)
+        for member in member_rows.roster(session, sig_id)
         if member.person.id in addresses
         and member.person.user_id is None
         and member.person.state is PersonState.ACTIVE
@@ -80,7 +81,7 @@ def email_recipients(session: Session, sig_id: int) -> tuple[EmailRecipient, ...
     """Return everyone invited by email: guests, and people who opted in."""
     agreed = {
         person_id: EmailRecipient(member=box.member, email=box.address)
-        for person_id, box in mailboxes.of_group(session, sig_id).items()
+        for person_id, box in mailbox_rows.of_group(session, sig_id).items()
         if box.agreed_at
     }
     invited = {guest.member.person.id: guest for guest in guests(session, sig_id)}

@@ -18,8 +18,8 @@ from storage.common.queries import Repository, TableQuery, column, first_or_rais
 from storage.common.statements import insert_row, revise_rows, update_versioned, upsert
 from storage.group.directory import KEY
 from storage.group.sigs import next_number
-from storage.meetings import DECISIONS, to_decision
 from storage.meetings.child_rows import decision_values
+from storage.meetings.records import DECISIONS, to_decision
 from storage.tables import BallotRow, DecisionRow
 
 _NOT_FOUND = "There's no decision D-{}. Use /decision list to see them all."

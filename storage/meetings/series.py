@@ -18,7 +18,7 @@ from storage.common.conditions import After, Before
 from storage.common.mapping import record_of, values_of
 from storage.common.queries import Repository, TableQuery, column, columns, pairs
 from storage.common.statements import insert_record, update_rows, update_versioned
-from storage.group import clusters
+from storage.group import clusters as cluster_rows
 from storage.tables import MeetingRow, MeetingSeriesRow
 
 _STALE = (
@@ -38,7 +38,7 @@ def add(session: Session, sig_id: int, series: Series, *, source: str) -> Series
 def of_group(session: Session, sig_id: int, **where: Any) -> tuple[Series, ...]:
     """Return the group's series, oldest first, optionally filtered."""
     rows = _SERIES.rows(session, sig_id=sig_id, **where)
-    regions = clusters.regions(session, sig_id) if rows else ()
+    regions = cluster_rows.regions(session, sig_id) if rows else ()
     return tuple(record_of(Series, row, regions=regions) for row in rows)
 
 

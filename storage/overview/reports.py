@@ -16,13 +16,13 @@ from bot.domain.overview.reports import (
 from bot.domain.recommendations import Recommendation
 from bot.domain.recommendations.amendments import as_printed
 from bot.domain.whitepaper import EditionState
-from storage import recommendations
+from storage import recommendations as recommendation_rows
 from storage.common.conditions import Not
 from storage.common.queries import TableQuery, columns
-from storage.group import clusters
+from storage.group import clusters as cluster_rows
 from storage.group.successions import lineage
-from storage.meetings import MEETINGS
-from storage.overview import status
+from storage.meetings.records import MEETINGS
+from storage.overview import status as status_rows
 from storage.practices.summaries import list_summaries
 from storage.tables import (
     ActionItemRow,
@@ -48,7 +48,7 @@ def records(session: Session, sig: Sig) -> ReportData:
     return ReportData(
         group=sig.name,
         zone=sig.zone,
-        clusters=clusters.clusters(session, sig.id),
+        clusters=cluster_rows.clusters(session, sig.id),
         meetings=MEETINGS.all(session, sig_id=sig.id),
         present=_PRESENT.by(session, "meeting_id", sig_id=sig.id, **present),
         practices=tuple(
@@ -62,7 +62,7 @@ def records(session: Session, sig: Sig) -> ReportData:
         recommendations=_with_endorsements(session, sig.id),
         decided_in={number: meeting_id for number, meeting_id, _ in decisions},
         decided_on={number: day for number, _, day in decisions},
-        heirs=status.heirs(session, sig.id),
+        heirs=status_rows.heirs(session, sig.id),
         editions=_published(session, sig),
     )
 
@@ -70,7 +70,7 @@ def records(session: Session, sig: Sig) -> ReportData:
 def _with_endorsements(session: Session, sig_id: int) -> tuple[Recommendation, ...]:
     """Return the recommendations with the same endorsements as the paper prints."""
     successions = lineage(session, sig_id)
-    stored = recommendations.list_records(session, sig_id)
+    stored = recommendation_rows.list_records(session, sig_id)
     return tuple(as_printed(record, successions) for record in stored)
 
 

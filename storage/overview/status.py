@@ -31,16 +31,16 @@ from bot.domain.overview.status import (
 )
 from bot.domain.whitepaper import Snapshot
 from bot.domain.whitepaper.outline import initial_paper
-from storage import recommendations, whitepaper
+from storage import recommendations as recommendation_rows
 from storage.common.conditions import Not
 from storage.common.mapping import record_of
 from storage.common.queries import Row, column, columns, pairs
-from storage.group import clusters
+from storage.group import clusters as cluster_rows
 from storage.group import networks as network_rows
 from storage.group import themes as theme_rows
 from storage.group.members import MEMBERS
 from storage.group.successions import PARTS
-from storage.meetings import MEETINGS
+from storage.meetings.records import MEETINGS
 from storage.practices.summaries import PracticeSummary
 from storage.tables import (
     ActionItemRow,
@@ -50,6 +50,7 @@ from storage.tables import (
     OutboxRow,
     PracticeRow,
 )
+from storage.whitepaper import papers as paper_rows
 
 # The number of problem deliveries listed.
 _MAX_PROBLEMS = 3
@@ -110,12 +111,12 @@ def light_snapshot(
     return Snapshot(
         group_name=sig.name,
         objectives=sig.objectives,
-        paper=whitepaper.paper(session, sig.id) or initial_paper(sig),
+        paper=paper_rows.paper(session, sig.id) or initial_paper(sig),
         themes=theme_rows.themes(session, sig.id),
-        clusters=clusters.clusters(session, sig.id),
+        clusters=cluster_rows.clusters(session, sig.id),
         networks=network_rows.networks(session, sig.id),
         practices=tuple(summary.practice for summary in summaries),
-        recommendations=recommendations.all_recommendations(session, sig.id),
+        recommendations=recommendation_rows.all_recommendations(session, sig.id),
         meetings=MEETINGS.all(session, sig_id=sig.id),
     )
 

@@ -15,7 +15,7 @@ from bot.domain.actions.lists import (
 )
 from bot.domain.actions.rules import ActionDetails, RelatedRecords
 from bot.domain.common.references import RecordKind, label
-from templates.actions import formatting
+from templates.actions import formatting as action_formatting
 from templates.common import buttons, forms, pagination
 from templates.common.messages import (
     SECTION_LIMIT,
@@ -51,20 +51,22 @@ def detail_card(details: ActionDetails) -> Post:
     view = details.view
     action = details.view.action
     first = (
-        [formatting.DONE, formatting.SNOOZE]
+        [action_formatting.DONE, action_formatting.SNOOZE]
         if details.may_update and action.is_open
         else []
     )
-    first += [formatting.TAKE] if action.needs_owner else []
+    first += [action_formatting.TAKE] if action.needs_owner else []
     return Post.of(
         "\n".join(filter(None, _facts(view, details.today))),
         mrkdwn(truncate(action.detail, _DETAIL)),
         "\n↳ ".join(_origins(details)),
-        formatting.row(view, *first),
-        formatting.row(view, *formatting.SECONDARY_BUTTONS[action.status])
+        action_formatting.row(view, *first),
+        action_formatting.row(view, *action_formatting.SECONDARY_BUTTONS[action.status])
         if details.may_update
         else None,
-        text=f"{action.ref} ({formatting.state(action)}): {_title(action.title)}",
+        text=(
+            f"{action.ref} ({action_formatting.state(action)}): {_title(action.title)}"
+        ),
     )
 
 
@@ -81,10 +83,10 @@ def _facts(view: ActionView, today: date) -> Iterator[str]:
         reason = (
             f": {mrkdwn(truncate(action.reason, _ASIDE))}" if action.reason else "."
         )
-        yield f"Status: *{formatting.state(action)}*{reason}"
+        yield f"Status: *{action_formatting.state(action)}*{reason}"
     if action.evidence:
         yield f"Result: {mrkdwn(truncate(action.evidence, _ASIDE))}"
-    if carried := formatting.carried(action):
+    if carried := action_formatting.carried(action):
         yield f":arrows_counterclockwise: {carried.capitalize()}."
     if action.note:
         yield f"Note: {mrkdwn(truncate(action.note, _ASIDE))}"
@@ -93,22 +95,22 @@ def _facts(view: ActionView, today: date) -> Iterator[str]:
 def _owner_line(view: ActionView) -> str:
     if not view.owner:
         return (
-            f"{formatting.NEEDS_OWNER}."
+            f"{action_formatting.NEEDS_OWNER}."
             if view.action.is_open
             else "No owner was assigned."
         )
-    names = formatting.co_owners(view)
+    names = action_formatting.co_owners(view)
     suffix = f", with {names}" if names else ""
-    return f"Owner: {formatting.owner(view)}{suffix}."
+    return f"Owner: {action_formatting.owner(view)}{suffix}."
 
 
 def _due_line(action: ActionItem, today: date) -> str:
     if action.due_on is None:
-        return f"{formatting.NEEDS_DATE}." if action.is_open else ""
+        return f"{action_formatting.NEEDS_DATE}." if action.is_open else ""
     if not action.is_open:
         late = " and completed late" if action.is_done_late else ""
         return f"It was due {long_date(action.due_on)}{late}."
-    text = sentence_case(formatting.due(action, today))
+    text = sentence_case(action_formatting.due(action, today))
     if action.snoozed_until is not None and action.snoozed_until > today:
         text += f"; reminders snoozed until {long_date(action.snoozed_until)}"
     return f"{text}."
@@ -160,7 +162,7 @@ def with_actions(post: Post, records: RelatedRecords) -> Post:
 
 
 def _line(view: ActionView, records: RelatedRecords) -> str:
-    text = formatting.line(view, records.today).replace("\n", " · ")
+    text = action_formatting.line(view, records.today).replace("\n", " · ")
     number = view.action.decision
     numbers = {d.decision.number for d in records.decisions}
     by = (
@@ -202,8 +204,10 @@ def listing(action_list: ActionList, *, offset: int = 0, may_add: bool = False) 
         len(v.people) == 1 for v in action_list.actions
     )
     for view in page.entries:
-        line = formatting.line(view, action_list.today, with_owner=not is_alone)
-        rows.append(section(line, formatting.button(formatting.SHOW, view)))
+        line = action_formatting.line(view, action_list.today, with_owner=not is_alone)
+        rows.append(
+            section(line, action_formatting.button(action_formatting.SHOW, view))
+        )
     paging = page.buttons("action", partial(_page_value, action_list))
     return Post.of(text + _warnings(action_list.open_actions), rows, paging, text=text)
 

@@ -2,7 +2,7 @@
 
 from bot.domain.actions import ActionStatus
 from bot.domain.actions.rules import ActionChange, ActionNotification, ActionResult
-from templates.actions import formatting
+from templates.actions import formatting as action_formatting
 from templates.common.messages import Post
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import long_date
@@ -41,7 +41,7 @@ def status_changed(result: ActionResult) -> Post:
 def assigned(result: ActionResult) -> Post:
     """Confirm the new owner."""
     ref = result.view.action.ref
-    owner = formatting.owner(result.view)
+    owner = action_formatting.owner(result.view)
     when = "now" if result.is_new else "already"
     return _confirmation(result, f"{ref} is {when} assigned to {owner}.")
 
@@ -92,12 +92,16 @@ def _confirmation(result: ActionResult, text: str, *, may_undo: bool = False) ->
     """Build a confirmation from the sentence ``text``, the action and its buttons."""
     view = result.view
     buttons = (
-        [formatting.button(formatting.REOPEN, view, text="Undo")] if may_undo else []
+        [action_formatting.button(action_formatting.REOPEN, view, text="Undo")]
+        if may_undo
+        else []
     )
     if buttons and view.action.status is ActionStatus.DONE and not view.action.evidence:
-        buttons.append(formatting.button(formatting.EVIDENCE, view))
-    buttons.append(formatting.button(formatting.SHOW, view))
-    return Post.of(f"{text}\n{formatting.line(view, result.today)}", buttons, text=text)
+        buttons.append(action_formatting.button(action_formatting.EVIDENCE, view))
+    buttons.append(action_formatting.button(action_formatting.SHOW, view))
+    return Post.of(
+        f"{text}\n{action_formatting.line(view, result.today)}", buttons, text=text
+    )
 
 
 def notice(notification: ActionNotification) -> Post:
@@ -107,7 +111,7 @@ def notice(notification: ActionNotification) -> Post:
     by = f"<@{notification.by_user_id}>" if notification.by_user_id else "The group"
     title = mrkdwn(truncate(action.title, _SHORT))
     reason = f": {mrkdwn(truncate(action.reason, _SHORT))}" if action.reason else "."
-    owner = formatting.owner(view) or "no one"
+    owner = action_formatting.owner(view) or "no one"
     due = long_date(action.due_on) if action.due_on else "none"
     text = {
         ActionChange.DONE: f":white_check_mark: {by} marked *{action.ref}* as done.",
@@ -124,14 +128,14 @@ def notice(notification: ActionNotification) -> Post:
             f"{by} assigned *{action.ref}* to {owner}, a guest invited by your cluster."
         ),
     }.get(notification.verb, f"{by} updated *{action.ref}*.")
-    details = formatting.line(view, notification.today)
+    details = action_formatting.line(view, notification.today)
     is_view_only = notification.verb in {
         ActionChange.TAKEN_AWAY,
         ActionChange.SPONSORED,
     }
     buttons = (
-        formatting.row(view, formatting.SHOW)
+        action_formatting.row(view, action_formatting.SHOW)
         if is_view_only
-        else formatting.buttons(view)
+        else action_formatting.buttons(view)
     )
     return Post.of(f"{text}\n{details}", buttons, text=f"{text} {title}")

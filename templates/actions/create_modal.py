@@ -17,14 +17,14 @@ from bot.domain.actions.drafts import (
     SavedAction,
 )
 from bot.domain.meetings import Meeting
-from templates.actions import formatting
+from templates.actions import formatting as action_formatting
 from templates.actions.edit_modals import cluster_menu, read_day
 from templates.common import forms
 from templates.common.expandable import ExpandableModal
 from templates.common.messages import Post, paragraph
 from templates.common.text import mrkdwn, split_for_sections, truncate
 from templates.common.words import long_date
-from templates.meetings import day
+from templates.meetings.formatting import day
 
 FORM = "action_new"
 NO_MEETING = "none"
@@ -142,11 +142,11 @@ def problem_of(title: str, *, co_owners: int) -> str:
 def announcement(view: ActionView) -> Post:
     """Render the public announcement of a new action item."""
     text = f":pushpin: {_summary(view)}"
-    names = [formatting.SHOW]
+    names = [action_formatting.SHOW]
     if view.action.is_open and not view.copies:
-        names = [formatting.DONE, formatting.SNOOZE, *names]
-        names += [] if view.owner else [formatting.TAKE]
-    return paragraph(text, *(formatting.button(name, view) for name in names))
+        names = [action_formatting.DONE, action_formatting.SNOOZE, *names]
+        names += [] if view.owner else [action_formatting.TAKE]
+    return paragraph(text, *(action_formatting.button(name, view) for name in names))
 
 
 def confirmation(recorded: SavedAction) -> Post:
@@ -159,8 +159,12 @@ def confirmation(recorded: SavedAction) -> Post:
         text += "\nAnyone can volunteer for it, or the chair can assign it."
     if recorded.notified:
         text += "\nI've notified the cluster that invited this guest."
-    action_ids = () if view.owner else (formatting.TAKE, formatting.ASSIGN)
-    return paragraph(text, *(formatting.button(name, view) for name in action_ids))
+    action_ids = (
+        () if view.owner else (action_formatting.TAKE, action_formatting.ASSIGN)
+    )
+    return paragraph(
+        text, *(action_formatting.button(name, view) for name in action_ids)
+    )
 
 
 def too_long(raw_text: str) -> Post:
@@ -175,12 +179,15 @@ def too_long(raw_text: str) -> Post:
 
 def _summary(view: ActionView) -> str:
     action = view.action
-    owner = formatting.owner(view)
+    owner = action_formatting.owner(view)
     owner_text = f"Owner: {owner}." if owner else ":warning: It needs an owner."
-    co_owners = formatting.co_owners(view)
+    co_owners = action_formatting.co_owners(view)
     co_owner_text = f" With {co_owners}." if co_owners else ""
     due = f" Due {day(action.due_on)}." if action.due_on else ""
     is_new = action.status is ActionStatus.OPEN or view.copies
-    state = "" if is_new else f" Status: {formatting.state(action)}."
+    state = "" if is_new else f" Status: {action_formatting.state(action)}."
     title = mrkdwn(truncate(action.title, _SHORT))
-    return f"*{formatting.ref(view)}* {title}\n{owner_text}{co_owner_text}{due}{state}"
+    return (
+        f"*{action_formatting.ref(view)}* {title}\n"
+        f"{owner_text}{co_owner_text}{due}{state}"
+    )

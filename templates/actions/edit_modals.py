@@ -11,7 +11,7 @@ from slack_sdk.models.views import View
 from bot.domain.actions import ALL_CLUSTERS, LINK_FIELDS, ActionView
 from bot.domain.actions.rules import MAX_REASON_LENGTH, ActionDetails
 from bot.domain.group.clusters import Cluster
-from templates.actions import formatting
+from templates.actions import formatting as action_formatting
 from templates.common import forms
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import sentence_case
@@ -93,7 +93,9 @@ def _modal(
 
 def snooze(details: ActionDetails) -> View:
     action = details.view.action
-    due = formatting.due(action, details.today) if action.due_on else "No due date"
+    due = (
+        action_formatting.due(action, details.today) if action.due_on else "No due date"
+    )
     until = forms.date_picker(
         "until", "Snooze until", action.snoozed_until, required=True
     )

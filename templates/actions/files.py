@@ -20,7 +20,7 @@ from bot.domain.common.reimport import VERSION, EditedRow, RecordChange, TableRe
 from bot.domain.common.tables import cell
 from bot.domain.group.owners import OwnerKeys, means_everyone
 from bot.domain.group.registers import find
-from templates.actions import formatting
+from templates.actions import formatting as action_formatting
 from templates.common.files import (
     CREATION_FAILED,
     NO_PERMISSION,
@@ -70,7 +70,7 @@ def cells(view: ActionView, today: date) -> Mapping[str, str]:
         view.owner,
         "; ".join(view.co_owner_names),
         _day(action.due_on),
-        formatting.STATES[action.status],
+        action_formatting.STATES[action.status],
         "yes" if action.is_overdue(today) else "",
         _day(action.done_on),
         "yes" if action.is_done_late else "",
@@ -162,7 +162,7 @@ _LINKS_HINT = "use /action link to change what an action is linked to."
 _ONLY_NEW = (
     "To assign an action to all clusters, add a new row with “all” as the owner."
 )
-_STATES = {label: status for status, label in formatting.STATES.items()}
+_STATES = {label: status for status, label in action_formatting.STATES.items()}
 
 
 def is_export(data: bytes) -> bool:

@@ -30,7 +30,7 @@ from templates.common.messages import Post, info_modal, paragraph, read_value, r
 from templates.common.messages import button as make_button
 from templates.common.text import mrkdwn, truncate, utf16_length
 from templates.group.picker import group_modal
-from templates.meetings import day
+from templates.meetings.formatting import day
 
 # One id per save button: Slack requires unique action ids within a block.
 SAVES = ("action_save", "action_save_second", "action_save_third")

@@ -7,7 +7,7 @@ from slack_sdk.models.blocks import Block
 from bot.domain.actions import ActionItem, ActionStatus, ActionView
 from bot.domain.actions.lists import EscalatedActions, OpenActions
 from bot.domain.actions.reminders import ActionReminder, NewAssignments
-from templates.actions import formatting
+from templates.actions import formatting as action_formatting
 from templates.common.messages import (
     SECTION_LIMIT,
     Post,
@@ -42,20 +42,20 @@ def reminder(action_reminder: ActionReminder) -> Post:
             action.status, "This has changed since I reminded you."
         )
         head = f"{status} ({group})"
-        line = formatting.line(
+        line = action_formatting.line(
             action_reminder.view, action_reminder.today, with_owner=False
         )
-    return Post.of(f"{head}\n{line}", formatting.buttons(action_reminder.view))
+    return Post.of(f"{head}\n{line}", action_formatting.buttons(action_reminder.view))
 
 
 def overdue_question(view: ActionView, today: date) -> list[Block]:
     """Ask the owner of a long-overdue action what should happen to it."""
     text = (
-        f"{formatting.line(view, today, with_owner=False)}\n"
+        f"{action_formatting.line(view, today, with_owner=False)}\n"
         "Is this done, does it need a new date, or can it be dropped? Otherwise I'll "
         "leave it to the chair and stop reminding you."
     )
-    return blocks_of(text, formatting.overdue_buttons(view))
+    return blocks_of(text, action_formatting.overdue_buttons(view))
 
 
 def assigned(assignments: NewAssignments) -> Post:
@@ -67,7 +67,10 @@ def assigned(assignments: NewAssignments) -> Post:
     new = "a new action" if total == 1 else f"{total} new actions"
     head = f":pushpin: *You have {new}{source} in {group}*"
     rows = [
-        (formatting.line(view, assignments.today), formatting.buttons(view))
+        (
+            action_formatting.line(view, assignments.today),
+            action_formatting.buttons(view),
+        )
         for view in assignments.actions[:_MAX_ROWS]
     ]
     more = (
@@ -82,7 +85,8 @@ def with_open_actions(post: Post, summary: OpenActions) -> Post:
     if not summary.actions:
         return post
     titles = [
-        f"• {_title(item)}{more}" for item, more in formatting.distinct(summary.actions)
+        f"• {_title(item)}{more}"
+        for item, more in action_formatting.distinct(summary.actions)
     ]
     lines = truncate_list(titles, _TITLES, "… and {} more: `/action list`")
     text = fallback_text(
@@ -123,10 +127,10 @@ def carried_over(actions: EscalatedActions) -> Post:
     return _alert(
         text,
         actions,
-        formatting.DUE,
-        formatting.ASSIGN,
-        formatting.CANCEL,
-        formatting.SHOW,
+        action_formatting.DUE,
+        action_formatting.ASSIGN,
+        action_formatting.CANCEL,
+        action_formatting.SHOW,
     )
 
 
@@ -138,12 +142,21 @@ def to_assign(actions: EscalatedActions) -> Post:
         f":bust_in_silhouette: {total} {verb} a new owner because someone has left or "
         "the clusters have changed."
     )
-    return _alert(text, actions, formatting.ASSIGN, formatting.CANCEL, formatting.SHOW)
+    return _alert(
+        text,
+        actions,
+        action_formatting.ASSIGN,
+        action_formatting.CANCEL,
+        action_formatting.SHOW,
+    )
 
 
 def _alert(text: str, actions: EscalatedActions, *action_ids: str) -> Post:
     rows = (
-        (formatting.line(view, actions.today), formatting.row(view, *action_ids))
+        (
+            action_formatting.line(view, actions.today),
+            action_formatting.row(view, *action_ids),
+        )
         for view in actions.actions[:_MAX_ROWS]
     )
     left = len(actions.actions) - _MAX_ROWS

@@ -7,7 +7,7 @@ from functools import cached_property
 from slack_sdk.models.blocks import Option
 
 from bot.domain.common import country_names, languages, money
-from bot.domain.common.words import fold
+from bot.domain.common.folding import fold_for_search
 from templates.common.options import (
     COUNTRIES_BY_CONTINENT,
     LANGUAGES_BY_REGION,
@@ -43,7 +43,7 @@ class LongMenu:
 
     def search(self, text: str) -> list[Option]:
         """Return the options for what has been typed, best match first."""
-        query = fold(text).strip()
+        query = fold_for_search(text).strip()
         codes = (
             self._matches(query) if query else list(next(iter(self.groups.values())))
         )
@@ -51,7 +51,7 @@ class LongMenu:
         return [self.option(code) for code in dict.fromkeys(codes)][:MAX_OPTIONS]
 
     def _matches(self, query: str) -> list[str]:
-        labels = {code: fold(label) for code, label in self.labels.items()}
+        labels = {code: fold_for_search(label) for code, label in self.labels.items()}
         return [
             *(code for code in labels if code.lower() == query),
             *(code for code, label in labels.items() if label.startswith(query)),

@@ -12,7 +12,7 @@ from email.utils import format_datetime
 from typing import NamedTuple, TypedDict, Unpack
 
 from bot.domain.common.text import normalise, normalise_line
-from bot.domain.email.outlook import EmailContent, Outlook
+from bot.domain.email.upcoming import EmailContent, Upcoming
 from bot.domain.group.mailboxes import EmailRequest, LinkPurpose, Mailbox
 from bot.domain.group.models import Sig
 from bot.domain.meetings import Meeting, MeetingStatus
@@ -20,7 +20,7 @@ from bot.domain.meetings.calendars import CalendarMethod, Invitation
 from bot.domain.waiting.models import ItemKind
 from templates.common.text import safe_url, truncate
 from templates.common.words import count, long_date
-from templates.email import outlook
+from templates.email import upcoming as upcoming_views
 from templates.meetings.invitations import ics_file
 
 _MAX_SUBJECT = 150
@@ -92,7 +92,7 @@ def request_email(
     lines = [normalise_line(content.sig.name)]
     zone = content.sig.zone_for(None)
     for request in content.requests:
-        until = outlook.format_time(request.until.astimezone(zone), zone.key)
+        until = upcoming_views.format_time(request.until.astimezone(zone), zone.key)
         prompt = normalise_line(f"{_SUBJECTS[request.purpose]} {request.title}")
         lines += [
             "",
@@ -100,12 +100,15 @@ def request_email(
             f"Please respond by {until}:",
             links.url_for(content.to.link(request)),
         ]
-    sections = {**outlook.sections(content.outlook or Outlook()), **_tasks(content)}
+    sections = {
+        **upcoming_views.sections(content.upcoming or Upcoming()),
+        **_tasks(content),
+    }
     for heading, items in sections.items():
         lines += ["", heading, *(f"- {item}" for item in items)] if items else []
     if content.purpose is LinkPurpose.AGREE:
         lines += ["", "If you ignore this email, you won't receive any more."]
-    topic = "" if content.outlook else content.requests[0].title
+    topic = "" if content.upcoming else content.requests[0].title
     subject = normalise_line(f"{_SUBJECTS[content.purpose]} {topic}")
     return _build_email(content.sig, subject, "\n".join(lines) + "\n", links, **head)
 

@@ -8,7 +8,7 @@ from templates.common import buttons
 from templates.common.messages import Post, button, paragraph, section
 from templates.common.text import mrkdwn
 from templates.common.words import count
-from templates.group import members
+from templates.group import members as member_views
 
 INVITE = "home_invite_channel"
 
@@ -20,7 +20,7 @@ def checklist(steps: FirstSteps, sig_id: int) -> list[Block]:
     schedule = buttons.button("Schedule", buttons.SCHEDULE, sig_id)
     invite = buttons.button("Invite", INVITE, sig_id)
     ask = buttons.button("Ask", buttons.ASK_FOR_PRACTICES, sig_id)
-    cluster = button("Add", members.CHOOSE_CLUSTER, sig_id)
+    cluster = button("Add", member_views.CHOOSE_CLUSTER, sig_id)
     return [
         section("*Get started*"),
         _step("Schedule the monthly meeting", schedule, is_done=steps.has_meeting),

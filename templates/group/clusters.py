@@ -9,7 +9,7 @@ from bot.domain.common import nuts
 from bot.domain.common.countries import COUNTRIES
 from bot.domain.common.languages import LANGUAGES
 from bot.domain.common.records import form_fields
-from bot.domain.group import cluster_profiles as rules
+from bot.domain.group import cluster_profiles
 from bot.domain.group.cluster_profiles import ClusterCard, ClusterList, is_former
 from bot.domain.group.clusters import (
     Cluster,
@@ -26,7 +26,7 @@ from templates.common.messages import Post, button, row
 from templates.common.options import NO_LABELS, OptionLabels
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count
-from templates.group import registers
+from templates.group import registers as register_views
 from templates.group.registers import address, name_with_acronym
 
 BASICS = "cluster_basics"
@@ -56,7 +56,9 @@ _KIND_COUNTS = (
 def basics(state: RecordModalState, result: EditResult[Cluster]) -> View:
     """Return step 1 of the cluster form."""
     is_new = not state.record_id
-    blocks = _inputs(result, rules.BASIC_FIELDS, _ADD_NOTE if is_new else _EDIT_NOTE)
+    blocks = _inputs(
+        result, cluster_profiles.BASIC_FIELDS, _ADD_NOTE if is_new else _EDIT_NOTE
+    )
     title, submit = ("Add a cluster", "Next") if is_new else ("Cluster", "Save")
     view = forms.modal(BASICS, state, blocks, title=title, submit=submit)
     return ExpandableModal(view, Cluster)
@@ -69,7 +71,7 @@ def profile(
     network_names = {network.slug: network.name for network in networks}
     note = _PROFILE_NOTE.format(name=mrkdwn(result.form_record.name))
     back = row(button("Back", BACK), block_id="profile_actions")
-    inputs = _inputs(result, rules.PROFILE_FIELDS, note, network_names)
+    inputs = _inputs(result, cluster_profiles.PROFILE_FIELDS, note, network_names)
     return ExpandableModal(
         forms.modal(PROFILE, state, inputs, back, title="Profile"), Cluster
     )
@@ -82,7 +84,7 @@ def _inputs(
     networks: OptionLabels = NO_LABELS,
 ) -> Iterable[Block]:
     cluster = result.form_record
-    yield from registers.conflict_notice("cluster", result, names=names)
+    yield from register_views.conflict_notice("cluster", result, names=names)
     yield forms.note(note)
     for field in form_fields(Cluster, names):
         name = field.attribute
@@ -113,7 +115,7 @@ def listing(cluster_list: ClusterList, offset: int = 0) -> Post:
     if cluster_list.note:
         head += f"\n:information_source: {cluster_list.note}"
     rows = [(c.id, _line(c)) for c in clusters]
-    return registers.listing(
+    return register_views.listing(
         "cluster", head, rows, offset=offset, may_add=cluster_list.may_add
     )
 
@@ -126,7 +128,7 @@ def card(cluster_card: ClusterCard, prefix: str = "") -> Post:
         original = LANGUAGES.get(cluster.language or "", "")
         original_name = mrkdwn(cluster.name_original)
         head += f"\n{original_name} ({original})" if original else f"\n{original_name}"
-    return registers.card(
+    return register_views.card(
         head,
         truncate(_meta(cluster), _FIELD_LIMIT),
         [

@@ -19,8 +19,7 @@ from bot.domain.group.guests import (
 )
 from bot.domain.group.members import NAME_LIMIT, MemberEntry
 from bot.domain.group.models import Person
-from templates.common import buttons as home_buttons
-from templates.common import forms
+from templates.common import buttons, forms
 from templates.common.expandable import ExpandableModal
 from templates.common.forms import InputOptions, ModalState, StateKey
 from templates.common.messages import Content, Post, paragraph, section
@@ -336,7 +335,7 @@ def joined_message(
 ) -> Post:
     """Return the greeting as a message, with a button for a first step."""
     text = greeting(cluster, voter=voter, is_added=has_proposed)
-    share = home_buttons.button("Share a practice", home_buttons.PROPOSE, sig_id)
+    share = buttons.button("Share a practice", buttons.PROPOSE, sig_id)
     return paragraph(text, *([share] if sig_id else []))
 
 

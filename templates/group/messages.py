@@ -9,7 +9,7 @@ from slack_sdk.models.views import View
 
 from bot.domain.group.models import Sig
 from bot.domain.group.settings import FIELDS, SettingsValues, form_values
-from templates.common import buttons as home_buttons
+from templates.common import buttons
 from templates.common.messages import Post, button, info_modal, paragraph, row, section
 from templates.common.text import mrkdwn
 from templates.group.modals import SHARED, summary
@@ -153,8 +153,8 @@ def group_created(sig: Sig) -> Post:
         f"*{mrkdwn(sig.name)} has been set up in this channel.* Select *Start* to "
         "join. If you already have a project description (Word, PDF or slides), just "
         "send it to me in a direct message.",
-        home_buttons.start(sig.id),
-        home_buttons.button("Share a practice", home_buttons.PROPOSE, sig.id),
+        buttons.start(sig.id),
+        buttons.button("Share a practice", buttons.PROPOSE, sig.id),
     )
 
 

@@ -12,7 +12,7 @@ from templates.common import forms
 from templates.common.forms import RecordModalState
 from templates.common.messages import Post, button
 from templates.common.text import mrkdwn, truncate
-from templates.group import registers
+from templates.group import registers as register_views
 from templates.group.registers import name_with_acronym
 
 CONTACT = "network_contact"
@@ -24,11 +24,11 @@ _STEP_LIMIT = 200
 
 def listing(records: RecordList[NetworkCard], offset: int = 0) -> Post:
     """Return one page of the network list, those due a contact first."""
-    head = registers.count_heading("network", records.cards, offset)
+    head = register_views.count_heading("network", records.cards, offset)
     if due := sum(c.is_contact_due for c in records.cards):
         head += f"\n:hourglass: {due} not contacted for 90 days or more."
     rows = [(c.record.id, _line(c)) for c in records.cards]
-    return registers.listing(
+    return register_views.listing(
         "network", head, rows, offset=offset, may_add=records.may_manage
     )
 
@@ -50,7 +50,7 @@ def card(network_card: NetworkCard, prefix: str = "") -> Post:
             "Our member clusters",
             truncate(mrkdwn(", ".join(network_card.clusters)), 1200),
         ),
-        ("Website", registers.address(network.website)),
+        ("Website", register_views.address(network.website)),
         ("Source", mrkdwn(network.source or "")),
     )
     buttons = []
@@ -59,7 +59,7 @@ def card(network_card: NetworkCard, prefix: str = "") -> Post:
     if network_card.may_manage:
         buttons.append(button("Edit", "networks_edit", value))
     meta = mrkdwn(" · ".join(filter(None, facts)))
-    return registers.card(
+    return register_views.card(
         f"{prefix}*{name_with_acronym(network)}*", meta, parts, buttons
     )
 
@@ -68,7 +68,7 @@ def details(
     state: RecordModalState, result: EditResult[Network], liaison: str | None
 ) -> View:
     """Return the form for adding or editing a network."""
-    *first, step, ended = registers.inputs(result.form_record)
+    *first, step, ended = register_views.inputs(result.form_record)
     liaison_input = forms.user_select(
         "liaison",
         "Contact person",
@@ -76,7 +76,7 @@ def details(
         hint="The member of this group who stays in touch with the network.",
     )
     blocks = [*_conflict_notice(result), *first, liaison_input, step, ended]
-    return registers.form("network", state, result, blocks)
+    return register_views.form("network", state, result, blocks)
 
 
 def contact(
@@ -90,7 +90,7 @@ def contact(
         _conflict_notice(result),
         f"When was the group last in touch with *{name}*?",
         forms.date_picker("day", "Date", day, required=True),
-        registers.inputs(result.form_record, "next_step"),
+        register_views.inputs(result.form_record, "next_step"),
         title="Log a contact",
     )
 
@@ -127,6 +127,6 @@ def _last_contact(card: NetworkCard) -> str:
 
 def _conflict_notice(result: EditResult[Network]) -> list[Block]:
     differs = result.stored.liaison_person_id != result.form_record.liaison_person_id
-    return registers.conflict_notice(
+    return register_views.conflict_notice(
         "network", result, *[_OTHER_CONTACT] if differs else []
     )

@@ -20,7 +20,7 @@ from templates.common.messages import (
 )
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count
-from templates.group import registers
+from templates.group import registers as register_views
 
 EDIT_FORM = "theme_words"
 MERGE = "theme_merge"
@@ -44,7 +44,7 @@ def listing(records: RecordList[ThemeCard], offset: int = 0) -> Post:
     if retired:
         head += f", plus {retired} merged (listed last)"
     rows = [(c.record.id, _line(c)) for c in records.cards]
-    return registers.listing(
+    return register_views.listing(
         "theme", head, rows, offset=offset, may_add=records.may_manage
     )
 
@@ -84,7 +84,7 @@ def form(
     """Return the form, with a warning if someone else has saved in the meantime."""
     theme = result.form_record
     stored = result.stored
-    blocks: list[Content] = [*registers.inputs(theme)]
+    blocks: list[Content] = [*register_views.inputs(theme)]
     if result.unsaved:
         text = mrkdwn(stored.description) or "_No description_"
         warning = _CONFLICT.format(label=mrkdwn(stored.label), text=text)
@@ -138,7 +138,9 @@ def _buttons(theme_card: ThemeCard) -> list[ButtonElement]:
     if theme_card.successor:
         return [edit, _undo_button(theme)]
     merge = button("Merge", ASK_MERGE, theme.id)
-    remove = registers.remove("theme", theme.id, f"{theme.label} isn't used anywhere.")
+    remove = register_views.remove(
+        "theme", theme.id, f"{theme.label} isn't used anywhere."
+    )
     return [edit, merge] if theme_card.use.is_used else [edit, merge, remove]
 
 

@@ -35,7 +35,7 @@ from templates.common.messages import (
 from templates.common.options import MAX_OPTIONS, option
 from templates.common.text import mrkdwn
 from templates.common.words import long_date
-from templates.matching import messages
+from templates.matching import messages as matching_messages
 
 OFFER_FORM = "offer_form"
 PRACTICE_SEARCH = "offer_practice"
@@ -201,8 +201,8 @@ def _warnings(contacts: Sequence[str], newer: Offer | None) -> list[str]:
     if newer is not None:
         notes.append(
             ":warning: *Someone else saved a different text while you were "
-            f"editing:*\n{messages.quote(newer)}\nYour text is below. Select *Save* "
-            "to replace theirs."
+            f"editing:*\n{matching_messages.quote(newer)}\nYour text is below. Select "
+            "*Save* to replace theirs."
         )
     if contacts:
         details = ", ".join(mrkdwn(contact) for contact in contacts)
@@ -252,7 +252,7 @@ def saved(offer: Offer) -> Post:
     value = _value(offer.id, OfferListPosition())
     return Post.of(
         text,
-        messages.offer_text(offer),
+        matching_messages.offer_text(offer),
         button("Edit", EDIT, value),
         button("Close", CLOSE, value),
         button("View our list", SHOW[OfferFilter.OURS], OfferFilter.OURS, 0),
@@ -291,8 +291,8 @@ def matches(
 
 def introduction_requested(match: OfferMatch) -> str:
     """Confirm that an introduction has been requested."""
-    need = messages.cluster_name(match.pair.need)
-    offer = messages.cluster_name(match.pair.offer)
+    need = matching_messages.cluster_name(match.pair.need)
+    offer = matching_messages.cluster_name(match.pair.offer)
     return (
         f"I'll ask the contacts at *{need}* and *{offer}* privately, and introduce "
         "them if both agree. You don't need to do anything else."
@@ -337,7 +337,7 @@ def _filters(offer_filter: OfferFilter) -> list[Block]:
 
 def _row(entry: OfferListEntry, position: OfferListPosition) -> list[Block]:
     offer = entry.offer
-    text = messages.offer_text(offer)
+    text = matching_messages.offer_text(offer)
     if not entry.is_open:
         text = f"_Closed._ {text}"
     elif entry.may_change:
@@ -360,7 +360,9 @@ def _row(entry: OfferListEntry, position: OfferListPosition) -> list[Block]:
 def _pair(match: OfferMatch, offset: int) -> list[Block]:
     need = match.pair.need
     offer = match.pair.offer
-    text = f"{messages.offer_text(need)}\n{messages.offer_text(offer)}"
+    text = (
+        f"{matching_messages.offer_text(need)}\n{matching_messages.offer_text(offer)}"
+    )
     if match.can_ask:
         value = f"{need.id}:{offer.id}:{offset}"
         return blocks_of(text, button("Introduce them", INTRODUCE, value))

@@ -7,9 +7,8 @@ from slack_sdk.models.blocks import ButtonElement
 from bot.domain.common.zones import is_known
 from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.meetings.agendas import accepted_items
-from bot.domain.meetings.planning import lacks_link
+from bot.domain.meetings.reminders import lacks_link
 from bot.domain.meetings.views import MeetingFilter, MeetingList, MeetingView
-from templates import meetings
 from templates.common import pagination
 from templates.common.buttons import INTENT_ACTIONS
 from templates.common.buttons import button as run_button
@@ -17,7 +16,9 @@ from templates.common.forms import note
 from templates.common.messages import Content, Post, button
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count
-from templates.meetings import calendars, rsvps
+from templates.meetings import calendars as calendar_views
+from templates.meetings import formatting as meeting_formatting
+from templates.meetings import rsvps as rsvp_views
 
 MOVE = "meeting_move"
 CANCEL = "meeting_cancel"
@@ -52,7 +53,7 @@ def card(view: MeetingView, *, lead: str = "", reader: str | None = None) -> Pos
     facts = " · ".join(_facts(view))
     rest: list[Content] = [facts and note(facts)]
     if meeting.is_upcoming and not view.is_over:
-        rest += rsvps.buttons(meeting), calendars.block(meeting)
+        rest += rsvp_views.buttons(meeting), calendar_views.block(meeting)
     if view.may_change and meeting.is_upcoming:
         rest += (
             link_button(view.sig_id, meeting) if lacks_link(meeting) else None,
@@ -79,8 +80,14 @@ def link_button(sig_id: int, meeting: Meeting) -> ButtonElement:
 
 def summary(meeting: Meeting, *, reader: str | None = None) -> str:
     """Return a meeting in a few lines of mrkdwn: its name, time and place."""
-    when = meetings.when(meeting, reader=reader)
-    return "\n".join((meetings.bold_title(meeting), when, meetings.where(meeting)))
+    when = meeting_formatting.when(meeting, reader=reader)
+    return "\n".join(
+        (
+            meeting_formatting.bold_title(meeting),
+            when,
+            meeting_formatting.where(meeting),
+        )
+    )
 
 
 def listing(
@@ -120,7 +127,7 @@ def _lines(view: MeetingView, reader: str | None) -> Iterable[str]:
     if meeting.is_cancelled:
         yield f":x: *Cancelled.* {mrkdwn(meeting.cancelled_reason)}".rstrip()
     elif meeting.moved_from and meeting.moved_from != meeting.starts_local.date():
-        yield f"Rescheduled from {meetings.day(meeting.moved_from)}."
+        yield f"Rescheduled from {meeting_formatting.day(meeting.moved_from)}."
     if not is_known(meeting.zone):
         yield (
             f":warning: The time zone {mrkdwn(meeting.zone)} is no longer recognised. "
@@ -129,27 +136,27 @@ def _lines(view: MeetingView, reader: str | None) -> Iterable[str]:
     if meeting.note:
         yield mrkdwn(meeting.note)
     if view.series is not None:
-        yield f"Repeats {meetings.recurrence(view.series)}."
+        yield f"Repeats {meeting_formatting.recurrence(view.series)}."
 
 
 def _facts(view: MeetingView) -> Iterable[str]:
     meeting = view.meeting
     if not meeting.is_upcoming:
-        yield meetings.state(meeting)
+        yield meeting_formatting.state(meeting)
     if agenda := accepted_items(meeting):
-        planned = meetings.duration(sum(item.minutes for item in agenda))
+        planned = meeting_formatting.duration(sum(item.minutes for item in agenda))
         yield f"Agenda: {count(len(agenda), 'item')}, {planned or '0 min'}"
     if meeting.is_upcoming and view.forecast.seats:
-        yield rsvps.attendance_line(view.forecast)
+        yield rsvp_views.attendance_line(view.forecast)
 
 
 def _line(meeting: Meeting, reader: str | None) -> str:
-    when = meetings.when(meeting, reader=reader, both="{0} ({1})")
+    when = meeting_formatting.when(meeting, reader=reader, both="{0} ({1})")
     line = f"*{meeting.ref}* {truncate(mrkdwn(meeting.title), _TITLE)}\n{when}"
     if meeting.is_cancelled and meeting.cancelled_reason:
         return f"{line}\nCancelled: {mrkdwn(meeting.cancelled_reason)}"
     is_usual = meeting.status in {MeetingStatus.SCHEDULED, MeetingStatus.HELD}
-    return line if is_usual else f"{line}\n{meetings.state(meeting)}"
+    return line if is_usual else f"{line}\n{meeting_formatting.state(meeting)}"
 
 
 def _empty_text(meeting_list: MeetingList) -> str:

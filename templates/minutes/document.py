@@ -19,8 +19,8 @@ from bot.domain.minutes import (
     MinutesCoverage,
     MinutesSource,
     Note,
-    normalise_spacing,
 )
+from bot.domain.minutes.text import normalise_spacing
 from templates.common.files import OutgoingFile
 from templates.common.messages import pack_lines
 from templates.common.text import (

@@ -12,13 +12,13 @@ from bot.domain.meetings import (
 )
 from bot.domain.meetings.agendas import has_vote
 from bot.domain.minutes import (
-    MAX_NOTE,
     MinutedAction,
     MinutedAttendance,
     MinutesSource,
     Note,
     SavedNote,
 )
+from bot.domain.minutes.text import MAX_NOTE
 from templates.common import forms
 from templates.common.forms import RecordModalState
 from templates.common.messages import (

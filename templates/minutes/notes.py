@@ -21,7 +21,7 @@ from templates.common.forms import ModalState, StateKey
 from templates.common.messages import Post, button, paragraph, section
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, series
-from templates.meetings import bold_title
+from templates.meetings.formatting import bold_title
 from templates.minutes import requests
 from templates.minutes.live import MINUTES
 from templates.minutes.withdrawals import UNDO_NOTES

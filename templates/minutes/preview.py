@@ -20,7 +20,7 @@ from templates.common.messages import Confirm, Content, Post, button, section
 from templates.common.options import option
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, series
-from templates.meetings import bold_title
+from templates.meetings.formatting import bold_title
 
 SAVE = "notes_save"
 TICK = "notes_tick"

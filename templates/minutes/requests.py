@@ -7,7 +7,7 @@ from bot.domain.meetings.reminders import MissingMinutes
 from templates.common.messages import Post, button, paragraph
 from templates.common.text import mrkdwn
 from templates.common.words import long_date
-from templates.meetings import bold_title
+from templates.meetings.formatting import bold_title
 from templates.minutes.live import MINUTES
 
 ADD = "notes_add"

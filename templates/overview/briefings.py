@@ -10,12 +10,12 @@ from bot.domain.meetings import Meeting
 from bot.domain.meetings.decisions import RecordedDecision
 from bot.domain.overview.home import Home
 from bot.domain.practices import Practice
-from templates import meetings
 from templates.common import buttons
 from templates.common.messages import Post, fallback_text, paragraph, section
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import long_date, reader_time
-from templates.overview import digests
+from templates.meetings import formatting as meeting_formatting
+from templates.overview import digests as digest_views
 from templates.overview.home import summary
 
 _MAX_ROWS = 5
@@ -57,7 +57,10 @@ def recap(
     groups = {
         ("meetings", "/meeting list past"): [
             (
-                f"{meetings.bold_title(m)} took place on {long_date(m.starts_local)}.",
+                (
+                    f"{meeting_formatting.bold_title(m)} took place on "
+                    f"{long_date(m.starts_local)}."
+                ),
                 "Minutes",
                 f"/meeting minutes {m.ref}",
             )
@@ -105,7 +108,7 @@ def without_practice(sig: Sig, names: Sequence[str], *, has_clusters: bool) -> P
 
 def join_link(sig: Sig, meeting: Meeting, *, may_change: bool) -> Post:
     """Give the join link of a meeting, or say that it has none."""
-    head = f"{meetings.bold_title(meeting)}, {reader_time(meeting.starts_at)}"
+    head = f"{meeting_formatting.bold_title(meeting)}, {reader_time(meeting.starts_at)}"
     elements = [_button(sig, "View meeting", f"/meeting show {meeting.ref}")]
     if meeting.is_cancelled:
         return paragraph(f"{head}\nThis meeting has been cancelled.", *elements)
@@ -143,13 +146,13 @@ def pause(sig: Sig, person: Person, today: date) -> Post:
         "I'll send you a digest on Monday mornings when something is due that week, "
         "and remind you before deadlines."
     )
-    switch = digests.STOP
+    switch = digest_views.STOP
     if not person.wants_digest:
         status = "Your weekly digest is turned off. You still get other reminders."
-        switch = digests.RESUME
+        switch = digest_views.RESUME
     return paragraph(
         f"{status} These settings apply to Slack and email, in all your groups. To "
         "pause until a particular day, write “pause until 15 April”.",
-        *digests.setting_buttons(sig, digests.PAUSE, switch),
+        *digest_views.setting_buttons(sig, digest_views.PAUSE, switch),
         _button(sig, "Turn off all reminders", "/sig pause always"),
     )

@@ -9,7 +9,8 @@ from slack_sdk.models.views import View
 
 from bot.domain.common.text import MENTION, decode_slack
 from bot.domain.group.models import Sig
-from bot.intents import Choice, Recognition, Wish, catalogue
+from bot.intents import catalogue
+from bot.intents.recognition import Choice, Invocation, Recognition
 from templates.common import buttons, forms
 from templates.common.buttons import start_hint
 from templates.common.help import Help
@@ -137,7 +138,7 @@ def not_understood(sig: Sig, recognition: Recognition, results: Post | None) -> 
 def _choice_button(
     sig: Sig, text: str, action_id: str, choice: Choice
 ) -> ButtonElement:
-    line = choice.wish.line
+    line = choice.invocation.line
     while len(json.dumps(line)) > _MAX_VALUE:
         line = line[:-1]
     return buttons.button(text, action_id, sig.id, argument=line)
@@ -149,12 +150,12 @@ def welcome(sig: Sig) -> Post:
 
 
 def join_prompt(
-    sig: Sig, *, asks_cluster: bool = False, wish: Wish | None = None
+    sig: Sig, *, asks_cluster: bool = False, invocation: Invocation | None = None
 ) -> Post:
     """Invite someone to join the group; their request is answered afterwards."""
     steps = start_hint(asks_cluster=asks_cluster)
     text = f"Hello! I look after *{mrkdwn(sig.name)}*. {steps}"
-    return paragraph(text, buttons.start(sig.id, wish.line if wish else ""))
+    return paragraph(text, buttons.start(sig.id, invocation.line if invocation else ""))
 
 
 def group_question(groups: Sequence[Sig], text: str) -> Post:

@@ -9,9 +9,8 @@ from bot.domain.actions.reminders import DIGEST_OTHERS_LIMIT
 from bot.domain.group.models import Sig
 from bot.domain.meetings import DecisionStatus
 from bot.domain.overview.digests import Digest
-from templates import inbox, recommendations
-from templates import polls as poll_views
-from templates.actions import formatting
+from templates import inbox as inbox_views
+from templates.actions import formatting as action_formatting
 from templates.actions import reminders as action_reminders
 from templates.common.messages import (
     Content,
@@ -23,11 +22,13 @@ from templates.common.messages import (
 )
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, reader_time
-from templates.meetings import rsvps
+from templates.meetings import rsvps as rsvp_views
 from templates.minutes.live import MINUTES
-from templates.overview.home import summary as summary_views
+from templates.overview.home import summary
+from templates.polls import messages as poll_messages
 from templates.practices import buttons as practice_buttons
 from templates.practices.buttons import button as practice_button
+from templates.recommendations import messages as recommendation_messages
 from templates.recommendations import modals as recommendation_modals
 from templates.surveys import messages as survey_messages
 
@@ -60,7 +61,7 @@ def digest(data: Digest) -> Post:
         head,
         _missed(data),
         _invitation(data),
-        inbox.blocks(data.inbox),
+        inbox_views.blocks(data.inbox),
         _actions(data),
         f"… and {data.more} more. Type `/action mine` in {where} to see them all."
         if data.more
@@ -122,7 +123,7 @@ def _invitation(data: Digest) -> Iterator[Content]:
         title = mrkdwn(truncate(meeting.title, _TITLE_LENGTH))
         day = long_date(meeting.starts_local.date())
         yield f"Are you attending *{meeting.ref}* {title} on {day}?"
-        yield rsvps.buttons(meeting)
+        yield rsvp_views.buttons(meeting)
 
 
 def _actions(data: Digest) -> Iterator[Content]:
@@ -131,18 +132,18 @@ def _actions(data: Digest) -> Iterator[Content]:
         if view in in_question:
             yield action_reminders.overdue_question(view, data.today)
         else:
-            yield formatting.line(view, data.today, with_owner=False)
-            yield formatting.buttons(view)
+            yield action_formatting.line(view, data.today, with_owner=False)
+            yield action_formatting.buttons(view)
 
 
 def _polls(data: Digest) -> Iterator[Content]:
     for poll in data.polls[:DIGEST_OTHERS_LIMIT]:
         text = (
-            f"Your cluster hasn't voted in {poll_views.bold_title(poll)} yet. It "
-            f"closes {poll_views.deadline(poll)}."
+            f"Your cluster hasn't voted in {poll_messages.bold_title(poll)} yet. It "
+            f"closes {poll_messages.deadline(poll)}."
         )
-        value = poll_views.value(poll, data.sig.id)
-        yield section(text, button("Vote", poll_views.ANSWER, value))
+        value = poll_messages.value(poll, data.sig.id)
+        yield section(text, button("Vote", poll_messages.ANSWER, value))
 
 
 def _reviews(data: Digest) -> Iterator[Content]:
@@ -161,21 +162,21 @@ def _rounds(data: Digest) -> Iterator[Content]:
             "Please give your cluster's position on "
             f"{recommendation_modals.ref_and_title(record)}{until}."
         )
-        yield section(text, recommendations.open_button(record))
+        yield section(text, recommendation_messages.open_button(record))
     if more := len(data.rounds[DIGEST_OTHERS_LIMIT:]):
         yield f"… and {count(more, 'more recommendation')}."
 
 
 def _sections(data: Digest) -> Iterator[Content]:
     for part in data.sections[:DIGEST_OTHERS_LIMIT]:
-        yield summary_views.unwritten_section(part, data.today)
+        yield summary.unwritten_section(part, data.today)
     if len(data.sections) > DIGEST_OTHERS_LIMIT:
         yield f"… and {len(data.sections) - DIGEST_OTHERS_LIMIT} more sections."
 
 
 def _practices(data: Digest) -> Iterator[Content]:
     practices = (*data.revisions, *data.ideas)
-    yield from map(summary_views.practice, practices[:DIGEST_OTHERS_LIMIT])
+    yield from map(summary.practice, practices[:DIGEST_OTHERS_LIMIT])
     if more := len(practices[DIGEST_OTHERS_LIMIT:]):
         yield f"… and {count(more, 'more practice')}."
 

@@ -11,11 +11,11 @@ from bot.domain.practices import offline_form
 from bot.domain.practices.follow_ups import FollowUpQuestion
 from bot.domain.surveys import SurveyView
 from templates.common.words import long_date
-from templates.email.outlook import format_time
+from templates.email.upcoming import format_time
 from templates.group import labels as group_labels
 from templates.overview.privacy_texts import ASK_THE_CHAIR
 from templates.practices.formatting import sections_of
-from templates.whitepaper import site
+from templates.whitepaper.site import builder as site_builder
 
 SEND = "send"
 NOTHING = "nothing"
@@ -58,7 +58,7 @@ class WebPage:
     @property
     def html(self) -> str:
         """The rendered page, with no scripts or external resources."""
-        return site.render("linked.html", page=self)
+        return site_builder.render("linked.html", page=self)
 
 
 def thanks(text: str = _CHANGE) -> WebPage:

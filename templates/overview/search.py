@@ -22,8 +22,7 @@ from bot.domain.overview.search import (
     Results,
     SearchRecord,
 )
-from templates.common import buttons as home_buttons
-from templates.common import pagination
+from templates.common import buttons, pagination
 from templates.common.messages import Post, button, fallback_text, read_value, section
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date
@@ -159,7 +158,7 @@ def _open_button(record: SearchRecord) -> ButtonElement:
     is_blank = record.kind is RecordKind.MINUTES and record.status
     command = "/meeting show" if is_blank else _COMMANDS[record.kind]
     line = f"{command} {record.key or record.ref}"
-    return home_buttons.button("Open", home_buttons.OPEN, record.sig_id, argument=line)
+    return buttons.button("Open", buttons.OPEN, record.sig_id, argument=line)
 
 
 def _highlight(spans: Iterable[Span]) -> str:

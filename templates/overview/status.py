@@ -15,8 +15,7 @@ from bot.domain.overview.status import (
     PersonRef,
 )
 from bot.domain.whitepaper import GapKind
-from templates import meetings
-from templates.common import buttons as home_buttons
+from templates.common import buttons
 from templates.common.messages import (
     SECTION_LIMIT,
     Post,
@@ -26,8 +25,9 @@ from templates.common.messages import (
 )
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import WEEKDAYS, count, long_date, reader_time, tally
+from templates.meetings import formatting as meeting_formatting
 from templates.practices import labels
-from templates.whitepaper.documents import describe_gaps
+from templates.whitepaper.documents.drafts import describe_gaps
 
 _MAX_ITEMS = 8
 _LINE = 250
@@ -119,8 +119,8 @@ def _sections(part: Iterable[str | ButtonElement]) -> Iterator[SectionBlock]:
 
 
 def _button(status: GroupStatus, label: str, command: str) -> ButtonElement:
-    action_id = home_buttons.INTENT_ACTIONS[0]
-    return home_buttons.button(label, action_id, status.sig.id, argument=command)
+    action_id = buttons.INTENT_ACTIONS[0]
+    return buttons.button(label, action_id, status.sig.id, argument=command)
 
 
 def zoned_time(moment: datetime, zone: str) -> str:
@@ -251,8 +251,8 @@ def _clusters(status: GroupStatus) -> _Part:
         yield f"No practices yet from {names}."
         yield f"{_ADVICE_PREFIX} Ask them to share one. It only takes three answers."
         if status.leaders is not None:
-            action_id = home_buttons.ASK_FOR_PRACTICES
-            yield home_buttons.button("Ask for practices", action_id, sig.id)
+            action_id = buttons.ASK_FOR_PRACTICES
+            yield buttons.button("Ask for practices", action_id, sig.id)
     elif number:
         yield "Every cluster has shared a practice."
 
@@ -342,7 +342,7 @@ def _line(entry: DeliveryLogEntry) -> str:
     if entry.reference:
         subject += f" for {entry.reference}"
     if entry.minutes is not None:
-        subject += f" ({meetings.lead_time(entry.minutes)} before)"
+        subject += f" ({meeting_formatting.lead_time(entry.minutes)} before)"
     where = "to one person" if entry.is_private else "to the channel"
     text = f"{subject} {where}, due {reader_time(entry.due_at)}: {_outcome(entry)}"
     return f"• {truncate(text, _LOG_LINE)}"

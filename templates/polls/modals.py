@@ -17,13 +17,13 @@ from bot.domain.polls.drafts import (
     TITLE_LIMIT,
     PollDraft,
 )
-from templates import polls
 from templates.common import forms
 from templates.common.expandable import ExpandableModal
 from templates.common.forms import ModalState, StateKey
 from templates.common.messages import Content, button, row, section
 from templates.group import modals as group_modals
-from templates.meetings import duration
+from templates.meetings.formatting import duration
+from templates.polls import messages as poll_messages
 
 NEW = "poll_new"
 BALLOT = "poll_ballot"
@@ -119,24 +119,29 @@ def ballot(state: PollModalState, voter: VoterAnswers) -> View:
     """Return the voting modal."""
     poll = voter.poll
     answers = {a.value: a.word for a in PollAnswer}
-    until = f"You can change your answers until {polls.deadline(poll)}."
+    until = f"You can change your answers until {poll_messages.deadline(poll)}."
     blocks: list[Content] = [] if voter.is_saved else [_ZONE_CHANGED]
-    blocks.append(f"{polls.bold_title(poll)}\n{polls.facts(poll)}\n{until}")
+    blocks.append(
+        f"{poll_messages.bold_title(poll)}\n{poll_messages.facts(poll)}\n{until}"
+    )
     for number, slot in enumerate(poll.slots, start=1):
         name = f"{_SLOT}{slot.id}"
         label = f"Option {number}: can your cluster attend?"
         radios = forms.radios(name, label, answers, voter.answers.get(slot.id))
-        blocks += [polls.when(slot), radios]
-    blocks.append(forms.note(polls.RULE))
+        blocks += [poll_messages.when(slot), radios]
+    blocks.append(forms.note(poll_messages.RULE))
     return forms.modal(BALLOT, state, blocks, title=poll.ref)
 
 
 def deadline(state: PollModalState, poll: Poll) -> View:
     """Return the modal for changing the deadline."""
     local = poll.deadline_at.astimezone(ZoneInfo(poll.zone))
-    city = polls.city(poll.zone)
+    city = poll_messages.city(poll.zone)
     blocks = (
-        f"The current deadline for {polls.bold_title(poll)} is {polls.deadline(poll)}.",
+        (
+            f"The current deadline for {poll_messages.bold_title(poll)} is "
+            f"{poll_messages.deadline(poll)}."
+        ),
         _deadline(f"{local:%Y-%m-%d}", f"{local:%H:%M}"),
         forms.note(
             f"Enter the deadline in {city} time. If the poll has closed, it will "
@@ -149,8 +154,8 @@ def deadline(state: PollModalState, poll: Poll) -> View:
 def zone(state: PollModalState, poll: Poll) -> View:
     """Return the modal for changing the poll's time zone."""
     intro = (
-        f"The times in {polls.bold_title(poll)} will stay as written, but in the new "
-        "time zone. I'll keep the votes and notify everyone who has voted."
+        f"The times in {poll_messages.bold_title(poll)} will stay as written, but in "
+        "the new time zone. I'll keep the votes and notify everyone who has voted."
     )
     menu = group_modals.zone(poll.zone, hint="Type the name of a large city.")
     return forms.modal(NEW_ZONE, state, intro, menu, title="Time zone")
@@ -159,7 +164,7 @@ def zone(state: PollModalState, poll: Poll) -> View:
 def _purpose(draft: PollDraft) -> list[Block]:
     """Ask whether the poll is for a new meeting, if there is one that it could move."""
     selected = FormReader(draft.values).raw("meeting") or NEW_MEETING
-    labels = polls.purposes(draft.movable, selected)
+    labels = poll_messages.purposes(draft.movable, selected)
     if len(labels) == 1:
         return []
     hint = "A meeting that is moved keeps its title, duration, link and agenda."
@@ -180,7 +185,9 @@ def _details(draft: PollDraft) -> list[Block]:
             "title", title_label, value_of("title"), limit=TITLE_LIMIT, required=True
         ),
         forms.menu("minutes", "Duration", lengths, value_of("minutes"), required=True),
-        forms.menu("mode", format_label, polls.MODES, value_of("mode"), required=True),
+        forms.menu(
+            "mode", format_label, poll_messages.MODES, value_of("mode"), required=True
+        ),
         forms.text(
             "join_url",
             "Join link",
@@ -212,7 +219,7 @@ def _fairness(draft: PollDraft) -> Block:
     lines = [
         f"{local:%-d %B, %H:%M}: {note}"
         for local, moment in draft.times()
-        if (note := polls.outside_hours(moment, draft.minutes, draft.zones))
+        if (note := poll_messages.outside_hours(moment, draft.minutes, draft.zones))
     ]
     if not lines:
         return forms.note("These times are within working hours for all members.")

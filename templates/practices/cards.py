@@ -29,7 +29,8 @@ from templates.common.messages import (
 )
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import partial_date
-from templates.practices import buttons, formatting, labels
+from templates.practices import buttons as practice_buttons
+from templates.practices import formatting, labels
 from templates.practices.buttons import button
 from templates.practices.lists import share_button
 
@@ -57,12 +58,12 @@ def announcement(
     text = _channel_text(practice)
     if practice.status in REMOVED:
         return paragraph(text)
-    elements = [buttons.read(practice)]
+    elements = [practice_buttons.read(practice)]
     if practice.status in IN_REVIEW:
         if has_reviewers:
-            elements.append(button("Review", buttons.REVIEW, practice))
+            elements.append(button("Review", practice_buttons.REVIEW, practice))
         if not clusters:
-            elements += buttons.approval(practice)
+            elements += practice_buttons.approval(practice)
     return paragraph(text, *elements)
 
 
@@ -72,7 +73,7 @@ def stale_button(practice: Practice) -> Post:
         f"{_channel_text(practice)} That button was out of date, so I've refreshed "
         "the message."
     )
-    return paragraph(text, buttons.read(practice))
+    return paragraph(text, practice_buttons.read(practice))
 
 
 def card(
@@ -106,15 +107,17 @@ def card(
 def _actions(
     practice: Practice, events: Collection[PracticeEvent], *, has_reviewers: bool
 ) -> list[ButtonElement]:
-    actions = [button("Read in full", buttons.READ, practice)]
+    actions = [button("Read in full", practice_buttons.READ, practice)]
     if _EDIT_EVENTS & {*events}:
-        actions.append(button("Edit", buttons.EDIT, practice))
+        actions.append(button("Edit", practice_buttons.EDIT, practice))
     if practice.revision > 1:
-        actions.append(buttons.compare(practice))
+        actions.append(practice_buttons.compare(practice))
     if PracticeEvent.SUBMIT in events and practice.number:
-        actions.append(button("Add missing details", buttons.COMPLETE, practice))
+        actions.append(
+            button("Add missing details", practice_buttons.COMPLETE, practice)
+        )
     if has_reviewers and {PracticeEvent.TAKE_UP, PracticeEvent.ASK} & {*events}:
-        actions.append(button("Review", buttons.REVIEW, practice))
+        actions.append(button("Review", practice_buttons.REVIEW, practice))
     return actions + _decisions(practice, events, has_reviewers=has_reviewers)
 
 
@@ -124,17 +127,17 @@ def _decisions(
     actions = []
     if PracticeEvent.RULE in events:
         if has_reviewers:
-            actions.append(button("View reviews", buttons.REVIEWS, practice))
-        actions += buttons.approval(practice)
+            actions.append(button("View reviews", practice_buttons.REVIEWS, practice))
+        actions += practice_buttons.approval(practice)
     if PracticeEvent.REJECT in events:
-        actions.append(button("Reject", buttons.REJECT, practice))
+        actions.append(button("Reject", practice_buttons.REJECT, practice))
     if PracticeEvent.SUPERSEDE in events:
-        actions.append(button("Replace", buttons.SUPERSEDE, practice))
+        actions.append(button("Replace", practice_buttons.SUPERSEDE, practice))
     if not {*events}.isdisjoint(REOPENING_EVENTS):
         text = "Restore" if PracticeEvent.RESTORE in events else "Reopen"
-        actions.append(button(text, buttons.REOPEN, practice))
+        actions.append(button(text, practice_buttons.REOPEN, practice))
     if PracticeEvent.WITHDRAW in events and practice.number:
-        actions.append(buttons.withdraw(practice))
+        actions.append(practice_buttons.withdraw(practice))
     return actions
 
 
@@ -165,7 +168,7 @@ def own_practices(practices: Sequence[Practice]) -> Post:
     for practice in practices[:_MAX_ROWS]:
         title = formatting.title(practice, _TITLE_LIMIT)
         line = f"*{practice.ref}* {title} — {practice.status.word}"
-        rows.append(section(line, buttons.open_button(practice)))
+        rows.append(section(line, practice_buttons.open_button(practice)))
     return Post.of(
         f"*{head}*", rows, text=fallback_text(head, *lines, limit=_FALLBACK_LIMIT)
     )

@@ -20,7 +20,8 @@ from bot.domain.practices.texts import DiffKind, DiffPiece, word_diff
 from templates.common import forms, pagination
 from templates.common.forms import note
 from templates.common.messages import Content, info_modal, row
-from templates.practices import buttons, formatting
+from templates.practices import buttons as practice_buttons
+from templates.practices import formatting
 
 FIRST = "practice_version_first"
 SECOND = "practice_version_second"
@@ -68,12 +69,12 @@ def compare_view(
         blocks.append(diff_block(formatting.field(name), old, new))
     versions = {FIRST: replace(practice, revision=first), SECOND: practice}
     actions = [
-        buttons.button(f"Read version {version.revision}", action, version)
+        practice_buttons.button(f"Read version {version.revision}", action, version)
         for action, version in versions.items()
     ]
     if may_restore and not set(fields).isdisjoint(TEXT_FIELDS):
         label = f"Restore text of version {first}"
-        actions.append(buttons.button(label, RESTORE, versions[FIRST]))
+        actions.append(practice_buttons.button(label, RESTORE, versions[FIRST]))
     paging = pagination.paging_buttons((BEFORE, AFTER), offset, len(fields), size=PAGE)
     meta = forms.pack_metadata(
         {"i": practice.id, "f": first, "o": offset, "g": practice.sig_id}

@@ -17,7 +17,8 @@ from templates.common import forms
 from templates.common.forms import RecordModalState, note
 from templates.common.messages import Content, Post, button, paragraph, section
 from templates.common.text import mrkdwn, truncate
-from templates.practices import buttons, formatting
+from templates.practices import buttons as practice_buttons
+from templates.practices import formatting
 from templates.practices.comparison import DIFF_LEGEND, diff_block
 
 OBJECT = "practice_correction_object"
@@ -146,7 +147,9 @@ def decision(view: CorrectionView) -> Post:
         text = f"The earlier wording of {name} has been restored."
     else:
         text = f"The chair has decided to keep the editors' changes in {name}."
-    return paragraph(text, buttons.button("Edit", buttons.EDIT, view.practice))
+    return paragraph(
+        text, practice_buttons.button("Edit", practice_buttons.EDIT, view.practice)
+    )
 
 
 def text_restored(practice: Practice, revision: int) -> str:
@@ -165,7 +168,7 @@ def _compare_button(view: CorrectionView) -> ButtonElement:
     practice = view.practice
     earlier = view.correction.revision - 1
     return button(
-        "Show changes", buttons.COMPARE, practice.id, earlier, practice.sig_id
+        "Show changes", practice_buttons.COMPARE, practice.id, earlier, practice.sig_id
     )
 
 

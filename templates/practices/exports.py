@@ -28,7 +28,8 @@ from templates.common.text import (
     mrkdwn,
 )
 from templates.common.words import country
-from templates.practices import formatting, offline_form
+from templates.practices import formatting
+from templates.practices import offline_form as offline_form_views
 
 # The fields of the CSV and Markdown exports, in order.
 _FACTS = (
@@ -260,7 +261,7 @@ def read(
         _in_current_wording(row, by_ref.get(row.name))
         for row in reimport.read(data, (*COLUMNS, *_RENAMED), exported)
     ]
-    questions = offline_form.questions(themes)
+    questions = offline_form_views.questions(themes)
     changes = []
     problems = []
     for row in rows:

@@ -7,7 +7,8 @@ from bot.domain.practices import PracticeContent, PracticeStatus
 from bot.domain.practices.content import FIELDS
 from bot.domain.practices.follow_ups import FollowUpQuestion
 from templates.common.messages import Post, button, paragraph
-from templates.practices import buttons, fields
+from templates.practices import buttons as practice_buttons
+from templates.practices import fields
 from templates.practices.fields import PracticeFormContext
 from templates.practices.form import QUESTION, PracticeModalState, modal
 from templates.practices.formatting import quoted_title
@@ -33,7 +34,7 @@ def permission_request(question: FollowUpQuestion) -> Post:
 def idea_completed(question: FollowUpQuestion) -> Post:
     """Tell an author that an editor changed their idea, and ask to publish it."""
     head = f"An editor has updated your idea {quoted_title(question.practice)}."
-    return _permission(question, head, buttons.compare(question.practice))
+    return _permission(question, head, practice_buttons.compare(question.practice))
 
 
 def answered(question: FollowUpQuestion | None) -> Post:
@@ -95,8 +96,8 @@ def _permission(question: FollowUpQuestion, head: str, *more: ButtonElement) -> 
     return paragraph(
         f"{head} {permission_text(practice, question.licence)}",
         permission_button(practice),
-        buttons.read(practice),
-        buttons.button("Edit", buttons.EDIT, practice),
+        practice_buttons.read(practice),
+        practice_buttons.button("Edit", practice_buttons.EDIT, practice),
         *more,
     )
 

@@ -29,7 +29,8 @@ from templates.common.forms import ModalState, StateKey, note
 from templates.common.messages import Confirm, Content, blocks_of, button, row, section
 from templates.common.options import MAX_OPTIONS, option
 from templates.common.text import mrkdwn, truncate
-from templates.practices import buttons, fields, formatting
+from templates.practices import buttons as practice_buttons
+from templates.practices import fields, formatting
 from templates.practices.fields import PracticeFormContext
 
 IDEA = "practice_idea"
@@ -305,7 +306,7 @@ def _notices(state: PracticeModalState, context: PracticeFormContext) -> list[Bl
     if context.conflicts and state.practice_id is not None:
         labels = mrkdwn(", ".join(map(formatting.field, context.conflicts)))
         value = f"{state.practice_id}:{context.since}:{state.sig_id or ''}"
-        compare = button("Show changes", buttons.COMPARE, value)
+        compare = button("Show changes", practice_buttons.COMPARE, value)
         blocks.append(
             section(_CONFLICT_WARNING.format(number=state.number, fields=labels))
         )

@@ -26,7 +26,8 @@ from templates.common.messages import (
 from templates.common.options import MAX_OPTIONS
 from templates.common.text import mrkdwn, truncate
 from templates.group.picker import group_menu
-from templates.practices import buttons, fields, formatting
+from templates.practices import buttons as practice_buttons
+from templates.practices import fields, formatting
 
 IMPORT = "practice_import"
 CONFIRM_IMPORT = "practice_import_take"
@@ -148,7 +149,9 @@ def imported(practices: Sequence[Practice], *, is_repeat: bool) -> Post:
         "published."
     )
     lines = [f"• {formatting.title(practice, _TITLE_LIMIT)}" for practice in practices]
-    continue_button = partial(buttons.button, "Continue", buttons.CONTINUE)
+    continue_button = partial(
+        practice_buttons.button, "Continue", practice_buttons.CONTINUE
+    )
     rows = [
         section(formatting.title(practice, _TITLE_LIMIT), continue_button(practice))
         for practice in practices
@@ -164,8 +167,8 @@ def for_sponsor(practice: Practice) -> Post:
         f"{formatting.title(practice, _TITLE_LIMIT)}. It's a draft that only you can "
         "see. Please check it and confirm that it may be shared and published."
     )
-    continue_button = buttons.button(
-        "Continue", buttons.CONTINUE, practice, style="primary"
+    continue_button = practice_buttons.button(
+        "Continue", practice_buttons.CONTINUE, practice, style="primary"
     )
     return paragraph(text, continue_button)
 

@@ -23,7 +23,8 @@ from templates.common.messages import (
     section,
 )
 from templates.common.text import mrkdwn, truncate
-from templates.practices import buttons, formatting
+from templates.practices import buttons as practice_buttons
+from templates.practices import formatting
 from templates.practices.labels import country
 
 BEFORE, AFTER = pagination.paging_action_ids("practice")
@@ -103,7 +104,7 @@ def suggestion(practice: Practice | None, *, waiting: int) -> Post:
         f"*Practice of the month:* *{practice.ref}* {_title(practice)} "
         f"({mrkdwn(country(practice.content.country))}){since}.{by} {others}"
     )
-    return paragraph(text, buttons.read(practice))
+    return paragraph(text, practice_buttons.read(practice))
 
 
 def _row(practice: Practice, themes: Mapping[str, str]) -> SectionBlock:
@@ -113,7 +114,7 @@ def _row(practice: Practice, themes: Mapping[str, str]) -> SectionBlock:
         mrkdwn(" · ".join(part for part in parts if part)), _DETAILS_LIMIT
     )
     return section(
-        f"{_line(practice)}\n{details}".rstrip(), buttons.open_button(practice)
+        f"{_line(practice)}\n{details}".rstrip(), practice_buttons.open_button(practice)
     )
 
 

@@ -11,7 +11,7 @@ from bot.domain.practices import LIMITS, Practice
 from templates.common import forms, messages
 from templates.common.messages import info_modal, row, section
 from templates.common.text import mrkdwn, truncate
-from templates.practices import buttons
+from templates.practices import buttons as practice_buttons
 from templates.practices.buttons import button
 from templates.practices.form import PracticeModalState, modal
 from templates.practices.formatting import quoted_title, title_line
@@ -143,7 +143,9 @@ def discarded() -> View:
 def _row(practice: Practice) -> SectionBlock:
     by = f" ({mrkdwn(practice.cluster_name)})" if practice.cluster_name else ""
     text = f"{quoted_title(practice)}{by}\n{mrkdwn(practice.content.summary)}"
-    return section(text, button(f"Read {practice.ref}", buttons.READ, practice))
+    return section(
+        text, button(f"Read {practice.ref}", practice_buttons.READ, practice)
+    )
 
 
 def reject_form(practice: Practice, *, reason: str = "") -> View:

@@ -11,10 +11,11 @@ from bot.domain.practices.models import (
     PracticeLabel,
     PracticeStatus,
 )
-from templates.common import buttons as home_buttons
+from templates.common import buttons
 from templates.common.messages import Post, paragraph
 from templates.common.text import mrkdwn, truncate
-from templates.practices import buttons, formatting
+from templates.practices import buttons as practice_buttons
+from templates.practices import formatting
 from templates.practices.buttons import button
 from templates.practices.formatting import quoted_title
 from templates.practices.themes import themes_button
@@ -35,9 +36,9 @@ def submitted_for_author(
         )
     return paragraph(
         f"{text}\n{_attribution_note(practice)}",
-        *([buttons.accept(practice)] if can_accept else []),
-        buttons.read(practice),
-        button("Edit", buttons.EDIT, practice),
+        *([practice_buttons.accept(practice)] if can_accept else []),
+        practice_buttons.read(practice),
+        button("Edit", practice_buttons.EDIT, practice),
     )
 
 
@@ -48,13 +49,13 @@ def edited_for_author(practice: Practice) -> Post:
         text += " The white paper will use the earlier version until they're accepted."
     elif practice.status is PracticeStatus.ACCEPTED:
         text += " They'll be in the next draft."
-    return paragraph(text, buttons.read(practice))
+    return paragraph(text, practice_buttons.read(practice))
 
 
 def saved_for_author(practice: Practice) -> Post:
     """Confirm a saved draft by message, when the modal can no longer be updated."""
     text = f"“{mrkdwn(practice.content.title)}” has been saved. Only you can see it."
-    action_id = buttons.EDIT if practice.number else buttons.CONTINUE
+    action_id = practice_buttons.EDIT if practice.number else practice_buttons.CONTINUE
     return paragraph(text, button("Continue", action_id, practice))
 
 
@@ -85,8 +86,8 @@ def changes_requested(practice: Practice, remarks: Mapping[str, Sequence[str]]) 
         )
     return paragraph(
         text,
-        button("Edit", buttons.EDIT, practice, style="primary"),
-        buttons.read(practice),
+        button("Edit", practice_buttons.EDIT, practice, style="primary"),
+        practice_buttons.read(practice),
     )
 
 
@@ -99,8 +100,8 @@ def changes_reminder(practice: Practice) -> Post:
     )
     return paragraph(
         text,
-        button("Edit", buttons.EDIT, practice, style="primary"),
-        buttons.withdraw(practice),
+        button("Edit", practice_buttons.EDIT, practice, style="primary"),
+        practice_buttons.withdraw(practice),
     )
 
 
@@ -111,7 +112,9 @@ def edited(practice: Practice) -> Post:
         text += " The next draft of the white paper will use the new text."
     text += " Your version is still in the history."
     return paragraph(
-        text, buttons.compare(practice), button("Edit", buttons.EDIT, practice)
+        text,
+        practice_buttons.compare(practice),
+        button("Edit", practice_buttons.EDIT, practice),
     )
 
 
@@ -137,7 +140,7 @@ def rejected(practice: Practice) -> Post:
         consequence = "The previously accepted version still applies."
     return paragraph(
         f"{text}\nReason: {mrkdwn(practice.reason)}\n{consequence}",
-        buttons.read(practice),
+        practice_buttons.read(practice),
     )
 
 
@@ -154,7 +157,7 @@ def reopened(practice: Practice) -> Post:
     return paragraph(
         f"Correction: the last decision on {quoted_title(practice)} has been undone. "
         f"{_standing(practice)}",
-        buttons.read(practice),
+        practice_buttons.read(practice),
     )
 
 
@@ -165,8 +168,8 @@ def reopened_for_actor(practice: Practice, *, may_accept: bool) -> Post:
         f"{_standing(practice)} Published editions won't change."
     )
     can_decide = may_accept and practice.status in IN_REVIEW
-    approval = buttons.approval(practice) if can_decide else []
-    return paragraph(text, *approval, buttons.read(practice))
+    approval = practice_buttons.approval(practice) if can_decide else []
+    return paragraph(text, *approval, practice_buttons.read(practice))
 
 
 def _standing(practice: Practice) -> str:
@@ -181,7 +184,7 @@ def sent_back_for_actor(practice: Practice) -> Post:
     return paragraph(
         f"I've sent your comment to the author of {quoted_title(practice)}. It will be "
         "back in your inbox once they've made the changes.",
-        buttons.undo(practice),
+        practice_buttons.undo(practice),
     )
 
 
@@ -212,12 +215,12 @@ def accepted_for_actor(
     text = (
         f"{quoted_title(practice)} has been accepted{kind}. I've notified the author."
     )
-    steps = [buttons.undo(practice)]
+    steps = [practice_buttons.undo(practice)]
     if not practice.content.themes:
         steps.insert(0, themes_button(practice.sig_id, practice.ref))
     if not practice.is_printable:
         return paragraph(text, *steps)
-    draft = home_buttons.button("Create draft", home_buttons.DRAFT, practice.sig_id)
+    draft = buttons.button("Create draft", buttons.DRAFT, practice.sig_id)
     return paragraph(f"{text} It will be in the next draft.", draft, *steps)
 
 
@@ -229,7 +232,7 @@ def rejected_for_actor(practice: Practice) -> Post:
             f"The changes to *{practice.ref}* have been rejected, so the previous "
             "version still applies. I've sent the author your reason."
         )
-    return paragraph(text, buttons.undo(practice))
+    return paragraph(text, practice_buttons.undo(practice))
 
 
 def superseded_for_actor(practice: Practice) -> Post:
@@ -237,7 +240,7 @@ def superseded_for_actor(practice: Practice) -> Post:
     newer = label(RecordKind.PRACTICE, practice.superseded_by or 0)
     return paragraph(
         f"*{practice.ref}* has been replaced by *{newer}*. I've notified the author.",
-        buttons.undo(practice),
+        practice_buttons.undo(practice),
     )
 
 
@@ -249,7 +252,7 @@ def withdrawal_prompt(practice: Practice) -> Post:
         "later."
     )
     return paragraph(
-        text, button("Withdraw", buttons.WITHDRAW, practice, style="danger")
+        text, button("Withdraw", practice_buttons.WITHDRAW, practice, style="danger")
     )
 
 
@@ -257,7 +260,7 @@ def withdrawn(practice: Practice) -> Post:
     """Confirm a withdrawal."""
     return paragraph(
         f"*{practice.ref}* has been withdrawn and won't be in the next draft.",
-        buttons.undo(practice),
+        practice_buttons.undo(practice),
     )
 
 

@@ -32,7 +32,8 @@ from templates.common.messages import (
     section,
 )
 from templates.common.text import mrkdwn, truncate
-from templates.practices import buttons, formatting
+from templates.practices import buttons as practice_buttons
+from templates.practices import formatting
 from templates.practices.buttons import button
 from templates.practices.formatting import quoted_title
 
@@ -136,7 +137,9 @@ def approval_request(practice: Practice) -> Post:
         f"{quoted_title(practice)} is ready for the white paper and needs your "
         "approval."
     )
-    return paragraph(text, buttons.read(practice), *_decision_buttons(practice))
+    return paragraph(
+        text, practice_buttons.read(practice), *_decision_buttons(practice)
+    )
 
 
 def decision_request(practice: Practice, reviews: Sequence[Review]) -> Post:
@@ -151,7 +154,7 @@ def decision_request(practice: Practice, reviews: Sequence[Review]) -> Post:
     elif Verdict.ACCEPT in verdicts:
         summary = "disagree, and there's no one else to ask"
     text = f"The reviewers of {quoted_title(practice)} {summary}. Please decide."
-    view_reviews = button("View reviews", buttons.REVIEWS, practice)
+    view_reviews = button("View reviews", practice_buttons.REVIEWS, practice)
     return paragraph(text, view_reviews, *_decision_buttons(practice))
 
 
@@ -167,7 +170,7 @@ def queue(practices: Sequence[tuple[Practice, Review]]) -> Post:
         suffix = " (updated)" if review.revision > 1 else ""
         title = truncate(mrkdwn(practice.content.title), _TITLE_LIMIT)
         line = f"*{practice.ref}* {title}{suffix}"
-        rows.append(section(line, button("Review", buttons.REVIEW, practice)))
+        rows.append(section(line, button("Review", practice_buttons.REVIEW, practice)))
     lines = [f"{practice.ref} {practice.content.title}" for practice, _ in practices]
     return Post.of(
         head, rows, text=fallback_text(head, *map(mrkdwn, lines), limit=_FALLBACK_LIMIT)
@@ -224,14 +227,14 @@ def _review_summary(review: Review, clusters: Mapping[int, Cluster]) -> Content:
 
 def _buttons(practice: Practice) -> list[ButtonElement]:
     return [
-        button("Review", buttons.REVIEW, practice, style="primary"),
-        buttons.read(practice),
+        button("Review", practice_buttons.REVIEW, practice, style="primary"),
+        practice_buttons.read(practice),
     ]
 
 
 def _decision_buttons(practice: Practice) -> list[ButtonElement]:
-    reject = button("Reject", buttons.REJECT, practice)
-    return [*buttons.approval(practice), reject]
+    reject = button("Reject", practice_buttons.REJECT, practice)
+    return [*practice_buttons.approval(practice), reject]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -250,9 +253,9 @@ class ReviewFormValues:
 
 
 def _reading_buttons(practice: Practice) -> list[ButtonElement]:
-    elements = [button("Read practice", buttons.READ, practice)]
+    elements = [button("Read practice", practice_buttons.READ, practice)]
     if practice.revision > 1:
-        elements.append(buttons.compare(practice))
+        elements.append(practice_buttons.compare(practice))
     return elements
 
 

@@ -20,8 +20,10 @@ from templates.common import forms
 from templates.common.messages import Post, button, paragraph, row
 from templates.common.text import mrkdwn, prefilled, truncate
 from templates.group import labels as group_labels
-from templates.group import member_modals, members, privacy_notice
-from templates.practices import buttons, formatting
+from templates.group import member_modals, privacy_notice
+from templates.group import members as member_views
+from templates.practices import buttons as practice_buttons
+from templates.practices import formatting
 from templates.practices.form import (
     FIRST_IDEA,
     IDEA,
@@ -119,9 +121,9 @@ def shared_as_idea(practice: Practice, licence: str) -> Post:
     return paragraph(
         text,
         permission_button(practice),
-        buttons.button("More questions", buttons.EDIT, practice),
-        buttons.read(practice),
-        buttons.withdraw(practice),
+        practice_buttons.button("More questions", practice_buttons.EDIT, practice),
+        practice_buttons.read(practice),
+        practice_buttons.withdraw(practice),
     )
 
 
@@ -144,17 +146,17 @@ def permission_button(practice: Practice) -> ButtonElement:
     """Return the consent button, or one that opens the form if answers are missing."""
     if is_ready_to_print(practice.content):
         text = "Allow publication"
-        action_id = buttons.CONFIRM
+        action_id = practice_buttons.CONFIRM
     else:
         text = "Add missing details"
-        action_id = buttons.COMPLETE
-    return buttons.button(text, action_id, practice, style="primary")
+        action_id = practice_buttons.COMPLETE
+    return practice_buttons.button(text, action_id, practice, style="primary")
 
 
 def with_cluster_request(post: Post, sig_id: int) -> Post:
     """Add a prompt to choose a cluster, for an author who has none yet."""
     text = "Choose your cluster so that your practices are credited to it."
-    choose = button("Choose my cluster", members.CHOOSE_CLUSTER, sig_id)
+    choose = button("Choose my cluster", member_views.CHOOSE_CLUSTER, sig_id)
     return Post.of("", post.blocks, text, choose, text=post.text)
 
 
@@ -170,15 +172,17 @@ def recognised(
         "could. No one else can see it until you share it."
     )
     text = "\n".join((text, *map(mrkdwn, omissions)))
-    review = buttons.button("Check and share", buttons.CONTINUE, draft, style="primary")
+    review = practice_buttons.button(
+        "Check and share", practice_buttons.CONTINUE, draft, style="primary"
+    )
     return paragraph(text, review, other)
 
 
 def already_shared(practice: Practice) -> Post:
     """Say that the same text has been shared before."""
     text = f"You've already shared this as {formatting.quoted_title(practice)}."
-    edit = buttons.button("Edit", buttons.EDIT, practice)
-    return paragraph(text, buttons.read(practice), edit)
+    edit = practice_buttons.button("Edit", practice_buttons.EDIT, practice)
+    return paragraph(text, practice_buttons.read(practice), edit)
 
 
 def _omissions_note(omissions: Sequence[str]) -> Block | None:

@@ -28,13 +28,13 @@ from bot.domain.recommendations.rounds import (
 )
 from bot.domain.recommendations.rules import NEEDS_OTHER
 from templates.common import fields, forms
-from templates.common import words as common_words
+from templates.common import words as wording
 from templates.common.expandable import ExpandableModal
 from templates.common.forms import RecordModalState
 from templates.common.messages import Content, with_error
 from templates.common.options import NO_LABELS
 from templates.common.text import mrkdwn, truncate
-from templates.recommendations import labels
+from templates.recommendations import labels as recommendation_labels
 
 MAX_LINE = 150
 MAX_TEXT = 1200
@@ -105,7 +105,10 @@ def summary_lines(record: RecommendationRecord) -> Iterator[str]:
     if value.rationale:
         yield f"*Rationale:* {mrkdwn(truncate(value.rationale, MAX_TEXT))}"
     if value.addressees:
-        yield f"*Addressed to:* {mrkdwn(labels.addressees(value.addressees))}"
+        yield (
+            "*Addressed to:* "
+            f"{mrkdwn(recommendation_labels.addressees(value.addressees))}"
+        )
 
 
 def describe_changes(
@@ -113,7 +116,7 @@ def describe_changes(
 ) -> str:
     """Describe what has changed since the user last saw the recommendation."""
     ref = result.view.record.ref
-    fields_changed = common_words.series([facet.word for facet in result.changed])
+    fields_changed = wording.series([facet.word for facet in result.changed])
     suffix = f": {fields_changed}" if fields_changed else ""
     return f"{ref} has changed since {since}{suffix}."
 
@@ -130,7 +133,7 @@ def edit_modal(
     initial = record.recommendation if record else start
     practices = {ref: f"{ref} {title}" for ref, title in options.practices.items()}
     evidence = (f"P-{n}" for n in initial.evidence)
-    addressees = {slug: labels.ADDRESSEES[slug] for slug in ADDRESSEES}
+    addressees = {slug: recommendation_labels.ADDRESSEES[slug] for slug in ADDRESSEES}
     themes = {theme.slug: theme.label for theme in options.themes}
     is_adopted = initial.status is RecommendationStatus.ADOPTED
     blocks = (
@@ -144,7 +147,9 @@ def edit_modal(
         ),
         forms.multi_select("evidence", "Supporting practices", practices, evidence),
         forms.multi_select("themes", "Themes", themes, initial.themes),
-        fields.input_for(FIELDS["horizon"], initial.horizon, words=labels.HORIZONS),
+        fields.input_for(
+            FIELDS["horizon"], initial.horizon, words=recommendation_labels.HORIZONS
+        ),
     )
     meta = _meta(state, sig_id, record) | ({AMENDS: 1} if is_adopted else {})
     view = forms.modal(EDIT_MODAL, meta, blocks, title="Recommendation")

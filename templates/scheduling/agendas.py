@@ -9,15 +9,16 @@ from slack_sdk.models.views import View
 from bot.domain.actions import ActionItem
 from bot.domain.actions.lists import is_escalated
 from bot.domain.meetings import AgendaItem, AgendaState
-from bot.domain.meetings import agendas as rules
-from bot.domain.meetings.agendas import (
+from bot.domain.meetings import agendas as meeting_agendas
+from bot.domain.meetings.agendas import AgendaKind
+from bot.domain.scheduling import agendas as agenda_rules
+from bot.domain.scheduling.agenda_views import Agenda, AgendaItemOptions, StandingItem
+from bot.domain.scheduling.agendas import (
     STATE_LABELS,
     TITLE_LIMIT,
-    AgendaKind,
     MoveDirection,
     StandingItemKind,
 )
-from bot.domain.scheduling import Agenda, AgendaItemOptions, StandingItem
 from templates.actions.formatting import carried, distinct
 from templates.common import forms, pagination
 from templates.common.expandable import ExpandableModal
@@ -36,8 +37,8 @@ from templates.common.messages import (
 )
 from templates.common.text import mrkdwn, split_for_sections, truncate
 from templates.common.words import count
-from templates.meetings import when
 from templates.meetings.cards import AGENDA
+from templates.meetings.formatting import when
 
 FEATURE = "agendas"
 PROPOSE = "agenda_propose"
@@ -109,7 +110,7 @@ def saved(agenda: Agenda) -> Post:
 
 
 def _all_items(agenda: Agenda) -> list[AgendaItem]:
-    deferred = rules.in_state(agenda.meeting, AgendaState.DEFERRED)
+    deferred = meeting_agendas.in_state(agenda.meeting, AgendaState.DEFERRED)
     return [*agenda.accepted, *agenda.proposed, *deferred]
 
 
@@ -189,7 +190,7 @@ def _head(agenda: Agenda) -> str:
 
 def _item_line(agenda: Agenda, item: AgendaItem) -> str:
     """Return an agenda item as one line, numbered if it has been accepted."""
-    position = rules.position_of(agenda.accepted, item.id)
+    position = agenda_rules.position_of(agenda.accepted, item.id)
     is_done = item.state is AgendaState.DONE
     name = f"~{mrkdwn(item.title)}~" if is_done else f"*{mrkdwn(item.title)}*"
     speaker = agenda.presenters.get(item.presenter or "")
@@ -323,15 +324,15 @@ def _status_inputs(
 ) -> Iterator[Block]:
     """Yield the inputs for an item's status and position."""
     stored = options.item
-    items = rules.accepted_items(options.meeting)
+    items = meeting_agendas.accepted_items(options.meeting)
     states = {
         option.value: STATE_LABELS[option].capitalize()
-        for option in rules.allowed_states(stored)
+        for option in agenda_rules.allowed_states(stored)
         if options.may_order or option in {stored.state, AgendaState.WITHDRAWN}
     }
     state = selected if selected in states else stored.state
     yield forms.menu("state", "Status", states, state, required=True)
-    position = rules.position_of(items, stored.id)
+    position = agenda_rules.position_of(items, stored.id)
     if options.may_order and position and len(items) > 1:
         numbers = {str(n): str(n) for n in range(1, len(items) + 1)}
         yield forms.menu("place", "Position on the agenda", numbers, str(position))

@@ -10,18 +10,20 @@ from slack_sdk.models.views import View
 from bot.domain.common.countries import CONTINENTS, COUNTRIES
 from bot.domain.common.form_input import URL_LIMIT, FormReader, FormValues
 from bot.domain.common.records import LabelledEnum
-from bot.domain.meetings import Meeting, holidays
-from bot.domain.meetings import planning as rules
-from bot.domain.meetings.planning import MeetingFormat, Repeats, SeriesScope
+from bot.domain.meetings import Meeting
+from bot.domain.meetings import holidays as holiday_rules
+from bot.domain.meetings.models import MeetingFormat
 from bot.domain.meetings.recurrence import OnHoliday, Series
 from bot.domain.meetings.reminders import DEFAULT_LEAD_TIMES
-from bot.domain.meetings.views import MeetingChange, SeenVersions
-from templates import meetings
+from bot.domain.scheduling import planning
+from bot.domain.scheduling.planning import Repeats, SeriesScope
+from bot.domain.scheduling.views import MeetingChange, SeenVersions
 from templates.common import forms
 from templates.common.expandable import ExpandableModal
 from templates.common.words import MONTHS
 from templates.group.modals import zone
-from templates.meetings import cards
+from templates.meetings import cards as meeting_cards
+from templates.meetings import formatting as meeting_formatting
 
 SCHEDULE = "meeting_schedule"
 CHANGE = "meeting_change"
@@ -135,7 +137,7 @@ def cancel_modal(
         CANCEL,
         state.meta(),
         _conflict_warning(change, reader),
-        cards.summary(change.meeting, reader=reader),
+        meeting_cards.summary(change.meeting, reader=reader),
         _scope(state, change, [SeriesScope.THIS, SeriesScope.FOLLOWING]),
         forms.note(_ENDS_SERIES) if change.meeting.series_id else None,
         _reason(state.typed, required=True),
@@ -162,8 +164,8 @@ def link_modal(state: MeetingModalState, meeting: Meeting) -> View:
 def _conflict_warning(change: MeetingChange, reader: str | None) -> str:
     warning = (
         ":warning: *Someone else edited this meeting while you were typing.* It's "
-        f"now:\n{cards.summary(change.meeting, reader=reader)}\nYour version is "
-        "below. Submit it again to keep it."
+        f"now:\n{meeting_cards.summary(change.meeting, reader=reader)}\nYour version "
+        "is below. Submit it again to keep it."
     )
     return warning if change.is_stale else ""
 
@@ -186,7 +188,7 @@ def _reason(values: FormValues, *, required: bool) -> Block:
         "reason",
         "Reason",
         value,
-        limit=rules.REASON_LIMIT,
+        limit=planning.REASON_LIMIT,
         hint=hint,
         required=required,
     )
@@ -195,12 +197,16 @@ def _reason(values: FormValues, *, required: bool) -> Block:
 def _details(values: FormValues) -> list[Block]:
     """Return the inputs for a meeting's time and location."""
     value_of = FormReader(values).raw
-    (low, high) = rules.DURATION_RANGE
+    (low, high) = planning.DURATION_RANGE
     duration_label = "Duration (minutes)"
     format_label = "Format"
     return [
         forms.text(
-            "title", "Title", value_of("title"), limit=rules.TITLE_LIMIT, required=True
+            "title",
+            "Title",
+            value_of("title"),
+            limit=planning.TITLE_LIMIT,
+            required=True,
         ),
         forms.date_picker(
             "day", "Date (or first date of the series)", value_of("day"), required=True
@@ -229,14 +235,14 @@ def _details(values: FormValues) -> list[Block]:
             limit=URL_LIMIT,
             hint=_LINK,
         ),
-        forms.text("place", "Location", value_of("place"), limit=rules.PLACE_LIMIT),
+        forms.text("place", "Location", value_of("place"), limit=planning.PLACE_LIMIT),
     ]
 
 
 def _recurrence_inputs(values: FormValues) -> list[Block]:
     """Return the inputs for a meeting's recurrence."""
     value_of = FormReader(values).raw
-    countries = holidays.countries()
+    countries = holiday_rules.countries()
     repeats = value_of("repeats") or Repeats.ONCE
     months = {str(number): name for number, name in enumerate(MONTHS, start=1)}
     skipped = [m for m in values.get("skip_months") or () if m in months]
@@ -245,7 +251,8 @@ def _recurrence_inputs(values: FormValues) -> list[Block]:
         for name, codes in CONTINENTS.items()
     }
     lead_times = {
-        str(n): f"{meetings.lead_time(n)} before" for n in rules.LEAD_TIME_OPTIONS
+        str(n): f"{meeting_formatting.lead_time(n)} before"
+        for n in planning.LEAD_TIME_OPTIONS
     }
     selected = values.get("reminders")
     reminded = map(str, DEFAULT_LEAD_TIMES) if selected is None else selected
@@ -273,7 +280,7 @@ def _recurrence_inputs(values: FormValues) -> list[Block]:
                 if code in countries
             ],
             placeholder="Type to search",
-            max_selected=rules.MAX_COUNTRIES,
+            max_selected=planning.MAX_COUNTRIES,
         ),
         forms.menu(
             "on_holiday",

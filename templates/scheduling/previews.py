@@ -8,16 +8,18 @@ from slack_sdk.models.views import View
 from bot.domain.common.form_input import FormReader
 from bot.domain.common.zones import ClockShift, ZonedTime, local_times, place_of
 from bot.domain.meetings import MeetingStatus
-from bot.domain.meetings.planning import AHEAD_RANGE, REASON_LIMIT, Schedule, lacks_link
-from bot.domain.meetings.recurrence import Occurrence, OccurrenceOutcome, Series
-from bot.domain.meetings.views import SeriesChange
-from templates import meetings
+from bot.domain.meetings.recurrence import Series
+from bot.domain.meetings.reminders import lacks_link
+from bot.domain.scheduling.planning import AHEAD_RANGE, REASON_LIMIT, Schedule
+from bot.domain.scheduling.recurrence import Occurrence, OccurrenceOutcome
+from bot.domain.scheduling.views import SeriesChange
 from templates.common import forms
 from templates.common.messages import Content, fallback_text
 from templates.common.text import mrkdwn, safe_url, truncate
 from templates.common.words import MONTHS, WEEKDAYS, count, sentence_case
 from templates.common.words import series as join_words
-from templates.meetings.messages import NO_LINK
+from templates.meetings import formatting as meeting_formatting
+from templates.scheduling.messages import NO_LINK
 from templates.scheduling.modals import MeetingModalState
 
 PREVIEW = "meeting_preview"
@@ -36,7 +38,7 @@ _STALE = (
 def schedule_preview(state: MeetingModalState, preview: Schedule) -> View:
     """Return the second step of scheduling; *Back* returns to the filled-in form."""
     blocks: list[Content] = [
-        f"*{mrkdwn(preview.meeting.title)}*\n{meetings.where(preview.meeting)}"
+        f"*{mrkdwn(preview.meeting.title)}*\n{meeting_formatting.where(preview.meeting)}"
     ]
     if lacks_link(preview.meeting):
         blocks.append(f":warning: {NO_LINK} Go back to add it, or add it later.")
@@ -69,12 +71,14 @@ def _modal(callback_id: str, state: MeetingModalState, *blocks: Content) -> View
 def _dates(series: Series, preview: Schedule | SeriesChange) -> Iterable[Content]:
     """Yield the recurrence in words, followed by the next dates."""
     reminded = "No reminders will be posted in the channel."
-    if leads := join_words([meetings.lead_time(n) for n in series.lead_times]):
+    if leads := join_words(
+        [meeting_formatting.lead_time(n) for n in series.lead_times]
+    ):
         reminded = f"I'll post a reminder in the channel {leads} before each meeting."
-    rule = f"{sentence_case(meetings.recurrence(series))}."
+    rule = f"{sentence_case(meeting_formatting.recurrence(series))}."
     if isinstance(preview, SeriesChange) and (address := safe_url(series.join_url)):
         rule += f"\nJoin link: <{address}>"
-    yield "\n".join((rule, *meetings.recurrence_notes(series), reminded))
+    yield "\n".join((rule, *meeting_formatting.recurrence_notes(series), reminded))
     if series.nth == _FIFTH:
         yield (
             ":bulb: To meet every month, go back and select “Monthly by last weekday”."
@@ -93,17 +97,22 @@ def _dates(series: Series, preview: Schedule | SeriesChange) -> Iterable[Content
 def _effects(preview: SeriesChange) -> Iterable[str]:
     for meeting, slot in preview.moved:
         if slot.moment is not None:
-            new = meetings.local_time(slot.moment.starts_local, slot.moment.zone)
-            yield f"{meeting.ref}: {meetings.local_start(meeting)} → {new}"
+            new = meeting_formatting.local_time(
+                slot.moment.starts_local, slot.moment.zone
+            )
+            yield f"{meeting.ref}: {meeting_formatting.local_start(meeting)} → {new}"
     for meeting in preview.unchanged:
         reason = {
             MeetingStatus.CANCELLED: "it has been cancelled",
             MeetingStatus.HELD: "it has already taken place",
             MeetingStatus.IN_PROGRESS: "it is in progress",
         }.get(meeting.status, "it was rescheduled separately")
-        yield f"{meeting.ref} ({meetings.local_start(meeting)}) won't change: {reason}."
+        yield (
+            f"{meeting.ref} ({meeting_formatting.local_start(meeting)}) won't change: "
+            f"{reason}."
+        )
     for meeting in preview.surplus:
-        day = meetings.local_start(meeting)
+        day = meeting_formatting.local_start(meeting)
         yield (
             f"{meeting.ref} ({day}) will be cancelled because the series ends before "
             "then."
@@ -132,7 +141,7 @@ def _occurrence(occurrence: Occurrence, people: Mapping[str, int]) -> str:
     if occurrence.moment is None:
         return f":heavy_minus_sign: {_skip_reason(occurrence)}"
     moment = occurrence.moment
-    head = f"*{meetings.local_time(moment.starts_local, moment.zone)}*"
+    head = f"*{meeting_formatting.local_time(moment.starts_local, moment.zone)}*"
     warnings = (f":warning: {warning}" for warning in _warnings(occurrence, moment))
     return "\n".join(filter(None, (head, _local_times_line(moment, people), *warnings)))
 
@@ -143,17 +152,17 @@ def _skip_reason(occurrence: Occurrence) -> str:
     if occurrence.outcome is OccurrenceOutcome.NO_SUCH_DAY:
         return f"{month} {day.year}: no meeting, as that day doesn't occur this month."
     if occurrence.outcome is OccurrenceOutcome.SKIPPED_MONTH:
-        return f"{meetings.day(day)}: no meeting in {month}."
-    holidays = meetings.holidays(occurrence.holidays)
-    return f"{meetings.day(day)}: no meeting (public holiday: {holidays})."
+        return f"{meeting_formatting.day(day)}: no meeting in {month}."
+    holidays = meeting_formatting.holidays(occurrence.holidays)
+    return f"{meeting_formatting.day(day)}: no meeting (public holiday: {holidays})."
 
 
 def _warnings(occurrence: Occurrence, moment: ZonedTime) -> Iterable[str]:
     """Yield warnings about holidays, weekends and daylight saving changes."""
     local = moment.starts_local
-    holidays = meetings.holidays(occurrence.holidays)
+    holidays = meeting_formatting.holidays(occurrence.holidays)
     if occurrence.outcome is OccurrenceOutcome.MEETS_LATER:
-        day = meetings.day(occurrence.occurs_on)
+        day = meeting_formatting.day(occurrence.occurs_on)
         yield f"Moved from {day} (public holiday: {holidays})."
     elif occurrence.outcome is OccurrenceOutcome.ASKS:
         yield f"Public holiday: {holidays}. I'll ask you what to do."

@@ -7,7 +7,7 @@ from typing import Annotated
 from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
-from bot.domain import surveys as rules
+from bot.domain import surveys as survey_rules
 from bot.domain.common.form_input import FormValues
 from bot.domain.surveys import (
     NAMED,
@@ -22,7 +22,7 @@ from templates.common.forms import ModalState, StateKey
 from templates.common.messages import pack_lines
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import long_date
-from templates.surveys import messages
+from templates.surveys import messages as survey_messages
 
 NEW = "call_new"
 SEND = "call_send"
@@ -71,7 +71,7 @@ def new(state: SurveyModalState, defaults: SurveyDefaults) -> View:
             "text",
             "Question or theme",
             defaults.text,
-            limit=rules.TEXT_LIMIT,
+            limit=survey_rules.TEXT_LIMIT,
             placeholder=_EXAMPLE,
             required=True,
         ),
@@ -112,7 +112,7 @@ def answer(state: SurveyModalState, view: SurveyView) -> View:
             "text",
             "Your cluster's answer",
             own.text if own else "",
-            limit=rules.ANSWER_LIMIT,
+            limit=survey_rules.ANSWER_LIMIT,
             lines=True,
             hint=(
                 "Short answers are easier to compare. Leave this blank if you have "
@@ -127,7 +127,8 @@ def answer(state: SurveyModalState, view: SurveyView) -> View:
         ),
         forms.note(
             "The group will see the answer with your cluster's name. You can change "
-            f"it until {messages.closing_date(view)}; only the latest answer counts."
+            f"it until {survey_messages.closing_date(view)}; only the latest answer "
+            "counts."
         ),
     )
     return forms.modal(ANSWER_FORM, state, blocks, title="Your answer", submit="Send")
@@ -135,8 +136,12 @@ def answer(state: SurveyModalState, view: SurveyView) -> View:
 
 def extend_deadline(state: SurveyModalState, view: SurveyView, today: date) -> View:
     """Return the modal for changing the closing date, prefilled with a valid one."""
-    day = view.last_day if view.last_day > today else rules.default_closing_date(today)
-    blocks = messages.subject(view), _until(day)
+    day = (
+        view.last_day
+        if view.last_day > today
+        else survey_rules.default_closing_date(today)
+    )
+    blocks = survey_messages.subject(view), _until(day)
     return forms.modal(DEADLINE_FORM, state, blocks, title="Extend deadline")
 
 

@@ -14,9 +14,8 @@ from bot.domain.whitepaper.checks import EditorFinding, GroupPurpose, PaperProbl
 from bot.domain.whitepaper.coverage import Readiness
 from bot.domain.whitepaper.document import CaseBox, PrintedRecommendation
 from bot.domain.whitepaper.outline import PAPER_TITLE_LIMIT
-from templates.common import buttons as home_buttons
-from templates.common import forms
-from templates.common import words as common_words
+from templates.common import buttons, forms
+from templates.common import words as wording
 from templates.common.forms import RecordModalState
 from templates.common.messages import Post, blocks_of, fallback_text, paragraph, section
 from templates.common.text import mrkdwn, truncate
@@ -151,9 +150,9 @@ def command_button(
     label: str, command: str, sig_id: int, *, main: bool = False
 ) -> ButtonElement:
     """Return a button that runs a command for a group."""
-    action = home_buttons.INTENT_ACTIONS[0]
+    action = buttons.INTENT_ACTIONS[0]
     style = "primary" if main else None
-    return home_buttons.button(label, action, sig_id, argument=command, style=style)
+    return buttons.button(label, action, sig_id, argument=command, style=style)
 
 
 def check_report(readiness: Readiness, *, limit: int = FULL_REPORT) -> Post:
@@ -202,7 +201,7 @@ def _all_items(readiness: Readiness) -> Iterator[_Item]:
     yield from _blockers(readiness)
     if names := [truncate(name, _NAME_LIMIT) for name in readiness.unconfirmed]:
         text = "Not listed as members until they're confirmed: {clusters}."
-        values = {"clusters": common_words.first_of(names, PREVIEW)}
+        values = {"clusters": wording.first_of(names, PREVIEW)}
         yield _Item(text, "Review", "/practice review", values)
     yield from map(_finding, readiness.findings)
     yield from _replaced_characters(readiness)
@@ -223,9 +222,7 @@ def _replaced_characters(readiness: Readiness) -> Iterator[_Item]:
 
 def _blockers(readiness: Readiness) -> Iterator[_Item]:
     if readiness.conflicts:
-        sections = common_words.count(
-            readiness.conflicts, "section has", "sections have"
-        )
+        sections = wording.count(readiness.conflicts, "section has", "sections have")
         text = f":warning: {sections} conflicting versions."
         yield _Item(text, "Resolve", "/whitepaper conflicts")
     if readiness.unplaced:
@@ -245,7 +242,7 @@ def _finding(finding: EditorFinding) -> _Item:
         "ending": " ".join(finding.detail[-_ENDING_LIMIT:].split()[-5:]),
         "field": _FIELDS.get(finding.detail, detail),
         "sources": " or ".join(finding.refs[:PREVIEW]),
-        "records": common_words.first_of(finding.refs, _MAX_REFS),
+        "records": wording.first_of(finding.refs, _MAX_REFS),
     }
     title = truncate(title, _NAME_LIMIT)
     return _Item(template, label, _command(finding), values, title, ref)

@@ -38,7 +38,7 @@ from templates.common.messages import (
 )
 from templates.common.text import mrkdwn, plain, truncate
 from templates.common.words import count, long_date, reader_time
-from templates.practices import buttons
+from templates.practices import buttons as practice_buttons
 from templates.practices.formatting import quoted_title
 from templates.whitepaper.checks import command_button
 from templates.whitepaper.outline import COMMENTS, title_of
@@ -367,4 +367,6 @@ def proposal(data: tuple[Practice, Comment]) -> Post:
     text += f"\n{truncate(mrkdwn(comment.text), 1200)}"
     if comment.proposal:
         text += f"\n*Suggested text:* {truncate(mrkdwn(comment.proposal), 1200)}"
-    return paragraph(text, buttons.button("Edit", buttons.EDIT, practice))
+    return paragraph(
+        text, practice_buttons.button("Edit", practice_buttons.EDIT, practice)
+    )

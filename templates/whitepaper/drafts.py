@@ -9,7 +9,7 @@ from templates.common.messages import Post, paragraph, truncate_list
 from templates.common.text import mrkdwn
 from templates.common.typesetter import Replacement
 from templates.common.words import count, long_date
-from templates.whitepaper.documents import PaperDraft
+from templates.whitepaper.documents.drafts import PaperDraft
 from templates.whitepaper.documents.export import file_name
 from templates.whitepaper.documents.pages import ExportedFile
 

@@ -8,7 +8,7 @@ from bot.domain.whitepaper.reimport import BodyEdit, PaperImportPlan, RecordEdit
 from templates.common.messages import Content
 from templates.common.text import mrkdwn, truncate
 from templates.practices.comparison import diff_block
-from templates.whitepaper import import_previews as previews
+from templates.whitepaper import import_previews
 
 # Slack allows 50 blocks in a message, and rejects one with much more text than this.
 _PAGE_BLOCKS = 24
@@ -51,7 +51,7 @@ def _entries(
     # Those with a question come first, so that it is seen before the import.
     for record in sorted(plan.records, key=lambda edit: edit.suggested_kind is None):
         heading = f"*{mrkdwn(record.title)}*"
-        if remark := previews.record_remark(record):
+        if remark := import_previews.record_remark(record):
             heading += f"\n{mrkdwn(remark)}"
         diffs = [diff for field in record.fields for diff in _diffs(field)]
         parts = [_Entry(heading, length=len(heading)), *diffs]
@@ -74,8 +74,8 @@ def _kept_together(parts: Sequence[_Entry]) -> Sequence[_Entry]:
 
 def _diffs(edit: BodyEdit) -> Iterator[_Entry]:
     """Yield one diff for a text, or one for each changed paragraph of a long one."""
-    before, after = previews.readable_texts(edit)
-    label = previews.field_label(edit)
+    before, after = import_previews.readable_texts(edit)
+    label = import_previews.field_label(edit)
     pairs = [(before, after)]
     if max(len(before), len(after)) > _TEXT_LIMIT:
         old = before.split("\n")

@@ -27,7 +27,7 @@ from templates.common.text import mrkdwn, truncate
 from templates.common.words import count
 from templates.practices.comparison import diff_block
 from templates.recommendations.modals import KIND_DESCRIPTIONS
-from templates.whitepaper import import_previews as previews
+from templates.whitepaper import import_previews
 from templates.whitepaper.import_buttons import ImportTarget, target_button
 
 RESOLVE = "whitepaper_settle"
@@ -145,7 +145,9 @@ def _conflict_reason(conflict: Conflict, *, is_in_paper: bool) -> str:
     if conflict.field and not is_in_paper:
         return f"{title} is no longer in the paper, so it can't be changed."
     if conflict.field:
-        reason = previews.held_reason(conflict.field, conflict.fate, conflict.edited)
+        reason = import_previews.held_reason(
+            conflict.field, conflict.fate, conflict.edited
+        )
         return f"The file's version of {title} hasn't been saved. {reason}"
     if not is_in_paper:
         return (
@@ -182,10 +184,10 @@ def conflict_rows(conflicts: Sequence[Conflict], sig_id: int) -> Iterator[Conten
     for conflict in conflicts[:_MAX_ITEMS]:
         title = f"*{mrkdwn(conflict.title)}*"
         if key := conflict.field:
-            reason = previews.held_reason(key, conflict.fate, conflict.edited)
+            reason = import_previews.held_reason(key, conflict.fate, conflict.edited)
             yield f"{title}: {reason}"
         else:
-            yield f"{title} {previews.OUTCOME_LABELS[conflict.fate]}."
+            yield f"{title} {import_previews.OUTCOME_LABELS[conflict.fate]}."
         yield target_button(
             "Resolve conflict", RESOLVE, ImportTarget(conflict.id, sig_id)
         )

@@ -23,8 +23,7 @@ from templates.common.messages import (
 from templates.common.text import mrkdwn, truncate
 from templates.practices.comparison import DIFF_LEGEND
 from templates.recommendations.modals import KIND_DESCRIPTIONS
-from templates.whitepaper import import_changes
-from templates.whitepaper import import_previews as previews
+from templates.whitepaper import import_changes, import_previews
 from templates.whitepaper.import_buttons import ImportTarget, PreviewKind, target_button
 from templates.whitepaper.import_conflicts import conflict_rows
 
@@ -88,14 +87,14 @@ def preview(
     ``sender`` is the Slack id of a member who suggests them. Someone who may not import
     the changes can send them to the editors.
     """
-    head = f"*{mrkdwn(truncate(name, _NAME_LIMIT))}*{previews.summary(plan)}."
+    head = f"*{mrkdwn(truncate(name, _NAME_LIMIT))}*{import_previews.summary(plan)}."
     if target.kind is PreviewKind.TRACKED:
         head += " This includes tracked changes."
     if sender:
         head = f"<@{sender}> suggests changes to the white paper.\n{head}"
     if is_refreshed:
         head = f"The paper has changed in the meantime. Please check again.\n{head}"
-    lines = [mrkdwn(line) for line in previews.lines(plan, limit=_MAX_ITEMS)]
+    lines = [mrkdwn(line) for line in import_previews.lines(plan, limit=_MAX_ITEMS)]
     if plan.changes_nothing:
         lines.append("There's nothing to import.")
     if plan.conflicts and may_import:
@@ -188,7 +187,7 @@ def import_result(
             "This file has already been imported.",
             conflict_rows(conflicts, target.sig_id),
         )
-    text = f"*Imported:* {previews.change_counts(plan)}."
+    text = f"*Imported:* {import_previews.change_counts(plan)}."
     steps = []
     if plan.unplaced:
         text += (
@@ -200,8 +199,8 @@ def import_result(
     if plan.clean_edits or has_records or plan.unplaced or plan.title:
         text += " It will be in the next draft."
         steps.insert(0, _command_button("Create draft", "draft", 0, target))
-    text = "\n• ".join([text, *previews.outcome(plan, target.answers)])
-    passed_on = {edit.key for edit in previews.passed_to_chair(plan)}
+    text = "\n• ".join([text, *import_previews.outcome(plan, target.answers)])
+    passed_on = {edit.key for edit in import_previews.passed_to_chair(plan)}
     conflicts = [conflict for conflict in conflicts if conflict.key not in passed_on]
     save_prompt = (
         (_NOT_IMPORTED, target_button(_AS_COMMENTS, SAVE_AS_COMMENTS, target))

@@ -13,7 +13,7 @@ from templates.common.files import UploadOutcome
 from templates.common.messages import Post, paragraph
 from templates.common.text import mrkdwn
 from templates.whitepaper.checks import command_button
-from templates.whitepaper.documents import PaperDraft
+from templates.whitepaper.documents.drafts import PaperDraft
 from templates.whitepaper.documents.export import export, file_name
 from templates.whitepaper.documents.pages import read_front_matter
 

@@ -41,7 +41,7 @@ from templates.common.messages import (
 )
 from templates.common.text import mrkdwn, split_for_sections, truncate, utf16_length
 from templates.common.words import reader_time
-from templates.whitepaper.documents import describe_gaps
+from templates.whitepaper.documents.drafts import describe_gaps
 from templates.whitepaper.outline import COMMENTS, STATES, WRITE, state_of, title_of
 
 EDIT = "section_edit"

@@ -17,7 +17,7 @@ from playwright.sync_api import (
     sync_playwright,
 )
 
-from bot.playground import page
+from bot.playground.page import endpoints as page
 from bot.playground.server import Playground
 
 from browser import sample_app

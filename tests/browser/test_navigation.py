@@ -5,7 +5,7 @@ from urllib.parse import urlsplit
 
 from playwright.sync_api import expect
 
-from bot.playground import page
+from bot.playground.page import endpoints as page
 from bot.playground.server import Playground
 
 from browser import sample_app

@@ -2,7 +2,7 @@
 
 import pytest
 
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents.pages import render_html
 
 from browser.helpers import assert_accessible

@@ -8,7 +8,8 @@ from playwright.sync_api import expect
 from bot.cli.common import write_all
 from bot.domain.common.privacy import Consent, PrivacyChoices
 from templates.overview import link_pages
-from templates.whitepaper import documents, site
+from templates.whitepaper.documents import drafts as documents
+from templates.whitepaper.site import builder as site
 
 from browser.helpers import assert_accessible
 from support.factories_paper import AS_OF, corpus_snapshot

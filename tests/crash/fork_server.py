@@ -17,7 +17,8 @@ from functools import partial
 
 from sqlalchemy.orm import configure_mappers
 
-from bot import app, cli
+from bot import app
+from bot.cli import application as cli
 
 # Modules that every bot would otherwise import after the fork.
 PRELOADED = ("bot.cli.run", "psycopg", "sqlalchemy.dialects.postgresql.psycopg")

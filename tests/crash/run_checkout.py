@@ -8,7 +8,8 @@ from functools import partial
 sys.path.insert(0, sys.argv.pop())
 os.dup2(os.open("bots.log", os.O_CREAT | os.O_APPEND | os.O_WRONLY), 2)
 
-from bot import app, cli  # noqa: E402 - from that checkout
+from bot import app  # noqa: E402 - from that checkout
+from bot.cli import application as cli  # noqa: E402 - from that checkout
 
 app.build = partial(app.build, lease=timedelta(seconds=6))
 app.TICK_SECONDS = 1

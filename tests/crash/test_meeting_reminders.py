@@ -15,9 +15,9 @@ from bot.domain.group.models import Sig
 from bot.playground.server import Playground
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.meetings import reminders as meeting_reminders
-from storage import meetings
 from storage.common import outbox_plans
 from storage.group import sigs
+from storage.meetings import records as meetings
 from storage.meetings import series
 from storage.tables import OutboxRow
 

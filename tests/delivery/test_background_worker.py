@@ -10,9 +10,9 @@ from bot.domain.common.errors import NotSavedError
 from bot.domain.common.outbox import MessageKind
 from bot.domain.group.models import Sig
 from bot.jobs.periodic import GROUPS_PER_ROUND, PeriodicJobs
-from storage import meetings
 from storage.common import outbox
 from storage.group import sigs
+from storage.meetings import records as meetings
 from storage.tables import OutboxRow
 
 from support.factories_meetings import make_meeting

@@ -9,8 +9,8 @@ from bot.delivery import BackgroundWorker
 from bot.domain.common.errors import NotSavedError
 from bot.domain.common.outbox import MessageKind, MessageState
 from bot.services.overview import delivery
-from storage import practices
 from storage.common import outbox
+from storage.practices import records as practices
 
 from support.factories import NOW, make_practice
 from support.groups import enqueue

@@ -11,7 +11,7 @@ import pytest
 from bot import sandbox
 from bot.domain.whitepaper.editions import ExportFormat
 from bot.memory import MemoryBudget, budget, when_queued
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents.export import pdf_and_word
 
 from support.factories_paper import AS_OF

@@ -11,7 +11,7 @@ import pytest
 from slack_bolt import App, BoltRequest
 from slack_bolt.adapter.socket_mode import SocketModeHandler
 
-from bot.playground import page
+from bot.playground.page import endpoints as page
 from bot.playground.server import Playground
 
 from playground.helpers import (

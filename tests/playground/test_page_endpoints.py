@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 
 import pytest
 
-from bot.playground import page
+from bot.playground.page import endpoints as page
 from bot.playground.server import Playground
 
 from playground.helpers import seed_workspace

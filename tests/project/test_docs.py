@@ -12,8 +12,8 @@ import pytest
 from markdown_it import MarkdownIt
 from typer.main import get_command
 
-from bot.cli import app
-from bot.features import HELP
+from bot.cli.application import app
+from bot.features.registry import HELP
 from bot.playground.methods import GUESSED, METHODS
 from bot.settings import Settings
 from bot.slack import scopes

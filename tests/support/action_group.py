@@ -5,7 +5,7 @@ from datetime import timedelta
 from sqlmodel import select
 
 from bot.domain.actions import ActionItem
-from storage import actions
+from storage.actions import records as actions
 from storage.common import outbox
 from storage.group import members, sigs
 from storage.group.directory import directory

@@ -2,7 +2,8 @@
 
 from contextlib import contextmanager
 
-from bot import app, cli, metrics
+from bot import app, metrics
+from bot.cli import application as cli
 from storage.common import engines
 
 REQUEST_MARKER = "Slack asks."

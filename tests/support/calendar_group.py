@@ -10,13 +10,13 @@ from bot.domain.common.permissions import Role
 from bot.domain.group.models import Membership, Person, Sig
 from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
 from bot.services.group.unit_of_work import UnitOfWork
-from bot.services.meetings import notifications as meeting_notifications
 from bot.services.scheduling import agendas
 from bot.services.scheduling import commands as scheduling_commands
+from bot.services.scheduling import notifications as meeting_notifications
 from bot.slack.workspaces import SingleWorkspace
-from storage import meetings
 from storage.group import members, sigs
 from storage.meetings import calendars
+from storage.meetings import records as meetings
 
 from support.clocks import Clock
 from support.factories import NOW

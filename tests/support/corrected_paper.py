@@ -4,15 +4,16 @@ from dataclasses import dataclass, replace
 
 from bot.domain.common.permissions import Role
 from bot.domain.practices import PracticeContent
-from bot.services import practices, whitepaper
+from bot.services import practices
 from bot.services.group.setup.settings import change_objectives
 from bot.services.group.unit_of_work import UnitOfWork
+from bot.services.whitepaper import editions as whitepaper
 from bot.services.whitepaper import imports
 from bot.uploads import whitepaper as uploads
-from storage import practices as practice_rows
 from storage import recommendations as recommendation_rows
 from storage.group import sigs
-from templates.whitepaper import documents
+from storage.practices import records as practice_rows
+from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents.template_sources import NO_CUSTOM_TEMPLATES
 from templates.whitepaper.documents.word import render_docx
 

@@ -14,11 +14,11 @@ from bot.domain.group.successions import SuccessionKind, SuccessionPlan
 from bot.services import mergers
 from bot.services.group import members
 from bot.services.group.members import Origin
-from bot.services.whitepaper import snapshot_for_operator
-from storage import actions
+from bot.services.whitepaper.editions import snapshot_for_operator
+from storage.actions import records as actions
 from storage.group import clusters, sigs
 from storage.group import members as member_rows
-from templates.whitepaper.documents import build_draft
+from templates.whitepaper.documents.drafts import build_draft
 
 from support import database_cache
 from support.exchange_files import export_json, import_json, load_corpus

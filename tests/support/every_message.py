@@ -21,14 +21,15 @@ from bot.domain.meetings.reminders import (
     reminder_key,
 )
 from bot.domain.recommendations.rounds import RoundReply, Stance
-from bot.features import RENDERERS
+from bot.features.registry import RENDERERS
 from bot.services.recommendations import rounds
-from storage import actions, meetings
+from storage.actions import records as actions
 from storage.actions import reminders
 from storage.common import heartbeat, outbox
 from storage.common.statements import update_rows
 from storage.group import members, sigs
 from storage.group.directory import directory
+from storage.meetings import records as meetings
 from storage.tables import MeetingRow, OutboxRow, PracticeRevisionRow
 from templates.common.messages import Post
 

@@ -9,10 +9,10 @@ from bot.domain.group.clusters import Cluster
 from bot.domain.group.models import Membership, Person, Sig
 from bot.services import exchange
 from bot.services.group.members import Caller
-from storage import practices
 from storage.common import outbox
 from storage.common.database import open_database
 from storage.group import clusters, members, sigs
+from storage.practices import records as practices
 from storage.tables import MembershipRow
 
 from support import database_cache

@@ -9,9 +9,9 @@ from typing import Any
 from slack_bolt import App
 from slack_sdk import WebClient
 
-from bot import features
 from bot.app import Convenor
 from bot.domain.common.outbox import MessageState
+from bot.features import registry as features
 from bot.playground.delivery import payloads
 from bot.playground.delivery.dispatcher import COMMAND, INTERACTIVE
 from bot.playground.models import SlackMessage, SlackView

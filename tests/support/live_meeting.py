@@ -4,10 +4,12 @@ from dataclasses import dataclass
 from datetime import timedelta
 
 from bot.domain.common.permissions import Role
+from bot.domain.decisions import DecisionProposal
 from bot.domain.group.models import Sig
-from bot.domain.meetings.decisions import DecisionKind, DecisionProposal
+from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.minutes import MinutesCoverage
-from bot.services import decisions, minutes
+from bot.services import decisions
+from bot.services.minutes import commands as minutes
 from bot.services.minutes import live
 from storage.group import sigs
 

@@ -13,9 +13,9 @@ from bot.domain.meetings import (
     MeetingStatus,
     MinutesStatus,
 )
-from storage import meetings
+from storage import scheduling as agendas
 from storage.group import members, sigs
-from storage.meetings import agendas
+from storage.meetings import records as meetings
 
 from support.factories import NOW
 from support.groups import TEAM, assign_role, onboard

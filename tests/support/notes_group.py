@@ -8,8 +8,10 @@ import pytest
 from bot.domain.common.permissions import Role
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.scheduling import commands as scheduling_commands
-from storage import actions, meetings, minutes
+from storage.actions import records as actions
 from storage.group import sigs
+from storage.meetings import records as meetings
+from storage.minutes import records as minutes
 
 from support.clocks import tick
 from support.factories_meetings import make_meeting

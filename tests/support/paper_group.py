@@ -3,11 +3,11 @@
 from dataclasses import dataclass
 
 from bot.domain.common.permissions import Role
-from bot.services import whitepaper
+from bot.services.whitepaper import editions as whitepaper
 from bot.services.whitepaper import imports as whitepaper_imports
 from bot.services.whitepaper.sections import ensure_paper
 from storage.whitepaper import sections
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 
 from support.people import Group
 

@@ -6,7 +6,9 @@ from html.parser import HTMLParser
 from markdown import Markdown
 from markdown_it import MarkdownIt
 
-from templates.whitepaper import documents
+from templates.whitepaper.documents import (
+    pages,
+)
 
 _VOID = {"br", "hr", "img", "meta", "link", "input"}
 _FRONT_MATTER = re.compile(r"\A---\n.*?\n---\n", re.DOTALL)
@@ -108,7 +110,7 @@ def collapse_spaces(text):
 
 def our_page(markdown):
     """Parse the paper's HTML page, without its table of contents."""
-    page = documents.render_html(markdown, title="A title", language="en")
+    page = pages.render_html(markdown, title="A title", language="en")
     return Page(re.sub(r"<nav.*?</nav>", "", page, flags=re.DOTALL))
 
 

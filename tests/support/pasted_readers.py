@@ -13,7 +13,10 @@ from docx.oxml.ns import qn
 
 from bot.domain.common.html_tree import HtmlElement
 from bot.domain.whitepaper import Paper
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
+from templates.whitepaper.documents import (
+    pages,
+)
 from templates.whitepaper.documents.pages import parse_html
 
 from support.factories_paper import AS_OF, make_section, make_snapshot
@@ -34,7 +37,7 @@ def paper_of(texts):
 
 def html_sections(markdown):
     """Return what the page shows in each section."""
-    page = documents.render_html(markdown, title="T", language="en")
+    page = pages.render_html(markdown, title="T", language="en")
     (main,) = parse_html(page).find("main")
     sections = []
     for child in main.elements():

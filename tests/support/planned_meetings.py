@@ -8,8 +8,8 @@ from sqlmodel import select
 from bot.domain.common.outbox import MessageState
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.meetings import reminders as meeting_reminders
-from storage import meetings
 from storage.common import outbox
+from storage.meetings import records as meetings
 from storage.tables import OutboxRow
 
 from support.factories_meetings import make_meeting

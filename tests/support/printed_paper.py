@@ -6,7 +6,7 @@ from PIL import Image
 
 from bot.domain.practices.images import Picture
 from bot.domain.whitepaper import Paper
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 
 from support.factories_paper import (
     AS_OF,

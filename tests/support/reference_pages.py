@@ -3,7 +3,7 @@
 from collections import defaultdict
 
 from bot.domain.common.permissions import Permission, Role
-from bot.features import HELP
+from bot.features.registry import HELP
 from templates.group.labels import ROLES
 
 _GENERATED = '<!-- Generated: UPDATE_GOLDEN=1 make test ARGS="-k docs" -->'

@@ -9,10 +9,10 @@ from bot.domain.actions import ActionItem
 from bot.domain.common.outbox import MessageState
 from bot.domain.common.permissions import Role
 from bot.domain.group.models import Membership, Person, Sig
-from bot.features import RENDERERS, UPDATES
+from bot.features.registry import RENDERERS, UPDATES
 from bot.services.actions import jobs as action_jobs
 from bot.services.group.unit_of_work import UnitOfWork
-from storage import actions
+from storage.actions import records as actions
 from storage.common import outbox
 from storage.group import members, sigs
 from storage.group.directory import directory

@@ -10,7 +10,7 @@ import pytest
 from bot import app as composition
 from bot.app import Convenor
 from bot.domain.common.clock import Clock, system_clock
-from bot.features import HELP
+from bot.features.registry import HELP
 from bot.playground.server import Playground
 from bot.settings import Settings, load
 from storage.common.database import Database

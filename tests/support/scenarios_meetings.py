@@ -11,8 +11,8 @@ from bot.domain.meetings import (
     MeetingStatus,
     MinutesStatus,
 )
-from storage import meetings
 from storage.group import clusters, members, sigs
+from storage.meetings import records as meetings
 
 from support.factories_matching import add_two_clusters
 from support.forms import messages_with

@@ -4,7 +4,8 @@ from bot.domain.common.clock import system_clock
 from bot.domain.common.permissions import Role
 from bot.domain.practices.reviews import Criterion
 from bot.domain.whitepaper import assemble
-from storage import practices, whitepaper
+from storage.practices import records as practices
+from storage.whitepaper import papers as whitepaper
 
 from support.forms import messages_with
 from support.groups import assign_role

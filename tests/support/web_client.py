@@ -12,7 +12,7 @@ from urllib.request import urlopen
 
 import uvicorn
 
-from bot import web
+from bot.web import routes as web
 
 
 class PageResponse(NamedTuple):

@@ -19,15 +19,16 @@ from bot.domain.common.permissions import Actor, Role
 from bot.domain.exchange import ExchangeDocument, ExchangeEntry, PracticeRecord
 from bot.domain.group.models import Person, Sig
 from bot.domain.practices import LIMITS, Practice
-from bot.services import exchange, practices, whitepaper
+from bot.services import exchange, practices
 from bot.services.group.members import Caller, Origin
 from bot.services.group.unit_of_work import UserUnitOfWork
 from bot.services.overview import home
 from bot.services.overview.search import refresh_index, search
-from storage import exchange as exchange_rows
+from bot.services.whitepaper import editions as whitepaper
 from storage import migrate
 from storage.common.database import open_database
 from storage.common.mapping import record_of
+from storage.exchange import documents as exchange_rows
 from storage.group import sigs
 from templates.overview.home import page
 

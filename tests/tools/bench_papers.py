@@ -13,7 +13,7 @@ from functools import partial
 from bot.domain.whitepaper import BLANK, assemble
 from bot.domain.whitepaper.editions import ExportFormat
 from bot.memory import budget
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import pages
 from templates.whitepaper.documents.export import export
 

@@ -14,7 +14,7 @@ from bot.services.whitepaper.comments import store_comment
 from storage import migrate
 from storage.common.database import open_database
 from storage.whitepaper import sections
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import publications
 
 from support.factories_paper import AS_OF

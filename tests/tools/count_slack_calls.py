@@ -9,7 +9,7 @@ import time
 from collections import Counter
 
 from bot import app
-from bot.features import HELP
+from bot.features.registry import HELP
 from bot.playground.server import Playground
 from bot.settings import load
 from bot.slack.posting import EVENT_TYPE

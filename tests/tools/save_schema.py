@@ -11,10 +11,11 @@ from bot.domain.practices.images import Picture
 from bot.services.group import form_drafts
 from bot.services.group.members import Origin
 from bot.services.overview import home, privacy
-from storage import migrate, practices, surveys
+from storage import migrate, surveys
 from storage.common import installations
 from storage.common.database import open_database
 from storage.common.installations import Installation
+from storage.practices import records as practices
 from storage.practices import survey_links
 from storage.whitepaper import editions
 

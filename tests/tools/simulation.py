@@ -31,18 +31,20 @@ from bot.domain.common.permissions import Role
 from bot.domain.group.models import Sig
 from bot.domain.minutes import MinutesCoverage
 from bot.domain.practices import ShortFormAnswers
-from bot.features import CARRIER_KINDS, UPDATES
+from bot.features.registry import CARRIER_KINDS, UPDATES
 from bot.playground.server import Playground
-from bot.services import minutes, practices
+from bot.services import practices
 from bot.services.actions import commands as action_commands
 from bot.services.actions import creation
+from bot.services.minutes import commands as minutes
 from bot.services.minutes import live
 from bot.services.practices import follow_ups
 from bot.services.scheduling import creation as creation_service
 from bot.settings import load
-from storage import meetings, migrate
+from storage import migrate
 from storage.common.database import open_database
 from storage.group import sigs
+from storage.meetings import records as meetings
 from storage.tables import OutboxRow
 
 from support import postgres

@@ -21,7 +21,7 @@ from sqlmodel import select
 from bot import app as composition
 from bot.domain.common.outbox import MessageKind, MessageState
 from bot.domain.group.models import ChannelState, ChannelStatus
-from bot.features import CARRIER_KINDS, UPDATES
+from bot.features.registry import CARRIER_KINDS, UPDATES
 from bot.playground.faults import errors_of
 from bot.playground.methods import METHODS
 from bot.playground.schema import texts

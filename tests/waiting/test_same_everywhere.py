@@ -17,17 +17,19 @@ from bot.domain.meetings import Rsvp
 from bot.domain.polls import PollAnswer
 from bot.domain.recommendations.rounds import RoundReply, Stance
 from bot.domain.whitepaper import Paper, Section, SectionMode
-from bot.services import polls, recommendations, surveys
+from bot.services import surveys
 from bot.services.email import notifications as emails
 from bot.services.email import subscriptions
 from bot.services.meetings import rsvps
 from bot.services.overview import digests, home
+from bot.services.polls import commands as polls
+from bot.services.recommendations import commands as recommendations
 from bot.services.recommendations import rounds
 from bot.services.waiting import queries
-from storage import meetings
 from storage import polls as poll_rows
-from storage import whitepaper as papers
 from storage.group.directory import directory
+from storage.meetings import records as meetings
+from storage.whitepaper import papers
 from templates import waiting as waiting_views
 from templates.email.messages import EmailLinks, request_email
 from templates.overview import digests as digest_views

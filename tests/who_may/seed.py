@@ -20,7 +20,6 @@ from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.practices import reviews
 from storage import funding
 from storage import matching as offer_rows
-from storage import practices as practice_rows
 from storage.group import cluster_proposals as proposal_rows
 from storage.group import clusters as cluster_rows
 from storage.group import guests as external_rows
@@ -28,6 +27,7 @@ from storage.group import members as member_rows
 from storage.group import networks as network_rows
 from storage.group import sigs
 from storage.group import themes as theme_rows
+from storage.practices import records as practice_rows
 from storage.practices import reviews as review_rows
 
 from support.exchange_files import CORPUS

@@ -6,6 +6,7 @@ from datetime import timedelta
 from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.actions.drafts import ActionDraft
 from bot.domain.common.privacy import DoubtfulPlace, ErasureReview
+from bot.domain.decisions import DecisionProposal
 from bot.domain.meetings import (
     AgendaItem,
     AgendaState,
@@ -14,24 +15,27 @@ from bot.domain.meetings import (
     MinutesStatus,
     Rsvp,
 )
-from bot.domain.meetings.decisions import DecisionKind, DecisionProposal, VoteChoice
-from bot.domain.meetings.planning import meeting_form_values
+from bot.domain.meetings.decisions import DecisionKind, VoteChoice
 from bot.domain.minutes import MinutesCoverage
 from bot.domain.minutes.drafts import NotesDraft, NotesItem, NotesItemKind
-from bot.services import actions, decisions, minutes, polls
+from bot.domain.scheduling.planning import meeting_form_values
+from bot.services import actions, decisions
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.meetings import guests
-from bot.services.meetings import notifications as meeting_notifications
+from bot.services.minutes import commands as minutes
 from bot.services.minutes import live
+from bot.services.polls import commands as polls
 from bot.services.scheduling import commands as scheduling_commands
 from bot.services.scheduling import creation, series
-from storage import actions as action_rows
-from storage import meetings
+from bot.services.scheduling import notifications as meeting_notifications
+from storage import scheduling as agendas
+from storage.actions import records as action_rows
 from storage.common.statements import update_rows
 from storage.group import members
 from storage.group.directory import directory
-from storage.meetings import agendas, rsvps
 from storage.meetings import decisions as decision_rows
+from storage.meetings import records as meetings
+from storage.meetings import rsvps
 from storage.meetings.rsvps import StoredRsvp
 from storage.minutes import drafts
 from storage.overview.privacy import places

@@ -8,18 +8,18 @@ from bot.domain.whitepaper import PUBLISHED, EditionState, Section, SectionMode
 from bot.domain.whitepaper.conflicts import PaperImport
 from bot.domain.whitepaper.reimport import GeneratedEdit
 from bot.domain.whitepaper.sections import UnsavedText
-from bot.services import recommendations, whitepaper
 from bot.services.practices import corrections
+from bot.services.recommendations import commands as recommendations
 from bot.services.recommendations import rounds
 from bot.services.whitepaper import comments, outline
+from bot.services.whitepaper import editions as whitepaper
 from bot.services.whitepaper import imports as whitepaper_imports
 from bot.services.whitepaper.sections import ensure_paper
-from storage import whitepaper as papers
 from storage.practices import corrections as correction_rows
 from storage.tables import PaperImportRow
-from storage.whitepaper import editions, sections
+from storage.whitepaper import editions, papers, sections
 from storage.whitepaper import sections as section_rows
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 
 from support.factories import NOW
 from who_may.scene import TODAY

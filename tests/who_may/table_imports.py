@@ -5,7 +5,7 @@ from bot.domain.common.reimport import RecordChange
 from bot.domain.imports.spreadsheets.columns import TableKind
 from bot.domain.imports.spreadsheets.plans import ImportPlan, PlannedRow, PlannedTable
 from bot.domain.practices import PracticeContent
-from storage import actions
+from storage.actions import records as actions
 
 from support.sample_tables import tables_of
 from who_may.rules import Case, OwnData, Table, given, requires

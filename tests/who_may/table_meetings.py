@@ -2,9 +2,10 @@
 
 from bot.domain.common.permissions import Permission
 from bot.domain.meetings import Rsvp
-from bot.domain.meetings.agendas import MoveDirection
-from bot.domain.meetings.planning import SeriesScope
-from bot.domain.meetings.views import HolidayChoice, MeetingFilter, SeenVersions
+from bot.domain.meetings.views import MeetingFilter
+from bot.domain.scheduling.agendas import MoveDirection
+from bot.domain.scheduling.planning import SeriesScope
+from bot.domain.scheduling.views import HolidayChoice, SeenVersions
 
 from who_may.rules import Table, by_id, by_number, by_ref, given, requires
 from who_may.seed_meetings import REASON_VALUES, guest_values, meeting_values

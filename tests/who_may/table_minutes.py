@@ -3,7 +3,8 @@
 from datetime import timedelta
 
 from bot.domain.common.permissions import Permission
-from bot.domain.meetings.decisions import DecisionKind, DecisionProposal, VoteChoice
+from bot.domain.decisions import DecisionProposal
+from bot.domain.meetings.decisions import DecisionKind, VoteChoice
 from bot.domain.minutes import MinutesCoverage
 from bot.domain.minutes.drafts import NotesDraft
 from storage.group import clusters
@@ -116,31 +117,33 @@ RULES: Table = {
     "decisions.get_decision": (
         requires(READ_DECISIONS, arguments=by_number("decision_open")),
     ),
-    "minutes.get_for_edit": (
+    "minutes.commands.get_for_edit": (
         requires(WRITE, arguments=by_number("circulated_meeting")),
     ),
-    "minutes.edit": (
+    "minutes.commands.edit": (
         requires(WRITE, arguments=by_number("circulated_meeting", **body_args(2))),
     ),
-    "minutes.restore": (
+    "minutes.commands.restore": (
         requires(WRITE, arguments=by_number("circulated_meeting", revision=1)),
     ),
-    "minutes.circulate": (
+    "minutes.commands.circulate": (
         requires(WRITE, arguments=by_number("circulated_meeting", **body_args(2))),
     ),
-    "minutes.confirm": (requires(READ, arguments=by_number("circulated_meeting")),),
-    "minutes.get_for_correction": (
+    "minutes.commands.confirm": (
         requires(READ, arguments=by_number("circulated_meeting")),
     ),
-    "minutes.suggest_correction": (
+    "minutes.commands.get_for_correction": (
+        requires(READ, arguments=by_number("circulated_meeting")),
+    ),
+    "minutes.commands.suggest_correction": (
         requires(
             READ, arguments=by_number("circulated_meeting", nonce="new", text="No")
         ),
     ),
-    "minutes.resolve_correction": (
+    "minutes.commands.resolve_correction": (
         requires(WRITE, arguments=by_id("answer_id", "correction")),
     ),
-    "minutes.approve": (
+    "minutes.commands.approve": (
         requires(APPROVE, arguments=by_number("approved_meeting", revision=1)),
     ),
     "minutes.withdrawals.undo": (
@@ -149,7 +152,9 @@ RULES: Table = {
     "minutes.withdrawals.withdraw": (
         requires(WRITE, arguments=by_number("circulated_meeting")),
     ),
-    "minutes.waive": (requires(WRITE, arguments=by_number("circulated_meeting")),),
+    "minutes.commands.waive": (
+        requires(WRITE, arguments=by_number("circulated_meeting")),
+    ),
     "minutes.notes.drafts.parse": (
         requires(READ, arguments=given(text="Notes", names={})),
     ),

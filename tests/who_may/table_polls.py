@@ -37,30 +37,34 @@ def choice(scene, _):
 
 
 RULES: Table = {
-    "polls.form_defaults": (requires(ASK),),
-    "polls.add_slots": (requires(ASK, arguments=draft),),
-    "polls.suggest": (requires(ASK, arguments=draft),),
-    "polls.open_poll": (requires(ASK, arguments=form),),
-    "polls.voter_answers": (requires(ANSWER, arguments=poll("open")),),
-    "polls.answer": (requires(ANSWER, arguments=answers),),
-    "polls.list_polls": (requires(READ),),
-    "polls.get_by_number": (
+    "polls.commands.form_defaults": (requires(ASK),),
+    "polls.commands.add_slots": (requires(ASK, arguments=draft),),
+    "polls.commands.suggest": (requires(ASK, arguments=draft),),
+    "polls.commands.open_poll": (requires(ASK, arguments=form),),
+    "polls.commands.voter_answers": (requires(ANSWER, arguments=poll("open")),),
+    "polls.commands.answer": (requires(ANSWER, arguments=answers),),
+    "polls.commands.list_polls": (requires(READ),),
+    "polls.commands.get_by_number": (
         requires(
             READ,
             arguments=given(text="1"),
             shared="each group has a poll of this number",
         ),
     ),
-    "polls.get_poll": (requires(READ, arguments=poll("open")),),
-    "polls.get_editable": (requires(ASK, arguments=poll("open")),),
-    "polls.close": (requires(ASK, arguments=poll("open")),),
-    "polls.cancel": (requires(ASK, arguments=poll("open")),),
-    "polls.extend": (requires(ASK, arguments=poll("open", version=1, values=LATER)),),
-    "polls.correct_zone": (
+    "polls.commands.get_poll": (requires(READ, arguments=poll("open")),),
+    "polls.commands.get_editable": (requires(ASK, arguments=poll("open")),),
+    "polls.commands.close": (requires(ASK, arguments=poll("open")),),
+    "polls.commands.cancel": (requires(ASK, arguments=poll("open")),),
+    "polls.commands.extend": (
+        requires(ASK, arguments=poll("open", version=1, values=LATER)),
+    ),
+    "polls.commands.correct_zone": (
         requires(
             ASK, arguments=poll("open", version=1, values={"zone": "Europe/Lisbon"})
         ),
     ),
-    "polls.set_meeting": (requires(ASK, arguments=poll("open", meeting="new")),),
-    "polls.decide": (requires(ASK, arguments=choice),),
+    "polls.commands.set_meeting": (
+        requires(ASK, arguments=poll("open", meeting="new")),
+    ),
+    "polls.commands.decide": (requires(ASK, arguments=choice),),
 }

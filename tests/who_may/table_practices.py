@@ -7,7 +7,7 @@ from bot.domain.practices import ShortFormAnswers
 from bot.domain.practices.models import PracticeEvent
 from bot.domain.practices.offline_form import ParsedForm
 from bot.domain.practices.offline_form.answers import ParsedPractice
-from storage import practices as practice_rows
+from storage.practices import records as practice_rows
 
 from support.review_group import CHANGES, DECLARED
 from who_may.rules import (

@@ -17,8 +17,8 @@ def own_or_other(shared=""):
 
 
 RULES: Table = {
-    "email.outlook.reserve_page": (requires(Permission.CHANGE_GROUP),),
-    "email.outlook.get_page": (requires(Permission.CHANGE_GROUP),),
+    "email.upcoming.reserve_page": (requires(Permission.CHANGE_GROUP),),
+    "email.upcoming.get_page": (requires(Permission.CHANGE_GROUP),),
     "email.subscriptions.list_subscriptions": (Case(DATA_RIGHTS),),
     "email.subscriptions.subscribe": (Case(ADDRESS, given(address="own@example.org")),),
     "email.subscriptions.confirm": (Case(ADDRESS),),

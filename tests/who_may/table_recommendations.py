@@ -18,11 +18,11 @@ def proposal_args(scene, _):
 
 
 RULES: Table = {
-    "recommendations.list_recommendations": (requires(READ),),
-    "recommendations.get_recommendation": (
+    "recommendations.commands.list_recommendations": (requires(READ),),
+    "recommendations.commands.get_recommendation": (
         requires(READ, arguments=by_id("text", "recommendation")),
     ),
-    "recommendations.citing_practice": (
+    "recommendations.commands.citing_practice": (
         Case(
             Filtered(
                 (READ,), restricted="Let vouchers cross", reason="nothing for externals"
@@ -30,10 +30,10 @@ RULES: Table = {
             lambda scene, _: {"practice": scene.ids.number_of[scene.ids.accepted]},
         ),
     ),
-    "recommendations.form_options": (requires(PROPOSE),),
-    "recommendations.propose": (requires(PROPOSE, arguments=proposal_args),),
+    "recommendations.commands.form_options": (requires(PROPOSE),),
+    "recommendations.commands.propose": (requires(PROPOSE, arguments=proposal_args),),
     # Besides the permission, the caller must be the author or an editor.
-    "recommendations.edit": (
+    "recommendations.commands.edit": (
         requires(
             Permission.DRAFT_WHITEPAPER,
             arguments=lambda scene, _: {

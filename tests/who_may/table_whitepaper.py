@@ -137,11 +137,11 @@ def resolution_args(scene, _):
 
 
 RULES: Table = {
-    "whitepaper.load_snapshot": (requires(Permission.DRAFT_WHITEPAPER),),
-    "whitepaper.save_edition": (
+    "whitepaper.editions.load_snapshot": (requires(Permission.DRAFT_WHITEPAPER),),
+    "whitepaper.editions.save_edition": (
         requires(Permission.DRAFT_WHITEPAPER, arguments=given(edition=EDITION)),
     ),
-    "whitepaper.get_edition": (
+    "whitepaper.editions.get_edition": (
         requires(Permission.READ_WHITEPAPER, arguments=given(version="")),
     ),
     "whitepaper.outline.outline": (requires(READ),),
@@ -226,7 +226,7 @@ RULES: Table = {
     "whitepaper.comments.end_period": (
         requires(OUTLINE, arguments=by_id("period_id", "comment_period")),
     ),
-    "whitepaper.current_document": (requires(READ),),
+    "whitepaper.editions.current_document": (requires(READ),),
     "whitepaper.credit.roles_form_data": (
         requires(READ),
         requires(CREDIT, arguments=other_mention),
@@ -235,8 +235,8 @@ RULES: Table = {
         requires(READ, arguments=own_roles),
         requires(CREDIT, arguments=other_roles),
     ),
-    "whitepaper.list_editions": (requires(READ),),
-    "whitepaper.compare": (requires(READ, arguments=given(text="")),),
+    "whitepaper.editions.list_editions": (requires(READ),),
+    "whitepaper.editions.compare": (requires(READ, arguments=given(text="")),),
     "whitepaper.automatic_text.remember": (
         requires(WRITE, arguments=given(checksums={"0123456789ab"})),
     ),

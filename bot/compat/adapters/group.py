@@ -6,7 +6,7 @@ from sqlmodel import Session
 
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.privacy import PersonIdentifiers
-from bot.domain.group import members
+from bot.domain.group import members as member_rules
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.members import ProposedCluster
 from bot.domain.group.models import Person, Sig
@@ -17,7 +17,7 @@ from bot.services.group.setup.commands import require_new_name
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.overview import privacy
 from storage.common.database import Database
-from storage.overview.privacy import erasure
+from storage.overview.privacy import erasure as erasure_rows
 
 
 def check_settings(
@@ -32,8 +32,8 @@ def check_settings(
 
 def read_proposed(typed: FormReader, known: Iterable[Cluster]) -> ProposedCluster:
     """Read a newcomer's cluster; one that is already listed is an error."""
-    proposed = members.read_proposed_cluster(typed)
-    if listed := members.find_cluster(proposed.name, tuple(known)):
+    proposed = member_rules.read_proposed_cluster(typed)
+    if listed := member_rules.find_cluster(proposed.name, tuple(known)):
         typed.add_error("name", f"{listed.name} is already on the list.")
     return proposed
 
@@ -55,4 +55,4 @@ def erase_rows(
     session: Session, sig_id: int, person: Person, signs: PersonIdentifiers
 ) -> None:
     """Erase a person's rows, and redact every text in the same transaction."""
-    erasure.erase(session, sig_id, person, signs, ())
+    erasure_rows.erase(session, sig_id, person, signs, ())

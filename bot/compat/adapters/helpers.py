@@ -8,8 +8,8 @@ from bot.domain.common.dates.times import read_times
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.reminders import MINUTES_DUE, ReminderMeeting, lacks_minutes
 from bot.domain.overview.home import ChairAlerts
-from bot.jobs.leases import JobLeases
 from bot.slack.deps import Deps
+from bot.slack.durable_jobs.leases import JobLeases
 from bot.slack.listeners import Listeners
 
 _LEASE = timedelta(minutes=1)

@@ -11,7 +11,7 @@ from bot.domain.practices import Practice, PracticeContent, PracticeStatus, foll
 from bot.domain.practices.short_form import ShortFormAnswers
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command
 from bot.services.practices.imports import StoredDraft, store_draft
-from storage.group import themes
+from storage.group import themes as theme_rows
 from storage.practices.queries import load
 
 
@@ -37,7 +37,7 @@ def collect(
 def offered(work: UnitOfWork, problems: Mapping[str, str]) -> dict[str, str]:
     """Return the errors, without the one about themes if the group has none."""
     errors = dict(problems)
-    if not themes.themes(work.session, work.sig.id):
+    if not theme_rows.themes(work.session, work.sig.id):
         errors.pop("themes", None)
     return errors
 

@@ -12,7 +12,8 @@ from bot.domain.practices.search import PracticeLabels
 from bot.services.group.callers import Caller
 from bot.services.overview.search import search
 from storage.common.database import Database
-from storage.group import networks, themes
+from storage.group import networks as network_rows
+from storage.group import themes as theme_rows
 from storage.overview.search import indexing
 
 
@@ -70,8 +71,10 @@ def index_group(session: Session, sig_id: int) -> None:
 
 def labels_of(session: Session, sig_id: int) -> PracticeLabels:
     return PracticeLabels(
-        themes={each.slug: each.label for each in themes.themes(session, sig_id)},
-        networks={each.slug: each.name for each in networks.networks(session, sig_id)},
+        themes={each.slug: each.label for each in theme_rows.themes(session, sig_id)},
+        networks={
+            each.slug: each.name for each in network_rows.networks(session, sig_id)
+        },
     )
 
 

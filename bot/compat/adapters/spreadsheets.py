@@ -22,7 +22,7 @@ from bot.services.imports import table_plans
 from bot.services.imports.spreadsheets import apply_plan
 from bot.services.scheduling import creation
 from storage.common.database import Database
-from templates.practices import offline_form
+from templates.practices import offline_form as offline_form_views
 
 
 class Outcome(NamedTuple):
@@ -50,7 +50,9 @@ def tables(
     sheets: Sequence[SheetGrid], told: ColumnMapping | None
 ) -> Sequence[DetectedTable]:
     """Return the tables in the sheets."""
-    labels = {question.label: question.name for question in offline_form.questions(())}
+    labels = {
+        question.label: question.name for question in offline_form_views.questions(())
+    }
     detected = [each for sheet in sheets for each in detect_tables(sheet, labels, told)]
     if not detected:
         raise InvalidInputError({"file": "I can't find a table here."})
@@ -98,7 +100,9 @@ def take(
     has_mail: bool = False,
 ) -> Report:
     """Plan the import of every table in the sheets, and save it if ``is_saved``."""
-    questions = offline_form.questions(practices.form_options(db, clock, caller).themes)
+    questions = offline_form_views.questions(
+        practices.form_options(db, clock, caller).themes
+    )
     results = []
     for table in tables(sheets, told):
         try:

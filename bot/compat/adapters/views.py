@@ -15,8 +15,7 @@ from bot.domain.practices.short_form import ShortFormAnswers
 from bot.domain.recommendations import Recommendation, RecommendationOptions
 from bot.domain.recommendations.rounds import RecommendationRecord
 from bot.domain.surveys import SurveyView
-from bot.features import HELP
-from templates import recommendations
+from bot.features.registry import HELP
 from templates.common.forms import RecordModalState
 from templates.common.messages import Post, paragraph
 from templates.common.text import mrkdwn
@@ -26,6 +25,7 @@ from templates.matching.messages import practice_offers
 from templates.overview import conversation
 from templates.practices import cards, short_form
 from templates.practices.form import PracticeModalState
+from templates.recommendations import messages as recommendation_messages
 from templates.recommendations import modals as recommendation_modals
 from templates.surveys import modals as survey_modals
 
@@ -104,7 +104,7 @@ def practice_card(
 ) -> Post:
     related = [
         practice_offers(offers) if offers else "",
-        recommendations.related_list(advice) if advice else "",
+        recommendation_messages.related_list(advice) if advice else "",
     ]
     return cards.card(practice, events=possible, related=related)
 

@@ -21,8 +21,8 @@ from bot.domain.whitepaper import Section
 from bot.domain.whitepaper.comments import CommentPeriod
 from bot.services.group.callers import Caller
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
-from bot.services.meetings import seats_of
-from bot.services.waiting import queries
+from bot.services.meetings.lookup import seats_of
+from bot.services.waiting import queries as waiting_queries
 from storage import polls as poll_rows
 from storage import recommendations as recommendation_rows
 from storage.common.conditions import After
@@ -171,7 +171,7 @@ def pending_surveys(
     as_reader = UserUnitOfWork.for_caller(caller, work.session, work.now)
     return tuple(
         view
-        for view in queries.for_caller(as_reader).surveys
+        for view in waiting_queries.for_caller(as_reader).surveys
         if reader in seats.representatives_of(view.unanswered, members)
     )
 

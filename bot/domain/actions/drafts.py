@@ -12,7 +12,7 @@ from datetime import UTC, date, datetime
 from enum import StrEnum
 from typing import Any
 
-from bot.domain.actions import ActionView
+from bot.domain.actions.models import ActionView
 from bot.domain.actions.rules import ActionDetails
 from bot.domain.common import dates
 from bot.domain.common.dates import (

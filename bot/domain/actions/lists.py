@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from enum import StrEnum
 
-from bot.domain.actions import ActionItem, ActionStatus, ActionView
+from bot.domain.actions.models import ActionItem, ActionStatus, ActionView
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.references import RecordKind, is_reference, label, parse
 from bot.domain.meetings import Meeting

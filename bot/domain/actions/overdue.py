@@ -7,7 +7,7 @@ week after that it leaves their lists of what is waiting and goes to the chair's
 from datetime import date, timedelta
 from typing import Protocol
 
-from bot.domain.actions import ActionStatus
+from bot.domain.actions.models import ActionStatus
 from bot.domain.actions.reminders import ACTIVE
 from bot.domain.common.message_limits import WEEK
 

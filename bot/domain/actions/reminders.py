@@ -12,7 +12,7 @@ from datetime import UTC, date, datetime, time, timedelta
 from enum import StrEnum
 from zoneinfo import ZoneInfo
 
-from bot.domain.actions import ActionStatus, ActionView
+from bot.domain.actions.models import ActionStatus, ActionView
 from bot.domain.group.guests import has_expired
 from bot.domain.group.members import Member, can_represent_cluster
 from bot.domain.group.models import Sig, SigState

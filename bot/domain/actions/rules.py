@@ -6,7 +6,7 @@ from datetime import date, timedelta
 from enum import StrEnum
 from typing import Any, NamedTuple
 
-from bot.domain.actions import FINISHED, ActionItem, ActionStatus, ActionView
+from bot.domain.actions.models import FINISHED, ActionItem, ActionStatus, ActionView
 from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.common.form_input import FormReader
 from bot.domain.meetings import AgendaItem, Meeting

@@ -12,8 +12,7 @@ from difflib import get_close_matches
 from functools import lru_cache
 from typing import TypeVar
 
-from anyascii import anyascii
-
+from bot.domain.common.folding import fold
 from bot.domain.common.text import normalise_line
 
 T = TypeVar("T")
@@ -73,7 +72,8 @@ def keys(name: str) -> frozenset[str]:
     words = _WORD.findall(bare)
     converters = (_replace_lookalikes, _fix_mixed_script, str)
     variants = {
-        _fold("".join(convert(word) for word in words)) for convert in converters
+        _without_separators("".join(convert(word) for word in words))
+        for convert in converters
     }
     return frozenset(variants - {""})
 
@@ -165,7 +165,7 @@ def similar(text: str, candidates: Iterable[str]) -> list[str]:
 
 def slug(text: str, limit: int, separator: str = "-") -> str:
     """Return a lower-case ASCII slug for a new record."""
-    words = _SEPARATORS.sub(separator, anyascii(_without_accents(text)).lower())
+    words = _SEPARATORS.sub(separator, fold(_without_accents(text)))
     return words[:limit].strip(separator)
 
 
@@ -201,8 +201,8 @@ def _fix_mixed_script(word: str) -> str:
     return _replace_lookalikes(word) if _LATIN.search(word) else word
 
 
-def _fold(text: str) -> str:
-    return _SEPARATORS.sub("", anyascii(text).casefold())
+def _without_separators(text: str) -> str:
+    return _SEPARATORS.sub("", fold(text))
 
 
 def _is_same(names: frozenset[str], others: frozenset[str]) -> bool:

@@ -8,7 +8,7 @@ import re
 from enum import IntEnum
 from functools import lru_cache
 
-from anyascii import anyascii
+from bot.domain.common.folding import fold
 
 MAX_NAME = 150
 PARTICLES = frozenset(
@@ -35,7 +35,7 @@ class NameForm(IntEnum):
 
 def name_words(name: str) -> list[str]:
     """Return the words of a name in lower-case ASCII, without titles."""
-    words = re.findall(r"[a-z0-9]+", anyascii(name[:MAX_NAME]).lower())
+    words = re.findall(r"[a-z0-9]+", fold(name[:MAX_NAME]))
     return [word for word in words if word not in _TITLES]
 
 

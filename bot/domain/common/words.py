@@ -6,15 +6,13 @@ treated as words, never as query syntax.
 """
 
 import re
-import unicodedata
 from collections.abc import Set as AbstractSet
 from dataclasses import dataclass
 from functools import lru_cache
 from typing import NamedTuple
 
-from anyascii import anyascii
-
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.folding import fold_for_search
 from bot.domain.common.text import normalise_line
 
 MAX_QUERY = 200
@@ -26,7 +24,6 @@ _LEAD_IN = 50
 _WORD = re.compile(r"([a-z0-9]{1,60})[a-z0-9]*")
 # E-prescription, m-health, X-ray, P-7: people write these with or without the hyphen.
 _COMPOUND = re.compile(r"(?<![a-z0-9])([a-z])-([a-z0-9]{1,59})")
-_NOT_ASCII = re.compile(r"[^\x00-\x7f]+")
 # Function words and the verbs of questions, folded. Words that mean something in
 # English, such as "it", "ai" and "care", are left out.
 _STOP_WORDS = """
@@ -101,33 +98,16 @@ def _invalid(message: str) -> InvalidInputError:
     return InvalidInputError({"search": message})
 
 
-def fold(text: str) -> str:
-    """Return text in lower-case ASCII.
-
-    NFKD (Unicode Standard Annex #15) separates letters from their accents; any other
-    character is transliterated or dropped.
-    """
-    if not text.isascii():
-        decomposed = unicodedata.normalize("NFKD", text)
-        text = _NOT_ASCII.sub(lambda match: _transliterate(match[0]), decomposed)
-    return text.lower()
-
-
-@lru_cache(maxsize=4096)
-def _transliterate(characters: str) -> str:
-    return anyascii("".join(c for c in characters if not unicodedata.combining(c)))
-
-
 def words_of(text: str) -> list[str]:
     """Return the folded words of a text, with compounds both split and joined."""
-    folded = fold(text)
+    folded = fold_for_search(text)
     compounds = _COMPOUND.findall(folded) if "-" in folded else ()
     return _WORD.findall(folded) + [first + rest for first, rest in compounds]
 
 
 def joined_words_of(text: str) -> list[str]:
     """Return the folded words of a text, with compounds joined."""
-    folded = fold(text)
+    folded = fold_for_search(text)
     if "-" in folded:
         folded = _COMPOUND.sub(r"\1\2", folded)
     return _WORD.findall(folded)

@@ -41,7 +41,7 @@ from bot.domain.exchange.rules import (
     sorted_by,
     status_kept_warning,
 )
-from bot.domain.meetings import holidays
+from bot.domain.meetings import holidays as holiday_rules
 from bot.domain.meetings.recurrence import Cadence, Series
 from bot.domain.recommendations import Recommendation
 from bot.domain.recommendations.rounds import REASON_LIMIT, Round, Stance
@@ -304,7 +304,7 @@ def _validate_series(series: SeriesRecord, reader: ObjectReader) -> SeriesRecord
     last = series.ends_on
     if "starts_on" in reader.invalid or not last or (first - last).days != 1:
         reader.check_order(series, "starts_on", "ends_on")
-    if not set(series.holiday_countries) <= set(holidays.countries()):
+    if not set(series.holiday_countries) <= set(holiday_rules.countries()):
         reason = "Public holidays aren't available for one of these countries."
         reader.add_errors({"holiday_countries": reason})
     reminders = series.reminder_minutes

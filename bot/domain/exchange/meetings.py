@@ -54,7 +54,8 @@ from bot.domain.meetings import (
 )
 from bot.domain.meetings.attendance import MAX_GUESTS
 from bot.domain.meetings.decisions import VoteChoice
-from bot.domain.minutes import MAX_BODY, MAX_CORRECTION, MAX_NOTE, MAX_REASON
+from bot.domain.minutes import MAX_CORRECTION, MAX_REASON
+from bot.domain.minutes.text import MAX_BODY, MAX_NOTE
 
 _RECORD_COUNT = IntegerField(0, 100_000)
 # How far a meeting has progressed; held and cancelled rank the same.

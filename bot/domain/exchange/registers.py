@@ -25,7 +25,8 @@ from bot.domain.exchange.rules import (
     redirect_record,
 )
 from bot.domain.funding import FundingScheme
-from bot.domain.group import cluster_profiles, networks
+from bot.domain.group import cluster_profiles
+from bot.domain.group import networks as network_rules
 from bot.domain.group.clusters import Cluster, Network, OrganisationStatus, Theme
 from bot.domain.group.successions import Lineage, Succession, shape_problem
 from bot.domain.matching import Offer, OfferInput, OfferState, check_offer_input
@@ -124,7 +125,7 @@ def _validate_network(network: NetworkRecord, reader: ObjectReader) -> NetworkRe
     # Clear the website, because the form skips validation of unchanged values.
     parsed = read_form(form, replace(network, website=None))
     if contact:
-        networks.read_contact(form, network, today=reader.context.today)
+        network_rules.read_contact(form, network, today=reader.context.today)
     if problem := form.problems.get("day"):
         reader.add_errors({"last_contact_on": problem})
     reader.add_errors(_errors_for(form, _NETWORK_FIELDS))

@@ -5,10 +5,10 @@ from datetime import date, datetime, time, tzinfo
 
 from bot.domain.common.dates import cells, times, timezones
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.imports.spreadsheets.headings import fold
+from bot.domain.imports.spreadsheets.headings import normalise_heading
 from bot.domain.imports.spreadsheets.markup import label_and_link
 from bot.domain.imports.spreadsheets.rows import RowReader
-from bot.domain.meetings.planning import MeetingFormat
+from bot.domain.meetings.models import MeetingFormat
 
 _ONLINE = re.compile(
     r"\b(on ?line|en ligne|en linea|teams|zoom|webex|google meet|remote|hybrid\w*"
@@ -83,7 +83,11 @@ def _zone(row: RowReader, source: str) -> tzinfo | None:
         )
     if row["zone"]:
         return zone
-    lines = (line for line in row.table.context if _TIME_WORDS.search(fold(line)))
+    lines = (
+        line
+        for line in row.table.context
+        if _TIME_WORDS.search(normalise_heading(line))
+    )
     texts = (row.table.heading(source), *lines)
     return next(filter(None, (timezones.zone_in(text[:200]) for text in texts)), None)
 
@@ -114,7 +118,7 @@ def _minutes(
 
 def _duration(row: RowReader) -> int | None:
     text = row["duration"]
-    if text.isdecimal() and "min" in fold(row.table.heading("duration")):
+    if text.isdecimal() and "min" in normalise_heading(row.table.heading("duration")):
         text += " min"
     length = times.parse_minutes(text)
     if text and not length:
@@ -126,11 +130,13 @@ def _venue(row: RowReader) -> dict[str, str]:
     """Return the format, location and join link, or nothing if the row has none."""
     place = row["place"]
     link = row.url("link")
-    if fold(place) in {"tbc", "tbd", "tba"}:
+    if normalise_heading(place) in {"tbc", "tbd", "tba"}:
         row.warn("place", "isn't a confirmed location")
         place = ""
     label, target = label_and_link(place)
-    if target and not (_ONLINE.search(fold(label)) or _JOIN_URL.match(target)):
+    if target and not (
+        _ONLINE.search(normalise_heading(label)) or _JOIN_URL.match(target)
+    ):
         place = label if _is_physical(label) else place  # a map, not a call
         row.warnings += [f"the link on “{label}” will be ignored"] * (place == label)
     if (url_match := _URL.search(place)) and not link:
@@ -139,7 +145,7 @@ def _venue(row: RowReader) -> dict[str, str]:
     elif not link and (link := row.url("place")):
         place = ""
     if row["link"] and not row.url("link"):
-        is_hint = not place and _ONLINE.search(fold(row["link"]))
+        is_hint = not place and _ONLINE.search(normalise_heading(row["link"]))
         place = row["link"] if is_hint else place
         row.warn("link", "isn't a valid link")
     # Calendars export the join link inside the description.
@@ -149,16 +155,16 @@ def _venue(row: RowReader) -> dict[str, str]:
         return {}
     mode = (
         MeetingFormat.HYBRID
-        if link or _ONLINE.search(fold(place))
+        if link or _ONLINE.search(normalise_heading(place))
         else MeetingFormat.PLACE
     )
     mode = mode if _is_physical(place) else MeetingFormat.ONLINE
-    place = "" if fold(place) == "online" else place
+    place = "" if normalise_heading(place) == "online" else place
     return {"mode": mode.value, "place": place, "join_url": link}
 
 
 def _is_physical(place: str) -> bool:
-    words = fold(place)
+    words = normalise_heading(place)
     return "hybrid" in words or bool(
         _NON_PLACE_WORDS.sub("", _ONLINE.sub("", words)).strip()
     )

@@ -6,7 +6,7 @@ from datetime import datetime
 
 from bot.domain.common.form_input import FormReader
 from bot.domain.common.text import digest
-from bot.domain.meetings import (
+from bot.domain.meetings.models import (
     STARTED,
     Attendance,
     Meeting,

@@ -12,7 +12,7 @@ from enum import StrEnum
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.text import normalise_line
 from bot.domain.group.models import Sig
-from bot.domain.meetings import AgendaState, Meeting
+from bot.domain.meetings.models import AgendaState, Meeting
 
 # For meetings without a UID, from an import or an older release.
 _NAMESPACE = uuid.UUID("5b0e1b0a-4a7d-4c36-9f0e-6a0c2d5b7c11")

@@ -8,7 +8,7 @@ from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 
 from bot.domain.group.successions import Lineage
-from bot.domain.meetings import Rsvp
+from bot.domain.meetings.models import Rsvp
 
 _COMING = {Rsvp.YES, Rsvp.REPRESENTED}
 

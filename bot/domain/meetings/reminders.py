@@ -12,7 +12,13 @@ from itertools import pairwise
 
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.group.models import Sig
-from bot.domain.meetings import UPCOMING, Meeting, MeetingStatus, MinutesStatus
+from bot.domain.meetings.models import (
+    UPCOMING,
+    Meeting,
+    MeetingFormat,
+    MeetingStatus,
+    MinutesStatus,
+)
 from bot.domain.meetings.quorum import AttendanceForecast
 
 _DAY = 24 * 60
@@ -195,3 +201,11 @@ def _working_morning(
     while day.weekday() >= _SATURDAY:
         day += timedelta(days=step)
     return sig.after_quiet_hours(datetime.combine(day, _MORNING, clock), zone)
+
+
+def lacks_link(meeting: Meeting | ReminderMeeting) -> bool:
+    """Whether an online or hybrid meeting has no join link."""
+    return (
+        meeting.mode in {MeetingFormat.ONLINE, MeetingFormat.HYBRID}
+        and not meeting.join_url
+    )

@@ -5,7 +5,7 @@ from datetime import datetime
 
 from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.common.text import MENTION, length_error, normalise_line
-from bot.domain.meetings import Meeting, MeetingStatus, Rsvp
+from bot.domain.meetings.models import Meeting, MeetingStatus, Rsvp
 from bot.domain.meetings.quorum import AttendanceForecast
 
 REPRESENTED_LIMIT = 120

@@ -11,7 +11,6 @@ from dataclasses import replace
 from bot.domain.actions import ALL_CLUSTERS, ActionItem
 from bot.domain.meetings import Meeting, MinutesStatus
 from bot.domain.meetings.decisions import DecisionKind
-from bot.domain.minutes import MinutesVersion
 from bot.domain.minutes.drafts import (
     ITEM_FIELDS,
     OWNER_NOTE,
@@ -26,6 +25,7 @@ from bot.domain.minutes.imports import (
     NotesImport,
     NotesItemKind,
 )
+from bot.domain.minutes.models import MinutesVersion
 from bot.domain.minutes.notes import match_existing
 
 

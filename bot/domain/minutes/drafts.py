@@ -7,9 +7,9 @@ from datetime import date, timedelta
 
 from bot.domain.actions import ALL_CLUSTERS, ActionItem
 from bot.domain.meetings import Attendance, Decision, Meeting, MinutesStatus
-from bot.domain.minutes import MinutesSource
 from bot.domain.minutes.imports import ImportedItem, ItemValues
 from bot.domain.minutes.imports import NotesItemKind as NotesItemKind  # noqa: PLC0414
+from bot.domain.minutes.models import MinutesSource
 from bot.domain.minutes.notes import ParsedNotes, TextKind, match_existing
 
 # About 150 pages; escaped for Markdown, it still fits into a version of the minutes.

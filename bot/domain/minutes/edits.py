@@ -4,7 +4,8 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from bot.domain.minutes import LATER_ADDITIONS, MinutesVersion, normalise_spacing
+from bot.domain.minutes.models import LATER_ADDITIONS, MinutesVersion
+from bot.domain.minutes.text import normalise_spacing
 from bot.domain.whitepaper.diff import DiffRange, changed_ranges
 
 FROM_NOTES = "From "

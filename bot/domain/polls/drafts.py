@@ -14,8 +14,8 @@ from bot.domain.common.zones import place_of
 from bot.domain.group.settings import zones as known_zones
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.holidays import next_working_day
-from bot.domain.meetings.planning import MeetingFormat
-from bot.domain.polls import Poll, Slot, to_utc
+from bot.domain.meetings.models import MeetingFormat
+from bot.domain.polls.models import Poll, Slot, to_utc
 from bot.domain.polls.suggestions import suggest_times
 
 TITLE_LIMIT = 120

@@ -7,7 +7,7 @@ from itertools import islice
 from zoneinfo import ZoneInfo
 
 from bot.domain.meetings.holidays import is_working_day
-from bot.domain.polls import to_utc
+from bot.domain.polls.models import to_utc
 
 WORK_BEGINS = time(9)
 WORK_ENDS = time(17)

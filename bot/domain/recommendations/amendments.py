@@ -11,7 +11,11 @@ from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.common.form_input import FormReader
 from bot.domain.common.records import LabelledEnum
 from bot.domain.group.successions import Lineage
-from bot.domain.recommendations import FIELDS, Recommendation, RecommendationStatus
+from bot.domain.recommendations.models import (
+    FIELDS,
+    Recommendation,
+    RecommendationStatus,
+)
 from bot.domain.recommendations.rounds import RecommendationRecord, tally_round
 from bot.domain.recommendations.rules import is_reworded, title_from
 

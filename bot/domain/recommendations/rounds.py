@@ -18,7 +18,7 @@ from typing import Annotated
 from bot.domain.common.records import IntegerField, LabelledEnum, Timestamp
 from bot.domain.common.text import digest
 from bot.domain.group.successions import Lineage
-from bot.domain.recommendations import Recommendation, RecommendationStatus
+from bot.domain.recommendations.models import Recommendation, RecommendationStatus
 
 REASON_LIMIT = 1000
 # The clusters that must be behind a recommendation, counting the one that proposed it.

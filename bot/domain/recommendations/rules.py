@@ -27,7 +27,7 @@ from operator import attrgetter
 
 from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.common.text import normalise, normalise_line, shorten
-from bot.domain.recommendations import (
+from bot.domain.recommendations.models import (
     BLANK,
     FIELDS,
     Recommendation,

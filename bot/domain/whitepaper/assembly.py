@@ -16,7 +16,7 @@ from bot.domain.meetings.decisions import IN_FORCE
 from bot.domain.practices import Practice, Provenance, is_slack_message
 from bot.domain.recommendations import ADDRESSEES, Recommendation
 from bot.domain.recommendations.rounds import OPEN
-from bot.domain.whitepaper import outline
+from bot.domain.whitepaper import outline as outlines
 from bot.domain.whitepaper.coverage import find_gaps
 from bot.domain.whitepaper.credit import PRACTICE_AUTHOR_ROLES, CreditRole, sort_roles
 from bot.domain.whitepaper.document import (
@@ -82,9 +82,11 @@ def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
     offers = offer_entries(snapshot, printed=numbers, as_of=as_of)
     clusters = cluster_profiles(snapshot, printed)
     sections = with_annex(_sections(snapshot), "offers", "offers and requests", offers)
-    is_default = outline.has_default_title(paper, snapshot.group_name)
+    is_default = outlines.has_default_title(paper, snapshot.group_name)
     document = Document(
-        title=outline.default_title(snapshot.group_name) if is_default else paper.title,
+        title=outlines.default_title(snapshot.group_name)
+        if is_default
+        else paper.title,
         subtitle=paper.subtitle,
         group_name=snapshot.group_name,
         objectives=snapshot.objectives if is_answer(snapshot.objectives) else "",
@@ -156,7 +158,7 @@ def _sections(snapshot: Snapshot) -> tuple[Section, ...]:
         replace(
             section, owner_name=section.owner_name or names.get(section.owner or "")
         )
-        for section in outline.current(snapshot.paper.sections)
+        for section in outlines.current(snapshot.paper.sections)
         if not section.is_left_out
     )
 

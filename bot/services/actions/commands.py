@@ -29,7 +29,7 @@ from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.members import mentioned_user
 from bot.domain.group.registers import ask_for_full_name
-from bot.services.actions import common
+from bot.services.actions import common as action_common
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import (
@@ -40,11 +40,11 @@ from bot.services.group.unit_of_work import (
     query,
 )
 from bot.services.practices.queries import may_read
-from storage import actions as action_rows
-from storage import meetings as meeting_rows
-from storage import practices as practice_rows
-from storage.actions import section_ids
+from storage.actions import records as action_rows
+from storage.actions.records import section_ids
 from storage.meetings import decisions as decision_rows
+from storage.meetings import records as meeting_rows
+from storage.practices import records as practice_rows
 
 _LEADERS = Permission.SCHEDULE_MEETINGS.roles
 
@@ -120,7 +120,7 @@ def snooze(
     ``phrase`` is a date as typed. ``moves_due`` also extends the due date if needed.
     """
     if phrase:
-        until = parse_day(phrase, today=common.caller_today(work), name="until")
+        until = parse_day(phrase, today=action_common.caller_today(work), name="until")
     change = partial(
         action_rules.snooze, until=until, today=work.today, moves_due=moves_due
     )
@@ -142,7 +142,9 @@ def set_due_date(
     with.
     """
     if phrase:
-        due_on = parse_day(phrase, today=common.caller_today(work), name="due_on")
+        due_on = parse_day(
+            phrase, today=action_common.caller_today(work), name="due_on"
+        )
     change = partial(action_rules.set_due_date, on=due_on, today=work.today)
     return apply_change(
         work, number, change, ActionChange.MOVED, version=version, notify=True
@@ -154,14 +156,14 @@ def load_notification(
     work: UnitOfWork, message: OutboxMessage
 ) -> ActionNotification | None:
     """Load a change notification, or return None if it no longer applies."""
-    view = common.view_for_message(work, message)
+    view = action_common.view_for_message(work, message)
     verb = ActionChange(message.key.split(":")[2])
     if view is None or not still_applies(view.action, verb):
         return None
     actor_id = action_rows.latest_actor(
         work.session, work.sig.id, view.action.id, verb=verb
     )
-    user_id = common.slack_user_ids(work.session, work.sig.id).get(actor_id or 0)
+    user_id = action_common.slack_user_ids(work.session, work.sig.id).get(actor_id or 0)
     return ActionNotification(
         view=view, verb=verb, today=work.today, by_user_id=user_id
     )
@@ -178,13 +180,13 @@ def apply_change(
 ) -> ActionResult:
     """Apply a change idempotently, notifying those affected if ``notify``."""
     action_rows.lock(work.session, work.sig.id, number)
-    view = common.get_editable(work, number, version=version)
+    view = action_common.get_editable(work, number, version=version)
     new = change(view.action)
     if new == view.action:
         return _unchanged(work, view, verb)
-    stored = common.store(work, new, verb)
+    stored = action_common.store(work, new, verb)
     if notify:
-        common.notify(work, stored, verb, _recipients(work, stored, verb))
+        action_common.notify(work, stored, verb, _recipients(work, stored, verb))
     return ActionResult(view=stored, today=work.today)
 
 
@@ -231,7 +233,7 @@ def _unchanged(
         today=work.today,
         is_new=False,
         by="you" if by == work.caller.person.id else title,
-        by_user_id=common.slack_user_ids(session, sig_id).get(by or 0),
+        by_user_id=action_common.slack_user_ids(session, sig_id).get(by or 0),
     )
 
 
@@ -402,7 +404,7 @@ def assign_form(
     work: UserUnitOfWork, *, number: int
 ) -> tuple[ActionView, tuple[Cluster, ...]]:
     """Return an action item, and the clusters that the caller can choose from."""
-    view = common.get_editable(work, number)
+    view = action_common.get_editable(work, number)
     clusters = work.active_clusters() if work.may(Permission.READ_GROUP) else ()
     return view, sort_clusters(clusters)
 
@@ -425,7 +427,7 @@ def assign(
     with.
     """
     action_rows.lock(work.session, work.sig.id, number)
-    view = common.get_editable(work, number, version=version)
+    view = action_common.get_editable(work, number, version=version)
     if text:
         user_id = mentioned_user(text)
         cluster = None if user_id else _resolve_owner(work, text, names or {})
@@ -439,12 +441,12 @@ def assign(
 def assign_to_self(work: UserUnitOfWork, *, number: int) -> ActionResult:
     """Assign an unowned action item to the caller."""
     action_rows.lock(work.session, work.sig.id, number)
-    view = common.get_visible(work, number)
+    view = action_common.get_visible(work, number)
     own_key = work.directory().people[work.caller.person.id]
     if view.owner and view.action.owner != own_key:
         raise InvalidTransitionError(
             f"{view.action.ref} has already been assigned to "
-            f"{common.owner_label(view)}."
+            f"{action_common.owner_label(view)}."
         )
     return _assign_to(work, view, own_key)
 
@@ -454,14 +456,14 @@ def _assign_to(work: UserUnitOfWork, old: ActionView, owner: str) -> ActionResul
     reassigned = action_rules.assign(old.action, owner)
     if reassigned == old.action:
         return ActionResult(view=old, today=work.today, is_new=False)
-    new = common.store(work, reassigned, ActionChange.ASSIGNED)
+    new = action_common.store(work, reassigned, ActionChange.ASSIGNED)
     members = work.roster()
-    receivers = common.owner_ids(new, members)
-    previous = common.owner_ids(old, members) - receivers
-    common.notify(work, new, ActionChange.ASSIGNED, receivers)
-    common.notify(work, new, ActionChange.TAKEN_AWAY, previous)
-    sponsors = common.sponsors_of(new, members) - receivers - previous
-    common.notify(work, new, ActionChange.SPONSORED, sponsors)
+    receivers = action_common.owner_ids(new, members)
+    previous = action_common.owner_ids(old, members) - receivers
+    action_common.notify(work, new, ActionChange.ASSIGNED, receivers)
+    action_common.notify(work, new, ActionChange.TAKEN_AWAY, previous)
+    sponsors = action_common.sponsors_of(new, members) - receivers - previous
+    action_common.notify(work, new, ActionChange.SPONSORED, sponsors)
     return ActionResult(view=new, today=work.today)
 
 
@@ -477,7 +479,7 @@ def _resolve_owner(work: UserUnitOfWork, name: str, names: SlackNames) -> str:
         raise InvalidInputError(
             {"owner": f"Do you mean {choices}? Please use the full name."}
         )
-    return common.resolve_cluster(work, name)
+    return action_common.resolve_cluster(work, name)
 
 
 def _key_of(work: UnitOfWork, user_id: str) -> str:

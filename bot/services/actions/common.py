@@ -23,7 +23,7 @@ from bot.services.group.unit_of_work import (
     earlier_message_loader,
     message_loader,
 )
-from storage import actions as action_rows
+from storage.actions import records as action_rows
 from storage.common import outbox
 from storage.group import members as member_rows
 from storage.group.directory import Directory, directory

@@ -32,16 +32,18 @@ from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.group.guests import has_expired
 from bot.domain.group.members import Member
 from bot.domain.meetings import Meeting, MeetingStatus
-from bot.services.actions import common, jobs, queries
+from bot.services.actions import common as action_common
+from bot.services.actions import jobs
+from bot.services.actions import queries as action_queries
 from bot.services.actions.common import caller_today
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
-from bot.services.meetings import visible_meetings
+from bot.services.meetings.lookup import visible_meetings
 from bot.services.meetings.threads import open_meeting, thread_of
-from storage import actions as action_rows
-from storage import meetings as meeting_rows
+from storage.actions import records as action_rows
 from storage.common.mapping import record_of
+from storage.meetings import records as meeting_rows
 
 _MAX_MEETINGS = 50
 # An action created later than this is not linked to the last meeting.
@@ -90,7 +92,7 @@ def record(work: UserUnitOfWork, *, draft: ActionDraft, source: str) -> SavedAct
     is_new = work.claim_idempotency_key("action", source)
     existing = action_rows.by_source(session, sig_id, source)
     if existing is not None:
-        return SavedAction(view=common.view_of(work, existing), is_new=False)
+        return SavedAction(view=action_common.view_of(work, existing), is_new=False)
     if not is_new:
         raise InvalidInputError({"title": "That action has already been saved."})
     item = _build_item(work, draft)
@@ -102,22 +104,24 @@ def record(work: UserUnitOfWork, *, draft: ActionDraft, source: str) -> SavedAct
     for key in keys[1:]:
         add(work, replace(item, owner=key))
     _announce(work, first.view)
-    return replace(first, view=common.with_copies(work, [first.view])[0])
+    return replace(first, view=action_common.with_copies(work, [first.view])[0])
 
 
 def add(
     work: UserUnitOfWork, item: ActionItem, *, source: str | None = None
 ) -> SavedAction:
     """Store a validated action, notify its owners and plan its reminders."""
-    stored = common.view_of(
+    stored = action_common.view_of(
         work, action_rows.add(work.session, work.sig.id, item, source=source)
     )
     work.audit("recorded", "action", stored.action_id)
     members = work.roster()
-    sponsors = common.sponsors_of(stored, members) if stored.owner_user_id else set()
+    sponsors = (
+        action_common.sponsors_of(stored, members) if stored.owner_user_id else set()
+    )
     sponsors -= {work.caller.person.id}
-    common.notify(work, stored, ActionChange.SPONSORED, sponsors)
-    common.notify_owners(work, stored, members)
+    action_common.notify(work, stored, ActionChange.SPONSORED, sponsors)
+    action_common.notify_owners(work, stored, members)
     jobs.replan(work, [stored.action.number])
     return SavedAction(view=stored, notified=len(sponsors))
 
@@ -198,7 +202,7 @@ def _announce(work: UserUnitOfWork, stored: ActionView) -> None:
     action_id = stored.action_id
     thread = thread_of(work, meeting.id) if meeting else None
     kind = MessageKind.ACTION_RECORDED
-    key = common.recorded_key(action_id)
+    key = action_common.recorded_key(action_id)
     work.post_announcement(kind, action_id, key=key, thread_key=thread)
 
 
@@ -316,7 +320,9 @@ def draft_from_message(
     day = caller_today(work)
     existing = action_rows.by_source(session, sig_id, source)
     details = (
-        queries.details(work, common.view_of(work, existing)) if existing else None
+        action_queries.details(work, action_common.view_of(work, existing))
+        if existing
+        else None
     )
     roster = work.roster()
     people = {str(m.person.user_id) for m in roster if is_assignable(m, day)}

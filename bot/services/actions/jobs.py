@@ -8,7 +8,7 @@ from collections.abc import Collection
 from dataclasses import replace
 from datetime import timedelta
 
-from bot.domain.actions import reminders as rules
+from bot.domain.actions import reminders as action_reminders
 from bot.domain.actions.reminders import ReminderTask
 from bot.domain.common.clock import Clock
 from bot.domain.common.message_limits import WEEK
@@ -17,7 +17,7 @@ from bot.domain.group.members import Member
 from bot.domain.group.models import Sig
 from bot.domain.meetings.reminders import PlannedMessage
 from bot.services.group.unit_of_work import UnitOfWork
-from storage.actions import reminders as action_rows
+from storage.actions import reminders as reminder_rows
 from storage.common import outbox
 from storage.common.database import Database
 from storage.common.outbox_plans import OutboxPlan, apply_plan
@@ -38,7 +38,7 @@ def replan(work: UnitOfWork, numbers: Collection[int] | None = None) -> None:
     the change; it is idempotent.
     """
     members = work.roster()
-    tasks = action_rows.tasks(work.session, work.sig.id, numbers=numbers)
+    tasks = reminder_rows.tasks(work.session, work.sig.id, numbers=numbers)
     action_ids = None if numbers is None else [task.id for task in tasks]
     apply_plan(work.session, _reminders(work, tasks, members, action_ids))
     if numbers is not None:
@@ -66,8 +66,15 @@ def plan_all(db: Database, clock: Clock, only: Collection[Sig] = ()) -> None:
 def _plans(work: UnitOfWork) -> tuple[OutboxPlan, OutboxPlan]:
     members = work.roster()
     # The margin covers a weekend, and members' local dates differing from the group's.
-    last = work.today + rules.PLANNED_AHEAD + rules.REMINDED_BEFORE + 3 * _DAY
-    tasks = action_rows.due_between(work.session, work.sig.id, work.today - _DAY, last)
+    last = (
+        work.today
+        + action_reminders.PLANNED_AHEAD
+        + action_reminders.REMINDED_BEFORE
+        + 3 * _DAY
+    )
+    tasks = reminder_rows.due_between(
+        work.session, work.sig.id, work.today - _DAY, last
+    )
     return _reminders(work, tasks, members), _digests(work, members)
 
 
@@ -82,11 +89,11 @@ def _reminders(
     wanted = [
         due.message(kind, work.sig, task.id, member.person.user_id)
         for task in tasks
-        for member in rules.owners(task, members)
+        for member in action_reminders.owners(task, members)
         for due in _unexpired(work, task, member)
-        if due.due_at <= now + rules.PLANNED_AHEAD
+        if due.due_at <= now + action_reminders.PLANNED_AHEAD
     ]
-    return action_rows.plan(
+    return reminder_rows.plan(
         work.session, work.sig.id, wanted, kind=kind, object_ids=action_ids, now=now
     )
 
@@ -99,9 +106,11 @@ def _unexpired(
     An action that got its weekend due date too late for Friday's reminder is reminded
     on the due date itself.
     """
-    planned = list(rules.plan_reminders(task, member, work.sig))
+    planned = list(action_reminders.plan_reminders(task, member, work.sig))
     if planned and planned[-1].not_after <= work.now:
-        weekend = rules.plan_reminders(task, member, work.sig, on_weekend=True)
+        weekend = action_reminders.plan_reminders(
+            task, member, work.sig, on_weekend=True
+        )
         late = [due for due in weekend if due.not_after > work.now]
         return late if late and not outbox.by_key(work.session, planned[-1].key) else []
     return [due for due in planned if due.not_after > work.now]
@@ -112,9 +121,9 @@ def _digests(work: UnitOfWork, members: Collection[Member]) -> OutboxPlan:
     wanted = [
         due.message(_DIGEST, work.sig, member.person.id, member.person.user_id)
         for member in members
-        if (due := rules.plan_digest(member, work.sig, work.now))
+        if (due := action_reminders.plan_digest(member, work.sig, work.now))
     ]
-    return action_rows.plan(
+    return reminder_rows.plan(
         work.session, work.sig.id, wanted, kind=_DIGEST, object_ids=None, now=work.now
     )
 
@@ -129,7 +138,9 @@ def _refresh(
     """
     group = work.session, work.sig.id
     for task in tasks:
-        readers = [member.person.id for member in rules.owners(task, members)]
+        readers = [
+            member.person.id for member in action_reminders.owners(task, members)
+        ]
         if work.actor_id:
             # The chair and co-owners can change an action from their own digest.
             readers.append(work.actor_id)
@@ -142,7 +153,7 @@ def _refresh(
             ),
             (_DIGEST, readers, WEEK, MessageKind.ACTION_DIGEST_REFRESH),
         ):
-            for sent in action_rows.sent(
+            for sent in reminder_rows.sent(
                 *group, kind, object_ids=object_ids, since=work.now - age
             ):
                 key = f"{sent.key}{REFRESH_SEPARATOR}{task.id}:{task.version}"

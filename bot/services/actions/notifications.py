@@ -1,19 +1,19 @@
 """Load the data for action reminders at the time they are sent."""
 
-from bot.domain.actions import reminders as rules
+from bot.domain.actions import reminders as action_reminders
 from bot.domain.actions.lists import OpenActions
 from bot.domain.actions.reminders import ActionReminder, NewAssignments
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.group.members import Member
-from bot.services.actions import common
+from bot.services.actions import common as action_common
 from bot.services.actions.jobs import REFRESH_SEPARATOR
 from bot.services.group.unit_of_work import (
     UnitOfWork,
     earlier_message_loader,
     message_loader,
 )
-from storage import actions as action_rows
-from storage.actions import reminders as action_reminders
+from storage.actions import records as action_rows
+from storage.actions import reminders as reminder_rows
 
 
 @message_loader
@@ -24,17 +24,19 @@ def load_reminder(work: UnitOfWork, message: OutboxMessage) -> ActionReminder | 
     refresh of a delivered reminder shows the new status instead.
     """
     key = message.key.partition(REFRESH_SEPARATOR)[0]
-    view = common.view_for_message(work, message)
+    view = action_common.view_for_message(work, message)
     reader = reader_of(work, message)
     if view is None or reader is None:
         return None
-    (task,) = action_reminders.tasks(
+    (task,) = reminder_rows.tasks(
         work.session, work.sig.id, numbers=[view.action.number]
     )
     is_current = key in {
         due.key
         for on_weekend in (False, True)
-        for due in rules.plan_reminders(task, reader, work.sig, on_weekend=on_weekend)
+        for due in action_reminders.plan_reminders(
+            task, reader, work.sig, on_weekend=on_weekend
+        )
     }
     if not is_current and message.kind is MessageKind.ACTION_REMINDER:
         return None
@@ -52,13 +54,13 @@ def load_assignments(work: UnitOfWork, message: OutboxMessage) -> NewAssignments
     reader_id = reader.person.id
     actions = tuple(
         view
-        for view in common.views_where(
+        for view in action_common.views_where(
             work, lambda item: item.id >= message.object_id and item.is_open
         )
         if view.action.recorded_by != reader_id
         and (
             reader_id in view.people
-            or common.representative_ids(view.clusters, (reader,))
+            or action_common.representative_ids(view.clusters, (reader,))
         )
     )
     return (

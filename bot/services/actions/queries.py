@@ -23,32 +23,32 @@ from bot.domain.common.references import RecordKind, label
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.decisions import RecordedDecision
 from bot.domain.practices import Practice
-from bot.services.actions import common
+from bot.services.actions import common as action_common
 from bot.services.group.unit_of_work import (
     UnitOfWork,
     UserUnitOfWork,
     message_loader,
     query,
 )
-from bot.services.meetings import meeting_loader
+from bot.services.meetings.lookup import meeting_loader
 from bot.services.practices.queries import may_read
-from storage import actions as action_rows
-from storage import meetings as meeting_rows
-from storage import practices as practice_rows
+from storage.actions import records as action_rows
 from storage.common.conditions import Before
 from storage.meetings import decisions as decision_rows
+from storage.meetings import records as meeting_rows
+from storage.practices import records as practice_rows
 
 
 @query(Permission.READ_ACTIONS)
 def show(work: UserUnitOfWork, *, reference: str | int) -> ActionDetails:
     """Return an action item with its linked records."""
-    return details(work, common.get_visible(work, reference))
+    return details(work, action_common.get_visible(work, reference))
 
 
 @query(Permission.WORK_ACTION)
 def editable(work: UserUnitOfWork, *, number: int) -> ActionDetails:
     """Return an action item that the caller may edit, for a modal."""
-    return details(work, common.get_editable(work, number))
+    return details(work, action_common.get_editable(work, number))
 
 
 def details(work: UserUnitOfWork, view: ActionView) -> ActionDetails:
@@ -64,7 +64,7 @@ def details(work: UserUnitOfWork, view: ActionView) -> ActionDetails:
     return ActionDetails(
         view=view,
         today=work.today,
-        may_update=common.may_update(work, view),
+        may_update=action_common.may_update(work, view),
         meeting=meeting,
         agenda_item=next(
             (item for item in agenda if item.id == action.agenda_item), None
@@ -72,7 +72,7 @@ def details(work: UserUnitOfWork, view: ActionView) -> ActionDetails:
         decision=decision,
         practice=_practice(work, action),
         section=titles.get(action.section, action.section) if action.section else "",
-        said_by_user_id=common.slack_user_ids(session, sig_id).get(said_by or 0),
+        said_by_user_id=action_common.slack_user_ids(session, sig_id).get(said_by or 0),
     )
 
 
@@ -97,7 +97,7 @@ def related_to(
         return is_own or action.decision in decided
 
     return RelatedRecords(
-        actions=common.with_copies(work, _visible(work, belongs)),
+        actions=action_common.with_copies(work, _visible(work, belongs)),
         decisions=decisions,
         today=work.today,
         agenda_titles={item.id: item.title for item in meeting.agenda}
@@ -119,7 +119,7 @@ def list_actions(work: UserUnitOfWork, *, filters: ActionFilter) -> ActionList:
     listing = _filter_actions(work, filters)
     if filters.is_mine or filters.cluster:
         return listing
-    return replace(listing, actions=common.with_copies(work, listing.actions))
+    return replace(listing, actions=action_common.with_copies(work, listing.actions))
 
 
 @query(Permission.READ_ACTIONS)
@@ -148,8 +148,8 @@ def _visible(
 ) -> Sequence[ActionView]:
     return tuple(
         view
-        for view in common.views_where(work, predicate)
-        if common.is_visible(work, view)
+        for view in action_common.views_where(work, predicate)
+        if action_common.is_visible(work, view)
     )
 
 
@@ -158,7 +158,9 @@ def _filter_actions(work: UserUnitOfWork, filters: ActionFilter) -> ActionList:
     sig_id = work.sig.id
     day = work.today
     actions = _visible(work, lambda item: matches(item, filters, today=day))
-    key = common.resolve_cluster(work, filters.cluster) if filters.cluster else ""
+    key = (
+        action_common.resolve_cluster(work, filters.cluster) if filters.cluster else ""
+    )
     number = None if actions else filters.meeting
     if number is not None and meeting_rows.find(work.session, sig_id, number) is None:
         name = label(RecordKind.MEETING, number)
@@ -166,7 +168,7 @@ def _filter_actions(work: UserUnitOfWork, filters: ActionFilter) -> ActionList:
             f"There's no meeting {name}. Use /meeting list to see them all."
         )
     if filters.is_mine:
-        actions = [view for view in actions if common.is_callers(work, view)]
+        actions = [view for view in actions if action_common.is_callers(work, view)]
     if key:
         actions = [v for v in actions if key in {v.action.owner, *v.action.co_owners}]
     return ActionList(
@@ -191,13 +193,13 @@ def load_escalation(
 ) -> EscalatedActions | None:
     """Return the open actions that a meeting carried over for the second time."""
     ids = action_rows.carried_ids(work.session, meeting.id)
-    escalated = common.views_where(
+    escalated = action_common.views_where(
         work, lambda item: item.id in ids and item.carried == ESCALATE_AFTER
     )
     if still_open := [view for view in escalated if view.action.is_open]:
         return EscalatedActions(
             meeting=meeting.ref,
-            actions=common.with_copies(work, still_open),
+            actions=action_common.with_copies(work, still_open),
             today=work.today,
         )
     return None
@@ -209,7 +211,7 @@ def load_unowned(work: UnitOfWork, _: OutboxMessage) -> EscalatedActions | None:
     inactive = {m.person.id for m in work.roster() if not m.is_active}
     unowned = tuple(
         view
-        for view in common.views_where(work, lambda item: item.is_open)
+        for view in action_common.views_where(work, lambda item: item.is_open)
         if not view.owner or view.owner_person_id in inactive
     )
     return EscalatedActions(actions=unowned, today=work.today) if unowned else None
@@ -224,4 +226,4 @@ def long_overdue(work: UnitOfWork) -> tuple[ActionView, ...]:
     if not escalated:
         return ()
     escalated.sort(key=lambda action: action.sort_key)
-    return common.views_of(work.session, work.sig.id, escalated)
+    return action_common.views_of(work.session, work.sig.id, escalated)

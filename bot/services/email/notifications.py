@@ -12,20 +12,21 @@ from bot.domain.common.clock import Clock
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
 from bot.domain.common.text import digest
-from bot.domain.email.outlook import EmailContent, Outlook
+from bot.domain.email.upcoming import EmailContent, Upcoming
 from bot.domain.group.guests import has_expired
 from bot.domain.group.mailboxes import GRACE_PERIOD, EmailRequest, LinkPurpose, Mailbox
 from bot.domain.waiting.models import Waiting, survey_title
 from bot.domain.waiting.policy import Notice, wants
-from bot.services.email import outlook
+from bot.services.email import upcoming as upcoming_service
 from bot.services.group.callers import Caller
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
 from bot.services.meetings import calendars
-from bot.services.waiting import queries
+from bot.services.waiting import queries as waiting_queries
 from bot.services.waiting.notifications import is_digest_due
 from storage.common import outbox
 from storage.common.database import Database
-from storage.group import mailboxes, sigs
+from storage.group import mailboxes as mailbox_rows
+from storage.group import sigs as sig_rows
 from storage.meetings.calendars import EmailRecipient
 
 _SOON = timedelta(days=2)
@@ -42,7 +43,7 @@ _ON_REQUEST = {
 
 def send_requested(work: UnitOfWork, person_id: int, purpose: LinkPurpose) -> None:
     """Send a requested email, at most once a day."""
-    if mailbox := mailboxes.of_group(work.session, work.sig.id).get(person_id):
+    if mailbox := mailbox_rows.of_group(work.session, work.sig.id).get(person_id):
         request = EmailRequest(purpose, work.now + _DAY)
         stamp = f"{work.today}:{_secret_hash(mailbox)}"
         outbox.enqueue(work.session, _message(work, mailbox, request, stamp))
@@ -50,7 +51,7 @@ def send_requested(work: UnitOfWork, person_id: int, purpose: LinkPurpose) -> No
 
 def send_past_invitations(work: UnitOfWork, person_id: int) -> None:
     """Send a new subscriber the meeting invitations already announced."""
-    if mailbox := mailboxes.of_group(work.session, work.sig.id).get(person_id):
+    if mailbox := mailbox_rows.of_group(work.session, work.sig.id).get(person_id):
         calendars.catch_up(
             work, EmailRecipient(member=mailbox.member, email=mailbox.address)
         )
@@ -59,11 +60,13 @@ def send_past_invitations(work: UnitOfWork, person_id: int) -> None:
 def enqueue_due(db: Database, clock: Clock) -> None:
     """Enqueue any emails that are due, opening a write transaction only if needed."""
     with db.read() as session:
-        groups = [sigs.get(session, sig_id) for sig_id in mailboxes.groups(session)]
+        groups = [
+            sig_rows.get(session, sig_id) for sig_id in mailbox_rows.groups(session)
+        ]
         new = [
             message
             for sig in groups
-            for mailbox in mailboxes.of_group(session, sig.id).values()
+            for mailbox in mailbox_rows.of_group(session, sig.id).values()
             for message in _due_messages(
                 UserUnitOfWork.for_caller(
                     Caller.of(sig, mailbox.member), session, clock()
@@ -80,7 +83,7 @@ def enqueue_due(db: Database, clock: Clock) -> None:
 def mailbox_of(db: Database, message: OutboxMessage) -> Mailbox | None:
     """Return the mailbox that a message is addressed to."""
     with db.read() as session:
-        by_person = mailboxes.of_group(session, message.sig_id)
+        by_person = mailbox_rows.of_group(session, message.sig_id)
     return by_person.get(calendars.person_of(message.recipient))
 
 
@@ -95,12 +98,14 @@ def load_message(
     ):
         return None
     with db.read() as session:
-        sig = sigs.get(session, message.sig_id)
+        sig = sig_rows.get(session, message.sig_id)
         work = UserUnitOfWork.for_caller(Caller.of(sig, mailbox.member), session, now)
         waiting = Waiting()
         if mailbox.agreed_at:
             # An email that they asked for also lists the questions that they ignored.
-            waiting = queries.for_caller(work, with_ignored=purpose in _ON_REQUEST)
+            waiting = waiting_queries.for_caller(
+                work, with_ignored=purpose in _ON_REQUEST
+            )
         requests = [*_requests(waiting, now)]
         content = EmailContent(sig=sig, to=mailbox, purpose=purpose, requests=requests)
         if purpose is LinkPurpose.WEEK and not _wants_digest(work, waiting, message):
@@ -124,7 +129,7 @@ def _due_messages(work: UserUnitOfWork, mailbox: Mailbox) -> Iterator[OutboxMess
     if not wants(person, Notice.REQUEST, local.date()):
         return
     is_reminded = wants(person, Notice.REMINDER, local.date())
-    for request in _requests(queries.for_caller(work), work.now):
+    for request in _requests(waiting_queries.for_caller(work), work.now):
         stamp = _reminder_stamp(request, work.now) if is_reminded else "first"
         yield _message(work, mailbox, request, stamp)
     is_digest_time = local.weekday() == _MONDAY and local.hour >= _MORNING
@@ -172,12 +177,12 @@ def _digest(
         requests.insert(0, reply)
     meetings = []
     if work.may(Permission.READ_MEETINGS):
-        upcoming = outlook.load_outlook(work).meetings
+        upcoming = upcoming_service.load_upcoming(work).meetings
         meetings = [m for m in upcoming if work.caller.actor.may_attend(m.number)]
     return replace(
         content,
         requests=requests,
-        outlook=Outlook(meetings=meetings, actions=waiting.actions),
+        upcoming=Upcoming(meetings=meetings, actions=waiting.actions),
         waiting=waiting,
         today=work.today,
     )

@@ -12,14 +12,15 @@ from bot.domain.group.mailboxes import (
 )
 from bot.domain.group.models import Membership, Person
 from bot.domain.meetings.calendars import NAME_LIMIT, parse_email_address
-from bot.services.email import notifications
+from bot.services.email import notifications as email_notifications
 from bot.services.group.callers import Caller
 from bot.services.group.members.commands import end_membership
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
 from storage.common.database import Database
 from storage.group import mailboxes as mailbox_rows
-from storage.group import members, sigs
-from storage.meetings import calendars
+from storage.group import members as member_rows
+from storage.group import sigs as sig_rows
+from storage.meetings import calendars as calendar_rows
 
 _LINK_EXPIRED = (
     "This link has expired. Please use the one in your latest email, or ask the "
@@ -55,7 +56,7 @@ def invite(work: UserUnitOfWork, *, values: FormValues) -> None:
     session = work.session
     sig_id = work.sig.id
     form = FormReader(values)
-    sigs.lock(session, sig_id)
+    sig_rows.lock(session, sig_id)
     cluster_ids = {c.key: c.id for c in work.active_clusters()}
     name = form.line("name", NAME_LIMIT, missing="Please enter a name or a role.") or ""
     if form.raw("cluster") not in cluster_ids:
@@ -74,11 +75,11 @@ def invite(work: UserUnitOfWork, *, values: FormValues) -> None:
             )
         _request_confirmation(work, existing.person.id, address)
         return
-    person = members.add_person(session, Person(display_name=name))
+    person = member_rows.add_person(session, Person(display_name=name))
     membership = Membership(
         sig_id=sig_id, person_id=person.id, role=Role.MEMBER, cluster_id=cluster_id
     )
-    members.set_membership(session, membership)
+    member_rows.set_membership(session, membership)
     work.audit("added", "person", person.id)
     _request_confirmation(work, person.id, address)
 
@@ -87,14 +88,16 @@ def invite(work: UserUnitOfWork, *, values: FormValues) -> None:
 def confirm(work: UserUnitOfWork) -> None:
     """Confirm the caller's subscription."""
     mailbox_rows.agree(work.session, work.sig.id, work.caller.person.id, work.now)
-    notifications.send_past_invitations(work, work.caller.person.id)
+    email_notifications.send_past_invitations(work, work.caller.person.id)
 
 
 @command(None, after_access=True)
 def renew_links(work: UserUnitOfWork) -> None:
     """Revoke all the caller's links and send new ones for anything still open."""
     mailbox_rows.renew(work.session, work.sig.id, work.caller.person.id)
-    notifications.send_requested(work, work.caller.person.id, LinkPurpose.SETTINGS)
+    email_notifications.send_requested(
+        work, work.caller.person.id, LinkPurpose.SETTINGS
+    )
 
 
 @command(None, after_access=True)
@@ -104,7 +107,7 @@ def unsubscribe(work: UserUnitOfWork, *, person_id: int) -> None:
         work.require(Permission.MANAGE_MEMBERS)
     if mailbox := mailbox_rows.of_group(work.session, work.sig.id).get(person_id):
         mailbox_rows.remove(work.session, work.sig.id, person_id)
-        calendars.set_email(work.session, work.sig.id, person_id, "")
+        calendar_rows.set_email(work.session, work.sig.id, person_id, "")
         if not mailbox.member.person.user_id:
             end_membership(work, person_id)
 
@@ -128,7 +131,7 @@ def verify_link(db: Database, clock: Clock, token: str) -> tuple[SignedLink, Cal
             or not mailbox.accepts_token(token, link, clock())
         ):
             raise NotFoundError(_LINK_EXPIRED)
-        return link, Caller.of(sigs.get(session, link.sig_id), mailbox.member)
+        return link, Caller.of(sig_rows.get(session, link.sig_id), mailbox.member)
 
 
 def _request_confirmation(work: UnitOfWork, person_id: int, address: str) -> None:
@@ -137,5 +140,5 @@ def _request_confirmation(work: UnitOfWork, person_id: int, address: str) -> Non
     if existing is None or existing.address.lower() != address.lower():
         mailbox_rows.remove(*key)
         mailbox_rows.ensure(*key)
-        calendars.set_email(*key, address)
-    notifications.send_requested(work, person_id, LinkPurpose.AGREE)
+        calendar_rows.set_email(*key, address)
+    email_notifications.send_requested(work, person_id, LinkPurpose.AGREE)

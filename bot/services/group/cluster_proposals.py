@@ -8,7 +8,7 @@ from bot.domain.common.errors import InvalidTransitionError, StaleVersionError
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission, Role
-from bot.domain.group import members as rules
+from bot.domain.group import members as member_rules
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.members import ClusterProposal, ProposalNotice, ProposedCluster
 from bot.domain.group.models import Person, ProposalState
@@ -22,7 +22,7 @@ from bot.services.group.unit_of_work import (
     message_loader,
 )
 from storage.common.mapping import record_of
-from storage.group import cluster_proposals as proposal_rows
+from storage.group import cluster_proposals as cluster_proposal_rows
 from storage.group import clusters as cluster_rows
 from storage.group import members as member_rows
 
@@ -45,18 +45,18 @@ def add_own_cluster(
     Unless the person leads the group, the leaders are asked to confirm its vote.
     """
     form = FormReader(values)
-    proposed = rules.read_proposed_cluster(form)
+    proposed = member_rules.read_proposed_cluster(form)
     form.raise_errors()
-    if existing := rules.find_cluster(proposed.name, group.active):
+    if existing := member_rules.find_cluster(proposed.name, group.active):
         return existing, False
     cluster = _add(work, proposed)
     member = group.find(person.id)
     work.audit("added", "cluster", cluster.id)
     if member is None or member.membership.role not in Permission.MANAGE_CLUSTERS.roles:
-        proposal = proposal_rows.store(
+        proposal = cluster_proposal_rows.store(
             work.session, work.sig.id, person.id, proposed=proposed, added=cluster.id
         )
-        for decider in rules.first_by_role(group.members, *_DECIDERS):
+        for decider in member_rules.first_by_role(group.members, *_DECIDERS):
             _notify(work, proposal, MessageKind.CLUSTER_PROPOSED, decider)
     return cluster, True
 
@@ -81,11 +81,13 @@ def _add_legacy_cluster(
     work: UnitOfWork, group: GroupSnapshot, proposal: ClusterProposal
 ) -> int:
     """Create the cluster for a proposal from a release that added it on approval."""
-    cluster = rules.find_cluster(proposal.cluster.name, group.active)
+    cluster = member_rules.find_cluster(proposal.cluster.name, group.active)
     cluster = cluster or _add(work, proposal.cluster)
     proposer = group.find(proposal.person_id)
-    if proposer and rules.needs_cluster(proposer.membership):
-        membership = rules.with_cluster(proposer.membership, cluster.id, group.members)
+    if proposer and member_rules.needs_cluster(proposer.membership):
+        membership = member_rules.with_cluster(
+            proposer.membership, cluster.id, group.members
+        )
         member_rows.set_membership(work.session, membership)
     return cluster.id
 
@@ -122,7 +124,7 @@ def load_proposal_message(
     work: UnitOfWork, message: OutboxMessage
 ) -> ProposalNotice | None:
     """Load the data for a message about a proposal, or None if it is obsolete."""
-    proposal = proposal_rows.get(work.session, work.sig.id, message.object_id)
+    proposal = cluster_proposal_rows.get(work.session, work.sig.id, message.object_id)
     is_question = message.kind is MessageKind.CLUSTER_PROPOSED
     is_current = proposal.state is ProposalState.OPEN or not is_question
     is_newest = message.key.split(":")[2] == f"v{proposal.requested_version}"
@@ -139,7 +141,7 @@ def _pending_proposal(
     work: UserUnitOfWork, proposal_id: int, version: int, *, to: ProposalState
 ) -> ClusterProposal:
     """Return a proposal that is pending, or already in the target state."""
-    proposal = proposal_rows.get(work.session, work.sig.id, proposal_id)
+    proposal = cluster_proposal_rows.get(work.session, work.sig.id, proposal_id)
     if version != proposal.requested_version:
         raise StaleVersionError(_STALE)
     if proposal.state not in {ProposalState.OPEN, to}:
@@ -170,10 +172,12 @@ def _decide(
     cluster_id: int | None,
 ) -> ClusterProposal:
     by = work.caller.person.id
-    decided = proposal_rows.decide(work.session, proposal, by=by, cluster_id=cluster_id)
+    decided = cluster_proposal_rows.decide(
+        work.session, proposal, by=by, cluster_id=cluster_id
+    )
     proposer = member_rows.person(work.session, proposal.person_id)
     _notify(work, decided, MessageKind.CLUSTER_PROPOSAL_DECIDED, proposer)
-    for decider in rules.first_by_role(group.members, *_DECIDERS):
+    for decider in member_rules.first_by_role(group.members, *_DECIDERS):
         _notify(work, decided, MessageKind.CLUSTER_PROPOSAL_REFRESH, decider)
     work.audit(decided.state.value, "cluster_proposal", decided.id)
     return decided

@@ -6,7 +6,7 @@ from bot.domain.common import names
 from bot.domain.common.errors import NotFoundError
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.permissions import Permission
-from bot.domain.group import cluster_profiles as rules
+from bot.domain.group import cluster_profiles
 from bot.domain.group.cluster_profiles import ClusterCard, ClusterList
 from bot.domain.group.clusters import Cluster, Network
 from bot.domain.group.registers import EditResult
@@ -24,10 +24,12 @@ _KEY_LIMIT = 40
 def list_clusters(work: UserUnitOfWork) -> ClusterList:
     """Return all clusters of the group."""
     clusters = work.clusters()
-    active = sum(not rules.is_former(cluster) for cluster in clusters)
+    active = sum(not cluster_profiles.is_former(cluster) for cluster in clusters)
     return ClusterList(
-        clusters=rules.sort_clusters(clusters),
-        note=rules.size_note(active, work.sig.min_clusters, work.sig.max_clusters),
+        clusters=cluster_profiles.sort_clusters(clusters),
+        note=cluster_profiles.size_note(
+            active, work.sig.min_clusters, work.sig.max_clusters
+        ),
         may_add=work.may(Permission.MANAGE_CLUSTERS),
     )
 
@@ -38,12 +40,12 @@ def find(work: UserUnitOfWork, *, name: str) -> ClusterCard:
 
     An active cluster wins over a former one with the same name.
     """
-    clusters = rules.sort_clusters(work.clusters())
+    clusters = cluster_profiles.sort_clusters(work.clusters())
     candidates = [(word, c.name, c) for c in clusters for word in (c.key, *c.names)]
     current = [
         (word, title, cluster)
         for word, title, cluster in candidates
-        if not rules.is_former(cluster) and names.are_same(name, word)
+        if not cluster_profiles.is_former(cluster) and names.are_same(name, word)
     ]
     return _card(work, find_by_name("cluster", name, current or candidates))
 
@@ -84,7 +86,7 @@ def add(work: UserUnitOfWork, *, nonce: str, typed: FormValues) -> Cluster:
     lock_globally(work.session)
     form = FormReader(typed)
     sig_id = work.sig.id
-    new = rules.read_basics(form, rules.BLANK)
+    new = cluster_profiles.read_basics(form, cluster_profiles.BLANK)
     if not work.claim_idempotency_key("cluster", nonce):
         return find_already_added("cluster", new.name, work.clusters())
     _check_names(work, form, new)
@@ -105,7 +107,7 @@ def edit_basics(
     stored = _require_editable(
         work, cluster_rows.lock(work.session, work.sig.id, record_id)
     )
-    updated = rules.read_basics(form, stored)
+    updated = cluster_profiles.read_basics(form, stored)
     _check_names(work, form, updated)
     return _save(work, stored, updated, version=version)
 
@@ -120,7 +122,9 @@ def edit_profile(
         work, cluster_rows.lock(work.session, work.sig.id, record_id)
     )
     slugs = {n.slug for n in network_rows.networks(work.session, work.sig.id)}
-    updated = rules.read_profile(form, stored, networks=slugs, today=work.today)
+    updated = cluster_profiles.read_profile(
+        form, stored, networks=slugs, today=work.today
+    )
     form.raise_errors()
     return _save(work, stored, updated, version=version)
 
@@ -134,7 +138,7 @@ def _card(work: UserUnitOfWork, cluster: Cluster) -> ClusterCard:
         practices=cluster_rows.practice_counts(work.session, work.sig.id).get(
             cluster.id, 0
         ),
-        tips=rules.profile_tips(cluster, work.today),
+        tips=cluster_profiles.profile_tips(cluster, work.today),
         may_manage=_may_edit(work, cluster),
     )
 
@@ -165,7 +169,9 @@ def _check_names(work: UserUnitOfWork, form: FormReader, cluster: Cluster) -> No
     for field in ("name", "name_original"):
         value = getattr(cluster, field)
         if value and (duplicate := names.same_as(value, others)):
-            suffix = ", a former cluster" if rules.is_former(duplicate) else ""
+            suffix = (
+                ", a former cluster" if cluster_profiles.is_former(duplicate) else ""
+            )
             message = f"This name is already used by {duplicate.name}{suffix}."
             form.add_error(field, f"{message} See /sig clusters show {duplicate.key}.")
     form.raise_errors()
@@ -180,5 +186,8 @@ def _require_editable(work: UserUnitOfWork, cluster: Cluster) -> Cluster:
 def _may_edit(work: UserUnitOfWork, cluster: Cluster) -> bool:
     if work.may(Permission.MANAGE_CLUSTERS):
         return True
-    is_own = work.caller.actor.cluster_id == cluster.id and not rules.is_former(cluster)
+    is_own = (
+        work.caller.actor.cluster_id == cluster.id
+        and not cluster_profiles.is_former(cluster)
+    )
     return is_own and work.may(Permission.EDIT_OWN_CLUSTER)

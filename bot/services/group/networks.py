@@ -5,8 +5,8 @@ from dataclasses import replace
 
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.permissions import Permission, Role
-from bot.domain.group import cluster_profiles as cluster_rules
-from bot.domain.group import networks as rules
+from bot.domain.group import cluster_profiles
+from bot.domain.group import networks as network_rules
 from bot.domain.group.clusters import Network
 from bot.domain.group.networks import NetworkCard
 from bot.domain.group.registers import EditResult
@@ -29,7 +29,7 @@ def log_contact(
     """Log the group's latest contact with a network, and the next step."""
     form = FormReader(typed)
     stored = network_rows.lock(work.session, work.sig.id, record_id)
-    updated = rules.read_contact(form, stored, today=work.today)
+    updated = network_rules.read_contact(form, stored, today=work.today)
     form.raise_errors()
     if updated.next_step == stored.next_step:
         version = stored.version  # logging a date alone never conflicts
@@ -39,8 +39,8 @@ def log_contact(
 def _cards(work: UserUnitOfWork) -> Iterator[NetworkCard]:
     """Yield the network cards, those most overdue a contact first."""
     liaisons = network_rows.liaisons(work.session, work.sig.id)
-    clusters = cluster_rules.sort_clusters(work.active_clusters())
-    for network in rules.sort_networks(
+    clusters = cluster_profiles.sort_clusters(work.active_clusters())
+    for network in network_rules.sort_networks(
         network_rows.networks(work.session, work.sig.id), work.today
     ):
         yield NetworkCard(
@@ -72,7 +72,7 @@ def _read_liaison(work: UserUnitOfWork, form: FormReader, network: Network) -> N
 
 REGISTER = RegisterSpec(
     rows=network_rows.ROWS,
-    blank=rules.BLANK,
+    blank=network_rules.BLANK,
     manage=Permission.MANAGE_NETWORKS,
     read_extra=_read_liaison,
     cards=_cards,

@@ -10,7 +10,7 @@ from bot.domain.group.guests import has_expired
 from bot.domain.group.members import Member
 from bot.domain.group.owners import Owner, OwnerIndex
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
-from storage.group import guests
+from storage.group import guests as guest_rows
 from storage.group.directory import Directory
 
 # Full names by Slack user id.
@@ -79,7 +79,7 @@ def printed_names(work: UnitOfWork, keys: Collection[str | None]) -> dict[str, s
     session = work.session
     sig_id = work.sig.id
     names = dict(directory.names)
-    organisations = guests.organisations(session, sig_id)
+    organisations = guest_rows.organisations(session, sig_id)
     for member in work.roster():
         person = member.person
         key = directory.people.get(member.person.id)

@@ -7,7 +7,7 @@ from bot.domain.common import names
 from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.common.form_input import FormReader, FormValues, read_form
 from bot.domain.common.permissions import Permission
-from bot.domain.group import themes as rules
+from bot.domain.group import themes as theme_rules
 from bot.domain.group.clusters import Theme
 from bot.domain.group.registers import EditResult
 from bot.domain.group.themes import ThemeCard, ThemeUsage
@@ -32,7 +32,7 @@ def add(work: UserUnitOfWork, *, nonce: str, typed: FormValues) -> Theme:
     form = FormReader(typed)
     session = work.session
     sig_id = work.sig.id
-    new = read_form(form, rules.BLANK)
+    new = read_form(form, theme_rules.BLANK)
     existing = theme_rows.all_themes(session, sig_id)
     if not work.claim_idempotency_key("theme", nonce):
         return find_already_added("theme", new.label, existing, field="label")
@@ -40,7 +40,7 @@ def add(work: UserUnitOfWork, *, nonce: str, typed: FormValues) -> Theme:
     slug = names.slug(new.label, _SLUG_LIMIT, separator="_") or "theme"
     slug = names.unique_slug(slug, {t.slug for t in existing}, separator="_")
     active = [t for t in existing if t.merged_into is None]
-    order = rules.read_order(form, [*active, replace(new, slug=slug)], slug)
+    order = theme_rules.read_order(form, [*active, replace(new, slug=slug)], slug)
     form.raise_errors()
     added = theme_rows.add_theme(session, sig_id, replace(new, slug=slug))
     theme_rows.reorder(session, sig_id, order)
@@ -61,7 +61,7 @@ def edit(
     updated = read_form(form, stored)
     _check_name(form, updated, theme_rows.all_themes(session, sig_id))
     active = theme_rows.themes(session, sig_id)
-    order = rules.read_order(form, active, stored.slug)
+    order = theme_rules.read_order(form, active, stored.slug)
     form.raise_errors()
     if updated != stored:
         if stored.version != version:
@@ -181,7 +181,7 @@ def _check_name(form: FormReader, theme: Theme, existing: Iterable[Theme]) -> No
 
 REGISTER = RegisterSpec(
     rows=theme_rows.ROWS,
-    blank=rules.BLANK,
+    blank=theme_rules.BLANK,
     manage=Permission.MANAGE_THEMES,
     cards=_cards,
 )

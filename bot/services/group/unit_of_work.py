@@ -28,7 +28,9 @@ from bot.domain.group.models import Person, Sig
 from bot.services.group.callers import Caller, require_access, require_permission, today
 from storage.common import audit, outbox
 from storage.common.database import Database
-from storage.group import clusters, members, sigs
+from storage.group import clusters as cluster_rows
+from storage.group import members as member_rows
+from storage.group import sigs as sig_rows
 from storage.group.directory import Directory, directory
 
 P = ParamSpec("P")
@@ -77,19 +79,19 @@ class UnitOfWork:
 
     def roster(self) -> tuple[Member, ...]:
         """Return all members of the group, in the order they joined."""
-        return members.roster(self.session, self.sig.id)
+        return member_rows.roster(self.session, self.sig.id)
 
     def people_with(self, roles: Collection[Role]) -> tuple[Person, ...]:
         """Return the active people who have one of these roles."""
-        return members.members_with(self.session, self.sig.id, roles)
+        return member_rows.members_with(self.session, self.sig.id, roles)
 
     def clusters(self) -> tuple[Cluster, ...]:
         """Return the group's clusters, including former ones."""
-        return clusters.clusters(self.session, self.sig.id)
+        return cluster_rows.clusters(self.session, self.sig.id)
 
     def active_clusters(self) -> tuple[Cluster, ...]:
         """Return the clusters that still exist under their own name."""
-        return clusters.active(self.session, self.sig.id)
+        return cluster_rows.active(self.session, self.sig.id)
 
     def directory(self) -> Directory:
         """Return the keys and display names of the group's people and clusters."""
@@ -279,7 +281,7 @@ def message_loader(
         db: Database, message: OutboxMessage, *, now: datetime | None = None
     ) -> T | None:
         with suppress(NotFoundError), db.begin() if may_save else db.read() as session:
-            sig = sigs.get(session, message.sig_id)
+            sig = sig_rows.get(session, message.sig_id)
             return find(
                 UnitOfWork(session=session, sig=sig, now=now or message.due_at), message
             )

@@ -12,7 +12,7 @@ from bot.domain.common.permissions import Permission
 from bot.domain.common.reimport import RecordChange
 from bot.domain.group.owners import OwnerKeys
 from bot.services.actions import commands as action_commands
-from bot.services.actions import common
+from bot.services.actions import common as action_common
 from bot.services.actions.creation import record
 from bot.services.group import owners
 from bot.services.group.callers import require_permission
@@ -54,7 +54,9 @@ def check_change(
 
 @query(Permission.WORK_ACTION)
 def _check(work: UserUnitOfWork, *, number: int, values: Mapping[str, Any]) -> None:
-    apply_changes(common.get_editable(work, number).action, values, today=work.today)
+    apply_changes(
+        action_common.get_editable(work, number).action, values, today=work.today
+    )
 
 
 def apply_change(

@@ -18,9 +18,9 @@ from bot.domain.group.models import Sig
 from bot.domain.imports.spreadsheets.columns import TableKind
 from bot.domain.imports.spreadsheets.plans import ImportPlan, PlannedRow, PlannedTable
 from bot.domain.meetings import UPCOMING
-from bot.domain.meetings.planning import Repeats
 from bot.domain.practices import PracticeContent
-from bot.services.email import subscriptions
+from bot.domain.scheduling.planning import Repeats
+from bot.services.email import subscriptions as subscription_service
 from bot.services.group import clusters
 from bot.services.group.callers import Caller, require_permission
 from bot.services.group.unit_of_work import UseCase, UserUnitOfWork, command
@@ -34,10 +34,10 @@ from bot.services.imports.table_plans import (
 from bot.services.practices import imports as practice_imports
 from bot.services.scheduling import creation
 from storage import imports as imported_rows
-from storage import meetings
 from storage.common.database import Database
 from storage.group import clusters as cluster_rows
-from storage.group import members
+from storage.group import members as member_rows
+from storage.meetings import records as meeting_rows
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -60,7 +60,7 @@ def apply_plan(
         if not all(row.refusal for row in table.rows):
             require_permission(clock, caller, PERMISSIONS[table.kind])
     with db.read() as session:  # a meeting may have been scheduled since the preview
-        existing = meetings.all_meetings(session, caller.sig.id)
+        existing = meeting_rows.all_meetings(session, caller.sig.id)
     starts = {m.starts_at for m in existing if m.status in UPCOMING}
 
     def rows(table: PlannedTable) -> Iterator[PlannedRow]:
@@ -93,7 +93,7 @@ def operator_caller(db: Database, sig: Sig, sponsor: str | None) -> Caller:
     )
     with db.read() as session:
         people = [
-            member for member in members.roster(session, sig.id) if member.is_active
+            member for member in member_rows.roster(session, sig.id) if member.is_active
         ]
     for member in sorted(people, key=lambda member: not member.person.user_id):
         if member.person.id == representative_id or (
@@ -164,7 +164,7 @@ class _RowSaver:
             with self.db.read() as session:
                 active = cluster_rows.active(session, self.caller.sig.id)
             key = names.same_as(name, ((c.name, c.key) for c in active))
-            self._run(subscriptions.invite, values=contact | {"cluster": key})
+            self._run(subscription_service.invite, values=contact | {"cluster": key})
 
     def _meeting(self) -> None:
         values = self.row.values | {"repeats": Repeats.ONCE}

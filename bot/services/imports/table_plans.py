@@ -15,29 +15,27 @@ from bot.domain.common.form_input import FormReader
 from bot.domain.common.permissions import Permission
 from bot.domain.common.reimport import RecordChange
 from bot.domain.common.text import digest, shorten
-from bot.domain.group import cluster_profiles as cluster_rules
+from bot.domain.group import cluster_profiles
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.owners import Owner, OwnerIndex, means_everyone
-from bot.domain.imports import meetings as meeting_rows
+from bot.domain.imports import meetings as imported_meetings
 from bot.domain.imports.spreadsheets.columns import EMAIL_ADDRESS, TableKind
 from bot.domain.imports.spreadsheets.detection import DetectedTable
 from bot.domain.imports.spreadsheets.plans import PlannedRow, PlannedTable
 from bot.domain.imports.spreadsheets.rows import RowReader
 from bot.domain.meetings import UPCOMING
 from bot.domain.meetings.calendars import NAME_LIMIT, parse_email_address
-from bot.domain.meetings.planning import (
-    FormValues,
-    MeetingFormat,
-    meeting_form_values,
-    read_meeting,
-)
+from bot.domain.meetings.models import MeetingFormat
 from bot.domain.practices import PracticeContent, tidy
 from bot.domain.practices.offline_form import FormQuestion
 from bot.domain.practices.validation import check_lengths, require_valid
+from bot.domain.scheduling.planning import FormValues, meeting_form_values, read_meeting
 from bot.services.group.owners import SlackNames, named_members
 from bot.services.group.unit_of_work import UserUnitOfWork, query
-from storage import actions, meetings, practices
 from storage import imports as imported_rows
+from storage.actions import records as action_rows
+from storage.meetings import records as meeting_rows
+from storage.practices import records as practice_rows
 
 PERMISSIONS = {
     TableKind.PRACTICES: Permission.SUBMIT_PRACTICE,
@@ -154,7 +152,7 @@ class _ImportPlanner:
         )
         # The keys of imported rows expire, but the records remain.
         if is_known or (
-            kind is TableKind.PRACTICES and practices.by_nonce(session, sig_id, key)
+            kind is TableKind.PRACTICES and practice_rows.by_nonce(session, sig_id, key)
         ):
             raise InvalidInputError({"row": ALREADY_EXISTS})
 
@@ -209,7 +207,7 @@ class _ImportPlanner:
             values={name: value for name, value in values.items() if value},
         )
         source = f"table:{self.work.caller.person.id}:{action_change(planned).digest}"
-        is_known = actions.by_source(self.work.session, self.work.sig.id, source)
+        is_known = action_rows.by_source(self.work.session, self.work.sig.id, source)
         if is_known or source in self.seen:
             raise InvalidInputError({"row": ALREADY_EXISTS})
         self.seen.add(source)
@@ -288,7 +286,7 @@ class _ImportPlanner:
         values = {"name": name, "country": country, "city": row["city"]}
         values["website"] = row.url("website")
         form = FormReader(values)
-        cluster_rules.read_basics(form, cluster_rules.BLANK)
+        cluster_profiles.read_basics(form, cluster_profiles.BLANK)
         if former := names.same_as(name, ((c.name, c) for c in self._all_clusters)):
             form.add_error("name", f"{former.name} is a former member of the group.")
         form.raise_errors()
@@ -317,7 +315,11 @@ class _ImportPlanner:
 
     def _meeting(self, row: RowReader, planned: PlannedRow) -> PlannedRow:
         zone = self.work.sig.zone
-        values = {**self.defaults, **meeting_rows.read(row, zone=zone), "zone": zone}
+        values = {
+            **self.defaults,
+            **imported_meetings.read(row, zone=zone),
+            "zone": zone,
+        }
         form = FormReader(values)
         meeting = read_meeting(form, now=self.work.now).meeting
         form.raise_errors()
@@ -356,7 +358,7 @@ class _ImportPlanner:
 
     @cached_property
     def _starts(self) -> set[datetime]:
-        existing = meetings.all_meetings(self.work.session, self.work.sig.id)
+        existing = meeting_rows.all_meetings(self.work.session, self.work.sig.id)
         return {m.starts_at for m in existing if m.status in UPCOMING}
 
 

@@ -26,8 +26,8 @@ from bot.services.group.callers import Caller
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from bot.services.matching.introductions import belongs_to, contact_of, refresh_requests
 from storage import matching as matching_rows
-from storage import practices as practice_rows
 from storage.group import themes as theme_rows
+from storage.practices import records as practice_rows
 
 _MAX_OPTIONS = 100
 

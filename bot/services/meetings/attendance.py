@@ -8,21 +8,21 @@ from bot.domain.common.permissions import Permission, Role
 from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.group.registers import EditResult
 from bot.domain.meetings import Meeting, Rsvp
-from bot.domain.meetings import attendance as rules
+from bot.domain.meetings import attendance as attendance_rules
 from bot.domain.meetings.attendance import AttendanceRecord, AttendanceSheet
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
-from bot.services.meetings import (
+from bot.services.meetings.lookup import (
     get_by_number,
     quorum_count,
     resolve_meeting,
     visible_meetings,
 )
 from bot.services.meetings.rsvps import forecast_of
-from storage import meetings
 from storage.common.database import lock_globally
 from storage.group import guests as guest_rows
-from storage.group import successions
+from storage.group import successions as succession_rows
 from storage.meetings import attendance as attendance_rows
+from storage.meetings import records as meeting_rows
 from storage.meetings import rsvps as rsvp_rows
 
 _NONE_STARTED = (
@@ -56,9 +56,9 @@ def record(
     form = FormReader(values)
     lock_globally(session)
     meeting = _require_editable(work, get_by_number(work, number))
-    stored = rules.from_meeting(meeting)
+    stored = attendance_rules.from_meeting(meeting)
     clusters = _clusters(work, meeting)
-    marked = rules.parse_form(
+    marked = attendance_rules.parse_form(
         form, clusters=clusters, externals=_externals(work, meeting)
     )
     form.raise_errors()
@@ -67,7 +67,7 @@ def record(
     if stored.digest != digest:
         return EditResult(stored=stored, unsaved=marked)
     attendance_rows.save(session, sig_id, meeting.id, marked.attendance)
-    meetings.change(session, sig_id, replace(meeting, guests=marked.guests))
+    meeting_rows.change(session, sig_id, replace(meeting, guests=marked.guests))
     work.audit("marked attendance", "meeting", meeting.id)
     return EditResult(stored=marked)
 
@@ -79,7 +79,7 @@ def _resolve_meeting(work: UserUnitOfWork, text: str) -> Meeting:
     started = [
         meeting
         for meeting in visible_meetings(work)
-        if not rules.reason_not_editable(meeting, now=work.now)
+        if not attendance_rules.reason_not_editable(meeting, now=work.now)
     ]
     if not started:
         raise NotFoundError(_NONE_STARTED)
@@ -87,7 +87,7 @@ def _resolve_meeting(work: UserUnitOfWork, text: str) -> Meeting:
 
 
 def _require_editable(work: UserUnitOfWork, meeting: Meeting) -> Meeting:
-    if reason := rules.reason_not_editable(meeting, now=work.now):
+    if reason := attendance_rules.reason_not_editable(meeting, now=work.now):
         raise InvalidTransitionError(reason)
     return meeting
 
@@ -95,14 +95,14 @@ def _require_editable(work: UserUnitOfWork, meeting: Meeting) -> Meeting:
 def _sheet(work: UserUnitOfWork, meeting: Meeting) -> AttendanceSheet:
     clusters = _clusters(work, meeting)
     guests = _externals(work, meeting)
-    stored = marked = rules.from_meeting(meeting)
+    stored = marked = attendance_rules.from_meeting(meeting)
     if stored == AttendanceRecord():
         people = work.directory().people
         answers = rsvp_rows.of_meeting(work.session, meeting.id)
         keys = (people.get(r.person_id, "") for r in answers if r.answer is Rsvp.YES)
         coming = tuple(key for key in keys if key in guests)
         expected = forecast_of(work, meeting)
-        marked = rules.suggest(expected, clusters=clusters, externals=coming)
+        marked = attendance_rules.suggest(expected, clusters=clusters, externals=coming)
     may_mark = work.may(Permission.MARK_ATTENDANCE)
     return AttendanceSheet(
         meeting=meeting,
@@ -111,13 +111,14 @@ def _sheet(work: UserUnitOfWork, meeting: Meeting) -> AttendanceSheet:
         count=quorum_count(work, meeting.attendance.present),
         clusters=clusters,
         externals=guests,
-        may_mark=may_mark and not rules.reason_not_editable(meeting, now=work.now),
+        may_mark=may_mark
+        and not attendance_rules.reason_not_editable(meeting, now=work.now),
     )
 
 
 def _clusters(work: UserUnitOfWork, meeting: Meeting) -> dict[str, str]:
     """Return the clusters that could have attended, including former ones."""
-    lineage = successions.lineage(work.session, work.sig.id)
+    lineage = succession_rows.lineage(work.session, work.sig.id)
     attendance = meeting.attendance
     recorded = {*attendance.present, *attendance.apologies, *attendance.absent}
     active = [cluster.key for cluster in sort_clusters(work.active_clusters())]

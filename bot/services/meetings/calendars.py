@@ -18,13 +18,13 @@ from bot.domain.meetings.calendars import (
     uid_of,
 )
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command
-from bot.services.meetings import get_by_id, meeting_loader, resolve_meeting
-from storage import meetings
-from storage import meetings as meeting_rows
+from bot.services.meetings.lookup import get_by_id, meeting_loader, resolve_meeting
 from storage.common import outbox
 from storage.common.database import Database
-from storage.group import mailboxes, members
+from storage.group import mailboxes as mailbox_rows
+from storage.group import members as member_rows
 from storage.meetings import calendars as calendar_rows
+from storage.meetings import records as meeting_rows
 from storage.meetings.calendars import EmailRecipient
 
 # The recipient scheme that tells the worker to deliver an email.
@@ -105,7 +105,7 @@ def _mail(
         return
     key = _key(meeting, "mail", person_id)
     until = _expires_at(meeting, due)
-    mailboxes.ensure(work.session, work.sig.id, person_id)
+    mailbox_rows.ensure(work.session, work.sig.id, person_id)
     # Revive an email that was cancelled while the guest was not invited.
     calendar_rows.revive(work.session, key, due=due)
     work.enqueue(
@@ -115,7 +115,7 @@ def _mail(
 
 def catch_up(work: UnitOfWork, guest: EmailRecipient) -> None:
     """Email a new guest the meetings already announced, and schedule the rest."""
-    for meeting in meetings.all_meetings(work.session, work.sig.id):
+    for meeting in meeting_rows.all_meetings(work.session, work.sig.id):
         if needs_calendar_update(meeting, now=work.now):
             _mail(work, meeting, guest, due=announced_at(meeting, now=work.now))
 
@@ -215,12 +215,12 @@ def _is_deliverable(work: UnitOfWork, meeting: Meeting, message: OutboxMessage) 
     recipient = message.recipient.removeprefix(f"{FILE}:")
     if recipient[0] not in "UW":
         return True
-    people = members.in_group(work.session, work.sig.id, user_id=recipient)
+    people = member_rows.in_group(work.session, work.sig.id, user_id=recipient)
     return any(_may_see(work, meeting, person.id) for person in people)
 
 
 def _may_see(work: UnitOfWork, meeting: Meeting, person_id: int) -> bool:
-    actor = members.actor(work.session, work.sig.id, person_id)
+    actor = member_rows.actor(work.session, work.sig.id, person_id)
     return (
         actor is not None
         and may(actor, Permission.READ_MEETINGS, today=work.today)

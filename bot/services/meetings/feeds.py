@@ -16,11 +16,11 @@ from bot.domain.common.permissions import Permission, may
 from bot.domain.meetings.calendars import Calendar, CalendarFeed, Invitation, uid_of
 from bot.services.group.callers import today
 from bot.services.group.unit_of_work import UserUnitOfWork, command
-from storage import meetings as meeting_rows
 from storage.common.database import Database
 from storage.group import members as member_rows
-from storage.group import sigs
+from storage.group import sigs as sig_rows
 from storage.meetings import calendars as calendar_rows
+from storage.meetings import records as meeting_rows
 
 _BYTES = 32
 # Enough of the hash to tell links apart. It grants no access.
@@ -110,7 +110,7 @@ def _calendar(
     an event that is merely marked as cancelled.
     """
     actor = member_rows.actor(session, sig_id, person_id)
-    sig = sigs.get(session, sig_id)
+    sig = sig_rows.get(session, sig_id)
     day = today(clock, sig)
     if actor is None or not may(actor, Permission.READ_MEETINGS, today=day):
         return None

@@ -7,7 +7,7 @@ from bot.domain.common.clock import Clock
 from bot.domain.common.errors import InvalidInputError, NotFoundError
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.permissions import Permission, Role
-from bot.domain.group import guests as rules
+from bot.domain.group import guests as guest_rules
 from bot.domain.group.guests import InvitationForm, InvitationTerms
 from bot.domain.group.models import Membership, Person
 from bot.domain.meetings.calendars import (
@@ -48,8 +48,8 @@ def list_guests(work: UserUnitOfWork) -> EmailGuestList:
     guests = [
         _view(guest, organisations.get(guest.member.person.id, ""))
         for guest in calendar_rows.guests(work.session, work.sig.id)
-        if rules.is_sponsor(reader, guest.member.membership)
-        and not rules.has_expired(guest.member.membership, work.today)
+        if guest_rules.is_sponsor(reader, guest.member.membership)
+        and not guest_rules.has_expired(guest.member.membership, work.today)
     ]
     guests.sort(key=lambda guest: guest.name.lower())
     return EmailGuestList(sig=work.sig, guests=tuple(guests))
@@ -72,7 +72,9 @@ def invite(
     email = _email(reader)
     name = reader.line("name", NAME_LIMIT, missing=_NAME_MISSING) or ""
     sponsors = {sponsor.id for sponsor in options.sponsors}
-    terms = rules.read_terms(reader, sponsors=sponsors, today=today(clock, caller.sig))
+    terms = guest_rules.read_terms(
+        reader, sponsors=sponsors, today=today(clock, caller.sig)
+    )
     reader.raise_errors()
     return _invite(db, clock, caller, terms=terms, name=name, email=email)
 
@@ -86,7 +88,7 @@ def _invite(
     existing = next((g for g in guests if g.email.casefold() == email.casefold()), None)
     if existing is not None:
         reader = group.member(work.caller.person.id)
-        rules.require_sponsor(reader, existing.member.membership)
+        guest_rules.require_sponsor(reader, existing.member.membership)
     person_id = _store(work, terms, existing=existing, name=name, email=email)
     guest = _find_guest(work, person_id)
     catch_up(work, guest)
@@ -106,7 +108,7 @@ def end(work: UserUnitOfWork, *, person_id: int) -> EmailGuest:
     group = member_queries.lock(work.session, work.sig.id)
     guest = _find_guest(work, person_id)
     membership = guest.member.membership
-    rules.require_sponsor(group.member(work.caller.person.id), membership)
+    guest_rules.require_sponsor(group.member(work.caller.person.id), membership)
     expired = replace(membership, expires_on=work.today - timedelta(days=1))
     member_rows.set_membership(work.session, expired)
     calendar_rows.set_email(work.session, work.sig.id, person_id, "")

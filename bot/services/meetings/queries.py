@@ -6,7 +6,8 @@ from bot.domain.common.permissions import Permission
 from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.meetings.views import MeetingFilter, MeetingList, MeetingView
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
-from bot.services.meetings import resolve_meeting, rsvps, series_of, visible_meetings
+from bot.services.meetings import rsvps
+from bot.services.meetings.lookup import resolve_meeting, series_of, visible_meetings
 from storage.common.database import Database
 from storage.group import sigs as sig_rows
 

@@ -15,15 +15,16 @@ from bot.domain.common.zones import clock_change_note
 from bot.domain.group.members import Member, first_by_role
 from bot.domain.group.models import Person, Sig
 from bot.domain.meetings import UPCOMING, Meeting
-from bot.domain.meetings import reminders as rules
-from bot.domain.meetings.planning import lacks_link
+from bot.domain.meetings import reminders as meeting_reminders
 from bot.domain.meetings.reminders import (
     MeetingReminder,
     MissingMinutes,
     ReminderMeeting,
+    lacks_link,
 )
 from bot.services.group.unit_of_work import UnitOfWork
-from bot.services.meetings import meeting_loader, rsvps
+from bot.services.meetings import rsvps
+from bot.services.meetings.lookup import meeting_loader
 from storage.common.database import Database
 from storage.common.outbox_plans import (
     OutboxPlan,
@@ -73,7 +74,7 @@ def load_reminder(
 
     It is obsolete once the meeting is cancelled, started or rescheduled.
     """
-    minutes = rules.lead_time_of(message.key, meeting)
+    minutes = meeting_reminders.lead_time_of(message.key, meeting)
     if minutes is None:
         return None
     zones = {
@@ -95,7 +96,7 @@ def load_missing_minutes(
 ) -> MissingMinutes | None:
     """Load a request for notes, or return None if they are no longer needed."""
     for reader in minute_takers(work):
-        requests = rules.notes_requests(
+        requests = meeting_reminders.notes_requests(
             meeting, work.sig, reader_id=reader.id, zone=reader.zone
         )
         for step, due in enumerate(requests):
@@ -142,11 +143,11 @@ def _wanted_messages(
     """Yield the channel's reminders, the link warning and the requests for notes."""
     sig = work.sig
     now = work.now
-    for due in rules.plan_reminders(meeting) if sig.channel_id else ():
+    for due in meeting_reminders.plan_reminders(meeting) if sig.channel_id else ():
         yield due.message(MessageKind.MEETING_REMINDER, sig, meeting.id, sig.channel_id)
     if meeting.status in UPCOMING and lacks_link(meeting):
         for person in first_by_role(roster, *_HOSTS):
-            due = rules.link_warning(
+            due = meeting_reminders.link_warning(
                 meeting, sig, reader_id=person.id, zone=person.zone
             )
             yield due.message(
@@ -155,7 +156,7 @@ def _wanted_messages(
     for person in (
         first_by_role(roster, *_MINUTE_TAKERS) if meeting.starts_at <= now else ()
     ):
-        for due in rules.notes_requests(
+        for due in meeting_reminders.notes_requests(
             meeting, sig, reader_id=person.id, zone=person.zone
         ):
             if due.not_after > now:

@@ -8,7 +8,7 @@ from bot.domain.common.permissions import REPRESENTATIVE_ROLES, Permission
 from bot.domain.group.members import Member, reachable_representatives
 from bot.domain.group.models import Person, Sig
 from bot.domain.meetings import Meeting, Rsvp
-from bot.domain.meetings import rsvps as rules
+from bot.domain.meetings import rsvps as rsvp_rules
 from bot.domain.meetings.agendas import has_vote
 from bot.domain.meetings.quorum import (
     AttendanceForecast,
@@ -24,7 +24,7 @@ from bot.services.group.unit_of_work import (
     earlier_message_loader,
     query,
 )
-from bot.services.meetings import (
+from bot.services.meetings.lookup import (
     VotingClusters,
     get_by_id,
     meeting_loader,
@@ -58,7 +58,7 @@ def answer(
     """Save the caller's reply, replacing any earlier one."""
     meeting = get_by_id(work, meeting_id, missing=_NOT_FOUND)
     caller = work.caller
-    rules.require_open(meeting, now=work.now)
+    rsvp_rules.require_open(meeting, now=work.now)
     is_representative = caller.actor.role in REPRESENTATIVE_ROLES
     reply = StoredRsvp(
         person_id=caller.person.id,
@@ -76,7 +76,7 @@ def answer(
 def get_answerable(work: UserUnitOfWork, *, meeting_id: int) -> RsvpView:
     """Return a meeting that still accepts replies, for the substitute modal."""
     meeting = get_by_id(work, meeting_id, missing=_NOT_FOUND)
-    rules.require_open(meeting, now=work.now)
+    rsvp_rules.require_open(meeting, now=work.now)
     return _replies(work, meeting)
 
 
@@ -99,7 +99,7 @@ def remind(work: UserUnitOfWork, *, text: str, in_channel: bool = False) -> int:
     With ``in_channel``, everyone else is reminded in the group's channel.
     """
     meeting = resolve_meeting(work, text)
-    rules.require_open(meeting, now=work.now)
+    rsvp_rules.require_open(meeting, now=work.now)
     silent = [
         person for person in _not_replied(work, meeting) if person.id != work.actor_id
     ]
@@ -121,7 +121,7 @@ def load_nudge(
     """Load a reminder's meeting, unless the cluster has replied since."""
     silent = (person.user_id for person in _not_replied(work, meeting))
     is_wanted = message.recipient in {work.sig.channel_id, *silent}
-    return meeting if is_wanted and rules.is_open(meeting, now=work.now) else None
+    return meeting if is_wanted and rsvp_rules.is_open(meeting, now=work.now) else None
 
 
 def _not_replied(work: UnitOfWork, meeting: Meeting) -> list[Person]:
@@ -221,7 +221,7 @@ def _replies(work: UserUnitOfWork, meeting: Meeting) -> RsvpView:
         own_represented_by=own.represented_by if own else "",
         guests=tuple(guests) if may_see else (),
         others=sum(r.answer in {Rsvp.YES, Rsvp.REPRESENTED} for r in others),
-        is_open=rules.is_open(meeting, now=work.now),
+        is_open=rsvp_rules.is_open(meeting, now=work.now),
         may_see_people=may_see,
         shows_quorum=has_vote(meeting) and work.may(Permission.SCHEDULE_MEETINGS),
     )

@@ -2,7 +2,7 @@
 
 from bot.domain.meetings import STARTED, Meeting, MeetingStatus, MinutesStatus
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
-from bot.services.meetings import visible_meetings
+from bot.services.meetings.lookup import visible_meetings
 from storage.common import outbox
 
 

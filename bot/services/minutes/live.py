@@ -4,8 +4,7 @@ from collections.abc import Iterable
 from dataclasses import replace
 from datetime import datetime, timedelta
 
-from bot.domain import meetings as domain_meetings
-from bot.domain import minutes as rules
+from bot.domain import meetings, minutes
 from bot.domain.actions import ActionItem
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import (
@@ -26,6 +25,8 @@ from bot.domain.minutes import (
     Note,
     SavedNote,
 )
+from bot.domain.minutes import rules as minutes_rules
+from bot.domain.minutes import text as minutes_text
 from bot.services.group import owners
 from bot.services.group.unit_of_work import (
     UnitOfWork,
@@ -35,13 +36,13 @@ from bot.services.group.unit_of_work import (
     message_loader,
     query,
 )
-from bot.services.meetings import (
+from bot.services.meetings import reminders as meeting_reminders
+from bot.services.meetings.lookup import (
     get_by_number,
     meeting_loader,
     quorum_count,
     resolve_meeting,
 )
-from bot.services.meetings import reminders as meeting_reminders
 from bot.services.meetings.threads import (
     latest_started,
     open_meeting,
@@ -49,14 +50,14 @@ from bot.services.meetings.threads import (
     thread_of,
 )
 from bot.services.scheduling import carryover
-from storage import actions as action_rows
-from storage import meetings
-from storage import minutes as minutes_rows
+from storage.actions import records as action_rows
 from storage.common import outbox
 from storage.common.database import Database, lock_globally
 from storage.group.successions import lineage
 from storage.meetings import decisions as decision_rows
+from storage.meetings import records as meeting_rows
 from storage.meetings import series as series_rows
+from storage.minutes import records as minutes_rows
 
 # After this long, a meeting that no one ended stops blocking the next one. It also
 # stops a meeting on another day from being started by mistake.
@@ -71,7 +72,7 @@ def start(work: UserUnitOfWork, *, text: str = "") -> Meeting:
         meeting = carryover.undo_close(work, meeting)  # it is starting late
     _require_startable(work, meeting)
     started = replace(meeting, status=MeetingStatus.IN_PROGRESS, began_at=work.now)
-    started = meetings.change(work.session, work.sig.id, started)
+    started = meeting_rows.change(work.session, work.sig.id, started)
     work.audit("started", "meeting", started.id)
     work.post_announcement(
         MessageKind.MEETING_STARTED, started.id, key=thread_key(started.id)
@@ -84,7 +85,7 @@ def start(work: UserUnitOfWork, *, text: str = "") -> Meeting:
 def end(work: UserUnitOfWork, *, text: str = "") -> Meeting:
     """End a meeting, carry over its unfinished agenda items and post a summary."""
     meeting = get_by_number(work, _running_or_latest(work, text).number)
-    rules.require_started(meeting.at(work.now))
+    minutes_rules.require_started(meeting.at(work.now))
     if meeting.status is MeetingStatus.HELD and not meeting.is_assumed_held:
         raise InvalidTransitionError(
             f"{meeting.ref} has already ended. To see its minutes, use /meeting "
@@ -108,7 +109,7 @@ def close(work: UnitOfWork, meeting: Meeting, *, ended_at: datetime) -> Meeting:
         ended = replace(
             ended, thread_channel_id=thread_start.channel_id, thread_ts=thread_start.ts
         )
-    ended = meetings.change(work.session, work.sig.id, ended)
+    ended = meeting_rows.change(work.session, work.sig.id, ended)
     work.audit("ended", "meeting", ended.id)
     if thread_start:
         work.post_announcement(
@@ -136,7 +137,7 @@ def _overdue_meetings(work: UnitOfWork) -> list[Meeting]:
     """Return the meetings to close, allowing a started one to overrun."""
     numbers = series_rows.unfinished(work.session, work.sig.id, work.now)
     candidates = (
-        meetings.find(work.session, work.sig.id, number) for number in numbers
+        meeting_rows.find(work.session, work.sig.id, number) for number in numbers
     )
     return [
         m
@@ -188,14 +189,14 @@ def add_note(
     meeting = (
         _require_open_meeting(work) if number is None else get_meeting(work, number)
     )
-    rules.require_open(meeting)
+    minutes_rules.require_open(meeting)
     new = Note(
         meeting_id=meeting.id,
-        text=rules.tidy_note(text),
+        text=minutes_text.tidy_note(text),
         agenda_item_id=agenda_item_id,
         author_id=work.caller.person.id,
     )
-    domain_meetings.require_agenda_item(meeting, agenda_item_id)
+    meetings.require_agenda_item(meeting, agenda_item_id)
     existing = minutes_rows.note_by_source(work.session, source)
     if existing is not None and existing.meeting_id == meeting.id:
         return SavedNote(note=existing, meeting=meeting)
@@ -227,8 +228,8 @@ def edit_note(
 ) -> EditResult[Note]:
     """Save an edited note, unless someone else has edited it meanwhile."""
     saved = _editable_note(work, note_id)
-    domain_meetings.require_agenda_item(saved.meeting, agenda_item_id)
-    text = rules.tidy_note(text)
+    meetings.require_agenda_item(saved.meeting, agenda_item_id)
+    text = minutes_text.tidy_note(text)
     edited = replace(saved.note, text=text, agenda_item_id=agenda_item_id)
     if edited == saved.note:
         return EditResult(stored=saved.note)
@@ -248,7 +249,7 @@ def edit_note(
 def load_note(work: UnitOfWork, message: OutboxMessage) -> SavedNote | None:
     """Return the note that a message shows."""
     stored = minutes_rows.get_note(work.session, work.sig.id, message.object_id)
-    meeting = meetings.find(work.session, work.sig.id, stored.meeting)
+    meeting = meeting_rows.find(work.session, work.sig.id, stored.meeting)
     return SavedNote(note=stored, meeting=meeting) if meeting else None
 
 
@@ -260,7 +261,7 @@ note_message = earlier_message_loader(lambda message: f"note:{message.object_id}
 def get_record(work: UserUnitOfWork, *, text: str = "") -> MinutesSource:
     """Return the record of the named meeting, or of the current or latest one."""
     meeting = _running_or_latest(work, text)
-    rules.require_started(meeting)
+    minutes_rules.require_started(meeting)
     return load_record(work, meeting)
 
 
@@ -283,7 +284,7 @@ def load_record(work: UnitOfWork, meeting: Meeting) -> MinutesSource:
         keys = {key for item in items for key in (item.owner, *item.co_owners)}
         clusters = [cluster.key for cluster in work.active_clusters()]
         names = owners.printed_names(work, keys)
-        return rules.minuted_actions(items, names=names, clusters=clusters)
+        return minutes.minuted_actions(items, names=names, clusters=clusters)
 
     return MinutesSource(
         group=sig.name,
@@ -340,7 +341,7 @@ def _require_startable(work: UnitOfWork, meeting: Meeting) -> None:
         )
     if problem is not None:
         raise InvalidTransitionError(f"{ref} {problem}")
-    for other in meetings.all_meetings(work.session, work.sig.id):
+    for other in meeting_rows.all_meetings(work.session, work.sig.id):
         is_running = other.status is MeetingStatus.IN_PROGRESS
         if is_running and work.now < (other.began_at or work.now) + _HALF_A_DAY:
             raise InvalidTransitionError(
@@ -352,7 +353,7 @@ def _require_startable(work: UnitOfWork, meeting: Meeting) -> None:
 def _editable_note(work: UserUnitOfWork, note_id: int) -> SavedNote:
     stored = minutes_rows.get_note(work.session, work.sig.id, note_id)
     meeting = get_meeting(work, stored.meeting)
-    rules.require_open(meeting)
+    minutes_rules.require_open(meeting)
     is_own = stored.author_id == work.caller.person.id
     if not is_own and not work.may(Permission.RUN_MEETING):
         raise NotAllowedError(

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import timedelta
 
-from bot.domain import minutes as rules
+from bot.domain import minutes
 from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.actions import rules as action_rules
 from bot.domain.actions.rules import ActionChange, ActionEvent
@@ -15,21 +15,23 @@ from bot.domain.common.permissions import Permission
 from bot.domain.common.text import normalise_line
 from bot.domain.meetings import DecisionStatus, Meeting, MinutesStatus
 from bot.domain.minutes import MinutesVersion, imports
+from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes.drafts import NotesPreview
 from bot.domain.minutes.imports import ChangedAction, ChangedDecision, NotesImport
 from bot.domain.minutes.withdrawals import Withdrawal
-from bot.services import decisions, minutes
-from bot.services.actions import common
+from bot.services import decisions
+from bot.services.actions import common as action_common
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command
-from bot.services.meetings import get_by_number, meeting_loader
 from bot.services.meetings import reminders as meeting_reminders
+from bot.services.meetings.lookup import get_by_number, meeting_loader
+from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes.notes import drafts
 from bot.services.scheduling import commands as scheduling_commands
-from storage import actions as action_rows
-from storage import minutes as minutes_rows
+from storage.actions import records as action_rows
 from storage.common import outbox
 from storage.meetings import attendance as attendance_rows
 from storage.meetings import decisions as decision_rows
+from storage.minutes import records as minutes_rows
 
 _KEY = re.compile(r":r(\d+):withdrawn(?::(\d+))?$")
 _LIFETIME = timedelta(days=14)
@@ -45,12 +47,12 @@ def undo(
     What its notes changed is put back, and their preview is returned for correction.
     With ``keep_draft``, only the post is withdrawn and the text becomes a draft again.
     """
-    meeting = minutes.lock_meeting(work, number)
+    meeting = minutes_commands.lock_meeting(work, number)
     versions = minutes_rows.versions(work.session, meeting.id)
     if any(v.revision == revision and v.is_withdrawn for v in versions):
         return _describe(work, meeting, revision), None
-    rules.require_open(meeting)
-    latest = rules.latest_version(versions)
+    minutes_rules.require_open(meeting)
+    latest = minutes.latest_version(versions)
     if latest is None or latest.revision != revision:
         raise StaleVersionError(
             f"The minutes of {meeting.ref} have been changed since, so this can't be "
@@ -58,7 +60,7 @@ def undo(
         )
     if keep_draft:
         reason = f"Draft again after version {revision} was withdrawn"
-        minutes.add_version(
+        minutes_commands.add_version(
             work, meeting, latest.body, takes_in=latest.takes_in, reason=reason
         )
     undone = [] if keep_draft else [latest]
@@ -76,15 +78,15 @@ def withdraw(
 
     ``with_records`` also puts back what their notes changed.
     """
-    meeting = minutes.lock_meeting(work, number)
-    rules.require_open(meeting)
+    meeting = minutes_commands.lock_meeting(work, number)
+    minutes_rules.require_open(meeting)
     versions = minutes_rows.versions(work.session, meeting.id)
     if not versions:
         raise InvalidTransitionError(f"{meeting.ref} has no minutes to withdraw.")
     valid = [version for version in versions if not version.is_withdrawn]
     if not valid:
         return _describe(work, meeting, versions[-1].revision)
-    reason = normalise_line(reason)[: rules.MAX_REASON]
+    reason = normalise_line(reason)[: minutes.MAX_REASON]
     undone = versions if with_records else ()
     return _withdraw(work, meeting, valid, undone=undone, reason=reason)
 
@@ -115,7 +117,7 @@ def _withdraw(
     reason: str,
 ) -> Withdrawal:
     """Withdraw some versions, undo the imports of ``undone`` and send corrections."""
-    keys = [minutes.circulated_key(meeting.id, v.revision) for v in withdrawn]
+    keys = [minutes_commands.circulated_key(meeting.id, v.revision) for v in withdrawn]
     posts = [outbox.by_key(work.session, key) for key in keys]
     is_unsent = [post.state is MessageState.PENDING for post in posts if post]
     # Old posts are no longer in the outbox, but the status shows that there was one.
@@ -137,7 +139,7 @@ def _withdraw(
             )
             minutes_rows.update_version(work.session, meeting.id, changed)
     minutes_rows.set_status(work.session, meeting.id, _status(work, meeting))
-    minutes.after_change(work, meeting, "withdrew minutes")
+    minutes_commands.after_change(work, meeting, "withdrew minutes")
     meeting_reminders.replan(work, {meeting.number})
     revision = withdrawn[-1].revision
     key = f"minutes:{meeting.id}:r{revision}:withdrawn"
@@ -152,7 +154,7 @@ def _status(work: UnitOfWork, meeting: Meeting) -> MinutesStatus:
     """Return the status that the remaining versions give the minutes."""
     versions = minutes_rows.versions(work.session, meeting.id)
     keys = [
-        minutes.circulated_key(meeting.id, version.revision)
+        minutes_commands.circulated_key(meeting.id, version.revision)
         for version in versions
         if not version.is_withdrawn
     ]
@@ -180,7 +182,7 @@ def _undo_action(work: UserUnitOfWork, meeting: Meeting, change: ChangedAction) 
     action = action_rows.find(work.session, work.sig.id, change.number)
     if change.before is None:
         if action.status is ActionStatus.OPEN:
-            common.store(
+            action_common.store(
                 work, _cancelled(work, meeting, action), ActionChange.CANCELLED
             )
         return
@@ -193,7 +195,7 @@ def _undo_action(work: UserUnitOfWork, meeting: Meeting, change: ChangedAction) 
         return
     is_reopened = restored.is_open and not action.is_open
     verb = ActionChange.REOPENED if is_reopened else ActionChange.EDITED
-    common.store(work, restored, verb)
+    action_common.store(work, restored, verb)
     if is_reopened and action.meeting != meeting.number:
         action_rows.uncarry(work.session, meeting.id, action_id=[action.id])
         action_rows.carry(work.session, meeting.id, left_open=[action.id], read_out=())
@@ -268,7 +270,7 @@ def _people_affected(work: UnitOfWork, changes: Iterable[ChangedAction]) -> set[
     directory = work.directory()
     clusters = tuple(id_ for id_, key in directory.clusters.items() if key in keys)
     people = {id_ for id_, key in directory.people.items() if key in keys}
-    return people.union(common.representative_ids(clusters, work.roster()))
+    return people.union(action_common.representative_ids(clusters, work.roster()))
 
 
 def _withdrawn_with(
@@ -295,7 +297,7 @@ def _describe(work: UnitOfWork, meeting: Meeting, revision: int) -> Withdrawal:
     action_changes = _action_changes(versions)
     decision_changes = [c for r in _undone_imports(versions) for c in r.decisions]
     numbers = {change.number for change in action_changes}
-    actions = common.views_where(work, lambda action: action.number in numbers)
+    actions = action_common.views_where(work, lambda action: action.number in numbers)
     changed = [
         decision_rows.find(work.session, work.sig.id, number).decision
         for number in sorted({change.number for change in decision_changes})
@@ -314,7 +316,7 @@ def _describe(work: UnitOfWork, meeting: Meeting, revision: int) -> Withdrawal:
         if view.action.number in new_actions
         and view.action.status is not ActionStatus.CANCELLED
     ]
-    latest = rules.latest_version(minutes_rows.versions(work.session, meeting.id))
+    latest = minutes.latest_version(minutes_rows.versions(work.session, meeting.id))
     is_circulated = meeting.minutes_status is MinutesStatus.CIRCULATED
     return Withdrawal(
         sig_id=work.sig.id,

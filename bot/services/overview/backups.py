@@ -21,7 +21,8 @@ from storage.common import archives, heartbeat
 from storage.common.database import Database, open_database
 from storage.common.engines import read_url
 from storage.common.heartbeat import BackupStatus
-from storage.group import members, sigs
+from storage.group import members as member_rows
+from storage.group import sigs as sig_rows
 
 logger = logging.getLogger(__name__)
 
@@ -127,8 +128,8 @@ def _report_failure(db: Database, now: datetime, reason: str) -> None:
         heartbeat.record_backup(session, now, error=reason)
         last_good = heartbeat.backup_status(session).last_good
         since = int(last_good.timestamp()) if last_good else 0
-        for sig in sigs.all_sigs(session):
-            if chair := members.first_with(session, sig.id, [Role.CHAIR], LEADERS):
+        for sig in sig_rows.all_sigs(session):
+            if chair := member_rows.first_with(session, sig.id, [Role.CHAIR], LEADERS):
                 work = UnitOfWork(session=session, sig=sig, now=now)
                 key = f"backup:{sig.id}:{since}"
                 work.notify_user(chair, MessageKind.BACKUP_FAILED, sig.id, key=key)

@@ -11,7 +11,7 @@ from bot.domain.common.outbox import FILE, MessageKind, MessageState, OutboxMess
 from bot.domain.common.permissions import Role
 from bot.domain.group.models import ChannelState, ChannelStatus
 from bot.services.group import setup
-from storage.common import outbox as outbox_rows
+from storage.common import outbox
 from storage.common.database import Database
 from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
@@ -30,7 +30,7 @@ def fail(
     notice that itself fails is retried daily for a week.
     """
     with db.begin() as session:
-        is_claimed = outbox_rows.finish(
+        is_claimed = outbox.finish(
             session,
             message,
             state=MessageState.FAILED,
@@ -59,7 +59,7 @@ def _report_failure(
     now: datetime,
 ) -> None:
     """Notify someone of a failure, unless a pending notice already covers it."""
-    notices = outbox_rows.failure_notices(
+    notices = outbox.failure_notices(
         session, message.sig_id, reason=reason, reader=recipient
     )
     if notices and notices[0].state is MessageState.PENDING:
@@ -73,11 +73,11 @@ def _report_failure(
 
 def _retry_notice(session: Session, notice: OutboxMessage, *, now: datetime) -> None:
     """Retry a failed notice tomorrow, unless it has been failing for a week."""
-    failure = outbox_rows.with_reason(session, notice.object_id)
+    failure = outbox.with_reason(session, notice.object_id)
     if failure is None:
         return
     first, reason = failure
-    notices = outbox_rows.failure_notices(
+    notices = outbox.failure_notices(
         session, notice.sig_id, reason=reason, reader=notice.recipient
     )
     failed = list(takewhile(lambda n: n.state is MessageState.FAILED, notices))
@@ -102,7 +102,7 @@ def _enqueue_notice(
     due_at: datetime,
 ) -> None:
     """Enqueue a notice; concurrent workers compute the same key, so one is sent."""
-    outbox_rows.enqueue(
+    outbox.enqueue(
         session,
         OutboxMessage(
             key=f"failed:{message.sig_id}:{reason}:{recipient}:{number + 1}",
@@ -121,16 +121,16 @@ def failures(
 ) -> tuple[list[OutboxMessage], str] | None:
     """Return the failed messages that a notice covers, and the reason."""
     with db.read() as session:
-        failure = outbox_rows.with_reason(session, notice.object_id)
+        failure = outbox.with_reason(session, notice.object_id)
         if failure is None:
             return None
         first, reason = failure
-        notices = outbox_rows.failure_notices(
+        notices = outbox.failure_notices(
             session, notice.sig_id, reason=reason, reader=notice.recipient
         )
         sent = [n for n in notices if n.id < notice.id and n.ts is not None]
         since = sent[0].first_tried_at if sent else None
-        similar = outbox_rows.failed_since(
+        similar = outbox.failed_since(
             session, notice.sig_id, reason=reason, since=since
         )
     return [first, *(m for m in similar if m.id != first.id)], reason
@@ -142,11 +142,11 @@ def thread_of(db: Database, message: OutboxMessage) -> tuple[str, str] | None:
     A reply to a reply goes into the same thread: Slack has no nested threads.
     """
     with db.read() as session:
-        parent = outbox_rows.by_key(session, message.thread_key or "")
+        parent = outbox.by_key(session, message.thread_key or "")
         if parent is None or parent.ts is None or parent.channel_id is None:
             return None
         while parent.thread_key is not None and parent.thread_ts is None:
-            above = outbox_rows.by_key(session, parent.thread_key)
+            above = outbox.by_key(session, parent.thread_key)
             if above is None or above.ts is None:
                 break
             parent = replace(above, channel_id=parent.channel_id)
@@ -180,13 +180,13 @@ def channel_lost(
 def expire_held_messages(db: Database, now: datetime) -> None:
     """Mark as missed the messages that expired while their group had no channel."""
     with db.read() as session:
-        has_expired = outbox_rows.has_expired_held_messages(session, now)
+        has_expired = outbox.has_expired_held_messages(session, now)
     if has_expired:
         with db.begin() as session:
-            outbox_rows.expire_held_messages(session, now)
+            outbox.expire_held_messages(session, now)
 
 
 def overdue_since(db: Database, *, untried: bool = False) -> datetime | None:
     """Return when the oldest unsent message was due."""
     with db.read() as session:
-        return outbox_rows.overdue_since(session, untried=untried)
+        return outbox.overdue_since(session, untried=untried)

@@ -13,11 +13,11 @@ from bot.domain.waiting.models import Waiting
 from bot.services.actions.notifications import reader_of
 from bot.services.group.callers import Caller
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, message_loader
-from bot.services.waiting import queries
+from bot.services.waiting import queries as waiting_queries
 from bot.services.waiting.notifications import is_digest_due
-from storage import meetings as meeting_rows
 from storage.common import outbox
 from storage.common.conditions import After
+from storage.meetings import records as meeting_rows
 
 
 @message_loader
@@ -32,7 +32,7 @@ def load_digest(work: UnitOfWork, message: OutboxMessage) -> Digest | None:
         return None
     caller = Caller.of(work.sig, reader)
     as_reader = UserUnitOfWork.for_caller(caller, work.session, work.now)
-    waiting = queries.for_caller(as_reader)
+    waiting = waiting_queries.for_caller(as_reader)
     missed = _missed(work, reader)
     if is_new and not (missed or is_digest_due(as_reader, waiting, message)):
         return None

@@ -25,18 +25,18 @@ from bot.domain.overview.home import (
     page_of,
 )
 from bot.services import surveys
-from bot.services.group import checklist
+from bot.services.group import checklist as checklist_service
 from bot.services.group.callers import groups_of
 from bot.services.group.members import Caller, Origin, require_access
 from bot.services.group.unit_of_work import UserUnitOfWork, query
 from bot.services.meetings import rsvps
 from bot.services.waiting import queries as waiting_queries
-from storage import actions as action_rows
-from storage import meetings as meeting_rows
+from storage.actions import records as action_rows
 from storage.common import audit
 from storage.common.database import Database
 from storage.common.mapping import record_of
 from storage.group import members as member_rows
+from storage.meetings import records as meeting_rows
 from storage.meetings import rsvps as rsvp_rows
 from storage.overview import home as home_rows
 from storage.overview import status as status_rows
@@ -250,7 +250,7 @@ def _read(work: UserUnitOfWork, offsets: PageOffsets) -> Home:
         else (),
         alerts=_chair_alerts(work) if is_leader else None,
         inbox=waiting.inbox,
-        first_steps=checklist.progress(work) if is_leader else FirstSteps(),
+        first_steps=checklist_service.progress(work) if is_leader else FirstSteps(),
         has_finished=action_rows.has_finished(session, sig_id, actor.person_id),
         may_submit=work.may(Permission.SUBMIT_PRACTICE),
         may_record=work.may(Permission.RECORD_ACTION),

@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from bot.domain.actions.reminders import digest_key
-from bot.domain.common import message_limits as rules
+from bot.domain.common import message_limits
 from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
 from bot.services.actions.jobs import REFRESH_SEPARATOR
 from bot.services.actions.notifications import reader_of
@@ -12,7 +12,7 @@ from bot.services.group.unit_of_work import UnitOfWork, message_loader
 from storage.common import outbox
 from storage.common.conditions import After
 from storage.common.database import Database
-from storage.group import sigs
+from storage.group import sigs as sig_rows
 
 _MOMENT = timedelta(seconds=1)
 _MORNING = timedelta(hours=9)
@@ -22,39 +22,50 @@ def hold_back(
     db: Database, message: OutboxMessage, *, worker: str, now: datetime
 ) -> bool:
     """Defer or cancel a claimed message that exceeds the limit; return True if so."""
-    if message.kind not in rules.UNSOLICITED or message.is_uncertain:
+    if message.kind not in message_limits.UNSOLICITED or message.is_uncertain:
         return False
     with db.begin() as session:
         work = UnitOfWork(
-            session=session, sig=sigs.get(session, message.sig_id), now=now
+            session=session, sig=sig_rows.get(session, message.sig_id), now=now
         )
         reader = reader_of(work, message)
         if reader is None:
             return False
         zone = work.sig.zone_for(reader.person.zone)
-        start = rules.week_start(now, zone)
+        start = message_limits.week_start(now, zone)
         key = digest_key(work.sig.id, reader.person.id, now.astimezone(zone).date())
         digest = outbox.by_key(session, key)
         if digest and _comes_first(digest, message):
             outbox.defer(session, message, worker=worker, until=digest.due_at + _MOMENT)
             return True
-        if not outbox.has_sent(session, message, kinds=rules.UNSOLICITED, since=start):
+        if not outbox.has_sent(
+            session, message, kinds=message_limits.UNSOLICITED, since=start
+        ):
             return False
         sent = digest if digest and digest.state is MessageState.SENT else None
-        if message.kind in rules.DEFERRED and not (
+        if message.kind in message_limits.DEFERRED and not (
             sent and message.due_at <= sent.due_at + _MOMENT
         ):
             # Midweek lands in the next week even if the clocks change.
-            monday = rules.week_start(start + rules.WEEK * 1.5, zone) + _MORNING
+            monday = (
+                message_limits.week_start(start + message_limits.WEEK * 1.5, zone)
+                + _MORNING
+            )
             until = work.sig.after_quiet_hours(monday, reader.person.zone)
-            later = replace(message, not_after=message.not_after and until + rules.WEEK)
+            later = replace(
+                message, not_after=message.not_after and until + message_limits.WEEK
+            )
             outbox.defer(session, later, worker=worker, until=until)
             return True
         cancelled = MessageState.CANCELLED
         outbox.finish(
-            session, message, state=cancelled, worker=worker, reason=rules.HELD_BACK
+            session,
+            message,
+            state=cancelled,
+            worker=worker,
+            reason=message_limits.HELD_BACK,
         )
-        if sent and message.kind in rules.SUMMARISED:
+        if sent and message.kind in message_limits.SUMMARISED:
             # Editing the digest adds the question without triggering a notification.
             kind = MessageKind.ACTION_DIGEST_REFRESH
             refresh_key = f"{key}{REFRESH_SEPARATOR}m{message.id}"
@@ -79,11 +90,11 @@ def included_in_digest(work: UnitOfWork, message: OutboxMessage) -> list[OutboxM
     filters = {
         "sig_id": work.sig.id,
         "recipient": digest.recipient,
-        "kind": sorted(rules.DEFERRED),
+        "kind": sorted(message_limits.DEFERRED),
     }
     waiting = outbox.MESSAGES.all(work.session, state=MessageState.PENDING, **filters)
-    since = After(digest.due_at - rules.WEEK / 2)
+    since = After(digest.due_at - message_limits.WEEK / 2)
     held = outbox.MESSAGES.all(
-        work.session, reason=rules.HELD_BACK, due_at=since, **filters
+        work.session, reason=message_limits.HELD_BACK, due_at=since, **filters
     )
     return [m for m in (*held, *waiting) if m.due_at <= digest.due_at + _MOMENT]

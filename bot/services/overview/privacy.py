@@ -32,11 +32,17 @@ from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command,
 from bot.services.overview import privacy_reviews
 from storage.common import audit, personal_data
 from storage.common.database import Database
-from storage.group import clusters, members, networks, sigs, themes
-from storage.overview.privacy import erasure, places, redaction
+from storage.group import clusters as cluster_rows
+from storage.group import members as member_rows
+from storage.group import networks as network_rows
+from storage.group import sigs as sig_rows
+from storage.group import themes as theme_rows
+from storage.overview.privacy import erasure as erasure_rows
+from storage.overview.privacy import places as place_rows
 from storage.overview.privacy import queries as privacy_queries
+from storage.overview.privacy import redaction
 from storage.overview.privacy.redaction import RowVersion
-from storage.whitepaper import editions
+from storage.whitepaper import editions as edition_rows
 
 _NO_DATA = "This group hasn't stored any data about {}."
 
@@ -54,10 +60,10 @@ def subject(db: Database, origin: Origin) -> Caller:
     """
     with db.read() as session:
         sig = sig_of(session, origin)
-        person = members.find_person(session, origin.home_team_id, origin.user_id)
+        person = member_rows.find_person(session, origin.home_team_id, origin.user_id)
         if person is None or person not in privacy_queries.people(session, sig.id):
             raise NotFoundError(_NO_DATA.format("you"))
-        actor = members.actor(session, sig.id, person.id) or Actor(
+        actor = member_rows.actor(session, sig.id, person.id) or Actor(
             person_id=person.id, sig_id=sig.id, role=Role.EXTERNAL, expires_on=date.min
         )
     return Caller(sig=sig, person=person, actor=actor)
@@ -80,7 +86,7 @@ def send_link(work: UserUnitOfWork) -> None:
 @query(None, after_access=True)
 def choices(work: UserUnitOfWork) -> PrivacyChoices:
     """Return the caller's name and consents."""
-    person = members.person(work.session, work.caller.person.id)
+    person = member_rows.person(work.session, work.caller.person.id)
     consents = privacy_queries.consents_of(work.session, work.sig.id, person.id)
     return PrivacyChoices(
         name=person.display_name,
@@ -93,14 +99,14 @@ def choose(
     work: UserUnitOfWork, *, name: str, consents: Mapping[Consent, bool]
 ) -> None:
     """Update the caller's name, and any consents that have changed."""
-    person = members.person(work.session, work.caller.person.id)
+    person = member_rows.person(work.session, work.caller.person.id)
     form = FormReader({"name": name})
     is_needed = consents.get(Consent.NAME) or not person.user_id
     missing = "Please enter your name or role." if is_needed else ""
     name = form.line("name", NAME_LIMIT, missing=missing) or ""
     form.raise_errors()
     is_reminded = consents.get(Consent.REMINDERS, person.is_reminded)
-    members.save_person(
+    member_rows.save_person(
         work.session, replace(person, display_name=name, is_reminded=is_reminded)
     )
     subject_key = work.session, work.sig.id, person.id
@@ -143,7 +149,7 @@ def preview(
         nicknames=identifiers.nicknames,
         published=[
             edition.version
-            for edition in editions.all_editions(session, sig_id)
+            for edition in edition_rows.all_editions(session, sig_id)
             if edition.is_published
             and identifiers.redact(edition.markdown) != edition.markdown
         ],
@@ -172,7 +178,7 @@ def erase(
         identifiers = _with_header_addresses(work, identifiers)
     redacted = _redact_texts(db, caller.sig.id, identifiers)
     with db.begin() as session:
-        sigs.lock(session, caller.sig.id)
+        sig_rows.lock(session, caller.sig.id)
         work = UserUnitOfWork.for_caller(caller, session, clock())
         _erase_person(work, _erasable(work, person_id), identifiers, redacted)
     return _report_doubtful(db, clock, caller.sig, identifiers, caller.person.id)
@@ -187,7 +193,7 @@ def _report_doubtful(
 ) -> int:
     """Tell the chair where an erased person may still be named; return the count."""
     with db.read() as session:
-        doubtful = places.find(session, sig.id, identifiers)
+        doubtful = place_rows.find(session, sig.id, identifiers)
     if doubtful:
         with db.begin() as session:
             work = UnitOfWork(session=session, sig=sig, now=clock(), actor_id=actor_id)
@@ -222,10 +228,10 @@ def _erase_person(
     redacted: set[RowVersion],
 ) -> None:
     """Remove a person from the group and redact anything written since the search."""
-    if members.any_membership(work.session, work.sig.id, person.id):
+    if member_rows.any_membership(work.session, work.sig.id, person.id):
         end_membership(work, person.id)
     work.audit("erased", "person", person.id)
-    erasure.erase(work.session, work.sig.id, person, identifiers, redacted)
+    erasure_rows.erase(work.session, work.sig.id, person, identifiers, redacted)
 
 
 def _erasable(work: UserUnitOfWork, person_id: int) -> Person:
@@ -245,9 +251,9 @@ def _identifiers(
     member_names: Mapping[str, str] | None = None,
 ) -> PersonIdentifiers:
     group = work.session, work.sig.id
-    common = [work.sig.name, *(theme.label for theme in themes.themes(*group))]
-    common += [cluster.name for cluster in clusters.clusters(*group)]
-    common += [network.name for network in networks.networks(*group)]
+    common = [work.sig.name, *(theme.label for theme in theme_rows.themes(*group))]
+    common += [cluster.name for cluster in cluster_rows.clusters(*group)]
+    common += [network.name for network in network_rows.networks(*group)]
     given = [name.strip() for name in (person.display_name, *names)]
     full = full_names(given, common=common)
     nicknames = [*dict.fromkeys(name.title() for name in given if name.isalpha())]
@@ -265,7 +271,7 @@ def _with_header_addresses(
     work: UnitOfWork, identifiers: PersonIdentifiers
 ) -> PersonIdentifiers:
     """Add the addresses from pasted mail headers, unless they are a member's."""
-    found = places.header_addresses(work.session, work.sig.id, identifiers)
+    found = place_rows.header_addresses(work.session, work.sig.id, identifiers)
     stored = privacy_queries.addresses(work.session, work.sig.id)
     new = sorted(address for address in found if address.lower() not in stored)
     return replace(identifiers, names=[*identifiers.names, *new])
@@ -281,10 +287,10 @@ def count_expired(
     with db.read() as session:
         return {
             sig: {
-                period: erasure.count_expired(session, sig.id, period, before)
+                period: erasure_rows.count_expired(session, sig.id, period, before)
                 for period, before in _cutoffs(retention, clock()).items()
             }
-            for sig in sigs.all_sigs(session)
+            for sig in sig_rows.all_sigs(session)
         }
 
 
@@ -298,7 +304,7 @@ def delete_expired(
         if total := sum(counts.values()):
             with db.begin() as session:
                 work = UnitOfWork(
-                    session=session, sig=sigs.lock(session, sig.id), now=clock()
+                    session=session, sig=sig_rows.lock(session, sig.id), now=clock()
                 )
                 _delete(work, limits)
                 _notify_retention(work, total)
@@ -312,14 +318,14 @@ def delete_expired(
 def row_counts(db: Database, sig: Sig) -> Mapping[str, int]:
     """Return a group's row count in each table."""
     with db.read() as session:
-        return erasure.row_counts(session, sig.id)
+        return erasure_rows.row_counts(session, sig.id)
 
 
 def erase_group(db: Database, sig: Sig) -> None:
     """Delete a group and all its data."""
     with db.begin() as session:
-        sigs.lock(session, sig.id)
-        erasure.erase_group(session, sig.id)
+        sig_rows.lock(session, sig.id)
+        erasure_rows.erase_group(session, sig.id)
     db.compact()
 
 
@@ -333,7 +339,7 @@ def _cutoffs(
 
 def _delete(work: UnitOfWork, limits: Mapping[RetentionCategory, datetime]) -> None:
     for period, before in limits.items():
-        erasure.delete_expired(work.session, work.sig.id, period, before)
+        erasure_rows.delete_expired(work.session, work.sig.id, period, before)
     if RetentionCategory.LOG in limits:
         audit.delete_keys_before(work.session, limits[RetentionCategory.LOG])
 
@@ -345,8 +351,8 @@ def _erase_former_members(
     with db.read() as session:
         work = UnitOfWork(session=session, sig=sig, now=clock())
         former = [
-            members.person(session, person_id)
-            for person_id in erasure.former_people(session, sig.id, before)
+            member_rows.person(session, person_id)
+            for person_id in erasure_rows.former_people(session, sig.id, before)
         ]
         people = [
             (person, _with_header_addresses(work, _identifiers(work, person, ())))
@@ -356,9 +362,9 @@ def _erase_former_members(
         redacted = _redact_texts(db, sig.id, identifiers)
         with db.begin() as session:
             work = UnitOfWork(
-                session=session, sig=sigs.lock(session, sig.id), now=clock()
+                session=session, sig=sig_rows.lock(session, sig.id), now=clock()
             )
-            if person.id not in erasure.former_people(session, sig.id, before):
+            if person.id not in erasure_rows.former_people(session, sig.id, before):
                 continue
             _erase_person(work, person, identifiers, redacted)
         _report_doubtful(db, clock, sig, identifiers)
@@ -367,6 +373,8 @@ def _erase_former_members(
 def _notify_retention(work: UnitOfWork, total: int) -> None:
     """Notify the secretariat, or else the chair, at most once a month."""
     sig = work.sig
-    if reader := members.first_with(work.session, sig.id, [Role.SECRETARIAT], LEADERS):
+    if reader := member_rows.first_with(
+        work.session, sig.id, [Role.SECRETARIAT], LEADERS
+    ):
         key = f"retention:{sig.id}:{work.today:%Y-%m}"
         work.notify_user(reader, MessageKind.RETENTION, total, key=key)

@@ -9,7 +9,7 @@ from bot.domain.meetings import DecisionStatus, Meeting
 from bot.domain.meetings.decisions import RecordedDecision
 from bot.domain.practices import Practice
 from bot.services.group.unit_of_work import UserUnitOfWork, query
-from bot.services.meetings import visible_meetings
+from bot.services.meetings.lookup import visible_meetings
 from bot.services.practices.queries import all_readable
 from storage.meetings import decisions as decision_rows
 from storage.overview.recap import decision_times

@@ -24,13 +24,13 @@ from bot.services.group.unit_of_work import (
     earlier_message_loader,
     writing_message_loader,
 )
-from bot.services.meetings import VotingClusters, seats_of
-from storage import meetings as meeting_rows
+from bot.services.meetings.lookup import VotingClusters, seats_of
 from storage import polls as poll_rows
 from storage.common import outbox
 from storage.common.conditions import After
 from storage.common.outbox_plans import pending_rows, reconcile
-from storage.group import sigs
+from storage.group import sigs as sig_rows
+from storage.meetings import records as meeting_rows
 
 _REMINDED_BEFORE = timedelta(days=1)
 _MAX_MOVABLE = 12
@@ -43,7 +43,7 @@ _EXPIRES_AFTER = timedelta(days=7)
 
 def announce(work: UnitOfWork, poll: Poll) -> None:
     """Post a new poll in the group's channel, and plan what follows."""
-    channel = sigs.get(work.session, work.sig.id).channel_id
+    channel = sig_rows.get(work.session, work.sig.id).channel_id
     key = _channel_key(poll.id)
     kind = MessageKind.POLL_OPENED
     work.enqueue(kind, poll.id, to=channel, key=key, until=poll.deadline_at)
@@ -58,7 +58,7 @@ def record_change(work: UnitOfWork, poll: Poll, verb: str) -> None:
     """
     work.audit(verb, "poll", poll.id)
     _replan(work, poll)
-    channel = sigs.get(work.session, work.sig.id).channel_id
+    channel = sig_rows.get(work.session, work.sig.id).channel_id
     key = f"poll:{poll.id}:refresh:{uuid.uuid4().hex}"
     work.enqueue(MessageKind.POLL_REFRESH, poll.id, to=channel, key=key)
     sent = {"object_id": poll.id, "kind": MessageKind.POLL_RESULT, "state": _SENT}
@@ -211,7 +211,7 @@ def _closing_messages(
     The result goes to the chairs' private channel or, if there is none, to each of
     them.
     """
-    sig = sigs.get(work.session, work.sig.id)
+    sig = sig_rows.get(work.session, work.sig.id)
     stamp = int(poll.deadline_at.timestamp())
     readers = {"chairs": sig.chairs_channel_id}
     if sig.chairs_channel_id is None:

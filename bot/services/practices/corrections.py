@@ -25,9 +25,9 @@ from bot.services.group.unit_of_work import (
 )
 from bot.services.practices.notifications import save_version, store_version
 from bot.services.practices.queries import lock_editable, may_accept
-from storage import practices as practice_rows
-from storage.group import members
+from storage.group import members as member_rows
 from storage.practices import corrections as correction_rows
+from storage.practices import records as practice_rows
 from storage.practices.queries import revision_content
 
 _DECIDED = {CorrectionState.RESTORED, CorrectionState.UPHELD}
@@ -94,8 +94,8 @@ def _tell_author(
     author_id = practice.author_id
     if author_id is None or author_id == work.actor_id:
         return
-    if members.membership(work.session, work.sig.id, author_id):
-        author = members.person(work.session, author_id)
+    if member_rows.membership(work.session, work.sig.id, author_id):
+        author = member_rows.person(work.session, author_id)
         work.notify_user(author, kind, correction_id, key=key)
 
 

@@ -27,8 +27,8 @@ from bot.services.practices.queries import (
     require_own,
 )
 from bot.services.practices.reviews import send_back
-from storage import practices as practice_rows
 from storage.practices import queries as practice_queries
+from storage.practices import records as practice_rows
 
 MAX_REASON = 500
 _RESULTING_STATUSES = {

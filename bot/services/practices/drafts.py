@@ -31,11 +31,11 @@ from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command,
 from bot.services.practices import notifications, queries
 from bot.services.practices.notifications import save_version
 from bot.services.practices.queries import possible_duplicates, require_own
-from storage import practices as practice_rows
 from storage.group import clusters as cluster_rows
 from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
 from storage.group import themes as theme_rows
+from storage.practices import records as practice_rows
 from storage.practices import survey_links
 
 ContentChange = Callable[[PracticeContent], PracticeContent]

@@ -16,8 +16,8 @@ from bot.services.practices import drafts
 from bot.services.practices.drafts import ContentChange, ContentCheck
 from bot.services.practices.notifications import save_version
 from bot.services.practices.queries import lock_editable
-from storage import practices as practice_rows
 from storage.practices import queries as practice_queries
+from storage.practices import records as practice_rows
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

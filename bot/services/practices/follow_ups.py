@@ -38,15 +38,15 @@ from bot.services.practices import drafts
 from bot.services.practices.drafts import ContentChange
 from bot.services.practices.notifications import load_practice, save_version
 from bot.services.practices.queries import lock_editable, lock_practice, require_own
-from storage import practices as practice_rows
 from storage.common import outbox
 from storage.common.database import Database
 from storage.common.outbox_plans import OutboxPlan, apply_plan, diff
 from storage.group import members as member_rows
-from storage.group import sigs
+from storage.group import sigs as sig_rows
 from storage.group import themes as theme_rows
 from storage.group.unanswered import count_unanswered
 from storage.practices import follow_ups
+from storage.practices import records as practice_rows
 
 # A question that is still unsent by the end of the week is dropped.
 _QUESTION_TTL = timedelta(days=3)
@@ -204,7 +204,7 @@ def confirm(
 
 
 def _due_messages(session: Session, now: datetime) -> Iterator[OutboxMessage]:
-    groups = {sig.id: sig for sig in sigs.all_sigs(session)}
+    groups = {sig.id: sig for sig in sig_rows.all_sigs(session)}
     for candidate in follow_ups.list_incomplete(session, since=now - LATEST):
         sig = groups[candidate.sig_id]
         zone = sig.zone_for(candidate.zone)

@@ -6,9 +6,9 @@ from bot.domain.common.permissions import Permission
 from bot.domain.practices.images import Picture, image_name
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from bot.services.practices.queries import require_editable
-from storage import practices
 from storage.common.database import Database
 from storage.practices import images as image_rows
+from storage.practices import records as practice_rows
 
 
 @query(None)
@@ -50,7 +50,7 @@ def for_publication(
 
 def _name(work: UserUnitOfWork, number: int) -> str:
     if number:
-        practice = practices.get(work.session, work.sig.id, number)
+        practice = practice_rows.get(work.session, work.sig.id, number)
         require_editable(work.clock, work.caller, practice)
     else:
         work.require(Permission.DRAFT_WHITEPAPER)

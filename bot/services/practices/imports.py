@@ -35,13 +35,13 @@ from bot.services.group.unit_of_work import (
     command,
     message_loader,
 )
-from storage import practices as practice_rows
 from storage.common import audit
 from storage.common.database import Database
 from storage.group import clusters as cluster_rows
 from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
 from storage.group import themes as theme_rows
+from storage.practices import records as practice_rows
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -15,11 +15,11 @@ from bot.domain.practices.filters import (
 )
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from bot.services.practices.queries import all_readable
-from storage import practices as practice_rows
 from storage.common.database import Database
 from storage.group import clusters as cluster_rows
 from storage.group import networks as network_rows
 from storage.group import themes as theme_rows
+from storage.practices import records as practice_rows
 from storage.practices import summaries
 
 

@@ -35,10 +35,11 @@ from bot.services.group.unit_of_work import (
     message_loader,
 )
 from bot.services.practices.queries import may_accept
-from storage import practices as practice_rows
 from storage.common import outbox
 from storage.group import members as member_rows
-from storage.practices import reviews, survey_links
+from storage.practices import records as practice_rows
+from storage.practices import reviews as review_rows
+from storage.practices import survey_links
 
 # An unsent reminder expires shortly before the next one is due.
 _REMINDER_TTL = timedelta(days=5)
@@ -239,7 +240,7 @@ def ask_reviewers(
         return
     used_clusters = []
     for review in (
-        reviews.of_revision(work.session, practice.id, before) if before else ()
+        review_rows.of_revision(work.session, practice.id, before) if before else ()
     ):
         candidate = candidates.get(review.reviewer_id or 0)
         was_asked = review.state is not ReviewState.CLOSED
@@ -268,7 +269,7 @@ def ask_reviewers(
 
 def ask_referee(work: UnitOfWork, practice: Practice) -> bool:
     """Request a tie-breaking review; return False if there is no one left to ask."""
-    existing = reviews.of_revision(work.session, practice.id, practice.revision)
+    existing = review_rows.of_revision(work.session, practice.id, practice.revision)
     if any(review.kind is ReviewKind.REFEREE for review in existing):
         return True
     taken = {review.cluster_id for review in existing if review.cluster_id is not None}
@@ -300,7 +301,7 @@ def _request_review(
         opinion=opinion or Opinion(),
         asked_at=work.now,
     )
-    review = reviews.add(work.session, new)
+    review = review_rows.add(work.session, new)
     message_kind = MessageKind.REVIEW_ASKED
     key = f"review:{review.id}:asked"
     work.enqueue(
@@ -313,11 +314,11 @@ def close_reviews(
     work: UnitOfWork, practice: Practice, revision: int, *, notify: bool = True
 ) -> None:
     """Close a revision's open reviews, and optionally ``notify`` the reviewers."""
-    for review in reviews.of_revision(work.session, practice.id, revision):
+    for review in review_rows.of_revision(work.session, practice.id, revision):
         cancel_reminders(work, review)
         if review.state is not ReviewState.OPEN:
             continue
-        reviews.close(work.session, review)
+        review_rows.close(work.session, review)
         if notify and review.reviewer_id is not None:
             user_id = member_rows.person(work.session, review.reviewer_id).user_id
             kind = MessageKind.REVIEW_OVER
@@ -333,11 +334,13 @@ def resume_reviews(work: UnitOfWork, practice: Practice) -> None:
     Reviewers who were told that they were no longer needed are asked again, and a
     request for changes is set aside, or the next review would act on it again.
     """
-    for review in reviews.of_revision(work.session, practice.id, practice.revision):
+    for review in review_rows.of_revision(work.session, practice.id, practice.revision):
         if review.verdict is Verdict.CHANGES:
-            reviews.save(work.session, replace(review, state=ReviewState.CLOSED))
+            review_rows.save(work.session, replace(review, state=ReviewState.CLOSED))
         elif review.reviewer_id is not None and _was_called_off(work, review):
-            saved = reviews.save(work.session, replace(review, state=ReviewState.OPEN))
+            saved = review_rows.save(
+                work.session, replace(review, state=ReviewState.OPEN)
+            )
             work.enqueue(
                 MessageKind.REVIEW_ASKED,
                 review.id,
@@ -363,7 +366,7 @@ def has_reviewers(work: UnitOfWork) -> bool:
 
 def _candidates(work: UnitOfWork) -> tuple[ReviewerCandidate, ...]:
     reviewers = Permission.REVIEW_PRACTICE.roles
-    return reviews.candidates(work.session, work.sig.id, reviewers)
+    return review_rows.candidates(work.session, work.sig.id, reviewers)
 
 
 def save_version(

@@ -25,12 +25,12 @@ from bot.domain.practices.search import ReadableStates
 from bot.domain.practices.validation import changed_fields
 from bot.services.group.callers import Caller, require_access, require_permission
 from bot.services.group.unit_of_work import UserUnitOfWork, query
-from storage import practices as practice_rows
 from storage.common.database import Database
-from storage.group import sigs
+from storage.group import sigs as sig_rows
 from storage.group import themes as theme_rows
 from storage.practices import duplicates as duplicate_rows
 from storage.practices import queries as practice_queries
+from storage.practices import records as practice_rows
 from storage.practices.queries import load_by_revision
 
 
@@ -356,7 +356,7 @@ def warm_duplicate_cache(db: Database) -> None:
     """
     reach = ReadableStates(person_id=0, own=EVERY_STATE, others=EVERY_STATE)
     with db.read() as session:
-        for sig in sigs.all_sigs(session):
+        for sig in sig_rows.all_sigs(session):
             duplicate_rows.folded_gists(
                 session, duplicate_rows.visible_versions(session, sig.id, reach=reach)
             )

@@ -17,8 +17,8 @@ from bot.services.practices.queries import (
     require_event_permission,
     require_visible,
 )
-from storage import practices as practice_rows
 from storage.common import audit
+from storage.practices import records as practice_rows
 from storage.practices.queries import revision_content
 
 

@@ -52,10 +52,10 @@ from bot.services.practices.queries import (
     require_editable,
     require_visible,
 )
-from storage import practices as practice_rows
 from storage.common.database import Database
 from storage.group import clusters as cluster_rows
 from storage.group import members as member_rows
+from storage.practices import records as practice_rows
 from storage.practices import reviews as review_rows
 
 # These messages concern one revision, and are obsolete once there is a newer one.

@@ -27,8 +27,8 @@ from bot.services.group.unit_of_work import UserUnitOfWork, command
 from bot.services.practices import drafts, notifications
 from bot.services.practices.imports import StoredDraft, store_draft
 from bot.services.practices.queries import lock_editable, require_own
-from storage import practices as practice_rows
 from storage.group import sigs as sig_rows
+from storage.practices import records as practice_rows
 from storage.practices import survey_links
 
 

@@ -16,8 +16,8 @@ from bot.domain.practices.validation import MAX_THEMES
 from bot.embeddings.model import search_model
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from bot.services.practices.queries import lock_editable
-from storage import practices as practice_rows
 from storage.group import themes as theme_rows
+from storage.practices import records as practice_rows
 from storage.practices import theme_vectors
 from storage.practices import themes as practice_themes
 

@@ -2,7 +2,8 @@
 
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
-from bot.domain.recommendations import Recommendation, RecommendationStatus, rules
+from bot.domain.recommendations import Recommendation, RecommendationStatus
+from bot.domain.recommendations import rules as recommendation_rules
 from bot.domain.recommendations.amendments import (
     ChangeKind,
     Wording,
@@ -34,7 +35,7 @@ def amend(
     if edited == record.recommendation:
         return record
     if record.status is not RecommendationStatus.ADOPTED:
-        rules.require_editable(record)
+        recommendation_rules.require_editable(record)
     return save_edit(work, record, edited, kind)
 
 
@@ -48,7 +49,7 @@ def save_edit(
     saved = recommendation_rows.update(work.session, amended(record, edited, kind))
     work.audit("edited", "recommendation", saved.id)
     is_adopted = record.status is RecommendationStatus.ADOPTED
-    if is_adopted and rules.is_reworded(record.recommendation, edited):
+    if is_adopted and recommendation_rules.is_reworded(record.recommendation, edited):
         key = f"recommendation:{saved.id}:v{saved.version}:amended"
         work.post_announcement(MessageKind.RECOMMENDATION_PROPOSED, saved.id, key=key)
     return saved

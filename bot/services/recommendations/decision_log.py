@@ -6,8 +6,9 @@ new decision supersedes it.
 
 from dataclasses import replace
 
+from bot.domain.decisions import supersede
 from bot.domain.meetings import Decision, DecisionStatus
-from bot.domain.meetings.decisions import DecisionKind, supersede
+from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.rounds import RecommendationRecord
 from bot.services.group.unit_of_work import UnitOfWork

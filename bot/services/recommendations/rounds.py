@@ -6,7 +6,8 @@ from bot.domain.common.form_input import FormReader, FormValues, clean_field
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import LEADERS, Permission
 from bot.domain.common.text import digest
-from bot.domain.recommendations import RecommendationStatus, rules
+from bot.domain.recommendations import RecommendationStatus
+from bot.domain.recommendations import rules as recommendation_rules
 from bot.domain.recommendations.amendments import as_editorial
 from bot.domain.recommendations.rounds import (
     CONTENT_FACETS,
@@ -31,8 +32,9 @@ from bot.services.group.unit_of_work import (
     earlier_message_loader,
     message_loader,
 )
-from bot.services.meetings import voting_cluster_of
-from bot.services.recommendations import decision_log, stale_result, success, view_of
+from bot.services.meetings.lookup import voting_cluster_of
+from bot.services.recommendations import decision_log
+from bot.services.recommendations.commands import stale_result, success, view_of
 from storage import recommendations as recommendation_rows
 from storage.common import outbox
 from storage.common.database import Database
@@ -62,7 +64,9 @@ def open_round(
         form.add_error("closes_on", "Please select a closing date.")
         raise InvalidInputError(form.problems)
     record = recommendation_rows.lock(work.session, work.sig.id, number)
-    opened = rules.open_round(record, now=work.now, closes_at=work.sig.end_of(day))
+    opened = recommendation_rules.open_round(
+        record, now=work.now, closes_at=work.sig.end_of(day)
+    )
     if record.version != version:
         return stale_result(work, record, seen=seen)
     saved = recommendation_rows.update(work.session, opened)
@@ -86,11 +90,11 @@ def record_reply(
     record = recommendation_rows.lock(work.session, work.sig.id, number)
     is_late = is_objection and record.accepts_late_objections(work.now)
     if not is_late:
-        rules.require_answerable(record, work.now)
+        recommendation_rules.require_answerable(record, work.now)
     cluster = voting_cluster_of(work)
     if not CONTENT_FACETS.isdisjoint(changed_since(record, reply.seen)):
         return stale_result(work, record, seen=reply.seen)
-    if rules.is_overdue(record, work.now):
+    if recommendation_rules.is_overdue(record, work.now):
         record = _close(work, record)
     position = ClusterStance(
         cluster=cluster.key,
@@ -138,7 +142,7 @@ def close_overdue_rounds(db: Database, clock: Clock) -> int:
         with db.begin() as session:
             sig = sig_rows.get(session, sig_id)
             record = recommendation_rows.lock(session, sig_id, number)
-            if rules.is_overdue(record, now):
+            if recommendation_rules.is_overdue(record, now):
                 _close(UnitOfWork(session=session, sig=sig, now=now), record)
                 closed += 1
     return closed
@@ -160,7 +164,9 @@ load_question = earlier_message_loader(lambda message: message.key.partition("|"
 
 
 def _close(work: UnitOfWork, record: RecommendationRecord) -> RecommendationRecord:
-    ended = rules.end_round(record, view_of(work, record).tally, now=work.now)
+    ended = recommendation_rules.end_round(
+        record, view_of(work, record).tally, now=work.now
+    )
     is_adopted = ended.status is RecommendationStatus.ADOPTED
     kind = MessageKind.ROUND_ENDED if is_adopted else MessageKind.ROUND_DISPUTED
     _retire_questions(work, record)
@@ -227,7 +233,7 @@ def decide_as_chair(
         else "Please give a reason. It will be shared with the group."
     )
     reason = clean_field("reason", ruling.reason, REASON_LIMIT, empty=empty)
-    if ruling.status in rules.NEEDS_OTHER and ruling.other is None:
+    if ruling.status in recommendation_rules.NEEDS_OTHER and ruling.other is None:
         raise InvalidInputError(
             {"other": "Enter the recommendation's number, for example R-4."}
         )
@@ -237,7 +243,7 @@ def decide_as_chair(
         return success(work, record)  # duplicate submission
     if ruling.other is not None:
         recommendation_rows.find(work.session, work.sig.id, ruling.other)
-    decided = rules.apply_decision(
+    decided = recommendation_rules.apply_decision(
         record,
         ruling.status,
         reason=reason,
@@ -266,7 +272,7 @@ def reopen(
     if Facet.STATUS in changed_since(record, seen):
         return stale_result(work, record, seen=seen)
     _retire_questions(work, record)
-    reopened = rules.reopen(record, now=work.now)
+    reopened = recommendation_rules.reopen(record, now=work.now)
     kind = MessageKind.RECOMMENDATION_RULED
     return success(work, decide(work, reopened, kind, "reopened"))
 

@@ -10,11 +10,11 @@ from bot.domain.common.permissions import Permission
 from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.group.registers import EditResult
 from bot.domain.meetings import AgendaItem, AgendaState, Meeting, MeetingStatus
-from bot.domain.meetings import agendas as rules
-from bot.domain.meetings.agendas import MoveDirection, accepted_items, require_open
+from bot.domain.meetings.agendas import accepted_items
 from bot.domain.practices import PracticeStatus
 from bot.domain.practices.filters import not_yet_presented
-from bot.domain.scheduling import (
+from bot.domain.scheduling import agendas as agenda_rules
+from bot.domain.scheduling.agenda_views import (
     Agenda,
     AgendaItemOptions,
     OpenBusiness,
@@ -23,22 +23,23 @@ from bot.domain.scheduling import (
     suggestion,
     timing,
 )
+from bot.domain.scheduling.agendas import MoveDirection, require_open
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
-from bot.services.meetings import get_by_number, meeting_loader, resolve_meeting
+from bot.services.meetings.lookup import get_by_number, meeting_loader, resolve_meeting
 from bot.services.practices.queries import may_read
 from bot.services.scheduling.carryover import (
     carry_over_deferred,
     reported_actions,
     withdraw_copy,
 )
-from storage import actions as action_rows
-from storage import meetings as meeting_rows
-from storage import practices as practice_rows
+from storage import scheduling as agenda_rows
+from storage.actions import records as action_rows
 from storage.common.database import Database, lock_globally
 from storage.group import members as member_rows
 from storage.group import networks as network_rows
 from storage.group.directory import Directory
-from storage.meetings import agendas as agenda_rows
+from storage.meetings import records as meeting_rows
+from storage.practices import records as practice_rows
 from storage.practices import summaries
 
 
@@ -65,7 +66,9 @@ def agenda_for_caller(work: UserUnitOfWork, meeting: Meeting) -> Agenda:
 @meeting_loader
 def load_agenda(work: UnitOfWork, meeting: Meeting, _: OutboxMessage) -> Agenda | None:
     """Load a meeting's public agenda, or return None if it is cancelled or over."""
-    return _agenda(work, meeting) if rules.is_open(meeting, now=work.now) else None
+    return (
+        _agenda(work, meeting) if agenda_rules.is_open(meeting, now=work.now) else None
+    )
 
 
 def load_proposals(db: Database, message: OutboxMessage) -> Agenda | None:
@@ -113,7 +116,7 @@ def _agenda(work: UnitOfWork, meeting: Meeting) -> Agenda:
         standing=standing,
         suggestion=suggestion(meeting, business),
         presenters=presenters(work, parties),
-        is_open=rules.is_open(meeting, now=work.now),
+        is_open=agenda_rules.is_open(meeting, now=work.now),
         is_running=meeting.status is MeetingStatus.IN_PROGRESS,
     )
 
@@ -155,7 +158,7 @@ def new_item_options(
     if practice is None:
         raise NotFoundError(_NO_SUGGESTION)
     key = work.directory().key_of(None, practice.cluster_id)
-    return replace(options, item=rules.presentation(practice, key))
+    return replace(options, item=agenda_rules.presentation(practice, key))
 
 
 @command(Permission.PROPOSE_AGENDA)
@@ -172,7 +175,7 @@ def propose(
     item = _apply_form(work, FormReader(values), base=_new_item(work, meeting))
     if not work.claim_idempotency_key("agenda", nonce):
         return agenda_for_caller(work, meeting)
-    rules.require_space(meeting)
+    agenda_rules.require_space(meeting)
     added = agenda_rows.add(work.session, work.sig.id, meeting, item=item)
     work.audit("proposed", "agenda_item", added.id)
     if added.state is AgendaState.PROPOSED:
@@ -208,7 +211,9 @@ def edit(
     if position is not None:
         before = accepted_items(get_by_number(work, meeting.number))
         agenda_rows.reorder(
-            work.session, before, rules.move_to(before, item_id, position)
+            work.session,
+            before,
+            agenda_rules.move_to(before, item_id, position),
         )
     if changed.state is AgendaState.DEFERRED:
         carry_over_deferred(work)
@@ -246,7 +251,11 @@ def move(
     is_stale = item.version != version
     if not is_stale:
         before = accepted_items(meeting)
-        agenda_rows.reorder(work.session, before, rules.move_item(before, item_id, to))
+        agenda_rows.reorder(
+            work.session,
+            before,
+            agenda_rules.move_item(before, item_id, to),
+        )
         work.audit("moved", "agenda_item", item.id)
     return replace(
         agenda_for_caller(work, get_by_number(work, meeting.number)), is_stale=is_stale
@@ -258,11 +267,15 @@ def _set_state(
 ) -> Agenda:
     lock_globally(work.session)
     meeting, item = _find_item(work, item_id)
-    if not (state is AgendaState.DONE and rules.is_correctable(meeting)):
+    if not (state is AgendaState.DONE and agenda_rules.is_correctable(meeting)):
         require_open(meeting, now=work.now)
     is_stale = item.state is not state and item.version != version
     if item.state is not state and not is_stale:
-        agenda_rows.change(work.session, work.sig.id, rules.with_state(item, state))
+        agenda_rows.change(
+            work.session,
+            work.sig.id,
+            agenda_rules.with_state(item, state),
+        )
         if item.state is AgendaState.DEFERRED:
             withdraw_copy(work, item)
         work.audit(state.value, "agenda_item", item.id)
@@ -282,13 +295,13 @@ def _apply_state(
     is_allowed = state in {item.state, AgendaState.WITHDRAWN}
     if not is_allowed and not work.may(Permission.ORDER_AGENDA):
         raise NotAllowedError(_NOT_YOURS)
-    return rules.with_state(item, state)
+    return agenda_rules.with_state(item, state)
 
 
 def _new_position(form: FormReader, meeting: Meeting, item: AgendaItem) -> int | None:
     """Return the selected position if the item is accepted and it has changed."""
     value = form.raw("place")
-    current = rules.position_of(accepted_items(meeting), item.id)
+    current = agenda_rules.position_of(accepted_items(meeting), item.id)
     is_valid = current and value.isascii() and value.isdecimal()
     return int(value) if is_valid and int(value) != current else None
 
@@ -318,7 +331,7 @@ def _new_item(work: UserUnitOfWork, meeting: Meeting) -> AgendaItem:
     person_id = work.caller.person.id
     leads = work.may(Permission.ORDER_AGENDA)
     return AgendaItem(
-        position=rules.last_position(meeting) + 1,
+        position=agenda_rules.last_position(meeting) + 1,
         kind="",
         title="",
         minutes=0,
@@ -367,7 +380,7 @@ def _apply_form(
 
     A caller who may not see clusters and networks cannot set or clear them.
     """
-    item = rules.parse_form(form, base)
+    item = agenda_rules.parse_form(form, base)
     if item.practice is not None and item.practice != base.practice:
         _check_practice(work, form, item.practice)
     if work.may(Permission.READ_GROUP):

@@ -14,13 +14,14 @@ from bot.domain.actions.lists import ESCALATE_AFTER, to_carry_over, to_report
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Role
 from bot.domain.meetings import AgendaItem, AgendaState, Meeting, MeetingStatus
-from bot.domain.meetings import agendas as rules
-from bot.domain.scheduling import last_held
+from bot.domain.meetings import agendas as meeting_agendas
+from bot.domain.scheduling import agendas as agenda_rules
+from bot.domain.scheduling.agenda_views import last_held
 from bot.services.group.unit_of_work import UnitOfWork
-from storage import actions as action_rows
-from storage import meetings as meeting_rows
+from storage import scheduling as agenda_rows
+from storage.actions import records as action_rows
 from storage.common.database import lock_globally
-from storage.meetings import agendas as agenda_rows
+from storage.meetings import records as meeting_rows
 
 _CHAIRS = (Role.CHAIR, Role.VICE_CHAIR)
 _EXPIRES_AFTER = timedelta(days=14)
@@ -36,9 +37,13 @@ def carry_over(work: UnitOfWork, meeting: Meeting) -> tuple[AgendaItem, ...]:
     """
     lock_globally(work.session)
     current = meeting_rows.find(work.session, work.sig.id, meeting.number)
-    for item in rules.in_state(current, AgendaState.ACCEPTED) if current else ():
+    for item in (
+        meeting_agendas.in_state(current, AgendaState.ACCEPTED) if current else ()
+    ):
         agenda_rows.change(
-            work.session, work.sig.id, rules.with_state(item, AgendaState.DEFERRED)
+            work.session,
+            work.sig.id,
+            agenda_rules.with_state(item, AgendaState.DEFERRED),
         )
     return _copy_forward(work, ended=meeting.number)
 
@@ -55,9 +60,11 @@ def carry_over_deferred(work: UnitOfWork) -> tuple[AgendaItem, ...]:
 def withdraw_copy(work: UnitOfWork, item: AgendaItem) -> None:
     """Withdraw the carried-over copy of an item that was covered after all."""
     for meeting in meeting_rows.all_meetings(work.session, work.sig.id):
-        for copy in rules.in_state(meeting, *rules.WAITING):
-            if copy.carried_from_id == item.id and rules.is_open(meeting, now=work.now):
-                withdrawn = rules.with_state(copy, AgendaState.WITHDRAWN)
+        for copy in meeting_agendas.in_state(meeting, *agenda_rules.WAITING):
+            if copy.carried_from_id == item.id and agenda_rules.is_open(
+                meeting, now=work.now
+            ):
+                withdrawn = agenda_rules.with_state(copy, AgendaState.WITHDRAWN)
                 agenda_rows.change(work.session, work.sig.id, withdrawn)
 
 
@@ -131,17 +138,17 @@ def _copy_forward(work: UnitOfWork, *, ended: int = 0) -> tuple[AgendaItem, ...]
     parties = work.directory()
     meetings = meeting_rows.all_meetings(session, sig_id, parties=parties)
     taken = {item.carried_from_id for m in meetings for item in m.agenda}
-    ends = {m.number: rules.last_position(m) for m in meetings}
+    ends = {m.number: agenda_rules.last_position(m) for m in meetings}
     added = []
     for meeting in meetings:
-        to = rules.next_meeting(meetings, meeting, now=work.now)
+        to = agenda_rules.next_meeting(meetings, meeting, now=work.now)
         states = [AgendaState.DEFERRED]
         if meeting.number == ended or meeting.status is MeetingStatus.HELD:
             states.append(AgendaState.PROPOSED)
-        for item in rules.in_state(meeting, *states):
+        for item in meeting_agendas.in_state(meeting, *states):
             if to is not None and item.id not in taken:
                 ends[to.number] += 1
-                new = rules.carry_over(item, ends[to.number])
+                new = agenda_rules.carry_over(item, ends[to.number])
                 added.append(
                     agenda_rows.add(session, sig_id, to, item=new, parties=parties)
                 )

@@ -11,19 +11,20 @@ from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
 from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.meetings import holidays as holiday_rules
-from bot.domain.meetings.planning import (
+from bot.domain.scheduling.planning import (
     is_rescheduled,
     read_meeting,
     read_reason,
     start_fields,
 )
-from bot.domain.meetings.views import HolidayChoice, MeetingChange
+from bot.domain.scheduling.views import HolidayChoice, MeetingChange
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
-from bot.services.meetings import calendars, get_by_number, resolve_meeting, series_of
-from bot.services.meetings import notifications as meeting_notifications
+from bot.services.meetings import calendars
 from bot.services.meetings import reminders as meeting_reminders
+from bot.services.meetings.lookup import get_by_number, resolve_meeting, series_of
 from bot.services.scheduling import carryover
-from storage import meetings as meeting_rows
+from bot.services.scheduling import notifications as meeting_notifications
+from storage.meetings import records as meeting_rows
 from storage.meetings import series as series_rows
 
 NOT_HELD = "It did not take place."

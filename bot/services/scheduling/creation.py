@@ -19,10 +19,12 @@ from bot.domain.common.form_input import FormValues as Values
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
 from bot.domain.common.records import reusable_values
-from bot.domain.meetings import UPCOMING, Meeting, MeetingStatus, recurrence
-from bot.domain.meetings.planning import (
+from bot.domain.meetings import UPCOMING, Meeting, MeetingStatus
+from bot.domain.meetings.models import MeetingFormat
+from bot.domain.meetings.recurrence import OnHoliday, Series
+from bot.domain.scheduling import recurrence
+from bot.domain.scheduling.planning import (
     FormValues,
-    MeetingFormat,
     Repeats,
     Schedule,
     meeting_form_values,
@@ -31,20 +33,15 @@ from bot.domain.meetings.planning import (
     read_schedule,
     recurrence_form_values,
 )
-from bot.domain.meetings.recurrence import (
-    Occurrence,
-    OccurrenceOutcome,
-    OnHoliday,
-    Series,
-)
-from bot.domain.meetings.views import ScheduledMeetings
+from bot.domain.scheduling.recurrence import Occurrence, OccurrenceOutcome
+from bot.domain.scheduling.views import ScheduledMeetings
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
-from bot.services.meetings import notifications as meeting_notifications
-from bot.services.scheduling import commands
-from storage import meetings as meeting_rows
+from bot.services.scheduling import commands as scheduling_commands
+from bot.services.scheduling import notifications as meeting_notifications
 from storage.common import audit
 from storage.group import clusters as cluster_rows
-from storage.group import sigs
+from storage.group import sigs as sig_rows
+from storage.meetings import records as meeting_rows
 from storage.meetings import series as series_rows
 
 logger = logging.getLogger(__name__)
@@ -61,7 +58,7 @@ _ZONE_RULES_CHANGED = (
 @query(Permission.SCHEDULE_MEETINGS)
 def form_defaults(work: UserUnitOfWork) -> FormValues:
     """Return the form's defaults, based on the last meeting and series."""
-    sig = sigs.get(work.session, work.sig.id)
+    sig = sig_rows.get(work.session, work.sig.id)
     meeting = meeting_rows.last(work.session, work.sig.id)
     series = next(reversed(series_rows.of_group(work.session, work.sig.id)), None)
     last = {
@@ -97,7 +94,7 @@ def schedule(work: UserUnitOfWork, *, nonce: str, values: Values) -> ScheduledMe
         return ScheduledMeetings(meetings=(), series=series, sig=work.sig)
     if parsed.series is None:
         return ScheduledMeetings(
-            meetings=(commands.create(work, parsed.meeting),), sig=work.sig
+            meetings=(scheduling_commands.create(work, parsed.meeting),), sig=work.sig
         )
     added = series_rows.add(work.session, work.sig.id, parsed.series, source=source)
     work.audit("scheduled", "meeting_series", added.id)
@@ -111,7 +108,7 @@ def top_up(session: Session, sig_id: int, now: datetime) -> tuple[Meeting, ...]:
     This is idempotent and safe to run concurrently: each series is locked and has at
     most one meeting per date, whatever that meeting's status.
     """
-    work = UnitOfWork(session=session, sig=sigs.get(session, sig_id), now=now)
+    work = UnitOfWork(session=session, sig=sig_rows.get(session, sig_id), now=now)
     _sync_time_zones(work)
     created: list[Meeting] = []
     for series in series_rows.of_group(session, sig_id):
@@ -154,7 +151,9 @@ def _sync_time_zones(work: UnitOfWork) -> None:
         actual = zones.resolve(wall, zone).starts_at if zones.is_known(zone) else stored
         if actual != stored and (meeting := meeting_rows.find(session, sig_id, number)):
             corrected = replace(meeting, starts_at=actual, note=_ZONE_RULES_CHANGED)
-            commands.save_change(work, corrected, kind=MessageKind.MEETING_CHANGED)
+            scheduling_commands.save_change(
+                work, corrected, kind=MessageKind.MEETING_CHANGED
+            )
 
 
 def _top_up(work: UnitOfWork, series: Series) -> tuple[Meeting, ...]:
@@ -164,7 +163,7 @@ def _top_up(work: UnitOfWork, series: Series) -> tuple[Meeting, ...]:
     locked = series_rows.lock(work.session, work.sig.id, series.id)
     created = []
     for occurrence in _missing_occurrences(work, locked):
-        added = commands.create(
+        added = scheduling_commands.create(
             work, new_meeting(**occurrence_fields(locked, occurrence))
         )
         if occurrence.outcome is OccurrenceOutcome.ASKS:

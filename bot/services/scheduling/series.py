@@ -7,23 +7,25 @@ from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
-from bot.domain.meetings import Meeting, recurrence
-from bot.domain.meetings.planning import (
+from bot.domain.meetings import Meeting
+from bot.domain.meetings.recurrence import Series
+from bot.domain.scheduling import recurrence
+from bot.domain.scheduling.planning import (
     SeriesScope,
     occurrence_fields,
     read_reason,
     read_schedule,
 )
-from bot.domain.meetings.recurrence import Series
-from bot.domain.meetings.views import MeetingChange, SeenVersions, SeriesChange
+from bot.domain.scheduling.views import MeetingChange, SeenVersions, SeriesChange
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
-from bot.services.meetings import get_by_number, series_of
-from bot.services.meetings import notifications as meeting_notifications
 from bot.services.meetings import reminders as meeting_reminders
-from bot.services.scheduling import carryover, commands
+from bot.services.meetings.lookup import get_by_number, series_of
+from bot.services.scheduling import carryover
+from bot.services.scheduling import commands as scheduling_commands
+from bot.services.scheduling import notifications as meeting_notifications
 from bot.services.scheduling.creation import next_occurrences, people_by_zone, top_up
-from storage import meetings as meeting_rows
 from storage.common import audit
+from storage.meetings import records as meeting_rows
 from storage.meetings import series as series_rows
 
 _NOT_IN_SERIES = "This meeting isn't part of a series, so edit it on its own."
@@ -81,7 +83,7 @@ def end(
     work: UserUnitOfWork, *, number: int, version: int, values: FormValues
 ) -> MeetingChange:
     """Cancel a meeting and all that follow it in its series. Idempotent."""
-    reason = commands.read_required_reason(values)
+    reason = scheduling_commands.read_required_reason(values)
     meeting = get_by_number(work, number)
     first = _occurrence_date(meeting)
     old = series_rows.lock(work.session, work.sig.id, meeting.series_id or 0)
@@ -91,7 +93,7 @@ def end(
         return MeetingChange(meeting=meeting, is_stale=True)
     series_rows.change(work.session, replace(old, ends_on=first - timedelta(days=1)))
     cancelled = tuple(
-        commands.cancel_meeting(
+        scheduling_commands.cancel_meeting(
             work, carryover.undo_close(work, m), reason=reason, announce=False
         )
         for m in meeting_notifications.meetings_of(work, old)
@@ -165,7 +167,7 @@ def _apply_rule(work: UnitOfWork, plan: SeriesChange, *, reason: str) -> None:
             kept = replace(meeting, series_id=new.id, occurs_on=occurrence.occurs_on)
             meeting_rows.change(session, sig_id, kept)
     for meeting in plan.surplus:
-        dropped = commands.cancel_meeting(
+        dropped = scheduling_commands.cancel_meeting(
             work, meeting, reason=_SURPLUS, announce=False
         )
         meeting_notifications.announce_with_series(work, dropped, announcement=notice)

@@ -16,7 +16,8 @@ from bot.services.group.unit_of_work import UserUnitOfWork
 from storage.common import outbox
 from storage.common.conditions import After
 from storage.common.database import Database
-from storage.group import members, sigs
+from storage.group import members as member_rows
+from storage.group import sigs as sig_rows
 from storage.group.unanswered import Topic, count_unanswered
 
 # The start of a digest's outbox key, in Slack and by email.
@@ -29,8 +30,8 @@ def is_unwanted(db: Database, message: OutboxMessage) -> bool:
     if notice is None:
         return False
     with db.read() as session:
-        sig = sigs.get(session, message.sig_id)
-        for person in members.in_group(session, sig.id, user_id=message.recipient):
+        sig = sig_rows.get(session, message.sig_id)
+        for person in member_rows.in_group(session, sig.id, user_id=message.recipient):
             day = message.due_at.astimezone(sig.zone_for(person.zone)).date()
             if not policy.wants(person, notice, day):
                 return True

@@ -15,15 +15,15 @@ from bot.domain.waiting.models import OpenRequest, Waiting
 from bot.domain.whitepaper import Section
 from bot.domain.whitepaper.comments import CommentPeriod
 from bot.services import inbox
-from bot.services.actions import common
+from bot.services.actions import common as action_common
 from bot.services.group.unit_of_work import UserUnitOfWork, query
-from bot.services.meetings import VotingClusters, seats_of
+from bot.services.meetings.lookup import VotingClusters, seats_of
 from bot.services.practices.follow_ups import next_required_question
 from bot.services.waiting.requests import Request, open_requests
-from storage import actions as action_rows
+from storage.actions import records as action_rows
 from storage.group.unanswered import count_unanswered
 from storage.meetings import rsvps as rsvp_rows
-from storage.practices import queries as practice_rows
+from storage.practices import queries as practice_queries
 from storage.practices import reviews as review_rows
 from storage.waiting import Owner, active_actions
 from storage.whitepaper import comments as comment_rows
@@ -126,7 +126,7 @@ def _actions(work: UserUnitOfWork) -> tuple[tuple[ActionView, ...], frozenset[in
     ]
     waiting.sort(key=lambda action: action.sort_key)
     helping = frozenset(number for number, owns in is_owner.items() if not owns)
-    return common.views_of(work.session, work.sig.id, waiting), helping
+    return action_common.views_of(work.session, work.sig.id, waiting), helping
 
 
 def _sections(work: UserUnitOfWork) -> tuple[Section, ...]:
@@ -140,7 +140,7 @@ def _sections(work: UserUnitOfWork) -> tuple[Section, ...]:
 
 
 def _own_practices(work: UserUnitOfWork) -> tuple[Practice, ...]:
-    return practice_rows.load(
+    return practice_queries.load(
         work.session,
         sig_id=work.sig.id,
         author_id=work.caller.person.id,

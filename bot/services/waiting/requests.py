@@ -11,11 +11,12 @@ from bot.domain.recommendations.rounds import tally_round
 from bot.domain.waiting.models import RequestRecord
 from bot.services import surveys
 from bot.services.group.unit_of_work import UserUnitOfWork
-from bot.services.meetings import COMING, VotingClusters, rsvps
-from storage import meetings as meeting_rows
+from bot.services.meetings import rsvps
+from bot.services.meetings.lookup import COMING, VotingClusters
 from storage import polls as poll_rows
 from storage import recommendations as recommendation_rows
 from storage.common.conditions import After
+from storage.meetings import records as meeting_rows
 
 
 class Request(NamedTuple):

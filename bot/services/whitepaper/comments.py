@@ -10,7 +10,7 @@ from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.outbox import MessageKind, OutboxMessage, subject_of
 from bot.domain.common.permissions import Permission
 from bot.domain.practices import Practice
-from bot.domain.whitepaper import comments as rules
+from bot.domain.whitepaper import comments as comment_rules
 from bot.domain.whitepaper.comments import (
     ANSWER_LIMIT,
     COMMENT_LIMIT,
@@ -42,10 +42,10 @@ from bot.services.whitepaper.sections import (
     member_labels,
     outline_query,
 )
-from storage import practices
 from storage.common import outbox
 from storage.group import clusters as cluster_rows
-from storage.group import members
+from storage.group import members as member_rows
+from storage.practices import records as practice_rows
 from storage.whitepaper import comments as comment_rows
 from storage.whitepaper import sections as section_rows
 
@@ -116,7 +116,7 @@ def current_period(
 ) -> tuple[CommentPeriod | None, bool]:
     """Return the period that a new comment belongs to, and whether it has ended."""
     periods = comment_rows.list_periods(work.session, work.sig.id)
-    return rules.period_for(periods, section.section.key, work.now)
+    return comment_rules.period_for(periods, section.section.key, work.now)
 
 
 def visible_comments(
@@ -231,7 +231,7 @@ def _position(
 ) -> tuple[PositionView, str]:
     """Return a cluster's position and its idempotency key."""
     period, is_late = current_period(work, section)
-    nonce = rules.position_nonce(section.id, cluster_id, period)
+    nonce = comment_rules.position_nonce(section.id, cluster_id, period)
     blank = Comment(
         section_id=section.id,
         window_id=period.id if period else None,
@@ -425,7 +425,7 @@ def notify_reply(work: UserUnitOfWork, comment: Comment) -> None:
     """Notify a comment's author of the reply, outside their quiet hours."""
     if comment.person_id in {None, work.actor_id} or comment.state is CommentState.OPEN:
         return
-    person = members.person(work.session, comment.person_id or 0)
+    person = member_rows.person(work.session, comment.person_id or 0)
     key = f"comment:{comment.id}:v{comment.version}:answered"
     work.notify_user(
         person,
@@ -444,7 +444,7 @@ def load_reply_notice(
     comment = comment_rows.find(work.session, work.sig.id, message.object_id)
     if comment.state is CommentState.OPEN or comment.person_id is None:
         return None
-    if members.membership(work.session, work.sig.id, comment.person_id) is None:
+    if member_rows.membership(work.session, work.sig.id, comment.person_id) is None:
         return None
     stored = section_rows.find(work.session, work.sig.id, comment.section_id)
     return CommentReplyNotice(
@@ -458,9 +458,9 @@ def forward_to_author(work: UnitOfWork, comment: Comment, *, anchor: str) -> Non
     if kind != "p" or not number.isdecimal():
         return
     with suppress(NotFoundError):
-        practice = practices.get(work.session, work.sig.id, int(number))
-        author = members.person(work.session, practice.author_id or 0)
-        if members.membership(work.session, work.sig.id, author.id):
+        practice = practice_rows.get(work.session, work.sig.id, int(number))
+        author = member_rows.person(work.session, practice.author_id or 0)
+        if member_rows.membership(work.session, work.sig.id, author.id):
             key = f"practice:{practice.id}:proposal:{comment.id}"
             work.notify_user(author, MessageKind.PRACTICE_PROPOSAL, comment.id, key=key)
 
@@ -472,4 +472,4 @@ def load_proposal(
     """Load a practice and the change suggested for it."""
     subject = subject_of(message.key)
     comment = comment_rows.find(work.session, work.sig.id, message.object_id)
-    return practices.by_id(work.session, subject.id if subject else 0), comment
+    return practice_rows.by_id(work.session, subject.id if subject else 0), comment

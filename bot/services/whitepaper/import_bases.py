@@ -14,10 +14,11 @@ from bot.domain.whitepaper.markers import (
     with_section_markers,
 )
 from bot.domain.whitepaper.models import opening_key
-from storage import whitepaper as papers
 from storage.common.database import Database
-from storage.group import themes
-from storage.whitepaper import editions, sections
+from storage.group import themes as theme_rows
+from storage.whitepaper import editions as edition_rows
+from storage.whitepaper import papers as paper_rows
+from storage.whitepaper import sections as section_rows
 
 _MAX_RECENT_DRAFTS = 30
 _UNKNOWN_BASE = (
@@ -75,9 +76,9 @@ def _sections_by_key(session: Session, sig_id: int) -> dict[str, Section]:
     by_hand = SectionMode.HANDWRITTEN
     openings = (
         Section(key=opening_key(theme), title=theme.label, position=0, mode=by_hand)
-        for theme in themes.themes(session, sig_id)
+        for theme in theme_rows.themes(session, sig_id)
     )
-    paper = papers.paper(session, sig_id, with_removed=True)
+    paper = paper_rows.paper(session, sig_id, with_removed=True)
     return {
         section.key: section
         for section in (*openings, *(paper.sections if paper else ()))
@@ -88,11 +89,11 @@ def recent_drafts(db: Database, sig_id: int) -> list[str]:
     """Return the recent drafts that may have been exported, oldest first."""
     with db.read() as session:
         stored = [
-            edition.markdown for edition in editions.all_editions(session, sig_id)
+            edition.markdown for edition in edition_rows.all_editions(session, sig_id)
         ]
         return (
             stored[-_MAX_RECENT_DRAFTS:]
-            + editions.bases(session, sig_id)[-_MAX_RECENT_DRAFTS:]
+            + edition_rows.bases(session, sig_id)[-_MAX_RECENT_DRAFTS:]
         )
 
 
@@ -111,7 +112,7 @@ def save_base(
     """
     with db.begin() as session:
         if _stored_base(session, sig_id, draft.snapshot, draft.version) is None:
-            editions.add_base(session, sig_id, markdown, draft, is_exact=is_exact)
+            edition_rows.add_base(session, sig_id, markdown, draft, is_exact=is_exact)
 
 
 def rebuild_data(
@@ -129,7 +130,7 @@ def rebuild_data(
             return None
         if (exported := _exported_sections(session, sig_id, incoming)) is None:
             return None
-        today = papers.snapshot(session, sig_id)
+        today = paper_rows.snapshot(session, sig_id)
     by_key = {section.key: section for section in exported}
     old_sections = tuple(
         by_key.get(section.key, section) for section in today.paper.sections
@@ -144,10 +145,12 @@ def rebuild_data(
 def _stored_base(
     session: Session, sig_id: int, snapshot: str, version: str = ""
 ) -> tuple[Edition, bool] | None:
-    edition = editions.of_snapshot(session, sig_id, version=version, snapshot=snapshot)
+    edition = edition_rows.of_snapshot(
+        session, sig_id, version=version, snapshot=snapshot
+    )
     if edition:
         return edition, True
-    stored = editions.base(session, sig_id, version=version, snapshot=snapshot)
+    stored = edition_rows.base(session, sig_id, version=version, snapshot=snapshot)
     return (_edition(stored[0], version), stored[1]) if stored else None
 
 
@@ -168,7 +171,7 @@ def _exported_sections(
             return None
         texts = {
             revision.number: revision.body
-            for revision in sections.revisions(session, part.id)
+            for revision in section_rows.revisions(session, part.id)
         }
         # A section has no revision until it is first written.
         is_early = body.revision <= min(texts, default=body.revision)

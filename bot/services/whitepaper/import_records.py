@@ -42,9 +42,9 @@ from bot.services.group.setup.settings import change_objectives
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
 from bot.services.practices import corrections
 from bot.services.recommendations.amendments import amend
-from storage import practices as practice_rows
 from storage import recommendations as recommendation_rows
-from storage.group import sigs
+from storage.group import sigs as sig_rows
+from storage.practices import records as practice_rows
 from storage.practices.queries import all_revisions, load
 
 _JUST_CHANGED = "Someone has just edited {}. Please try again."
@@ -52,8 +52,10 @@ _JUST_CHANGED = "Someone has just edited {}. Please try again."
 
 def purposes(session: Session, sig_id: int) -> list[str]:
     """Return the group's purpose, followed by the earlier ones, newest first."""
-    earlier = (revision.text for revision in reversed(sigs.objectives(session, sig_id)))
-    return [*dict.fromkeys((sigs.get(session, sig_id).objectives, *earlier))]
+    earlier = (
+        revision.text for revision in reversed(sig_rows.objectives(session, sig_id))
+    )
+    return [*dict.fromkeys((sig_rows.get(session, sig_id).objectives, *earlier))]
 
 
 def load_records(
@@ -111,7 +113,7 @@ def _purpose(session: Session, sig_id: int) -> StoredRecord:
     return StoredRecord(
         key=RecordKey(PURPOSE),
         title="The group's purpose",
-        revision=sigs.get(session, sig_id).version,
+        revision=sig_rows.get(session, sig_id).version,
         versions=[{PURPOSE: plain_document(t)} for t in purposes(session, sig_id)],
     )
 
@@ -191,7 +193,7 @@ def save_records(
             kind = kinds.get(edit.anchor, edit.suggested_kind)
             amend(work, number=key.number, wording=Wording(**texts), kind=kind)
         else:
-            _require_unchanged(edit, sigs.lock(work.session, work.sig.id).version)
+            _require_unchanged(edit, sig_rows.lock(work.session, work.sig.id).version)
             change_objectives(work, texts[PURPOSE])
     if practices:
         corrections.correct(work, practices, batch=batch, needed=needed)

@@ -20,10 +20,10 @@ from bot.services.group.unit_of_work import (
     message_loader,
     query,
 )
-from bot.services.whitepaper import imports
+from bot.services.whitepaper import imports as paper_imports
 from bot.services.whitepaper.imports import PaperImportPreview
 from storage.common.database import Database
-from storage.group import members
+from storage.group import members as member_rows
 from storage.whitepaper import editions as edition_rows
 
 
@@ -56,7 +56,7 @@ def preview_suggestions(
     require_permission(clock, caller, Permission.COMMENT_WHITEPAPER)
     if Manuscript.from_json(data):
         require_permission(clock, caller, Permission.IMPORT_WHITEPAPER)
-    return imports.preview_import_as(
+    return paper_imports.preview_import_as(
         db, caller.sig, file_name=file_name, data=data, notes=notes, by=caller.person.id
     )
 
@@ -89,7 +89,7 @@ def _require_sender(work: UserUnitOfWork, import_id: int) -> str:
 
 def _preview(work: UnitOfWork, import_id: int) -> PaperImportPreview:
     stored = edition_rows.get_import(work.session, work.sig.id, import_id)
-    plan = imports.plan_file(
+    plan = paper_imports.plan_file(
         work.session, work.sig.id, stored.text.encode(), stored.notes
     )
     return PaperImportPreview(import_id=stored.id, name=stored.name, plan=plan)
@@ -103,6 +103,6 @@ def load_suggestions(
     stored = edition_rows.get_import(work.session, work.sig.id, message.object_id)
     if stored.state is not ImportState.PENDING:
         return None
-    sender = members.person(work.session, stored.person_id or 0)
+    sender = member_rows.person(work.session, stored.person_id or 0)
     preview = replace(_preview(work, stored.id), sender=sender.user_id or "")
     return preview, work.sig.id

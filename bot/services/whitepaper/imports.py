@@ -51,7 +51,8 @@ from bot.services.group.unit_of_work import (
     message_loader,
     query,
 )
-from bot.services.whitepaper import comments, import_bases, import_records
+from bot.services.whitepaper import comments as comment_service
+from bot.services.whitepaper import import_bases, import_records
 from bot.services.whitepaper.comments import store_comment
 from bot.services.whitepaper.sections import (
     ensure_paper,
@@ -60,11 +61,12 @@ from bot.services.whitepaper.sections import (
     set_title,
     write_revision,
 )
-from storage import whitepaper as papers
 from storage.common.database import Database
-from storage.group import members, sigs
+from storage.group import members as member_rows
+from storage.group import sigs as sig_rows
 from storage.whitepaper import editions as edition_rows
-from storage.whitepaper import sections
+from storage.whitepaper import papers as paper_rows
+from storage.whitepaper import sections as section_rows
 
 # The retention period for unconfirmed imports: long enough for a holiday.
 _RETENTION = timedelta(days=60)
@@ -154,7 +156,7 @@ def _preview_for(
 ) -> PaperImportPreview:
     sender = None
     if stored.person_id not in {None, work.actor_id}:
-        sender = members.person(work.session, stored.person_id or 0).user_id
+        sender = member_rows.person(work.session, stored.person_id or 0).user_id
     return PaperImportPreview(
         import_id=stored.id,
         name=stored.name,
@@ -246,8 +248,10 @@ def plan_file(
     """
     notes, losses = split_notes(notes)
     if manuscript := Manuscript.from_json(data):
-        sig = sigs.get(session, sig_id)
-        paper = papers.paper(session, sig_id, with_removed=True) or initial_paper(sig)
+        sig = sig_rows.get(session, sig_id)
+        paper = paper_rows.paper(session, sig_id, with_removed=True) or initial_paper(
+            sig
+        )
         has_title = not has_default_title(paper, sig.name)
         import_plan = plan_chapters(manuscript, paper, notes, has_title=has_title)
         return replace(import_plan, losses=(*losses, *import_plan.losses))
@@ -388,7 +392,7 @@ def _change_outline(
 ) -> None:
     """Apply the title and outline changes from a paper written outside Convenor."""
     if (import_plan.title or import_plan.subtitle) and (
-        paper := papers.paper(work.session, work.sig.id)
+        paper := paper_rows.paper(work.session, work.sig.id)
     ):
         set_title(
             work,
@@ -401,24 +405,24 @@ def _change_outline(
     ids = {key: stored.id for key, stored in by_key.items()}
     for new in import_plan.sections:
         if (old := by_key.get(new.key)) is None:
-            ids[new.key] = sections.add(work.session, paper_id, new)
+            ids[new.key] = section_rows.add(work.session, paper_id, new)
         elif old.section.is_removed or old.section.mode is not new.mode:
             values = {"title": new.title, "mode": new.mode, "removed_at": None}
-            sections.update(work.session, old, **values)
-    sections.reorder(work.session, [ids[key] for key in import_plan.order])
+            section_rows.update(work.session, old, **values)
+    section_rows.reorder(work.session, [ids[key] for key in import_plan.order])
 
 
 def _unplaced_section(work: UnitOfWork, paper_id: int) -> StoredSection:
     """Create or restore the section for unplaced text, at the end of the outline."""
     for stored in list_sections(work, is_removed=True):
         if stored.section.key == UNPLACED:
-            sections.update(work.session, stored, removed_at=None)
+            section_rows.update(work.session, stored, removed_at=None)
             return stored
     last = max((stored.section.position for stored in list_sections(work)), default=0)
     by_hand = SectionMode.HANDWRITTEN
     new = Section(key=UNPLACED, title="Unplaced text", position=last + 1, mode=by_hand)
     return StoredSection(
-        section=replace(new, id=sections.add(work.session, paper_id, new))
+        section=replace(new, id=section_rows.add(work.session, paper_id, new))
     )
 
 
@@ -502,7 +506,7 @@ def save_as_comments(
     edits = import_plan.generated[:limit]
     saved = _store_comments(work, stored, edits, version=import_plan.version)
     for edit, (comment, _) in zip(edits, saved, strict=True):
-        comments.forward_to_author(work, comment, anchor=edit.anchor)
+        comment_service.forward_to_author(work, comment, anchor=edit.anchor)
     return ImportedComments(
         titles=tuple(dict.fromkeys(title for _, title in saved)),
         skipped=len(import_plan.generated) - len(edits),

@@ -39,10 +39,11 @@ from bot.services.whitepaper.sections import (
     list_sections,
     outline_query,
 )
-from storage import practices as practice_rows
-from storage import whitepaper as whitepaper_rows
 from storage.common.database import Database
-from storage.whitepaper import comments, editions
+from storage.practices import records as practice_rows
+from storage.whitepaper import comments as comment_rows
+from storage.whitepaper import editions as edition_rows
+from storage.whitepaper import papers as paper_rows
 from storage.whitepaper import sections as section_rows
 
 REASON_LIMIT = 500
@@ -65,7 +66,7 @@ class PublishRequest:
 @outline_query(Permission.READ_WHITEPAPER)
 def status(work: UserUnitOfWork) -> Readiness:
     """Return the paper's status."""
-    snapshot = whitepaper_rows.snapshot(work.session, work.sig.id, with_pictures=False)
+    snapshot = paper_rows.snapshot(work.session, work.sig.id, with_pictures=False)
     return _readiness(work, snapshot)
 
 
@@ -73,13 +74,13 @@ def status_for_operator(db: Database, clock: Clock, sig: Sig) -> Readiness:
     """Return the paper's status for the command line, where there are no buttons."""
     with db.read() as session:
         work = UnitOfWork(session=session, sig=sig, now=clock(), actor_id=None)
-        return _shared_readiness(work, whitepaper_rows.snapshot(session, sig.id))
+        return _shared_readiness(work, paper_rows.snapshot(session, sig.id))
 
 
 @query(Permission.PUBLISH_WHITEPAPER)
 def prepare_publication(work: UserUnitOfWork) -> tuple[Snapshot, date, Readiness]:
     """Return the snapshot to publish, today's date and the paper's readiness."""
-    snapshot = whitepaper_rows.snapshot(work.session, work.sig.id)
+    snapshot = paper_rows.snapshot(work.session, work.sig.id)
     readiness = _readiness(work, snapshot)
     paper = replace(snapshot.paper, status=PUBLISHED, version=readiness.version)
     return replace(snapshot, paper=paper), work.today, readiness
@@ -95,20 +96,20 @@ def publish(work: UserUnitOfWork, *, publication: PublishRequest) -> Edition:
     session = work.session
     sig = work.sig
     edition = publication.edition
-    for existing in editions.all_editions(session, sig.id):
+    for existing in edition_rows.all_editions(session, sig.id):
         if existing.is_published and existing.sha256 == edition.sha256:
             return existing
     printed = printable(practice_rows.list_numbered(session, sig.id), sig.licence)
     if (
         not printed
-        or editions.conflicts(session, sig.id)
+        or edition_rows.conflicts(session, sig.id)
         or has_unplaced(list_sections(work))
     ):
         raise InvalidTransitionError(_BLOCKED)
     if {practice.number for practice in printed} != set(publication.practices):
         raise StaleVersionError(_CHANGED)
     published = replace(edition, state=EditionState.PUBLISHED, settled_at=work.now)
-    stored = editions.add(session, sig.id, published, pictures=publication.pictures)
+    stored = edition_rows.add(session, sig.id, published, pictures=publication.pictures)
     for practice in printed:
         practices.publish(work, practice.id)
     _set_status(work, PUBLISHED, stored.version)
@@ -141,7 +142,7 @@ def withdraw(work: UserUnitOfWork, *, version: str, reason: str) -> Edition:
     withdrawn = replace(
         edition, state=state, said=explanation or "", settled_at=work.now
     )
-    editions.update_state(work.session, edition, withdrawn)
+    edition_rows.update_state(work.session, edition, withdrawn)
     _set_status(work, DRAFTING)
     work.audit("withdrew", "edition", edition.id)
     key = f"edition:{edition.id}:withdrawn"
@@ -152,7 +153,7 @@ def withdraw(work: UserUnitOfWork, *, version: str, reason: str) -> Edition:
 @message_loader
 def load_message(work: UnitOfWork, message: OutboxMessage) -> Edition | None:
     """Load the edition that a message is about."""
-    stored = editions.all_editions(work.session, work.sig.id)
+    stored = edition_rows.all_editions(work.session, work.sig.id)
     return next(
         (edition for edition in stored if edition.id == message.object_id), None
     )
@@ -181,8 +182,8 @@ def _shared_readiness(work: UnitOfWork, snapshot: Snapshot) -> Readiness:
         sections=list_sections(work),
         gaps=document.missing,
         practices=document.counts.practices,
-        conflicts=len(editions.conflicts(work.session, work.sig.id)),
-        comments=sum(comments.open_counts(work.session, work.sig.id).values()),
+        conflicts=len(edition_rows.conflicts(work.session, work.sig.id)),
+        comments=sum(comment_rows.open_counts(work.session, work.sig.id).values()),
         allowed=frozenset(),
         to_write=(),
         findings=check(document),
@@ -206,12 +207,12 @@ def _clear_missed_due_dates(work: UnitOfWork, edition: Edition) -> None:
 
 
 def _withdrawable(work: UnitOfWork, version: str) -> Edition:
-    stored = () if version else editions.all_editions(work.session, work.sig.id)
+    stored = () if version else edition_rows.all_editions(work.session, work.sig.id)
     published = [edition for edition in stored if edition.is_published]
     edition = (
         published[-1]
         if published
-        else editions.find(work.session, work.sig.id, version)
+        else edition_rows.find(work.session, work.sig.id, version)
     )
     require_withdrawable(edition)
     return edition
@@ -219,8 +220,6 @@ def _withdrawable(work: UnitOfWork, version: str) -> Edition:
 
 def _set_status(work: UnitOfWork, status: str, version: str | None = None) -> None:
     ensure_paper(work.session, work.sig)
-    paper = whitepaper_rows.paper(work.session, work.sig.id) or initial_paper(work.sig)
+    paper = paper_rows.paper(work.session, work.sig.id) or initial_paper(work.sig)
     updated = replace(paper, status=status, version=version or paper.version)
-    whitepaper_rows.update_paper(
-        work.session, work.sig.id, replace(updated, sections=())
-    )
+    paper_rows.update_paper(work.session, work.sig.id, replace(updated, sections=()))

@@ -16,7 +16,8 @@ from bot.domain.common.errors import (
 from bot.domain.common.permissions import Permission
 from bot.domain.common.text import normalise_line
 from bot.domain.group.models import Sig
-from bot.domain.whitepaper import Section, SectionMode, SectionState, outline
+from bot.domain.whitepaper import Section, SectionMode, SectionState
+from bot.domain.whitepaper import outline as outlines
 from bot.domain.whitepaper.coverage import structure_warnings
 from bot.domain.whitepaper.diff import diff_texts
 from bot.domain.whitepaper.models import opening_key
@@ -51,9 +52,10 @@ from bot.services.group.unit_of_work import (
     named_after,
     query,
 )
-from storage import whitepaper as paper_rows
 from storage.common.database import Database
-from storage.group import sigs, themes
+from storage.group import sigs as sig_rows
+from storage.group import themes as theme_rows
+from storage.whitepaper import papers as paper_rows
 from storage.whitepaper import sections as section_rows
 
 _TOO_LONG = "Please shorten the reason to {} characters. It has {}."
@@ -70,12 +72,12 @@ def ensure_paper(session: Session, sig: Sig, keys: Collection[str] = ()) -> int:
     The outline is locked until the commit. ``keys`` are those of sections about to get
     text: a theme introduction is added, and a dropped empty section is restored.
     """
-    sigs.lock_weakly(session, sig.id)
+    sig_rows.lock_weakly(session, sig.id)
     paper = paper_rows.paper(session, sig.id)
     if paper is None:
         new = replace(initial_paper(sig), sections=DEFAULT_SECTIONS)
         paper = paper_rows.add_paper(session, sig.id, new)
-    elif not paper.sections or outline.is_former_default(paper.sections):
+    elif not paper.sections or outlines.is_former_default(paper.sections):
         switch_template(session, sig, paper.id, OutlineTemplate.STANDARD)
     if keys:
         _add_missing_sections(session, sig, paper.id, keys)
@@ -87,7 +89,7 @@ def switch_template(
 ) -> None:
     """Switch to a template; no text is lost, and dropped sections can be restored."""
     by_key = sections_by_key(session, sig)
-    sections, dropped = outline.apply_template(
+    sections, dropped = outlines.apply_template(
         template, [stored.section for stored in by_key.values()]
     )
     for section in sections:
@@ -122,7 +124,7 @@ def _add_missing_sections(
     ]
     new = [
         Section(key=key, title=theme.label, position=0, mode=SectionMode.HANDWRITTEN)
-        for theme in themes.themes(session, sig.id)
+        for theme in theme_rows.themes(session, sig.id)
         if (key := opening_key(theme)) in keys and key not in by_key
     ]
     added = [section_rows.add(session, paper_id, section) for section in new]
@@ -244,7 +246,7 @@ def outline_query(
                     stored.section
                     for stored in section_rows.list_sections(session, caller.sig.id)
                 ]
-            if not sections or outline.is_former_default(sections):
+            if not sections or outlines.is_former_default(sections):
                 with db.begin() as session:
                     ensure_paper(session, caller.sig)
             return read(db, clock, caller, *args, **kwargs)

@@ -14,8 +14,9 @@ from storage.common import personal_data
 from storage.common.mapping import record_of
 from storage.common.personal_data import PERSON
 from storage.common.statements import update_rows
-from storage.group import members
-from storage.overview.privacy import queries, redaction
+from storage.group import members as member_rows
+from storage.overview.privacy import queries as privacy_queries
+from storage.overview.privacy import redaction
 from storage.overview.privacy.queries import OUTBOX
 from storage.overview.search import indexing
 from storage.tables import (
@@ -43,14 +44,17 @@ def erase(
     ``redacted`` are rows that are already known not to mention them.
     """
     run = session.connection().execute
-    pseudonym = members.add_person(session, Person(state=PersonState.ERASED)).id
-    queries.set_named_in_print(session, sig_id, person.id, is_printed=False)
+    pseudonym = member_rows.add_person(session, Person(state=PersonState.ERASED)).id
+    privacy_queries.set_named_in_print(session, sig_id, person.id, is_printed=False)
     redaction.update_keeping_timestamp(
-        session, queries.TEXTS, queries.texts_of(sig_id, person.id), submitter_role=""
+        session,
+        privacy_queries.TEXTS,
+        privacy_queries.texts_of(sig_id, person.id),
+        submitter_role="",
     )
     _drop_organisation(session, sig_id, person.id)
     channels = _channels(session, sig_id, person)
-    run(sa.delete(OUTBOX).where(queries.sent_to(sig_id, person)))
+    run(sa.delete(OUTBOX).where(privacy_queries.sent_to(sig_id, person)))
     for link in personal_data.person_references():
         table = link.column.table
         refers_to_person = link.of(sig_id, person.id)
@@ -85,7 +89,9 @@ def erase(
 def row_counts(session: Session, sig_id: int) -> Mapping[str, int]:
     """Return how many rows a group has in each table."""
     return {
-        table.name: queries.count(session, table, personal_data.of_group(table, sig_id))
+        table.name: privacy_queries.count(
+            session, table, personal_data.of_group(table, sig_id)
+        )
         for table in (PERSON, *personal_data.tables())
     }
 
@@ -96,7 +102,7 @@ def erase_group(session: Session, sig_id: int) -> None:
     person_ids = run(
         sa.select(PERSON.c.id).where(personal_data.of_group(PERSON, sig_id))
     )
-    people = [members.person(session, key) for key in person_ids.scalars().all()]
+    people = [member_rows.person(session, key) for key in person_ids.scalars().all()]
     for table in reversed(personal_data.tables()):
         run(sa.delete(table).where(personal_data.of_group(table, sig_id)))
     for person in people:
@@ -164,7 +170,7 @@ def _drop_organisation(session: Session, sig_id: int, person_id: int) -> None:
 
 def _drop_if_in_no_group(session: Session, sig_id: int, person: Person) -> None:
     run = session.connection().execute
-    if not queries.is_elsewhere(session, sig_id, person.id):
+    if not privacy_queries.is_elsewhere(session, sig_id, person.id):
         run(sa.delete(PERSON).where(PERSON.c.id == person.id))
         if person.user_id:
             is_theirs = col(InboundRow.key).contains(person.user_id)
@@ -178,7 +184,8 @@ def count_expired(
     if period is RetentionCategory.FORMER:
         return len(former_people(session, sig_id, before))
     return sum(
-        queries.count(session, *query) for query in _expired(sig_id, period, before)
+        privacy_queries.count(session, *query)
+        for query in _expired(sig_id, period, before)
     )
 
 

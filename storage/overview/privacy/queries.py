@@ -13,10 +13,10 @@ from sqlmodel import Session, col, select
 from bot.domain.common.privacy import Consent, PersonalData
 from bot.domain.group.models import Person, PersonState
 from bot.domain.practices import Attribution, Practice, PracticeStatus
-from storage import practices
-from storage.common import personal_data as schema
+from storage.common import personal_data
 from storage.common.mapping import record_of
 from storage.common.personal_data import PERSON, Condition, retention_policy
+from storage.practices import records as practice_rows
 from storage.tables import (
     CallAnswerRow,
     CallRow,
@@ -38,7 +38,7 @@ _NAMED = Attribution.NAME_AND_ORGANISATION
 def people(session: Session, sig_id: int) -> Sequence[Person]:
     """Return everyone about whom the group holds data, including former members."""
     query = select(PersonRow).where(
-        schema.of_group(PERSON, sig_id),
+        personal_data.of_group(PERSON, sig_id),
         PersonRow.state != PersonState.ERASED,
     )
     rows = session.exec(query.order_by(col(PersonRow.id)))
@@ -86,9 +86,11 @@ def erasure_counts(
     deleted[retention_policy(OUTBOX).what] = count(
         session, OUTBOX, sent_to(sig_id, person)
     )
-    for table in schema.tables():
+    for table in personal_data.tables():
         if links := [
-            link for link in schema.person_references() if link.column.table is table
+            link
+            for link in personal_data.person_references()
+            if link.column.table is table
         ]:
             refers = sa.or_(*(link.of(sig_id, person.id) for link in links))
             is_deleted = sa.or_(
@@ -106,7 +108,7 @@ def is_elsewhere(session: Session, sig_id: int, person_id: int) -> bool:
     """Whether another group holds data about this person."""
     return any(
         count(session, column.table, column == person_id, ~link.of(sig_id, person_id))
-        for link in schema.person_references()
+        for link in personal_data.person_references()
         for column in [link.column]
     )
 
@@ -124,7 +126,7 @@ def load_personal_data(session: Session, sig_id: int, person: Person) -> Persona
         )
 
     add(_exported_columns(PERSON), PERSON.c.id == person.id)
-    for link in schema.person_references():
+    for link in personal_data.person_references():
         table = link.column.table
         where = link.of(sig_id, person.id)
         if link.is_owner:
@@ -140,16 +142,16 @@ def load_personal_data(session: Session, sig_id: int, person: Person) -> Persona
     return {category: rows for category, rows in records.items() if rows}
 
 
-def _exported_columns(table: sa.Table) -> Sequence[schema.Column]:
-    hidden = {*schema.columns_holding(table, DataClass.SECRET)}
-    hidden |= {link.column for link in schema.person_references()}
+def _exported_columns(table: sa.Table) -> Sequence[personal_data.Column]:
+    hidden = {*personal_data.columns_holding(table, DataClass.SECRET)}
+    hidden |= {link.column for link in personal_data.person_references()}
     return [
         c for c in table.c if c not in hidden and c.name not in _BOOKKEEPING_COLUMNS
     ]
 
 
 def _readable_values(
-    columns: Sequence[schema.Column],
+    columns: Sequence[personal_data.Column],
     row: Sequence[Any],
     names: Callable[[sa.Table], Mapping[int, Any]],
 ) -> Iterator[tuple[str, Any]]:
@@ -171,7 +173,9 @@ def _names(session: Session, sig_id: int, table: sa.Table) -> Mapping[int, Any]:
         source = table.join(name_table)
     columns = [name_table.c[name] for name in _NAME_COLUMNS if name in name_table.c][:2]
     query = sa.select(table.c.id, *columns).select_from(source)
-    rows = session.connection().execute(query.where(schema.of_group(table, sig_id)))
+    rows = session.connection().execute(
+        query.where(personal_data.of_group(table, sig_id))
+    )
     return {key: ", ".join(str(v) for v in values if v) or key for key, *values in rows}
 
 
@@ -201,7 +205,7 @@ def withdraw_consent(
     for practice in _practices(session, sig_id, person_id):
         if practice.consent and _is_offered(practice):
             consent = replace(practice.consent, withdrawn_on=on)
-            practices.set_consent(session, practice.id, person_id, consent)
+            practice_rows.set_consent(session, practice.id, person_id, consent)
 
 
 def set_named_in_print(
@@ -212,7 +216,7 @@ def set_named_in_print(
     for practice in _practices(session, sig_id, person_id):
         if practice.consent and practice.consent.attribution is old:
             consent = replace(practice.consent, attribution=new)
-            practices.set_consent(session, practice.id, person_id, consent)
+            practice_rows.set_consent(session, practice.id, person_id, consent)
     texts = sa.update(TEXTS).where(texts_of(sig_id, person_id))
     session.exec(texts.filter_by(attribution=old).values(attribution=new))
 
@@ -227,7 +231,9 @@ def set_named_in_answers(
 
 def _practices(session: Session, sig_id: int, person_id: int) -> Sequence[Practice]:
     return [
-        p for p in practices.list_numbered(session, sig_id) if p.author_id == person_id
+        p
+        for p in practice_rows.list_numbered(session, sig_id)
+        if p.author_id == person_id
     ]
 
 

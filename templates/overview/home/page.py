@@ -26,9 +26,12 @@ from templates.common.forms import note
 from templates.common.messages import Content, blocks_of, button, row, section
 from templates.common.text import mrkdwn, plain, truncate
 from templates.common.words import long_date
-from templates.meetings import cards, rsvps
-from templates.overview import privacy, search, status
-from templates.overview.home import summary as summary_views
+from templates.meetings import cards as meeting_cards
+from templates.meetings import rsvps as rsvp_views
+from templates.overview import privacy as privacy_views
+from templates.overview import search as search_views
+from templates.overview import status as status_views
+from templates.overview.home import summary
 
 CALLBACK = "home"
 NOTICE = "home_notice"
@@ -70,11 +73,11 @@ def _blocks(screen: HomeScreen, sig: Sig) -> Iterator[Content]:
         yield from row(buttons.start(sig.id))
     elif screen.home.is_expanded:
         less = button("Less", buttons.BEFORE, HomeList.REST, 0)
-        yield from (*summary_views.lines(screen.home, less), search.field(sig.id))
+        yield from (*summary.lines(screen.home, less), search_views.field(sig.id))
         yield from _expanded(screen.home)
     else:
         more = button("More", buttons.AFTER, HomeList.REST, 1)
-        yield from (*summary_views.lines(screen.home, more), search.field(sig.id))
+        yield from (*summary.lines(screen.home, more), search_views.field(sig.id))
 
 
 def _group_menu(groups: Sequence[Sig], selected: Sig) -> Block:
@@ -93,40 +96,42 @@ def _expanded(home: Home) -> Iterator[Content]:
     yield from _list("Your actions", home.actions, _actions(home))
     if not home.actions.total:
         yield note("No open actions." + (" Well done!" if home.has_finished else ""))
-    practices = map(summary_views.practice, home.practices.items)
+    practices = map(summary.practice, home.practices.items)
     yield from _list("Your practices", home.practices, practices)
     if not home.practices.total and home.may_submit:
         yield note("None yet. Send me a description, or select *Share a practice*.")
     if home.reviews.total:
-        reviews = map(summary_views.review, home.reviews.items)
+        reviews = map(summary.review, home.reviews.items)
         yield from _list("Waiting for your review", home.reviews, reviews)
     if home.polls.total:
-        polls = (summary_views.poll(poll, home.sig.id) for poll in home.polls.items)
+        polls = (summary.poll(poll, home.sig.id) for poll in home.polls.items)
         yield from _list("Polls waiting for your reply", home.polls, polls)
     if home.unanswered:
-        yield from (DividerBlock(), *summary_views.open_surveys(home))
+        yield from (DividerBlock(), *summary.open_surveys(home))
     if home.rounds.total:
-        rounds = map(summary_views.recommendation, home.rounds.items)
+        rounds = map(summary.recommendation, home.rounds.items)
         yield from _list("Waiting for your cluster's response", home.rounds, rounds)
     yield from (DividerBlock(), *_paper(home))
-    if home.alerts and (alerts := [*summary_views.chair_alerts(home, home.alerts)]):
+    if home.alerts and (alerts := [*summary.chair_alerts(home, home.alerts)]):
         yield from (DividerBlock(), "*For the chair and secretariat*", alerts)
 
 
 def _meeting(home: Home) -> Iterator[Content]:
     """Show the next meeting's location and attendance."""
     if home.next is not None:
-        summary = cards.summary(home.next.meeting)
+        summary = meeting_cards.summary(home.next.meeting)
         yield truncate(f"*Next meeting*\n{summary}", _SUMMARY)
         if home.next.forecast.seats:
-            yield note(truncate(rsvps.attendance_line(home.next.forecast), _SUMMARY))
+            yield note(
+                truncate(rsvp_views.attendance_line(home.next.forecast), _SUMMARY)
+            )
 
 
 def _shortcuts(home: Home) -> list[Block]:
     labels = {buttons.NEW_ACTION: "New action"} if home.may_record else {}
     labels |= {buttons.MEETING: "Next meeting", buttons.HELP: "Help"}
     elements = (buttons.button(text, key, home.sig.id) for key, text in labels.items())
-    data = button("My data", privacy.MINE, home.sig.id)
+    data = button("My data", privacy_views.MINE, home.sig.id)
     return row(*elements, data, block_id="home_quick")
 
 
@@ -136,13 +141,13 @@ def _actions(home: Home) -> Iterator[Content]:
     for action in home.actions.items:
         value = f"{home.sig.id}:{action.number}"
         elements = (button(text, key, value) for key, text in labels.items())
-        yield summary_views.action(home, action)
+        yield summary.action(home, action)
         yield from row(*elements, block_id=f"home_action_{action.number}")
 
 
 def _paper(home: Home) -> Iterator[Content]:
     """Show the paper's progress and the user's own sections."""
-    yield f"*White paper:* {status.edition_summary(home.edition)}."
+    yield f"*White paper:* {status_views.edition_summary(home.edition)}."
     if home.sections.total:
         lines = (_section(home, part) for part in home.sections.items)
         yield "\n".join(("Your sections:", *lines))

@@ -26,20 +26,22 @@ from bot.domain.practices import Practice, PracticeStatus
 from bot.domain.recommendations.rounds import RecommendationRecord
 from bot.domain.waiting.models import ItemKind
 from bot.domain.whitepaper import Section
-from templates import inbox, recommendations
-from templates import meetings as meeting_views
-from templates import polls as poll_views
-from templates.actions import formatting
+from templates import inbox as inbox_views
+from templates.actions import formatting as action_formatting
 from templates.actions import reminders as action_reminders
-from templates.common import buttons, words
+from templates.common import buttons
+from templates.common import words as wording
 from templates.common.messages import Content, Post, blocks_of, button, row, section
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, reader_time, sentence_case
 from templates.group.checklist import checklist
-from templates.meetings import rsvps
-from templates.overview import status
+from templates.meetings import formatting as meeting_formatting
+from templates.meetings import rsvps as rsvp_views
+from templates.overview import status as status_views
+from templates.polls import messages as poll_messages
 from templates.practices import buttons as practice_buttons
 from templates.practices import labels
+from templates.recommendations import messages as recommendation_messages
 from templates.recommendations import modals as recommendation_modals
 from templates.surveys import messages as survey_messages
 from templates.whitepaper.outline import WRITE
@@ -72,7 +74,10 @@ def screen(home: Home) -> Post:
 
 def lines(home: Home, more: ButtonElement) -> list[Block]:
     """Return the summary's blocks; the chair and secretariat also get the top alert."""
-    blocks = [*checklist(home.first_steps, home.sig.id), *inbox.blocks(home.inbox)]
+    blocks = [
+        *checklist(home.first_steps, home.sig.id),
+        *inbox_views.blocks(home.inbox),
+    ]
     blocks += _waiting(home)
     alert = [*islice(chair_alerts(home, home.alerts), 1)] if home.alerts else []
     if not blocks and home.waiting.meeting:
@@ -114,8 +119,8 @@ def _tasks(home: Home) -> Iterator[Content]:
     for view in waiting.in_question(home.today):
         yield action_reminders.overdue_question(view, home.today)
     for view in waiting.actions:
-        text = formatting.line(view, home.today, with_owner=False)
-        yield _row(text, formatting.button(formatting.DONE, view))
+        text = action_formatting.line(view, home.today, with_owner=False)
+        yield _row(text, action_formatting.button(action_formatting.DONE, view))
     for part in waiting.sections:
         yield unwritten_section(part, home.today)
     yield from map(practice, (*waiting.revisions, *waiting.ideas))
@@ -126,11 +131,14 @@ def _meeting(home: Home) -> list[Block]:
         return [section("No meeting has been scheduled yet.")]
     meeting = home.next.meeting
     when = reader_time(meeting.starts_at)
-    line = f"*Next meeting:* {meeting_views.bold_title(meeting)}, {when}"
+    line = f"*Next meeting:* {meeting_formatting.bold_title(meeting)}, {when}"
     if not is_open(meeting, now=home.as_of):
         return [section(truncate(line, _LINE_LENGTH))]
-    reply = rsvps.own_reply(home.next.reply, home.next.represented_by)
-    return [section(truncate(f"{line}\n{reply}", _LINE_LENGTH)), rsvps.buttons(meeting)]
+    reply = rsvp_views.own_reply(home.next.reply, home.next.represented_by)
+    return [
+        section(truncate(f"{line}\n{reply}", _LINE_LENGTH)),
+        rsvp_views.buttons(meeting),
+    ]
 
 
 def chair_alerts(home: Home, alerts: ChairAlerts) -> Iterator[Block]:
@@ -140,7 +148,10 @@ def chair_alerts(home: Home, alerts: ChairAlerts) -> Iterator[Block]:
         ref = home.next.meeting.ref
         attendees = buttons.button("Attendees", buttons.RSVPS, sig_id, argument=ref)
         yield _row(
-            f":rotating_light: *{ref}* {rsvps.quorum_forecast(home.next.forecast)}",
+            (
+                f":rotating_light: *{ref}* "
+                f"{rsvp_views.quorum_forecast(home.next.forecast)}"
+            ),
             attendees,
         )
     if alerts.without_minutes:
@@ -153,8 +164,8 @@ def chair_alerts(home: Home, alerts: ChairAlerts) -> Iterator[Block]:
         refs = _refs(alerts.without_owner, RecordKind.ACTION)
         show = buttons.button("View", buttons.ALL_ACTIONS, sig_id)
         yield _row(f":bust_in_silhouette: {total} without an owner: {refs}.", show)
-    if lost := words.tally({"failed": alerts.failed, "missed": alerts.missed}):
-        log = button("Delivery log", status.DELIVERY_LOG)
+    if lost := wording.tally({"failed": alerts.failed, "missed": alerts.missed}):
+        log = button("Delivery log", status_views.DELIVERY_LOG)
         yield _row(f":mailbox: Messages in the last 30 days: {lost}.", log)
     for survey in home.surveys[:_MAX_SURVEYS]:
         yield survey_messages.progress(survey)
@@ -225,8 +236,10 @@ def review(task: ReviewTask) -> SectionBlock:
 
 def poll(item: Poll, sig_id: int) -> SectionBlock:
     """Show a poll in which the user's cluster has not voted."""
-    text = f"{poll_views.bold_title(item)}\nCloses {reader_time(item.deadline_at)}"
-    open_button = button("Vote", poll_views.ANSWER, poll_views.value(item, sig_id))
+    text = f"{poll_messages.bold_title(item)}\nCloses {reader_time(item.deadline_at)}"
+    open_button = button(
+        "Vote", poll_messages.ANSWER, poll_messages.value(item, sig_id)
+    )
     return _row(text, open_button)
 
 
@@ -236,7 +249,7 @@ def recommendation(record: RecommendationRecord) -> SectionBlock:
     if record.round is not None:
         until = reader_time(record.round.closes_at)
         text += f"\nRespond by {until}."
-    return _row(text, recommendations.open_button(record))
+    return _row(text, recommendation_messages.open_button(record))
 
 
 def unwritten_section(part: Section, today: date) -> SectionBlock:

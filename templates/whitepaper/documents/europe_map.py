@@ -8,7 +8,8 @@ from typing import NamedTuple
 from bot.domain.practices.images import Picture
 from bot.domain.whitepaper import Document, colours
 from bot.domain.whitepaper.editions import MAP
-from templates.common import charts, words
+from templates.common import charts
+from templates.common import words as wording
 
 _TITLE = "Where the practices come from"
 _MIN_COUNTRIES = 3
@@ -74,8 +75,8 @@ def _practices_by_country(paper: Document) -> Counter[str]:
 
 def _rows(counts: Counter[str]) -> list[tuple[str, str]]:
     """Return each country's name and count, the highest first."""
-    codes = sorted(counts, key=lambda code: (-counts[code], words.country(code)))
-    return [(words.country(code), str(counts[code])) for code in codes]
+    codes = sorted(counts, key=lambda code: (-counts[code], wording.country(code)))
+    return [(wording.country(code), str(counts[code])) for code in codes]
 
 
 def _drawing(counts: Counter[str], accent: str) -> str:

@@ -10,7 +10,8 @@ from bot.domain.common.errors import UnavailableError
 from bot.domain.practices.images import Picture
 from bot.domain.whitepaper import Document
 from bot.domain.whitepaper.editions import CONTRIBUTIONS, COVERAGE, MAP
-from templates.common import charts, words
+from templates.common import charts
+from templates.common import words as wording
 from templates.common.charts import ChartPanel, ChartSeries
 from templates.common.text import truncate
 from templates.whitepaper.documents import europe_map
@@ -78,8 +79,8 @@ def _coverage_alt(document: Document) -> str:
     leading = [row.theme.label for row in rows if row.total == highest]
     return (
         "Heat map of practices across "
-        f"{words.count(sum(bool(row.total) for row in rows), 'theme')} and "
-        f"{words.count(len(document.overview.countries), 'country', 'countries')}. "
+        f"{wording.count(sum(bool(row.total) for row in rows), 'theme')} and "
+        f"{wording.count(len(document.overview.countries), 'country', 'countries')}. "
         f"Best covered: {_series(leading)} ({highest})."
     )
 
@@ -94,8 +95,8 @@ def _contributions_alt(document: Document) -> str:
         if highest and cluster.practices == highest
     ]
     text = (
-        f"Bar charts for {words.count(len(contributions), 'cluster')}: practices in "
-        f"this paper, attendance at {words.count(counts.meetings_held, 'meeting')} "
+        f"Bar charts for {wording.count(len(contributions), 'cluster')}: practices in "
+        f"this paper, attendance at {wording.count(counts.meetings_held, 'meeting')} "
         "and recommendations based on those practices"
     )
     if leading:
@@ -104,7 +105,7 @@ def _contributions_alt(document: Document) -> str:
 
 
 def _series(names: list[str]) -> str:
-    return words.first_of([truncate(name, _NAME_LIMIT) for name in names], _MAX_NAMES)
+    return wording.first_of([truncate(name, _NAME_LIMIT) for name in names], _MAX_NAMES)
 
 
 def _coverage(document: Document) -> bytes:

@@ -13,7 +13,7 @@ from bot.domain.group.clusters import Theme
 from bot.domain.whitepaper import PUBLISHED, TITLE_PAGE, Document, Section, SectionMode
 from bot.domain.whitepaper.markers import with_bodies, with_section_markers
 from bot.domain.whitepaper.models import SUMMARY, opening_key
-from templates.common import words
+from templates.common import words as wording
 from templates.common.text import Markdown, markdown_inline
 
 # Here the generated part comes first and the hand-written text follows it.
@@ -112,7 +112,7 @@ def _prompt(section: Section) -> str:
     text = "To be written"
     if section.due_on:
         owner = f" by {section.owner_name}" if section.owner_name else ""
-        text += f"{owner}, due {words.long_date(section.due_on)}"
+        text += f"{owner}, due {wording.long_date(section.due_on)}"
     if hint := _HINTS.get(section.key):
         text += f": {hint}"
     return f"*{markdown_inline(text)}. Left out of the PDF while it is empty.*"

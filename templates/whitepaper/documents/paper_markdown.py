@@ -44,7 +44,7 @@ from bot.domain.whitepaper.document import CaseBox, PrintedRecommendation
 from bot.domain.whitepaper.editions import CHART_FILES, PublicationKind
 from bot.domain.whitepaper.models import SUMMARY
 from bot.domain.whitepaper.numbering import Numbering
-from templates.common import words as common_words
+from templates.common import words as wording
 from templates.common.rich_text import markdown_rich
 from templates.common.text import (
     Markdown,
@@ -202,16 +202,16 @@ def environment(custom: CustomTemplates = NO_CUSTOM_TEMPLATES) -> Environment:
         "titles": _titles,
         "addresses": _addresses,
         "opening": layout.opening_slot,
-        "spelled": common_words.spelled,
+        "spelled": wording.spelled,
         "links": _links,
         "picture": _picture,
         "cited": _citations,
-        "country": common_words.country,
-        "dated": common_words.partial_date,
-        "count": common_words.count,
-        "series": common_words.series,
-        "inside": common_words.inside,
-        "lookup": lambda slug, table: common_words.look_up(table, slug),
+        "country": wording.country,
+        "dated": wording.partial_date,
+        "count": wording.count,
+        "series": wording.series,
+        "inside": wording.inside,
+        "lookup": lambda slug, table: wording.look_up(table, slug),
     }
     env.globals |= {"words": words, "labels": labels, "row": _row, "gap": _GAP}
     env.globals["heading"] = lambda level: Markdown("#" * level)
@@ -236,7 +236,7 @@ def _escape(value: object) -> str:
     if isinstance(value, str):
         return value if isinstance(value, Markdown) else markdown_inline(value)
     if isinstance(value, date):
-        return common_words.long_date(value)
+        return wording.long_date(value)
     if isinstance(value, int | Undefined):  # Undefined raises a helpful error
         return str(value)
     message = f"A template can't print a value of type {type(value).__name__}."

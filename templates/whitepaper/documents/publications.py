@@ -32,11 +32,12 @@ from bot.domain.whitepaper.highlights import lead_sentence, ranked_results, top_
 from bot.domain.whitepaper.markers import with_section_markers
 from bot.domain.whitepaper.outline import default_title
 from bot.domain.whitepaper.prose import is_covered
-from templates.common import words as common_words
+from templates.common import words as wording
 from templates.common.text import Markdown, markdown_inline, safe_url, slug
 from templates.practices.image_files import size_of
-from templates.recommendations import labels
-from templates.whitepaper.documents import PaperDraft, pdf, summaries, word, words
+from templates.recommendations import labels as recommendation_labels
+from templates.whitepaper.documents import pdf, summaries, word, words
+from templates.whitepaper.documents.drafts import PaperDraft
 from templates.whitepaper.documents.export import export, file_name
 from templates.whitepaper.documents.pages import parse_html
 from templates.whitepaper.documents.paper_markdown import environment, front_matter
@@ -134,8 +135,7 @@ def markdown(
         "advice": sorted_recommendations(paper),
         "listed": position_paper_practices(paper),
         "countries": {
-            common_words.country(code): boxes
-            for code, boxes in by_country(paper).items()
+            wording.country(code): boxes for code, boxes in by_country(paper).items()
         },
         "picture": lambda number: Markdown(images.get(image_name(number), "")),
         "told": lambda box: main_texts(
@@ -288,7 +288,7 @@ def _message_slides(paper: Document) -> Iterator[_Slide]:
         yield from _paginate("Key messages", texts)
     for item in sorted_recommendations(paper):
         recommendation = item.recommendation
-        addressees = labels.addressees(recommendation.addressees)
+        addressees = recommendation_labels.addressees(recommendation.addressees)
         lines = [
             recommendation.statement,
             f"Addressed to: {addressees}." if addressees else "",
@@ -342,7 +342,7 @@ def _fill_title_slide(slide: Any, paper: Document, logo: Picture | None) -> None
     slide.background.fill.fore_color.rgb = _colour(colours.accent(paper.accent))
     title, below = slide.placeholders
     width = _WIDTH - 2 * _MARGIN
-    day = common_words.long_date(paper.as_of)
+    day = wording.long_date(paper.as_of)
     _set_text(title, [paper.title], _WHITE, size=40, bounds=(_MARGIN, 5.5, width, 5))
     _set_text(
         below, [paper.group_name, day], _WHITE, size=20, bounds=(_MARGIN, 11, width, 4)

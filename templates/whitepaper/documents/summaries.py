@@ -13,7 +13,7 @@ from bot.domain.whitepaper.document import CaseBox, ThemeGroup
 from bot.domain.whitepaper.highlights import MAX_QUOTE_LENGTH, QuotedResult
 from bot.domain.whitepaper.models import SUMMARY, Section, opening_key
 from bot.domain.whitepaper.sections import FORM_LIMIT
-from templates.common import words as common_words
+from templates.common import words as wording
 from templates.common.text import Markdown, markdown_inline, utf16_length
 from templates.whitepaper.documents import words
 
@@ -94,11 +94,9 @@ def introduction(paper: Document) -> Markdown:
     contents = []
     if practices:
         origin = _origin(paper.register)
-        contents.append(
-            f"describes {common_words.spelled(practices, 'practice')}{origin}"
-        )
+        contents.append(f"describes {wording.spelled(practices, 'practice')}{origin}")
     if adopted:
-        contents.append(f"makes {common_words.spelled(adopted, 'recommendation')}")
+        contents.append(f"makes {wording.spelled(adopted, 'recommendation')}")
     if not contents:
         return Markdown("")
     joint = ", and " if paper.counts.countries > 1 else " and "
@@ -114,7 +112,7 @@ def _purpose(paper: Document) -> str:
         return ""
     if prose.is_foreign(aim, paper.language):
         return ""
-    members = f"brings together {common_words.spelled(len(paper.clusters), 'cluster')}"
+    members = f"brings together {wording.spelled(len(paper.clusters), 'cluster')}"
     return f"{words.group(paper)} {members} with a shared aim: “{words.full_stop(aim)}”"
 
 
@@ -134,9 +132,9 @@ def _contributors(paper: Document) -> str:
     active = [profile for profile in paper.clusters if profile.practices]
     if not active:
         return ""
-    names = common_words.series(sorted(profile.cluster.name for profile in active))
+    names = wording.series(sorted(profile.cluster.name for profile in active))
     if len(active) > _MAX_NAMES:
-        names = f"{common_words.number(len(active))} of the group's clusters"
+        names = f"{wording.number(len(active))} of the group's clusters"
     if sum(len(profile.practices) for profile in active) < len(paper.register):
         return words.full_stop(f"Contributors include {names}")
     subject = "The practice was" if len(paper.register) == 1 else "The practices were"
@@ -155,7 +153,7 @@ def _key_messages(paper: Document) -> Iterator[str]:
         _message_line(item, paper.language) for item in items if item.ref in chosen
     )
     if more := len(items) - len(chosen):
-        yield f"The group makes {common_words.spelled(more, 'further recommendation')}."
+        yield f"The group makes {wording.spelled(more, 'further recommendation')}."
 
 
 def _message_line(item: Recommendation, language: str) -> str:
@@ -184,14 +182,14 @@ def _examples(boxes: Sequence[CaseBox]) -> str:
     """List the practices, for a summary that has no results to quote."""
     if not boxes:
         return ""
-    names = common_words.series([_title_and_ref(box) for box in boxes[:_MAX_NAMES]])
+    names = wording.series([_title_and_ref(box) for box in boxes[:_MAX_NAMES]])
     verb = "include" if boxes[_MAX_NAMES:] else "are"
     subject = f"The practices {verb}" if boxes[1:] else "The practice is"
     return markdown_inline(f"{subject} {names}.")
 
 
 def _label(box: CaseBox) -> str:
-    where = common_words.country(box.content.country) or box.content.nuts_name
+    where = wording.country(box.content.country) or box.content.nuts_name
     return f"({where}, {box.ref})" if where else f"({box.ref})"
 
 
@@ -200,9 +198,9 @@ def _difficulties(boxes: Sequence[CaseBox]) -> str:
     if not topics:
         return ""
     (first, first_count), *others = topics
-    rest = [f"{topic} in {common_words.number(number)}" for topic, number in others]
-    mentions = common_words.series(
-        [f"{first} in {common_words.spelled(first_count, 'practice')}", *rest]
+    rest = [f"{topic} in {wording.number(number)}" for topic, number in others]
+    mentions = wording.series(
+        [f"{first} in {wording.spelled(first_count, 'practice')}", *rest]
     )
     opening = "Several difficulties recur" if others else "One difficulty recurs"
     return f"{opening}: contributors mention {mentions}."
@@ -215,9 +213,7 @@ def _theme_introduction(
     parts = []
     # A single practice follows directly and speaks for itself.
     if len(boxes) > 1:
-        amount = common_words.sentence_case(
-            common_words.spelled(len(boxes), "practice")
-        )
+        amount = wording.sentence_case(wording.spelled(len(boxes), "practice"))
         origin = _origin(boxes)
         parts = [f"{amount}{origin}{',' * origin.startswith(',')} address this theme."]
         numbers = {box.number for box in boxes}
@@ -237,10 +233,10 @@ def _theme_introduction(
             f"“{item.title}” ({item.ref})" for _, item in sorted(supported.items())
         ]
         noun = "recommendations" if names[1:] else "recommendation"
-        listed = common_words.first_of(names, 2)
+        listed = wording.first_of(names, 2)
         parts.append(f"This work provides evidence for the {noun} {listed}.")
     if group.elsewhere:
-        others = common_words.first_of([*map(_title_and_ref, group.elsewhere)], 2)
+        others = wording.first_of([*map(_title_and_ref, group.elsewhere)], 2)
         parts.append(f"See also {others}.")
     return markdown_inline(" ".join(filter(None, parts)))
 

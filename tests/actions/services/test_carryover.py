@@ -7,8 +7,8 @@ import pytest
 from bot.domain.actions import ActionStatus
 from bot.domain.actions.drafts import ActionDraft
 from bot.domain.group.successions import SuccessionPlan
-from bot.domain.meetings.agendas import StandingItemKind
-from bot.features import RENDERERS
+from bot.domain.scheduling.agendas import StandingItemKind
+from bot.features.registry import RENDERERS
 from bot.services import mergers
 from bot.services.actions import commands as action_commands
 from bot.services.actions import creation

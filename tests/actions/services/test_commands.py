@@ -22,7 +22,7 @@ from bot.domain.group.models import Sig
 from bot.services.actions import commands as action_commands
 from bot.services.actions import queries as action_queries
 from bot.services.whitepaper import outline as outline_service
-from storage import actions
+from storage.actions import records as actions
 from storage.group import sigs
 from storage.group.directory import directory
 from templates.actions.formatting import line

@@ -12,10 +12,10 @@ from bot.domain.group.models import PersonState
 from bot.services import actions
 from bot.services.actions import creation
 from bot.services.actions.creation import form_options
-from storage import actions as action_rows
-from storage import meetings
+from storage.actions import records as action_rows
 from storage.common import outbox
 from storage.group import members
+from storage.meetings import records as meetings
 
 from support.factories import NOW
 from support.live_meeting import make_meeting_group

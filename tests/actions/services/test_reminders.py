@@ -12,7 +12,7 @@ from bot.domain.common.permissions import Role
 from bot.domain.group.models import PersonState
 from bot.services.actions import jobs as action_jobs
 from bot.services.group.unit_of_work import UnitOfWork
-from storage import actions
+from storage.actions import records as actions
 from storage.group import members, sigs
 
 from support.groups import remove_membership

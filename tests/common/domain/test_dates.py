@@ -15,8 +15,8 @@ from bot.domain.common.dates import (
     PastDate,
 )
 from bot.domain.common.dates.days import UNCLEAR
-from templates import meetings
 from templates.common.words import long_date
+from templates.meetings import formatting as meetings
 
 from support.due_dates import (
     ALL,

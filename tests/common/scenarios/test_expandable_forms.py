@@ -6,8 +6,8 @@ import pytest
 from sqlmodel import select
 
 from bot.services.group.form_drafts import delete_expired
-from storage import meetings
 from storage.group import sigs
+from storage.meetings import records as meetings
 from storage.tables import UnsentFormRow
 
 from support.forms import expand_form, input_names

@@ -13,9 +13,9 @@ from bot.domain.common.errors import NotSavedError
 from bot.domain.common.references import RecordKind
 from bot.domain.group.models import Sig
 from bot.domain.practices import Practice, PracticeContent
-from storage import practices
 from storage.common.database import open_database
 from storage.group import sigs
+from storage.practices import records as practices
 
 from support import simulated_time
 from support.paths import ROOT

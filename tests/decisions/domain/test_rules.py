@@ -6,16 +6,11 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from bot.domain import decisions as decision_rules
 from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
+from bot.domain.decisions import DecisionProposal, VoteTally
 from bot.domain.meetings import Decision, DecisionStatus
-from bot.domain.meetings import decisions as rules
-from bot.domain.meetings.decisions import (
-    ClusterVote,
-    DecisionKind,
-    DecisionProposal,
-    VoteChoice,
-    VoteTally,
-)
+from bot.domain.meetings.decisions import ClusterVote, DecisionKind, VoteChoice
 
 from support.factories import NOW
 
@@ -60,9 +55,9 @@ ballots = st.lists(
 def test_tally_counts_each_cluster_once_in_any_order(said, random):
     mixed = random.sample(said, len(said))
 
-    result = rules.tally(said, SUCCESSORS.get)
+    result = decision_rules.tally(said, SUCCESSORS.get)
 
-    assert result == rules.tally(mixed, SUCCESSORS.get)
+    assert result == decision_rules.tally(mixed, SUCCESSORS.get)
     assert len(set(result.voters)) == len(result.voters)
     assert set(result.voters) <= {"a", "c", "e"}
     last = {SUCCESSORS[b.cluster] or b.cluster: b.choice for b in said}
@@ -83,10 +78,12 @@ def test_decision_status_never_reverts(steps, sizes, has_quorum):
     decision = make_decision()
     seen = [DecisionStatus.PROPOSED]
     operations = {
-        "adopt": lambda d: rules.adopt(d, on=TODAY, quorum=None),
-        "settle": lambda d: rules.apply_vote(d, result, on=TODAY, quorum=has_quorum),
-        "withdraw": lambda d: rules.withdraw(d, on=TODAY),
-        "supersede": rules.supersede,
+        "adopt": lambda d: decision_rules.adopt(d, on=TODAY, quorum=None),
+        "settle": lambda d: decision_rules.apply_vote(
+            d, result, on=TODAY, quorum=has_quorum
+        ),
+        "withdraw": lambda d: decision_rules.withdraw(d, on=TODAY),
+        "supersede": decision_rules.supersede,
     }
     for step in steps:
         try:
@@ -112,7 +109,7 @@ def test_superseding_never_forms_cycle(pairs):
         if new in replaced or old in replaced.values():
             continue
         try:
-            rules.require_no_cycle(old, new, replaced)
+            decision_rules.require_no_cycle(old, new, replaced)
         except InvalidInputError:
             continue
         replaced[new] = old
@@ -128,12 +125,12 @@ def test_superseding_never_forms_cycle(pairs):
 
 def test_decision_cannot_supersede_itself():
     with pytest.raises(InvalidInputError, match="D-5 can't supersede itself"):
-        rules.require_no_cycle(5, 5, {})
+        decision_rules.require_no_cycle(5, 5, {})
 
 
 def test_two_decisions_cannot_supersede_each_other():
     with pytest.raises(InvalidInputError, match="would supersede each other"):
-        rules.require_no_cycle(5, 4, {5: 4})
+        decision_rules.require_no_cycle(5, 4, {5: 4})
 
 
 @pytest.mark.parametrize(
@@ -167,27 +164,29 @@ def test_invalid_proposal_reports_field_error(changes, field, message):
     proposal = make_proposal(**changes)
 
     with pytest.raises(InvalidInputError, match=message) as caught:
-        rules.validate_proposal(proposal, now=NOW, zone="Europe/Brussels")
+        decision_rules.validate_proposal(proposal, now=NOW, zone="Europe/Brussels")
 
     assert set(caught.value.fields) == {field}
 
 
 def test_cluster_with_two_choices_is_rejected():
     with pytest.raises(InvalidInputError, match="Each cluster has one vote"):
-        rules.parse_votes({VoteChoice.FOR: ["a", "b"], VoteChoice.AGAINST: ["b"]})
+        decision_rules.parse_votes(
+            {VoteChoice.FOR: ["a", "b"], VoteChoice.AGAINST: ["b"]}
+        )
 
 
 def test_empty_votes_are_rejected():
     with pytest.raises(InvalidInputError, match="Select the clusters that voted"):
-        rules.parse_votes({VoteChoice.FOR: [], VoteChoice.AGAINST: []})
+        decision_rules.parse_votes({VoteChoice.FOR: [], VoteChoice.AGAINST: []})
 
 
 @pytest.mark.parametrize("text", ["P-5", "five", "D-", "-1"])
 def test_parse_superseded_rejects_other_text(text):
     with pytest.raises(InvalidInputError, match="Enter a decision number"):
-        rules.parse_superseded(text)
+        decision_rules.parse_superseded(text)
 
 
 @pytest.mark.parametrize("text", ["D-5", "d5", "5", " D-005 "])
 def test_parse_superseded_accepts_variants(text):
-    assert rules.parse_superseded(text) == 5
+    assert decision_rules.parse_superseded(text) == 5

@@ -11,9 +11,11 @@ from bot.domain.common.errors import (
     NotFoundError,
 )
 from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.decisions import DecisionProposal
 from bot.domain.meetings import DecisionStatus
-from bot.domain.meetings.decisions import DecisionKind, DecisionProposal, VoteChoice
-from bot.services import decisions, minutes
+from bot.domain.meetings.decisions import DecisionKind, VoteChoice
+from bot.services import decisions
+from bot.services.minutes import commands as minutes
 from storage.common import outbox
 
 from support.live_meeting import make_meeting_group

@@ -12,10 +12,11 @@ from aiosmtpd.controller import Controller
 from pydantic import SecretStr
 
 from bot.cli import doctor
-from bot.services import exchange, polls, practices, surveys
+from bot.services import exchange, practices, surveys
 from bot.services.email import subscriptions
 from bot.services.group import members
 from bot.services.meetings import guests, rsvps
+from bot.services.polls import commands as polls
 from bot.services.scheduling import creation
 from bot.services.waiting import settings as notification_settings
 from bot.web.middleware import PER_MINUTE

@@ -6,8 +6,9 @@ from datetime import date
 import pytest
 
 from bot.domain.actions import ActionStatus
-from storage import actions, meetings
+from storage.actions import records as actions
 from storage.group import members
+from storage.meetings import records as meetings
 
 from support.exchange_files import (
     export_json,

@@ -7,7 +7,8 @@ import pytest
 from bot.domain.common.permissions import Role
 from bot.domain.recommendations.rounds import RoundReply, Stance
 from bot.domain.whitepaper.comments import CommentKind
-from bot.services import exchange, recommendations
+from bot.services import exchange
+from bot.services.recommendations import commands as recommendations
 from bot.services.recommendations import rounds
 from bot.services.whitepaper import comments as comment_service
 from bot.services.whitepaper import imports as whitepaper_imports

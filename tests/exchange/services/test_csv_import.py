@@ -6,16 +6,16 @@ import io
 import pytest
 from typer.testing import CliRunner
 
-from bot.cli import app
+from bot.cli.application import app
 from bot.domain.common.errors import ImportRejectedError
 from bot.domain.exchange import tables as exchange_tables
 from bot.services import exchange, practices
 from bot.services.actions import common
-from storage import actions
-from storage import practices as practice_rows
+from storage.actions import records as actions
 from storage.group import sigs
 from storage.group import themes as theme_rows
 from storage.group.directory import directory
+from storage.practices import records as practice_rows
 from templates.actions import files as action_files
 from templates.imports import reimport
 from templates.practices import exports

@@ -18,9 +18,11 @@ from bot.domain.meetings import (
     MinutesStatus,
 )
 from bot.domain.minutes import Note
-from storage import meetings, minutes
+from storage import scheduling as agendas
 from storage.group import members, sigs
-from storage.meetings import agendas, decisions
+from storage.meetings import decisions
+from storage.meetings import records as meetings
+from storage.minutes import records as minutes
 from storage.tables import ActionItemRow, AgendaItemRow, MeetingNoteRow, MinutesRow
 
 from support.exchange_files import (

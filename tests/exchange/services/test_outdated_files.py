@@ -10,9 +10,9 @@ import sqlalchemy as sa
 from bot.domain.common.errors import NotSavedError
 from bot.domain.group.models import Membership, Person
 from bot.domain.practices import PracticeStatus
-from storage import practices
 from storage.common.database import open_database
 from storage.group import members, sigs
+from storage.practices import records as practices
 from storage.tables import PracticeRow
 
 from support.exchange_files import (

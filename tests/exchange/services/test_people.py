@@ -6,9 +6,10 @@ from dataclasses import replace
 import pytest
 
 from bot.domain.group.models import Membership, Person, PersonState, Sig
-from storage import actions, practices
+from storage.actions import records as actions
 from storage.group import members, sigs
 from storage.group.directory import directory
+from storage.practices import records as practices
 
 from support.exchange_files import (
     export_json,

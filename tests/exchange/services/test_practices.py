@@ -23,8 +23,8 @@ from bot.domain.practices import (
 )
 from bot.services import exchange, practices
 from bot.services.group.unit_of_work import UnitOfWork
-from storage import practices as practice_rows
 from storage.group import networks
+from storage.practices import records as practice_rows
 
 from support.exchange_files import clock, export_json, import_json
 from support.review_group import ACCEPT, CHANGES, DECLINE, MEMBERS, ReviewGroup

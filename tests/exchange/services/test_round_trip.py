@@ -9,8 +9,10 @@ from bot.domain.common.errors import ConvenorError, NotFoundError
 from bot.domain.common.references import RecordKind
 from bot.domain.group.models import Sig
 from bot.services import exchange
-from storage import actions, practices, whitepaper
+from storage.actions import records as actions
 from storage.group import sigs
+from storage.practices import records as practices
+from storage.whitepaper import papers as whitepaper
 
 from support.exchange_files import (
     CORPUS,

@@ -9,7 +9,7 @@ from bot.domain.common.errors import ImportRejectedError
 from bot.domain.funding import FundingScheme
 from bot.services import exchange
 from storage import funding
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 
 from support.exchange_files import CORPUS, load_corpus
 from support.factories import NOW

@@ -19,11 +19,12 @@ from bot.domain.recommendations import Recommendation, RecommendationStatus
 from bot.domain.whitepaper import assemble
 from bot.services import exchange, practices
 from bot.services.group import registers, themes
-from storage import practices as practice_rows
-from storage import recommendations, whitepaper
+from storage import recommendations
 from storage.group import clusters, sigs
 from storage.group import themes as theme_rows
+from storage.practices import records as practice_rows
 from storage.tables import OfferRow, ThemeRow
+from storage.whitepaper import papers as whitepaper
 
 from support.exchange_files import CORPUS
 from support.factories import NOW, make_content, make_practice

@@ -7,9 +7,10 @@ import pytest
 
 from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.common.permissions import Role
-from storage import actions, practices
+from storage.actions import records as actions
 from storage.group import members, sigs
 from storage.group.directory import directory
+from storage.practices import records as practices
 
 from support.forms import messages_with, share_practice
 from support.groups import TEAM, assign_role

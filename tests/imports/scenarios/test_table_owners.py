@@ -6,7 +6,7 @@ import io
 import pytest
 
 from bot.domain.common.permissions import Role
-from storage import actions
+from storage.actions import records as actions
 from storage.group import sigs
 from templates.actions.files import COLUMNS
 

@@ -6,10 +6,11 @@ from datetime import datetime
 import pytest
 from typer.testing import CliRunner
 
-from bot.cli import app
+from bot.cli.application import app
 from bot.domain.common.permissions import Role
 from bot.domain.meetings import MinutesStatus
-from storage import actions, meetings
+from storage.actions import records as actions
+from storage.meetings import records as meetings
 
 from support.factories_meetings import make_meeting
 from support.people import Group

@@ -10,7 +10,7 @@ from openpyxl.cell.text import InlineFont
 from openpyxl.styles import Font
 from typer.testing import CliRunner
 
-from bot import cli
+from bot.cli import application as cli
 from bot.domain.common import tables
 from bot.domain.common.errors import InvalidInputError
 from bot.services.imports.spreadsheets import apply_plan

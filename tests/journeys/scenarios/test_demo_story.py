@@ -8,7 +8,8 @@ from datetime import UTC, datetime
 import pytest
 from typer.testing import CliRunner
 
-from bot.cli import app, demo, story
+from bot.cli import demo, story
+from bot.cli.application import app
 from bot.cli.story import SimulatedClock
 
 from support.paths import DATA

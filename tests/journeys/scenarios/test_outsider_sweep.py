@@ -15,7 +15,7 @@ from sqlmodel import select
 from bot import app as composition
 from bot.domain.common.outbox import MessageKind
 from bot.domain.imports.spreadsheets import columns
-from bot.features import CARRIER_KINDS, HELP
+from bot.features.registry import CARRIER_KINDS, HELP
 from bot.playground.server import Playground
 from bot.settings import load
 from storage.common.database import open_database

@@ -14,17 +14,18 @@ from bot.domain.common.errors import ConvenorError, NotFoundError
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
 from bot.domain.group.models import SigState
-from bot.features import CARRIER_KINDS
-from bot.services import exchange, whitepaper
+from bot.features.registry import CARRIER_KINDS
+from bot.services import exchange
 from bot.services.group import members, setup
 from bot.services.group.members import Origin
 from bot.services.overview import reports
-from storage import practices as practice_rows
+from bot.services.whitepaper import editions as whitepaper
 from storage.common.database import open_database
 from storage.group import sigs as sig_rows
+from storage.practices import records as practice_rows
 from templates.overview import reports as report_views
 from templates.overview import status as status_views
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 
 from support import every_message, three_groups
 from who_may import checker

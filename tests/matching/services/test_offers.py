@@ -11,7 +11,7 @@ from bot.domain.common.permissions import Role
 from bot.domain.matching import OfferFilter, OfferKind, OfferState, default_until
 from bot.domain.practices import Visibility
 from bot.services import matching
-from storage import practices
+from storage.practices import records as practices
 
 from support.factories import NOW, make_content, make_practice
 from support.factories_matching import TODAY, make_offer_input, seed_two_clusters

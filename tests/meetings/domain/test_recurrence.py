@@ -12,11 +12,9 @@ from hypothesis import strategies as st
 
 from bot.domain.common.zones import ClockShift
 from bot.domain.meetings import holidays
-from bot.domain.meetings.recurrence import (
-    Cadence,
+from bot.domain.meetings.recurrence import Cadence, OnHoliday, Series
+from bot.domain.scheduling.recurrence import (
     OccurrenceOutcome,
-    OnHoliday,
-    Series,
     meetings,
     occurrences,
     preview,

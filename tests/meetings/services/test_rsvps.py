@@ -16,11 +16,12 @@ from bot.domain.common.permissions import Role
 from bot.domain.group.models import Sig
 from bot.domain.group.successions import SuccessionKind, SuccessionPlan
 from bot.domain.meetings import Attendance, MeetingStatus, Rsvp
-from bot.features import RENDERERS, UPDATES
+from bot.features.registry import RENDERERS, UPDATES
 from bot.services import mergers
 from bot.services.group.unit_of_work import UnitOfWork
-from bot.services.meetings import notifications as meeting_notifications
-from bot.services.meetings import quorum_count, rsvps
+from bot.services.meetings import rsvps
+from bot.services.meetings.lookup import quorum_count
+from bot.services.scheduling import notifications as meeting_notifications
 from storage.common import outbox
 from storage.group import sigs
 from storage.meetings import attendance as attendance_rows

@@ -7,16 +7,11 @@ import pytest
 
 from bot.domain.group.models import Sig
 from bot.domain.meetings import MeetingStatus
-from bot.domain.meetings.views import (
-    MeetingChange,
-    MeetingFilter,
-    MeetingList,
-    MeetingView,
-    ScheduledMeetings,
-)
+from bot.domain.meetings.views import MeetingFilter, MeetingList, MeetingView
+from bot.domain.scheduling.views import MeetingChange, ScheduledMeetings
 from bot.playground import validation as playground_validation
 from templates.meetings import cards
-from templates.meetings import messages as meeting_messages
+from templates.scheduling import messages as meeting_messages
 from templates.scheduling import modals as scheduling_modals
 from templates.scheduling.modals import MeetingModalState
 

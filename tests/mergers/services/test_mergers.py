@@ -12,12 +12,12 @@ from bot.domain.group.successions import Succession, SuccessionKind, SuccessionP
 from bot.domain.meetings import AgendaItem, MeetingStatus
 from bot.services import mergers
 from bot.services.group import clusters
-from storage import meetings as meeting_rows
-from storage import whitepaper
 from storage.common import outbox
 from storage.group import clusters as cluster_rows
 from storage.group import members
 from storage.group import successions as succession_rows
+from storage.meetings import records as meeting_rows
+from storage.whitepaper import papers as whitepaper
 
 from support.danish_merger import (
     CLUSTERS,

@@ -12,10 +12,10 @@ from bot.domain.group.models import Membership, Person
 from bot.domain.group.successions import SuccessionKind
 from bot.domain.meetings.decisions import VoteChoice
 from bot.services import mergers
-from storage import actions
-from storage import meetings as meeting_rows
+from storage.actions import records as actions
 from storage.group import members
-from storage.meetings import decisions
+from storage.meetings import decisions as decision_rows
+from storage.meetings import records as meeting_rows
 from storage.tables import DecisionRow, PracticeRow
 
 from support.danish_merger import (
@@ -100,7 +100,7 @@ def test_cast_vote_blocks_undo(database, chair):
             DecisionRow.sig_id == chair.sig.id, col(DecisionRow.number).in_([1, 2])
         )
         for decision_id in session.exec(rows).all():
-            decisions.cast(
+            decision_rows.cast(
                 session,
                 decision_id,
                 cluster_id=successor_id(database, chair),

@@ -9,7 +9,7 @@ from bot.domain.common.errors import InvalidInputError, NotAllowedError, NotFoun
 from bot.domain.common.permissions import Role
 from bot.domain.group.successions import SuccessionKind
 from bot.services import mergers
-from storage import actions
+from storage.actions import records as actions
 from storage.group import clusters, sigs
 
 from support.danish_merger import (

@@ -4,18 +4,19 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain import minutes as rules
 from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.meetings import MeetingStatus, MinutesStatus
-from bot.domain.minutes import MAX_PART, fits_form, join, split, tidy_body
+from bot.domain.minutes import rules as minutes_rules
+from bot.domain.minutes import text as minutes_text
+from bot.domain.minutes.text import MAX_PART, fits_form, join, split, tidy_body
 
 from support.factories_paper import make_meeting
 
 ORDER = list(MinutesStatus)
 STEPS = {
-    "draft": rules.status_after_edit,
-    "circulate": rules.status_after_circulation,
-    "approve": rules.status_after_approval,
+    "draft": minutes_rules.status_after_edit,
+    "circulate": minutes_rules.status_after_circulation,
+    "approve": minutes_rules.status_after_approval,
 }
 lines = st.text(st.sampled_from("ab #-*\n\u00e4`"), min_size=1, max_size=40) | st.just(
     "## Notes"
@@ -79,12 +80,12 @@ def test_too_many_parts_do_not_fit_form():
 @pytest.mark.parametrize("text", ["", "  \n ", "\u200b"])
 def test_empty_note_is_rejected(text):
     with pytest.raises(InvalidInputError, match="Please enter a note"):
-        rules.tidy_note(text)
+        minutes_text.tidy_note(text)
 
 
 def test_note_limit_is_3000_characters():
-    assert rules.tidy_note("x" * 3000) == "x" * 3000
+    assert minutes_text.tidy_note("x" * 3000) == "x" * 3000
     with pytest.raises(
         InvalidInputError, match="That's 3001 characters; the limit is 3000"
     ):
-        rules.tidy_note("x" * 3001)
+        minutes_text.tidy_note("x" * 3001)

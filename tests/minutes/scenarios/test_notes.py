@@ -8,8 +8,8 @@ import pytest
 
 from bot.domain.actions import ActionStatus
 from bot.domain.meetings import MeetingStatus, MinutesStatus
-from storage import meetings
 from storage.group import clusters
+from storage.meetings import records as meetings
 
 from support.clocks import Clock, tick
 from support.groups import TEAM

@@ -13,8 +13,8 @@ from bot.domain.common.errors import (
 )
 from bot.domain.meetings import AgendaState, MeetingStatus
 from bot.services.minutes import live
-from storage import meetings
 from storage.common import outbox
+from storage.meetings import records as meetings
 
 from support.factories import NOW
 from support.live_meeting import make_meeting_group

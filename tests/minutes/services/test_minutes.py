@@ -9,10 +9,10 @@ from bot.domain.common.errors import (
     StaleVersionError,
 )
 from bot.domain.meetings import MinutesStatus
-from bot.services import minutes
+from bot.services.minutes import commands as minutes
 from bot.services.minutes import live
-from storage import minutes as minutes_rows
 from storage.common import outbox
+from storage.minutes import records as minutes_rows
 
 from support.factories import NOW
 from support.live_meeting import make_meeting_group

@@ -20,9 +20,9 @@ from bot.domain.minutes import (
     MinutesVersion,
     Note,
 )
-from templates import minutes
 from templates.minutes import document
 from templates.minutes import live as thread
+from templates.minutes import messages as minutes
 
 from support.factories import NOW
 from support.factories_paper import make_meeting

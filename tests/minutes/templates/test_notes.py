@@ -9,8 +9,8 @@ from bot.domain.meetings import Attendance
 from bot.domain.minutes import MinutesSource, MinutesVersion
 from bot.domain.minutes.drafts import NotesDraft, NotesItem, NotesItemKind, NotesPreview
 from bot.domain.minutes.imports import ItemValues
-from templates import minutes
 from templates.minutes import document, preview
+from templates.minutes import messages as minutes
 
 from support.factories_meetings import make_meeting
 from support.hostile_texts import MORE_TEXTS, TEXTS, assert_slack_shows_text

@@ -6,9 +6,9 @@ from pathlib import Path
 import pytest
 from typer.testing import CliRunner
 
-from bot import web
-from bot.cli import app
+from bot.cli.application import app
 from bot.settings import load_without_slack
+from bot.web import routes as web
 from storage.common import archives
 
 from support.clocks import Clock

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 from typer.testing import CliRunner
 
-from bot.cli import app, main
+from bot.cli.application import app, main
 from storage.common import engines
 
 from support.exchange_files import CORPUS

@@ -10,7 +10,6 @@ from urllib.parse import urlsplit
 import pytest
 
 from bot import app as composition
-from bot import web
 from bot.cli import doctor
 from bot.domain.common.permissions import Role
 from bot.domain.group.models import Membership, Person, Sig
@@ -19,6 +18,7 @@ from bot.playground.server import Playground
 from bot.playground.transport import LoopbackServer
 from bot.settings import SettingsError, load
 from bot.slack.oauth import OAuthWorkspaces
+from bot.web import routes as web
 from storage.group import members, sigs
 
 from support.clocks import RunningClock, tick

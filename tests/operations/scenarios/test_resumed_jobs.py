@@ -7,8 +7,8 @@ import pytest
 from sqlmodel import select
 
 from bot.domain.common.jobs import MAX_ATTEMPTS
-from bot.jobs.leases import JobLeases
-from bot.slack import job as requests
+from bot.slack.durable_jobs import job as requests
+from bot.slack.durable_jobs.leases import JobLeases
 from storage.tables import JobRow
 from templates.common.notices import INTERRUPTED
 from templates.imports.spreadsheets import SAVE

@@ -10,7 +10,7 @@ import pytest
 import sqlalchemy as sa
 from typer.testing import CliRunner
 
-from bot.cli import app
+from bot.cli.application import app
 from bot.cli.demo_group import SAMPLE
 from bot.jobs import restore
 from bot.services.overview import backups

@@ -10,7 +10,8 @@ import sqlalchemy as sa
 from typer.testing import CliRunner
 
 from bot import app as composition
-from bot.cli import app, doctor
+from bot.cli import doctor
+from bot.cli.application import app
 from bot.domain.common.clock import system_clock
 from bot.jobs import clocks
 from bot.playground.server import Playground

@@ -9,12 +9,12 @@ from zipfile import ZipFile
 import pytest
 import sqlalchemy as sa
 
-from bot.services import whitepaper
 from bot.services.overview import backups
+from bot.services.whitepaper import editions as whitepaper
 from storage import migrate
 from storage.common import archives
 from storage.common.database import open_database
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 
 from support import postgres
 from tools import save_schema

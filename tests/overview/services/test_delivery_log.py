@@ -10,9 +10,9 @@ from bot.domain.common.permissions import Role
 from bot.domain.group.models import Sig
 from bot.domain.meetings.reminders import reminder_key
 from bot.services.overview import status
-from storage import meetings
 from storage.common import outbox
 from storage.group import sigs
+from storage.meetings import records as meetings
 from templates.overview import status as status_views
 
 from support.factories import NOW

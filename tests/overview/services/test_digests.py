@@ -10,14 +10,15 @@ from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
 from bot.domain.common.permissions import Role
 from bot.domain.group.models import PersonState
 from bot.domain.whitepaper import Paper, Section, SectionMode
-from bot.services import polls
 from bot.services.actions import jobs as action_jobs
 from bot.services.actions import notifications as action_notifications
 from bot.services.group.members import Caller
 from bot.services.meetings import rsvps
-from storage import actions, meetings
-from storage import whitepaper as papers
+from bot.services.polls import commands as polls
+from storage.actions import records as actions
 from storage.group import members
+from storage.meetings import records as meetings
+from storage.whitepaper import papers
 from templates.actions import reminders as action_views
 from templates.common.messages import paragraph
 

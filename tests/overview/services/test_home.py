@@ -13,16 +13,16 @@ from bot.domain.group.models import PersonState, Sig
 from bot.domain.meetings import AgendaItem, AgendaState, MeetingStatus, Rsvp
 from bot.domain.overview.home import ActionInvolvement, HomeList
 from bot.domain.recommendations.rounds import RoundReply, Stance
-from bot.services import recommendations
 from bot.services.group.members import load_welcome
 from bot.services.meetings import rsvps
 from bot.services.overview import home
+from bot.services.recommendations import commands as recommendations
 from bot.services.recommendations import rounds
+from storage import scheduling as agendas
 from storage.common import audit
 from storage.group import members, sigs
-from storage.meetings import agendas
 from storage.tables import RecommendationRoundRow
-from templates import recommendations as cards
+from templates.recommendations import messages as cards
 
 from support.factories import NOW
 from support.groups import TEAM, add_caller, ensure_cluster

@@ -8,8 +8,9 @@ from hypothesis import HealthCheck, given, settings
 from hypothesis import strategies as st
 
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.folding import fold_for_search
 from bot.domain.common.permissions import Role
-from bot.domain.common.words import fold, is_query, words_of
+from bot.domain.common.words import is_query, words_of
 from bot.domain.group.models import Sig
 from bot.domain.overview.search import RecordKind
 from bot.domain.practices import Declaration, Visibility
@@ -96,7 +97,7 @@ def test_practice_is_found_by_words_of_any_field(database, chair):
         assert len(texts) > 12
         for words in (long_words(text) or text for text in texts):
             assert practice.ref in find_refs(database, chair, words)
-            assert practice.ref in find_refs(database, chair, fold(words))
+            assert practice.ref in find_refs(database, chair, fold_for_search(words))
 
 
 @pytest.mark.slow
@@ -108,7 +109,9 @@ def test_twelve_languages_match_with_and_without_accents(database, chair):
     for practice in original:
         words = long_words(practice.content.title_original)
         assert practice.ref in find_refs(database, chair, words)
-        assert practice.ref in find_refs(database, chair, fold(words).upper())
+        assert practice.ref in find_refs(
+            database, chair, fold_for_search(words).upper()
+        )
 
 
 def test_title_matches_rank_first(database, chair):

@@ -12,7 +12,7 @@ from bot.domain.group.clusters import Cluster
 from bot.domain.group.models import Sig
 from bot.domain.overview.reports import Figures
 from bot.services.overview import reports
-from storage import actions
+from storage.actions import records as actions
 from storage.group import clusters, sigs
 
 from support.exchange_files import CORPUS

@@ -5,7 +5,7 @@ import shutil
 import pytest
 from typer.testing import CliRunner
 
-from bot.cli import app
+from bot.cli.application import app
 
 
 @pytest.fixture

@@ -8,11 +8,12 @@ import pytest
 from bot.domain.common.errors import NotAllowedError, NotFoundError
 from bot.domain.common.permissions import Role
 from bot.domain.overview.search import RecordKind
-from bot.services import decisions, recommendations, surveys
+from bot.services import decisions, surveys
 from bot.services.actions import queries as action_queries
 from bot.services.minutes import live
 from bot.services.overview import privacy
 from bot.services.overview.search import refresh_index, search
+from bot.services.recommendations import commands as recommendations
 from bot.services.whitepaper import sections
 from storage.overview.search import indexing, records
 from storage.tables import metadata

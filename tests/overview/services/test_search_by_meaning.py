@@ -12,7 +12,7 @@ import sqlalchemy as sa
 from typer.testing import CliRunner
 
 from bot import sandbox
-from bot.cli import app
+from bot.cli.application import app
 from bot.cli.search_checks import check_search_model
 from bot.domain.common.errors import UnavailableError
 from bot.domain.common.permissions import Role

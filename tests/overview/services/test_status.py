@@ -15,11 +15,11 @@ from bot.domain.overview.status import ActionCounts
 from bot.domain.whitepaper import GapKind, assemble
 from bot.services import exchange
 from bot.services.overview import status
-from storage import whitepaper
 from storage.common import outbox
 from storage.group import members, networks, sigs
 from storage.practices.summaries import list_summaries
 from storage.tables import ClusterProposalRow, OutboxRow, ThemeRow
+from storage.whitepaper import papers as whitepaper
 
 from support.exchange_files import CORPUS
 from support.groups import TEAM, add_caller, import_sample_group

@@ -24,11 +24,12 @@ from bot.domain.common.privacy import (
 from bot.domain.group.models import Membership, Sig
 from bot.jobs import restore
 from bot.jobs.periodic import PeriodicJobs
-from bot.services import exchange, practices, whitepaper
+from bot.services import exchange, practices
 from bot.services.email import subscriptions
 from bot.services.overview import backups, privacy
 from bot.services.overview.search import refresh_index, search
 from bot.services.practices import images
+from bot.services.whitepaper import editions as whitepaper
 from storage.common import archives, personal_data
 from storage.common.database import open_database
 from storage.common.statements import update_rows
@@ -39,7 +40,7 @@ from storage.tables import SigRow, metadata
 from storage.tables.personal import DataClass
 from storage.whitepaper import editions
 from templates.common.text import markdown_inline, mrkdwn
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 
 from support import postgres
 from support.clocks import Clock

@@ -6,7 +6,7 @@ import pytest
 
 from bot.domain.common.permissions import TABLE, Permission, Role
 from bot.domain.group.models import Sig
-from bot.features import HELP
+from bot.features.registry import HELP
 from templates.common.help import Help, HelpLine
 from templates.common.messages import SECTION_LIMIT
 from templates.overview import help as help_views

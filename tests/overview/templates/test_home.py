@@ -30,7 +30,7 @@ from bot.domain.practices import PracticeLabel, PracticeStatus
 from bot.domain.recommendations.rounds import RecommendationRecord, Round
 from bot.domain.waiting.models import Waiting
 from bot.domain.whitepaper import SectionState
-from bot.features import HELP
+from bot.features.registry import HELP
 from bot.playground import validation as playground_validation
 from templates.common import messages
 from templates.group import picker

@@ -6,10 +6,11 @@ from datetime import date, datetime
 
 import pytest
 
-from bot.features import HELP
-from bot.intents import classifier, recognise, wanted
+from bot.features.registry import HELP
+from bot.intents import classifier
 from bot.intents.catalogue import INTENTS
 from bot.intents.context import ClusterName, Context
+from bot.intents.recognition import recognise, wanted
 
 from support.factories_meetings import make_meeting
 from support.paths import DATA
@@ -171,7 +172,7 @@ def test_bare_question_word_only_offers_choices(word):
     recognition = recognise(word, ALL_COMMANDS)
 
     assert not recognition.is_sure
-    assert not [c for c in recognition.choices if "search" in c.wish.line]
+    assert not [c for c in recognition.choices if "search" in c.invocation.line]
 
 
 def test_model_is_trained_on_current_sentences():
@@ -209,7 +210,7 @@ def outcome(text):
     """Return the command that a request becomes, or else the name of its intent."""
     recognition = recognise(text, ALL_COMMANDS, CONTEXT)
     if recognition.is_sure and recognition.choices:
-        return recognition.choices[0].wish.line
+        return recognition.choices[0].invocation.line
     return recognition.intent
 
 

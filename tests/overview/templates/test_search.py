@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from bot.domain.common.text import normalise_line
 from bot.domain.overview.search import MAX_COUNT
 from bot.domain.practices import LIMITS, PracticeStatus
-from bot.features import HELP
+from bot.features.registry import HELP
 from bot.playground.validation import check_message
 from templates.overview import search
 from templates.practices import lists as practice_views

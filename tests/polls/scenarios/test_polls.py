@@ -7,8 +7,8 @@ import pytest
 from bot.domain.common.permissions import Role
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.models import Membership
-from storage import meetings
 from storage.group import clusters, members, sigs
+from storage.meetings import records as meetings
 from storage.tables import SigRow
 
 from support.clocks import Clock

@@ -7,8 +7,9 @@ import pytest
 
 from bot.domain.common.outbox import OutboxMessage
 from bot.domain.common.permissions import Role
-from bot.services import polls
 from bot.services.group.members import Caller
+from bot.services.polls import commands as polls
+from bot.services.polls import notifications as poll_notifications
 from storage import polls as poll_rows
 from storage.common import outbox
 from storage.group import members, sigs
@@ -101,7 +102,7 @@ class PollFixture:
             members.save_person(session, replace(caller.person, zone=zone))
 
     def load(self, kind, user=None):
-        return polls.load_poll(self.database, self.message(kind, user))
+        return poll_notifications.load_poll(self.database, self.message(kind, user))
 
 
 @pytest.fixture

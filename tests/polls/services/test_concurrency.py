@@ -10,9 +10,9 @@ from bot.domain.common.outbox import MessageKind, MessageState
 from bot.domain.common.permissions import Role
 from bot.domain.group.clusters import Cluster
 from bot.domain.polls import PollState
-from bot.services import polls
-from storage import meetings
+from bot.services.polls import commands as polls
 from storage.group import clusters
+from storage.meetings import records as meetings
 
 
 def concurrently(*steps):

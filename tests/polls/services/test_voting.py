@@ -14,7 +14,7 @@ from bot.domain.common.errors import (
 from bot.domain.common.outbox import MessageKind, MessageState
 from bot.domain.common.permissions import Role
 from bot.domain.polls import PollAnswer
-from bot.services import polls
+from bot.services.polls import commands as polls
 from storage.group import sigs
 
 from support.groups import add_caller, remove_membership

@@ -18,9 +18,9 @@ from bot.domain.polls import (
     tally,
 )
 from bot.domain.polls.drafts import MAX_SLOTS, PollDraft, new_draft
-from templates import polls as cards
 from templates.common.messages import SECTION_LIMIT
-from templates.meetings import duration
+from templates.meetings.formatting import duration
+from templates.polls import messages as cards
 from templates.polls import modals as poll_modals
 from templates.polls.modals import PollModalState
 

@@ -9,8 +9,8 @@ from bot.domain.common.permissions import Role
 from bot.domain.group.models import Sig
 from bot.domain.practices import LIMITS
 from bot.domain.practices.offline_form import MAX_BYTES
-from storage import practices as practice_rows
 from storage.group import members, sigs
+from storage.practices import records as practice_rows
 
 from support.filled_forms import ANSWERS, TEXTS, as_markdown, as_table
 from support.forms import STEP_2, complete_welcome, messages_with

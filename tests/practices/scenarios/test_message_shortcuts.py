@@ -5,8 +5,8 @@ import pytest
 from bot.domain.common.permissions import Role
 from bot.domain.group.models import Sig
 from bot.domain.group.themes import DEFAULT_THEMES
-from storage import practices as practice_rows
 from storage.group import members, sigs, themes
+from storage.practices import records as practice_rows
 
 from support.forms import complete_welcome, messages_with, open_more_questions
 from support.groups import TEAM, assign_role, onboard

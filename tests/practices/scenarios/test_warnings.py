@@ -2,7 +2,7 @@
 
 import pytest
 
-from storage import practices
+from storage.practices import records as practices
 
 from support.forms import (
     STEP_1,

@@ -9,7 +9,7 @@ import pytest
 from sqlmodel import select
 from typer.testing import CliRunner
 
-from bot.cli import app
+from bot.cli.application import app
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Role
 from storage.common.database import open_database

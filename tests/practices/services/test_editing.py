@@ -14,10 +14,11 @@ from bot.domain.common.errors import (
 from bot.domain.practices import PracticeLabel, PracticeStatus, Visibility
 from bot.domain.practices.models import PracticeEvent
 from bot.domain.whitepaper import Edition
-from bot.services import practices, whitepaper
+from bot.services import practices
+from bot.services.whitepaper import editions as whitepaper
 from bot.services.whitepaper import publishing
 from bot.services.whitepaper.publishing import PublishRequest
-from storage import practices as practice_rows
+from storage.practices import records as practice_rows
 
 from support.factories import make_content
 from support.review_group import ACCEPT, CHANGES, DECLARED, ReviewGroup

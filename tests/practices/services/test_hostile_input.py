@@ -11,7 +11,8 @@ import pytest
 from bot.domain.common.text import normalise
 from bot.domain.practices import tidy
 from bot.domain.practices.validation import check_details, check_lengths
-from bot.services import practices, whitepaper
+from bot.services import practices
+from bot.services.whitepaper import editions as whitepaper
 from templates.practices import cards, form
 from templates.practices.fields import PracticeFormContext
 from templates.practices.form import PracticeModalState

@@ -10,9 +10,9 @@ from bot.domain.common.outbox import MessageKind
 from bot.domain.practices import PracticeStatus, ShortFormAnswers
 from bot.services import practices
 from bot.services.overview.search import search
-from storage import whitepaper as papers
 from storage.common import outbox
 from storage.tables import OutboxRow
+from storage.whitepaper import papers
 
 from support.factories import make_content
 from support.idea_examples import IDEA_EXAMPLES

@@ -18,8 +18,8 @@ from bot.domain.group.themes import DEFAULT_THEMES
 from bot.domain.practices import PracticeStatus
 from bot.domain.practices.offline_form import read
 from bot.services import practices
-from storage import practices as practice_rows
 from storage.group import sigs, themes
+from storage.practices import records as practice_rows
 from storage.tables import PracticeRow
 
 from support.factories import make_content

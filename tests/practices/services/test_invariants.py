@@ -11,7 +11,7 @@ from bot.domain.practices import PracticeStatus
 from bot.domain.practices.models import DECIDED, PracticeEvent
 from bot.services import practices
 from bot.services.group.unit_of_work import UnitOfWork
-from storage import practices as practice_rows
+from storage.practices import records as practice_rows
 
 from support.review_group import ACCEPT, CHANGES, DECLINE, MEMBERS, ReviewGroup
 

@@ -12,7 +12,7 @@ from bot.domain.practices import PracticeLabel
 from bot.domain.practices import PracticeStatus as Status
 from bot.services import inbox, practices
 from bot.services.practices import reviews
-from storage import practices as practice_rows
+from storage.practices import records as practice_rows
 
 from support.review_group import ACCEPT, CHANGES, ReviewGroup
 

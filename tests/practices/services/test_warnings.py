@@ -14,8 +14,8 @@ from bot.domain.practices import (
     Visibility,
 )
 from bot.services import practices
-from storage import practices as practice_rows
 from storage.group import clusters
+from storage.practices import records as practice_rows
 
 from support.factories import make_content
 from support.review_group import DECLARED, ReviewGroup

@@ -29,8 +29,8 @@ from bot.domain.practices import (
     Visibility,
 )
 from bot.domain.practices.content import PracticeStage
-from storage import practices
 from storage.group import clusters, members, networks, sigs, themes
+from storage.practices import records as practices
 
 NOW = datetime(2026, 11, 21, 12, tzinfo=UTC)
 TODAY = NOW.date()

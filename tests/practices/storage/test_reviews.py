@@ -22,9 +22,9 @@ from bot.domain.practices import (
     Visibility,
 )
 from bot.domain.practices.content import PracticeStage
-from storage import practices as practice_rows
-from storage import practices as stored
 from storage.practices import queries as practice_queries
+from storage.practices import records as practice_rows
+from storage.practices import records as stored
 from storage.practices import reviews
 
 from support.factories import NOW, make_content

@@ -9,7 +9,7 @@ from bot.domain.practices import PracticeContent, ShortFormAnswers, tidy
 from bot.domain.practices.extraction import extract_practice
 from bot.domain.practices.repeats import is_result_repeated
 from templates.common.rich_text import markdown_rich
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 
 from support.factories_paper import AS_OF
 from support.young_group import short_practice, young_group

@@ -6,9 +6,9 @@ import pytest
 
 from bot.domain.common.permissions import Role
 from bot.domain.group.models import Sig
-from bot.services import recommendations
 from bot.services.group import members
 from bot.services.group.members import Origin
+from bot.services.recommendations import commands as recommendations
 from bot.services.recommendations import rounds
 from storage.group import sigs
 

@@ -6,9 +6,9 @@ import pytest
 
 from bot.domain.common.permissions import Role
 from bot.domain.recommendations.rounds import RoundReply, Stance
-from bot.services import recommendations
 from bot.services.group import members
 from bot.services.group.members import Origin
+from bot.services.recommendations import commands as recommendations
 from bot.services.recommendations import rounds
 
 from support.forms import messages_with

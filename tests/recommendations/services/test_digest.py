@@ -5,8 +5,8 @@ from datetime import timedelta
 import pytest
 
 from bot.domain.recommendations.rounds import RoundReply, Stance
-from bot.services import recommendations
 from bot.services.actions import jobs as action_jobs
+from bot.services.recommendations import commands as recommendations
 from bot.services.recommendations import rounds
 
 from support.reminder_group import MONDAY, START, deliver, run_between, text_of

@@ -14,7 +14,8 @@ from bot.domain.common.permissions import Role
 from bot.domain.group.successions import SuccessionKind, SuccessionPlan
 from bot.domain.recommendations import RecommendationStatus as Status
 from bot.domain.recommendations.rounds import RoundReply, Stance
-from bot.services import mergers, recommendations
+from bot.services import mergers
+from bot.services.recommendations import commands as recommendations
 from bot.services.recommendations import rounds
 from bot.services.waiting import queries as waiting_queries
 from storage.common.database import open_database

@@ -21,11 +21,12 @@ from bot.domain.recommendations.rounds import (
     fingerprint,
 )
 from bot.domain.whitepaper.outline import OutlineTemplate
-from bot.services import decisions, inbox, practices, recommendations
+from bot.services import decisions, inbox, practices
 from bot.services.overview import reports
+from bot.services.recommendations import commands as recommendations
 from bot.services.recommendations import rounds
 from bot.services.whitepaper import outline
-from templates import recommendations as cards
+from templates.recommendations import messages as cards
 
 from support.factories import make_content
 from support.paper_group import seed_paper

@@ -6,9 +6,9 @@ import sqlalchemy as sa
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.amendments import ChangeKind, Wording
 from bot.domain.recommendations.rounds import ChairDecision
-from bot.services import recommendations
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.recommendations import amendments, rounds
+from bot.services.recommendations import commands as recommendations
 from storage import recommendations as recommendation_rows
 from storage.migrate import downgrade, upgrade
 from storage.tables import RecommendationRow

@@ -20,8 +20,8 @@ from bot.domain.recommendations.rounds import (
 )
 from bot.domain.whitepaper import Edition, EditionState
 from bot.domain.whitepaper.changes import compare_editions
-from templates import recommendations
 from templates.common.forms import RecordModalState
+from templates.recommendations import messages as recommendations
 from templates.recommendations import modals as recommendation_modals
 from templates.whitepaper import editions
 

@@ -12,12 +12,18 @@ from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.common.form_input import FormReader
 from bot.domain.group.clusters import Network
 from bot.domain.meetings import AgendaState, MeetingStatus, MinutesStatus
-from bot.domain.meetings.agendas import (
+from bot.domain.meetings.agendas import accepted_items
+from bot.domain.scheduling.agenda_views import (
+    OpenBusiness,
+    standing_items,
+    suggestion,
+    timing,
+)
+from bot.domain.scheduling.agendas import (
     MAX_ITEMS,
     MAX_MINUTES,
     MoveDirection,
     StandingItemKind,
-    accepted_items,
     allowed_states,
     carry_over,
     move_item,
@@ -29,7 +35,6 @@ from bot.domain.meetings.agendas import (
     split_reference,
     with_state,
 )
-from bot.domain.scheduling import OpenBusiness, standing_items, suggestion, timing
 
 from support.factories import NOW, make_practice
 from support.meeting_group import make_item, make_meeting

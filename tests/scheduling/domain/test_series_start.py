@@ -6,10 +6,9 @@ from itertools import islice
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.meetings.recurrence import (
-    Cadence,
+from bot.domain.meetings.recurrence import Cadence, Series
+from bot.domain.scheduling.recurrence import (
     OccurrenceOutcome,
-    Series,
     occurrences,
     start_earlier,
     starting_on,

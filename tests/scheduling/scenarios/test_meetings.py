@@ -8,8 +8,8 @@ import pytest
 
 from bot.domain.common.clock import system_clock
 from bot.domain.common.permissions import Role
-from storage import meetings
 from storage.group import members, sigs
+from storage.meetings import records as meetings
 from storage.meetings import series
 
 from support.forms import expand_form, messages_with

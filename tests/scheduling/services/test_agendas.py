@@ -12,13 +12,14 @@ from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Role
 from bot.domain.group.models import Sig
 from bot.domain.meetings import AgendaState, MeetingStatus, MinutesStatus
-from bot.domain.meetings.agendas import MoveDirection, accepted_items
+from bot.domain.meetings.agendas import accepted_items
+from bot.domain.scheduling.agendas import MoveDirection
 from bot.services import practices
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.scheduling import agendas, carryover
-from storage import meetings
-from storage import practices as practice_rows
 from storage.group import sigs
+from storage.meetings import records as meetings
+from storage.practices import records as practice_rows
 from storage.tables import OutboxRow
 
 from support.factories import NOW, make_practice

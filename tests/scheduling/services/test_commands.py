@@ -16,13 +16,13 @@ from bot.domain.common.outbox import MessageKind, MessageState
 from bot.domain.common.permissions import Role
 from bot.domain.group.models import Sig
 from bot.domain.meetings import MeetingStatus
-from bot.domain.meetings.planning import meeting_form_values
+from bot.domain.scheduling.planning import meeting_form_values
 from bot.services.group.unit_of_work import UnitOfWork
-from bot.services.meetings import notifications as meeting_notifications
 from bot.services.scheduling import commands as scheduling_commands
-from storage import meetings
+from bot.services.scheduling import notifications as meeting_notifications
 from storage.common import outbox
 from storage.group import sigs
+from storage.meetings import records as meetings
 from storage.tables import AuditEventRow, OutboxRow
 
 from support.factories_meetings import make_meeting

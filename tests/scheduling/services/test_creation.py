@@ -16,13 +16,14 @@ from bot.domain.group.clusters import Cluster
 from bot.domain.group.models import Sig
 from bot.domain.meetings import MeetingStatus
 from bot.domain.meetings.recurrence import OnHoliday
-from bot.domain.meetings.views import HolidayChoice, MeetingFilter
+from bot.domain.meetings.views import MeetingFilter
+from bot.domain.scheduling.views import HolidayChoice
 from bot.services.meetings import queries as meeting_queries
 from bot.services.scheduling import commands as scheduling_commands
 from bot.services.scheduling import creation
-from storage import meetings
 from storage.common.database import open_database
 from storage.group import clusters, sigs
+from storage.meetings import records as meetings
 from storage.tables import MeetingRow, MeetingSeriesRow, OutboxRow
 
 from support.groups import TEAM, add_caller

@@ -13,9 +13,9 @@ from bot.domain.group.models import Sig
 from bot.domain.meetings import MeetingStatus, MinutesStatus
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.meetings import reminders as meeting_reminders
-from storage import meetings
 from storage.common import outbox
 from storage.group import members, sigs
+from storage.meetings import records as meetings
 from storage.tables import OutboxRow
 from templates.minutes import requests as request_views
 

@@ -11,11 +11,11 @@ from bot.domain.group.models import Sig
 from bot.domain.meetings import MeetingStatus
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.meetings import reminders as meeting_reminders
-from storage import meetings
 from storage.common import outbox
 from storage.group import members, sigs
+from storage.meetings import records as meetings
 from storage.tables import MeetingRow, MeetingSeriesRow
-from templates.meetings import messages as meeting_views
+from templates.scheduling import messages as meeting_views
 
 from support.factories_meetings import make_meeting
 from support.groups import TEAM, add_caller

@@ -15,10 +15,10 @@ from bot.domain.meetings import MeetingStatus, reminders
 from bot.domain.meetings.reminders import DEFAULT_LEAD_TIMES, ReminderMeeting
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.meetings import reminders as meeting_reminders
-from storage import meetings
 from storage.common import outbox
 from storage.common.database import open_database
 from storage.group import sigs
+from storage.meetings import records as meetings
 from storage.tables import OutboxRow
 
 from support.factories_meetings import make_meeting

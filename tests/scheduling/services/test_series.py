@@ -10,17 +10,17 @@ from bot.domain.common.outbox import MessageKind, MessageState
 from bot.domain.common.permissions import Role
 from bot.domain.group.models import Sig
 from bot.domain.meetings import MeetingStatus
-from bot.domain.meetings.planning import (
+from bot.domain.scheduling.planning import (
     SeriesScope,
     meeting_form_values,
     recurrence_form_values,
 )
-from bot.domain.meetings.views import SeenVersions
+from bot.domain.scheduling.views import SeenVersions
 from bot.services.scheduling import commands as scheduling_commands
 from bot.services.scheduling import creation
 from bot.services.scheduling import series as series_service
-from storage import meetings
 from storage.group import sigs
+from storage.meetings import records as meetings
 from storage.meetings import series
 from storage.tables import OutboxRow
 

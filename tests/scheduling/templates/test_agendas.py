@@ -11,7 +11,7 @@ from bot.domain.meetings import AgendaState, Attendance, Rsvp
 from bot.domain.meetings.attendance import AttendanceRecord, AttendanceSheet
 from bot.domain.meetings.quorum import AttendanceForecast, QuorumCount
 from bot.domain.meetings.rsvps import PersonReply, RsvpView
-from bot.domain.scheduling import (
+from bot.domain.scheduling.agenda_views import (
     Agenda,
     AgendaItemOptions,
     OpenBusiness,

@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 import pytest
 
 from bot.domain.common.form_input import FormReader
-from bot.domain.meetings.planning import read_schedule
+from bot.domain.scheduling.planning import read_schedule
 from templates.scheduling.modals import MeetingModalState
 from templates.scheduling.previews import schedule_preview
 

@@ -7,7 +7,7 @@ from bot.domain.group.clusters import Cluster
 from bot.domain.practices import Attribution, PracticeStatus
 from bot.domain.whitepaper import assemble
 from bot.domain.whitepaper.credit import Contributor, CreditRole, sort_roles
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents.words import CREDIT_ROLES
 
 from support.factories_paper import (

@@ -12,7 +12,7 @@ from bot.domain.common.errors import ImportRejectedError
 from bot.domain.whitepaper import Paper, contains_marker
 from bot.domain.whitepaper.markers import MAX_BYTES, looks_like_a_draft, parse_draft
 from bot.domain.whitepaper.reimport import UNPLACED, LossKind, MergeOutcome, plan_import
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 
 from support.factories_paper import (
     AS_OF,

@@ -4,12 +4,12 @@ from dataclasses import replace
 
 import pytest
 
-from bot.services import whitepaper
 from bot.services.group import members
 from bot.services.group.members import Origin
-from storage import practices as practice_rows
+from bot.services.whitepaper import editions as whitepaper
 from storage import recommendations as recommendation_rows
-from templates.whitepaper import documents
+from storage.practices import records as practice_rows
+from templates.whitepaper.documents import drafts as documents
 
 from support.corrected_paper import NIGHT_LINE, STATEMENT, add_practice, add_records
 from support.forms import messages_with

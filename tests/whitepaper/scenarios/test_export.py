@@ -11,7 +11,7 @@ from bot.cli import whitepaper
 from bot.domain.whitepaper.editions import ExportFormat
 from storage.group import sigs
 from storage.whitepaper import editions
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import pdf, word
 
 from support.factories_paper import make_practice, make_snapshot

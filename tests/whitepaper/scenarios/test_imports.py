@@ -6,10 +6,10 @@ import docx
 import pytest
 
 from bot.services.whitepaper.sections import ensure_paper
-from storage import whitepaper
 from storage.group import sigs
+from storage.whitepaper import papers as whitepaper
 from storage.whitepaper import sections
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 
 from support import word_builder as w
 from support.forms import messages_with

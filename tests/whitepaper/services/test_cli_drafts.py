@@ -3,7 +3,8 @@
 import pytest
 from typer.testing import CliRunner
 
-from bot.cli import app, whitepaper
+from bot.cli import whitepaper
+from bot.cli.application import app
 from bot.domain.whitepaper.editions import ExportFormat
 from bot.domain.whitepaper.reimport import UNPLACED
 from storage.common.statements import update_rows

@@ -3,7 +3,7 @@
 import pytest
 from typer.testing import CliRunner
 
-from bot.cli import app
+from bot.cli.application import app
 
 from support.paper_group import INTRODUCTION, seed_paper
 

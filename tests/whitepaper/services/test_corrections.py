@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 from typer.testing import CliRunner
 
-from bot.cli import app
+from bot.cli.application import app
 from bot.domain.common.errors import InvalidInputError, NotAllowedError
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Role
@@ -14,12 +14,13 @@ from bot.domain.whitepaper import PUBLISHED
 from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
 from bot.domain.whitepaper.markers import parse_draft
 from bot.domain.whitepaper.tracking import KnownNames
-from bot.services import practices, whitepaper
+from bot.services import practices
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.recommendations.amendments import amend
+from bot.services.whitepaper import editions as whitepaper
 from bot.services.whitepaper import import_bases, imports
 from storage.whitepaper import comments as comment_rows
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents.template_sources import CustomTemplates
 
 from support.corrected_paper import (

@@ -12,14 +12,15 @@ from bot.domain.common.errors import (
     StaleVersionError,
 )
 from bot.domain.whitepaper import EditionState
-from bot.services import practices, whitepaper
+from bot.services import practices
 from bot.services.group import themes
 from bot.services.practices import themes as practice_themes
 from bot.services.whitepaper import automatic_text, publishing
+from bot.services.whitepaper import editions as whitepaper
 from bot.services.whitepaper.publishing import PublishRequest
-from storage import practices as practice_rows
-from storage import whitepaper as paper_rows
-from templates.whitepaper import documents
+from storage.practices import records as practice_rows
+from storage.whitepaper import papers as paper_rows
+from templates.whitepaper.documents import drafts as documents
 
 from support.factories import make_content
 from support.paper_group import seed_paper

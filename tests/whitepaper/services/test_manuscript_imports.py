@@ -10,18 +10,19 @@ import docx
 import pytest
 from typer.testing import CliRunner
 
-from bot.cli import app
+from bot.cli.application import app
 from bot.domain.common.errors import ImportRejectedError
 from bot.domain.common.permissions import Role
 from bot.domain.whitepaper import Paper
 from bot.domain.whitepaper.manuscripts import looks_like_a_paper
 from bot.domain.whitepaper.outline import FORMER_SECTIONS
 from bot.domain.whitepaper.reimport import LossKind
-from bot.services import whitepaper
+from bot.services.whitepaper import editions as whitepaper
 from bot.services.whitepaper import imports as whitepaper_imports
 from bot.uploads import whitepaper as uploads
-from storage import whitepaper as papers
-from templates.whitepaper import documents, import_previews
+from storage.whitepaper import papers
+from templates.whitepaper import import_previews
+from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents.word import render_docx
 
 from support import word_builder as w

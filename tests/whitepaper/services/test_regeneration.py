@@ -9,8 +9,9 @@ from bot.domain.common.errors import ImportRejectedError
 from bot.domain.whitepaper import contains_marker
 from bot.domain.whitepaper.changes import parts
 from bot.domain.whitepaper.markers import split_regions
-from bot.services import practices, whitepaper
-from templates.whitepaper import documents
+from bot.services import practices
+from bot.services.whitepaper import editions as whitepaper
+from templates.whitepaper.documents import drafts as documents
 
 from support.factories import make_content
 from support.hostile_texts import MORE_TEXTS, TEXTS

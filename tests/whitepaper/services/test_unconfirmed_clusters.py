@@ -6,8 +6,8 @@ import pytest
 
 from bot.domain.common.permissions import Role
 from bot.domain.group.members import ProposedCluster
-from bot.services import whitepaper
 from bot.services.group.cluster_proposals import accept_cluster
+from bot.services.whitepaper import editions as whitepaper
 from bot.services.whitepaper import publishing
 from storage.group import cluster_proposals
 from templates.whitepaper import checks

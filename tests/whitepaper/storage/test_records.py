@@ -25,9 +25,13 @@ from bot.domain.meetings import (
 from bot.domain.practices import Practice, PracticeContent, Provenance
 from bot.domain.recommendations import Recommendation, RecommendationStatus
 from bot.domain.whitepaper import Edition, Paper, Section, SectionMode
-from storage import actions, meetings, practices, recommendations, whitepaper
+from storage import recommendations
+from storage.actions import records as actions
 from storage.group import clusters, members, sigs, themes
+from storage.meetings import records as meetings
+from storage.practices import records as practices
 from storage.whitepaper import editions
+from storage.whitepaper import papers as whitepaper
 
 from support.factories_paper import default_paper
 

@@ -17,7 +17,7 @@ from bot.domain.common.text import decode_slack, normalise, normalise_line
 from bot.domain.practices import LIMITS, check_limits, tidy
 from bot.domain.whitepaper import Paper
 from templates.common.text import mrkdwn, truncate
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 
 from support.factories_paper import (
     AS_OF,

@@ -15,7 +15,7 @@ from bot.domain.whitepaper import assemble
 from bot.domain.whitepaper.editions import ExportFormat
 from templates.common.charts import shade
 from templates.whitepaper import coverage as coverage_views
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import figures
 from templates.whitepaper.documents.export import export
 

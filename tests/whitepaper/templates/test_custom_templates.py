@@ -12,8 +12,8 @@ from bot.domain.common.errors import ConvenorError
 from bot.domain.whitepaper import SectionMode
 from bot.settings import load
 from templates.practices import labels
-from templates.whitepaper import documents
 from templates.whitepaper.documents import custom_templates, words
+from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents.paper_markdown import FOLDER
 from templates.whitepaper.documents.template_sources import NO_CUSTOM_TEMPLATES
 

@@ -24,7 +24,7 @@ from bot.domain.practices import (
     TransferReadiness,
 )
 from bot.domain.whitepaper import Edition, EditionState, Paper
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 
 from support.factories_paper import (
     AS_OF,

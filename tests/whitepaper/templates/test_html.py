@@ -10,8 +10,11 @@ from markdown.treeprocessors import InlineProcessor
 
 from bot.domain.whitepaper import Paper
 from bot.domain.whitepaper.editions import ExportFormat
-from templates.whitepaper import documents
-from templates.whitepaper.documents import sanitised_html
+from templates.whitepaper.documents import drafts as documents
+from templates.whitepaper.documents import (
+    pages,
+    sanitised_html,
+)
 from templates.whitepaper.documents.export import export
 from templates.whitepaper.documents.sanitised_html import (
     PRACTICES_PER_BATCH,
@@ -43,7 +46,7 @@ def markdown_with(*bodies):
 
 
 def html_of(*bodies):
-    return documents.render_html(markdown_with(*bodies), title="T", language="en")
+    return pages.render_html(markdown_with(*bodies), title="T", language="en")
 
 
 # Markdown syntax, and the parser's internal placeholders.
@@ -79,9 +82,7 @@ def test_page_is_self_contained():
 
 
 def test_page_has_landmarks_skip_link_and_language():
-    page = documents.render_html(
-        "# T {#t}\n\nx\n\n## S {#s}\n", title="T", language="fr"
-    )
+    page = pages.render_html("# T {#t}\n\nx\n\n## S {#s}\n", title="T", language="fr")
     parsed = Page(page)
 
     assert '<html lang="fr">' in page
@@ -92,19 +93,19 @@ def test_page_has_landmarks_skip_link_and_language():
 
 @pytest.mark.parametrize("language", ['"><script>', "", "english language"])
 def test_invalid_language_falls_back_to_english(language):
-    page = documents.render_html("Text", title="T", language=language)
+    page = pages.render_html("Text", title="T", language=language)
 
     assert '<html lang="en">' in page
 
 
 def test_page_title_is_escaped():
-    page = documents.render_html("Text", title="</title><script>", language="en")
+    page = pages.render_html("Text", title="</title><script>", language="en")
 
     assert "<title>&lt;/title&gt;&lt;script&gt;</title>" in page
 
 
 def test_text_without_title_page_renders():
-    page = documents.render_html("Only text.", title="T", language="en")
+    page = pages.render_html("Only text.", title="T", language="en")
 
     assert "<main id=" in page
     assert "<p>Only text.</p>" in page
@@ -255,7 +256,7 @@ def test_region_markers_are_hidden():
 def test_stray_marker_is_hidden():
     broken = markdown_with("Text").replace("<!-- sig:end hand_0 -->", "")
 
-    page = documents.render_html(broken, title="T", language="en")
+    page = pages.render_html(broken, title="T", language="en")
     assert "sig:begin" not in page
     assert "Text" in page
 
@@ -290,7 +291,7 @@ _BODY = st.text(
 def test_any_body_leaves_rest_of_page_intact(body):
     markdown = markdown_with(body, "Second section.")
     page = our_page(markdown)
-    html = documents.render_html(markdown, title="T", language="en")
+    html = pages.render_html(markdown, title="T", language="en")
 
     assert f"-->\n{body}\n<!-- sig:end hand_0 -->" in markdown
     assert [text for level, text in page.outline if level == 2][-2:] == [
@@ -318,7 +319,7 @@ def test_deeply_nested_list_is_shown_as_text():
 
 def test_own_pictures_are_embedded():
     body = "![A red square](square.png) and ![else](other.png)"
-    page = documents.render_html(
+    page = pages.render_html(
         markdown_with(body), title="T", language="en", pictures=[SQUARE]
     )
 
@@ -328,7 +329,7 @@ def test_own_pictures_are_embedded():
 
 
 def test_missing_picture_shows_alt_text():
-    page = documents.render_html(
+    page = pages.render_html(
         "## S {#s}\n\n![How themes are covered](coverage.png)\n",
         title="T",
         language="en",

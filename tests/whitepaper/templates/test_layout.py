@@ -10,10 +10,11 @@ import pytest
 
 from bot.domain.practices.images import LOGO, Picture
 from bot.domain.whitepaper import colours
-from bot.services import whitepaper
 from bot.services.practices import images
+from bot.services.whitepaper import editions as whitepaper
 from bot.services.whitepaper import publishing
-from templates.whitepaper import checks, documents
+from templates.whitepaper import checks
+from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import figures
 from templates.whitepaper.documents.pages import parse_html, render_html
 from templates.whitepaper.documents.pdf import render_pdf

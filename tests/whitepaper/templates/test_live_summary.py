@@ -9,7 +9,7 @@ from bot.domain.whitepaper.checks import PaperProblem, check
 from bot.domain.whitepaper.markers import Region, split_regions
 from bot.domain.whitepaper.models import SUMMARY
 from bot.domain.whitepaper.outline import DEFAULT_SECTIONS
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import publications, summaries
 
 from support.factories_paper import AS_OF, make_recommendation

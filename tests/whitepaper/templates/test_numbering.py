@@ -12,7 +12,7 @@ from bot.domain.whitepaper.changes import compare_editions
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
 from bot.domain.whitepaper.numbering import Numbering, with_group_numbers
 from bot.domain.whitepaper.outline import TEMPLATES, OutlineTemplate
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import publications
 from templates.whitepaper.documents.export import export
 

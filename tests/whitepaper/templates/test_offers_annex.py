@@ -12,7 +12,7 @@ from bot.domain.group.clusters import Cluster, OrganisationStatus
 from bot.domain.group.successions import Succession, SuccessionKind, SuccessionPair
 from bot.domain.matching import OfferKind, OfferState
 from bot.domain.whitepaper import Paper, assemble
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 
 from support.factories import NOW
 from support.factories_matching import make_offer

@@ -5,7 +5,7 @@ import pytest
 from bot.domain.group.clusters import Theme
 from bot.domain.practices import PracticeLabel
 from bot.domain.practices.validation import is_slack_message
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 
 from support.factories_paper import AS_OF, make_practice, make_snapshot
 from support.paper_readers import our_page

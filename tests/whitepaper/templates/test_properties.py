@@ -22,7 +22,7 @@ from bot.domain.group.clusters import (
 from bot.domain.practices import Attribution, Funding, Provenance
 from bot.domain.whitepaper import Edition, Paper
 from bot.domain.whitepaper.prose import is_answer, repeats
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import pages
 
 from support.factories_paper import (

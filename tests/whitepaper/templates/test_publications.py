@@ -14,8 +14,9 @@ from bot.domain.common.errors import InvalidInputError, NotFoundError
 from bot.domain.practices.images import Picture
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
 from templates.practices.image_files import shrink_image
-from templates.whitepaper import documents, site
+from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import publications
+from templates.whitepaper.site import builder as site
 
 from support.factories_paper import AS_OF, corpus_snapshot, make_practice, make_snapshot
 from support.printed_paper import photo

@@ -16,7 +16,7 @@ from bot.domain.whitepaper import PUBLISHED, Paper
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
 from bot.domain.whitepaper.outline import FORMER_SECTIONS, TEMPLATES
 from bot.domain.whitepaper.sections import FORM_LIMIT
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import publications, summaries
 from templates.whitepaper.documents.canvas import canvas_text
 from templates.whitepaper.documents.export import export, split_for_thread

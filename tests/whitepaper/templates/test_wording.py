@@ -6,7 +6,7 @@ import pytest
 
 from bot.domain.whitepaper.changes import compare_editions
 from bot.domain.whitepaper.editions import PublicationKind
-from templates.whitepaper import documents
+from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import publications, words
 
 from support.factories import make_content

@@ -8,12 +8,11 @@ import re
 from collections.abc import Iterable
 from datetime import date, timedelta
 
-from anyascii import anyascii
-
 from bot.domain.common.dates.days import InvalidDate, day_of
 from bot.domain.common.dates.grammar import values
 from bot.domain.common.dates.tokeniser import tokenise
 from bot.domain.common.dates.tokens import TokenKind, encode, grammar, kind_set
+from bot.domain.common.folding import fold
 
 _ISO = re.compile(r"\d{4}(-\d{2}(-\d{2})?)?", re.ASCII)
 _MONTH = grammar(
@@ -186,7 +185,7 @@ def order_evidence(column: Iterable[str]) -> list[str]:
 
 
 def _in_english(word: re.Match[str]) -> str:
-    folded = anyascii(word[0]).lower()
+    folded = fold(word[0])
     months = (
         m for m, prefixes in _MONTHS.items() if folded.startswith((*prefixes.split(),))
     )

@@ -5,11 +5,10 @@ from datetime import date, datetime, time, timedelta, tzinfo
 from typing import NamedTuple
 from zoneinfo import ZoneInfo
 
-from anyascii import anyascii
-
 from bot.domain.common.dates import cells, timezones
 from bot.domain.common.dates.days import DateContext, ExactDate
 from bot.domain.common.dates.phrases import read
+from bot.domain.common.folding import fold
 
 _CLOCK = re.compile(
     r"(?<![\d./:])([01]?\d|2[0-3]) ?"
@@ -54,7 +53,7 @@ def read_times(cell: str) -> ParsedTimes:
         )
         return ParsedTimes((time(*divmod(minute, 60)),))
     text, zone = _in_first_zone(re.sub(r"(?<=:\d\d)\.\d{3,}", "", cell))
-    text = re.sub(r"(?<=\d)t(?=\d)", " ", anyascii(text).lower())
+    text = re.sub(r"(?<=\d)t(?=\d)", " ", fold(text))
     text = re.sub(r"\b(12 )?(noon|midday)\b", "12:00", text).strip(" (),")
     if hours_only := _HOURS.fullmatch(text):
         return ParsedTimes(

@@ -197,7 +197,7 @@ _SHAPES = (
 )
 
 
-def _fold_char(char: str) -> str:
+def _normalise_char(char: str) -> str:
     if char.isascii():
         return " " if char.isspace() else char.lower()
     if char in "\u2019\u2018`\u00b4":
@@ -205,9 +205,9 @@ def _fold_char(char: str) -> str:
     return " " if char.isspace() else unicodedata.normalize("NFKD", char)[0].lower()[0]
 
 
-def _fold(text: str) -> str:
+def _normalise(text: str) -> str:
     """Return text in lower case without accents, keeping every character's position."""
-    return "".join(map(_fold_char, text))
+    return "".join(map(_normalise_char, text))
 
 
 @cache
@@ -219,7 +219,7 @@ def _shapes() -> list[re.Pattern[str]]:
 def _words() -> tuple[dict[str, tuple[TokenKind, int]], re.Pattern[str]]:
     """Return each word's kind and value, and a pattern that finds the longest word."""
     vocabulary = {
-        _fold(word): (TokenKind[name], value)
+        _normalise(word): (TokenKind[name], value)
         for line in filter(None, VOCABULARY.splitlines())
         for name, first, words in [re.split(":? ", line, maxsplit=2)]
         for value, synonyms in enumerate(words.split(" / "), int(first))
@@ -246,7 +246,7 @@ _TIGHT = re.compile(r"(?<=\d) ?[-\u2013] ?(?=\d)|(?<=[\w.])[-\u2013](?=\w)")
 
 def tokenise(text: str) -> list[Token]:
     """Split a text into words, numbers and punctuation."""
-    folded = _fold(text)
+    folded = _normalise(text)
     tokens = list[Token]()
     at = 0
     while at < len(folded):

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from bot.domain.common import country_names, money, names
 from bot.domain.common.dates import times
 from bot.domain.common.records import LabelledEnum
-from bot.domain.imports.spreadsheets.headings import STATES, fold, meanings
+from bot.domain.imports.spreadsheets.headings import STATES, meanings, normalise_heading
 from bot.domain.imports.spreadsheets.markup import label_and_link, split_struck
 
 
@@ -85,7 +85,9 @@ _CELL_TYPES: Mapping[str, Callable[[str], object]] = {
     "money": lambda cell: (
         len(cell) < _SHORT and re.search(r"\d", cell) and money.is_budget(cell)
     ),
-    "state": lambda cell: len(cell) > len("yes") and _STATE.fullmatch(fold(cell)),
+    "state": lambda cell: (
+        len(cell) > len("yes") and _STATE.fullmatch(normalise_heading(cell))
+    ),
     "country": lambda cell: len(cell) < _SHORT and country_names.is_country(cell),
 }
 # The expected cell type of each non-text field.
@@ -218,7 +220,7 @@ def _are_meeting_times(head: str, cells: Sequence[str]) -> bool:
 
 def _end_or_zone(head: str, column_type: str) -> str:
     """Return the field of an end or zone column, so it is not read as the start."""
-    if _ZONE.search(fold(head)) and column_type not in {"time", "date"}:
+    if _ZONE.search(normalise_heading(head)) and column_type not in {"time", "date"}:
         return "zone"
     if "end" not in meanings(head) or "start" in meanings(head):
         return ""

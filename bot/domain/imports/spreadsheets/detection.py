@@ -10,7 +10,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from bot.domain.common import tables
-from bot.domain.common.dates import cells as dates
+from bot.domain.common.dates import cells
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.tables import remove_formula_guard
 from bot.domain.common.text import normalise, shorten
@@ -23,7 +23,7 @@ from bot.domain.imports.spreadsheets.columns import (
     is_guess,
     match_columns,
 )
-from bot.domain.imports.spreadsheets.headings import fold, meanings
+from bot.domain.imports.spreadsheets.headings import meanings, normalise_heading
 from bot.domain.imports.spreadsheets.markup import label_and_link, split_struck
 
 MAX_ROWS = 500
@@ -97,7 +97,7 @@ class DetectedTable:
     def date_order(self) -> Sequence[str]:
         """The cells that reveal whether dates are day-first or month-first."""
         fields = ("day", "end_day", "due", "start", "end")
-        return dates.order_evidence(
+        return cells.order_evidence(
             cell for name in fields for cell in self.column(name)
         )
 
@@ -335,4 +335,6 @@ def _count_filled(row: Cells) -> int:
 def _is_total_or_numbering(row: Cells) -> bool:
     """Return whether a row is a total or only numbers the columns."""
     cells = [cell for cell in row if cell]
-    return bool(_TOTAL.fullmatch(fold(cells[0]))) or all(map(str.isdecimal, cells))
+    return bool(_TOTAL.fullmatch(normalise_heading(cells[0]))) or all(
+        map(str.isdecimal, cells)
+    )

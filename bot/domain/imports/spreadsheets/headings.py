@@ -9,9 +9,8 @@ import re
 from collections.abc import Mapping
 from functools import cache, lru_cache
 
-from anyascii import anyascii
-
 from bot.domain.actions import ActionStatus
+from bot.domain.common.folding import fold
 
 _VOCABULARY = """
 name: title titel titre titul titolo tytul intitul bezeichnung denomina otsikko call_it
@@ -161,9 +160,9 @@ _MAX_WHOLE_WORD = 3
 _MAX_PREFIX = 6
 
 
-def fold(text: str) -> str:
+def normalise_heading(text: str) -> str:
     """Return a text's words in lower case without accents."""
-    return " ".join(re.findall("[a-z0-9]+", anyascii(text).lower()))
+    return " ".join(re.findall("[a-z0-9]+", fold(text)))
 
 
 @lru_cache(maxsize=2048)
@@ -171,7 +170,7 @@ def meanings(heading: str) -> Mapping[str, float]:
     """Return a heading's possible meanings with scores; its first word weighs most."""
     from rapidfuzz import fuzz, process  # noqa: PLC0415 - lazy, for a fast start
 
-    words = fold(heading[:200])
+    words = normalise_heading(heading[:200])
     scores = dict[str, float]()
     for meaning, weight, pattern in _patterns():
         if match := pattern.search(words):

@@ -11,7 +11,7 @@ from dateutil.relativedelta import relativedelta
 
 from bot.domain.actions import ActionStatus
 from bot.domain.common import country_names, dates
-from bot.domain.common.dates import cells as date_cells
+from bot.domain.common.dates import cells
 from bot.domain.common.dates.times import read_times
 from bot.domain.common.dates.tokeniser import tokenise
 from bot.domain.common.dates.tokens import TokenKind
@@ -32,8 +32,8 @@ from bot.domain.imports.spreadsheets.headings import (
     POSTPONED,
     STAGES,
     STATES,
-    fold,
     meanings,
+    normalise_heading,
 )
 from bot.domain.imports.spreadsheets.markup import label_and_link
 from bot.domain.practices import PracticeContent
@@ -124,10 +124,13 @@ class RowReader:
             *self.row.others,
             *(("", mark) for mark in marks),
         ):
-            is_ticked = _is_ticked(cell) and re.fullmatch(pattern, fold(heading))
+            is_ticked = _is_ticked(cell) and re.fullmatch(
+                pattern, normalise_heading(heading)
+            )
             is_status = "status" in meanings(heading)
             match = re.match(
-                rf"({pattern})\b{'' if is_status else _REASON}", fold(cell[:99])
+                rf"({pattern})\b{'' if is_status else _REASON}",
+                normalise_heading(cell[:99]),
             )
             if is_ticked or match:
                 word = shorten(heading if is_ticked else cell.strip("([])- \u2013"), 40)
@@ -136,14 +139,14 @@ class RowReader:
     def require_member(self) -> None:
         """Reject a cluster that the table lists as a former member."""
         for _, cell in self.row.others:
-            if _FORMER.fullmatch(fold(cell[:99])):
+            if _FORMER.fullmatch(normalise_heading(cell[:99])):
                 raise InvalidInputError({"status": f"It's marked “{cell}”."})
 
     def days(self, name: str) -> tuple[date, ...]:
         """Return a cell's date or date range; a month means its last day."""
         cell = label_and_link(self[name])[0][:_MAX_CELL]
         days = []
-        for part in date_cells.split_range(cell) or [cell]:
+        for part in cells.split_range(cell) or [cell]:
             text = self._date(name, part)
             is_month = re.fullmatch(r"[^\W\d]+ \d{4}", text)
             now = dates.DateContext(day=self.today)
@@ -159,7 +162,7 @@ class RowReader:
         )
         if weekday not in {None, days[0].weekday()}:
             self.warn(name, f"is a {days[0]:%A}")
-        if self.table.kind is TableKind.DATES and date_cells.has_extra_words(
+        if self.table.kind is TableKind.DATES and cells.has_extra_words(
             read_times(cell).rest
         ):
             self.warn(name, f"was read as {days[0]:%-d %B %Y}")
@@ -172,12 +175,12 @@ class RowReader:
         if not days or days[-1] < self.today:
             self.keep_as_text("due", "is in the past" if days else "isn't a date")
             return None
-        if days[1:] or date_cells.has_extra_words(cell[:_MAX_CELL]) or _has_hour(cell):
+        if days[1:] or cells.has_extra_words(cell[:_MAX_CELL]) or _has_hour(cell):
             self.keep_as_text("due", "contains more than a date")
         return days[-1]
 
     def _date(self, name: str, cell: str) -> str:
-        text, is_guess = date_cells.normalise_cell(cell, self.table.date_order)
+        text, is_guess = cells.normalise_cell(cell, self.table.date_order)
         if is_guess:
             self.warn(name, f"was read as {text}")
         if short := re.fullmatch(r"([^\W\d]+)\.?-(\d\d)", text):  # Excel's month format
@@ -209,7 +212,7 @@ class RowReader:
             self._is_finished(self.table.heading(name), self[name])
             for name in ("status", "due")
         )
-        words = fold(self["status"])
+        words = normalise_heading(self["status"])
         states = (k for k, pattern in STATES.items() if re.fullmatch(pattern, words))
         state = ActionStatus.DONE if _is_ticked(self["status"]) else next(states, None)
         if is_done or DONE_WITH_DETAIL.match(words) or state is ActionStatus.DONE:
@@ -220,14 +223,16 @@ class RowReader:
 
     def _is_finished(self, heading: str, cell: str) -> bool:
         """Return whether a column such as "Done" has a tick or a past date."""
-        words = fold(heading)
+        words = normalise_heading(heading)
         if not FINISHED.search(words) or PLANNED.search(words):
             return False
         if cell_type(cell) in {"date", "serial"}:
-            text, _ = date_cells.normalise_cell(cell[:_MAX_CELL], self.table.date_order)
+            text, _ = cells.normalise_cell(cell[:_MAX_CELL], self.table.date_order)
             parsed = dates.read(text, dates.DateContext(day=self.today))
             return not isinstance(parsed, dates.ExactDate) or parsed.day == self.today
-        is_done = re.fullmatch(STATES[ActionStatus.DONE], fold(cell[:_MAX_CELL]))
+        is_done = re.fullmatch(
+            STATES[ActionStatus.DONE], normalise_heading(cell[:_MAX_CELL])
+        )
         return bool(is_done or _is_ticked(cell) or (cell == "1" and "%" not in heading))
 
     def practice(self, questions: Sequence[FormQuestion]) -> PracticeContent:
@@ -271,11 +276,11 @@ class RowReader:
         )
 
     def _answer(self, name: str, text: str) -> str:
-        words = fold(text)
+        words = normalise_heading(text)
         if name in {"start", "end"}:
             if name == "end" and re.fullmatch(STAGES["running"], words):
                 return ""
-            if date_cells.split_range(text[:_MAX_CELL]) or date_cells.has_extra_words(
+            if cells.split_range(text[:_MAX_CELL]) or cells.has_extra_words(
                 text[:_MAX_CELL]
             ):
                 self.keep_as_text(name, "contains more than a date")

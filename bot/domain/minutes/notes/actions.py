@@ -6,8 +6,9 @@ from datetime import date
 from itertools import islice
 
 from bot.domain.common import dates
+from bot.domain.common.folding import fold_aligned
 from bot.domain.common.person_names import MAX_NAME
-from bot.domain.minutes.notes import vocabulary as words
+from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, MAX_ITEMS, ProposedAction
 from bot.domain.minutes.notes.people import (
     EDGES,
@@ -17,7 +18,7 @@ from bot.domain.minutes.notes.people import (
     strip_edges,
     strip_modal_verb,
 )
-from bot.domain.minutes.notes.vocabulary import fold, pattern
+from bot.domain.minutes.notes.vocabulary import pattern
 
 _REFERENCE = re.compile(r"[(\[]?\bA-0*(\d{1,6})\b[)\]]?")
 _NUMBERING = re.compile(
@@ -30,14 +31,17 @@ _CLAUSE_END = re.compile(
 _TAKES_PEOPLE = re.compile(
     r"\b(?:ask|remind|invite|tell|get|help|contact|with|for|allow|encourage|urge)\b"
 )
-_RAISED = rf"\b{words.RAISED}(?: on| am)?:? $"
+_RAISED = rf"\b{vocabulary.RAISED}(?: on| am)?:? $"
 _MAX_CLAUSES = 12
 _SLASHED = re.compile(r"\b(\d\d?)[/-]\d\d?\b")
 _DASH = re.compile(
     r" (?:[-\u2013\u2014|→]|--?>|=>|--) |(?<=[.:,]) (?=[@A-Z])| (?=@\S+$)"
 )
-_FIELD = rf"(?:^|[(\[] ?| )(?:({words.OWNER})|({words.DUE})|{words.STATUS}) ?: ?"
-_STATE = f"(?:(?:has been|is|was|now|still) )?({words.DONE}|{words.OPEN})"
+_FIELD = (
+    rf"(?:^|[(\[] ?| )(?:({vocabulary.OWNER})|({vocabulary.DUE})|{vocabulary.STATUS}) "
+    r"?: ?"
+)
+_STATE = f"(?:(?:has been|is|was|now|still) )?({vocabulary.DONE}|{vocabulary.OPEN})"
 _STATUS = (
     rf"^[(\[]?{_STATE}(?:[)\]]:?|:| -) "
     rf"|(?:[(\[]|[:.,] | [-→>=]+ ){_STATE}"
@@ -47,9 +51,9 @@ _STATUS = (
 _NUMBER_DONE = (
     r"\ba-0*(\d{1,6})\b(?: \([^()]{0,200}\))?[ :(-]{1,3}"
     r"(?:is |was |has been )?(?:now )?"
-    rf"(?:✓|{words.DONE}(?! [a-z]{{3}})\b)"
+    rf"(?:✓|{vocabulary.DONE}(?! [a-z]{{3}})\b)"
 )
-_REPORTED_DONE = rf"\b(?:is|was|are|were|been|now|ist|est) {words.DONE}\b"
+_REPORTED_DONE = rf"\b(?:is|was|are|were|been|now|ist|est) {vocabulary.DONE}\b"
 
 
 @dataclass(frozen=True, slots=True)
@@ -119,20 +123,21 @@ class ActionReader:
             sentence = re.split(r"(?<=\))[.;] ", text, maxsplit=1)[0]
             has_tail = TAIL.search(sentence) and self.read(sentence).owners
             return bool(has_tail) and not is_weak and starts_with_verb(text)
-        head = fold(text.removesuffix(task))
-        has_modal = bool(pattern(rf" {words.WILL} $").search(head))
+        head = fold_aligned(text.removesuffix(task))
+        has_modal = bool(pattern(rf" {vocabulary.WILL} $").search(head))
         is_known = all(map(self.people.is_known, owners))
         if not is_weak:
             return starts_with_verb(task) or (has_modal and is_known)
         is_complete = bool(first.due) or (
-            starts_with_verb(first.text) and not _TAKES_PEOPLE.search(fold(first.text))
+            starts_with_verb(first.text)
+            and not _TAKES_PEOPLE.search(fold_aligned(first.text))
         )
         return has_modal and is_complete and (is_known or starts_with_verb(task))
 
     def _with_fields(self, action: ProposedAction) -> ProposedAction:
         """Take fields such as "Owner: Anna" and "Due: 3 March" out of the text."""
         text = action.text
-        for label in reversed(list(pattern(_FIELD).finditer(fold(text)))):
+        for label in reversed(list(pattern(_FIELD).finditer(fold_aligned(text)))):
             value = text[label.end() :].strip(EDGES + ".)]")
             if label[1]:
                 parsed = self._with_details(action, value, is_certain=True)
@@ -197,7 +202,7 @@ class ActionReader:
         )
         reading = extracted.reading
         before = action.text.partition(reading.words)[0] if reading else ""
-        is_raised = pattern(_RAISED).search(fold(before))
+        is_raised = pattern(_RAISED).search(fold_aligned(before))
         due = _day(reading) if is_due and not is_raised else None
         # "Book the room for the workshop on 3 March" needs its date to make sense.
         is_cut = due and extracted.title and (extracted.is_sure or is_separated)
@@ -206,20 +211,20 @@ class ActionReader:
 
 def is_done(status: str) -> bool:
     """Whether a status such as "Done on Monday" says that an action is complete."""
-    is_task = rf"(?!complete (?!on\b|in\b)\w){words.DONE}\b|✓"
-    return bool(pattern(is_task).match(fold(status)))
+    is_task = rf"(?!complete (?!on\b|in\b)\w){vocabulary.DONE}\b|✓"
+    return bool(pattern(is_task).match(fold_aligned(status)))
 
 
 def is_reported_done(text: str) -> bool:
     """Whether a review says something like "this has been completed"."""
-    return bool(pattern(_REPORTED_DONE).search(fold(text[:MAX_ITEM_LENGTH])))
+    return bool(pattern(_REPORTED_DONE).search(fold_aligned(text[:MAX_ITEM_LENGTH])))
 
 
 def done_by_number(text: str) -> list[ProposedAction]:
     """Return the actions that a text reports done by number: "A-13 is done"."""
     return [
         ProposedAction(text=f"A-{n}", number=int(n), is_done=True, selected=False)
-        for n in pattern(_NUMBER_DONE).findall(fold(text))[:MAX_ITEMS]
+        for n in pattern(_NUMBER_DONE).findall(fold_aligned(text))[:MAX_ITEMS]
     ]
 
 
@@ -234,7 +239,7 @@ def _without_status(text: str) -> tuple[str, bool]:
     """Return the text without a status such as "- done", and whether it is done."""
     if text.endswith(("✓", " DONE")):
         return text.removesuffix("✓").removesuffix(" DONE"), True
-    match = pattern(_STATUS).search(fold(text))
+    match = pattern(_STATUS).search(fold_aligned(text))
     if match is None:
         return text, False
     rest = text[match.end() :] if match[1] else text[: match.start()]

@@ -3,12 +3,13 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
-from bot.domain.minutes.notes import vocabulary as words
+from bot.domain.common.folding import fold_aligned
+from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.lines import NotesLine
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, Attendee
 from bot.domain.minutes.notes.prose import SENTENCE_END
 from bot.domain.minutes.notes.sections import ATTENDANCE, NotesSection, SectionLine
-from bot.domain.minutes.notes.vocabulary import fold, pattern
+from bot.domain.minutes.notes.vocabulary import pattern
 
 MAX_ATTENDEES = 500
 MAX_ENTRY_LENGTH = 150
@@ -28,13 +29,13 @@ _TAG = re.compile(
 _INITIALS = re.compile(r"\(?([A-Z]{2,3})[):] (?=[A-Z])")
 _GROUP = re.compile(r"([^:,()]{2,50}): ([^(].*)")
 _SENTENCES = (
-    (NotesSection.PRESENT, rf"(?:.{{0,80}}[,;] )?{words.PRESENT_WERE}:? (.+)"),
+    (NotesSection.PRESENT, rf"(?:.{{0,80}}[,;] )?{vocabulary.PRESENT_WERE}:? (.+)"),
     (
         NotesSection.PRESENT,
-        rf"(?=.* (?:and|und|et|en|y) )(.+?) {words.WERE_PRESENT}\.?",
+        rf"(?=.* (?:and|und|et|en|y) )(.+?) {vocabulary.WERE_PRESENT}\.?",
     ),
-    (NotesSection.ABSENT, rf"{words.ABSENT_WERE}:? (.+)"),
-    (NotesSection.ABSENT, rf"(.+?) {words.WERE_ABSENT}\.?"),
+    (NotesSection.ABSENT, rf"{vocabulary.ABSENT_WERE}:? (.+)"),
+    (NotesSection.ABSENT, rf"(.+?) {vocabulary.WERE_ABSENT}\.?"),
 )
 Attendees = tuple[Attendee, ...]
 
@@ -49,19 +50,21 @@ def read_attendance(
         if line is None or len(lists.get(section, ())) > MAX_ATTENDEES:
             continue
         label, _, names = line.text.partition(":")
-        folded = [fold(cell) for cell in line.cells]
-        if index < _HEAD_LINES and pattern(words.CHAIR).fullmatch(fold(label).strip()):
+        folded = [fold_aligned(cell) for cell in line.cells]
+        if index < _HEAD_LINES and pattern(vocabulary.CHAIR).fullmatch(
+            fold_aligned(label).strip()
+        ):
             lists[NotesSection.PRESENT] += _parse_list(names)
         elif stated := list(_parse_sentences(line.text[:_MAX_LIST_LENGTH])):
             for kind, people in stated:
                 lists[kind] += people
         elif section not in ATTENDANCE or line.level or line.text.endswith(":"):
             continue
-        elif any(pattern(words.NAME).fullmatch(cell) for cell in folded):
+        elif any(pattern(vocabulary.NAME).fullmatch(cell) for cell in folded):
             header = folded
         else:
             is_absent = line.checked is False or any(
-                pattern(words.NOT_THERE).fullmatch(cell) for cell in folded
+                pattern(vocabulary.NOT_THERE).fullmatch(cell) for cell in folded
             )
             entries = (
                 _parse_row(line.cells, header) if line.cells else _parse_line(line)
@@ -69,7 +72,9 @@ def read_attendance(
             lists[NotesSection.ABSENT if is_absent else section] += entries
     present: list[Attendee] = []
     for person in _with_author(lists[NotesSection.PRESENT], author):
-        is_excused = pattern(words.ABSENT).fullmatch(fold(person.organisation))
+        is_excused = pattern(vocabulary.ABSENT).fullmatch(
+            fold_aligned(person.organisation)
+        )
         (lists[NotesSection.ABSENT] if is_excused else present).append(person)
     return unique(present), unique(lists[NotesSection.ABSENT])
 
@@ -78,7 +83,7 @@ def unique(attendees: Iterable[Attendee]) -> Attendees:
     """Remove duplicates, but keep namesakes from different organisations."""
     by_name: dict[str, list[Attendee]] = {}
     for person in attendees:
-        same = by_name.setdefault(fold(person.name), [])
+        same = by_name.setdefault(fold_aligned(person.name), [])
         is_namesake = (
             " " not in person.name and person.organisation and person not in same
         )
@@ -96,14 +101,14 @@ def parse_attendee(entry: str) -> Attendee | None:
     entry = _TAG.sub("", _ADDRESS.sub("", entry[:MAX_ENTRY_LENGTH])).strip(" .✓")
     name, *rest = _ORGANISATION.split(entry, maxsplit=1)
     parts = name.split()
-    lower = [p for p in parts if p.islower() and p not in words.NAME_PARTICLES]
+    lower = [p for p in parts if p.islower() and p not in vocabulary.NAME_PARTICLES]
     is_name = (
         0 < len(parts) <= _MAX_WORDS
         and name.lstrip("@")[:1].isalpha()
         and (len(lower) <= 1 or len(parts) == len(("first", "last")))
         and not pattern(
-            rf"{words.NOTHING}|{words.NAME}|{words.ABSENT}|.*[:=_].*"
-        ).fullmatch(fold(name))
+            rf"{vocabulary.NOTHING}|{vocabulary.NAME}|{vocabulary.ABSENT}|.*[:=_].*"
+        ).fullmatch(fold_aligned(name))
     )
     organisation = re.split(r"[)\]]| / ", rest[0])[0].strip() if rest else ""
     return Attendee(name.strip(), organisation) if is_name else None
@@ -112,7 +117,7 @@ def parse_attendee(entry: str) -> Attendee | None:
 def _with_author(people: Iterable[Attendee], author: str) -> Iterator[Attendee]:
     """Replace "me" by the author, or leave it out if the author is unknown."""
     for person in people:
-        if not pattern(words.MYSELF).fullmatch(fold(person.name)):
+        if not pattern(vocabulary.MYSELF).fullmatch(fold_aligned(person.name)):
             yield person
         elif author:
             yield Attendee(author)
@@ -121,7 +126,7 @@ def _with_author(people: Iterable[Attendee], author: str) -> Iterator[Attendee]:
 def _parse_sentences(text: str) -> Iterator[tuple[NotesSection, list[Attendee]]]:
     """Read "Present were Anna and Piet." and "Jo sent apologies."."""
     for sentence in SENTENCE_END.split(text):
-        folded = fold(sentence[:MAX_ITEM_LENGTH])
+        folded = fold_aligned(sentence[:MAX_ITEM_LENGTH])
         for section, source in _SENTENCES:
             if match := pattern(source).fullmatch(folded):
                 people = _parse_list(sentence[slice(*match.span(1))])
@@ -130,14 +135,14 @@ def _parse_sentences(text: str) -> Iterator[tuple[NotesSection, list[Attendee]]]
 
 
 def _is_written_as_name(person: Attendee) -> bool:
-    if pattern(words.MYSELF).fullmatch(fold(person.name)):
+    if pattern(vocabulary.MYSELF).fullmatch(fold_aligned(person.name)):
         return True
     first, *others = person.name.split()
     is_capitalised = all(
-        word[0].isupper() or word[0] == "@" or word in words.NAME_PARTICLES
+        word[0].isupper() or word[0] == "@" or word in vocabulary.NAME_PARTICLES
         for word in (first, *others)
     )
-    return is_capitalised and fold(first) not in words.NOT_NAMES
+    return is_capitalised and fold_aligned(first) not in vocabulary.NOT_NAMES
 
 
 def _parse_line(line: NotesLine) -> Iterator[Attendee]:
@@ -174,11 +179,11 @@ def _parse_row(cells: Sequence[str], header: Sequence[str]) -> Iterator[Attendee
     filled = [cell for cell in cells if cell[1:] and not cell.isdigit()]
     names, organisation = (*filled, "", "")[:2]
     for title, cell in zip(header, cells, strict=False):
-        if pattern(words.NAME).fullmatch(title) and cell != names:
+        if pattern(vocabulary.NAME).fullmatch(title) and cell != names:
             organisation = names
             names = cell
     for title, cell in zip(header, cells, strict=False):
-        if pattern(words.ORGANISATION).match(title):
+        if pattern(vocabulary.ORGANISATION).match(title):
             organisation = cell
     for person in _parse_list(names):
         yield Attendee(person.name, person.organisation or organisation)

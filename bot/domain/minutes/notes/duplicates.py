@@ -5,9 +5,9 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import TypeVar
 
+from bot.domain.common.folding import fold_aligned
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.models import ProposedAction, ProposedDecision
-from bot.domain.minutes.notes.vocabulary import fold
 
 K = TypeVar("K")
 Item = TypeVar("Item", ProposedAction, ProposedDecision)
@@ -85,12 +85,14 @@ def _merge(first: Item, second: Item) -> Item | None:
 
 def _owners(item: ProposedAction | ProposedDecision) -> set[str]:
     owners = item.owners if isinstance(item, ProposedAction) else ()
-    return {word for owner in owners for word in fold(owner).lstrip("@").split()}
+    return {
+        word for owner in owners for word in fold_aligned(owner).lstrip("@").split()
+    }
 
 
 def keywords(text: str) -> Keywords:
     """Return the stems of the words that carry a text's meaning."""
-    words = re.findall(r"[a-z0-9]+", fold(text))[:_MAX_WORDS]
+    words = re.findall(r"[a-z0-9]+", fold_aligned(text))[:_MAX_WORDS]
     significant = [word for word in words if word not in vocabulary.FILLERS] or words
     return frozenset(
         _SUFFIX.sub("", word)[:_STEM_LENGTH] if word.isalpha() else word

@@ -4,14 +4,15 @@ import csv
 import re
 from collections.abc import Iterable, Iterator
 
-from bot.domain.minutes.notes import vocabulary as words
+from bot.domain.common.folding import fold_aligned
+from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.attendance import (
     MAX_ENTRY_LENGTH,
     Attendees,
     parse_attendee,
     unique,
 )
-from bot.domain.minutes.notes.vocabulary import fold, pattern
+from bot.domain.minutes.notes.vocabulary import pattern
 
 _TIME = r"\d\d?:\d\d(?::\d\d)?"
 _SPEAKER = r"[^\W\d][^:<>\[\]\n]{1,60}?"
@@ -23,7 +24,7 @@ _TURNS = (
     rf"(?m)^(?:#+ |\*\*)?({_SPEAKER})\**[ \t]{{1,9}}{_TIME}(?: |$)",  # Teams .docx
 )
 # Zoom's summary table has a "Participants" column that holds a count, not names.
-_NAME = rf"(?!participants){words.NAME}\b"
+_NAME = rf"(?!participants){vocabulary.NAME}\b"
 _MIN_TURNS = 3
 _LINES_PER_TURN = 8
 _HEADER_LINES = 30
@@ -54,10 +55,13 @@ def participants(text: str) -> Attendees | None:
     lines = text.split("\n")
     for index, line in enumerate(lines[:_HEADER_LINES]):
         delimiter = max("\t,;|", key=line.count)
-        header = [fold(cell) for cell in _cells(line, delimiter)]
+        header = [fold_aligned(cell) for cell in _cells(line, delimiter)]
         names = [i for i, cell in enumerate(header) if pattern(_NAME).match(cell)]
         # An agenda may also have names and durations, but not two report columns.
-        if names and sum(bool(pattern(words.REPORTED).match(c)) for c in header) > 1:
+        if (
+            names
+            and sum(bool(pattern(vocabulary.REPORTED).match(c)) for c in header) > 1
+        ):
             return _parse_display_names(
                 _column(lines[index + 1 :], delimiter, names[0])
             )

@@ -3,8 +3,8 @@
 import re
 from dataclasses import replace
 
-from bot.domain.minutes.notes import prose, tables
-from bot.domain.minutes.notes import vocabulary as words
+from bot.domain.common.folding import fold_aligned
+from bot.domain.minutes.notes import prose, tables, vocabulary
 from bot.domain.minutes.notes.actions import (
     ActionReader,
     as_sentence,
@@ -23,12 +23,12 @@ from bot.domain.minutes.notes.models import (
 )
 from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.sections import ATTENDANCE, NotesSection
-from bot.domain.minutes.notes.vocabulary import fold, pattern
+from bot.domain.minutes.notes.vocabulary import pattern
 
 _LISTS = set(NotesSection) - ATTENDANCE - {NotesSection.OTHER, NotesSection.UNDECIDED}
 _MAX_GUESSES = 10
 _DECISION_NUMBER = re.compile(r"^D-?\d[\d./-]*:? ")
-_OLD_ACTION = rf"{words.ACTION}\b"
+_OLD_ACTION = rf"{vocabulary.ACTION}\b"
 
 
 class ItemCollector:
@@ -74,7 +74,7 @@ class ItemCollector:
             self._columns = None
         if line is None or line.label or self.is_truncated:
             return
-        if pattern(words.RECAP_BOILERPLATE).fullmatch(fold(line.text)):
+        if pattern(vocabulary.RECAP_BOILERPLATE).fullmatch(fold_aligned(line.text)):
             return
         if line.cells:
             self._add_row(line)
@@ -139,7 +139,7 @@ class ItemCollector:
         is_old = (
             self._section is NotesSection.REVIEW
             and not self._has_remarks
-            and pattern(_OLD_ACTION).match(fold(line.text))
+            and pattern(_OLD_ACTION).match(fold_aligned(line.text))
         )
         for item in items:
             self._collect(replace(item, selected=False) if is_old else item, line)
@@ -300,7 +300,9 @@ class ItemCollector:
     ) -> None:
         self._item = None
         has_words = any(char.isalpha() for char in item.text)
-        is_empty = not has_words or pattern(words.NOTHING).fullmatch(fold(item.text))
+        is_empty = not has_words or pattern(vocabulary.NOTHING).fullmatch(
+            fold_aligned(item.text)
+        )
         if isinstance(item, ProposedDecision):
             if not is_empty:
                 self._decisions.append((self._list, item))

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from bot.domain.common.text import clean_with_tabs
-from bot.domain.minutes.notes import vocabulary as words
+from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.markup import strip_markup
 
 _SPACES = re.compile(r"[^\S\n\t]")
@@ -190,7 +190,13 @@ def _continues(
         return False
     if first.is_bullet and line.indent > first.indent:
         return True
-    if last.text.rpartition(" ")[2] in words.FILLERS - {"it", "up", "out", "an", "all"}:
+    if last.text.rpartition(" ")[2] in vocabulary.FILLERS - {
+        "it",
+        "up",
+        "out",
+        "an",
+        "all",
+    }:
         return width > _MAX_TITLE_LENGTH // 2
     is_open = width in _WRAP_WIDTHS and not last.text.endswith((".", "!", "?", ")"))
     # After "ACTION: ..." in a wrapped e-mail, a capital is more often a name.

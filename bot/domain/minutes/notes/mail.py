@@ -4,10 +4,11 @@ import re
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from bot.domain.minutes.notes import vocabulary as words
+from bot.domain.common.folding import fold_aligned
+from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.lines import QUOTE
 from bot.domain.minutes.notes.markup import strip_markup
-from bot.domain.minutes.notes.vocabulary import fold, pattern
+from bot.domain.minutes.notes.vocabulary import pattern
 
 _MAX_LINE = 2000
 _MAX_NAME_WORDS = 4
@@ -16,8 +17,11 @@ _ADDRESS = r"(?<![\w.+-])[\w.+-]++@[\w-]++(?:\.[\w-]+)++"
 _BRACKETED_ADDRESS = re.compile(
     rf" ?[<(\[](?:mailto:)?{_ADDRESS}(?:<mailto:{_ADDRESS}>)?[>)\]]"
 )
-_HEADER = rf"({words.MAIL_SENDER}|{words.MAIL_DATE}|{words.MAIL_FIELD}) ?:(?: |$)"
-_SIGN_OFF = rf"{words.SIGN_OFF}(?:[,!.] ?(?P<name>[^,.!?:]*)|$)"
+_HEADER = (
+    rf"({vocabulary.MAIL_SENDER}|{vocabulary.MAIL_DATE}|{vocabulary.MAIL_FIELD}) ?:(?: "
+    r"|$)"
+)
+_SIGN_OFF = rf"{vocabulary.SIGN_OFF}(?:[,!.] ?(?P<name>[^,.!?:]*)|$)"
 _EARLIER_MESSAGE = "# Earlier message"
 
 
@@ -72,12 +76,12 @@ def _unquoted(line: str) -> str:
 
 def _end_of_header(lines: Sequence[str], start: int) -> int:
     """Return where the header at ``start`` ends, or ``start`` if there is none."""
-    if pattern(words.QUOTED_MAIL).fullmatch(fold(lines[start])):
+    if pattern(vocabulary.QUOTED_MAIL).fullmatch(fold_aligned(lines[start])):
         return start + 1
     labels: set[str] = set()
     end = start
     for index in range(start, len(lines)):
-        label = pattern(_HEADER).match(fold(lines[index]))
+        label = pattern(_HEADER).match(fold_aligned(lines[index]))
         if label and label[1] not in labels:
             labels.add(label[1])
             end = index + 1
@@ -85,7 +89,7 @@ def _end_of_header(lines: Sequence[str], start: int) -> int:
             break
         elif lines[index]:
             end = index + 1
-    sender = _field(lines[start:end], words.MAIL_SENDER)
+    sender = _field(lines[start:end], vocabulary.MAIL_SENDER)
     is_time = sender[:1].isdigit()  # "From: 14:00", "To: 15:30"
     return end if sender and not is_time and len(labels) > 1 else start
 
@@ -96,13 +100,13 @@ def _is_wrapped(lines: Sequence[str], index: int, end: int) -> bool:
         return False
     following = lines[index + 1] if index + 1 < len(lines) else ""
     is_list = "@" in lines[index] or ";" in lines[index]
-    is_inside = bool(pattern(_HEADER).match(fold(following)))
+    is_inside = bool(pattern(_HEADER).match(fold_aligned(following)))
     return lines[index - 1].endswith((";", ",")) or (is_list and is_inside)
 
 
 def _message(header: Sequence[str], lines: Sequence[str]) -> MailMessage:
     signature = _signature(lines)
-    sender = _field(header, words.MAIL_SENDER)
+    sender = _field(header, vocabulary.MAIL_SENDER)
     sender = re.sub(_ADDRESS, "", _BRACKETED_ADDRESS.sub("", sender)).strip(" \"'")
     surname, comma, first_name = sender.partition(", ")
     if comma:
@@ -110,15 +114,15 @@ def _message(header: Sequence[str], lines: Sequence[str]) -> MailMessage:
     return MailMessage(
         body="\n".join(lines),
         sender=sender or signature,
-        subject=_field(header, words.MAIL_SUBJECT),
-        date=_field(header, words.MAIL_DATE),
+        subject=_field(header, vocabulary.MAIL_SUBJECT),
+        date=_field(header, vocabulary.MAIL_DATE),
         is_mail=bool(header or signature),
     )
 
 
 def _field(header: Sequence[str], label: str) -> str:
     for line in header:
-        if match := pattern(rf"{label} ?: ").match(fold(line)):
+        if match := pattern(rf"{label} ?: ").match(fold_aligned(line)):
             return line[match.end() :]
     return ""
 
@@ -127,7 +131,7 @@ def _signature(lines: Sequence[str]) -> str:
     """Return the name after "Best regards" or the like, if there is one."""
     texts = [text for line in lines if (text := _bare(line))]
     for index in reversed(range(len(texts))):
-        if match := pattern(_SIGN_OFF).fullmatch(fold(texts[index])):
+        if match := pattern(_SIGN_OFF).fullmatch(fold_aligned(texts[index])):
             name = texts[index][match.start("name") :] if match["name"] else ""
             name = name or "".join(texts[index + 1 : index + 2])
             is_name = name.replace(" ", "").replace("-", "").isalpha()

@@ -5,7 +5,8 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from itertools import islice
 
-from bot.domain.minutes.notes import vocabulary as words
+from bot.domain.common.folding import fold_aligned
+from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.actions import ActionReader, as_sentence
 from bot.domain.minutes.notes.models import (
     MAX_ITEM_LENGTH,
@@ -15,12 +16,12 @@ from bot.domain.minutes.notes.models import (
 )
 from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.prose import SENTENCE_END
-from bot.domain.minutes.notes.vocabulary import fold, pattern
+from bot.domain.minutes.notes.vocabulary import pattern
 
 _MARKER = (
     r"(?<![\w/-])(?P<open>[(\[<#@])?(?:new )?(?P<word>"
-    rf"(?P<decision>{words.DECISION})|{words.ACTION}|(?P<weak>{words.WEAK_ACTION})"
-    rf"|(?P<short>{words.ABBREVIATED_ACTION}))"
+    rf"(?P<decision>{vocabulary.DECISION})|{vocabulary.ACTION}|(?P<weak>{vocabulary.WEAK_ACTION})"
+    rf"|(?P<short>{vocabulary.ABBREVIATED_ACTION}))"
     r"(?P<number> ?(?:#|[ad]-?|-)?\d[\d./-]{0,12})?(?![\w'])"
 )
 _COLON = re.compile(r"[)\]>]? ?(?::|[-=]+>|-+ |→)|(?P<bracket>[)\]>])")
@@ -44,7 +45,7 @@ def marked_items(
     text: str, previous: str, reader: ActionReader
 ) -> Iterator[ProposedAction | ProposedDecision]:
     """Yield the marked items of a line; ``previous`` is the line before it."""
-    matches = islice(pattern(_MARKER).finditer(fold(text)), 5 * MAX_ITEMS)
+    matches = islice(pattern(_MARKER).finditer(fold_aligned(text)), 5 * MAX_ITEMS)
     markers = [marker for match in matches if (marker := _marker(text, match, reader))]
     ends = [marker.match.start() for marker in markers[1:]] + [len(text)]
     begin = 0
@@ -95,7 +96,7 @@ def _marker(text: str, match: re.Match[str], reader: ActionReader) -> _Marker | 
     before = text[max(0, start - 3) : start].rstrip()
     starts_clause = bool(match["open"]) or not before[-1:].isalnum()
     stands_out = starts_clause or word.isupper()
-    colon = _COLON.match(fold(rest))
+    colon = _COLON.match(fold_aligned(rest))
     is_word = (
         (colon and colon["bracket"] and not match["open"])
         or (match["short"] and not (word.isupper() and starts_clause))
@@ -112,7 +113,7 @@ def _marker(text: str, match: re.Match[str], reader: ActionReader) -> _Marker | 
         return _Marker(match, end + colon.end()) if is_marked else None
     owner_match = None if match["decision"] else _OWNER_AFTER_MARKER.match(rest)
     name = (owner_match[1] or owner_match[2]) if owner_match else ""
-    is_handle = starts_clause and name.isalpha() and name not in words.NOT_NAMES
+    is_handle = starts_clause and name.isalpha() and name not in vocabulary.NOT_NAMES
     if owner_match and (owners := reader.people.names(name, is_certain=is_handle)):
         is_clear = owner_match[1] or (stands_out and not match["short"])
         if is_clear or reader.people.is_person(name):

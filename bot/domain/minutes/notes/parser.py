@@ -7,9 +7,9 @@ from datetime import date, timedelta
 from itertools import takewhile
 
 from bot.domain.common import dates
+from bot.domain.common.folding import fold_aligned
 from bot.domain.group.owners import OwnerIndex
-from bot.domain.minutes.notes import exports
-from bot.domain.minutes.notes import vocabulary as words
+from bot.domain.minutes.notes import exports, vocabulary
 from bot.domain.minutes.notes.actions import ActionReader
 from bot.domain.minutes.notes.attendance import read_attendance
 from bot.domain.minutes.notes.items import ItemCollector
@@ -18,7 +18,7 @@ from bot.domain.minutes.notes.mail import MailMessage, split_thread
 from bot.domain.minutes.notes.models import ParsedNotes, TextKind
 from bot.domain.minutes.notes.people import NameRecogniser
 from bot.domain.minutes.notes.sections import with_sections
-from bot.domain.minutes.notes.vocabulary import fold, pattern
+from bot.domain.minutes.notes.vocabulary import pattern
 
 _HEAD_LINES = 15
 _HEAD_WIDTH = 200
@@ -30,7 +30,8 @@ _DATE = re.compile(
     r"|[^\W\d]{3,9}\.? \d\d?(?:st|nd|rd|th)?,? \d{4})(?![\d:])"
 )
 _MARKED_LINE = (
-    rf"(?m)^[^\w\n]{{0,9}}(?:{words.ACTIONS}|{words.DECISION})[ *_]{{0,3}}(?::|$)"
+    rf"(?m)^[^\w\n]{{0,9}}(?:{vocabulary.ACTIONS}|{vocabulary.DECISION})[ "
+    rf"*_]{{0,3}}(?::|$)"
 )
 _DEADLINE = r"(?:by|until|due|deadline)\b.{0,20}\d+"
 _MAX_MESSAGES = 20
@@ -50,7 +51,7 @@ def parse_notes(
     """
     text = normalise_spaces(text)
     # Minutes with times before the speakers' names look much like a transcript.
-    has_items = pattern(_MARKED_LINE).search(fold(text))
+    has_items = pattern(_MARKED_LINE).search(fold_aligned(text))
     if not has_items and (present := exports.participants(text)) is not None:
         return ParsedNotes(kind=TextKind.ATTENDANCE_REPORT, present=present)
     if (present := exports.speakers(text, has_items=bool(has_items))) is not None:
@@ -67,12 +68,12 @@ def looks_like_notes(text: str) -> float:
     if notes.kind is not TextKind.NOTES:
         return 1.0
     lines = read_lines(normalise_spaces(text[:_SAMPLE]))
-    head = fold("\n".join(line.text[:_HEAD_WIDTH] for line in lines[:5]))
+    head = fold_aligned("\n".join(line.text[:_HEAD_WIDTH] for line in lines[:5]))
     is_table = 0 < sum(bool(line.cells) for line in lines) >= len(lines) - 2
     actions = [action for action in notes.actions if action.selected and not is_table]
     evidence = (
-        (0.35, pattern(rf"\b{words.TITLE}\b").search(head)),
-        (0.15, pattern(rf"\b{words.MEETING}\b").search(head) or notes.meeting),
+        (0.35, pattern(rf"\b{vocabulary.TITLE}\b").search(head)),
+        (0.15, pattern(rf"\b{vocabulary.MEETING}\b").search(head) or notes.meeting),
         (0.1, notes.held_on),
         (0.35, notes.present),
         (0.2, notes.absent),
@@ -108,7 +109,7 @@ def _parse_thread(
 
 
 def _is_correction(reply: str) -> bool:
-    return bool(pattern(rf"\b{words.CORRECTION}\b").search(fold(reply)))
+    return bool(pattern(rf"\b{vocabulary.CORRECTION}\b").search(fold_aligned(reply)))
 
 
 def _may_correct(reply: str) -> bool:
@@ -149,17 +150,21 @@ def _parse(
 def _head(lines: Sequence[NotesLine]) -> list[str]:
     """Return the first lines, without those about other meetings or actions."""
     texts = (line.text[:_HEAD_WIDTH] for line in lines[:_HEAD_LINES])
-    head = list(takewhile(lambda t: not pattern(_MARKED_LINE).match(fold(t)), texts))
-    skipped = rf"\b(?:{words.OTHER_MEETING}|{words.ACTION}|{_DEADLINE})\b"
-    return [line for line in head if not pattern(skipped).search(fold(line))]
+    head = list(
+        takewhile(lambda t: not pattern(_MARKED_LINE).match(fold_aligned(t)), texts)
+    )
+    skipped = rf"\b(?:{vocabulary.OTHER_MEETING}|{vocabulary.ACTION}|{_DEADLINE})\b"
+    return [line for line in head if not pattern(skipped).search(fold_aligned(line))]
 
 
 def _meeting_date(lines: Sequence[NotesLine], around: date) -> date | None:
     """Return the date at the top of the notes; without a year, the nearest one."""
     now = dates.DateContext(day=max(around, _ANY_DAY) - timedelta(days=300))
-    label = pattern(rf"\b(?:{words.TITLE}|{words.MEETING}|{words.DATE}|when)\b")
+    label = pattern(
+        rf"\b(?:{vocabulary.TITLE}|{vocabulary.MEETING}|{vocabulary.DATE}|when)\b"
+    )
     head = _head(lines)
-    labelled = [line for line in head if label.search(fold(line))]
+    labelled = [line for line in head if label.search(fold_aligned(line))]
     short = [line for line in head if len(line) <= _DATE_LINE]
     for line in head[:1] + labelled + short:
         for match in _DATE.finditer(line):

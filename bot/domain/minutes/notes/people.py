@@ -3,15 +3,16 @@
 import re
 from collections.abc import Iterable
 
+from bot.domain.common.folding import fold_aligned
 from bot.domain.common.person_names import MAX_NAME, initials, name_words
 from bot.domain.group.owners import (
     OwnerIndex,
     means_everyone,
     split_owners,
 )
-from bot.domain.minutes.notes import vocabulary as words
+from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.models import Attendee
-from bot.domain.minutes.notes.vocabulary import fold, pattern
+from bot.domain.minutes.notes.vocabulary import pattern
 
 EDGES = " ,;:|-\u2013\u2014→>="
 # A sign directly before a number is part of it: "-5%", ">50", ">=3".
@@ -20,8 +21,8 @@ _BRACKETED = re.compile(r"[(\[]([^()\[\]]{1,150})[)\]]")
 TAIL = re.compile(rf"{_BRACKETED.pattern}\.?$")
 _PARENTHESES = re.compile(r" ?\([^()]*\)")
 _AFTER_OWNER = (
-    rf"(?P<label> ?:(?!//) ?| (?:-+|[-=]>|→) )|,? (?P<will>{words.WILL}):? "
-    rf"| (?={words.WILL_IN_SENTENCE} )"
+    rf"(?P<label> ?:(?!//) ?| (?:-+|[-=]>|→) )|,? (?P<will>{vocabulary.WILL}):? "
+    rf"| (?={vocabulary.WILL_IN_SENTENCE} )"
 )
 _WITHIN = re.compile(
     r"\(([^()]{1,60})\) ?:|(?:\(|[,.;:>-] )([^(),.;:-]{1,40}?)"
@@ -54,7 +55,7 @@ class NameRecogniser:
             self._names |= {letters.upper() for letters in initials(attendee.name)}
         self._lower_case = {
             word for word in text.split() if word.islower()
-        } - words.TEAMS
+        } - vocabulary.TEAMS
         self._capitalised = set(re.findall(r"(?<=[a-z,] )[A-Z]\w+", text))
 
     @property
@@ -94,7 +95,9 @@ class NameRecogniser:
         ``is_certain`` means that a label or column identifies the text as owners.
         """
         text = text.strip(EDGES + ".[]")
-        if len(text) > MAX_NAME or pattern(words.NOTHING).fullmatch(fold(text)):
+        if len(text) > MAX_NAME or pattern(vocabulary.NOTHING).fullmatch(
+            fold_aligned(text)
+        ):
             return ()
         parts = name_words(text)
         is_stacked = is_certain and self._first_names.issuperset(parts)
@@ -110,7 +113,7 @@ class NameRecogniser:
         if (match := _BRACKETED.match(text)) and (owners := self.names(match[1])):
             return owners, strip_modal_verb(text[match.end() :])
         # The name Will is not a verb.
-        start = fold(text[:MAX_NAME].replace("Will", "Bill"))
+        start = fold_aligned(text[:MAX_NAME].replace("Will", "Bill"))
         for cut in pattern(_AFTER_OWNER).finditer(start):
             head = text[: cut.start()]
             rest = text[cut.end() :]
@@ -118,7 +121,7 @@ class NameRecogniser:
                 break  # "Survey to be sent out"
             is_handle = (
                 head.isalnum()
-                and fold(head) not in words.NOT_NAMES
+                and fold_aligned(head) not in vocabulary.NOT_NAMES
                 and starts_with_verb(rest)
                 and (head.islower() or bool(cut["will"]))
             )
@@ -141,23 +144,23 @@ class NameRecogniser:
 
     def _is_name(self, text: str) -> bool:
         parts = _PARENTHESES.sub("", text).split()
-        if parts[1:] and fold(parts[0]) in words.ARTICLES:
+        if parts[1:] and fold_aligned(parts[0]) in vocabulary.ARTICLES:
             parts = parts[1:]
         is_phrase = not 0 < len(parts) <= _MAX_NAME_WORDS or re.search(r'[:?!"=]', text)
-        if is_phrase or fold(parts[0]) in words.NOT_NAMES:
+        if is_phrase or fold_aligned(parts[0]) in vocabulary.NOT_NAMES:
             return False
         if self.is_known(text):
             return True
-        if parts[-1].rpartition("-")[2] in words.TEAMS or (
+        if parts[-1].rpartition("-")[2] in vocabulary.TEAMS or (
             parts[0] == "All" and text.endswith("s")
         ):
-            return not words.FILLERS.intersection(parts[1:]) and parts[3:] == []
+            return not vocabulary.FILLERS.intersection(parts[1:]) and parts[3:] == []
         if not parts[1:] and self._is_ordinary(parts[0]):
             return False
         return all(
-            (part[0].isupper() and part.lower() not in words.VERBS)
+            (part[0].isupper() and part.lower() not in vocabulary.VERBS)
             or part[0] == "@"
-            or (part in words.NAME_PARTICLES and part != parts[-1])
+            or (part in vocabulary.NAME_PARTICLES and part != parts[-1])
             for part in parts
         )
 
@@ -180,7 +183,7 @@ class NameRecogniser:
         is_set_off = ". (" in rest  # as Teams writes it
         if any(is_set_off or self.is_known(o) or not o.isupper() for o in owners):
             return True
-        will = pattern(rf" {words.WILL} ").search(rest[:MAX_NAME])
+        will = pattern(rf" {vocabulary.WILL} ").search(rest[:MAX_NAME])
         return bool(will and self.names(rest[: will.start()]))
 
     def _subject(self, text: str) -> tuple[tuple[str, ...], str]:
@@ -201,11 +204,11 @@ class NameRecogniser:
                 return owners, strip_modal_verb(rest) if is_mention or starts_with_verb(
                     verb
                 ) else text
-            is_team = re.split("[ -]", head)[-1] in words.TEAMS
+            is_team = re.split("[ -]", head)[-1] in vocabulary.TEAMS
             is_likely = is_team or (
                 head.istitle() and not self._names and not head.endswith("ing")
             )
-            if owners and verb in words.VERBS and is_likely:
+            if owners and verb in vocabulary.VERBS and is_likely:
                 return owners, strip_modal_verb(rest)
         return (), text
 
@@ -217,11 +220,11 @@ def strip_edges(text: str) -> str:
 
 def starts_with_verb(text: str) -> bool:
     """Whether a text starts like an instruction in English."""
-    return fold(text[:MAX_NAME]).strip().partition(" ")[0] in words.VERBS
+    return fold_aligned(text[:MAX_NAME]).strip().partition(" ")[0] in vocabulary.VERBS
 
 
 def strip_modal_verb(text: str) -> str:
     """Return what follows an owner, without a leading "to" or "will"."""
     text = strip_edges(text)
-    will = pattern(rf"{words.WILL}:? ").match(fold(text))
+    will = pattern(rf"{vocabulary.WILL}:? ").match(fold_aligned(text))
     return text[will.end() :] if will else text

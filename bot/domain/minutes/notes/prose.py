@@ -2,21 +2,22 @@
 
 import re
 
+from bot.domain.common.folding import fold_aligned
 from bot.domain.group.owners import means_everyone
-from bot.domain.minutes.notes import vocabulary as words
+from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
-from bot.domain.minutes.notes.vocabulary import fold, pattern
+from bot.domain.minutes.notes.vocabulary import pattern
 
 SENTENCE_END = re.compile(
     r"(?:(?<=[\w)\"”%€]{2}[.!?])|(?<=\w[.!?][\"”]))(?<!\b[DM]r\.) (?=[A-ZÀ-Ý])"
 )
 _MAX_SUBJECT = 60
-_COMMITS = rf" (?:{words.WILL}|{words.WILL_IN_SENTENCE}) "
+_COMMITS = rf" (?:{vocabulary.WILL}|{vocabulary.WILL_IN_SENTENCE}) "
 _TENTATIVE = frozenset({"can", "could", "would", "should"})
 # Recaps put a topic first, and minutes an introduction such as "After discussion,".
 _OPENING = r"(?:[^:.]{1,80}: )?(?:(?:after|following|finally|ultimately)[^,]{0,60}, )?"
 _GROUP_DECIDES = (
-    rf"{_OPENING}(?P<subject>{words.GROUP})(?: \w+ed .{{1,300}}? and)?"
+    rf"{_OPENING}(?P<subject>{vocabulary.GROUP})(?: \w+ed .{{1,300}}? and)?"
     r"(?: has| have| also| then| unanimously| ultimately| therefore| all)* "
     r"(?:(?P<firm>(?:decided|resolved|voted) (?:to|not|that|on|against)"
     r"|approved|adopted)"
@@ -27,16 +28,16 @@ _MODAL = r"\b(?:will|would|shall|should|must)\b"
 
 def mentions_decision(sentence: str) -> bool:
     """Whether a sentence may report a decision."""
-    is_mentioned = pattern(rf"\b{words.DECIDED}\b").search(fold(sentence))
+    is_mentioned = pattern(rf"\b{vocabulary.DECIDED}\b").search(fold_aligned(sentence))
     return bool(is_mentioned) or is_clear_decision(sentence)
 
 
 def is_clear_decision(sentence: str) -> bool:
     """Whether a sentence says that this meeting as a whole decided something."""
-    text = fold(sentence)
-    if is_undecided(sentence) or pattern(rf"\b{words.PROCEDURAL}\b").search(text):
+    text = fold_aligned(sentence)
+    if is_undecided(sentence) or pattern(rf"\b{vocabulary.PROCEDURAL}\b").search(text):
         return False
-    if pattern(rf"{_OPENING}{words.IT_WAS_DECIDED}\b").match(text):
+    if pattern(rf"{_OPENING}{vocabulary.IT_WAS_DECIDED}\b").match(text):
         return True
     match = pattern(_GROUP_DECIDES).match(text)
     if match is None:
@@ -50,25 +51,26 @@ def _is_binding_agreement(match: re.Match[str]) -> bool:
     if match["to"]:
         return True
     # People also agree that something is so, which decides nothing.
-    if pattern(rf"\b{words.OPINION}\b").search(match["rest"]):
+    if pattern(rf"\b{vocabulary.OPINION}\b").search(match["rest"]):
         return False
     return match["subject"] != "we" or bool(pattern(_MODAL).search(match["rest"]))
 
 
 def is_undecided(sentence: str) -> bool:
     """Whether a sentence says that a question is still open."""
-    is_open = pattern(rf"\b{words.LEFT_OPEN}\b").search(fold(sentence))
+    is_open = pattern(rf"\b{vocabulary.LEFT_OPEN}\b").search(fold_aligned(sentence))
     return bool(is_open) or sentence.endswith("?")
 
 
 def is_commitment(sentence: str, people: NameRecogniser) -> bool:
     """Whether a sentence says that someone will do something."""
-    verb = pattern(_COMMITS).search(fold(sentence[:_MAX_SUBJECT]))
+    verb = pattern(_COMMITS).search(fold_aligned(sentence[:_MAX_SUBJECT]))
     if verb is None or verb[0].strip() in _TENTATIVE or is_announcement(sentence):
         return False
     subject = sentence[: verb.start()]
     if "agreed" in verb[0] and (
-        means_everyone(subject) or pattern(words.GROUP).fullmatch(fold(subject))
+        means_everyone(subject)
+        or pattern(vocabulary.GROUP).fullmatch(fold_aligned(subject))
     ):
         return False  # a decision
     if verb[0] == " to " and people.has_attendees and subject.istitle():
@@ -82,8 +84,8 @@ def is_commitment(sentence: str, people: NameRecogniser) -> bool:
 
 def is_announcement(sentence: str) -> bool:
     """Whether a sentence such as "Anna will be on holiday" only gives information."""
-    text = fold(sentence[: 2 * _MAX_SUBJECT])
+    text = fold_aligned(sentence[: 2 * _MAX_SUBJECT])
     verb = pattern(_COMMITS).search(text)
     if verb is None or verb[0] == " to ":
         return False
-    return bool(pattern(rf"{words.NOT_A_TASK}\b").match(text, verb.end()))
+    return bool(pattern(rf"{vocabulary.NOT_A_TASK}\b").match(text, verb.end()))

@@ -6,9 +6,10 @@ from dataclasses import dataclass
 from enum import Enum, auto
 from functools import lru_cache
 
-from bot.domain.minutes.notes import vocabulary as words
+from bot.domain.common.folding import fold_aligned
+from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.lines import NotesLine
-from bot.domain.minutes.notes.vocabulary import fold, pattern
+from bot.domain.minutes.notes.vocabulary import pattern
 
 _MAX_HEADING_LENGTH = 90
 _MAX_HEADING_WORDS = 10
@@ -55,32 +56,35 @@ def _heading(core: str, *fillers: str) -> str:
 
 
 _HEADINGS = (
-    (NotesSection.OTHER, words.OTHER_HEADING),
-    (NotesSection.UNDECIDED, words.UNDECIDED),
-    (NotesSection.DECISIONS, words.ALIGNED),
-    (NotesSection.ABSENT, _heading(words.ABSENT, words.ATTENDANCE_FILLERS)),
-    (NotesSection.PRESENT, _heading(words.PRESENT, words.ATTENDANCE_FILLERS)),
-    (NotesSection.DECISIONS, _heading(words.DECISIONS, words.HEADING_FILLERS)),
+    (NotesSection.OTHER, vocabulary.OTHER_HEADING),
+    (NotesSection.UNDECIDED, vocabulary.UNDECIDED),
+    (NotesSection.DECISIONS, vocabulary.ALIGNED),
+    (NotesSection.ABSENT, _heading(vocabulary.ABSENT, vocabulary.ATTENDANCE_FILLERS)),
+    (NotesSection.PRESENT, _heading(vocabulary.PRESENT, vocabulary.ATTENDANCE_FILLERS)),
+    (
+        NotesSection.DECISIONS,
+        _heading(vocabulary.DECISIONS, vocabulary.HEADING_FILLERS),
+    ),
     (
         NotesSection.REVIEW,
-        rf"{words.REVIEW}|(?=.*\b{words.EARLIER}\b).*\b{words.ACTIONS}\b.*",
+        rf"{vocabulary.REVIEW}|(?=.*\b{vocabulary.EARLIER}\b).*\b{vocabulary.ACTIONS}\b.*",
     ),
-    (NotesSection.ACTIONS, _heading(words.ACTIONS, words.HEADING_FILLERS)),
+    (NotesSection.ACTIONS, _heading(vocabulary.ACTIONS, vocabulary.HEADING_FILLERS)),
     (
         NotesSection.MIXED,
-        _heading(words.ACTIONS, words.HEADING_FILLERS, words.DECISIONS),
+        _heading(vocabulary.ACTIONS, vocabulary.HEADING_FILLERS, vocabulary.DECISIONS),
     ),
 )
 # "Review the action plan with Anna" is a task, so all other words must be ordinary.
 _REVIEW_WORDS = (
-    rf"{words.REVIEW}|(?:(?:{words.ACTIONS}|{words.EARLIER}|{words.HEADING_FILLERS}"
-    rf"|{words.MEETING}|{words.TITLE}|[a-z]{{1,3}})(?:'?s)?(?: |$))+"
+    rf"{vocabulary.REVIEW}|(?:(?:{vocabulary.ACTIONS}|{vocabulary.EARLIER}|{vocabulary.HEADING_FILLERS}"
+    rf"|{vocabulary.MEETING}|{vocabulary.TITLE}|[a-z]{{1,3}})(?:'?s)?(?: |$))+"
 )
 
 
 @lru_cache(maxsize=1024)
 def _section_of(heading: str) -> NotesSection | None:
-    bare = " ".join(_WORD.findall(_BRACKETED.sub("", fold(heading))))
+    bare = " ".join(_WORD.findall(_BRACKETED.sub("", fold_aligned(heading))))
     bare = bare[number.end() :] if (number := _NUMBERING.match(bare)) else bare
     if bare.count(" ") >= _MAX_HEADING_WORDS:
         return None
@@ -123,7 +127,9 @@ class _OpenSection:
         heading = self.heading
         if line.level:
             return line.level <= heading.level or not heading.level
-        is_closing = pattern(rf"{words.NEXT_MEETING} ?:").match(fold(line.text))
+        is_closing = pattern(rf"{vocabulary.NEXT_MEETING} ?:").match(
+            fold_aligned(line.text)
+        )
         # A rule straight under the heading may only be decoration.
         is_ruled_off = line.follows_rule and (
             self.first or not (line.is_bullet or line.cells or line.is_short)
@@ -205,9 +211,9 @@ def _section_started_by(line: NotesLine) -> NotesSection | None:
         return None
     section = section_of(line.text)
     if section is None and line.is_title and line.text.count(" ") < _MAX_TOPIC_WORDS:
-        title = fold(line.text)
-        is_likely = pattern(rf"\b{words.ACTION_LIST}\b(?!.*: .)").search(title)
-        is_earlier = pattern(rf"\b{words.EARLIER}\b").search(title)
+        title = fold_aligned(line.text)
+        is_likely = pattern(rf"\b{vocabulary.ACTION_LIST}\b(?!.*: .)").search(title)
+        is_earlier = pattern(rf"\b{vocabulary.EARLIER}\b").search(title)
         return NotesSection.LIKELY_ACTIONS if is_likely and not is_earlier else None
     if line.is_bullet and not (line.is_numbered or line.is_title):
         # Among list items these words are more often an item than a heading.
@@ -220,10 +226,12 @@ def _inline_attendance(line: NotesLine) -> Iterator[SectionLine]:
     """Yield the names after "Present:" and the like, also from the cells of a row."""
     cells = [cell for cell in line.cells if cell]
     if len(cells) == len(("label", "names")) and section_of(cells[0]):
-        is_header = pattern(f"{words.NAME}|{words.ORGANISATION}").match(fold(cells[1]))
+        is_header = pattern(f"{vocabulary.NAME}|{vocabulary.ORGANISATION}").match(
+            fold_aligned(cells[1])
+        )
         cells = [] if is_header else [f"{cells[0].rstrip(':')}: {cells[1]}"]
     # "Present: Anna, Piet. Excused: Jon" has two lists.
-    cut = pattern(rf"[,.;] (?={words.ABSENT} ?:)").search(fold(line.text))
+    cut = pattern(rf"[,.;] (?={vocabulary.ABSENT} ?:)").search(fold_aligned(line.text))
     parts = [line.text[: cut.start()], line.text[cut.end() :]] if cut else [line.text]
     for text in cells or parts:
         label, *rest = re.split(r" ?[:;] ?| [-\u2013] ", text, maxsplit=1)

@@ -5,25 +5,29 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
-from bot.domain.minutes.notes import vocabulary as words
+from bot.domain.common.folding import fold_aligned
+from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.actions import ActionReader, as_sentence, is_done
 from bot.domain.minutes.notes.models import ProposedAction, ProposedDecision
 from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.prose import SENTENCE_END
 from bot.domain.minutes.notes.sections import NotesSection
-from bot.domain.minutes.notes.vocabulary import fold, pattern
+from bot.domain.minutes.notes.vocabulary import pattern
 
 _COLUMNS = {
-    "raised": rf"(?:{words.DATE} |when )?{words.RAISED}",
-    "closed": rf"{words.DATE} {words.DONE}|(?!complete ){words.DONE}(?! by)",
-    "owner": words.OWNER,
-    "due": words.DUE,
-    "status": words.STATUS,
-    "action": rf"(?:agreed |next )?{words.ACTIONS}",
-    "decision": words.DECISIONS,
-    "task": words.TASK,
-    "date": words.DATE,
-    "name": words.NAME,
+    "raised": rf"(?:{vocabulary.DATE} |when )?{vocabulary.RAISED}",
+    "closed": (
+        rf"{vocabulary.DATE} {vocabulary.DONE}"
+        rf"|(?!complete ){vocabulary.DONE}(?! by)"
+    ),
+    "owner": vocabulary.OWNER,
+    "due": vocabulary.DUE,
+    "status": vocabulary.STATUS,
+    "action": rf"(?:agreed |next )?{vocabulary.ACTIONS}",
+    "decision": vocabulary.DECISIONS,
+    "task": vocabulary.TASK,
+    "date": vocabulary.DATE,
+    "name": vocabulary.NAME,
 }
 _MAX_HEADER_LENGTH = 40
 _NUMBER = re.compile(r"(?:[A-Z]{1,3}[ -]?|#)?\d[\d./-]*")
@@ -35,7 +39,7 @@ def read_header(cells: Sequence[str]) -> dict[str, int]:
     columns: dict[str, int] = {}
     if any(len(cell) > _MAX_HEADER_LENGTH or _NUMBER.fullmatch(cell) for cell in cells):
         return columns
-    for index, cell in enumerate(map(fold, cells)):
+    for index, cell in enumerate(map(fold_aligned, cells)):
         for name, source in _COLUMNS.items():
             is_number = re.search(r"\b(?:no|nr|id|ref|number)\b|#", cell)
             if not is_number and pattern(rf"{source}(?:\W.{{0,14}})?").fullmatch(cell):
@@ -119,7 +123,7 @@ def _due(row: Mapping[str, str], reader: ActionReader) -> date | None:
 def _is_closed(cell: str) -> bool:
     """Whether a cell under "Done" or "Date completed" has a tick, a yes or a date."""
     return is_done(cell) or bool(
-        re.match(r"(?:y|yes|x|ja|oui|si)$|\d.*\d$", fold(cell))
+        re.match(r"(?:y|yes|x|ja|oui|si)$|\d.*\d$", fold_aligned(cell))
     )
 
 

@@ -1,23 +1,12 @@
 """The vocabulary of minutes in English, French, German, Dutch and Spanish.
 
-Patterns match folded text (see ``fold``): lower case, without accents.
+Patterns match folded text (see ``fold_aligned``): lower case, without accents.
 """
 
 import re
-import unicodedata
 from functools import cache
 
 from bot.domain.common.person_names import PARTICLES
-
-_ACCENTED = map(chr, range(0xC0, 0x250))
-_FOLDING = str.maketrans("\u2019\u2013\u2014", "'--") | str.maketrans(
-    {letter: unicodedata.normalize("NFD", letter)[0] for letter in _ACCENTED}
-)
-
-
-def fold(text: str) -> str:
-    """Lower-case the text and strip accents, preserving character offsets."""
-    return (text if text.isascii() else text.translate(_FOLDING)).lower()
 
 
 @cache

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from bot.domain.common.vectors import Nearest
 from bot.domain.common.words import SearchQuery, excerpt
-from bot.domain.overview.search import Hit, Passage, SearchRecord, hit_for
+from bot.domain.overview.search.models import Hit, Passage, SearchRecord, hit_for
 
 # How many records the model may add to those that the words found.
 MAX_CANDIDATES = 8

@@ -12,10 +12,11 @@ from bot.domain.common import money
 from bot.domain.common.contact_details import contact_details
 from bot.domain.common.dates import cells, parse_partial
 from bot.domain.common.documents import cells_of
+from bot.domain.common.folding import fold
 from bot.domain.practices.content import Funding, PracticeContent
 from bot.domain.practices.extraction.outline import TextSection, as_text
 from bot.domain.practices.extraction.sentences import is_reference
-from bot.domain.practices.extraction.vocabulary import fold, has_extra_words
+from bot.domain.practices.extraction.vocabulary import has_extra_words
 from bot.domain.practices.validation import (
     LIMITS,
     MAX_LINKS,

@@ -7,12 +7,12 @@ from functools import cache
 from typing import NamedTuple
 
 from bot.domain.common import country_names, names
+from bot.domain.common.folding import fold
 from bot.domain.practices.content import FIELDS
 from bot.domain.practices.extraction import sentences
 from bot.domain.practices.extraction.facts import labelled_values
 from bot.domain.practices.extraction.gazetteer import ADJECTIVES, PLACES
 from bot.domain.practices.extraction.outline import TextSection, as_text
-from bot.domain.practices.extraction.vocabulary import fold
 
 _WORD = re.compile(r"[^\W\d_]+")
 _ADDRESS = re.compile(r"(?<!\S)\S*?(?:://|www\.|@)\S*")

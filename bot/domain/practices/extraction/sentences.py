@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Sequence
 from itertools import pairwise
 
-from bot.domain.practices.extraction.vocabulary import fold
+from bot.domain.common.folding import fold
 
 _END = re.compile(r"[.!?][\"”»)]?(?:\[\d+\])*(?= +[\"“„«¿(]?(\w))")
 _ABBREVIATED = re.compile(

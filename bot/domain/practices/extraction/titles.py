@@ -5,11 +5,12 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from bot.domain.common import country_names
+from bot.domain.common.folding import fold
 from bot.domain.common.text import normalise_line
 from bot.domain.practices.extraction import sentences
 from bot.domain.practices.extraction.facts import read_date
 from bot.domain.practices.extraction.outline import TextSection
-from bot.domain.practices.extraction.vocabulary import fold, topic_of
+from bot.domain.practices.extraction.vocabulary import topic_of
 from bot.domain.practices.validation import LIMITS
 
 _FORWARDED = re.compile(r"^(?:(?:re|fwd?|aw|wg|tr|rv|sv|vs|odp) ?: ?)+", re.IGNORECASE)

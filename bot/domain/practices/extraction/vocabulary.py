@@ -3,9 +3,8 @@
 import re
 from functools import cache
 
-from anyascii import anyascii
-
 from bot.domain.common import names
+from bot.domain.common.folding import fold
 
 # Besides the fields of a practice: "what" is the description, "plan" is what has not
 # happened yet, "aside" is not about the practice itself, "kind" names the document,
@@ -178,11 +177,6 @@ _PHRASES = {
 }
 _MAX_HEADING_LENGTH = 70
 _SECOND_PART_WORDS = 3
-
-
-def fold(text: str) -> str:
-    """Return a text in lower-case Latin letters without accents."""
-    return anyascii(text).lower()
 
 
 def topic_of(heading: str) -> str:

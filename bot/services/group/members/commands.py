@@ -16,7 +16,7 @@ from bot.domain.common.clock import Clock
 from bot.domain.common.errors import InvalidInputError, NotFoundError, StaleVersionError
 from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
 from bot.domain.common.permissions import LEADERS, Permission, Role
-from bot.domain.group import members as rules
+from bot.domain.group import members as member_rules
 from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.guests import expiry_recipients, warning_due
@@ -28,7 +28,7 @@ from bot.domain.group.members import (
     first_by_role,
 )
 from bot.domain.group.models import Membership, Person, PersonState
-from bot.services.group.members import queries
+from bot.services.group.members import queries as member_queries
 from bot.services.group.members.notifications import announce_changes
 from bot.services.group.members.queries import GroupSnapshot, SlackAccount
 from bot.services.group.unit_of_work import (
@@ -61,7 +61,7 @@ def replan(work: UnitOfWork) -> None:
     """
     session = work.session
     sig = work.sig
-    group = queries.load(session, sig)
+    group = member_queries.load(session, sig)
     states = guest_rows.lock_warnings(session, sig.id)
     started = {
         _prefix_of_key(key) for key, state in states.items() if state in _STARTED
@@ -83,7 +83,7 @@ def load_expiry_message(work: UnitOfWork, message: OutboxMessage) -> GuestNotice
 
     It is obsolete if the expiry date has changed or the guest has left.
     """
-    entry = queries.entry(work, message.object_id)
+    entry = member_queries.entry(work, message.object_id)
     is_current = _last_day(entry.member) and _prefix_of_key(message.key) == _key_prefix(
         entry.member
     )
@@ -173,7 +173,7 @@ class RoleFormData:
 @query(Permission.MANAGE_MEMBERS)
 def role_form(work: UserUnitOfWork, *, user_id: str) -> RoleFormData:
     """Return the role form's data for a Slack account."""
-    group = queries.load(work.session, work.sig)
+    group = member_queries.load(work.session, work.sig)
     entries = group.entries(m for m in group.members if m.person.user_id == user_id)
     return RoleFormData(clusters=sort_clusters(group.active), entry=next(entries, None))
 
@@ -181,15 +181,15 @@ def role_form(work: UserUnitOfWork, *, user_id: str) -> RoleFormData:
 @query(Permission.MANAGE_MEMBERS)
 def get_removable(work: UserUnitOfWork, *, person_id: int) -> MemberEntry:
     """Return a member for the removal confirmation, checking they can be removed."""
-    group = queries.load(work.session, work.sig)
-    rules.require_another_chair(group.members, person_id)
+    group = member_queries.load(work.session, work.sig)
+    member_rules.require_another_chair(group.members, person_id)
     return group.entry(person_id)
 
 
 @query(None, after_access=True)
 def require_can_leave(work: UserUnitOfWork) -> None:
     """Check that the caller is not the last chair."""
-    rules.require_another_chair(work.roster(), work.caller.person.id)
+    member_rules.require_another_chair(work.roster(), work.caller.person.id)
 
 
 @command(Permission.MANAGE_MEMBERS)
@@ -205,15 +205,17 @@ def change(
 
     ``version`` is the membership version shown in the form, or 0 for someone new.
     """
-    group = queries.lock(work.session, work.sig.id)
+    group = member_queries.lock(work.session, work.sig.id)
     person = account.find(work.session)
     member = group.find(person.id) if person else None
     blank = Membership(sig_id=work.sig.id, person_id=0, role=role, version=0)
     membership = member.membership if member else blank
     if cluster_id not in {None, membership.cluster_id, *(c.id for c in group.active)}:
-        raise InvalidInputError({"cluster": queries.CLUSTER_NOT_LISTED})
+        raise InvalidInputError({"cluster": member_queries.CLUSTER_NOT_LISTED})
     is_outside = account.team_id != group.sig.team_id
-    updated = rules.with_role(membership, role, cluster_id, is_outside=is_outside)
+    updated = member_rules.with_role(
+        membership, role, cluster_id, is_outside=is_outside
+    )
     if member and (membership.role, membership.cluster_id) == (
         role,
         updated.cluster_id,
@@ -222,12 +224,12 @@ def change(
     if membership.version != version:
         raise StaleVersionError(_STALE)
     if role is not Role.CHAIR:
-        rules.require_another_chair(group.members, membership.person_id)
+        member_rules.require_another_chair(group.members, membership.person_id)
     person = person or account.add(work.session)
     member_rows.admit(work.session, replace(updated, person_id=person.id))
     record_change(work, "changed_role" if member else "added", person.id)
     announce_changes(work, group.members)
-    return queries.entry(work, person.id)
+    return member_queries.entry(work, person.id)
 
 
 @command(Permission.MANAGE_MEMBERS)
@@ -248,21 +250,21 @@ def leave(work: UserUnitOfWork) -> Member:
 @command(Permission.MANAGE_MEMBERS)
 def restore(work: UserUnitOfWork, *, person_id: int) -> MemberEntry:
     """Restore the membership of someone who left or was removed; idempotent."""
-    group = queries.lock(work.session, work.sig.id)
+    group = member_queries.lock(work.session, work.sig.id)
     if member_rows.any_membership(work.session, work.sig.id, person_id) is None:
         if not member_rows.restore(work.session, work.sig.id, person_id):
             raise NotFoundError("This person has no earlier membership to restore.")
         record_change(work, "put_back", person_id)
         announce_changes(work, group.members)
-    return queries.entry(work, person_id)
+    return member_queries.entry(work, person_id)
 
 
 def end_membership(work: UnitOfWork, person_id: int) -> Member:
     """End a membership, unless it is that of the last chair."""
-    group = queries.lock(work.session, work.sig.id)
+    group = member_queries.lock(work.session, work.sig.id)
     by = work.actor_id or person_id
     if member := group.find(person_id):
-        rules.require_another_chair(group.members, person_id)
+        member_rules.require_another_chair(group.members, person_id)
         member_rows.end(work.session, work.sig.id, person_id, by=by, now=work.now)
         record_change(work, "left" if by == person_id else "removed", person_id)
         announce_changes(work, group.members)
@@ -271,7 +273,7 @@ def end_membership(work: UnitOfWork, person_id: int) -> Member:
     # Already removed, for example by a second click.
     membership = member_rows.former_membership(work.session, work.sig.id, person_id)
     if membership is None:
-        raise NotFoundError(queries.NOT_A_MEMBER)
+        raise NotFoundError(member_queries.NOT_A_MEMBER)
     person = member_rows.person(work.session, person_id)
     return Member(person=person, membership=membership, joined_at=work.now)
 
@@ -329,7 +331,7 @@ def load_vacancy_message(
 def _record_account_change(
     session: Session, sig_id: int, person: Person, now: datetime
 ) -> None:
-    group = queries.lock(session, sig_id)
+    group = member_queries.lock(session, sig_id)
     work = UnitOfWork(session=session, sig=group.sig, now=now)
     is_back = person.state is PersonState.ACTIVE
     record_change(work, "reactivated" if is_back else "deactivated", person.id)

@@ -7,14 +7,14 @@ from bot.domain.common.errors import NotAllowedError, NotFoundError, StaleVersio
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import LEADERS, Permission, Role
-from bot.domain.group import guests as rules
+from bot.domain.group import guests as guest_rules
 from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.guests import InvitationForm, InvitationTerms
 from bot.domain.group.members import GuestNotice, MemberEntry
 from bot.domain.group.models import Membership, Person
 from bot.services.group.callers import Caller
-from bot.services.group.members import queries
+from bot.services.group.members import queries as member_queries
 from bot.services.group.members.commands import record_change
 from bot.services.group.members.queries import GroupSnapshot, SlackAccount
 from bot.services.group.unit_of_work import (
@@ -40,15 +40,15 @@ def invitation_form(
     work: UserUnitOfWork, *, person_id: int | None = None
 ) -> InvitationForm:
     """Return the invitation form's data for a new or existing guest."""
-    group = queries.load(work.session, work.sig)
+    group = member_queries.load(work.session, work.sig)
     entry = None
     if person_id is not None:
         _require_sponsor(work, group, person_id)
         entry = group.entry(person_id)
     return InvitationForm(
         sponsors=_sponsors(group, work.caller),
-        default_end=work.today + rules.DEFAULT_DURATION,
-        latest_end=rules.latest_end(work.today),
+        default_end=work.today + guest_rules.DEFAULT_DURATION,
+        latest_end=guest_rules.latest_end(work.today),
         entry=entry,
     )
 
@@ -64,7 +64,7 @@ def invite(
     form = FormReader(values)
     session = work.session
     sig_id = work.sig.id
-    group = queries.lock(session, sig_id)
+    group = member_queries.lock(session, sig_id)
     person = account.find(session)
     existing = (
         member_rows.any_membership(session, sig_id, person.id) if person else None
@@ -72,11 +72,11 @@ def invite(
     if person and (problem := _invitation_error(work, person, existing)):
         form.add_error("person", problem)
     elif existing is not None:
-        rules.require_sponsor(group.member(work.caller.person.id), existing)
+        guest_rules.require_sponsor(group.member(work.caller.person.id), existing)
     sponsors = {cluster.id for cluster in _sponsors(group, work.caller)}
     if existing is not None and existing.sponsor_cluster_id is not None:
         sponsors.add(existing.sponsor_cluster_id)
-    terms = rules.read_terms(form, sponsors=sponsors, today=work.today)
+    terms = guest_rules.read_terms(form, sponsors=sponsors, today=work.today)
     form.raise_errors()
     if existing is not None:
         entry = group.entry(existing.person_id)
@@ -88,7 +88,7 @@ def invite(
         raise StaleVersionError(_STALE)
     person = person or account.add(session)
     _store(work, person, terms, existing)
-    return queries.entry(work, person.id)
+    return member_queries.entry(work, person.id)
 
 
 @command(Permission.INVITE_EXTERNAL)
@@ -97,19 +97,21 @@ def extend(work: UserUnitOfWork, *, person_id: int, seen: date) -> MemberEntry:
 
     ``seen`` is the end date that was shown, so a second click changes nothing.
     """
-    group = queries.lock(work.session, work.sig.id)
+    group = member_queries.lock(work.session, work.sig.id)
     membership = _require_sponsor(work, group, person_id)
     if membership.expires_on == seen:
-        updated = replace(membership, expires_on=rules.extended_end(seen, work.today))
+        updated = replace(
+            membership, expires_on=guest_rules.extended_end(seen, work.today)
+        )
         member_rows.set_membership(work.session, updated)
         record_change(work, "extended", person_id)
-    return queries.entry(work, person_id)
+    return member_queries.entry(work, person_id)
 
 
 @command(Permission.INVITE_EXTERNAL)
 def let_expire(work: UserUnitOfWork, *, person_id: int) -> MemberEntry:
     """Log that a guest's access should expire as planned."""
-    group = queries.lock(work.session, work.sig.id)
+    group = member_queries.lock(work.session, work.sig.id)
     _require_sponsor(work, group, person_id)
     work.audit("let_end", "person", person_id)
     return group.entry(person_id)
@@ -120,7 +122,7 @@ def load_invitation_message(
     work: UnitOfWork, message: OutboxMessage
 ) -> GuestNotice | None:
     """Return the guest for an invitation, or None if they are no longer a guest."""
-    entry = queries.entry(work, message.object_id)
+    entry = member_queries.entry(work, message.object_id)
     is_guest = entry.member.membership.role is Role.EXTERNAL
     return GuestNotice(sig=work.sig, entry=entry) if is_guest else None
 
@@ -149,7 +151,7 @@ def _require_sponsor(
     membership = group.member(person_id).membership
     if membership.role is not Role.EXTERNAL:
         raise NotFoundError("This person isn't a guest of the group.")
-    rules.require_sponsor(group.member(work.caller.person.id), membership)
+    guest_rules.require_sponsor(group.member(work.caller.person.id), membership)
     return membership
 
 

@@ -4,11 +4,11 @@ from dataclasses import replace
 
 from bot.domain.common.errors import InvalidInputError, StaleVersionError
 from bot.domain.common.permissions import Permission, Role
-from bot.domain.group import members as rules
+from bot.domain.group import members as member_rules
 from bot.domain.group.changes import Handover
 from bot.domain.group.members import Member
 from bot.domain.group.models import Membership
-from bot.services.group.members import queries
+from bot.services.group.members import queries as member_queries
 from bot.services.group.members.commands import record_change
 from bot.services.group.members.notifications import announce_changes
 from bot.services.group.members.queries import GroupSnapshot, SlackAccount
@@ -29,16 +29,16 @@ def hand_over(
 
     Both keep their clusters.
     """
-    group = queries.lock(work.session, work.sig.id)
+    group = member_queries.lock(work.session, work.sig.id)
     outgoing = group.member(work.caller.person.id)
     if outgoing.membership.role is not Role.CHAIR:
         raise StaleVersionError(_NOT_CHAIR)
-    if own_role not in rules.ROLES_AFTER_HANDOVER:
+    if own_role not in member_rules.ROLES_AFTER_HANDOVER:
         raise InvalidInputError({"role": "Please select one of the listed roles."})
     successor_id = _appoint(work, group, successor)
     _step_down(work, outgoing, own_role)
     announce_changes(work, group.members)
-    after = queries.load(work.session, work.sig)
+    after = member_queries.load(work.session, work.sig)
     return Handover(
         incoming=after.entry(successor_id), outgoing=after.entry(outgoing.person.id)
     )
@@ -67,9 +67,11 @@ def _appoint(work: UserUnitOfWork, group: GroupSnapshot, account: SlackAccount) 
 
 def _step_down(work: UserUnitOfWork, chair: Member, role: Role) -> None:
     cluster_id = chair.membership.cluster_id
-    membership = rules.with_role(chair.membership, role, cluster_id, is_outside=False)
+    membership = member_rules.with_role(
+        chair.membership, role, cluster_id, is_outside=False
+    )
     # As an alternate, they do not take the vote from their cluster's representative.
-    voter_id = rules.representatives(work.roster()).get(cluster_id or 0)
+    voter_id = member_rules.representatives(work.roster()).get(cluster_id or 0)
     if role is Role.MEMBER and voter_id not in {None, chair.person.id}:
         membership = replace(membership, role=Role.ALTERNATE)
     member_rows.admit(work.session, membership)

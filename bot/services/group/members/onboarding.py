@@ -8,14 +8,14 @@ from bot.domain.common import privacy
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import InvalidInputError, NotAllowedError
 from bot.domain.common.form_input import FormValues
-from bot.domain.common.permissions import Role
-from bot.domain.group import members as rules
+from bot.domain.common.permissions import Actor, Role
+from bot.domain.group import members as member_rules
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.models import Membership, Person, PersonState, Sig
 from bot.services.group.callers import Caller, Origin, Profile, sig_of
 from bot.services.group.cluster_proposals import add_own_cluster
-from bot.services.group.members import queries
-from bot.services.group.members.queries import SlackAccount
+from bot.services.group.members import queries as member_queries
+from bot.services.group.members.queries import GroupSnapshot, SlackAccount
 from bot.services.group.unit_of_work import UnitOfWork
 from storage.common import audit
 from storage.common.database import Database
@@ -89,7 +89,7 @@ def load_welcome(db: Database, origin: Origin) -> WelcomeData:
             chairs=member_rows.members_with(session, sig.id, [Role.CHAIR]),
             clusters=cluster_rows.active(session, sig.id),
             is_new=membership is None,
-            asks_cluster=rules.needs_cluster(membership),
+            asks_cluster=member_rules.needs_cluster(membership),
             shows_notice=person is None or not privacy.has_seen(person.notice_version),
             cluster=clusters.get(membership.cluster_id or 0) if membership else None,
         )
@@ -112,7 +112,7 @@ def search_clusters(db: Database, origin: Origin, text: str) -> tuple[Cluster, .
         if membership.role is Role.EXTERNAL if membership else origin.is_outside:
             return ()
         clusters = cluster_rows.active(session, sig.id)
-    return rules.search_clusters(clusters, text)
+    return member_rules.search_clusters(clusters, text)
 
 
 def join(
@@ -137,17 +137,17 @@ def join(
     with db.begin() as session:
         sig = sig_of(session, origin)
         account = _account(origin, zone)
-        group = queries.lock(session, sig.id)
+        group = member_queries.lock(session, sig.id)
         person = account.find(session)
         membership = _membership(session, sig, origin, person)
         if cluster_id not in {None, *(c.id for c in group.active)}:
-            raise InvalidInputError({"cluster": queries.CLUSTER_NOT_LISTED})
+            raise InvalidInputError({"cluster": member_queries.CLUSTER_NOT_LISTED})
         person = person or account.add(session)
         work = UnitOfWork(session=session, sig=sig, now=clock(), actor_id=person.id)
         is_added = False
-        if proposed is not None and rules.needs_cluster(membership):
+        if proposed is not None and member_rules.needs_cluster(membership):
             cluster, is_added = add_own_cluster(work, group, person, proposed)
-            group = queries.load(session, sig)
+            group = member_queries.load(session, sig)
             cluster_id = cluster.id
         has_changed = membership is None or bool(
             cluster_id and membership.cluster_id is None
@@ -158,23 +158,30 @@ def join(
             )
             work.audit("joined", "person", person.id)
         if has_changed:
-            updated = rules.with_cluster(membership, cluster_id, group.members)
+            updated = member_rules.with_cluster(membership, cluster_id, group.members)
             member_rows.admit(session, updated)
         if has_changed and cluster_id:
             filters = {"sig_id": sig.id, "author_id": person.id, "cluster_id": None}
             cluster_rows.assign_cluster(session, cluster_id, **filters)
         caller = _as_caller(work, record_notice_seen(work, person))
-        voter = rules.representatives(work.roster()).get(caller.actor.cluster_id or 0)
         return JoinResult(
             caller=caller,
             cluster=group.cluster(caller.actor.cluster_id),
-            voter=group.member(voter).person if voter and voter != person.id else None,
+            voter=_other_voter(work, group, caller.actor),
             has_proposed=is_added,
             has_changed=has_changed,
             is_repeated=not audit.claim_idempotency_key(
                 session, f"welcome:{nonce}", work.now
             ),
         )
+
+
+def _other_voter(work: UnitOfWork, group: GroupSnapshot, actor: Actor) -> Person | None:
+    """Return who votes for the actor's cluster, if that is someone else."""
+    voter_id = member_rules.representatives(work.roster()).get(actor.cluster_id or 0)
+    if voter_id is None or voter_id == actor.person_id:
+        return None
+    return group.member(voter_id).person
 
 
 def _as_caller(work: UnitOfWork, person: Person) -> Caller:

@@ -4,27 +4,29 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from datetime import date, datetime, time
 
-from bot.domain import minutes as minutes_rules
 from bot.domain.common import zones
 from bot.domain.common.permissions import Permission
 from bot.domain.common.text import shorten
 from bot.domain.meetings import Attendance, Meeting, MeetingStatus, MinutesStatus
-from bot.domain.meetings.planning import MeetingFormat, new_meeting, start_fields
+from bot.domain.meetings.models import MeetingFormat
 from bot.domain.minutes import MinutesSource, edits, imports
+from bot.domain.minutes import rules as minutes_rules
+from bot.domain.minutes import text as minutes_text
 from bot.domain.minutes.drafts import ImportedNotes, NotesDraft
 from bot.domain.minutes.edits import FROM_NOTES, MergedText
 from bot.domain.minutes.imports import ImportedItem, NotesImport
-from bot.services import minutes
+from bot.domain.scheduling.planning import new_meeting, start_fields
 from bot.services.group.unit_of_work import UserUnitOfWork, command
-from bot.services.meetings import get_by_number
+from bot.services.meetings.lookup import get_by_number
+from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes import live
 from bot.services.minutes.notes import drafts, parser, records
 from bot.services.minutes.notes.records import SavedItems
-from storage import actions as action_rows
-from storage import meetings as meeting_rows
-from storage import minutes as minutes_rows
+from storage.actions import records as action_rows
 from storage.meetings import attendance as attendance_rows
+from storage.meetings import records as meeting_rows
 from storage.minutes import drafts as draft_rows
+from storage.minutes import records as minutes_rows
 
 # Generates the minutes from the meeting's record and the text of the notes.
 Compose = Callable[[MinutesSource, str], str]
@@ -96,12 +98,12 @@ def _publish(
     notes_import: NotesImport,
 ) -> tuple[MergedText, bool]:
     """Save a version made from the notes; return its text and whether it was posted."""
-    composed = minutes_rules.tidy_body(compose(record, draft.text))
+    composed = minutes_text.tidy_body(compose(record, draft.text))
     text = edits.keep_edits(composed, record.versions if draft.text else ())
     if text.body != composed:
         notes_import = replace(notes_import, composed=composed)
     is_draft = record.meeting.minutes_status is MinutesStatus.DRAFT
-    is_posted = minutes.publish(
+    is_posted = minutes_commands.publish(
         work,
         record,
         text.body,

@@ -20,7 +20,7 @@ from bot.domain.minutes.drafts import (
     NotesPreview,
 )
 from bot.domain.minutes.notes import parse_notes
-from bot.services.actions import common
+from bot.services.actions import common as action_common
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import (
     UnitOfWork,
@@ -31,10 +31,10 @@ from bot.services.group.unit_of_work import (
 )
 from bot.services.meetings import reminders as meeting_reminders
 from bot.services.minutes.notes import parser
-from storage import meetings as meeting_rows
-from storage import minutes as minutes_rows
 from storage.common.database import lock_globally
+from storage.meetings import records as meeting_rows
 from storage.minutes import drafts as draft_rows
+from storage.minutes import records as minutes_rows
 
 _GONE = (
     "This preview is no longer available. It was saved, discarded or replaced, or is "
@@ -174,7 +174,9 @@ def load_forwarded(
     """Return the sender's Slack id and the draft that they forwarded."""
     _, token, reader = message.key.split(":")
     draft = draft_rows.find(work.session, work.sig.id, int(reader), token)
-    sender = common.slack_user_ids(work.session, work.sig.id).get(message.object_id, "")
+    sender = action_common.slack_user_ids(work.session, work.sig.id).get(
+        message.object_id, ""
+    )
     return (sender, preview_of(work, draft)) if draft else None
 
 

@@ -14,7 +14,7 @@ from bot.domain.common.text import clean_with_tabs
 from bot.domain.group.owners import OwnerIndex
 from bot.domain.meetings import Attendance, Meeting, MinutesStatus
 from bot.domain.minutes import corrections
-from bot.domain.minutes import drafts as rules
+from bot.domain.minutes import drafts as minutes_drafts
 from bot.domain.minutes.drafts import MAX_NOTES, NotesDraft, NotesItem
 from bot.domain.minutes.imports import NotesImport, NotesItemKind, merge_attendance
 from bot.domain.minutes.notes import (
@@ -29,10 +29,10 @@ from bot.sandbox import run
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UnitOfWork
-from storage import actions as action_rows
-from storage import meetings as meeting_rows
-from storage import minutes as minutes_rows
+from storage.actions import records as action_rows
 from storage.group.directory import Directory
+from storage.meetings import records as meeting_rows
+from storage.minutes import records as minutes_rows
 
 _EMPTY = "There's no text to read. Paste the notes or attach a file."
 _TOO_LONG = (
@@ -83,7 +83,7 @@ def read(
         else min(parsed.held_on or work.today, work.today)
     )
     if meeting is None and not isinstance(held, date):
-        meeting = rules.match_meeting(parsed, past, today=work.today)
+        meeting = minutes_drafts.match_meeting(parsed, past, today=work.today)
     day = meeting.starts_local.date() if meeting else day
     if day != guess and parsed.actions:  # "by Friday" counts from the meeting
         parsed = _parse(text, day, index)
@@ -236,7 +236,7 @@ def _items(
     )
     dropped: Iterator[NotesItem] = iter(())
     if has_text and meeting and meeting.minutes_status is not MinutesStatus.NONE:
-        dropped = rules.propose_cancellations(
+        dropped = minutes_drafts.propose_cancellations(
             actions, (a for a in stored if a.meeting == number)
         )
     action_items = sorted(

@@ -13,15 +13,16 @@ from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.meetings import Decision, DecisionStatus, Meeting
 from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.minutes import corrections
-from bot.domain.minutes import drafts as rules
+from bot.domain.minutes import drafts as minutes_drafts
 from bot.domain.minutes.drafts import OWNER_NOTE, NotesDraft, NotesItem
 from bot.domain.minutes.imports import ItemValues, NotesItemKind
 from bot.services import decisions
-from bot.services.actions import common, creation
+from bot.services.actions import common as action_common
+from bot.services.actions import creation
 from bot.services.group import owners
 from bot.services.group.unit_of_work import UserUnitOfWork
 from bot.services.minutes.notes import drafts
-from storage import actions as action_rows
+from storage.actions import records as action_rows
 from storage.meetings import decisions as decision_rows
 
 _CANCEL_REASON = "Not in the corrected minutes."
@@ -44,12 +45,12 @@ def save_items(work: UserUnitOfWork, meeting: Meeting, draft: NotesDraft) -> Sav
     }
     actions = {i: item for i, item in ticked.items() if i not in proposed}
     # Match again, as someone may have saved the same notes since the preview.
-    linked = rules.link_decisions([*proposed.values()], meeting.decisions)
+    linked = minutes_drafts.link_decisions([*proposed.values()], meeting.decisions)
     for index, match in zip(proposed, linked, strict=True):
         source = f"notes:{draft.token}:{work.caller.person.id}:{index}"
         item = _as_previewed(match, proposed[index])
         saved.numbers[index] = _save_decision(work, meeting, item, source, saved.counts)
-    linked = rules.link_actions(
+    linked = minutes_drafts.link_actions(
         [*actions.values()],
         action_rows.all_actions(work.session, work.sig.id, meeting_id=meeting.id),
         meeting=meeting.number,
@@ -214,12 +215,15 @@ def _store(
     different = [a for a in changed if a != before[a.number]]
     for action in different:
         is_reassigned = action.owner != before[action.number].owner
-        view = common.store(
+        view = action_common.store(
             work, action, ActionChange.ASSIGNED if is_reassigned else ActionChange.MOVED
         )
         if is_reassigned and action.is_open:
-            common.notify(
-                work, view, ActionChange.ASSIGNED, common.owner_ids(view, work.roster())
+            action_common.notify(
+                work,
+                view,
+                ActionChange.ASSIGNED,
+                action_common.owner_ids(view, work.roster()),
             )
     return bool(different)
 
@@ -242,7 +246,7 @@ def _finish(
         finished = action_rules.apply_event(
             action, event=event, today=day, by=by, words=comment
         )
-        common.store(work, finished, action_rules.TRANSITIONS[event].verb)
+        action_common.store(work, finished, action_rules.TRANSITIONS[event].verb)
     if is_done:  # so that the minutes list them
         ids = [a.id for a in still_open if a.meeting != meeting.number]
         action_rows.uncarry(work.session, meeting.id, action_id=ids)

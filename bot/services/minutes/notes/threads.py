@@ -12,8 +12,8 @@ from bot.domain.minutes import Note
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from bot.services.meetings import rsvps
 from bot.services.minutes import live
-from storage import minutes as minutes_rows
 from storage.common import outbox
+from storage.minutes import records as minutes_rows
 
 _OWN_THREADS = (MessageKind.MEETING_STARTED, MessageKind.MEETING_ENDED)
 _EARLY_REPLIES = timedelta(minutes=15)

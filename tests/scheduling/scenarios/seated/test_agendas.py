@@ -8,7 +8,7 @@ from bot.domain.actions import ActionItem
 from bot.domain.group.clusters import Network
 from bot.domain.meetings import AgendaState, MeetingStatus, MinutesStatus
 from bot.domain.meetings.agendas import accepted_items
-from storage import actions
+from storage.actions import records as actions
 from storage.group import networks
 from storage.tables import AgendaItemRow
 

@@ -16,7 +16,7 @@ from bot.domain.whitepaper.outline import (
 )
 from bot.services.whitepaper import outline, publishing
 from bot.services.whitepaper.sections import ensure_paper
-from storage import whitepaper
+from storage.whitepaper import papers as whitepaper
 
 from support.paper_group import PaperFixture
 from support.people import Group

@@ -10,12 +10,12 @@ from bot.domain.whitepaper import Section, SectionMode
 from bot.domain.whitepaper.markers import split_regions
 from bot.services.whitepaper import comments, sections
 from bot.services.whitepaper import outline as outline_service
-from storage import whitepaper
+from storage.whitepaper import papers as whitepaper
 from storage.whitepaper import sections as section_rows
 from templates.whitepaper import comments as comment_views
-from templates.whitepaper import documents
 from templates.whitepaper import outline as outline_views
 from templates.whitepaper import sections as text_views
+from templates.whitepaper.documents import drafts as documents
 
 from support.factories_paper import AS_OF
 from support.hostile_texts import MORE_TEXTS, TEXTS

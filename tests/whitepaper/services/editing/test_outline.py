@@ -16,8 +16,8 @@ from bot.domain.group.models import Sig
 from bot.domain.whitepaper import SectionMode, SectionState
 from bot.domain.whitepaper.outline import DEFAULT_SECTIONS, OutlineTemplate
 from bot.services.whitepaper import outline, sections
-from storage import whitepaper
 from storage.group import members, sigs
+from storage.whitepaper import papers as whitepaper
 from storage.whitepaper import sections as section_rows
 
 from support.groups import add_caller

@@ -5,8 +5,8 @@ from datetime import date
 
 import pytest
 
-from bot.services import whitepaper
-from templates.whitepaper import documents
+from bot.services.whitepaper import editions as whitepaper
+from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents.words import amount
 
 from support.factories_paper import load

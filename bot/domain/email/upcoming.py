@@ -13,7 +13,7 @@ from bot.domain.whitepaper import Edition
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Outlook:
+class Upcoming:
     """The next meetings, the open actions by due date, and the latest edition."""
 
     meetings: Sequence[Meeting] = ()
@@ -23,12 +23,12 @@ class Outlook:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EmailContent:
-    """The content of an email; only a digest has an ``outlook`` and ``waiting``."""
+    """The content of an email; only a digest has ``upcoming`` and ``waiting``."""
 
     sig: Sig
     to: Mailbox
     purpose: LinkPurpose
     requests: Sequence[EmailRequest]
-    outlook: Outlook | None = None
+    upcoming: Upcoming | None = None
     waiting: Waiting | None = None
     today: date = date.min

@@ -6,18 +6,16 @@ They avoid words such as "tomorrow", because a reminder may be posted late.
 from collections.abc import Callable, Iterator, Sequence
 
 from bot.domain.meetings import Meeting
-from bot.domain.meetings.planning import lacks_link
-from bot.domain.meetings.reminders import MeetingReminder, ReminderStage
-from bot.domain.meetings.views import (
+from bot.domain.meetings.reminders import MeetingReminder, ReminderStage, lacks_link
+from bot.domain.meetings.views import MeetingView
+from bot.domain.scheduling.views import (
     HolidayChoice,
     HolidayQuestion,
     MeetingChange,
-    MeetingView,
     ScheduledMeetings,
     SeriesAnnouncement,
     SeriesChange,
 )
-from templates import meetings
 from templates.common.messages import (
     SECTION_LIMIT,
     Content,
@@ -29,7 +27,10 @@ from templates.common.messages import (
 )
 from templates.common.text import mrkdwn, safe_url, truncate
 from templates.common.words import count, reader_time
-from templates.meetings import calendars, cards, rsvps
+from templates.meetings import calendars as calendar_views
+from templates.meetings import cards as meeting_cards
+from templates.meetings import formatting as meeting_formatting
+from templates.meetings import rsvps as rsvp_views
 from templates.meetings.cards import AGENDA
 
 HOLIDAY_CHOICES = {f"meeting_holiday_{choice}": choice for choice in HolidayChoice}
@@ -38,7 +39,7 @@ _LIST = 2500
 
 
 def _card(lead: str) -> Callable[[MeetingView], Post]:
-    return lambda view: cards.card(view, lead=lead.format(view.meeting.ref))
+    return lambda view: meeting_cards.card(view, lead=lead.format(view.meeting.ref))
 
 
 announced = _card(":calendar: *{} is coming up.*")
@@ -51,11 +52,12 @@ rsvp_reminder = _card("*Is your cluster attending {}?*")
 
 def superseded(meeting: Meeting) -> Post:
     """Replace an outdated message with the meeting's current status."""
-    name = meetings.bold_title(meeting)
+    name = meeting_formatting.bold_title(meeting)
     if meeting.is_cancelled:
         return _post(f"{name} has been cancelled (see below).")
     return _post(
-        f"{name} has been updated (see below). It's on", meetings.when(meeting)
+        f"{name} has been updated (see below). It's on",
+        meeting_formatting.when(meeting),
     )
 
 
@@ -75,9 +77,12 @@ def series(notice: SeriesAnnouncement) -> Post:
     replaced = notice.series.replaces_id
     verb = "has been rescheduled" if replaced else "has been scheduled"
     lines = [
-        f":calendar: *{title}* {verb}. We'll meet {meetings.recurrence(notice.series)}."
+        (
+            f":calendar: *{title}* {verb}. We'll meet "
+            f"{meeting_formatting.recurrence(notice.series)}."
+        )
     ]
-    lines += meetings.recurrence_notes(notice.series)
+    lines += meeting_formatting.recurrence_notes(notice.series)
     if replaced and (reason := notice.meetings[0].note):
         lines.append(mrkdwn(reason))
     return _post(*lines, *_meeting_lines(notice.meetings))
@@ -88,7 +93,7 @@ def series_ended(notice: SeriesAnnouncement) -> Post:
     lines = [
         (
             f":x: The series *{mrkdwn(notice.series.title)}* "
-            f"({meetings.recurrence(notice.series)}) is ending."
+            f"({meeting_formatting.recurrence(notice.series)}) is ending."
         )
     ]
     if notice.cancelled:
@@ -105,9 +110,9 @@ def holiday_question(question: HolidayQuestion) -> Post:
     """Ask a chair about a meeting on a public holiday."""
     meeting = question.meeting
     text = (
-        f"{meetings.bold_title(meeting)} ({meetings.local_start(meeting)}) falls on a "
-        f"public holiday: {meetings.holidays(question.holidays)}. What would you like "
-        "to do?"
+        f"{meeting_formatting.bold_title(meeting)} "
+        f"({meeting_formatting.local_start(meeting)}) falls on a public holiday: "
+        f"{meeting_formatting.holidays(question.holidays)}. What would you like to do?"
     )
     value = f"{question.sig_id}:{meeting.number}"
     buttons = [
@@ -118,8 +123,8 @@ def holiday_question(question: HolidayQuestion) -> Post:
 
 def holiday_resolved(meeting: Meeting) -> Post:
     """Replace the holiday question with its outcome."""
-    name = meetings.bold_title(meeting)
-    start = meetings.local_start(meeting)
+    name = meeting_formatting.bold_title(meeting)
+    start = meeting_formatting.local_start(meeting)
     if meeting.is_cancelled:
         return _post(f"{name} ({start}) has been cancelled.")
     return _post(f"{name} will be on {start}.")
@@ -129,7 +134,10 @@ def scheduled(result: ScheduledMeetings, *, reader: str | None = None) -> Post:
     """Confirm a new meeting or series to the person who scheduled it."""
     if result.series is not None:
         lines = [
-            f"Saved. The series repeats {meetings.recurrence(result.series)}.",
+            (
+                "Saved. The series repeats "
+                f"{meeting_formatting.recurrence(result.series)}."
+            ),
             *_meeting_lines(result.meetings, reader),
         ]
     elif result.meetings:
@@ -142,7 +150,7 @@ def scheduled(result: ScheduledMeetings, *, reader: str | None = None) -> Post:
         lines.append("I'll announce it in the channel.")
     if result.meetings and lacks_link(first := result.meetings[0]):
         text = "\n".join((*lines, f":warning: {NO_LINK}"))
-        return paragraph(text, cards.link_button(result.sig.id, first))
+        return paragraph(text, meeting_cards.link_button(result.sig.id, first))
     return _post(*lines)
 
 
@@ -150,7 +158,7 @@ def saved(result: MeetingChange, *, reader: str | None = None) -> Post:
     """Confirm a change to a meeting."""
     meeting = result.meeting
     first = "Saved." if result.is_new else "Nothing has changed."
-    lines = [first, cards.summary(meeting, reader=reader)]
+    lines = [first, meeting_cards.summary(meeting, reader=reader)]
     if meeting.is_cancelled:
         lines.append(f":x: Cancelled. {mrkdwn(meeting.cancelled_reason)}".rstrip())
     if result.is_new:
@@ -160,7 +168,9 @@ def saved(result: MeetingChange, *, reader: str | None = None) -> Post:
 
 def series_changed(result: SeriesChange) -> Post:
     """Confirm a change to a series."""
-    lines = [f"Saved. The series repeats {meetings.recurrence(result.series)}."]
+    lines = [
+        f"Saved. The series repeats {meeting_formatting.recurrence(result.series)}."
+    ]
     if names := ", ".join(meeting.ref for meeting, _ in result.moved):
         lines.append(f"Rescheduled: {names}.")
     if names := ", ".join(meeting.ref for meeting in result.unchanged):
@@ -186,7 +196,7 @@ def ended(result: MeetingChange, *, reader: str | None = None) -> Post:
 def _meeting_lines(entries: Sequence[Meeting], reader: str | None = None) -> list[str]:
     """Return one line per meeting. ``reader`` is the only reader's time zone."""
     return [
-        f"• *{m.ref}* {meetings.when(m, reader=reader, both='{1} ({0})')}"
+        f"• *{m.ref}* {meeting_formatting.when(m, reader=reader, both='{1} ({0})')}"
         for m in entries
     ]
 
@@ -205,11 +215,11 @@ def reminder(meeting_reminder: MeetingReminder) -> Post:
     meeting = meeting_reminder.meeting
     name = _name(meeting_reminder.meeting)
     going = (
-        [rsvps.attendance_line(meeting_reminder.forecast)]
+        [rsvp_views.attendance_line(meeting_reminder.forecast)]
         if meeting_reminder.forecast.seats
         else []
     )
-    blocks: list[Content] = [rsvps.buttons(meeting)]
+    blocks: list[Content] = [rsvp_views.buttons(meeting)]
     if meeting_reminder.stage is ReminderStage.CALL:
         lines = [
             f"*Save the date:* {name}",
@@ -218,7 +228,10 @@ def reminder(meeting_reminder: MeetingReminder) -> Post:
             *going,
             _AGENDA_PROMPT,
         ]
-        blocks += calendars.block(meeting), button("Agenda", AGENDA, meeting.number)
+        blocks += (
+            calendar_views.block(meeting),
+            button("Agenda", AGENDA, meeting.number),
+        )
     elif meeting_reminder.stage is ReminderStage.NOW:
         lines = [f"*Starting soon:* {name}", _when(meeting), *_where(meeting)]
         blocks = []
@@ -232,7 +245,9 @@ def reminder(meeting_reminder: MeetingReminder) -> Post:
 def agenda(meeting_reminder: MeetingReminder, posted: Post) -> Post:
     """Render the agenda as a reminder, with RSVP buttons."""
     note = meeting_reminder.note and f":warning: {mrkdwn(meeting_reminder.note)}"
-    blocks = blocks_of(posted.blocks, note, rsvps.buttons(meeting_reminder.meeting))
+    blocks = blocks_of(
+        posted.blocks, note, rsvp_views.buttons(meeting_reminder.meeting)
+    )
     return Post(text=f"{posted.text}\n{note}" if note else posted.text, blocks=blocks)
 
 
@@ -243,7 +258,7 @@ def missing_link(loaded: tuple[int, Meeting]) -> Post:
         f":link: {_name(meeting)} is on {reader_time(meeting.starts_at)} and has no "
         "join link yet. Add one and I'll include it in the reminders."
     )
-    return paragraph(text, cards.link_button(sig_id, meeting))
+    return paragraph(text, meeting_cards.link_button(sig_id, meeting))
 
 
 def link_saved(changed: Sequence[Meeting]) -> Post:
@@ -260,7 +275,7 @@ def _name(meeting: Meeting) -> str:
 def _when(meeting: Meeting) -> str:
     """Return the start in the reader's and the meeting's time zones, and the length."""
     own = reader_time(meeting.starts_at)
-    local = meetings.local_start(meeting)
+    local = meeting_formatting.local_start(meeting)
     return f"{own} your time ({local}), {count(meeting.duration_minutes, 'minute')}."
 
 

@@ -15,7 +15,7 @@ from bot.domain.common.jobs import JobRecord
 from bot.memory import budget
 from bot.slack import errors
 from bot.slack.deps import Deps
-from bot.slack.job import Job
+from bot.slack.durable_jobs.job import Job
 from bot.slack.listeners import Listeners
 from bot.slack.replies import guarded, reply, report_queued
 from bot.slack.workspaces import Workspace

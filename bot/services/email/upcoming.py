@@ -4,30 +4,30 @@ from datetime import timedelta
 
 from bot.domain.common.clock import Clock
 from bot.domain.common.permissions import Permission
-from bot.domain.email.outlook import Outlook
+from bot.domain.email.upcoming import Upcoming
 from bot.domain.group.models import GroupPage, Sig
 from bot.domain.whitepaper import EditionState
-from bot.services.actions import common
+from bot.services.actions import common as action_common
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
-from bot.services.meetings import COMING
-from storage import meetings
+from bot.services.meetings.lookup import COMING
 from storage.common.database import Database
 from storage.group import pages as page_rows
-from storage.whitepaper import editions
+from storage.meetings import records as meeting_rows
+from storage.whitepaper import editions as edition_rows
 
 _MAX_MEETINGS = 3
 _CREATION_TIMEOUT = timedelta(minutes=1)
 
 
-def load_outlook(work: UnitOfWork) -> Outlook:
+def load_upcoming(work: UnitOfWork) -> Upcoming:
     """Return the next meetings, open actions and latest edition."""
     session = work.session
     sig_id = work.sig.id
-    scheduled = meetings.all_meetings(session, sig_id)
+    scheduled = meeting_rows.all_meetings(session, sig_id)
     upcoming = [m for m in scheduled if m.status in COMING and m.starts_at > work.now]
-    open_actions = common.views_where(work, lambda action: action.is_open)
-    newest_first = reversed(editions.all_editions(session, sig_id))
-    return Outlook(
+    open_actions = action_common.views_where(work, lambda action: action.is_open)
+    newest_first = reversed(edition_rows.all_editions(session, sig_id))
+    return Upcoming(
         meetings=sorted(upcoming, key=lambda m: m.starts_at)[:_MAX_MEETINGS],
         actions=sorted(open_actions, key=lambda view: view.action.sort_key),
         edition=next(
@@ -37,29 +37,29 @@ def load_outlook(work: UnitOfWork) -> Outlook:
 
 
 @query(Permission.CHANGE_GROUP)
-def get_page(work: UserUnitOfWork) -> tuple[GroupPage, Outlook] | None:
+def get_page(work: UserUnitOfWork) -> tuple[GroupPage, Upcoming] | None:
     """Return the group's canvas and its content, if it has one."""
     return _page(work)
 
 
 @command(Permission.CHANGE_GROUP)
-def reserve_page(work: UserUnitOfWork) -> tuple[GroupPage, Outlook] | None:
+def reserve_page(work: UserUnitOfWork) -> tuple[GroupPage, Upcoming] | None:
     """Reserve a new canvas and return it with its content; None if one exists."""
     page = GroupPage(sig_id=work.sig.id, channel_id=str(work.sig.channel_id))
     is_new = page_rows.reserve(work.session, page, cutoff=work.now - _CREATION_TIMEOUT)
-    return (page, load_outlook(work)) if is_new else None
+    return (page, load_upcoming(work)) if is_new else None
 
 
-def page_of(db: Database, clock: Clock, sig: Sig) -> tuple[GroupPage, Outlook] | None:
+def page_of(db: Database, clock: Clock, sig: Sig) -> tuple[GroupPage, Upcoming] | None:
     """Return a group's canvas and content; None if the group has changed channel."""
     with db.read() as session:
         return _page(UnitOfWork(session=session, sig=sig, now=clock()))
 
 
-def _page(work: UnitOfWork) -> tuple[GroupPage, Outlook] | None:
+def _page(work: UnitOfWork) -> tuple[GroupPage, Upcoming] | None:
     page = page_rows.page(work.session, work.sig.id)
     return (
-        (page, load_outlook(work))
+        (page, load_upcoming(work))
         if page and page.channel_id == work.sig.channel_id
         else None
     )

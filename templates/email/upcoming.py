@@ -5,7 +5,7 @@ from datetime import datetime
 
 from bot.domain.actions import ActionView
 from bot.domain.common import zones
-from bot.domain.email.outlook import Outlook
+from bot.domain.email.upcoming import Upcoming
 from templates.common.messages import Post, paragraph, truncate_list
 from templates.common.text import markdown_inline
 from templates.common.words import long_date
@@ -29,15 +29,15 @@ _CANVAS_ERRORS = {
 }
 
 
-def sections(outlook: Outlook) -> Mapping[str, Sequence[str]]:
+def sections(upcoming: Upcoming) -> Mapping[str, Sequence[str]]:
     """Return plain-text lines by heading, without naming people or flagging delays."""
-    actions = truncate_list([*map(_action, outlook.actions)], _MAX_ACTIONS)
+    actions = truncate_list([*map(_action, upcoming.actions)], _MAX_ACTIONS)
     paper = []
-    if edition := outlook.edition:
+    if edition := upcoming.edition:
         state = "published" if edition.is_published else "draft"
         paper = [f"Edition {edition.version}, {long_date(edition.as_of)} ({state})"]
     dates = [
-        f"{format_time(m.starts_local, m.zone)}: {m.title}" for m in outlook.meetings
+        f"{format_time(m.starts_local, m.zone)}: {m.title}" for m in upcoming.meetings
     ]
     return {
         "Upcoming meetings": dates,
@@ -51,10 +51,10 @@ def format_time(wall: datetime, zone: str) -> str:
     return f"{wall:%A} {long_date(wall.date())}, {wall:%H:%M} {zones.zone_label(zone)}"
 
 
-def page(outlook: Outlook) -> str:
+def page(upcoming: Upcoming) -> str:
     """Return the canvas as Markdown."""
     chunks = []
-    for heading, lines in sections(outlook).items():
+    for heading, lines in sections(upcoming).items():
         bullets = "\n".join(f"- {markdown_inline(line)}" for line in lines)
         chunks += [f"## {heading}", bullets or "Nothing at the moment."]
     return canvas_text("\n\n".join([*chunks, _TAKING_PART]))

@@ -14,17 +14,15 @@ from bot.domain.meetings import (
     MeetingStatus,
     MinutesStatus,
 )
-from bot.domain.meetings.agendas import (
+from bot.domain.meetings.agendas import AgendaKind, accepted_items, in_state
+from bot.domain.practices import Practice
+from bot.domain.scheduling.agendas import (
     DEFAULT_MINUTES,
     OPEN,
     TAKES_SPACE,
-    AgendaKind,
     StandingItemKind,
-    accepted_items,
-    in_state,
     is_correctable,
 )
-from bot.domain.practices import Practice
 
 _BLANK = AgendaItem(
     position=0, kind=AgendaKind.DISCUSSION, title="", minutes=DEFAULT_MINUTES

@@ -12,18 +12,19 @@ from bot.domain.common.permissions import Role
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.holidays import on
 from bot.domain.meetings.recurrence import Series
-from bot.domain.meetings.views import HolidayQuestion, SeriesAnnouncement
+from bot.domain.scheduling.views import HolidayQuestion, SeriesAnnouncement
 from bot.services.group.unit_of_work import (
     UnitOfWork,
     earlier_message_loader,
     message_loader,
 )
-from bot.services.meetings import calendars, meeting_loader, series_of
-from storage import meetings as meeting_rows
+from bot.services.meetings import calendars
+from bot.services.meetings.lookup import meeting_loader, series_of
 from storage.common import outbox
 from storage.common.conditions import Not
-from storage.group import sigs
-from storage.meetings import rsvps
+from storage.group import sigs as sig_rows
+from storage.meetings import records as meeting_rows
+from storage.meetings import rsvps as rsvp_rows
 from storage.meetings import series as series_rows
 
 _OVERTAKEN = ":overtaken:"
@@ -68,7 +69,7 @@ def announce_series(
     work: UnitOfWork, series: Series, kind: MessageKind
 ) -> OutboxMessage:
     """Announce a new rule or the end of a series."""
-    channel = sigs.get(work.session, work.sig.id).channel_id
+    channel = sig_rows.get(work.session, work.sig.id).channel_id
     key = f"series:{series.id}:{kind.value}:channel"
     return work.enqueue(kind, series.id, to=channel, key=key, until=_EXPIRES_AFTER)
 
@@ -161,7 +162,7 @@ def _supersede(work: UnitOfWork, meeting: Meeting) -> bool:
 
     Those already posted are replaced, so that they do not show an outdated time.
     """
-    posted = rsvps.shown_in(work.session, work.sig.id, meeting.id, kinds=_NOTICES)
+    posted = rsvp_rows.shown_in(work.session, work.sig.id, meeting.id, kinds=_NOTICES)
     for key, recipient in posted.items():
         kind = MessageKind.MEETING_OVERTAKEN
         new = f"{key}{_OVERTAKEN}{meeting.sequence}"
@@ -177,7 +178,7 @@ def _post(
     notice = work.enqueue(
         kind,
         meeting.id,
-        to=sigs.get(work.session, work.sig.id).channel_id,
+        to=sig_rows.get(work.session, work.sig.id).channel_id,
         key=_key(meeting, kind, meeting.sequence),
         due=due,
         until=max(meeting.ends_at, due + timedelta(days=1)),

@@ -10,8 +10,8 @@ from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
 
 from bot.domain.common.jobs import JobRecord
-from bot.jobs.leases import JobLeases
 from bot.slack import errors, posting
+from bot.slack.durable_jobs.leases import JobLeases
 from bot.slack.files import FileUpload, MessageLocation
 from templates.common.files import OutgoingFile, UploadOutcome
 from templates.common.messages import Post

@@ -13,7 +13,7 @@ from storage.common.queries import TableQuery, through
 from storage.common.statements import insert_row, update_versioned
 from storage.group.directory import Directory, directory
 from storage.group.networks import network_ids
-from storage.meetings import practice_ids
+from storage.meetings.records import practice_ids
 from storage.tables import AgendaItemRow, MeetingRow
 
 NOT_FOUND = (

@@ -12,17 +12,16 @@ from bot.domain.common.dates.times import day_and_time
 from bot.domain.common.form_input import FormReader
 from bot.domain.common.records import LabelledEnum
 from bot.domain.common.zones import ZonedTime
-from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus, holidays
-from bot.domain.meetings.recurrence import (
-    DEFAULT_AHEAD,
-    Cadence,
-    Occurrence,
-    OccurrenceOutcome,
-    OnHoliday,
-    Series,
-    starting_on,
+from bot.domain.meetings import holidays as holiday_rules
+from bot.domain.meetings.models import (
+    Meeting,
+    MeetingFormat,
+    MeetingStatus,
+    MinutesStatus,
 )
-from bot.domain.meetings.reminders import DEFAULT_LEAD_TIMES, ReminderMeeting
+from bot.domain.meetings.recurrence import DEFAULT_AHEAD, Cadence, OnHoliday, Series
+from bot.domain.meetings.reminders import DEFAULT_LEAD_TIMES
+from bot.domain.scheduling.recurrence import Occurrence, OccurrenceOutcome, starting_on
 
 EnumT = TypeVar("EnumT", bound=LabelledEnum)
 FormValues = dict[str, str | tuple[str, ...]]
@@ -49,14 +48,6 @@ _RECURRENCE_PHRASE = re.compile(
     r"every (?:(other|last|[1-4])(?:st|nd|rd|th)? )?(\w+day)\b"
 )
 _SEARCHED_DAYS = 70
-
-
-class MeetingFormat(LabelledEnum):
-    """The format of a meeting."""
-
-    ONLINE = "online", "Online"
-    PLACE = "in_person", "In person"
-    HYBRID = "hybrid", "Hybrid"
 
 
 class Repeats(LabelledEnum):
@@ -133,14 +124,6 @@ def occurrence_fields(series: Series, occurrence: Occurrence) -> dict[str, Any]:
     moment = occurrence.moment or zones.resolve(wall, series.zone)
     series_fields = {"series_id": series.id, "occurs_on": occurrence.occurs_on}
     return shared_fields(series) | start_fields(moment) | series_fields
-
-
-def lacks_link(meeting: Meeting | ReminderMeeting) -> bool:
-    """Whether an online or hybrid meeting has no join link."""
-    return (
-        meeting.mode in {MeetingFormat.ONLINE, MeetingFormat.HYBRID}
-        and not meeting.join_url
-    )
 
 
 def is_rescheduled(meeting: Meeting, existing: Meeting) -> bool:
@@ -306,7 +289,7 @@ def _last_day(form: FormReader, first: date) -> date | None:
 
 def _countries(form: FormReader) -> tuple[str, ...]:
     codes = form.choices("holiday_countries", COUNTRIES)
-    unknown = [code for code in codes if code not in holidays.countries()]
+    unknown = [code for code in codes if code not in holiday_rules.countries()]
     if unknown:
         names = ", ".join(COUNTRIES.get(code, code) for code in unknown)
         message = (

@@ -1,0 +1,331 @@
+"""Decisions: how they are taken, how votes are counted and how they are superseded."""
+
+from collections.abc import Callable, Collection, Iterable, Mapping
+from dataclasses import dataclass, replace
+from datetime import date, datetime, timedelta
+from typing import Annotated
+from zoneinfo import ZoneInfo
+
+from bot.domain.common import records
+from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
+from bot.domain.common.form_input import FormReader, FormValues
+from bot.domain.common.records import (
+    Day,
+    FieldLabel,
+    LongText,
+    ReferenceField,
+)
+from bot.domain.common.references import RecordKind, is_reference, parse
+from bot.domain.meetings.decisions import (
+    ClusterVote,
+    DecisionKind,
+    RecordedDecision,
+    VoteChoice,
+)
+from bot.domain.meetings.models import Decision, DecisionStatus, Meeting, Votes
+from bot.domain.meetings.quorum import QuorumCount
+
+MAX_TEXT = 2000
+MAX_VOTING_PERIOD = timedelta(days=92)
+_METHOD_HINT = (
+    "A consensus or a chair's decision takes effect at once. A vote stays open until "
+    "it's closed."
+)
+_DEADLINE_HINT = (
+    "Only for a written procedure. Voting closes automatically at the end of that day."
+)
+_SUPERSEDES_HINT = "The number of an earlier decision, such as D-5."
+_DISSENT_HINT = "Anything that those who disagree want on record, in their own words."
+_NO_TEXT = "Enter the decision as a full sentence."
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VoteTally:
+    """The keys of the clusters that voted, by choice."""
+
+    in_favour: tuple[str, ...] = ()
+    against: tuple[str, ...] = ()
+    abstain: tuple[str, ...] = ()
+
+    @property
+    def votes(self) -> Votes:
+        """The totals."""
+        in_favour, against, abstain = map(len, self.by_choice.values())
+        return Votes(in_favour=in_favour, against=against, abstain=abstain)
+
+    @property
+    def by_choice(self) -> dict[VoteChoice, tuple[str, ...]]:
+        """The cluster keys for each choice."""
+        keys = self.in_favour, self.against, self.abstain
+        return dict(zip(VoteChoice, keys, strict=True))
+
+    @property
+    def voters(self) -> tuple[str, ...]:
+        """The keys of all clusters that voted."""
+        return (*self.in_favour, *self.against, *self.abstain)
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DecisionProposal:
+    """The input of the decision modal. ``supersedes`` is a decision number.
+
+    ``ends_on`` is the last day of a written procedure, in the group's time zone.
+    """
+
+    text: Annotated[str, LongText(MAX_TEXT), FieldLabel("Decision")]
+    kind: Annotated[
+        DecisionKind,
+        records.EnumField(DecisionKind),
+        FieldLabel("Method", _METHOD_HINT),
+    ]
+    ends_on: Annotated[
+        date | None, Day(), FieldLabel("Voting deadline", _DEADLINE_HINT)
+    ] = None
+    agenda_item_id: int | None = None
+    supersedes: Annotated[
+        int | None,
+        ReferenceField(RecordKind.DECISION),
+        FieldLabel("Supersedes", _SUPERSEDES_HINT),
+    ] = None
+    dissent: Annotated[
+        str, LongText(MAX_TEXT), FieldLabel("Dissent", _DISSENT_HINT)
+    ] = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DecisionView:
+    """A decision with its tally. ``names`` maps cluster keys to names.
+
+    ``count`` holds the clusters that count towards the quorum.
+    """
+
+    recorded: RecordedDecision
+    tally: VoteTally
+    names: Mapping[str, str]
+    count: QuorumCount
+
+    @property
+    def decision(self) -> Decision:
+        return self.recorded.decision
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class VoteResult:
+    """The result of casting a vote. ``before`` is the cluster's previous vote."""
+
+    recorded: RecordedDecision
+    choice: VoteChoice
+    cluster: str
+    before: VoteChoice | None = None
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class DecisionOptions:
+    """The options for the decision modal. ``old`` is the decision being superseded."""
+
+    kinds: tuple[DecisionKind, ...]
+    meeting: Meeting | None = None
+    old: RecordedDecision | None = None
+
+
+def tally(
+    ballots: Iterable[ClusterVote], voice: Callable[[str], str | None]
+) -> VoteTally:
+    """Count each cluster's latest vote. Merged clusters share one vote.
+
+    The order of the ballots does not matter.
+    """
+    ordered = sorted(ballots, key=lambda ballot: (ballot.cast_at, ballot.cluster))
+    latest = {
+        voice(ballot.cluster) or ballot.cluster: ballot.choice for ballot in ordered
+    }
+    in_favour, against, abstain = (
+        tuple(key for key in sorted(latest) if latest[key] is choice)
+        for choice in VoteChoice
+    )
+    return VoteTally(in_favour=in_favour, against=against, abstain=abstain)
+
+
+def describe_quorum(count: QuorumCount) -> str:
+    """Describe how many clusters count towards the quorum and how many are needed."""
+    present = len(count.present)
+    verb = "counts" if present == 1 else "count"
+    return (
+        f"{present} of {count.seats} clusters {verb} towards the quorum, and a "
+        f"decision needs {count.needed}."
+    )
+
+
+def parse_votes(
+    clusters_by_choice: Mapping[VoteChoice, Collection[str]],
+) -> dict[str, VoteChoice]:
+    """Return each cluster's vote from the modal for entering all votes.
+
+    Raises:
+        InvalidInputError: A cluster appears twice, or there are no votes.
+    """
+    votes: dict[str, VoteChoice] = {}
+    for choice, clusters in clusters_by_choice.items():
+        for cluster in clusters:
+            if cluster in votes:
+                message = (
+                    "A cluster appears in two of these fields. Each cluster has one "
+                    "vote."
+                )
+                raise InvalidInputError({choice.value: message})
+            votes[cluster] = choice
+    if not votes:
+        message = "Select the clusters that voted."
+        raise InvalidInputError({VoteChoice.FOR.value: message})
+    return votes
+
+
+def parse_superseded(text: str) -> int | None:
+    """Parse the reference of the superseded decision, returning None if empty.
+
+    Raises:
+        InvalidInputError: It is not a decision reference.
+    """
+    if not text.strip():
+        return None
+    if is_reference(text, RecordKind.DECISION) or text.strip().isdecimal():
+        return parse(text, RecordKind.DECISION)
+    message = "Enter a decision number, such as D-5."
+    raise InvalidInputError({"supersedes": message})
+
+
+def validate_proposal(
+    proposal: DecisionProposal, *, now: datetime, zone: str
+) -> DecisionProposal:
+    """Validate a proposal and normalise its texts.
+
+    Raises:
+        InvalidInputError: With one message per invalid field.
+    """
+    form = FormReader({"text": proposal.text, "dissent": proposal.dissent})
+    text, dissent = _parse_texts(form)
+    last = proposal.ends_on
+    today = now.astimezone(ZoneInfo(zone)).date()
+    if proposal.kind is not DecisionKind.WRITTEN:
+        last = None  # only written procedures have a deadline
+    elif last is None:
+        form.add_error("ends_on", "Select the last day on which clusters can vote.")
+    elif last < today:
+        form.add_error("ends_on", "That date has passed. Select a later one.")
+    elif last > today + MAX_VOTING_PERIOD:
+        form.add_error("ends_on", "Select a date within the next three months.")
+    form.raise_errors()
+    return replace(proposal, text=text, dissent=dissent, ends_on=last)
+
+
+def _parse_texts(form: FormReader) -> tuple[str, str]:
+    text = form.text("text", MAX_TEXT, missing=_NO_TEXT)
+    return text or "", form.text("dissent", MAX_TEXT) or ""
+
+
+def adopt(decision: Decision, *, on: date, quorum: bool | None) -> Decision:
+    """Adopt a proposed decision.
+
+    Raises:
+        InvalidTransitionError: It has already been decided.
+    """
+    _require_proposed(decision)
+    return replace(
+        decision, status=DecisionStatus.ADOPTED, decided_on=on, quorum_met=quorum
+    )
+
+
+def apply_vote(
+    decision: Decision, result: VoteTally, *, on: date, quorum: bool
+) -> Decision:
+    """Adopt or reject a decision according to its vote.
+
+    Adoption needs a quorum and more votes in favour than against. Abstentions count for
+    neither side.
+
+    Raises:
+        InvalidTransitionError: It has already been decided.
+    """
+    _require_proposed(decision)
+    is_adopted = quorum and len(result.in_favour) > len(result.against)
+    return replace(
+        decision,
+        status=DecisionStatus.ADOPTED if is_adopted else DecisionStatus.REJECTED,
+        votes=result.votes,
+        decided_on=on,
+        quorum_met=quorum,
+    )
+
+
+def withdraw(decision: Decision, *, on: date) -> Decision:
+    """Withdraw a proposal. It keeps its number.
+
+    Raises:
+        InvalidTransitionError: It has already been decided.
+    """
+    _require_proposed(decision)
+    return replace(decision, status=DecisionStatus.REJECTED, decided_on=on)
+
+
+def reword(decision: Decision, values: FormValues) -> Decision:
+    """Correct a decision's wording without changing its outcome.
+
+    Raises:
+        InvalidInputError: The text is empty or too long.
+    """
+    form = FormReader(values)
+    text, dissent = _parse_texts(form)
+    form.raise_errors()
+    return replace(decision, text=text, dissent=dissent)
+
+
+def supersede(decision: Decision) -> Decision:
+    """Mark an adopted decision as superseded.
+
+    Raises:
+        InvalidTransitionError: It is not in force.
+    """
+    require_in_force(decision)
+    return replace(decision, status=DecisionStatus.SUPERSEDED)
+
+
+def require_in_force(decision: Decision) -> None:
+    """Check that a decision is adopted and not superseded.
+
+    Raises:
+        InvalidTransitionError: It is not in force.
+    """
+    if decision.status is not DecisionStatus.ADOPTED:
+        raise InvalidTransitionError(
+            f"{decision.ref} is {decision.status}. Only a decision in force can be "
+            "superseded."
+        )
+
+
+def require_no_cycle(old: int, new: int, supersedes: Mapping[int, int]) -> None:
+    """Check that ``new`` can supersede ``old`` without creating a cycle.
+
+    ``supersedes`` maps each decision number to the one that it replaced.
+
+    Raises:
+        InvalidInputError: A decision would supersede itself, directly or indirectly.
+    """
+    if old == new:
+        raise InvalidInputError({"supersedes": f"D-{old} can't supersede itself."})
+    seen = {new}
+    current = supersedes.get(old)
+    while current is not None and current not in seen:
+        seen.add(current)
+        current = supersedes.get(current)
+    if current is not None:
+        names = f"D-{new} and D-{old}"
+        message = f"{names} would supersede each other. Record a new decision instead."
+        raise InvalidInputError({"supersedes": message})
+
+
+def _require_proposed(decision: Decision) -> None:
+    if decision.status is not DecisionStatus.PROPOSED:
+        raise InvalidTransitionError(
+            f"{decision.ref} has already been {decision.status}. To change it, record "
+            f"a new decision with /decision supersede {decision.ref}."
+        )

@@ -1,0 +1,1 @@
+"""Rules for scheduling meetings and series, and for their agendas."""

@@ -1,0 +1,299 @@
+"""Intent recognition: turns a request in plain words into a command."""
+
+import re
+from collections.abc import Collection, Mapping, Sequence
+from functools import lru_cache, partial
+from typing import NamedTuple
+
+from bot.domain.common.text import normalise_line
+from bot.intents import classifier
+from bot.intents.catalogue import (
+    GREETING,
+    INTENTS,
+    INTERCHANGEABLE,
+    OFF_TOPIC,
+    OTHER_LANGUAGE,
+    UNCLEAR,
+    Effect,
+    fill,
+)
+from bot.intents.classifier import Prediction
+from bot.intents.context import Context, complete
+from bot.intents.slots import REFERENCE
+from bot.intents.titles import find_named
+
+# The subcommands of each slash command; an intent without one is never recognised.
+Commands = Mapping[str, Collection[str]]
+_MAX_LENGTH = 300
+# The probability above which an intent is acted on, and above which it is offered.
+_ACT_THRESHOLD = {Effect.READS: 0.55, Effect.CHANGES: 0.6, Effect.DESTROYS: 0.8}
+_OFFER_THRESHOLD = {Effect.READS: 0.02, Effect.CHANGES: 0.05, Effect.DESTROYS: 0.5}
+# Only where a request follows it.
+_SALUTATION = re.compile(
+    r"^(?:@convenor[,:]?|(?:dear|sehr geehrte|liebe|ch[eè]re?s?|estimad|gentil|beste"
+    r"|szanown|h[ae]llo|h(?:i|ey|oi|ola)\b|good (?:morning|afternoon)|guten|bonjour"
+    r"|ciao|buen[oa]s|buongiorno|goede|dzień dobry|cześć)[^,.!?]{0,20}[,!]+)"
+    r" (?=\S+ \S+ \S)",
+    re.IGNORECASE,
+)
+# "Don't cancel it" has all the words of a request to cancel.
+_NEGATED = re.compile(
+    r"\b(?:don.?t|not|never|no|non|nie|niet|nicht|ne|n)\W(?:(?:to|want to|pas) )?"
+    r"(?:cancel|call|end|close|drop|delet|remov|withdr|reject|o?publi|ann?ul|supprim"
+    r"|odwo|absag|lösch|veröff)",
+    re.IGNORECASE,
+)
+_REFUSAL = re.compile(
+    r"not\b|n['\u2019]t\b|\b(?:nicht|pas|no|non|niet|nie)\b", re.IGNORECASE
+)
+_LOOSE_REFERENCE = r"(?<![\w/=-])([PMADR]){}0*([1-9]\d{{0,8}})\b(?![:.]\d)"
+_SPELLED_REFERENCE = re.compile(
+    r"\b(practice|action|decision|recommendation) (?:number |no\.? ?|#)?(\d{1,3})"
+    r"(?=[ ?.!]*$| (?:is|done|to|please)\b)",
+    re.IGNORECASE,
+)
+_SHORT_REQUEST = 4
+_DONE_BY_TITLE = "/action done …"
+_MISTAKEN_FOR_DONE = frozenset({"/meeting end", "/action mine", OFF_TOPIC})
+# On its own, such a word does not say what the question is about.
+_QUESTION_WORD = re.compile(
+    r"wh(?:en|ere|o|at|y|ich)|how|wann|wer|was|wie|wo|wanneer|wat|waar|[cq]uando?"
+    r"|qui(?:en)?|quoi|que|ou|donde|dove|chi|kiedy|kto|gdzie"
+)
+# Typed without a slash, only these run without confirmation.
+_SAFE_WORDS = frozenset({"help", "list", "mine", "next", "search", "show", "status"})
+# Letters that none of the supported languages uses.
+_FOREIGN_LETTERS = re.compile(r"\b[a-z]*[ãõåøæðþčšžřěůľťďňőűășțāēīūėįųļņğışđα-ωа-я]")
+
+
+class Invocation(NamedTuple):
+    """A command and its arguments; with ``asks_first`` the user must confirm it."""
+
+    command: str
+    about: str = ""
+    asks_first: bool = False
+
+    @property
+    def line(self) -> str:
+        """The command line."""
+        return f"{self.command} {self.about}".strip()
+
+
+class Choice(NamedTuple):
+    """A command and its description; ``unmatched`` is a date with no meeting on it."""
+
+    invocation: Invocation
+    label: str
+    unmatched: str = ""
+
+
+class Recognition(NamedTuple):
+    """The intent of a request and its command, if it has one.
+
+    If the intent is ``UNCLEAR``, the choices are the nearest ones.
+    """
+
+    intent: str
+    choices: Sequence[Choice] = ()
+
+    @property
+    def is_sure(self) -> bool:
+        """Whether the request was understood."""
+        return self.intent not in {UNCLEAR, OTHER_LANGUAGE}
+
+
+def wanted(text: str, commands: Commands) -> Sequence[Invocation]:
+    """Return what a message asks for: two if either may be meant, none if unclear."""
+    recognition = recognise(text, commands)
+    invocations = tuple(choice.invocation for choice in recognition.choices)
+    if recognition.is_sure or len(invocations) > 1:
+        return invocations
+    return tuple(invocation._replace(asks_first=True) for invocation in invocations)
+
+
+def recognise(
+    text: str, commands: Commands, context: Context | None = None
+) -> Recognition:
+    """Recognise a request; after a slash command, only that command's intents count."""
+    line = with_references(
+        normalise_line(text[: _MAX_LENGTH * 4])[:_MAX_LENGTH].strip(" ¿¡")
+    )
+    if invocation := _parse_command(line.strip(" .,;:!?"), commands):
+        return Recognition(
+            invocation.line, [Choice(invocation, f"Run {invocation.line}")]
+        )
+    if line.startswith("/"):
+        command, _, line = line.partition(" ")
+        if command not in commands:
+            return Recognition(UNCLEAR)
+        commands = {command: commands[command]}
+    line = _SALUTATION.sub("", line)
+    recognition = _classify(line, commands, context)
+    if context is None or REFERENCE.search(line):
+        return recognition
+    return _finished_action(line, recognition, commands, context) or recognition
+
+
+def _finished_action(
+    line: str, recognition: Recognition, commands: Commands, context: Context
+) -> Recognition | None:
+    """Recognise a report that an action, named by its title, has been done."""
+    own = find_named(line, context.own_actions)
+    named = own or find_named(line, context.managed_actions)
+    if named is None or line.endswith("?") or _REFUSAL.search(line):
+        return None
+    if recognition.intent != _DONE_BY_TITLE:
+        # With its reference in place of its title, the wording may be clearer.
+        if recognition.is_sure and recognition.intent not in _MISTAKEN_FOR_DONE:
+            return None
+        if _classify(named.line, commands, context).intent != "/action done":
+            return None
+    invocation = Invocation("/action", f"done {named.ref}", asks_first=True)
+    label = f"Mark {named.ref} (“{named.title}”) as done"
+    return Recognition("/action done", [Choice(invocation, label)])
+
+
+def _classify(line: str, commands: Commands, context: Context | None) -> Recognition:
+    words = classifier.words_of(line)
+    if not any(len(word) > 1 for word in words):
+        return Recognition(GREETING)
+    kinds = frozenset(reference[0] for reference in REFERENCE.findall(line))
+    possible = partial(_fits, kinds=kinds, commands=commands)
+    as_command = f"/{line.lower()}"
+    exact = as_command if as_command in INTENTS else classifier.phrase_intent(words)
+    if exact and possible(exact):
+        predictions = [Prediction(exact, 1.0)]
+    elif REFERENCE.fullmatch(line.strip(" .?!")):
+        name = next(
+            (n for n in INTENTS if n.endswith(" show") and possible(n)), UNCLEAR
+        )
+        predictions = [Prediction(name, 1.0)]
+    else:
+        predictions = classifier.classify(words, possible)
+    predictions = [p for p in predictions if not _is_denied(p.intent, line)]
+    predictions.append(Prediction(UNCLEAR, 0))
+    best = predictions[0]
+    if best.intent == OTHER_LANGUAGE or _is_foreign(line, words):
+        return Recognition(OTHER_LANGUAGE)
+    if _QUESTION_WORD.fullmatch(" ".join(words).removesuffix(" ?")):
+        predictions = [p for p in predictions if not p.intent.endswith("…")]
+    elif _is_likely(predictions) and _is_familiar(line, best):
+        choices = [_choice(best, line, context)] if best.intent in INTENTS else []
+        return Recognition(best.intent, choices)
+    if not any(word in classifier.model().vocabulary for word in words):
+        return Recognition(UNCLEAR)
+    nearest = (_choice(p, line, context) for p in predictions[:4] if _is_near(p))
+    distinct = {choice.invocation: choice for choice in nearest}
+    return Recognition(UNCLEAR, list(distinct.values())[:2])
+
+
+def _is_denied(name: str, line: str) -> bool:
+    """Whether a negation rules out an intent that would be hard to undo."""
+    if name == "/practice accept":
+        return bool(_REFUSAL.search(line))
+    destroys = name in INTENTS and INTENTS[name].effect is Effect.DESTROYS
+    return destroys and bool(_NEGATED.search(line))
+
+
+def _is_likely(predictions: Sequence[Prediction]) -> bool:
+    """Whether the best intent is probable enough, with any that would do as well."""
+    best, *others = predictions
+    intent = INTENTS.get(best.intent)
+    probability = best.probability + sum(
+        other.probability
+        for other in others[:1]
+        if any({best.intent, other.intent} <= group for group in INTERCHANGEABLE)
+    )
+    return probability > _ACT_THRESHOLD[intent.effect if intent else Effect.READS]
+
+
+def with_references(line: str) -> str:
+    """Write references in their usual form; "p7" is one only in a short request."""
+    line = _SPELLED_REFERENCE.sub(lambda m: f"{m[1][0]}-{m[2]}", line)
+    dash = r"[-\u2010-\u2015]"
+    if re.fullmatch(r"\w \d+\W*", line):
+        dash = " "
+    elif len(line.split()) <= _SHORT_REQUEST:
+        dash += "?"
+    pattern = _LOOSE_REFERENCE.format(dash)
+    return re.sub(
+        pattern, lambda m: f"{m[1].upper()}-{m[2]}", line, flags=re.IGNORECASE
+    )
+
+
+def _parse_command(line: str, commands: Commands) -> Invocation | None:
+    """Read a command, with or without its slash: ``practice search diabetes``."""
+    name, _, rest = line.partition(" ")
+    has_slash = name.startswith("/")
+    name = name.lower().lstrip("/")
+    rest = rest.strip()
+    if name == "help":
+        name = rest.lower().lstrip("/")
+        rest = "help"
+    word, *arguments = rest.lower().split() or [""]
+    for command in (f"/{name}", f"/{name.removesuffix('s')}"):
+        if word and command in commands and word in {"help", *commands[command]}:
+            if has_slash or (
+                word in _SAFE_WORDS and (word == "search" or not arguments[1:])
+            ):
+                return Invocation(command, rest)
+            # "Meeting start time?" is a question, not a command.
+            if f"{command} {word}" not in INTENTS and not arguments[1:]:
+                return Invocation(command, rest, asks_first=True)
+    return None
+
+
+def _fits(name: str, kinds: frozenset[str], commands: Commands) -> bool:
+    if name not in INTENTS:
+        return not kinds or name in {UNCLEAR, OTHER_LANGUAGE}
+    command, word, *_ = (*name.removesuffix("…").split(), "")
+    return word in commands.get(command, ()) and _accepts(name, kinds)
+
+
+@lru_cache(maxsize=4096)
+def _accepts(name: str, kinds: frozenset[str]) -> bool:
+    return INTENTS[name].accepts(kinds)
+
+
+def _is_foreign(line: str, words: Sequence[str]) -> bool:
+    """Whether a request seems to be in a language without training sentences."""
+    model = classifier.model()
+    alphabetic = [word for word in words if word.isalpha() and len(word) > 1]
+    hits = sum(word in model.foreign for word in alphabetic)
+    hits += len(_FOREIGN_LETTERS.findall(line))
+    return bool(hits) and hits * 2 >= sum(
+        word in model.vocabulary for word in alphabetic
+    )
+
+
+def _is_familiar(line: str, best: Prediction) -> bool:
+    """Whether at least half of the words are known; free text need not be."""
+    texts = [line]
+    if best.intent in INTENTS and "{text}" in INTENTS[best.intent].line:
+        slot = classifier.tag(line, best.intent, is_required=False)
+        texts.append(line.replace(slot, "", 1))
+    for text in texts:
+        words = [word for word in classifier.words_of(text) if len(word) > 1]
+        if words and 2 * sum(w in classifier.model().vocabulary for w in words) >= len(
+            words
+        ):
+            return True
+    return False
+
+
+def _is_near(prediction: Prediction) -> bool:
+    intent = INTENTS.get(prediction.intent)
+    return (
+        intent is not None and prediction.probability > _OFFER_THRESHOLD[intent.effect]
+    )
+
+
+def _choice(prediction: Prediction, line: str, context: Context | None) -> Choice:
+    # The last full stop of "6.1." is part of the date.
+    line = line if re.search(r"\b\d\d?\.\d\d?\.$", line) else line.rstrip(" .!?")
+    intent, slots = complete(INTENTS[prediction.intent], line, context)
+    command, _, arguments = fill(intent.line, slots).partition(" ")
+    invocation = Invocation(
+        command, arguments, asks_first=intent.effect is not Effect.READS
+    )
+    return Choice(invocation, fill(intent.label, slots), slots.get("unmatched", ""))

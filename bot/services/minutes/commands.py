@@ -1,0 +1,403 @@
+"""Use cases for minutes: edit, circulate, correct and approve.
+
+Every edit creates a version, and earlier versions can be restored. Members confirm or
+correct circulated minutes. Approved minutes are immutable.
+"""
+
+import re
+from dataclasses import replace
+from datetime import timedelta
+
+from bot.domain import minutes
+from bot.domain.common import form_input
+from bot.domain.common.errors import (
+    InvalidTransitionError,
+    NotFoundError,
+    StaleVersionError,
+)
+from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
+from bot.domain.common.permissions import Permission
+from bot.domain.common.text import digest, normalise_line
+from bot.domain.group.registers import EditResult
+from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
+from bot.domain.minutes import (
+    MinutesApproval,
+    MinutesCoverage,
+    MinutesFeedback,
+    MinutesSource,
+    MinutesVersion,
+    SavedFeedback,
+)
+from bot.domain.minutes import rules as minutes_rules
+from bot.domain.minutes import text as minutes_text
+from bot.domain.minutes.imports import NotesImport
+from bot.services.group.unit_of_work import (
+    UnitOfWork,
+    UserUnitOfWork,
+    command,
+    earlier_message_loader,
+    message_loader,
+    query,
+)
+from bot.services.meetings import reminders as meeting_reminders
+from bot.services.meetings.lookup import get_by_number, meeting_loader
+from bot.services.minutes.live import get_meeting, load_record
+from storage.common import outbox
+from storage.meetings import records as meeting_rows
+from storage.minutes import records as minutes_rows
+
+_REVISION = re.compile(r":r(\d+):circulated")
+_CORRECTION_LIFETIME = timedelta(days=14)
+
+
+@query(Permission.WRITE_MINUTES)
+def get_for_edit(work: UserUnitOfWork, *, number: int) -> MinutesSource:
+    """Return the record of a meeting whose minutes can be edited."""
+    meeting = get_meeting(work, number)
+    minutes_rules.require_open(meeting)
+    return load_record(work, meeting)
+
+
+@command(Permission.WRITE_MINUTES)
+def edit(
+    work: UserUnitOfWork,
+    *,
+    number: int,
+    revision: int,
+    body: str,
+    takes_in: MinutesCoverage,
+    reason: str = "",
+) -> EditResult[MinutesVersion]:
+    """Save a new version, unless someone else has saved one meanwhile.
+
+    ``revision`` is the one that the modal was opened with, or 0 for none, and
+    ``takes_in`` the records that it covers. On a conflict, both texts are returned.
+    """
+    tidied = minutes_text.tidy_body(body)
+    meeting = lock_meeting(work, number)
+    minutes_rules.require_open(meeting)
+    latest = _latest_version(work, meeting)
+    if latest is not None and latest.body == tidied:
+        return EditResult(stored=latest)  # unchanged, or a repeated submission
+    if latest is not None and latest.revision != revision:
+        submitted = MinutesVersion(
+            revision=revision, body=tidied, sha256=digest(tidied)
+        )
+        return EditResult(stored=latest, unsaved=submitted)
+    reason = normalise_line(reason)[: minutes.MAX_REASON]
+    stored = add_version(work, meeting, tidied, takes_in=takes_in, reason=reason)
+    after_change(work, meeting, "wrote minutes")
+    return EditResult(stored=stored)
+
+
+@command(Permission.WRITE_MINUTES)
+def restore(work: UserUnitOfWork, *, number: int, revision: int) -> MinutesVersion:
+    """Restore an earlier text as a new version. Idempotent.
+
+    Records added since then are appended again, so nothing is lost.
+    """
+    meeting = lock_meeting(work, number)
+    minutes_rules.require_open(meeting)
+    versions = {
+        version.revision: version
+        for version in minutes_rows.versions(work.session, meeting.id)
+    }
+    old = versions.get(revision)
+    if old is None:
+        raise NotFoundError(f"These minutes have no version {revision}.")
+    latest = minutes.latest_version([*versions.values()])
+    if latest is not None and latest.body == old.body:
+        return latest
+    reason = f"Restored from version {revision}"
+    stored = add_version(work, meeting, old.body, takes_in=old.takes_in, reason=reason)
+    after_change(work, meeting, "restored minutes")
+    return stored
+
+
+@command(Permission.WRITE_MINUTES)
+def circulate(
+    work: UserUnitOfWork,
+    *,
+    number: int,
+    revision: int,
+    body: str,
+    takes_in: MinutesCoverage,
+) -> MinutesSource:
+    """Post the minutes in the channel. Idempotent for the same text.
+
+    ``body`` is the text as shown, based on version ``revision``.
+    """
+    tidied = minutes_text.tidy_body(body)
+    meeting = lock_meeting(work, number)
+    status = minutes_rules.status_after_circulation(meeting)
+    latest = _latest_version(work, meeting)
+    if latest is not None and latest.revision != revision:
+        if latest.body == tidied:  # a double click
+            return load_record(work, meeting)
+        raise StaleVersionError(
+            f"Someone else has just edited the minutes of {meeting.ref}. Check them "
+            f"with /meeting minutes {meeting.ref} before circulating them."
+        )
+    if latest is None or latest.body != tidied:
+        reason = "As circulated"
+        latest = add_version(work, meeting, tidied, takes_in=takes_in, reason=reason)
+    minutes_rows.set_status(work.session, meeting.id, status)
+    key = circulated_key(meeting.id, latest.revision)
+    work.post_announcement(MessageKind.MINUTES_CIRCULATED, meeting.id, key=key)
+    after_change(work, meeting, "circulated")
+    return _after_status_change(work, number)
+
+
+def publish(
+    work: UserUnitOfWork,
+    record: MinutesSource,
+    body: str,
+    *,
+    reason: str,
+    is_posted: bool,
+    notes_import: NotesImport | None = None,
+) -> bool:
+    """Save a text as the latest version and return whether it is being posted."""
+    meeting = record.meeting
+    latest = record.newest
+    tidied = minutes_text.tidy_body(body)
+    has_changes = notes_import is not None and notes_import.has_changes
+    if latest is None or latest.body != tidied or has_changes:
+        reason = normalise_line(reason)[: minutes.MAX_REASON]
+        latest = add_version(
+            work, meeting, tidied, takes_in=record.takes_in, reason=reason
+        )
+        latest = replace(latest, notes_import=notes_import)
+        minutes_rows.update_version(work.session, meeting.id, latest)
+    key = circulated_key(meeting.id, latest.revision)
+    is_new = is_posted and outbox.by_key(work.session, key) is None
+    if is_new:
+        minutes_rows.set_status(
+            work.session,
+            meeting.id,
+            minutes_rules.status_after_circulation(meeting),
+        )
+        work.post_announcement(MessageKind.MINUTES_CIRCULATED, meeting.id, key=key)
+        meeting_reminders.replan(work, {meeting.number})
+    after_change(work, meeting, "circulated" if is_new else "wrote minutes")
+    return is_new
+
+
+@command(Permission.WRITE_MINUTES)
+def waive(work: UserUnitOfWork, *, number: int) -> Meeting:
+    """Stop asking for the minutes of a meeting; notes can still be added."""
+    minutes_rules.require_started(lock_meeting(work, number))
+    meeting = get_by_number(work, number)
+    if not meeting.minutes_waived:
+        waived = replace(meeting, minutes_waived=True)
+        meeting = meeting_rows.change(work.session, work.sig.id, waived)
+        work.audit("waived minutes", "meeting", meeting.id)
+        meeting_reminders.replan(work, {number})
+    return meeting
+
+
+@command(Permission.APPROVE_MINUTES)
+def approve(work: UserUnitOfWork, *, number: int, revision: int) -> MinutesSource:
+    """Approve the version that the caller saw. Idempotent.
+
+    If another meeting is in progress, the approval is attributed to it.
+    """
+    meeting = lock_meeting(work, number)
+    status = minutes_rules.status_after_approval(meeting)
+    record = load_record(work, meeting)
+    if meeting.minutes_status is MinutesStatus.APPROVED:
+        return record
+    _require_approvable(record, revision)
+    running = [
+        other.id
+        for other in meeting_rows.all_meetings(work.session, work.sig.id)
+        if other.at(work.now).status is MeetingStatus.IN_PROGRESS
+        and other.id != meeting.id
+    ]
+    minutes_rows.set_status(work.session, meeting.id, status)
+    minutes_rows.approve(
+        work.session,
+        meeting.id,
+        MinutesApproval(revision=revision, approved_on=work.today),
+        in_meeting_id=next(iter(running), None),
+        person_id=work.caller.person.id,
+    )
+    after_change(work, meeting, "approved")
+    return _after_status_change(work, number)
+
+
+@command(Permission.READ_MINUTES)
+def confirm(work: UserUnitOfWork, *, number: int) -> SavedFeedback:
+    """Record that the minutes look right to the caller. Idempotent."""
+    return _save_feedback(work, number)
+
+
+@query(Permission.READ_MINUTES)
+def get_for_correction(work: UserUnitOfWork, *, number: int) -> Meeting:
+    """Return a meeting whose minutes are open to corrections."""
+    return _require_circulated(work, number)[0]
+
+
+@command(Permission.READ_MINUTES)
+def suggest_correction(
+    work: UserUnitOfWork, *, number: int, nonce: str, text: str
+) -> SavedFeedback:
+    """Save a suggested correction. Idempotent on ``nonce``."""
+    empty = "Please describe the correction."
+    tidied = form_input.clean_field("text", text, minutes.MAX_CORRECTION, empty=empty)
+    return _save_feedback(work, number, text=tidied, nonce=nonce)
+
+
+@command(Permission.WRITE_MINUTES)
+def resolve_correction(work: UserUnitOfWork, *, answer_id: int) -> SavedFeedback:
+    """Mark a correction as resolved. Idempotent."""
+    feedback = minutes_rows.get_feedback(work.session, work.sig.id, answer_id)
+    meeting = get_meeting(work, feedback.meeting)
+    is_new = minutes_rows.resolve_correction(work.session, answer_id)
+    if is_new:
+        after_change(work, meeting, "settled")
+    return SavedFeedback(feedback=feedback, is_new=is_new)
+
+
+@meeting_loader
+def load_message(
+    work: UnitOfWork, meeting: Meeting, message: OutboxMessage
+) -> tuple[MinutesSource, int] | None:
+    """Load circulated minutes and the revision that the message refers to."""
+    revision = _REVISION.search(message.key)
+    return (load_record(work, meeting), int(revision[1])) if revision else None
+
+
+# Finds the post of circulated minutes that a refresh message updates.
+circulated_message = earlier_message_loader(
+    lambda message: "".join(message.key.partition(":circulated")[:2])
+)
+
+
+@message_loader
+def load_correction(work: UnitOfWork, message: OutboxMessage) -> MinutesFeedback | None:
+    """Load a correction for its notification, unless it has been resolved."""
+    feedback = minutes_rows.get_feedback(work.session, work.sig.id, message.object_id)
+    return None if feedback.is_settled else feedback
+
+
+def lock_meeting(work: UserUnitOfWork, number: int) -> Meeting:
+    """Return a meeting, locking its minutes until the commit."""
+    minutes_rows.lock(work.session, work.sig.id, number)
+    return get_meeting(work, number)
+
+
+def _latest_version(work: UnitOfWork, meeting: Meeting) -> MinutesVersion | None:
+    return minutes.latest_version(minutes_rows.versions(work.session, meeting.id))
+
+
+def add_version(
+    work: UnitOfWork,
+    meeting: Meeting,
+    body: str,
+    *,
+    takes_in: MinutesCoverage,
+    reason: str,
+) -> MinutesVersion:
+    """Store a version; the first one makes the minutes a draft."""
+    status = minutes_rules.status_after_edit(meeting)
+    if status is not meeting.minutes_status:
+        minutes_rows.set_status(work.session, meeting.id, status)
+    new = MinutesVersion(
+        revision=0,
+        body=body,
+        sha256=digest(body),
+        takes_in=takes_in,
+        author_id=work.actor_id,
+        reason=reason,
+        made_at=work.now,
+    )
+    return minutes_rows.add_version(work.session, meeting.id, new)
+
+
+def _after_status_change(work: UserUnitOfWork, number: int) -> MinutesSource:
+    """Replan the reminders after a change of status and return the new record."""
+    meeting_reminders.replan(work, {number})
+    return load_record(work, get_meeting(work, number))
+
+
+def _require_circulated(work: UserUnitOfWork, number: int) -> tuple[Meeting, int]:
+    """Return a meeting with circulated minutes, and their latest revision."""
+    meeting = get_meeting(work, number)
+    minutes_rules.require_open(meeting)
+    latest = _latest_version(work, meeting)
+    if latest is None or meeting.minutes_status is not MinutesStatus.CIRCULATED:
+        raise InvalidTransitionError(
+            f"The minutes of {meeting.ref} are still being written. They'll be posted "
+            "in the channel when they're ready."
+        )
+    return meeting, latest.revision
+
+
+def _save_feedback(
+    work: UserUnitOfWork, number: int, *, text: str = "", nonce: str = ""
+) -> SavedFeedback:
+    """Save the caller's confirmation or correction of the latest version."""
+    meeting, revision = _require_circulated(work, number)
+    person_id = work.caller.person.id
+    feedback = MinutesFeedback(
+        meeting_id=meeting.id, revision=revision, person_id=person_id, text=text
+    )
+    suffix = f"{person_id}:{nonce}" if text else f"r{revision}:right:{person_id}"
+    source = f"minutes:{meeting.id}:{suffix}"
+    new_id = minutes_rows.add_feedback(work.session, feedback, source=source)
+    if new_id:
+        after_change(work, meeting, "proposed a correction" if text else "agreed")
+    if new_id and text:  # notify the chair and secretariat individually
+        for person in work.people_with(Permission.APPROVE_MINUTES.roles):
+            kind = MessageKind.MINUTES_CORRECTION
+            to = person.user_id
+            key = f"minutes:correction:{new_id}:{person.id}"
+            work.enqueue(kind, new_id, to=to, key=key, until=_CORRECTION_LIFETIME)
+    return SavedFeedback(
+        feedback=replace(feedback, id=new_id or 0), is_new=bool(new_id)
+    )
+
+
+def _require_approvable(record: MinutesSource, revision: int) -> None:
+    ref = record.meeting.ref
+    latest = record.newest
+    if latest is None or latest.revision != revision:
+        raise StaleVersionError(
+            f"Someone else has just edited the minutes of {ref}. Check them with "
+            f"/meeting minutes {ref} before approving them."
+        )
+    if record.corrections:
+        raise InvalidTransitionError(
+            f"The minutes of {ref} have unresolved corrections "
+            f"({len(record.corrections)}). Open them with /meeting minutes {ref} and "
+            "mark each correction as resolved first."
+        )
+    if record.takes_in.exceeds(latest.takes_in):
+        raise InvalidTransitionError(
+            f"Something has been added to {ref} since these minutes were written. "
+            "Please circulate them again so that everyone can see it."
+        )
+
+
+def circulated_key(meeting_id: int, revision: int) -> str:
+    return f"minutes:{meeting_id}:r{revision}:circulated"
+
+
+def after_change(work: UnitOfWork, meeting: Meeting, verb: str) -> None:
+    """Log a change and refresh every post that circulated these minutes."""
+    work.audit(verb, "meeting", meeting.id)
+    versions = minutes_rows.versions(work.session, meeting.id)
+    answers = minutes_rows.list_feedback(work.session, meeting.id)
+    resolved = sum(answer.is_settled for answer in answers)
+    is_approved = minutes_rows.approval(work.session, meeting.id) is not None
+    state = f"{len(versions)}.{len(answers)}.{resolved}.{is_approved:d}"
+    if withdrawn := sum(version.is_withdrawn for version in versions):
+        state += f".{withdrawn}"
+    for version in versions:
+        key = circulated_key(meeting.id, version.revision)
+        post = outbox.by_key(work.session, key)
+        if post is not None and post.state is not MessageState.CANCELLED:
+            work.post_announcement(
+                MessageKind.MINUTES_REFRESH, meeting.id, key=f"{key}:{state}"
+            )

@@ -1,0 +1,285 @@
+"""Use cases for viewing, proposing and editing recommendations."""
+
+import re
+from dataclasses import replace
+
+from bot.domain.common.errors import NotAllowedError
+from bot.domain.common.form_input import FormReader, FormValues
+from bot.domain.common.outbox import MessageKind
+from bot.domain.common.permissions import LEADERS, Permission
+from bot.domain.common.references import RecordKind, is_reference, parse
+from bot.domain.practices import IN_REVIEW
+from bot.domain.practices.models import DECIDED
+from bot.domain.recommendations import (
+    ADDRESSEES,
+    BLANK,
+    FIELDS,
+    HORIZONS,
+    Recommendation,
+    RecommendationOptions,
+    RecommendationStatus,
+)
+from bot.domain.recommendations import (
+    rules as recommendation_rules,
+)
+from bot.domain.recommendations.amendments import (
+    KIND_FIELD,
+    STATEMENT_REQUIRED,
+    ChangeKind,
+    with_current_title,
+)
+from bot.domain.recommendations.rounds import (
+    RecommendationRecord,
+    RecommendationResult,
+    RecommendationView,
+    changed_since,
+    tally_round,
+)
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
+from bot.services.meetings.lookup import seats_of
+from bot.services.recommendations.amendments import save_edit
+from storage import recommendations as recommendation_rows
+from storage.group import themes as theme_rows
+from storage.meetings import decisions as decision_rows
+from storage.practices import records as practice_rows
+
+
+def view_of(work: UnitOfWork, record: RecommendationRecord) -> RecommendationView:
+    """Return a recommendation's view for the caller, or a neutral one for messages."""
+    seats = seats_of(work)
+    number = record.recommendation.decision
+    decision = decision_rows.find(work.session, work.sig.id, number) if number else None
+    tally = tally_round(record, seats.voting, seats.lineage)
+    # Once its substance has been changed, it is no longer what that cluster proposed.
+    if record.author_cluster_id and not record.has_outdated_replies:
+        tally = replace(tally, proposer=seats.voting_key_of(record.author_cluster_id))
+    view = RecommendationView(
+        record=record,
+        tally=tally,
+        names=seats.names,
+        meeting=decision.meeting if decision else None,
+    )
+    if not isinstance(work, UserUnitOfWork):
+        return view
+    own_key = seats.key_of(work.caller.actor.cluster_id)
+    voter = seats.lineage.vote_holder(own_key) if own_key else None
+    is_editable = record.is_open and not record.has_open_round
+    can_vote = voter is not None and work.may(Permission.VOTE)
+    return replace(
+        view,
+        author=view.names.get(seats.key_of(record.author_cluster_id), ""),
+        own_stance=next((r for r in view.tally.replies if r.cluster == voter), None),
+        may_edit=may_amend(work, record)
+        or (is_editable and is_author_or_editor(work, record)),
+        may_decide=work.may(Permission.RULE_RECOMMENDATIONS),
+        may_answer=record.accepts_replies(work.now) and can_vote,
+        may_object_late=record.accepts_late_objections(work.now) and can_vote,
+    )
+
+
+def is_author_or_editor(work: UserUnitOfWork, record: RecommendationRecord) -> bool:
+    """Whether the caller is its author or an editor, and so may edit it."""
+    return record.author_id == work.actor_id or work.may(Permission.DRAFT_WHITEPAPER)
+
+
+def may_amend(work: UserUnitOfWork, record: RecommendationRecord) -> bool:
+    """Whether it is adopted and the caller is an editor, who may still correct it."""
+    is_adopted = record.status is RecommendationStatus.ADOPTED
+    return is_adopted and work.may(Permission.DRAFT_WHITEPAPER)
+
+
+def success(work: UserUnitOfWork, record: RecommendationRecord) -> RecommendationResult:
+    """Return a successful result with the recommendation's current state."""
+    return RecommendationResult(view=view_of(work, record))
+
+
+def stale_result(
+    work: UserUnitOfWork, record: RecommendationRecord, *, seen: str
+) -> RecommendationResult:
+    """Return the result for a command that was based on an outdated version."""
+    changed = changed_since(record, seen)
+    return RecommendationResult(
+        view=view_of(work, record), is_saved=False, changed=changed
+    )
+
+
+_MAX_EVIDENCE = 30
+_CLOSED = {
+    RecommendationStatus.REJECTED,
+    RecommendationStatus.MERGED,
+    RecommendationStatus.SUPERSEDED,
+}
+_EDIT_DENIED = "Only the author and the editors can edit this recommendation."
+
+
+@query(Permission.READ_WHITEPAPER)
+def list_recommendations(work: UserUnitOfWork) -> tuple[RecommendationView, ...]:
+    """Return the group's recommendations, open ones first."""
+    views = [
+        view_of(work, record)
+        for record in recommendation_rows.list_records(work.session, work.sig.id)
+    ]
+    return tuple(sorted(views, key=lambda view: not view.record.is_open))
+
+
+@query(Permission.READ_WHITEPAPER)
+def get_recommendation(work: UserUnitOfWork, *, text: str | int) -> RecommendationView:
+    """Return the caller's view of a recommendation, by reference or number."""
+    number = text if isinstance(text, int) else parse(text, RecordKind.RECOMMENDATION)
+    return view_of(work, recommendation_rows.find(work.session, work.sig.id, number))
+
+
+@query(None)
+def citing_practice(
+    work: UserUnitOfWork, *, practice: int | None
+) -> tuple[Recommendation, ...]:
+    """Return the recommendations that cite the practice with this number.
+
+    Rejected, merged and superseded ones are omitted. Guests get none, because proposals
+    are internal to the group.
+    """
+    if not work.may(Permission.READ_WHITEPAPER):
+        return ()
+    recommendations = recommendation_rows.all_recommendations(work.session, work.sig.id)
+    return tuple(
+        rec
+        for rec in recommendations
+        if practice in rec.evidence and rec.status not in _CLOSED
+    )
+
+
+@query(Permission.PROPOSE_RECOMMENDATION)
+def form_options(
+    work: UserUnitOfWork, *, number: int | None = None
+) -> tuple[RecommendationOptions, RecommendationRecord | None]:
+    """Return the modal's options and, given a number, the recommendation to edit."""
+    record = None if number is None else _get_editable(work, number, amends=True)
+    cited = record.recommendation.evidence if record else ()
+    practices = {
+        p.ref: p.content.title
+        for p in practice_rows.list_numbered(work.session, work.sig.id)
+        if p.status in DECIDED | IN_REVIEW or p.number in cited
+    }
+    return RecommendationOptions(
+        theme_rows.themes(work.session, work.sig.id), practices
+    ), record
+
+
+@command(Permission.PROPOSE_RECOMMENDATION)
+def propose(
+    work: UserUnitOfWork, *, nonce: str, values: FormValues
+) -> RecommendationView:
+    """Save a new recommendation and notify the chairs; idempotent by nonce."""
+    record = recommendation_rows.by_source(work.session, work.sig.id, nonce)
+    if record is None:
+        record = recommendation_rows.add(
+            work.session,
+            work.sig.id,
+            _parse_form(work, values, BLANK),
+            source=nonce,
+            author_id=work.caller.person.id,
+            cluster_id=work.caller.actor.cluster_id,
+        )
+        work.audit("proposed", "recommendation", record.id)
+        for chair in work.people_with(LEADERS):
+            if chair.id != work.actor_id and chair.user_id:
+                key = f"recommendation:{record.id}:proposed:{chair.id}"
+                work.notify_user(
+                    chair, MessageKind.RECOMMENDATION_PROPOSED, record.id, key=key
+                )
+    return view_of(work, record)
+
+
+@command(Permission.PROPOSE_RECOMMENDATION)
+def edit(
+    work: UserUnitOfWork,
+    *,
+    number: int,
+    version: int,
+    values: FormValues,
+    seen: str = "",
+    amends: bool = False,
+) -> RecommendationResult:
+    """Edit an undecided recommendation.
+
+    With ``amends`` an editor corrects an adopted one, and any rewording is announced.
+    Nothing is saved if someone else has changed it since ``version``; the fingerprint
+    ``seen`` is then used to report the differences.
+    """
+    recommendation_rows.lock(work.session, work.sig.id, number)
+    record = _get_editable(work, number, amends=amends)
+    edited = _parse_form(work, values, record.recommendation)
+    if edited == record.recommendation:
+        return success(work, record)
+    if record.version != version:
+        return stale_result(work, record, seen=seen)
+    return success(work, save_edit(work, record, edited, _parse_kind(values)))
+
+
+def _parse_kind(values: FormValues) -> ChangeKind | None:
+    """Parse the kind of change; a form that did not ask gets the cautious answer."""
+    if KIND_FIELD not in values:
+        return ChangeKind.SUBSTANCE
+    form = FormReader(values)
+    kind = form.choice(KIND_FIELD, tuple(ChangeKind))
+    form.raise_errors()
+    return ChangeKind(kind) if kind else None
+
+
+def _get_editable(
+    work: UserUnitOfWork, number: int, *, amends: bool
+) -> RecommendationRecord:
+    record = recommendation_rows.find(work.session, work.sig.id, number)
+    if not is_author_or_editor(work, record):
+        raise NotAllowedError(
+            f"{_EDIT_DENIED} You can view it with /whitepaper recommend {record.ref}"
+        )
+    if not (amends and may_amend(work, record)):
+        recommendation_rules.require_editable(record)
+    return record
+
+
+def _parse_form(
+    work: UserUnitOfWork, values: FormValues, current: Recommendation
+) -> Recommendation:
+    """Validate the modal's values and apply them to a recommendation."""
+    form = FormReader(values)
+    themes = {theme.slug for theme in theme_rows.themes(work.session, work.sig.id)}
+    limit = FIELDS["statement"].kind.limit
+    statement = form.text("statement", limit, missing=STATEMENT_REQUIRED) or ""
+    title = form.line("title", FIELDS["title"].kind.limit)
+    edited = replace(
+        current,
+        title=title or "",
+        statement=statement,
+        rationale=form.text("rationale", limit) or "",
+        addressees=form.choices("addressees", ADDRESSEES),
+        evidence=_parse_evidence(work, form),
+        themes=form.choices("themes", themes),
+        horizon=form.choice("horizon", HORIZONS),
+    )
+    if not edited.addressees:
+        form.add_error("addressees", "Select at least one addressee.")
+    form.raise_errors()
+    return with_current_title(current, edited)
+
+
+def _parse_evidence(work: UserUnitOfWork, form: FormReader) -> tuple[int, ...]:
+    """Parse the selected practices; modals of earlier releases send typed numbers."""
+    selected = form.values.get("evidence") or ()
+    text = selected if isinstance(selected, str) else " ".join(selected)
+    references = [
+        word for word in re.split(r"[\s,;&+]+", text) if word.lower() not in {"", "and"}
+    ]
+    practices = practice_rows.list_numbered(work.session, work.sig.id)
+    existing = {p.number for p in practices}
+    numbers: list[int] = []
+    for name in references[:_MAX_EVIDENCE]:
+        is_name = name.isdecimal() or is_reference(name, RecordKind.PRACTICE)
+        number = parse(name, RecordKind.PRACTICE) if is_name else 0
+        if number not in existing:
+            form.add_error("evidence", f"There's no practice {name[:20]}.")
+        numbers.append(number)
+    if len(references) > _MAX_EVIDENCE:
+        form.add_error("evidence", f"You can select up to {_MAX_EVIDENCE} practices.")
+    return tuple(dict.fromkeys(numbers))

@@ -1,0 +1,287 @@
+"""Minutes in Slack: the personal card, the circulated post and confirmations."""
+
+from collections.abc import Iterator
+
+from slack_sdk.models.blocks import ButtonElement
+
+from bot.domain.meetings import MeetingStatus, MinutesStatus
+from bot.domain.minutes import (
+    MinutesFeedback,
+    MinutesSource,
+    MinutesVersion,
+    SavedFeedback,
+)
+from templates.common.files import CREATION_FAILED, NO_PERMISSION, DeliveryMessages
+from templates.common.messages import (
+    Confirm,
+    Content,
+    Post,
+    button,
+    paragraph,
+    row,
+    truncate_list,
+)
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import count, long_date
+from templates.minutes.document import split_mrkdwn
+from templates.minutes.live import MINUTES, name_of
+from templates.minutes.requests import add_button
+from templates.minutes.withdrawals import UNDO_CIRCULATE, WITHDRAW
+
+EDIT = "minutes_edit"
+UPLOAD = "minutes_upload"
+CIRCULATE = "minutes_circulate"
+APPROVE = "minutes_approve"
+CONFIRM = "minutes_right"
+CORRECT = "minutes_correct"
+RESOLVE = "minutes_settle"
+VERSIONS = "minutes_versions"
+RESTORE = "minutes_restore"
+FILES = "minutes_files"
+CANVAS = "minutes_canvas"
+RESOLVED = paragraph("Marked as resolved.")
+NO_CANVAS = paragraph(
+    "I can't create canvases in this workspace, so I'll send you files instead."
+)
+TOO_LONG = (
+    "These minutes are too long to edit in Slack. Select Download, edit the text on "
+    "your computer and upload it here."
+)
+_CIRCULATE = Confirm(
+    "Circulate the minutes?",
+    "They'll be posted in the channel, where everyone can confirm them or suggest "
+    "corrections.",
+    "Circulate",
+    "Not yet",
+)
+_APPROVE = Confirm(
+    "Approve the minutes?",
+    "This can't be undone: approved minutes can't be edited or withdrawn.",
+    "Approve",
+    "Not yet",
+)
+_STATES = {
+    MinutesStatus.NONE: "Not written yet. Here's what has been recorded",
+    MinutesStatus.DRAFT: "Draft",
+    MinutesStatus.CIRCULATED: "Awaiting approval",
+    MinutesStatus.APPROVED: "Approved",
+}
+# Slack refuses a message whose blocks have more than about 13,000 characters.
+_MAX_PIECES = 3
+_MAX_VERSIONS = 10
+_MAX_EXCERPT = 300
+_PIECE_LENGTH = 2800
+
+
+def card(
+    record: MinutesSource,
+    text: str,
+    *,
+    may_write: bool,
+    may_approve: bool,
+    sig_id: int = 0,
+) -> Post:
+    """Show the minutes to one person, with the buttons available to them."""
+    head = f"*Minutes of {name_of(record.meeting)}*\n{_state(record)}"
+    more = "_Select Download to read the rest._"
+    content: list[Content] = [
+        truncate_list(
+            split_mrkdwn(_strip_title(text), _PIECE_LENGTH), _MAX_PIECES, more
+        )
+    ]
+    for item in record.corrections[:5] if may_write else ():
+        excerpt = truncate(mrkdwn(item.text), _MAX_EXCERPT)
+        content.append(f":pencil: *Suggested correction:* {excerpt}")
+        content += row(button("Mark as resolved", RESOLVE, item.id))
+    buttons = [*_buttons(record, may_write=may_write, may_approve=may_approve)]
+    if may_write and record.meeting.minutes_status is not MinutesStatus.APPROVED:
+        buttons.insert(0, add_button(sig_id, record.meeting))
+    return Post.of(head, content, row(*buttons[:5]), buttons[5:])
+
+
+def _strip_title(text: str) -> str:
+    """Strip the title, which the message already shows."""
+    return text.partition("\n")[2] if text.startswith("# Minutes of M-") else text
+
+
+def _state(record: MinutesSource) -> str:
+    status = record.meeting.minutes_status
+    text = _STATES[status]
+    if record.is_withdrawn:
+        text = "Withdrawn. Here's what is still on record"
+    if record.approval is not None:
+        text += f" on {long_date(record.approval.approved_on)}"
+        if record.approval.meeting is not None:
+            text += f" at M-{record.approval.meeting}"
+    if record.revision > 1:
+        text += f" (version {record.revision})"
+    if record.approval is None and record.agreed:
+        text += f"; confirmed by {count(record.agreed, 'person', 'people')}"
+    if record.corrections:
+        text += f"; {count(len(record.corrections), 'open correction')}"
+    return f"{text}."
+
+
+def _buttons(
+    record: MinutesSource, *, may_write: bool, may_approve: bool
+) -> Iterator[ButtonElement]:
+    value = _value(record)
+    status = record.meeting.minutes_status
+    if may_write and status is not MinutesStatus.APPROVED:
+        yield button("Edit", EDIT, value)
+        yield button("Upload text", UPLOAD, value)
+        if record.meeting.status is MeetingStatus.HELD:
+            yield button("Circulate", CIRCULATE, value, confirm=_CIRCULATE)
+    if may_approve and status is MinutesStatus.CIRCULATED:
+        yield button("Approve", APPROVE, value, confirm=_APPROVE, style="primary")
+    if may_write and record.newest and status is MinutesStatus.CIRCULATED:
+        yield button("Withdraw", WITHDRAW, value)
+    if not may_write and status is MinutesStatus.CIRCULATED:
+        yield from _feedback_buttons(record)
+    yield button("Download", FILES, value)
+    yield button("Create canvas", CANVAS, value)
+    if len(record.versions) > 1 or record.is_withdrawn:
+        yield button("Versions", VERSIONS, value)
+
+
+def _feedback_buttons(record: MinutesSource) -> Iterator[ButtonElement]:
+    yield button("Looks good", CONFIRM, _value(record))
+    yield button("Suggest a correction", CORRECT, _value(record))
+
+
+def _value(record: MinutesSource) -> str:
+    """Return a button value: the meeting number and the revision shown."""
+    return f"{record.meeting.number}:{record.revision}"
+
+
+def channel_post(loaded: tuple[MinutesSource, int]) -> Post:
+    """Render circulated minutes for the channel, or their approval."""
+    record, revision = loaded
+    title = f"*Minutes of {name_of(record.meeting)}*"
+    read = button("Read minutes", MINUTES, record.meeting.number)
+    if any(v.revision == revision and v.is_withdrawn for v in record.versions):
+        text = f"{title}\nThese minutes have been withdrawn."
+        return paragraph(text, read) if record.newest else paragraph(text)
+    if record.approval is not None:
+        return paragraph(f"{title}\n{_state(record)}", read)
+    lead = f"{title}\nPlease check them. {_state(record)}"
+    body = "".join(v.body for v in record.versions if v.revision == revision)
+    parts = split_mrkdwn(_strip_title(body), _PIECE_LENGTH)
+    last = "_Select Read minutes to see the rest._" if len(parts) > _MAX_PIECES else ""
+    if revision != record.revision:
+        last = "_There's a newer version. Select Read minutes to see it._"
+    return Post.of(lead, parts[:_MAX_PIECES], last, _feedback_buttons(record), read)
+
+
+def correction(feedback: MinutesFeedback) -> Post:
+    """Notify the minute-takers of a suggested correction."""
+    text = f"Someone has suggested a correction to the minutes of M-{feedback.meeting}:"
+    suggestion = mrkdwn(feedback.text)
+    read = button("Open minutes", MINUTES, feedback.meeting, feedback.sig_id)
+    return Post.of(
+        text, suggestion, read, text=f"{text} {truncate(suggestion, _MAX_EXCERPT)}"
+    )
+
+
+def versions(record: MinutesSource) -> Post:
+    """List the versions, newest first, with restore buttons."""
+    meeting = record.meeting
+    content = list[Content]()
+    for v in record.versions[::-1][:_MAX_VERSIONS]:
+        when = f", {long_date(v.made_at.date())}" if v.made_at else ""
+        reason = f": {mrkdwn(v.reason)}" if v.reason else ""
+        size = f"{len(v.body)} characters"
+        line = f"*Version {v.revision}*{when}{reason} ({size}, {v.sha256[:12]})"
+        if v.withdrawn_at:
+            line += f"\nWithdrawn on {long_date(v.withdrawn_at.date())}"
+            line += f": {mrkdwn(v.withdrawn_reason)}" if v.withdrawn_reason else ""
+        content.append(line)
+        if record.approval is None and v.revision != record.revision:
+            content += [button("Restore", RESTORE, meeting.number, v.revision)]
+    return Post.of(f"*Versions of the minutes of {meeting.ref}*", content)
+
+
+def saved(record: MinutesSource) -> Post:
+    """Confirm a saved version and suggest the next step."""
+    ref = record.meeting.ref
+    text = f"Saved as version {record.revision} of the minutes of {ref}."
+    if record.meeting.minutes_status is MinutesStatus.DRAFT:
+        text += " You can circulate them when they're ready."
+    read = button("Open minutes", MINUTES, record.meeting.number)
+    return paragraph(text, read)
+
+
+def upload_conflict(newer: MinutesVersion) -> Post:
+    """Explain that an upload was rejected because of a conflicting edit."""
+    return paragraph(
+        f"Your file wasn't saved, because someone else saved version {newer.revision} "
+        "after you opened the form. Please download their version, merge in your "
+        "changes and upload it again."
+    )
+
+
+def circulated(record: MinutesSource, sig_id: int = 0) -> Post:
+    """Confirm that the minutes have been circulated; with ``sig_id``, offer Undo."""
+    text = (
+        f"The minutes of {record.meeting.ref} have been circulated. I'll send you any "
+        "corrections, and the minutes can be approved at the next meeting."
+    )
+    undo = button(
+        "Undo", UNDO_CIRCULATE, sig_id, record.meeting.number, record.revision
+    )
+    return paragraph(text, undo) if sig_id else paragraph(text)
+
+
+def approved(record: MinutesSource) -> Post:
+    """Confirm that the minutes have been approved."""
+    return paragraph(
+        f"The minutes of {record.meeting.ref} have been approved and locked."
+    )
+
+
+def feedback_received(feedback: SavedFeedback) -> Post:
+    """Acknowledge feedback on circulated minutes."""
+    if feedback.feedback.text:
+        return paragraph(
+            "Thank you. I've passed your correction on to the minute-taker."
+        )
+    return paragraph(
+        "Thank you."
+        if feedback.is_new
+        else "You've already confirmed these minutes. Thank you!"
+    )
+
+
+def restored(record: MinutesSource) -> Post:
+    """Confirm that an earlier version has been restored."""
+    return paragraph(
+        f"The earlier text has been restored as version {record.revision}. Anything "
+        "recorded since then appears at the end.",
+        button("Open minutes", MINUTES, record.meeting.number),
+    )
+
+
+def sending(record: MinutesSource) -> DeliveryMessages:
+    """Return the progress and error messages for the download."""
+    ref = record.meeting.ref
+    return DeliveryMessages(
+        progress=f"Preparing the minutes of {ref}…",
+        done=f"Here are the minutes of {ref}, as a text file and a web page.",
+        refused=f"{NO_PERMISSION} files:write.",
+        uncertain=(
+            "Slack didn't confirm the upload. If the files don't appear here, select "
+            "Download again."
+        ),
+        error_prefix=CREATION_FAILED,
+        unreachable="I can't send you direct messages, so I can't deliver the files.",
+    )
+
+
+def canvas_created(record: MinutesSource, *, is_shared: bool) -> Post:
+    """Say where to find the canvas. ``is_shared`` means it is the channel's canvas."""
+    where = "You'll find it under Files in Slack."
+    if is_shared:
+        where = "It's in the group's channel, where everyone can read it."
+    return paragraph(
+        f"I've created a canvas with the minutes of {record.meeting.ref}. {where}"
+    )

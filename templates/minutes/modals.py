@@ -1,0 +1,115 @@
+"""The modals for editing, uploading and correcting minutes."""
+
+from collections.abc import Mapping
+from dataclasses import asdict
+from typing import Any, NamedTuple
+
+from slack_sdk.models.views import View
+
+from bot.domain.meetings import Meeting
+from bot.domain.minutes import (
+    MAX_CORRECTION,
+    MAX_REASON,
+    MinutesCoverage,
+    MinutesVersion,
+)
+from bot.domain.minutes import text as minutes_text
+from bot.domain.minutes.text import MAX_PART
+from templates.common import forms
+from templates.common.forms import RecordModalState
+from templates.common.messages import (
+    Content,
+)
+from templates.common.text import mrkdwn, plain, truncate
+
+TEXT_FORM = "minutes_text"
+FILE_FORM = "minutes_file"
+CORRECTION_FORM = "minutes_correction"
+FILE = "file"
+_REPLACES_TEXT = "The file will replace the whole text. Earlier versions are kept."
+_CONFLICT = (
+    ":warning: Someone else saved version {} while you were editing. Their text is "
+    "shown here and yours is in the fields below. If you save again, theirs is kept "
+    "as an earlier version."
+)
+_MAX_CONFLICT_TEXT = 2500
+_MAX_LABEL = 60
+_PART = "part_"
+
+
+class EditBase(NamedTuple):
+    """The revision of the minutes that an edit is based on."""
+
+    number: int
+    revision: int
+    takes_in: MinutesCoverage
+
+
+def text_form(
+    base: EditBase, text: str, *, reason: str = "", newer: MinutesVersion | None = None
+) -> View:
+    """Return the edit modal, one field per section. ``newer`` is a conflicting save."""
+    blocks: list[Content] = []
+    if newer is not None:
+        blocks.append(_CONFLICT.format(newer.revision))
+        blocks.append(mrkdwn(truncate(newer.body, _MAX_CONFLICT_TEXT)))
+    for number, part in enumerate((*minutes_text.split(text), "")):
+        label = plain(part.lstrip("# \n").split("\n", 1)[0] or "Text", _MAX_LABEL)
+        hint = None if part else "Add a section, for example: ## Any other business"
+        name = f"{_PART}{number}"
+        label = label if part else "New section"
+        blocks.append(
+            forms.text(name, label, part, limit=MAX_PART, lines=True, hint=hint)
+        )
+    return _form(TEXT_FORM, base, blocks, reason)
+
+
+def file_form(base: EditBase, lead: str = _REPLACES_TEXT) -> View:
+    """Return the modal for uploading the whole text as a file."""
+    label = "Minutes (Markdown)"
+    endings = ("md", "markdown", "txt")
+    hint = "A .md file. Select Download on the minutes to get the current text."
+    file = forms.file_input(FILE, label, endings, hint=hint, required=True)
+    return _form(FILE_FORM, base, (lead, file))
+
+
+def _form(name: str, base: EditBase, blocks: Content, reason: str = "") -> View:
+    meta = {"i": base.number, "v": base.revision, "t": asdict(base.takes_in)}
+    reason_input = forms.text(
+        "reason", "What did you change?", reason, limit=MAX_REASON
+    )
+    return forms.modal(
+        name, meta, blocks, reason_input, title=f"Minutes of M-{base.number}"
+    )
+
+
+def read_base(view: Mapping[str, Any]) -> EditBase:
+    """Return the revision that the modal was opened with."""
+    meta = forms.unpack_metadata(view)
+    included = MinutesCoverage(**(meta.get("t") or {}))
+    return EditBase(int(meta.get("i") or 0), int(meta.get("v") or 0), included)
+
+
+def read_text(values: Mapping[str, Any]) -> str:
+    """Join the modal's sections into one text."""
+    names = [name for name in values if name.startswith(_PART)]
+    names.sort(key=lambda name: int(name.removeprefix(_PART)))
+    return minutes_text.join([str(values[name] or "") for name in names])
+
+
+def correction_form(state: RecordModalState, meeting: Meeting) -> View:
+    """Return the modal for suggesting a correction."""
+    field = forms.text(
+        "text",
+        "What needs correcting?",
+        None,
+        limit=MAX_CORRECTION,
+        lines=True,
+        required=True,
+        hint=(
+            "Say which passage and how it should read. This goes to the minute-taker; "
+            "your name won't appear in the minutes."
+        ),
+    )
+    title = f"Minutes of {meeting.ref}"
+    return forms.modal(CORRECTION_FORM, state, field, title=title, submit="Send")

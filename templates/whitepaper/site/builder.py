@@ -1,0 +1,102 @@
+"""The public collection of practices as a static site with no external requests.
+
+Pages are built from the paper's document, which holds only publishable content. Text
+written by editors becomes public once an edition is published.
+"""
+
+import uuid
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from functools import cache
+from pathlib import Path
+from typing import TYPE_CHECKING, Any
+
+from bot.domain.practices.images import LOGO, Picture, image_name
+from bot.domain.whitepaper import Edition
+from bot.domain.whitepaper.editions import PublicationKind, by_country
+from templates.common import words as wording
+from templates.whitepaper.documents import europe_map, words
+from templates.whitepaper.documents.drafts import PaperDraft
+from templates.whitepaper.documents.pages import language_tag, parse_html
+
+if TYPE_CHECKING:
+    from jinja2 import Environment
+
+Published = tuple[Edition, Sequence[Picture]] | None
+_FOLDER = Path(__file__).parent
+
+
+def files(
+    draft: PaperDraft, pictures: Sequence[Picture], published: Published
+) -> dict[str, bytes]:
+    """Return the site's files by name; ``published`` is the public edition, if any."""
+    from templates.whitepaper.documents import publications  # noqa: PLC0415 - not at the start
+
+    paper = draft.document
+    images = {picture.name: picture for picture in pictures}
+    forms = publications.formats()
+    papers = {
+        kind.word: publications.files(source, kind, pictures, forms=forms)
+        for kind, source in _public(draft, published)
+    }
+    texts = {box.number: publications.practice_html(box) for box in paper.register}
+    values = {
+        "paper": paper,
+        "language": language_tag(paper.language),
+        "logo": images.get(LOGO),
+        "papers": papers,
+        "countries": by_country(paper),
+        "named": sorted((wording.country(code), code) for code in by_country(paper)),
+        "europe": europe_map.outlines(),
+        "searched": {key: parse_html(text).text() for key, text in texts.items()},
+        "urn": lambda ref: uuid.uuid5(uuid.NAMESPACE_URL, paper.group_name + ref).urn,
+    }
+    names = ("index.html", "feed.xml", "site.css", "site.js")
+    pages = {name: render(name, **values) for name in names}
+    for box in paper.register:
+        pages[f"p-{box.number}.html"] = render(
+            "practice.html",
+            box=box,
+            text=texts[box.number],
+            links=publications.public_links(box),
+            picture=images.get(image_name(box.number)),
+            **values,
+        )
+    encoded = {name: text.encode() for name, text in pages.items()}
+    encoded |= {
+        name: data for by_name in papers.values() for name, data in by_name.items()
+    }
+    return encoded | {name: image.content for name, image in images.items()}
+
+
+def render(name: str, **values: Any) -> str:
+    """Render a template from this folder, with autoescaping."""
+    return _environment().get_template(name).render(values, words=words)
+
+
+@cache
+def _environment() -> "Environment":
+    import jinja2  # noqa: PLC0415 - not at the start
+
+    return jinja2.Environment(
+        loader=jinja2.FileSystemLoader(_FOLDER),
+        autoescape=True,
+        undefined=jinja2.StrictUndefined,
+        trim_blocks=True,
+        keep_trailing_newline=True,
+    )
+
+
+def _public(
+    draft: PaperDraft, published: Published
+) -> Iterator[tuple[PublicationKind, PaperDraft]]:
+    if draft.document.register:
+        yield PublicationKind.BOOKLET, draft
+    if published:
+        edition, pictures = published
+        if draft.document.register and edition.fingerprint == draft.fingerprint:
+            yield PublicationKind.POSITION, draft
+        yield (
+            PublicationKind.REPORT,
+            replace(draft, edition=edition, pictures=(*pictures,)),
+        )
