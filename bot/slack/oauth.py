@@ -26,6 +26,7 @@ from starlette.routing import Route
 
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import ConvenorError, NotAllowedError
+from bot.domain.common.keys import GreetingKey
 from bot.domain.common.outbox import OutboxMessage
 from bot.settings import Settings, SettingsError
 from bot.slack import errors, scopes
@@ -78,7 +79,7 @@ class OAuthWorkspaces:
     def of_message(self, message: OutboxMessage, /) -> Workspace | None:
         """Return the workspace of a message's group; a greeting has it in its key."""
         if not message.sig_id:
-            return self.of(message.key.split(":")[1])
+            return self.of(GreetingKey.parse(message.key).team_id)
         with self._db.read() as session:
             team_id = sig_rows.get(session, message.sig_id).team_id
             return self._workspace(installation_rows.find(session, team_id or ""))

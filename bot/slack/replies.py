@@ -13,6 +13,7 @@ from slack_sdk.errors import SlackApiError, SlackClientError
 from slack_sdk.models.views import View
 from slack_sdk.web import SlackResponse
 
+from bot.domain.actions.keys import DigestKey
 from bot.domain.common.errors import (
     ConvenorError,
     ImportRejectedError,
@@ -133,7 +134,8 @@ def reply(args: Args, post: messages.Post, *, instead: bool = False) -> None:
     """
     user = user_of(args.body)
     # The weekly digest has many buttons: the reply to one must not replace it.
-    instead = instead and not payloads.outbox_key(args.body).startswith("digest:")
+    is_digest = payloads.outbox_key(args.body).startswith(DigestKey.prefix())
+    instead = instead and not is_digest
     if _try_on_screen(args, post, instead=instead):
         return
     if user and is_from_home(args.body):

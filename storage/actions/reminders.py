@@ -4,8 +4,9 @@ from collections.abc import Collection, Iterable, Mapping
 from datetime import date, datetime
 from typing import Any
 
-from sqlmodel import Session
+from sqlmodel import Session, col
 
+from bot.domain.actions.keys import ActionReminderKey
 from bot.domain.actions.reminders import ACTIVE, ReminderTask
 from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
 from storage.common import outbox
@@ -13,6 +14,7 @@ from storage.common.conditions import After, Not
 from storage.common.mapping import record_of
 from storage.common.outbox_plans import OutboxPlan, diff, pending_rows
 from storage.common.queries import TableQuery
+from storage.group.unanswered import count_since_active
 from storage.tables import ActionItemRow, OutboxRow
 
 _SENT = (MessageState.SENT, MessageState.CLAIMED)
@@ -90,3 +92,21 @@ def _changes(row: OutboxRow, wanted: OutboxMessage, now: datetime) -> Mapping[st
     if row.state is not MessageState.PENDING:
         return {}
     return {name: new for name, new in values.items() if getattr(row, name) != new}
+
+
+def count_ignored(
+    session: Session, sig_id: int, person_id: int, *, before: datetime
+) -> int:
+    """Count the reminders due before then, since the person last changed an action."""
+    is_reminder = col(OutboxRow.kind) == MessageKind.ACTION_REMINDER
+    is_theirs = col(OutboxRow.key).endswith(
+        ActionReminderKey.suffix(person_id=person_id)
+    )
+    return count_since_active(
+        session,
+        sig_id,
+        person_id,
+        object_kind="action",
+        matching=is_reminder & is_theirs,
+        before=before,
+    )

@@ -8,6 +8,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlmodel import Session, col
 
+from bot.domain.common.keys import GreetingKey
 from storage.common.conditions import Before
 from storage.common.mapping import values_of
 from storage.common.queries import TableQuery
@@ -55,7 +56,9 @@ def update(session: Session, before: Installation, **values: Any) -> bool:
 
 def delete(session: Session, before: Installation) -> bool:
     """Delete it and its greetings, unless the app has been reinstalled since."""
-    is_greeting = col(OutboxRow.key).startswith(f"greeting:{before.team_id}:")
+    is_greeting = col(OutboxRow.key).startswith(
+        GreetingKey.prefix(team_id=before.team_id)
+    )
     if is_deleted := bool(delete_rows(session, InstallationRow, **_unchanged(before))):
         session.exec(sa.delete(OutboxRow).where(is_greeting))
     return is_deleted

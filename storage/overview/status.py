@@ -15,12 +15,12 @@ from bot.domain.common.outbox import (
     MessageKind,
     MessageState,
     MessageSubject,
-    reminder_minutes_of,
     subject_of,
 )
 from bot.domain.common.permissions import REPRESENTATIVE_ROLES, Role
 from bot.domain.common.references import RecordKind, label
 from bot.domain.group.models import PersonState, ProposalState, Sig
+from bot.domain.meetings.keys import reminder_minutes_of
 from bot.domain.overview.status import (
     DELIVERY_WINDOW,
     ActionCounts,

@@ -248,8 +248,12 @@ _MESSAGES: dict[MessageKind, MessageFactory] = {
     K.REVIEW_ASKED: _message(K.REVIEW_ASKED, _review_id, to="reviewer"),
     K.REVIEW_NUDGE: _message(K.REVIEW_NUDGE, _review_id, to="reviewer"),
     K.REVIEW_OVER: _message(K.REVIEW_OVER, "review_over", to="reviewer"),
-    K.REVIEW_MISSING: _message(K.REVIEW_MISSING, "waiting", to="chair"),
-    K.REVIEW_ADVICE: _message(K.REVIEW_ADVICE, "waiting", to="chair"),
+    K.REVIEW_MISSING: _message(
+        K.REVIEW_MISSING, "waiting", to="chair", key="practice:1:r1:review_missing:1"
+    ),
+    K.REVIEW_ADVICE: _message(
+        K.REVIEW_ADVICE, "waiting", to="chair", key="practice:1:r1:review_advice:1"
+    ),
     K.CLUSTER_PROPOSED: _message(
         K.CLUSTER_PROPOSED, "proposal", to="secretariat", key=_proposal_key(1)
     ),
@@ -275,7 +279,7 @@ _MESSAGES: dict[MessageKind, MessageFactory] = {
         K.CLUSTER_UNREPRESENTED, _unrepresented_cluster_id, to="chair"
     ),
     K.BOT_GREETING: lambda _: OutboxMessage(
-        key="greeting",
+        key=f"greeting:T1:{FREE_CHANNEL}",
         kind=K.BOT_GREETING,
         sig_id=0,
         object_id=0,
@@ -407,7 +411,9 @@ _MESSAGES: dict[MessageKind, MessageFactory] = {
     K.PAPER_SUGGESTIONS: _message(K.PAPER_SUGGESTIONS, "previewed_import", to="editor"),
     K.PURPOSE_SUGGESTED: _message(K.PURPOSE_SUGGESTED, "conflict", to="chair"),
     K.PRACTICE_PROPOSAL: lambda scene: _message(
-        K.PRACTICE_PROPOSAL, "comment_answered", key=f"practice:{scene.ids.accepted}:"
+        K.PRACTICE_PROPOSAL,
+        "comment_answered",
+        key=f"practice:{scene.ids.accepted}:proposal:1",
     )(scene),
     K.MEETING_NUDGE: _message(K.MEETING_NUDGE, "moved_id", to="member"),
     K.ABSENCE: _message(K.ABSENCE, _any_row, to="chair", key="absence:1:1790000000"),

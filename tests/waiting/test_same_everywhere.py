@@ -187,7 +187,9 @@ class Group(ReviewGroup):
         self.do(subscriptions.subscribe, name, address=f"{name}@example.org")
         self.do(subscriptions.confirm, name)
         recipient = f"mail:{self.people[name].person.id}"
-        message = self.message(MessageKind.LETTER, "letter:week:0", recipient)
+        message = self.message(
+            MessageKind.LETTER, "letter:week:0:1:1:2026-11-23", recipient
+        )
         content = emails.load_message(self.database, message, now=NOW)
         mail = request_email(
             content,

@@ -12,6 +12,7 @@ from datetime import UTC, date, datetime, time, timedelta
 from enum import StrEnum
 from zoneinfo import ZoneInfo
 
+from bot.domain.actions.keys import ActionReminderKey, DigestKey
 from bot.domain.actions.models import ActionStatus, ActionView
 from bot.domain.group.guests import has_expired
 from bot.domain.group.members import Member, can_represent_cluster
@@ -111,14 +112,19 @@ def plan_reminders(
     Each expires when quiet hours start on its day. With ``on_weekend``, the last one
     stays on a weekend due date instead of moving to the Friday before.
     """
-    if task.status not in ACTIVE or not owns(task, member):
+    if task.due_on is None or task.status not in ACTIVE or not owns(task, member):
         return
     for step, day in reminder_days(task, on_weekend=on_weekend):
         begin, end = _delivery_window(day, sig, sig.zone_for(member.person.zone))
         if is_reachable(member, sig, day):
-            name = f"action:{task.id}:{step}:{day:%F}:{task.due_on:%F}"
-            key = f"{name}:{member.person.id}"
-            yield PlannedMessage(key=key, due_at=begin, not_after=end)
+            key = ActionReminderKey(
+                action_id=task.id,
+                step=step,
+                day=day,
+                due_on=task.due_on,
+                person_id=member.person.id,
+            )
+            yield PlannedMessage(key=str(key), due_at=begin, not_after=end)
 
 
 def reminder_days(
@@ -167,7 +173,7 @@ def plan_digest(member: Member, sig: Sig, now: datetime) -> PlannedMessage | Non
 def digest_key(sig_id: int, person_id: int, day: date) -> str:
     """Return the outbox key of the digest for that day's week."""
     year, week, _ = day.isocalendar()
-    return f"digest:{sig_id}:{year}-W{week:02}:{person_id}"
+    return str(DigestKey(sig_id=sig_id, week=f"{year}-W{week:02}", person_id=person_id))
 
 
 def _delivery_window(day: date, sig: Sig, zone: ZoneInfo) -> tuple[datetime, datetime]:

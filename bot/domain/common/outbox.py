@@ -1,6 +1,5 @@
 """Kinds and states of outbox messages, which must be delivered exactly once."""
 
-import re
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
@@ -8,6 +7,7 @@ from typing import Annotated, NamedTuple
 
 from bot.domain.common.records import DbColumn
 from bot.domain.common.references import RecordKind
+from bot.domain.common.typed_keys import TypedKey
 
 # A message delayed by more than this includes a note that it is late.
 LATE = timedelta(minutes=10)
@@ -203,8 +203,14 @@ class OutboxMessage:
 
 LOG_LIMIT = 10
 _KINDS = {"meeting": RecordKind.MEETING, "practice": RecordKind.PRACTICE}
-_SUBJECT_KEY = re.compile(r"(?P<what>meeting|practice):(?P<id>\d+):")
-_REMINDER = re.compile(r"meeting:\d+:reminder:(?P<minutes>\d+):")
+
+
+class _RecordKey(TypedKey, template="{topic}:{record_id}:{details}"):
+    """The form that the keys of all messages about a meeting or practice share."""
+
+    topic: str
+    record_id: int
+    details: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -240,18 +246,10 @@ class DeliveryLogEntry:
 
 def subject_of(key: str) -> MessageSubject | None:
     """Return the record that a message key refers to, if any."""
-    match = _SUBJECT_KEY.match(key)
-    return (
-        MessageSubject(kind=_KINDS[match["what"]], id=int(match["id"]))
-        if match
-        else None
-    )
-
-
-def reminder_minutes_of(key: str) -> int | None:
-    """Return a meeting reminder's lead time in minutes, from its key."""
-    match = _REMINDER.match(key)
-    return int(match["minutes"]) if match else None
+    parsed = _RecordKey.match(key)
+    if parsed is None or parsed.topic not in _KINDS:
+        return None
+    return MessageSubject(kind=_KINDS[parsed.topic], id=parsed.record_id)
 
 
 class Downtime(NamedTuple):

@@ -6,12 +6,13 @@ each message's key identifies its subject and the meeting's start.
 
 from collections.abc import Iterator
 from dataclasses import dataclass, field
-from datetime import UTC, datetime, time, timedelta
+from datetime import datetime, time, timedelta
 from enum import StrEnum
 from itertools import pairwise
 
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.group.models import Sig
+from bot.domain.meetings.keys import ReminderKey
 from bot.domain.meetings.models import (
     UPCOMING,
     Meeting,
@@ -143,7 +144,7 @@ def plan_reminders(meeting: ReminderMeeting) -> Iterator[PlannedMessage]:
 
 def reminder_key(meeting_id: int, minutes: int, starts_at: datetime) -> str:
     """Return a reminder's outbox key, which changes with the meeting's start."""
-    return f"meeting:{meeting_id}:reminder:{minutes}:{starts_at.astimezone(UTC):%FT%RZ}"
+    return str(ReminderKey(meeting_id=meeting_id, minutes=minutes, starts_at=starts_at))
 
 
 def lead_time_of(key: str, meeting: Meeting) -> int | None:
@@ -151,11 +152,11 @@ def lead_time_of(key: str, meeting: Meeting) -> int | None:
 
     This keeps a reminder from announcing an outdated time.
     """
-    minutes = int(key.split(":", 4)[3])
-    same = reminder_key(meeting.id, minutes, meeting.starts_at) == key
-    return (
-        minutes if same and (meeting.is_upcoming or meeting.is_assumed_held) else None
-    )
+    reminder = ReminderKey.match(key)
+    if reminder is None or not (meeting.is_upcoming or meeting.is_assumed_held):
+        return None
+    is_current = key == reminder_key(meeting.id, reminder.minutes, meeting.starts_at)
+    return reminder.minutes if is_current else None
 
 
 def lacks_minutes(meeting: Meeting | ReminderMeeting) -> bool:

@@ -9,6 +9,7 @@ from typing import Any
 from bot.domain.actions import LINK_FIELDS, ActionItem, ActionView
 from bot.domain.actions import rules as action_rules
 from bot.domain.actions.drafts import parse_day
+from bot.domain.actions.keys import ActionChangeKey
 from bot.domain.actions.rules import (
     ActionChange,
     ActionEvent,
@@ -157,7 +158,7 @@ def load_notification(
 ) -> ActionNotification | None:
     """Load a change notification, or return None if it no longer applies."""
     view = action_common.view_for_message(work, message)
-    verb = ActionChange(message.key.split(":")[2])
+    verb = ActionChangeKey.parse(message.key).change
     if view is None or not still_applies(view.action, verb):
         return None
     actor_id = action_rows.latest_actor(

@@ -6,6 +6,7 @@ from datetime import date, timedelta
 from sqlmodel import Session
 
 from bot.domain.actions import ActionItem, ActionView, collapse_copies
+from bot.domain.actions.keys import ActionChangeKey
 from bot.domain.actions.rules import ActionChange
 from bot.domain.common.dates import today_in
 from bot.domain.common.errors import NotAllowedError, StaleVersionError
@@ -253,10 +254,13 @@ def notify(
         {id_ for id_ in person_ids if id_} - {work.caller.person.id}
     ):
         to = user_ids.get(person_id)
-        key = f"action:{action.id}:{verb}:v{action.version}:{to}"
-        work.enqueue(
-            MessageKind.ACTION_CHANGED, action.id, to=to, key=key, until=_EXPIRES_AFTER
+        if to is None:
+            continue
+        kind = MessageKind.ACTION_CHANGED
+        key = ActionChangeKey(
+            action_id=action.id, change=verb, version=action.version, user_id=to
         )
+        work.enqueue(kind, action.id, to=to, key=str(key), until=_EXPIRES_AFTER)
 
 
 def notify_owners(

@@ -11,6 +11,7 @@ from datetime import timedelta
 from bot.domain.actions import reminders as action_reminders
 from bot.domain.actions.reminders import ReminderTask
 from bot.domain.common.clock import Clock
+from bot.domain.common.keys import RefreshKey
 from bot.domain.common.message_limits import WEEK
 from bot.domain.common.outbox import MessageKind
 from bot.domain.group.members import Member
@@ -23,7 +24,6 @@ from storage.common.database import Database
 from storage.common.outbox_plans import OutboxPlan, apply_plan
 from storage.group.sigs import all_sigs
 
-REFRESH_SEPARATOR = "|"
 # Reminders older than this are no longer refreshed.
 _REFRESH_WINDOW = timedelta(days=14)
 _DAY = timedelta(days=1)
@@ -156,5 +156,6 @@ def _refresh(
             for sent in reminder_rows.sent(
                 *group, kind, object_ids=object_ids, since=work.now - age
             ):
-                key = f"{sent.key}{REFRESH_SEPARATOR}{task.id}:{task.version}"
+                stamp = f"{task.id}:{task.version}"
+                key = str(RefreshKey(original=sent.key, stamp=stamp))
                 work.enqueue(refresh, sent.object_id, to=sent.recipient, key=key)

@@ -3,10 +3,10 @@
 from bot.domain.actions import reminders as action_reminders
 from bot.domain.actions.lists import OpenActions
 from bot.domain.actions.reminders import ActionReminder, NewAssignments
+from bot.domain.common.keys import RefreshKey
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.group.members import Member
 from bot.services.actions import common as action_common
-from bot.services.actions.jobs import REFRESH_SEPARATOR
 from bot.services.group.unit_of_work import (
     UnitOfWork,
     earlier_message_loader,
@@ -23,7 +23,7 @@ def load_reminder(work: UnitOfWork, message: OutboxMessage) -> ActionReminder | 
     It is obsolete once the action is done, rescheduled, snoozed or reassigned. A
     refresh of a delivered reminder shows the new status instead.
     """
-    key = message.key.partition(REFRESH_SEPARATOR)[0]
+    key = RefreshKey.original_of(message.key)
     view = action_common.view_for_message(work, message)
     reader = reader_of(work, message)
     if view is None or reader is None:
@@ -72,7 +72,7 @@ def load_assignments(work: UnitOfWork, message: OutboxMessage) -> NewAssignments
 
 # Finds the earlier message that a refresh updates.
 load_original = earlier_message_loader(
-    lambda message: message.key.partition(REFRESH_SEPARATOR)[0]
+    lambda message: RefreshKey.original_of(message.key)
 )
 
 

@@ -14,6 +14,7 @@ from bot.domain.common.permissions import Permission
 from bot.domain.common.text import digest
 from bot.domain.email.upcoming import EmailContent, Upcoming
 from bot.domain.group.guests import has_expired
+from bot.domain.group.keys import EmailKey
 from bot.domain.group.mailboxes import GRACE_PERIOD, EmailRequest, LinkPurpose, Mailbox
 from bot.domain.waiting.models import Waiting, survey_title
 from bot.domain.waiting.policy import Notice, wants
@@ -45,8 +46,10 @@ def send_requested(work: UnitOfWork, person_id: int, purpose: LinkPurpose) -> No
     """Send a requested email, at most once a day."""
     if mailbox := mailbox_rows.of_group(work.session, work.sig.id).get(person_id):
         request = EmailRequest(purpose, work.now + _DAY)
-        stamp = f"{work.today}:{_secret_hash(mailbox)}"
-        outbox.enqueue(work.session, _message(work, mailbox, request, stamp))
+        message = _message(
+            work, mailbox, request, str(work.today), secret_hash=_secret_hash(mailbox)
+        )
+        outbox.enqueue(work.session, message)
 
 
 def send_past_invitations(work: UnitOfWork, person_id: int) -> None:
@@ -92,9 +95,10 @@ def load_message(
 ) -> EmailContent | None:
     """Return an email's content, or None if it is obsolete."""
     mailbox = mailbox_of(db, message)
-    purpose = LinkPurpose(message.key.split(":")[1])
+    key = EmailKey.parse(message.key)
+    purpose = key.purpose
     if mailbox is None or (
-        purpose in _ON_REQUEST and not message.key.endswith(_secret_hash(mailbox))
+        purpose in _ON_REQUEST and key.secret_hash != _secret_hash(mailbox)
     ):
         return None
     with db.read() as session:
@@ -194,11 +198,23 @@ def _secret_hash(mailbox: Mailbox) -> str:
 
 
 def _message(
-    work: UnitOfWork, mailbox: Mailbox, request: EmailRequest, stamp: str
+    work: UnitOfWork,
+    mailbox: Mailbox,
+    request: EmailRequest,
+    stamp: str,
+    *,
+    secret_hash: str | None = None,
 ) -> OutboxMessage:
     person_id = mailbox.member.person.id
     record_id = request.record_id
     until = request.until
-    key = f"letter:{request.purpose}:{record_id}:{work.sig.id}:{person_id}:{stamp}"
+    key = EmailKey(
+        purpose=request.purpose,
+        record_id=record_id,
+        sig_id=work.sig.id,
+        person_id=person_id,
+        stamp=stamp,
+        secret_hash=secret_hash,
+    )
     to = calendars.mailbox(person_id)
-    return work.message(MessageKind.LETTER, record_id, to=to, key=key, until=until)
+    return work.message(MessageKind.LETTER, record_id, to=to, key=str(key), until=until)

@@ -10,6 +10,7 @@ from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission, Role
 from bot.domain.group import members as member_rules
 from bot.domain.group.clusters import Cluster
+from bot.domain.group.keys import ClusterProposalKey
 from bot.domain.group.members import ClusterProposal, ProposalNotice, ProposedCluster
 from bot.domain.group.models import Person, ProposalState
 from bot.services.group.members import queries as member_queries
@@ -30,9 +31,9 @@ _MESSAGE_TTL = timedelta(days=60)
 _KEY_LIMIT = 40
 # Who decides: the secretariat and chairs or, failing that, the vice chairs.
 _DECIDERS = {Role.SECRETARIAT, Role.CHAIR}, {Role.VICE_CHAIR}
-_KEY_SUFFIXES = {
-    MessageKind.CLUSTER_PROPOSAL_REFRESH: ":refresh",
-    MessageKind.CLUSTER_PROPOSAL_DECIDED: ":decided",
+_FOLLOW_UPS = {
+    MessageKind.CLUSTER_PROPOSAL_REFRESH: "refresh",
+    MessageKind.CLUSTER_PROPOSAL_DECIDED: "decided",
 }
 _STALE = "This proposal has since changed. Please use the latest message about it."
 
@@ -127,13 +128,14 @@ def load_proposal_message(
     proposal = cluster_proposal_rows.get(work.session, work.sig.id, message.object_id)
     is_question = message.kind is MessageKind.CLUSTER_PROPOSED
     is_current = proposal.state is ProposalState.OPEN or not is_question
-    is_newest = message.key.split(":")[2] == f"v{proposal.requested_version}"
+    key = ClusterProposalKey.parse(message.key)
+    is_newest = key.version == proposal.requested_version
     return _notice(work, proposal) if is_newest and is_current else None
 
 
 # Finds the original request that a later message updates.
 load_original_request = earlier_message_loader(
-    lambda message: message.key.removesuffix(":refresh")
+    lambda message: str(ClusterProposalKey.parse(message.key).request)
 )
 
 
@@ -204,6 +206,10 @@ def _notice(work: UnitOfWork, proposal: ClusterProposal) -> ProposalNotice:
 def _notify(
     work: UnitOfWork, proposal: ClusterProposal, kind: MessageKind, to: Person
 ) -> None:
-    key = f"proposal:{proposal.id}:v{proposal.requested_version}:{to.id}"
-    key += _KEY_SUFFIXES.get(kind, "")
-    work.enqueue(kind, proposal.id, to=to.user_id, key=key, until=_MESSAGE_TTL)
+    key = ClusterProposalKey(
+        proposal_id=proposal.id,
+        version=proposal.requested_version,
+        recipient_id=to.id,
+        follow_up=_FOLLOW_UPS.get(kind),
+    )
+    work.enqueue(kind, proposal.id, to=to.user_id, key=str(key), until=_MESSAGE_TTL)

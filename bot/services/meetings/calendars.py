@@ -17,6 +17,7 @@ from bot.domain.meetings.calendars import (
     needs_calendar_update,
     uid_of,
 )
+from bot.domain.meetings.keys import CalendarKey
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command
 from bot.services.meetings.lookup import get_by_id, meeting_loader, resolve_meeting
 from storage.common import outbox
@@ -87,11 +88,12 @@ def send_to_user(
     Returns:
         False if this request was made before.
     """
-    key = _key(meeting, "ics", f"{user_id}:{request_key}")
+    delivery = f"{user_id}:{request_key}"
+    key = _key(meeting, "ics", delivery)
     is_new = outbox.by_key(work.session, key) is None
     until = _expires_at(meeting, due)
     note = work.enqueue(_NOTE, meeting.id, to=user_id, key=key, due=due, until=until)
-    _send_file(work, meeting, note, key=f"{key}:file")
+    _send_file(work, meeting, note, key=_key(meeting, "ics", f"{delivery}:file"))
     return is_new
 
 
@@ -103,7 +105,7 @@ def _mail(
     invited_to = guest.member.membership.meetings
     if invited_to is not None and meeting.number not in invited_to:
         return
-    key = _key(meeting, "mail", person_id)
+    key = _key(meeting, "mail", str(person_id))
     until = _expires_at(meeting, due)
     mailbox_rows.ensure(work.session, work.sig.id, person_id)
     # Revive an email that was cancelled while the guest was not invited.
@@ -198,13 +200,20 @@ def _expires_at(meeting: Meeting, due: datetime) -> datetime:
     return max(meeting.starts_at, due + timedelta(hours=1))
 
 
-def _key(meeting: Meeting, topic: str, suffix: str | int) -> str:
-    return f"meeting:{meeting.id}:{topic}:{meeting.sequence}:{suffix}"
+def _key(meeting: Meeting, medium: str, delivery: str) -> str:
+    key = CalendarKey(
+        meeting_id=meeting.id,
+        medium=medium,
+        sequence=meeting.sequence,
+        delivery=delivery,
+    )
+    return str(key)
 
 
 def _is_current(work: UnitOfWork, meeting: Meeting, message: OutboxMessage) -> bool:
     """Whether the meeting has neither started nor changed since the key was created."""
-    is_same = message.key.split(":")[1:4:2] == [str(meeting.id), str(meeting.sequence)]
+    key = CalendarKey.parse(message.key)
+    is_same = key.meeting_id == meeting.id and key.sequence == meeting.sequence
     return is_same and needs_calendar_update(meeting, now=work.now)
 
 

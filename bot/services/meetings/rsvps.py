@@ -10,6 +10,7 @@ from bot.domain.group.models import Person, Sig
 from bot.domain.meetings import Meeting, Rsvp
 from bot.domain.meetings import rsvps as rsvp_rules
 from bot.domain.meetings.agendas import has_vote
+from bot.domain.meetings.keys import RsvpRefreshKey
 from bot.domain.meetings.quorum import (
     AttendanceForecast,
     ClusterReply,
@@ -45,7 +46,6 @@ SHOWN_IN = (
 # Replies within this interval are batched into one message update.
 _AT_MOST_EVERY = timedelta(seconds=20)
 _EXPIRES_AFTER = timedelta(hours=1)
-_REFRESH = ":answers:"
 _NOT_FOUND = (
     "That meeting doesn't exist in this group. Use /meeting list to see your meetings."
 )
@@ -149,7 +149,7 @@ def _refresh(work: UnitOfWork, meeting: Meeting) -> None:
     shown_in = rsvp_rows.shown_in(work.session, work.sig.id, meeting.id, kinds=SHOWN_IN)
     for key, recipient in shown_in.items():
         kind = MessageKind.MEETING_ANSWERS
-        new = f"{key}{_REFRESH}{batch}"
+        new = str(RsvpRefreshKey(original=key, batch=batch))
         work.enqueue(
             kind, meeting.id, to=recipient, key=new, due=due_at, until=_EXPIRES_AFTER
         )
@@ -157,7 +157,7 @@ def _refresh(work: UnitOfWork, meeting: Meeting) -> None:
 
 # Finds the message that a refresh updates.
 load_original = earlier_message_loader(
-    lambda message: message.key.partition(_REFRESH)[0]
+    lambda message: RsvpRefreshKey.parse(message.key).original
 )
 
 

@@ -4,7 +4,6 @@ Every edit creates a version, and earlier versions can be restored. Members conf
 correct circulated minutes. Approved minutes are immutable.
 """
 
-import re
 from dataclasses import replace
 from datetime import timedelta
 
@@ -31,6 +30,7 @@ from bot.domain.minutes import (
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes import text as minutes_text
 from bot.domain.minutes.imports import NotesImport
+from bot.domain.minutes.keys import CirculatedKey
 from bot.services.group.unit_of_work import (
     UnitOfWork,
     UserUnitOfWork,
@@ -46,7 +46,6 @@ from storage.common import outbox
 from storage.meetings import records as meeting_rows
 from storage.minutes import records as minutes_rows
 
-_REVISION = re.compile(r":r(\d+):circulated")
 _CORRECTION_LIFETIME = timedelta(days=14)
 
 
@@ -264,13 +263,13 @@ def load_message(
     work: UnitOfWork, meeting: Meeting, message: OutboxMessage
 ) -> tuple[MinutesSource, int] | None:
     """Load circulated minutes and the revision that the message refers to."""
-    revision = _REVISION.search(message.key)
-    return (load_record(work, meeting), int(revision[1])) if revision else None
+    key = CirculatedKey.match(message.key)
+    return (load_record(work, meeting), key.revision) if key else None
 
 
 # Finds the post of circulated minutes that a refresh message updates.
 circulated_message = earlier_message_loader(
-    lambda message: "".join(message.key.partition(":circulated")[:2])
+    lambda message: str(CirculatedKey.parse(message.key).post)
 )
 
 
@@ -381,7 +380,7 @@ def _require_approvable(record: MinutesSource, revision: int) -> None:
 
 
 def circulated_key(meeting_id: int, revision: int) -> str:
-    return f"minutes:{meeting_id}:r{revision}:circulated"
+    return str(CirculatedKey(meeting_id=meeting_id, revision=revision))
 
 
 def after_change(work: UnitOfWork, meeting: Meeting, verb: str) -> None:
@@ -398,6 +397,9 @@ def after_change(work: UnitOfWork, meeting: Meeting, verb: str) -> None:
         key = circulated_key(meeting.id, version.revision)
         post = outbox.by_key(work.session, key)
         if post is not None and post.state is not MessageState.CANCELLED:
+            refresh = CirculatedKey(
+                meeting_id=meeting.id, revision=version.revision, state=state
+            )
             work.post_announcement(
-                MessageKind.MINUTES_REFRESH, meeting.id, key=f"{key}:{state}"
+                MessageKind.MINUTES_REFRESH, meeting.id, key=str(refresh)
             )

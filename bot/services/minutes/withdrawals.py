@@ -1,6 +1,5 @@
 """Use cases for taking back posted minutes. Withdrawn versions stay in the history."""
 
-import re
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import timedelta
@@ -18,6 +17,7 @@ from bot.domain.minutes import MinutesVersion, imports
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes.drafts import NotesPreview
 from bot.domain.minutes.imports import ChangedAction, ChangedDecision, NotesImport
+from bot.domain.minutes.keys import WithdrawalKey
 from bot.domain.minutes.withdrawals import Withdrawal
 from bot.services import decisions
 from bot.services.actions import common as action_common
@@ -33,7 +33,6 @@ from storage.meetings import attendance as attendance_rows
 from storage.meetings import decisions as decision_rows
 from storage.minutes import records as minutes_rows
 
-_KEY = re.compile(r":r(\d+):withdrawn(?::(\d+))?$")
 _LIFETIME = timedelta(days=14)
 _ADDED_BY_MISTAKE = "It was added by mistake."
 
@@ -96,14 +95,16 @@ def load_correction(
     work: UnitOfWork, meeting: Meeting, message: OutboxMessage
 ) -> Withdrawal | None:
     """Load a withdrawal for the channel, or for one person with only their actions."""
-    key = _KEY.search(message.key)
+    key = WithdrawalKey.match(message.key)
     if key is None:
         return None
-    withdrawal = _describe(work, meeting, int(key[1]))
-    if key[2] is None:
+    withdrawal = _describe(work, meeting, key.revision)
+    if key.person_id is None:
         return withdrawal
-    changes = _action_changes(_withdrawn_with(work, meeting, int(key[1])))
-    numbers = {c.number for c in changes if int(key[2]) in _people_affected(work, [c])}
+    changes = _action_changes(_withdrawn_with(work, meeting, key.revision))
+    numbers = {
+        c.number for c in changes if key.person_id in _people_affected(work, [c])
+    }
     own = tuple(view for view in withdrawal.actions if view.action.number in numbers)
     return replace(withdrawal, actions=own, decisions=())
 
@@ -142,10 +143,10 @@ def _withdraw(
     minutes_commands.after_change(work, meeting, "withdrew minutes")
     meeting_reminders.replan(work, {meeting.number})
     revision = withdrawn[-1].revision
-    key = f"minutes:{meeting.id}:r{revision}:withdrawn"
     if was_posted:
+        key = str(WithdrawalKey(meeting_id=meeting.id, revision=revision))
         work.post_announcement(MessageKind.MINUTES_WITHDRAWN, meeting.id, key=key)
-    _notify_owners(work, meeting, changes, key)
+    _notify_owners(work, meeting, changes, revision)
     withdrawal = _describe(work, get_by_number(work, meeting.number), revision)
     return replace(withdrawal, was_posted=was_posted)
 
@@ -235,7 +236,10 @@ def _remove_added(work: UserUnitOfWork, number: int) -> Meeting:
 
 
 def _notify_owners(
-    work: UserUnitOfWork, meeting: Meeting, changes: Sequence[ChangedAction], key: str
+    work: UserUnitOfWork,
+    meeting: Meeting,
+    changes: Sequence[ChangedAction],
+    revision: int,
 ) -> None:
     """Send one correction to each person who was told about any of these actions."""
     people = _people_affected(work, changes) - {work.caller.person.id}
@@ -250,11 +254,14 @@ def _notify_owners(
             MessageKind.ACTIONS_ASSIGNED,
             recipient=person.user_id,
         ):
+            key = WithdrawalKey(
+                meeting_id=meeting.id, revision=revision, person_id=person.id
+            )
             work.enqueue(
                 MessageKind.MINUTES_WITHDRAWN,
                 meeting.id,
                 to=person.user_id,
-                key=f"{key}:{person.id}",
+                key=str(key),
                 until=_LIFETIME,
             )
 

@@ -4,6 +4,7 @@ from datetime import UTC, datetime, timedelta
 
 from bot.domain.common.outbox import LATE, Downtime, MessageKind, OutboxMessage
 from bot.domain.common.permissions import LEADERS, Role
+from bot.domain.overview.keys import DowntimeKey
 from bot.services.group.unit_of_work import UnitOfWork, message_loader
 from storage.common import heartbeat
 from storage.common.database import Database
@@ -28,7 +29,7 @@ def _notify_chair(work: UnitOfWork, since: datetime) -> None:
         work.session, work.sig.id, [Role.CHAIR], LEADERS
     ):
         seconds_down = int((work.now - since).total_seconds())
-        key = f"absence:{work.sig.id}:{int(since.timestamp())}"
+        key = str(DowntimeKey(sig_id=work.sig.id, since=int(since.timestamp())))
         # By then the delayed messages have been sent or marked as missed.
         due = work.now + timedelta(minutes=2)
         work.notify_user(chair, MessageKind.ABSENCE, seconds_down, key=key, due=due)
@@ -37,7 +38,7 @@ def _notify_chair(work: UnitOfWork, since: datetime) -> None:
 @message_loader
 def load_downtime(work: UnitOfWork, message: OutboxMessage) -> Downtime:
     """Return the downtime period and how many messages were late or missed."""
-    since = datetime.fromtimestamp(int(message.key.rpartition(":")[2]), UTC)
+    since = datetime.fromtimestamp(DowntimeKey.parse(message.key).since, UTC)
     until = since + timedelta(seconds=message.object_id)
     late, missed = heartbeat.late_and_missed(
         work.session, work.sig.id, since - LATE, until

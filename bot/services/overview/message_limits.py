@@ -5,8 +5,8 @@ from datetime import datetime, timedelta
 
 from bot.domain.actions.reminders import digest_key
 from bot.domain.common import message_limits
+from bot.domain.common.keys import RefreshKey
 from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
-from bot.services.actions.jobs import REFRESH_SEPARATOR
 from bot.services.actions.notifications import reader_of
 from bot.services.group.unit_of_work import UnitOfWork, message_loader
 from storage.common import outbox
@@ -68,7 +68,7 @@ def hold_back(
         if sent and message.kind in message_limits.SUMMARISED:
             # Editing the digest adds the question without triggering a notification.
             kind = MessageKind.ACTION_DIGEST_REFRESH
-            refresh_key = f"{key}{REFRESH_SEPARATOR}m{message.id}"
+            refresh_key = str(RefreshKey(original=key, stamp=f"m{message.id}"))
             work.enqueue(kind, sent.object_id, to=sent.recipient, key=refresh_key)
         return True
 
@@ -83,10 +83,7 @@ def _comes_first(digest: OutboxMessage, message: OutboxMessage) -> bool:
 @message_loader
 def included_in_digest(work: UnitOfWork, message: OutboxMessage) -> list[OutboxMessage]:
     """Return the deferred messages included in a weekly digest."""
-    digest = (
-        outbox.by_key(work.session, message.key.partition(REFRESH_SEPARATOR)[0])
-        or message
-    )
+    digest = outbox.by_key(work.session, RefreshKey.original_of(message.key)) or message
     filters = {
         "sig_id": work.sig.id,
         "recipient": digest.recipient,

@@ -9,6 +9,7 @@ from bot.domain.common.errors import NotFoundError
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission, Role
 from bot.domain.common.privacy import DoubtfulPlace, ErasureReview, namesakes_of
+from bot.domain.overview.keys import ErasureReviewKey
 from bot.services.group.unit_of_work import (
     UnitOfWork,
     UserUnitOfWork,
@@ -32,7 +33,7 @@ def send(work: UnitOfWork, places: Sequence[DoubtfulPlace]) -> None:
     readers += [person for person in secretariat if person.id == work.actor_id]
     for reader in readers:
         place_rows.save_review(work.session, reader.id, review)
-        key = f"erasure:{token}:{reader.id}"
+        key = str(ErasureReviewKey(token=token, reader_id=reader.id))
         work.notify_user(
             reader, MessageKind.ERASURE_REVIEW, reader.id, key=key, until=_LIFETIME
         )
@@ -41,7 +42,7 @@ def send(work: UnitOfWork, places: Sequence[DoubtfulPlace]) -> None:
 @message_loader
 def load_review(work: UnitOfWork, message: OutboxMessage) -> ErasureReview | None:
     """Load the list of places for its reader."""
-    token = message.key.split(":")[1]
+    token = ErasureReviewKey.parse(message.key).token
     return place_rows.find_review(work.session, work.sig.id, message.object_id, token)
 
 

@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from datetime import timedelta
 
+from bot.domain.common.keys import RefreshKey
 from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
 from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, label
@@ -63,7 +64,7 @@ def record_change(work: UnitOfWork, poll: Poll, verb: str) -> None:
     work.enqueue(MessageKind.POLL_REFRESH, poll.id, to=channel, key=key)
     sent = {"object_id": poll.id, "kind": MessageKind.POLL_RESULT, "state": _SENT}
     for result in outbox.MESSAGES.all(work.session, **sent):
-        key = f"{result.key}|{uuid.uuid4().hex}"
+        key = str(RefreshKey(original=result.key, stamp=uuid.uuid4().hex))
         work.enqueue(
             MessageKind.POLL_RESULT_REFRESH, poll.id, to=result.recipient, key=key
         )
@@ -110,7 +111,9 @@ load_announcement = earlier_message_loader(
     lambda message: _channel_key(message.object_id)
 )
 # Finds the result sent to a chair, which a refresh message updates.
-load_result = earlier_message_loader(lambda message: message.key.partition("|")[0])
+load_result = earlier_message_loader(
+    lambda message: RefreshKey.original_of(message.key)
+)
 
 
 def poll_view(work: UnitOfWork, poll: Poll) -> PollView:

@@ -17,6 +17,7 @@ from bot.domain.practices import (
     ReviewState,
     Verdict,
 )
+from bot.domain.practices.keys import RevisionNoticeKey
 from bot.domain.practices.models import DECIDED, REMOVED, PracticeEvent, edit_event
 from bot.domain.practices.reopening import REOPENING_EVENTS
 from bot.domain.practices.reviews import (
@@ -206,9 +207,14 @@ def _reminder_key(subject: Practice | Review, days: int) -> str:
 def notify_leaders(work: UnitOfWork, practice: Practice, kind: MessageKind) -> None:
     """Notify the chair and secretariat that a practice needs their decision."""
     for person in work.people_with(Permission.REJECT_PRACTICE.roles):
-        key = f"practice:{practice.id}:r{practice.revision}:{kind}:{person.id}"
+        key = RevisionNoticeKey(
+            practice_id=practice.id,
+            revision=practice.revision,
+            kind=kind,
+            recipient_id=person.id,
+        )
         work.enqueue(
-            kind, practice.id, to=person.user_id, key=key, until=ANNOUNCEMENT_TTL
+            kind, practice.id, to=person.user_id, key=str(key), until=ANNOUNCEMENT_TTL
         )
 
 

@@ -25,6 +25,7 @@ from bot.domain.practices import (
     Verdict,
     remarks_of,
 )
+from bot.domain.practices.keys import RevisionNoticeKey
 from bot.domain.practices.models import PracticeEvent
 from bot.domain.practices.reviews import (
     WHOLE_PRACTICE,
@@ -155,11 +156,10 @@ def load_summary(work: UnitOfWork, message: OutboxMessage) -> ReviewSummary | No
         _summary(work.session, practice),
         has_reviewers=notifications.has_reviewers(work),
     )
-    is_old = f":r{practice.revision}:" not in message.key
-    if message.kind in _REVISION_MESSAGES and (
-        is_old or practice.status not in IN_REVIEW
-    ):
-        return None
+    if message.kind in _REVISION_MESSAGES:
+        is_old = RevisionNoticeKey.parse(message.key).revision != practice.revision
+        if is_old or practice.status not in IN_REVIEW:
+            return None
     return summary
 
 

@@ -3,6 +3,7 @@
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.form_input import FormReader, FormValues, clean_field
+from bot.domain.common.keys import RefreshKey
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import LEADERS, Permission
 from bot.domain.common.text import digest
@@ -160,7 +161,9 @@ def load_message(work: UnitOfWork, message: OutboxMessage) -> RecommendationView
 
 
 # Finds the question or reminder whose buttons a refresh removes.
-load_question = earlier_message_loader(lambda message: message.key.partition("|")[0])
+load_question = earlier_message_loader(
+    lambda message: RefreshKey.original_of(message.key)
+)
 
 
 def _close(work: UnitOfWork, record: RecommendationRecord) -> RecommendationRecord:
@@ -210,7 +213,8 @@ def _retire_questions(work: UnitOfWork, record: RecommendationRecord) -> None:
     keys = _question_keys(record.id, record.round)
     outbox.cancel(work.session, *keys, reason="the consultation closed")
     for key in keys:
-        work.notify_channel(MessageKind.ROUND_REFRESH, record.id, key=f"{key}|closed")
+        refresh = RefreshKey(original=key, stamp="closed")
+        work.notify_channel(MessageKind.ROUND_REFRESH, record.id, key=str(refresh))
 
 
 def _question_keys(record_id: int, consultation: Round) -> tuple[str, str]:

@@ -12,6 +12,7 @@ from bot.domain.common.permissions import Role
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.holidays import on
 from bot.domain.meetings.recurrence import Series
+from bot.domain.scheduling.keys import SupersededKey
 from bot.domain.scheduling.views import HolidayQuestion, SeriesAnnouncement
 from bot.services.group.unit_of_work import (
     UnitOfWork,
@@ -27,7 +28,6 @@ from storage.meetings import records as meeting_rows
 from storage.meetings import rsvps as rsvp_rows
 from storage.meetings import series as series_rows
 
-_OVERTAKEN = ":overtaken:"
 _EXPIRES_AFTER = timedelta(days=7)
 _LEADERS = (Role.CHAIR, Role.SECRETARIAT)
 _NOTICES = (
@@ -101,13 +101,13 @@ def load_superseded(
     _: UnitOfWork, meeting: Meeting, message: OutboxMessage
 ) -> Meeting | None:
     """Load the meeting for replacing an outdated announcement."""
-    sequence = message.key.rpartition(_OVERTAKEN)[2]
-    return meeting if int(sequence) == meeting.sequence else None
+    sequence = SupersededKey.parse(message.key).sequence
+    return meeting if sequence == meeting.sequence else None
 
 
 # Finds the outdated announcement.
 superseded_message = earlier_message_loader(
-    lambda message: message.key.rpartition(_OVERTAKEN)[0]
+    lambda message: SupersededKey.parse(message.key).original
 )
 
 
@@ -165,7 +165,7 @@ def _supersede(work: UnitOfWork, meeting: Meeting) -> bool:
     posted = rsvp_rows.shown_in(work.session, work.sig.id, meeting.id, kinds=_NOTICES)
     for key, recipient in posted.items():
         kind = MessageKind.MEETING_OVERTAKEN
-        new = f"{key}{_OVERTAKEN}{meeting.sequence}"
+        new = str(SupersededKey(original=key, sequence=meeting.sequence))
         work.enqueue(kind, meeting.id, to=recipient, key=new, until=_EXPIRES_AFTER)
     before = product(_NOTICES, range(meeting.sequence))
     keys = [_key(meeting, kind, sequence) for kind, sequence in before]

@@ -5,23 +5,23 @@ from datetime import date, timedelta
 
 from sqlmodel import Session
 
+from bot.domain.actions.keys import DigestKey
 from bot.domain.common.message_limits import HELD_BACK, SUMMARISED, WEEK
 from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
+from bot.domain.group.keys import EmailKey
+from bot.domain.group.mailboxes import LinkPurpose
 from bot.domain.group.members import reachable_representatives
 from bot.domain.group.models import Person
 from bot.domain.practices.follow_ups import MAX_UNANSWERED
 from bot.domain.waiting import policy
 from bot.domain.waiting.models import Waiting
 from bot.services.group.unit_of_work import UserUnitOfWork
+from storage.actions import reminders as reminder_rows
 from storage.common import outbox
 from storage.common.conditions import After
 from storage.common.database import Database
 from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
-from storage.group.unanswered import Topic, count_unanswered
-
-# The start of a digest's outbox key, in Slack and by email.
-_DIGEST_KEYS = ("digest:", "letter:week:")
 
 
 def is_unwanted(db: Database, message: OutboxMessage) -> bool:
@@ -50,8 +50,8 @@ def _is_left_to_digest(
     """
     if message.kind is not MessageKind.ACTION_REMINDER or not person.wants_digest:
         return False
-    ignored = count_unanswered(
-        session, message.sig_id, person.id, Topic.ACTION, before=message.due_at - WEEK
+    ignored = reminder_rows.count_ignored(
+        session, message.sig_id, person.id, before=message.due_at - WEEK
     )
     return ignored >= MAX_UNANSWERED
 
@@ -99,8 +99,14 @@ def _last_digest(work: UserUnitOfWork, message: OutboxMessage) -> date | None:
         state=MessageState.SENT,
         due_at=After(message.due_at - policy.DIGEST_INTERVAL - WEEK),
     )
-    digests = (earlier for earlier in sent if earlier.key.startswith(_DIGEST_KEYS))
+    digests = (earlier for earlier in sent if _is_digest(earlier))
     return max((_monday(work, digest) for digest in digests), default=None)
+
+
+def _is_digest(message: OutboxMessage) -> bool:
+    in_slack = message.key.startswith(DigestKey.prefix())
+    by_email = message.key.startswith(EmailKey.prefix(purpose=LinkPurpose.WEEK))
+    return in_slack or by_email
 
 
 def _was_nudged(work: UserUnitOfWork, waiting: Waiting, message: OutboxMessage) -> bool:

@@ -7,7 +7,7 @@ from datetime import datetime, timedelta
 
 from bot.domain.common.errors import InvalidInputError, NotFoundError
 from bot.domain.common.form_input import FormReader, FormValues
-from bot.domain.common.outbox import MessageKind, OutboxMessage, subject_of
+from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
 from bot.domain.practices import Practice
 from bot.domain.whitepaper import comments as comment_rules
@@ -27,6 +27,7 @@ from bot.domain.whitepaper.comments import (
     PositionView,
     SectionComments,
 )
+from bot.domain.whitepaper.keys import ForwardedCommentKey
 from bot.domain.whitepaper.sections import StoredSection, may_write
 from bot.services.group.unit_of_work import (
     UnitOfWork,
@@ -461,8 +462,10 @@ def forward_to_author(work: UnitOfWork, comment: Comment, *, anchor: str) -> Non
         practice = practice_rows.get(work.session, work.sig.id, int(number))
         author = member_rows.person(work.session, practice.author_id or 0)
         if member_rows.membership(work.session, work.sig.id, author.id):
-            key = f"practice:{practice.id}:proposal:{comment.id}"
-            work.notify_user(author, MessageKind.PRACTICE_PROPOSAL, comment.id, key=key)
+            key = ForwardedCommentKey(practice_id=practice.id, comment_id=comment.id)
+            work.notify_user(
+                author, MessageKind.PRACTICE_PROPOSAL, comment.id, key=str(key)
+            )
 
 
 @message_loader
@@ -470,6 +473,6 @@ def load_proposal(
     work: UnitOfWork, message: OutboxMessage
 ) -> tuple[Practice, Comment] | None:
     """Load a practice and the change suggested for it."""
-    subject = subject_of(message.key)
+    key = ForwardedCommentKey.parse(message.key)
     comment = comment_rows.find(work.session, work.sig.id, message.object_id)
-    return practice_rows.by_id(work.session, subject.id if subject else 0), comment
+    return practice_rows.by_id(work.session, key.practice_id), comment

@@ -4,7 +4,7 @@ A guest's sponsor is warned a week before their access expires. When someone lea
 chair and secretariat are asked to reassign their work.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Container, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from datetime import date, datetime
@@ -20,6 +20,7 @@ from bot.domain.group import members as member_rules
 from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.guests import expiry_recipients, warning_due
+from bot.domain.group.keys import ExpiryWarningKey
 from bot.domain.group.members import (
     ChairVacancy,
     GuestNotice,
@@ -63,17 +64,16 @@ def replan(work: UnitOfWork) -> None:
     sig = work.sig
     group = member_queries.load(session, sig)
     states = guest_rows.lock_warnings(session, sig.id)
-    started = {
-        _prefix_of_key(key) for key, state in states.items() if state in _STARTED
-    }
+    started = {_expiry_of(key) for key, state in states.items() if state in _STARTED}
+    known = {_expiry_of(key) for key in states}
     messages = [
         message
         for guest in group.members
-        for message in _warnings(work, group, guest, states)
-        if _prefix_of_key(message.key) not in started
+        for message in _warnings(work, group, guest, known)
+        if _expiry_of(message.key) not in started
     ]
     pending = pending_rows(session, sig.id, [MessageKind.EXTERNAL_ENDING])
-    planned = [row for row in pending if _prefix_of_key(row.key) not in started]
+    planned = [row for row in pending if _expiry_of(row.key) not in started]
     reconcile(session, messages, planned, now=work.now)
 
 
@@ -84,9 +84,7 @@ def load_expiry_message(work: UnitOfWork, message: OutboxMessage) -> GuestNotice
     It is obsolete if the expiry date has changed or the guest has left.
     """
     entry = member_queries.entry(work, message.object_id)
-    is_current = _last_day(entry.member) and _prefix_of_key(message.key) == _key_prefix(
-        entry.member
-    )
+    is_current = ExpiryWarningKey.parse(message.key).last_day == _last_day(entry.member)
     return GuestNotice(sig=work.sig, entry=entry) if is_current else None
 
 
@@ -96,41 +94,42 @@ def _last_day(member: Member) -> date | None:
 
 
 def _warnings(
-    work: UnitOfWork, group: GroupSnapshot, guest: Member, existing_keys: Iterable[str]
+    work: UnitOfWork,
+    group: GroupSnapshot,
+    guest: Member,
+    known: Container[tuple[int, date]],
 ) -> Iterator[OutboxMessage]:
     """Yield one guest's expiry warning for each recipient.
 
-    No warning is sent for a date that was set less than a week ahead.
+    No warning is sent for a date that was set less than a week ahead. ``known`` has the
+    expiries for which a warning has been planned before.
     """
     last_day = _last_day(guest)
-    prefix = _key_prefix(guest)
     now = work.now
     if last_day is None or group.sig.end_of(last_day) <= now:
         return
-    was_planned = any(key.startswith(prefix) for key in existing_keys)
+    was_planned = (guest.person.id, last_day) in known
     for recipient in expiry_recipients(group.members, guest.membership):
         due = warning_due(group.sig, recipient, last_day)
         if due > now or was_planned:
+            key = ExpiryWarningKey(
+                sig_id=work.sig.id,
+                guest_id=guest.person.id,
+                last_day=last_day,
+                recipient_id=recipient.id,
+            )
             yield work.message(
                 MessageKind.EXTERNAL_ENDING,
                 guest.person.id,
                 to=recipient.user_id,
-                key=f"{prefix}{recipient.id}",
+                key=str(key),
                 due=max(due, now),
                 until=group.sig.end_of(last_day),
             )
 
 
-def _key_prefix(guest: Member) -> str:
-    membership = guest.membership
-    return (
-        f"external:{membership.sig_id}:{membership.person_id}:{membership.expires_on}:"
-    )
-
-
-def _prefix_of_key(key: str) -> str:
-    """Return the part of a key that identifies the guest and expiry date."""
-    return f"{key.rpartition(':')[0]}:"
+def _expiry_of(key: str) -> tuple[int, date]:
+    return ExpiryWarningKey.parse(key).expiry
 
 
 def ask_for_owners(work: UnitOfWork, reason: str) -> None:

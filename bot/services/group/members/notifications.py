@@ -19,6 +19,7 @@ from bot.domain.group.changes import (
     chair_ids,
 )
 from bot.domain.group.clusters import Cluster
+from bot.domain.group.keys import ChairChangeKey, DepartureKey, RoleChangeKey
 from bot.domain.group.members import Member, first_by_role, representatives
 from bot.services.group.unit_of_work import UnitOfWork, message_loader
 from storage.group import members as member_rows
@@ -35,7 +36,7 @@ def announce_changes(work: UnitOfWork, before: Collection[Member]) -> None:
 def _tell_new_roles(work: UnitOfWork, change: RosterChange) -> None:
     for role in change.roles:
         if role.person.id != work.actor_id:
-            key = _key("role", role.old or "", role.new or "")
+            key = str(RoleChangeKey(old=role.old, new=role.new, nonce=_nonce()))
             work.notify_user(
                 role.person, MessageKind.ROLE_CHANGED, role.person.id, key=key
             )
@@ -45,8 +46,12 @@ def _tell_channel(work: UnitOfWork, change: RosterChange) -> None:
     before = chair_ids(change.before)
     after = chair_ids(change.after)
     if before != after:
-        key = _key("chairs", _join_ids(after - before), _join_ids(before - after))
-        work.post_announcement(MessageKind.CHAIR_CHANGED, work.sig.id, key=key)
+        key = ChairChangeKey(
+            incoming=frozenset(after - before),
+            outgoing=frozenset(before - after),
+            nonce=_nonce(),
+        )
+        work.post_announcement(MessageKind.CHAIR_CHANGED, work.sig.id, key=str(key))
 
 
 def _tell_chairs(work: UnitOfWork, change: RosterChange) -> None:
@@ -57,39 +62,43 @@ def _tell_chairs(work: UnitOfWork, change: RosterChange) -> None:
         departed = change.departed if chair.id != work.actor_id else []
         for member in departed:
             cluster_id = member.membership.cluster_id or 0
-            key = _key("left", cluster_id if cluster_id in unreported else 0)
+            unrepresented_id = cluster_id if cluster_id in unreported else 0
+            key = str(DepartureKey(unrepresented_id=unrepresented_id, nonce=_nonce()))
             work.notify_user(chair, MessageKind.MEMBER_LEFT, member.person.id, key=key)
             unreported.discard(cluster_id)
         for cluster_id in sorted(unreported):
             kind = MessageKind.CLUSTER_UNREPRESENTED
-            work.notify_user(chair, kind, cluster_id, key=_key("unrepresented"))
+            key = f"members:unrepresented:{_nonce()}"
+            work.notify_user(chair, kind, cluster_id, key=key)
 
 
 @message_loader
 def load_role_notice(work: UnitOfWork, message: OutboxMessage) -> RoleNotice | None:
     """Load a change of role, or return None if the role has changed again."""
-    old, new = (Role(name) if name else None for name in _key_details(message))
+    key = RoleChangeKey.parse(message.key)
     person_id = message.object_id
     membership = member_rows.any_membership(work.session, work.sig.id, person_id)
     current = membership.role if membership else None
     person = member_rows.person(work.session, person_id)
-    if current != new or person.user_id != message.recipient:
+    if current != key.new or person.user_id != message.recipient:
         return None
-    return RoleNotice(sig=work.sig, change=RoleChange(person=person, old=old, new=new))
+    change = RoleChange(person=person, old=key.old, new=key.new)
+    return RoleNotice(sig=work.sig, change=change)
 
 
 @message_loader
 def load_chair_notice(work: UnitOfWork, message: OutboxMessage) -> ChairNotice | None:
     """Load a change of chair, or return None if it has been reversed."""
-    incoming, outgoing = map(_split_ids, _key_details(message))
+    key = ChairChangeKey.parse(message.key)
     members = work.roster()
     chairs = chair_ids(members)
+    incoming = key.incoming & chairs
     notice = ChairNotice(
         sig=work.sig,
-        incoming=tuple(m.person for m in members if m.person.id in incoming & chairs),
+        incoming=tuple(m.person for m in members if m.person.id in incoming),
         outgoing=tuple(
             member_rows.person(work.session, person_id)
-            for person_id in sorted(outgoing - chairs)
+            for person_id in sorted(key.outgoing - chairs)
             if _may_be_named(work, person_id)
         ),
     )
@@ -102,11 +111,11 @@ def load_departure(work: UnitOfWork, message: OutboxMessage) -> DepartureNotice 
     person_id = message.object_id
     if member_rows.membership(work.session, work.sig.id, person_id):
         return None
-    (cluster_id,) = _key_details(message)
+    key = DepartureKey.parse(message.key)
     person = None
     if _may_be_named(work, person_id):
         person = member_rows.person(work.session, person_id)
-    cluster = _if_unrepresented(work, int(cluster_id))
+    cluster = _if_unrepresented(work, key.unrepresented_id)
     return DepartureNotice(sig=work.sig, person=person, unrepresented=cluster)
 
 
@@ -132,18 +141,5 @@ def _may_be_named(work: UnitOfWork, person_id: int) -> bool:
     return bool(current or member_rows.former_membership(*where))
 
 
-def _key(topic: str, *details: object) -> str:
-    return ":".join(("members", topic, *map(str, details), uuid.uuid4().hex))
-
-
-def _key_details(message: OutboxMessage) -> list[str]:
-    _, _, *details, _ = message.key.split(":")
-    return details
-
-
-def _join_ids(ids: Collection[int]) -> str:
-    return ",".join(map(str, sorted(ids)))
-
-
-def _split_ids(text: str) -> set[int]:
-    return {int(number) for number in text.split(",") if number}
+def _nonce() -> str:
+    return uuid.uuid4().hex

@@ -5,6 +5,7 @@ from dataclasses import replace
 from sqlmodel import Session
 
 from bot.domain.common.clock import Clock
+from bot.domain.common.keys import GreetingKey
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.group.models import ChannelState, ChannelStatus, Sig, SigState
 from bot.services.group.members import Origin
@@ -74,7 +75,7 @@ def greet(db: Database, clock: Clock, *, team_id: str, channel_id: str) -> None:
     with db.begin() as session:
         if sig_rows.is_used(session, channel_id):
             return
-        key = f"greeting:{team_id}:{channel_id}"
+        key = str(GreetingKey(team_id=team_id, channel_id=channel_id))
         work = UnitOfWork(session=session, sig=Sig(), now=clock())
         work.enqueue(MessageKind.BOT_GREETING, 0, to=channel_id, key=key)
 

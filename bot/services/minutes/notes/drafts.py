@@ -19,6 +19,7 @@ from bot.domain.minutes.drafts import (
     NotesItemKind,
     NotesPreview,
 )
+from bot.domain.minutes.keys import ForwardedNotesKey
 from bot.domain.minutes.notes import parse_notes
 from bot.services.actions import common as action_common
 from bot.services.group.owners import SlackNames
@@ -160,7 +161,7 @@ def forward(work: UserUnitOfWork, *, token: str) -> tuple[str, ...]:
     for writer in writers:
         draft_rows.save(work.session, work.sig.id, writer.id, draft)
         kind = MessageKind.NOTES_FORWARDED
-        key = f"notes:{token}:{writer.id}"
+        key = str(ForwardedNotesKey(token=token, reader_id=writer.id))
         work.notify_user(
             writer, kind, work.caller.person.id, key=key, until=_FORWARD_LIFETIME
         )
@@ -172,8 +173,8 @@ def load_forwarded(
     work: UnitOfWork, message: OutboxMessage
 ) -> tuple[str, NotesPreview] | None:
     """Return the sender's Slack id and the draft that they forwarded."""
-    _, token, reader = message.key.split(":")
-    draft = draft_rows.find(work.session, work.sig.id, int(reader), token)
+    key = ForwardedNotesKey.parse(message.key)
+    draft = draft_rows.find(work.session, work.sig.id, key.reader_id, key.token)
     sender = action_common.slack_user_ids(work.session, work.sig.id).get(
         message.object_id, ""
     )

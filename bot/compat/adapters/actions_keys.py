@@ -1,0 +1,3 @@
+"""Released names for parts of outbox keys, which now have types."""
+
+REFRESH_SEPARATOR = "|"

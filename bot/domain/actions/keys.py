@@ -1,0 +1,37 @@
+"""Outbox keys of messages about action items, and of the weekly digest."""
+
+from datetime import date
+
+from bot.domain.actions.rules import ActionChange
+from bot.domain.common.typed_keys import TypedKey
+
+
+class ActionChangeKey(
+    TypedKey, template="action:{action_id}:{change}:v{version}:{user_id}"
+):
+    """Tells someone of a change to an action item."""
+
+    action_id: int
+    change: ActionChange
+    version: int
+    user_id: str
+
+
+class ActionReminderKey(
+    TypedKey, template="action:{action_id}:{step}:{day}:{due_on}:{person_id}"
+):
+    """A reminder to an action's owner, which is sent on ``day``."""
+
+    action_id: int
+    step: str
+    day: date
+    due_on: date
+    person_id: int
+
+
+class DigestKey(TypedKey, template="digest:{sig_id}:{week}:{person_id}"):
+    """A person's digest in Slack for an ISO 8601 week, such as ``2026-W48``."""
+
+    sig_id: int
+    week: str
+    person_id: int
