@@ -12,16 +12,25 @@ from slack_sdk.models.views import View
 from bot.domain.actions import drafts
 from bot.domain.actions.drafts import MAX_CO_OWNERS, MAX_DETAIL, MAX_TITLE, ActionDraft
 from bot.domain.actions.lists import ActionFilter, parse_filter
-from bot.domain.actions.rules import ActionDetails, ActionResult
+from bot.domain.actions.rules import (
+    ActionDetails,
+    ActionEvent,
+    ActionResult,
+    allowed_events,
+)
+from bot.domain.common.errors import (
+    InvalidTransitionError,
+    NotAllowedError,
+)
 from bot.domain.common.permissions import Permission
-from bot.domain.common.references import RecordKind, parse
+from bot.domain.common.references import RecordKind, is_reference, parse
 from bot.services.actions import commands as action_commands
 from bot.services.actions import creation
 from bot.services.actions import queries as action_queries
 from bot.slack import shortcuts
 from bot.slack.listeners import SubcommandHandler
 from bot.slack.payloads import is_ephemeral, is_on_home
-from bot.slack.router import Request, Router
+from bot.slack.router import CommandHandler, Request, Router
 from bot.slack.scopes import SAVE_ACTION_SHORTCUT
 from handlers.group.names import slack_names
 from templates.actions import (
@@ -114,8 +123,7 @@ _FORMS: Mapping[
 }
 
 
-def register(on: Router) -> None:
-    on.subcommand(COMMAND, "", handler=lambda request, _: _open(request))
+def bind(on: Router) -> None:
     on.action(meeting_cards.ACTION, handler=_open)
     on.action(
         *previews.SAVES,
@@ -128,38 +136,41 @@ def register(on: Router) -> None:
     on.shortcut(SAVE_ACTION_SHORTCUT, handler=_save_message)
     # The caller cannot be identified until the group has been chosen.
     on.form(previews.GROUP_FORM, on_submit=_submit_group, anybody=True)
-    on.subcommand(
-        COMMAND,
-        "mine",
-        handler=lambda request, _: _list(request, ActionFilter(is_mine=True)),
-    )
-    on.subcommand(
-        COMMAND,
-        "list",
-        handler=lambda request, text: _list(request, parse_filter(text)),
-    )
     on.action(cards.BEFORE, cards.AFTER, handler=_turn_page)
-    on.subcommand(COMMAND, "show", handler=_show)
     on.action(
-        action_formatting.SHOW, handler=lambda request: _show(*_button_target(request))
+        action_formatting.SHOW,
+        handler=lambda request: show_command(*_button_target(request)),
     )
-    on.subcommand(COMMAND, "export", handler=_export)
     for action_id, operation in _OPERATIONS.items():
-        word = action_id.removeprefix("action_")
-        on.subcommand(COMMAND, word, handler=partial(_run_command, word, operation))
         on.action(action_id, handler=partial(_run_button, operation))
-    on.subcommand(COMMAND, "unlink", handler=partial(_run_command, "unlink", _UNLINK))
     on.action(action_formatting.EVIDENCE, handler=partial(_run_button, _EVIDENCE))
     on.form(*_FORMS, on_submit=_submit)
     _allow_leading_verbs(on)
+
+
+def new_command(request: Request, _: str) -> None:
+    _open(request)
+
+
+def mine_command(request: Request, _: str) -> None:
+    _list(request, ActionFilter(is_mine=True))
+
+
+def list_command(request: Request, text: str) -> None:
+    _list(request, parse_filter(text))
+
+
+def operation_command(word: str) -> CommandHandler:
+    """Return the handler for a subcommand that changes an action item."""
+    operation = _UNLINK if word == "unlink" else _OPERATIONS[f"action_{word}"]
+    return partial(_run_command, word, operation)
 
 
 def _allow_leading_verbs(on: Router) -> None:
     """Allow an action's title to start with a verb that is also a subcommand.
 
     The rest of the line tells them apart: `/action start A-13` or `/action start the
-    survey`. A reference on its own shows that action. Call this after all subcommands
-    are registered.
+    survey`. A reference on its own shows that action.
     """
     command = on.listeners.commands[COMMAND]
     show = command.subcommands["show"]
@@ -312,7 +323,7 @@ def _turn_page(request: Request) -> None:
     request.reply(cards.listing(listing, offset=page.offset), instead=True)
 
 
-def _show(request: Request, reference: str | int) -> None:
+def show_command(request: Request, reference: str | int) -> None:
     if reference == "":
         request.reply(cards.ask_which_action("show"))
     else:
@@ -321,7 +332,7 @@ def _show(request: Request, reference: str | int) -> None:
         )
 
 
-def _export(request: Request, filters: str) -> None:
+def export_command(request: Request, filters: str) -> None:
     listing = request.read(action_queries.export, text=filters)
     make = partial(action_files.export_files, listing, group=request.caller.sig.name)
     request.send_files(make, action_files.delivery_messages(listing))
@@ -384,3 +395,23 @@ def _button_target(request: Request) -> tuple[Request, int]:
     """Return the request scoped to the action's group, and the action's number."""
     sig_id, number = request.numbers
     return request.for_group(sig_id), number
+
+
+def check_action(request: Request, word: str, name: str) -> None:
+    # Any other text after these words describes a new action.
+    if not is_reference(name, RecordKind.ACTION):
+        return
+    number = parse(name, RecordKind.ACTION)
+    if word == "take":
+        view = request.read(action_queries.show, reference=number).view
+        if view.owner:
+            raise NotAllowedError(f"{name} already has an owner.")
+    else:
+        view = request.read(action_queries.editable, number=number).view
+    if word in tuple(ActionEvent):
+        is_possible = word in allowed_events(view.action)
+    else:
+        is_possible = view.action.is_open or word in {"link", "unlink"}
+    if not is_possible:
+        status = view.action.status.replace("_", " ")
+        raise InvalidTransitionError(f"{name} is {status}. See /action show {name}.")

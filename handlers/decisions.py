@@ -16,7 +16,6 @@ from templates.common.forms import RecordModalState
 from templates.common.messages import Post
 from templates.meetings import cards as meeting_cards
 
-COMMAND = "/decision"
 _VOTES = {action_id: choice for choice, action_id in decision_views.VOTE.items()}
 _ENDS = {
     decision_views.CLOSE: decisions.close,
@@ -24,12 +23,7 @@ _ENDS = {
 }
 
 
-def register(on: Router) -> None:
-    on.subcommand(COMMAND, "", handler=_show_or_open)
-    on.subcommand(COMMAND, "list", handler=lambda request, _: _list(request))
-    on.subcommand(COMMAND, "show", handler=_show)
-    on.subcommand(COMMAND, "supersede", handler=_supersede)
-    on.fallback(COMMAND, handler=_show_or_open)
+def bind(on: Router) -> None:
     on.action(meeting_cards.DECISION, handler=_open)
     on.action(
         decision_views.SHOW,
@@ -55,9 +49,13 @@ def register(on: Router) -> None:
     on.form(decision_views.WORDING_FORM, on_submit=_submit_wording)
 
 
-def _show_or_open(request: Request, text: str) -> None:
+def list_command(request: Request, _: str) -> None:
+    _list(request)
+
+
+def new_command(request: Request, text: str) -> None:
     if is_reference(text, RecordKind.DECISION):
-        _show(request, text)
+        show_command(request, text)
     else:
         _open(request, text=text)
 
@@ -68,7 +66,7 @@ def _list(request: Request) -> None:
     request.reply(decision_views.listing(recorded, may_add=may_add))
 
 
-def _show(request: Request, name: str) -> None:
+def show_command(request: Request, name: str) -> None:
     request.reply(
         _card(request, parse(name, RecordKind.DECISION))
         if name
@@ -85,7 +83,7 @@ def _card(request: Request, number: int) -> Post:
     return with_actions(decision_views.card(view, is_public=not may_edit), related)
 
 
-def _supersede(request: Request, names: str) -> None:
+def supersede_command(request: Request, names: str) -> None:
     old, _, new = names.partition(" ")
     if not old:
         request.reply(decision_views.ASK_WHICH_DECISION)
@@ -172,3 +170,7 @@ def _submit_wording(request: Request) -> Post | View:
     return decision_views.wording_form(
         replace(request.modal_state, version=stored.version), stored, unsaved
     )
+
+
+def check_supersede(request: Request, _: str, name: str) -> None:
+    request.read(decisions.form_options, supersedes=name)

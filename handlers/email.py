@@ -8,14 +8,13 @@ from templates.common.messages import Post
 from templates.email import subscriptions as subscription_views
 
 
-def register(on: Router) -> None:
-    on.subcommand("/sig", "mail", "email", "e-mail", handler=_show)
+def bind(on: Router) -> None:
     on.action(subscription_views.OWN, subscription_views.OTHER, handler=_open)
     on.action(subscription_views.STOP, handler=_stop)
     on.form(subscription_views.OWN, subscription_views.OTHER, on_submit=_submit)
 
 
-def _show(request: Request, _: str) -> None:
+def mail_command(request: Request, _: str) -> None:
     subscriptions = request.read(subscription_service.list_subscriptions)
     if not (subscriptions.own or subscriptions.others):
         _require_mail(request)

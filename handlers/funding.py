@@ -5,5 +5,5 @@ from bot.slack.router import Router
 from handlers.group.registers import COMMAND, bind_plain
 
 
-def register(on: Router) -> None:
+def bind(on: Router) -> None:
     on.subcommand(COMMAND, "funding", handler=bind_plain(on, REGISTER).dispatch)

@@ -11,11 +11,9 @@ from templates.practices import buttons as practice_buttons
 from templates.practices import reviews as review_views
 
 
-def register(on: Router) -> None:
-    """Register this feature's listeners."""
+def bind(on: Router) -> None:
     on.action(inbox_views.ACCEPT_ALL, inbox_views.ACCEPT_AND_DRAFT, handler=_accept_all)
     on.action(inbox_views.UNDO_ALL, handler=_undo_all)
-    on.subcommand("/practice", "review", handler=_review)
     on.action(practice_buttons.REMIND, handler=_remind)
 
 
@@ -50,7 +48,7 @@ def _remind(request: Request) -> None:
     request.reply(inbox_views.reminded(idea))
 
 
-def _review(request: Request, name: str) -> None:
+def review_command(request: Request, name: str) -> None:
     if name:
         open_review(request, find_practice(request, name).id)
         return

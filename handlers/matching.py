@@ -20,10 +20,7 @@ from templates.matching.offers import (
 COMMAND = "/sig"
 
 
-def register(on: Router) -> None:
-    """Register this feature's listeners."""
-    on.subcommand(COMMAND, "offer", handler=_offer)
-    on.subcommand(COMMAND, "match", handler=lambda request, _: _matches(request))
+def bind(on: Router) -> None:
     on.form(offers.OFFER_FORM, on_submit=_submit, expand=_expanded_form)
     on.options(offers.PRACTICE_SEARCH, handler=_search)
     on.action(
@@ -41,7 +38,11 @@ def register(on: Router) -> None:
     on.action(matching_messages.YES, matching_messages.NO, handler=_answer)
 
 
-def _offer(request: Request, rest: str) -> None:
+def match_command(request: Request, _: str) -> None:
+    _matches(request)
+
+
+def offer_command(request: Request, rest: str) -> None:
     word, _, text = rest.partition(" ")
     match word.lower(), text.strip():
         case "" | "new", "":

@@ -10,11 +10,8 @@ from templates.common.messages import Post, paragraph
 from templates.mergers import messages as merger_messages
 from templates.mergers import modals as merger_modals
 
-COMMAND = "/sig"
 
-
-def register(on: Router) -> None:
-    on.subcommand(COMMAND, "merge", handler=_merge)
+def bind(on: Router) -> None:
     on.form(merger_modals.STEP_1, on_submit=_preview, expand=_expanded_form)
     on.form(merger_modals.STEP_2, on_submit=_commit)
     on.action(merger_modals.BACK, handler=_go_back)
@@ -22,7 +19,7 @@ def register(on: Router) -> None:
     on.action(merger_messages.PREVIOUS, merger_messages.NEXT, handler=_change_page)
 
 
-def _merge(request: Request, rest: str) -> None:
+def merge_command(request: Request, rest: str) -> None:
     if rest.lower() == "list":
         request.reply(_list(request))
     elif rest:

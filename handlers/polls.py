@@ -21,7 +21,6 @@ from templates.polls import messages as poll_messages
 from templates.polls import modals as poll_modals
 from templates.polls.modals import PollModalState
 
-COMMAND = "/meeting"
 _CHAIR_ACTIONS = {
     poll_messages.CLOSE: poll_commands.close,
     poll_messages.CANCEL: poll_commands.cancel,
@@ -32,8 +31,7 @@ _FORMS = {
 }
 
 
-def register(on: Router) -> None:
-    on.subcommand(COMMAND, "poll", handler=_poll_command)
+def bind(on: Router) -> None:
     on.form(poll_modals.NEW, on_submit=_submit_new, expand=_expanded_form)
     on.form(poll_modals.BALLOT, on_submit=_submit_ballot)
     on.form(poll_modals.NEW_DEADLINE, poll_modals.NEW_ZONE, on_submit=_submit_change)
@@ -47,7 +45,7 @@ def register(on: Router) -> None:
     on.action(*pagination.paging_action_ids(poll_messages.FEATURE), handler=_turn_page)
 
 
-def _poll_command(request: Request, text: str) -> None:
+def poll_command(request: Request, text: str) -> None:
     match text.lower().split():
         case [] | ["new", *_]:
             _open_form(request, _default_draft(request, text.partition(" ")[2]))

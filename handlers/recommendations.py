@@ -4,6 +4,9 @@ from datetime import timedelta
 
 from slack_sdk.models.views import View
 
+from bot.domain.common.errors import (
+    InvalidTransitionError,
+)
 from bot.domain.common.references import RecordKind, is_reference, parse
 from bot.domain.common.text import decode_slack
 from bot.domain.recommendations import RecommendationStatus
@@ -27,7 +30,6 @@ from templates.common.messages import Post
 from templates.recommendations import messages as recommendation_messages
 from templates.recommendations import modals as recommendation_modals
 
-COMMAND = "/whitepaper"
 _DEFAULT_ROUND = timedelta(weeks=2)
 # The modal that each button opens.
 _FORMS = {
@@ -54,12 +56,7 @@ _STANCES = {
 }
 
 
-def register(on: Router) -> None:
-    """Register the recommendation listeners."""
-    on.subcommand(COMMAND, "recommend", handler=_recommend)
-    on.subcommand(COMMAND, "amend", handler=_amend)
-    on.subcommand(COMMAND, "reopen", handler=_reopen_command)
-    on.subcommand(COMMAND, "recommendations", handler=lambda request, _: _list(request))
+def bind(on: Router) -> None:
     on.pagination(
         recommendation_messages.FEATURE,
         recommendation_commands.list_recommendations,
@@ -91,7 +88,11 @@ def register(on: Router) -> None:
     on.form(*recommendation_modals.STATUS_BY_MODAL, on_submit=_submit_ruling)
 
 
-def _recommend(request: Request, text: str) -> None:
+def recommendations_command(request: Request, _: str) -> None:
+    _list(request)
+
+
+def recommend_command(request: Request, text: str) -> None:
     if is_reference(text, RecordKind.RECOMMENDATION):
         _show(request, text)
         return
@@ -126,7 +127,7 @@ def _edit(request: Request) -> None:
     _open_edit_modal(request.for_group(sig_id), number)
 
 
-def _amend(request: Request, text: str) -> None:
+def amend_command(request: Request, text: str) -> None:
     _open_edit_modal(request, parse(text, RecordKind.RECOMMENDATION))
 
 
@@ -261,7 +262,7 @@ def _submit_ruling(request: Request) -> Post | View:
     )
 
 
-def _reopen_command(request: Request, text: str) -> None:
+def reopen_command(request: Request, text: str) -> None:
     number = parse(text, RecordKind.RECOMMENDATION)
     request.reply(
         recommendation_messages.reopened(request.save(rounds.reopen, number=number))
@@ -294,3 +295,16 @@ def _button_target(request: Request) -> tuple[Request, RecommendationView]:
 
 def _modal_state(request: Request, record: RecommendationRecord) -> RecordModalState:
     return request.new_modal_state(record.recommendation.number, record.version)
+
+
+def check_reopen(request: Request, _: str, name: str) -> None:
+    if request.read(
+        recommendation_commands.get_recommendation, text=name
+    ).record.is_open:
+        message = f"{name} hasn't been decided yet, so there's nothing to undo."
+        raise InvalidTransitionError(message)
+
+
+def check_amend(request: Request, _: str, name: str) -> None:
+    number = parse(name, RecordKind.RECOMMENDATION)
+    request.read(recommendation_commands.form_options, number=number)

@@ -14,15 +14,13 @@ from templates.surveys import messages as survey_messages
 from templates.surveys import modals as survey_modals
 from templates.surveys.modals import SurveyModalState
 
-COMMAND = "/sig"
 _CHAIR_ACTIONS = {
     survey_messages.END: surveys.end,
     survey_messages.WITHDRAW: surveys.withdraw,
 }
 
 
-def register(on: Router) -> None:
-    on.subcommand(COMMAND, "ask", handler=_handle_command)
+def bind(on: Router) -> None:
     on.form(survey_modals.NEW, on_submit=_submit_survey, push=True)
     on.form(survey_modals.SEND, on_submit=_send, closes_all=True)
     on.form(survey_modals.ANSWER_FORM, on_submit=_submit_answer)
@@ -38,7 +36,7 @@ def register(on: Router) -> None:
     )
 
 
-def _handle_command(request: Request, text: str) -> None:
+def ask_command(request: Request, text: str) -> None:
     if text.lower() == "list":
         request.reply(survey_messages.listing(request.read(surveys.list_surveys)))
         return

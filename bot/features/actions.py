@@ -1,22 +1,243 @@
 """Action items and their reminders."""
 
 from bot.domain.common.outbox import MessageKind
-from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
+from bot.features.command import Command
+from bot.intents.catalogue import Effect, IntentSpec
 from bot.services import actions
 from bot.services.actions import commands as action_commands
 from bot.services.actions import common as action_common
-from bot.services.actions import jobs
+from bot.services.actions import creation, jobs
 from bot.services.actions import notifications as action_notifications
 from bot.services.actions import queries as action_queries
 from handlers import actions as actions_handlers
 from templates.actions import confirmations as action_confirmations
 from templates.actions import create_modal
 from templates.actions import reminders as action_reminders
-from templates.common.help import HelpLine
+
+_COMMANDS = (
+    Command(
+        "/action",
+        handler=actions_handlers.new_command,
+        use_case=creation.record,
+        help=(
+            "add an action item with a form, or in one line, such as `/action Anna "
+            "to send the slides by 26 January`; you can check it before it's saved"
+        ),
+        intents=(
+            IntentSpec(
+                Effect.CHANGES,
+                "Create the action item “{text}”",
+                arguments="{text}",
+                name="/action …",
+            ),
+        ),
+    ),
+    Command(
+        "/action mine",
+        handler=actions_handlers.mine_command,
+        use_case=action_queries.list_actions,
+        help="list your own and your cluster's actions",
+        button="My actions",
+        intents=(IntentSpec(Effect.READS, "Show your action items"),),
+    ),
+    Command(
+        "/action list",
+        handler=actions_handlers.list_command,
+        use_case=action_queries.list_actions,
+        help=(
+            "list open actions; add `overdue`, `all`, `meeting M-4`, or `cluster` "
+            "and a name"
+        ),
+        button="List actions",
+        intents=(
+            IntentSpec(
+                Effect.READS,
+                "Show [{overdue} ]action items",
+                arguments="[{overdue}][ {M}][ cluster {cluster}]",
+            ),
+        ),
+    ),
+    Command(
+        "/action show",
+        "A-13",
+        handler=actions_handlers.show_command,
+        use_case=action_queries.show,
+        help="show an action and where it came from",
+        button="View action",
+        intents=(IntentSpec(Effect.READS, "Show {A}", arguments="{A}"),),
+    ),
+    Command(
+        "/action done",
+        "A-13",
+        handler=actions_handlers.operation_command("done"),
+        use_case=action_commands.complete,
+        help="mark it as done; you can add a link or a comment as evidence",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES,
+                "Mark {A} as done[ (“{text}”)]",
+                arguments="{A}[ {text}]",
+            ),
+            IntentSpec(
+                Effect.CHANGES,
+                "Mark “{text}” as done",
+                arguments="{text}",
+                name="/action done …",
+            ),
+        ),
+        check=actions_handlers.check_action,
+    ),
+    Command(
+        "/action start",
+        "A-13",
+        handler=actions_handlers.operation_command("start"),
+        use_case=action_commands.start,
+        help="mark it as in progress",
+        intents=(
+            IntentSpec(Effect.CHANGES, "Mark {A} as in progress", arguments="{A}"),
+        ),
+        check=actions_handlers.check_action,
+    ),
+    Command(
+        "/action reopen",
+        "A-13",
+        handler=actions_handlers.operation_command("reopen"),
+        use_case=action_commands.reopen,
+        help="reopen a completed or cancelled action",
+        intents=(IntentSpec(Effect.CHANGES, "Reopen {A}", arguments="{A}"),),
+        check=actions_handlers.check_action,
+    ),
+    Command(
+        "/action take",
+        "A-13",
+        handler=actions_handlers.operation_command("take"),
+        use_case=action_commands.assign_to_self,
+        help="assign an action without an owner to yourself",
+        intents=(
+            IntentSpec(Effect.CHANGES, "Assign {A} to yourself", arguments="{A}"),
+        ),
+        check=actions_handlers.check_action,
+    ),
+    Command(
+        "/action assign",
+        "A-13",
+        handler=actions_handlers.operation_command("assign"),
+        use_case=action_commands.assign,
+        help="assign it to an @person or a cluster",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES, "Assign {A}[ to {text}]", arguments="{A}[ {text}]"
+            ),
+        ),
+        check=actions_handlers.check_action,
+    ),
+    Command(
+        "/action due",
+        "A-13 next Friday",
+        handler=actions_handlers.operation_command("due"),
+        use_case=action_commands.set_due_date,
+        help="change the due date; `none` removes it",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES,
+                "Change the due date of {A}[ to {when}]",
+                arguments="{A}[ {when}]",
+            ),
+        ),
+        check=actions_handlers.check_action,
+    ),
+    Command(
+        "/action snooze",
+        "A-13 in a week",
+        handler=actions_handlers.operation_command("snooze"),
+        use_case=action_commands.snooze,
+        help="pause its reminders until that day",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES, "Snooze {A}[ until {when}]", arguments="{A}[ {when}]"
+            ),
+        ),
+        check=actions_handlers.check_action,
+    ),
+    Command(
+        "/action block",
+        "A-13",
+        handler=actions_handlers.operation_command("block"),
+        use_case=action_commands.block,
+        help=("mark it as blocked and say why; I'll notify the chair and secretariat"),
+        intents=(
+            IntentSpec(
+                Effect.CHANGES,
+                "Mark {A} as blocked[ (“{text}”)]",
+                arguments="{A}[ {text}]",
+            ),
+        ),
+        check=actions_handlers.check_action,
+    ),
+    Command(
+        "/action unblock",
+        "A-13",
+        handler=actions_handlers.operation_command("unblock"),
+        use_case=action_commands.unblock,
+        help="mark it as no longer blocked",
+        intents=(IntentSpec(Effect.CHANGES, "Unblock {A}", arguments="{A}"),),
+        check=actions_handlers.check_action,
+    ),
+    Command(
+        "/action cancel",
+        "A-13",
+        handler=actions_handlers.operation_command("cancel"),
+        use_case=action_commands.cancel,
+        help="cancel it and give a reason",
+        intents=(
+            IntentSpec(
+                Effect.DESTROYS, "Cancel {A}[ (“{text}”)]", arguments="{A}[ {text}]"
+            ),
+        ),
+        check=actions_handlers.check_action,
+    ),
+    Command(
+        "/action link",
+        "A-13 D-4",
+        handler=actions_handlers.operation_command("link"),
+        use_case=action_commands.link,
+        help="link it to a decision, meeting, practice or section",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES, "Link {A}[ to {other}]", arguments="{A}[ {other}]"
+            ),
+        ),
+        check=actions_handlers.check_action,
+    ),
+    Command(
+        "/action unlink",
+        "A-13 D-4",
+        handler=actions_handlers.operation_command("unlink"),
+        use_case=action_commands.unlink,
+        help="remove that link",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES, "Unlink {A}[ from {other}]", arguments="{A}[ {other}]"
+            ),
+        ),
+        check=actions_handlers.check_action,
+    ),
+    Command(
+        "/action export",
+        handler=actions_handlers.export_command,
+        use_case=action_queries.export,
+        help=(
+            "download actions as a spreadsheet and JSON; takes the same filters as "
+            "`list`"
+        ),
+        intents=(IntentSpec(Effect.READS, "Export the action items"),),
+    ),
+)
 
 FEATURE = Feature(
-    listeners=(actions_handlers.register,),
+    commands=_COMMANDS,
+    listeners=(actions_handlers.bind,),
     renderers={
         MessageKind.ACTION_RECORDED: renderer(
             actions.load_announcement, create_modal.announcement
@@ -48,86 +269,4 @@ FEATURE = Feature(
         MessageKind.ACTION_REFRESH: action_common.recorded_message,
     },
     group_jobs=(lambda db, clock, sig: jobs.plan_all(db, clock, [sig]),),
-    help=(
-        HelpLine(
-            "/action",
-            "add an action item with a form, or in one line, such as `/action Anna to "
-            "send the slides by 26 January`; you can check it before it's saved",
-            Permission.RECORD_ACTION,
-        ),
-        HelpLine(
-            "/action mine",
-            "list your own and your cluster's actions",
-            Permission.READ_ACTIONS,
-        ),
-        HelpLine(
-            "/action list",
-            "list open actions; add `overdue`, `all`, `meeting M-4`, or `cluster` and "
-            "a name",
-            Permission.READ_ACTIONS,
-        ),
-        HelpLine(
-            "/action show A-13",
-            "show an action and where it came from",
-            Permission.READ_ACTIONS,
-        ),
-        HelpLine(
-            "/action done A-13",
-            "mark it as done; you can add a link or a comment as evidence",
-            Permission.WORK_ACTION,
-        ),
-        HelpLine(
-            "/action start A-13", "mark it as in progress", Permission.WORK_ACTION
-        ),
-        HelpLine(
-            "/action reopen A-13",
-            "reopen a completed or cancelled action",
-            Permission.WORK_ACTION,
-        ),
-        HelpLine(
-            "/action take A-13",
-            "assign an action without an owner to yourself",
-            Permission.RECORD_ACTION,
-        ),
-        HelpLine(
-            "/action assign A-13",
-            "assign it to an @person or a cluster",
-            Permission.WORK_ACTION,
-        ),
-        HelpLine(
-            "/action due A-13 next Friday",
-            "change the due date; `none` removes it",
-            Permission.WORK_ACTION,
-        ),
-        HelpLine(
-            "/action snooze A-13 in a week",
-            "pause its reminders until that day",
-            Permission.WORK_ACTION,
-        ),
-        HelpLine(
-            "/action block A-13",
-            "mark it as blocked and say why; I'll notify the chair and secretariat",
-            Permission.WORK_ACTION,
-        ),
-        HelpLine(
-            "/action unblock A-13",
-            "mark it as no longer blocked",
-            Permission.WORK_ACTION,
-        ),
-        HelpLine(
-            "/action cancel A-13", "cancel it and give a reason", Permission.WORK_ACTION
-        ),
-        HelpLine(
-            "/action link A-13 D-4",
-            "link it to a decision, meeting, practice or section",
-            Permission.WORK_ACTION,
-        ),
-        HelpLine("/action unlink A-13 D-4", "remove that link", Permission.WORK_ACTION),
-        HelpLine(
-            "/action export",
-            "download actions as a spreadsheet and JSON; takes the same filters as "
-            "`list`",
-            Permission.READ_ACTIONS,
-        ),
-    ),
 )

@@ -8,6 +8,7 @@ from typing import Protocol, TypeVar
 from bot.domain.common.clock import Clock
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.group.models import Sig
+from bot.features.command import Command
 from bot.slack.router import Router
 from storage.common.database import Database
 from templates.common.help import HelpLine
@@ -52,19 +53,24 @@ class Feature:
     """Everything that one feature adds to the running bot.
 
     Attributes:
-        listeners: Functions that bind its commands, buttons, modals and events.
+        commands: Its slash commands.
+        listeners: Functions that bind its buttons, modals and events.
         renderers: Each kind of outbox message, rendered at send time from current data.
         updates: The kinds that update an earlier message, which makes them idempotent.
         fallbacks: What to do when delivery fails, instead of notifying the chair.
         group_jobs: Periodic jobs that run for one group at a time.
         jobs: Periodic jobs that cover all groups.
-        help: Its lines in the help of the slash commands and in docs/commands.md.
     """
 
+    commands: Sequence[Command] = ()
     listeners: Sequence[Callable[[Router], None]] = ()
     renderers: Mapping[MessageKind, MessageRenderer] = field(default_factory=dict)
     updates: Mapping[MessageKind, EarlierMessageFinder] = field(default_factory=dict)
     fallbacks: Mapping[MessageKind, DeliveryFallback] = field(default_factory=dict)
     group_jobs: Sequence[Callable[[Database, Clock, Sig], object]] = ()
     jobs: Sequence[Callable[[Database, Clock], object]] = ()
-    help: Sequence[HelpLine] = ()
+
+    @property
+    def help(self) -> list[HelpLine]:
+        """Its lines in the help of the slash commands and in docs/commands.md."""
+        return [command.help_line for command in self.commands if command.help]

@@ -1,15 +1,68 @@
 """Decisions and written votes."""
 
 from bot.domain.common.outbox import MessageKind
-from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
+from bot.features.command import Command
+from bot.intents.catalogue import Effect, IntentSpec
 from bot.services import decisions
 from handlers import decisions as decisions_handlers
 from templates import decisions as decision_views
-from templates.common.help import HelpLine
+
+_COMMANDS = (
+    Command(
+        "/decision",
+        handler=decisions_handlers.new_command,
+        fallback=decisions_handlers.new_command,
+        use_case=decisions.record,
+        help=(
+            "record a consensus, vote, chair's decision or written procedure; any "
+            "text you add goes into the form"
+        ),
+        intents=(
+            IntentSpec(
+                Effect.CHANGES,
+                "Record the decision “{text}”",
+                arguments="{text}",
+                name="/decision …",
+            ),
+        ),
+    ),
+    Command(
+        "/decision list",
+        handler=decisions_handlers.list_command,
+        use_case=decisions.list_decisions,
+        help="list all decisions, including pending ones",
+        button="List decisions",
+        intents=(IntentSpec(Effect.READS, "Show the decisions"),),
+    ),
+    Command(
+        "/decision show",
+        "D-5",
+        handler=decisions_handlers.show_command,
+        use_case=decisions.get_decision,
+        help="show its details",
+        intents=(IntentSpec(Effect.READS, "Show {D}", arguments="{D}"),),
+    ),
+    Command(
+        "/decision supersede",
+        "D-5",
+        handler=decisions_handlers.supersede_command,
+        use_case=decisions.record,
+        help="record a decision that replaces it; add D-8 to use an existing one",
+        intents=(
+            IntentSpec(
+                Effect.DESTROYS,
+                "Replace {D}[ with {successor}]",
+                arguments="{D}[ {successor}]",
+            ),
+        ),
+        check=decisions_handlers.check_supersede,
+    ),
+)
 
 FEATURE = Feature(
-    listeners=(decisions_handlers.register,),
+    commands=_COMMANDS,
+    listeners=(decisions_handlers.bind,),
     renderers={
         MessageKind.DECISION_RECORDED: renderer(
             decisions.load_decision, decision_views.public
@@ -24,23 +77,4 @@ FEATURE = Feature(
     updates={
         MessageKind.DECISION_REFRESH: decisions.recorded_message,
     },
-    help=(
-        HelpLine(
-            "/decision",
-            "record a consensus, vote, chair's decision or written procedure; any "
-            "text you add goes into the form",
-            Permission.RECORD_DECISION,
-        ),
-        HelpLine(
-            "/decision list",
-            "list all decisions, including pending ones",
-            Permission.READ_DECISIONS,
-        ),
-        HelpLine("/decision show D-5", "show its details", Permission.READ_DECISIONS),
-        HelpLine(
-            "/decision supersede D-5",
-            "record a decision that replaces it; add D-8 to use an existing one",
-            Permission.RECORD_DECISION,
-        ),
-    ),
 )

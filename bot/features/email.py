@@ -1,12 +1,26 @@
 """Taking part by email."""
 
 from bot.features.base import Feature
+from bot.features.command import Command
+from bot.intents.catalogue import Effect, IntentSpec
 from bot.services.email import notifications as email_notifications
+from bot.services.email import subscriptions as subscription_service
 from handlers import email as email_handlers
-from templates.common.help import HelpLine
+
+_COMMANDS = (
+    Command(
+        "/sig mail",
+        handler=email_handlers.mail_command,
+        aliases=("email", "e-mail"),
+        use_case=subscription_service.list_subscriptions,
+        help="take part by email",
+        rank=6,
+        intents=(IntentSpec(Effect.READS, "Take part by email"),),
+    ),
+)
 
 FEATURE = Feature(
-    listeners=(email_handlers.register,),
+    commands=_COMMANDS,
+    listeners=(email_handlers.bind,),
     jobs=(email_notifications.enqueue_due,),
-    help=(HelpLine("/sig mail", "take part by email", rank=6),),
 )

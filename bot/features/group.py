@@ -5,7 +5,17 @@ from functools import partial
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
-from bot.services.group import form_drafts, members, setup
+from bot.features.command import Command
+from bot.intents.catalogue import Effect, IntentSpec
+from bot.services.group import (
+    clusters,
+    form_drafts,
+    members,
+    networks,
+    registers,
+    setup,
+    themes,
+)
 from bot.services.group.members import notifications as member_notifications
 from handlers.group import clusters as clusters_handlers
 from handlers.group import form_drafts as form_drafts_handlers
@@ -16,7 +26,6 @@ from handlers.group import onboarding as onboarding_handlers
 from handlers.group import setup as setup_handlers
 from handlers.group import themes as themes_handlers
 from storage.common.database import Database
-from templates.common.help import HelpLine
 from templates.common.messages import Post
 from templates.group import members as member_views
 from templates.group import messages as group_messages
@@ -34,16 +43,177 @@ _group = partial(renderer, setup.load_message)
 _proposal = partial(renderer, members.load_proposal_message)
 
 
+_COMMANDS = (
+    Command(
+        "/sig setup",
+        handler=setup_handlers.setup_command,
+        anybody=True,
+        help="set up a group in this channel, or change its settings",
+        rank=1,
+        intents=(IntentSpec(Effect.CHANGES, "Open the group's settings"),),
+        check=setup_handlers.check_setup,
+    ),
+    Command(
+        "/sig members",
+        handler=members_handlers.members_command,
+        use_case=members.list_members,
+        help="list members and guests, and their roles",
+        rank=4,
+        button="List members",
+        intents=(IntentSpec(Effect.READS, "Show the members"),),
+    ),
+    Command(
+        "/sig members show",
+        "@name",
+        use_case=members.member_card,
+        help="show a member's role and cluster",
+    ),
+    Command(
+        "/sig members change",
+        use_case=members.change,
+        help="change someone's role or cluster",
+    ),
+    Command(
+        "/sig members remove",
+        "@name",
+        use_case=members.remove,
+        help="remove someone from the group",
+    ),
+    Command(
+        "/sig members invite",
+        use_case=members.invite,
+        help="invite a guest on behalf of your cluster",
+        intents=(IntentSpec(Effect.CHANGES, "Invite someone to the group"),),
+    ),
+    Command(
+        "/sig handover",
+        handler=members_handlers.handover_command,
+        use_case=members.hand_over,
+        help="hand the chair to a successor; you can add their @name",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES,
+                "Hand over the chair[ to {person}]",
+                arguments="[{person}]",
+            ),
+        ),
+    ),
+    Command(
+        "/sig leave",
+        handler=members_handlers.leave_command,
+        use_case=members.leave,
+        help="leave the group",
+        intents=(IntentSpec(Effect.READS, "Leave the group"),),
+    ),
+    Command(
+        "/sig clusters",
+        use_case=clusters.list_clusters,
+        help="list the member clusters",
+        rank=5,
+        button="List clusters",
+        intents=(
+            IntentSpec(Effect.READS, "Show the clusters"),
+            IntentSpec(
+                Effect.READS,
+                "Show a cluster's profile",
+                arguments="[show {cluster}]",
+                name="/sig clusters show",
+            ),
+        ),
+    ),
+    Command(
+        "/sig clusters show",
+        "Medtech",
+        use_case=clusters.find,
+        help="show a cluster's profile, by name or short name",
+    ),
+    Command(
+        "/sig clusters edit",
+        use_case=clusters.edit_profile,
+        needs=Permission.EDIT_OWN_CLUSTER,
+        help="edit your cluster's profile",
+        intents=(IntentSpec(Effect.CHANGES, "Edit your cluster's profile"),),
+    ),
+    Command(
+        "/sig clusters add",
+        use_case=clusters.add,
+        help="add a cluster",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES, "Add a cluster[: “{text}”]", arguments="[{text}]"
+            ),
+        ),
+    ),
+    Command(
+        "/sig networks",
+        use_case=registers.list_records,
+        help=("list partner networks, their contacts and when you were last in touch"),
+        button="List networks",
+        intents=(
+            IntentSpec(Effect.READS, "Show other networks", arguments="[{text}]"),
+        ),
+    ),
+    Command(
+        "/sig networks contact",
+        "ScanBalt",
+        use_case=networks.log_contact,
+        help="record a contact and the next step",
+        intents=(
+            IntentSpec(Effect.CHANGES, "Log a contact with {text}", arguments="{text}"),
+        ),
+    ),
+    Command(
+        "/sig networks add",
+        use_case=registers.add,
+        needs=networks.REGISTER.manage,
+        help="add a network",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES, "Add a network[: “{text}”]", arguments="[{text}]"
+            ),
+        ),
+    ),
+    Command(
+        "/sig themes",
+        use_case=themes.list_themes,
+        help="list the group's themes",
+        button="List themes",
+        intents=(IntentSpec(Effect.READS, "Show the group's themes"),),
+    ),
+    Command(
+        "/sig themes add",
+        use_case=themes.add,
+        help="add a theme",
+        intents=(
+            IntentSpec(Effect.CHANGES, "Add a theme[: “{text}”]", arguments="[{text}]"),
+        ),
+    ),
+    Command(
+        "/sig themes merge",
+        "Skills",
+        use_case=themes.merge,
+        help="merge a theme into another",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES,
+                "Merge a theme into another[: “{text}”]",
+                arguments="[{text}]",
+            ),
+        ),
+    ),
+)
+
 FEATURE = Feature(
+    commands=_COMMANDS,
     listeners=(
-        setup_handlers.register,
-        onboarding_handlers.register,
-        invitation_handlers.register,
-        members_handlers.register,
-        clusters_handlers.register,
-        networks_handlers.register,
-        themes_handlers.register,
-        form_drafts_handlers.register,
+        setup_handlers.bind,
+        onboarding_handlers.bind,
+        invitation_handlers.bind,
+        members_handlers.bind,
+        clusters_handlers.bind,
+        networks_handlers.bind,
+        themes_handlers.bind,
+        form_drafts_handlers.bind,
     ),
     renderers={
         MessageKind.BOT_GREETING: _greeting,
@@ -82,67 +252,4 @@ FEATURE = Feature(
         MessageKind.CLUSTER_PROPOSAL_REFRESH: members.load_original_request,
     },
     jobs=(form_drafts.delete_expired,),
-    help=(
-        HelpLine(
-            "/sig setup",
-            "set up a group in this channel, or change its settings",
-            rank=1,
-        ),
-        HelpLine(
-            "/sig members",
-            "list members and guests, and their roles",
-            Permission.READ_MEMBERS,
-            rank=4,
-        ),
-        HelpLine(
-            "/sig handover",
-            "hand the chair to a successor; you can add their @name",
-            Permission.HAND_OVER,
-        ),
-        HelpLine("/sig leave", "leave the group"),
-        HelpLine(
-            "/sig clusters", "list the member clusters", Permission.READ_GROUP, rank=5
-        ),
-        HelpLine(
-            "/sig clusters show Medtech",
-            "show a cluster's profile, by name or short name",
-            Permission.READ_GROUP,
-        ),
-        HelpLine(
-            "/sig clusters edit",
-            "edit your cluster's profile",
-            Permission.EDIT_OWN_CLUSTER,
-        ),
-        HelpLine(
-            "/sig clusters add",
-            "add a cluster (chair, secretariat)",
-            Permission.MANAGE_CLUSTERS,
-        ),
-        HelpLine(
-            "/sig networks",
-            "list partner networks, their contacts and when you were last in touch",
-            Permission.READ_GROUP,
-        ),
-        HelpLine(
-            "/sig networks contact ScanBalt",
-            "record a contact and the next step",
-            Permission.RECORD_CONTACT,
-        ),
-        HelpLine(
-            "/sig networks add",
-            "add a network (chair, secretariat, editors)",
-            Permission.MANAGE_NETWORKS,
-        ),
-        HelpLine("/sig themes", "list the group's themes", Permission.READ_GROUP),
-        HelpLine(
-            "/sig themes add",
-            "add a theme (chair, secretariat, editors)",
-            Permission.MANAGE_THEMES,
-        ),
-        HelpLine(
-            "/sig themes merge Skills",
-            "merge a theme into another (chair, secretariat, editors)",
-            Permission.MANAGE_THEMES,
-        ),
-    ),
 )

@@ -8,9 +8,9 @@ from handlers.imports import uploads
 
 FEATURE = Feature(
     listeners=(
-        reimport_handlers.register,
-        spreadsheets_handlers.register,
-        uploads.register,
-        practices_handlers.register,
+        reimport_handlers.bind,
+        spreadsheets_handlers.bind,
+        uploads.bind,
+        practices_handlers.bind,
     ),
 )

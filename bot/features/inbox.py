@@ -1,17 +1,22 @@
 """The chair's inbox of pending decisions."""
 
-from bot.domain.common.permissions import Permission
 from bot.features.base import Feature
+from bot.features.command import Command
+from bot.intents.catalogue import Effect, IntentSpec
+from bot.services.practices import reviews
 from handlers import inbox as inbox_handlers
-from templates.common.help import HelpLine
+
+_COMMANDS = (
+    Command(
+        "/practice review",
+        handler=inbox_handlers.review_command,
+        use_case=reviews.queue,
+        help="list practices waiting for your decision or review",
+        intents=(IntentSpec(Effect.READS, "Show the practices awaiting review"),),
+    ),
+)
 
 FEATURE = Feature(
-    listeners=(inbox_handlers.register,),
-    help=(
-        HelpLine(
-            "/practice review",
-            "list practices waiting for your decision or review",
-            Permission.REVIEW_PRACTICE,
-        ),
-    ),
+    commands=_COMMANDS,
+    listeners=(inbox_handlers.bind,),
 )

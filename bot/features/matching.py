@@ -1,15 +1,47 @@
 """Offers, requests and introductions between clusters."""
 
 from bot.domain.common.outbox import MessageKind
-from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
+from bot.features.command import Command
+from bot.intents.catalogue import Effect, IntentSpec
 from bot.services import matching
 from handlers import matching as matching_handlers
-from templates.common.help import HelpLine
 from templates.matching import messages as matching_messages
 
+_COMMANDS = (
+    Command(
+        "/sig offer",
+        handler=matching_handlers.offer_command,
+        use_case=matching.create_offer,
+        help="post an offer or a request for your cluster",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES,
+                "Post {posting}[: “{text}”]",
+                arguments="[{side} {text}]",
+            ),
+        ),
+    ),
+    Command(
+        "/sig offer list",
+        use_case=matching.list_offers,
+        help="list all offers and requests; edit or close yours",
+        button="List offers",
+        intents=(IntentSpec(Effect.READS, "Show offers and requests"),),
+    ),
+    Command(
+        "/sig match",
+        handler=matching_handlers.match_command,
+        use_case=matching.list_matches,
+        help="find offers and requests that match across clusters",
+        button="View matches",
+        intents=(IntentSpec(Effect.READS, "Find matching offers and requests"),),
+    ),
+)
+
 FEATURE = Feature(
-    listeners=(matching_handlers.register,),
+    commands=_COMMANDS,
+    listeners=(matching_handlers.bind,),
     renderers={
         MessageKind.INTRODUCTION_ASKED: renderer(
             matching.load_request, matching_messages.introduction_request
@@ -26,21 +58,4 @@ FEATURE = Feature(
     },
     updates={MessageKind.INTRODUCTION_ANSWERED: matching.load_original_request},
     fallbacks={MessageKind.INTRODUCTION: matching.introduce_directly},
-    help=(
-        HelpLine(
-            "/sig offer",
-            "post an offer or a request for your cluster",
-            Permission.STATE_OFFER,
-        ),
-        HelpLine(
-            "/sig offer list",
-            "list all offers and requests; edit or close yours",
-            Permission.READ_GROUP,
-        ),
-        HelpLine(
-            "/sig match",
-            "find offers and requests that match across clusters",
-            Permission.MATCH_OFFERS,
-        ),
-    ),
 )

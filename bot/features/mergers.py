@@ -3,32 +3,37 @@
 from functools import partial
 
 from bot.domain.common.outbox import MessageKind
-from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
+from bot.features.command import Command
+from bot.intents.catalogue import Effect, IntentSpec
 from bot.services import mergers
 from handlers import mergers as mergers_handlers
-from templates.common.help import HelpLine
 from templates.mergers import messages as merger_messages
 
 _succession = partial(renderer, mergers.load_message)
 
 
+_COMMANDS = (
+    Command(
+        "/sig merge",
+        handler=mergers_handlers.merge_command,
+        use_case=mergers.commit,
+        help="merge, split, rename or replace clusters",
+        intents=(IntentSpec(Effect.CHANGES, "Record a merger or a new name"),),
+    ),
+    Command(
+        "/sig merge list",
+        use_case=mergers.list_successions,
+        help="list mergers and other changes to clusters, or undo one",
+        intents=(IntentSpec(Effect.READS, "Show mergers and name changes"),),
+    ),
+)
+
 FEATURE = Feature(
-    listeners=(mergers_handlers.register,),
+    commands=_COMMANDS,
+    listeners=(mergers_handlers.bind,),
     renderers={
         MessageKind.CLUSTERS_CHANGED: _succession(merger_messages.announcement),
         MessageKind.CLUSTERS_RESTORED: _succession(merger_messages.restoration),
     },
-    help=(
-        HelpLine(
-            "/sig merge",
-            "merge, split, rename or replace clusters (chair, secretariat)",
-            Permission.MERGE_CLUSTERS,
-        ),
-        HelpLine(
-            "/sig merge list",
-            "list mergers and other changes to clusters, or undo one",
-            Permission.READ_GROUP,
-        ),
-    ),
 )

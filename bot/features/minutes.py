@@ -1,8 +1,9 @@
 """Live meetings, notes and minutes."""
 
 from bot.domain.common.outbox import MessageKind
-from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
+from bot.features.command import Command
+from bot.intents.catalogue import Effect, IntentSpec
 from bot.services.meetings import reminders as meeting_reminders
 from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes import live, withdrawals
@@ -10,17 +11,67 @@ from bot.services.minutes.notes import drafts
 from handlers.minutes import approval as approval_handlers
 from handlers.minutes import live as live_handlers
 from handlers.minutes import withdrawals as withdrawal_handlers
-from templates.common.help import HelpLine
 from templates.minutes import live as live_views
 from templates.minutes import messages as minutes_messages
 from templates.minutes import notes, requests
 from templates.minutes import withdrawals as withdrawal_views
 
+_COMMANDS = (
+    Command(
+        "/meeting start",
+        handler=live_handlers.start_command,
+        use_case=live.start,
+        help="optional: open a thread for notes during the meeting",
+        intents=(
+            IntentSpec(Effect.CHANGES, "Start the meeting now", arguments="[{M}]"),
+        ),
+        check=live_handlers.check_start,
+    ),
+    Command(
+        "/meeting note",
+        "Estonia shows the figures",
+        handler=live_handlers.note_command,
+        use_case=live.add_note,
+        help="add a note; leave out the text to open a form",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES,
+                "Add “{text}” to the meeting notes",
+                arguments="{text}",
+                name="/meeting note …",
+            ),
+        ),
+        check=live_handlers.check_note,
+    ),
+    Command(
+        "/meeting end",
+        handler=live_handlers.end_command,
+        use_case=live.end,
+        help="optional: close that thread",
+        intents=(
+            IntentSpec(Effect.DESTROYS, "End the meeting now", arguments="[{M}]"),
+        ),
+        check=live_handlers.check_end,
+    ),
+    Command(
+        "/meeting minutes",
+        "M-4",
+        handler=approval_handlers.minutes_command,
+        use_case=live.get_record,
+        help="read, post or withdraw the minutes",
+        button="View minutes",
+        intents=(
+            IntentSpec(Effect.READS, "Show the minutes[ of {M}]", arguments="[{M}]"),
+        ),
+    ),
+)
+
 FEATURE = Feature(
+    commands=_COMMANDS,
     listeners=(
-        live_handlers.register,
-        approval_handlers.register,
-        withdrawal_handlers.register,
+        live_handlers.bind,
+        approval_handlers.bind,
+        withdrawal_handlers.bind,
     ),
     renderers={
         MessageKind.MINUTES_MISSING: renderer(
@@ -56,26 +107,4 @@ FEATURE = Feature(
         MessageKind.MEETING_NOTE_REFRESH: live.note_message,
         MessageKind.MINUTES_REFRESH: minutes_commands.circulated_message,
     },
-    help=(
-        HelpLine(
-            "/meeting start",
-            "optional: open a thread for notes during the meeting (chair, secretariat)",
-            Permission.RUN_MEETING,
-        ),
-        HelpLine(
-            "/meeting note Estonia shows the figures",
-            "add a note; leave out the text to open a form",
-            Permission.TAKE_NOTES,
-        ),
-        HelpLine(
-            "/meeting end",
-            "optional: close that thread (chair, secretariat)",
-            Permission.RUN_MEETING,
-        ),
-        HelpLine(
-            "/meeting minutes M-4",
-            "read, post or withdraw the minutes",
-            Permission.READ_MINUTES,
-        ),
-    ),
 )

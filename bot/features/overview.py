@@ -5,9 +5,25 @@ from functools import partial
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
+from bot.features.command import Command
+from bot.intents.catalogue import Effect, IntentSpec
+from bot.services import practices
 from bot.services.actions import notifications as action_notifications
+from bot.services.email import upcoming as upcoming_service
 from bot.services.group import setup
-from bot.services.overview import backups, delivery, digests, heartbeat, privacy_reviews
+from bot.services.meetings import queries as meeting_queries
+from bot.services.overview import (
+    backups,
+    delivery,
+    digests,
+    heartbeat,
+    privacy_reviews,
+    recap,
+    reports,
+    status,
+)
+from bot.services.waiting import queries as waiting_queries
+from bot.services.waiting import settings
 from bot.slack import shortcuts
 from handlers.overview import briefings as briefings_handlers
 from handlers.overview import conversation as conversation_handlers
@@ -19,7 +35,6 @@ from handlers.overview import privacy as privacy_handlers
 from handlers.overview import search as search_handlers
 from handlers.overview import status as status_handlers
 from templates.common import notices
-from templates.common.help import HelpLine
 from templates.common.messages import sentence
 from templates.overview import conversation
 from templates.overview import digests as digest_views
@@ -29,18 +44,179 @@ from templates.overview import privacy_reviews as privacy_review_views
 _group = partial(renderer, setup.load_message)
 
 
+def _conversational(name: str) -> Command:
+    """Declare a bare command that has no form of its own, and answers sentences."""
+    return Command(
+        name,
+        handler=conversation_handlers.answer,
+        fallback=partial(conversation_handlers.answer_sentence, name),
+        anybody=True,
+    )
+
+
+_COMMANDS = (
+    Command(
+        "/practice search",
+        "prescription Estonia",
+        handler=search_handlers.practice_search_command,
+        aliases=("find",),
+        help="search practices; you can add the filters of `list` at the end",
+        rank=3,
+        intents=(
+            IntentSpec(
+                Effect.READS,
+                "Search the practices for “{text}”",
+                arguments="{text}",
+                name="/practice search …",
+            ),
+        ),
+    ),
+    Command(
+        "/practice show",
+        "P-7",
+        handler=practice_cards_handlers.show,
+        use_case=practices.find,
+        help="read a practice",
+        rank=4,
+        intents=(IntentSpec(Effect.READS, "Show {P}", arguments="{P}"),),
+    ),
+    Command(
+        "/sig status",
+        handler=status_handlers.status_command,
+        use_case=status.read,
+        help="see the group's status at a glance",
+        rank=2,
+        intents=(IntentSpec(Effect.READS, "Show the group's status"),),
+    ),
+    Command(
+        "/sig search",
+        "vouchers",
+        handler=search_handlers.search_command,
+        aliases=("find",),
+        help=(
+            "search practices, minutes, decisions, actions, surveys and the white paper"
+        ),
+        rank=3,
+        intents=(
+            IntentSpec(
+                Effect.READS,
+                "Search for “{text}”",
+                arguments="[in:{source} ]{text}",
+                name="/sig search …",
+            ),
+        ),
+    ),
+    Command(
+        "/sig report",
+        "2026",
+        handler=status_handlers.report_command,
+        use_case=reports.read,
+        help="get the annual report, with a table and a chart",
+        intents=(
+            IntentSpec(Effect.READS, "Show the annual report", arguments="[{year}]"),
+        ),
+    ),
+    Command(
+        "/sig page",
+        handler=status_handlers.page_command,
+        use_case=upcoming_service.reserve_page,
+        help="add a group page to the channel, which I'll keep up to date",
+        intents=(IntentSpec(Effect.CHANGES, "Add a group page to the channel"),),
+    ),
+    Command(
+        "/sig recap",
+        handler=briefings_handlers.recap_command,
+        use_case=recap.read,
+        help="catch up on what you missed; add a day to start from",
+        rank=7,
+        intents=(
+            IntentSpec(
+                Effect.READS, "Catch up on what you missed", arguments="[since {since}]"
+            ),
+        ),
+    ),
+    Command(
+        "/sig deadlines",
+        handler=briefings_handlers.deadlines_command,
+        use_case=waiting_queries.read,
+        help="see what's due, and when",
+        rank=8,
+        intents=(IntentSpec(Effect.READS, "Show upcoming deadlines"),),
+    ),
+    Command(
+        "/sig pending",
+        handler=briefings_handlers.pending_command,
+        use_case=waiting_queries.read,
+        needs=Permission.READ_STATUS,
+        help="see who hasn't replied yet; with practices, who hasn't contributed",
+        intents=(
+            IntentSpec(Effect.READS, "Show who hasn't replied"),
+            IntentSpec(
+                Effect.READS,
+                "Show who hasn't contributed",
+                arguments="practices",
+                name="/sig pending practices",
+            ),
+        ),
+    ),
+    Command(
+        "/sig pause",
+        "until 15 April",
+        handler=briefings_handlers.pause_command,
+        use_case=settings.set_reminders,
+        help="pause your reminders; off resumes them",
+        intents=(
+            IntentSpec(Effect.READS, "Pause your reminders"),
+            IntentSpec(
+                Effect.CHANGES,
+                "Pause your reminders until {when}",
+                arguments="until {when}",
+                name="/sig pause until",
+            ),
+            IntentSpec(
+                Effect.CHANGES,
+                "Resume your reminders",
+                arguments="off",
+                name="/sig pause off",
+            ),
+        ),
+    ),
+    Command(
+        "/sig privacy",
+        handler=privacy_handlers.privacy_command,
+        anybody=True,
+        help="view, correct or delete your data",
+        intents=(IntentSpec(Effect.READS, "Show your data"),),
+    ),
+    Command(
+        "/meeting join",
+        handler=briefings_handlers.join_command,
+        use_case=meeting_queries.show,
+        help="get the join link",
+        intents=(IntentSpec(Effect.READS, "Get the join link", arguments="[{M}]"),),
+    ),
+    Command(
+        "/action reminders",
+        handler=digests_handlers.reminders_command,
+        use_case=settings.set_digest,
+        help="pause your reminders, or turn your weekly digest off or on",
+    ),
+    Command("/sig help", handler=help_handlers.help_command, anybody=True),
+    *map(_conversational, ("/sig", "/meeting", "/whitepaper")),
+)
+
 FEATURE = Feature(
+    commands=_COMMANDS,
     listeners=(
-        privacy_handlers.register,
-        status_handlers.register,
-        practice_cards_handlers.register,
-        digests_handlers.register,
-        home_handlers.register,
-        search_handlers.register,
+        privacy_handlers.bind,
+        status_handlers.bind,
+        practice_cards_handlers.bind,
+        digests_handlers.bind,
+        home_handlers.bind,
+        search_handlers.bind,
         shortcuts.register,
-        help_handlers.register,
-        briefings_handlers.register,
-        conversation_handlers.register,
+        help_handlers.bind,
+        conversation_handlers.bind,
     ),
     renderers={
         MessageKind.MEMBER_GREETING: _group(conversation.welcome),
@@ -68,51 +244,4 @@ FEATURE = Feature(
         MessageKind.ACTION_DIGEST_REFRESH: action_notifications.load_original,
     },
     jobs=(lambda db, clock: delivery.expire_held_messages(db, clock()),),
-    help=(
-        HelpLine(
-            "/practice search prescription Estonia",
-            "search practices; you can add the filters of `list` at the end",
-            rank=3,
-        ),
-        HelpLine("/practice show P-7", "read a practice", rank=4),
-        HelpLine(
-            "/sig status",
-            "see the group's status at a glance",
-            Permission.READ_STATUS,
-            rank=2,
-        ),
-        HelpLine(
-            "/sig search vouchers",
-            "search practices, minutes, decisions, actions, surveys and the white "
-            "paper",
-            rank=3,
-        ),
-        HelpLine(
-            "/sig report 2026",
-            "get the annual report, with a table and a chart",
-            Permission.READ_STATUS,
-        ),
-        HelpLine(
-            "/sig page",
-            "add a group page to the channel, which I'll keep up to date",
-            Permission.CHANGE_GROUP,
-        ),
-        HelpLine(
-            "/sig recap", "catch up on what you missed; add a day to start from", rank=7
-        ),
-        HelpLine("/sig deadlines", "see what's due, and when", rank=8),
-        HelpLine(
-            "/sig pending",
-            "see who hasn't replied yet; with practices, who hasn't contributed",
-            Permission.READ_STATUS,
-        ),
-        HelpLine("/sig pause until 15 April", "pause your reminders; off resumes them"),
-        HelpLine("/sig privacy", "view, correct or delete your data"),
-        HelpLine("/meeting join", "get the join link", Permission.READ_MEETINGS),
-        HelpLine(
-            "/action reminders",
-            "pause your reminders, or turn your weekly digest off or on",
-            Permission.READ_ACTIONS,
-        ),
-    ),
 )

@@ -1,15 +1,61 @@
 """Polls for the date of a meeting."""
 
 from bot.domain.common.outbox import MessageKind
-from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
+from bot.features.command import Command
+from bot.intents.catalogue import Effect, IntentSpec
+from bot.services.polls import commands as poll_commands
 from bot.services.polls import notifications as poll_notifications
 from handlers import polls as polls_handlers
-from templates.common.help import HelpLine
 from templates.polls import messages as poll_messages
 
+_COMMANDS = (
+    Command(
+        "/meeting poll",
+        handler=polls_handlers.poll_command,
+        use_case=poll_commands.open_poll,
+        help="start a poll to find a date",
+        button="Start a poll",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES,
+                "Start a poll to find a date[ from {since}]",
+                arguments="[new {since}]",
+            ),
+        ),
+    ),
+    Command(
+        "/meeting poll",
+        "M-4",
+        use_case=poll_commands.open_poll,
+        help="start a poll to find a new date for that meeting",
+    ),
+    Command(
+        "/meeting poll list",
+        use_case=poll_commands.list_polls,
+        help="list polls, vote and see who's available",
+        button="List polls",
+    ),
+    Command(
+        "/meeting poll",
+        "3",
+        use_case=poll_commands.get_by_number,
+        help="show its details",
+        button="View poll",
+        intents=(
+            IntentSpec(
+                Effect.READS,
+                "Show the polls",
+                arguments="{poll}",
+                name="/meeting poll list",
+            ),
+        ),
+    ),
+)
+
 FEATURE = Feature(
-    listeners=(polls_handlers.register,),
+    commands=_COMMANDS,
+    listeners=(polls_handlers.bind,),
     renderers={
         MessageKind.POLL_OPENED: renderer(
             poll_notifications.load_poll, poll_messages.question
@@ -38,22 +84,4 @@ FEATURE = Feature(
         MessageKind.POLL_OVER: poll_notifications.load_announcement,
         MessageKind.POLL_RESULT_REFRESH: poll_notifications.load_result,
     },
-    help=(
-        HelpLine(
-            "/meeting poll",
-            "start a poll to find a date (chair, secretariat)",
-            Permission.POLL_DATES,
-        ),
-        HelpLine(
-            "/meeting poll M-4",
-            "start a poll to find a new date for that meeting",
-            Permission.POLL_DATES,
-        ),
-        HelpLine(
-            "/meeting poll list",
-            "list polls, vote and see who's available",
-            Permission.READ_RSVP,
-        ),
-        HelpLine("/meeting poll 3", "show its details", Permission.READ_RSVP),
-    ),
 )

@@ -7,13 +7,37 @@ from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
 from bot.domain.practices import Practice, Review, remarks_of
 from bot.features.base import Feature, MessageRenderer, renderer
+from bot.features.command import Command
+from bot.intents.catalogue import Effect, IntentSpec
 from bot.services import practices
 from bot.services.practices import corrections, reviews
-from handlers import practices as practices_handlers
+from bot.services.practices import images as image_service
+from bot.services.practices import imports as practice_import_service
+from bot.services.practices import themes as theme_service
+from handlers.practices import checks as practice_checks
+from handlers.practices import corrections as correction_handlers
+from handlers.practices import (
+    decisions as decision_handlers,
+)
+from handlers.practices import follow_ups as follow_up_handlers
 from handlers.practices import images as images_handlers
+from handlers.practices import (
+    imports as import_handlers,
+)
+from handlers.practices import (
+    long_form as long_form_handlers,
+)
+from handlers.practices import (
+    queries as query_handlers,
+)
 from handlers.practices import reviews as reviews_handlers
+from handlers.practices import (
+    short_form as short_form_handlers,
+)
+from handlers.practices import (
+    themes as theme_handlers,
+)
 from storage.common.database import Database
-from templates.common.help import HelpLine
 from templates.common.messages import Post
 from templates.practices import cards, follow_ups, notifications
 from templates.practices import corrections as correction_views
@@ -41,11 +65,209 @@ _announced = _reviewed(
 )
 
 
+_COMMANDS = (
+    Command(
+        "/practice",
+        handler=short_form_handlers.new_command,
+        aliases=("new",),
+        anybody=True,
+        fallback=short_form_handlers.free_text_command,
+        takes_pasted_text=True,
+        use_case=practices.share,
+        help="share a practice; add a description or a link to fill in the form",
+        rank=1,
+        intents=(
+            IntentSpec(
+                Effect.CHANGES,
+                "Share a practice[ about “{text}”]",
+                arguments="new [{text}]",
+                name="/practice new",
+            ),
+        ),
+    ),
+    Command(
+        "/practice list",
+        handler=query_handlers.list_command,
+        use_case=practices.filter_practices,
+        help="list the group's practices",
+        rank=2,
+        button="List practices",
+        intents=(
+            IntentSpec(
+                Effect.READS,
+                "Show the practices",
+                arguments="[theme:{text} ][country:{country}]",
+            ),
+        ),
+    ),
+    Command(
+        "/practice mine",
+        handler=query_handlers.mine_command,
+        use_case=practices.list_own,
+        help="list your practices, or continue a draft",
+        rank=5,
+        intents=(IntentSpec(Effect.READS, "Show your practices"),),
+    ),
+    Command(
+        "/practice list",
+        "theme:ai country:EE",
+        use_case=practices.filter_practices,
+        help=(
+            "filter by theme, country, cluster, status or `mine`, in any combination"
+        ),
+        rank=6,
+    ),
+    Command(
+        "/practice edit",
+        "P-7",
+        handler=long_form_handlers.edit_command,
+        use_case=practices.edit,
+        needs=Permission.SUBMIT_PRACTICE,
+        help="edit your practice; editing an accepted one creates a new version",
+        intents=(IntentSpec(Effect.CHANGES, "Edit {P}", arguments="{P}"),),
+        check=practice_checks.check_practice,
+    ),
+    Command(
+        "/practice compare",
+        "P-7",
+        handler=query_handlers.compare_command,
+        use_case=practices.compare,
+        help="see what has changed since the previous version",
+        intents=(
+            IntentSpec(Effect.CHANGES, "Show what changed in {P}", arguments="{P}"),
+        ),
+    ),
+    Command(
+        "/practice withdraw",
+        "P-7",
+        handler=decision_handlers.withdraw_command,
+        use_case=practices.withdraw,
+        needs=Permission.SUBMIT_PRACTICE,
+        help="withdraw your practice",
+        intents=(IntentSpec(Effect.DESTROYS, "Withdraw {P}", arguments="{P}"),),
+        check=practice_checks.check_practice,
+    ),
+    Command(
+        "/practice accept",
+        "P-7 good",
+        handler=decision_handlers.accept_command,
+        use_case=practices.accept,
+        help="accept it without a review as `good`, `promising` or `lessons`",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES, "Accept {P}[ as “{label}”]", arguments="{P}[ {label}]"
+            ),
+        ),
+        check=practice_checks.check_practice,
+    ),
+    Command(
+        "/practice reject",
+        "P-7",
+        handler=decision_handlers.reject_command,
+        use_case=practices.reject,
+        help="reject it and give a reason",
+        intents=(
+            IntentSpec(
+                Effect.DESTROYS, "Reject {P}[ (“{text}”)]", arguments="{P}[ {text}]"
+            ),
+        ),
+        check=practice_checks.check_practice,
+    ),
+    Command(
+        "/practice reopen",
+        "P-7",
+        handler=decision_handlers.reopen_command,
+        use_case=practices.reopen,
+        needs=Permission.SUBMIT_PRACTICE,
+        help=("undo the last decision on it, or restore a practice that you withdrew"),
+        intents=(
+            IntentSpec(
+                Effect.CHANGES, "Undo the last decision on {P}", arguments="{P}"
+            ),
+        ),
+        check=practice_checks.check_practice,
+    ),
+    Command(
+        "/practice supersede",
+        "P-7 P-12",
+        handler=decision_handlers.supersede_command,
+        use_case=practices.supersede,
+        help="replace it with a newer practice",
+        intents=(
+            IntentSpec(
+                Effect.DESTROYS,
+                "Replace {P}[ with {successor}]",
+                arguments="{P}[ {successor}]",
+            ),
+        ),
+        check=practice_checks.check_practice,
+    ),
+    Command(
+        "/practice suggest",
+        handler=query_handlers.suggest_command,
+        use_case=practices.suggest,
+        help=(
+            "suggest a practice of the month: the accepted one that has waited "
+            "longest to be presented"
+        ),
+        intents=(IntentSpec(Effect.READS, "Suggest a practice to present"),),
+    ),
+    Command(
+        "/practice export",
+        "csv",
+        handler=query_handlers.export_command,
+        use_case=practices.export,
+        help=(
+            "download practices as `csv`, `json` or `md`; takes the same filters "
+            "as `list`"
+        ),
+        intents=(
+            IntentSpec(Effect.READS, "Export the practices", arguments="{format}"),
+        ),
+    ),
+    Command(
+        "/practice import",
+        handler=import_handlers.import_command,
+        use_case=practice_import_service.import_form,
+        help="upload a form filled in by someone without Slack",
+        intents=(IntentSpec(Effect.CHANGES, "Import a completed practice form"),),
+    ),
+    Command(
+        "/practice themes",
+        handler=theme_handlers.themes_command,
+        use_case=theme_service.assign,
+        help="set the themes of all accepted practices; add P-7 for just one",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES, "Set the themes of practices[ ({P})]", arguments="[{P}]"
+            ),
+        ),
+    ),
+    Command(
+        "/practice picture",
+        "P-7",
+        handler=images_handlers.picture_command,
+        use_case=image_service.save,
+        needs=Permission.SUBMIT_PRACTICE,
+        help="add an image to your practice",
+        intents=(IntentSpec(Effect.CHANGES, "Add an image to {P}", arguments="{P}"),),
+        check=practice_checks.check_practice,
+    ),
+)
+
 FEATURE = Feature(
+    commands=_COMMANDS,
     listeners=(
-        practices_handlers.register,
-        images_handlers.register,
-        reviews_handlers.register,
+        short_form_handlers.bind,
+        follow_up_handlers.bind,
+        long_form_handlers.bind,
+        import_handlers.bind,
+        query_handlers.bind,
+        decision_handlers.bind,
+        correction_handlers.bind,
+        theme_handlers.bind,
+        images_handlers.bind,
+        reviews_handlers.bind,
     ),
     renderers={
         MessageKind.PRACTICE_SUBMITTED: _announced,
@@ -102,79 +324,4 @@ FEATURE = Feature(
     },
     updates={MessageKind.PRACTICE_REFRESH: practices.load_announcement},
     jobs=(practices.schedule_follow_ups,),
-    help=(
-        HelpLine(
-            "/practice",
-            "share a practice; add a description or a link to fill in the form",
-            Permission.SUBMIT_PRACTICE,
-            rank=1,
-        ),
-        HelpLine("/practice list", "list the group's practices", rank=2),
-        HelpLine("/practice mine", "list your practices, or continue a draft", rank=5),
-        HelpLine(
-            "/practice list theme:ai country:EE",
-            "filter by theme, country, cluster, status or `mine`, in any combination",
-            rank=6,
-        ),
-        HelpLine(
-            "/practice edit P-7",
-            "edit your practice; editing an accepted one creates a new version",
-            Permission.SUBMIT_PRACTICE,
-        ),
-        HelpLine(
-            "/practice compare P-7", "see what has changed since the previous version"
-        ),
-        HelpLine(
-            "/practice withdraw P-7",
-            "withdraw your practice",
-            Permission.SUBMIT_PRACTICE,
-        ),
-        HelpLine(
-            "/practice accept P-7 good",
-            "accept it without a review as `good`, `promising` or `lessons` (chair, "
-            "secretariat, editors)",
-            Permission.ACCEPT_PRACTICE,
-        ),
-        HelpLine(
-            "/practice reject P-7",
-            "reject it and give a reason (chair, secretariat)",
-            Permission.REJECT_PRACTICE,
-        ),
-        HelpLine(
-            "/practice reopen P-7",
-            "undo the last decision on it, or restore a practice that you withdrew",
-            Permission.SUBMIT_PRACTICE,
-        ),
-        HelpLine(
-            "/practice supersede P-7 P-12",
-            "replace it with a newer practice (editors)",
-            Permission.SUPERSEDE_PRACTICE,
-        ),
-        HelpLine(
-            "/practice suggest",
-            "suggest a practice of the month: the accepted one that has waited "
-            "longest to be presented",
-            Permission.READ_PRACTICES,
-        ),
-        HelpLine(
-            "/practice export csv",
-            "download practices as `csv`, `json` or `md`; takes the same filters as "
-            "`list`",
-        ),
-        HelpLine(
-            "/practice import",
-            "upload a form filled in by someone without Slack",
-            Permission.SUBMIT_PRACTICE,
-        ),
-        HelpLine(
-            "/practice themes",
-            "set the themes of all accepted practices; add P-7 for just one",
-            Permission.MANAGE_THEMES,
-        ),
-        HelpLine(
-            "/practice picture P-7",
-            "add an image to your practice",
-            Permission.SUBMIT_PRACTICE,
-        ),
-    ),
 )

@@ -3,13 +3,69 @@
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
+from bot.features.command import Command
+from bot.intents.catalogue import Effect, IntentSpec
+from bot.services.recommendations import commands as recommendation_commands
 from bot.services.recommendations import rounds
 from handlers import recommendations as recommendations_handlers
-from templates.common.help import HelpLine
 from templates.recommendations import messages as recommendation_messages
 
+_COMMANDS = (
+    Command(
+        "/whitepaper recommend",
+        handler=recommendations_handlers.recommend_command,
+        use_case=recommendation_commands.propose,
+        help=(
+            "propose a recommendation; add R-3 to view it and respond for your cluster"
+        ),
+        intents=(
+            IntentSpec(
+                Effect.READS,
+                "Show {R}",
+                arguments="{R}",
+                name="/whitepaper recommend show",
+            ),
+            IntentSpec(
+                Effect.CHANGES,
+                "Propose a recommendation[: “{text}”]",
+                arguments="[{text}]",
+            ),
+        ),
+    ),
+    Command(
+        "/whitepaper amend",
+        "R-3",
+        handler=recommendations_handlers.amend_command,
+        use_case=recommendation_commands.edit,
+        needs=Permission.DRAFT_WHITEPAPER,
+        help="correct an adopted recommendation or add evidence",
+        intents=(IntentSpec(Effect.CHANGES, "Amend {R}", arguments="{R}"),),
+        check=recommendations_handlers.check_amend,
+    ),
+    Command(
+        "/whitepaper reopen",
+        "R-3",
+        handler=recommendations_handlers.reopen_command,
+        use_case=rounds.reopen,
+        help="undo the decision on a recommendation",
+        intents=(
+            IntentSpec(Effect.CHANGES, "Undo the decision on {R}", arguments="{R}"),
+        ),
+        check=recommendations_handlers.check_reopen,
+    ),
+    Command(
+        "/whitepaper recommendations",
+        handler=recommendations_handlers.recommendations_command,
+        use_case=recommendation_commands.list_recommendations,
+        help="list open, adopted and rejected recommendations",
+        button="Recommendations",
+        intents=(IntentSpec(Effect.READS, "Show the recommendations"),),
+    ),
+)
+
 FEATURE = Feature(
-    listeners=(recommendations_handlers.register,),
+    commands=_COMMANDS,
+    listeners=(recommendations_handlers.bind,),
     renderers={
         MessageKind.ROUND_OPENED: renderer(
             rounds.load_message, recommendation_messages.round_opened
@@ -38,26 +94,4 @@ FEATURE = Feature(
     },
     updates={MessageKind.ROUND_REFRESH: rounds.load_question},
     jobs=(rounds.close_overdue_rounds,),
-    help=(
-        HelpLine(
-            "/whitepaper recommend",
-            "propose a recommendation; add R-3 to view it and respond for your cluster",
-            Permission.PROPOSE_RECOMMENDATION,
-        ),
-        HelpLine(
-            "/whitepaper amend R-3",
-            "correct an adopted recommendation or add evidence",
-            Permission.DRAFT_WHITEPAPER,
-        ),
-        HelpLine(
-            "/whitepaper reopen R-3",
-            "undo the decision on a recommendation (chair, secretariat)",
-            Permission.RULE_RECOMMENDATIONS,
-        ),
-        HelpLine(
-            "/whitepaper recommendations",
-            "list open, adopted and rejected recommendations",
-            Permission.READ_WHITEPAPER,
-        ),
-    ),
 )

@@ -52,6 +52,14 @@ FEATURES = (
 )
 COMMANDS = ("/practice", "/sig", "/meeting", "/decision", "/action", "/whitepaper")
 HELP = Help(COMMANDS, (line for feature in FEATURES for line in feature.help))
+DECLARED_COMMANDS = tuple(
+    command for feature in FEATURES for command in feature.commands
+)
+INTENTS = {
+    intent.name: intent
+    for command in DECLARED_COMMANDS
+    for intent in command.catalogue_entries()
+}
 RENDERERS = {kind: f for feature in FEATURES for kind, f in feature.renderers.items()}
 UPDATES = {kind: f for feature in FEATURES for kind, f in feature.updates.items()}
 FALLBACKS = {kind: f for feature in FEATURES for kind, f in feature.fallbacks.items()}
@@ -78,11 +86,15 @@ def register(app: App, deps: Deps) -> Listeners:
         app,
         permissions_of=callers.permissions_lookup(deps),
         help=HELP,
+        intents=INTENTS,
         metrics=deps.metrics,
     )
+    router = Router(listeners, deps)
+    for command in DECLARED_COMMANDS:
+        command.bind(router)
     for feature in FEATURES:
         for bind in feature.listeners:
-            bind(Router(listeners, deps))
+            bind(router)
     app.event(ANYTHING)(_ignore)
     app.action(ANYTHING)(_ignore)
     return listeners

@@ -4,24 +4,26 @@ from collections.abc import Callable
 
 from bot.domain.common.clock import Clock
 from bot.domain.common.outbox import MessageKind, OutboxMessage
-from bot.domain.common.permissions import Permission
 from bot.domain.group.models import Sig
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.reminders import ReminderStage
 from bot.domain.meetings.views import MeetingView
 from bot.features.base import Feature, MessageRenderer, renderer
+from bot.features.command import Command
+from bot.intents.catalogue import Effect, IntentSpec
 from bot.services.actions import notifications as action_notifications
 from bot.services.group.unit_of_work import MessageLoader
 from bot.services.meetings import calendars, rsvps
 from bot.services.meetings import queries as meeting_queries
 from bot.services.meetings import reminders as meeting_reminders
 from bot.services.scheduling import agendas, creation
+from bot.services.scheduling import commands as scheduling_commands
 from bot.services.scheduling import notifications as meeting_notifications
 from handlers.scheduling import agendas as agendas_handlers
+from handlers.scheduling import checks as meeting_checks
 from handlers.scheduling import meetings as meetings_handlers
 from storage.common.database import Database
 from templates.actions import reminders as action_reminders
-from templates.common.help import HelpLine
 from templates.common.messages import Post
 from templates.meetings import calendars as calendar_views
 from templates.scheduling import agendas as agenda_views
@@ -74,10 +76,151 @@ def _extend_series(db: Database, clock: Clock, sig: Sig) -> None:
         creation.top_up(session, sig.id, clock())
 
 
+_COMMANDS = (
+    Command(
+        "/meeting next",
+        handler=meetings_handlers.show_command,
+        use_case=meeting_queries.show,
+        help="show the next meeting",
+        rank=1,
+        button="Next meeting",
+        intents=(IntentSpec(Effect.READS, "Show {meeting}", arguments="[{M}]"),),
+    ),
+    Command(
+        "/meeting agenda",
+        handler=agendas_handlers.agenda_command,
+        use_case=agendas.get_agenda,
+        help="show the next meeting's agenda",
+        rank=3,
+        button="View agenda",
+        intents=(
+            IntentSpec(Effect.READS, "Show the agenda[ of {M}]", arguments="[{M}]"),
+        ),
+        check=meeting_checks.check_exists,
+    ),
+    Command(
+        "/meeting schedule",
+        handler=meetings_handlers.schedule_command,
+        use_case=creation.schedule,
+        help="schedule a meeting or a series",
+        rank=4,
+        button="Schedule a meeting",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES,
+                "Schedule a meeting[ about “{text}”][ for {when}][ ({minutes} min)]",
+                arguments="[{when}][, {minutes} min][ about {text}]",
+            ),
+        ),
+    ),
+    Command(
+        "/meeting list",
+        handler=meetings_handlers.list_command,
+        use_case=meeting_queries.list_meetings,
+        help="list upcoming meetings; add `past` or `cancelled` for the others",
+        rank=5,
+        button="List meetings",
+        intents=(
+            IntentSpec(Effect.READS, "Show upcoming meetings"),
+            IntentSpec(
+                Effect.READS,
+                "Show past meetings",
+                arguments="past",
+                name="/meeting list past",
+            ),
+            IntentSpec(
+                Effect.READS,
+                "Show cancelled meetings",
+                arguments="cancelled",
+                name="/meeting list cancelled",
+            ),
+        ),
+    ),
+    Command(
+        "/meeting show",
+        "M-4",
+        handler=meetings_handlers.show_command,
+        use_case=meeting_queries.show,
+        help="show its details",
+        rank=6,
+        button="View meeting",
+        intents=(IntentSpec(Effect.READS, "Show {M}", arguments="{M}"),),
+    ),
+    Command(
+        "/meeting move",
+        "M-4",
+        handler=meetings_handlers.move_command,
+        aliases=("change",),
+        use_case=scheduling_commands.reschedule,
+        help="reschedule a meeting, or the rest of its series",
+        button="Reschedule",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES,
+                "Reschedule {meeting}[ to {when}]",
+                arguments="[{M} ][to {when}]",
+            ),
+        ),
+        check=meeting_checks.check_editable,
+    ),
+    Command(
+        "/meeting link",
+        "M-4",
+        handler=meetings_handlers.link_command,
+        use_case=scheduling_commands.set_link,
+        help="set the join link for the whole series",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES,
+                "Set the join link of {meeting}[ to {url}]",
+                arguments="[{M} ][{url}]",
+            ),
+        ),
+        check=meeting_checks.check_editable,
+    ),
+    Command(
+        "/meeting cancel",
+        "M-4",
+        handler=meetings_handlers.cancel_command,
+        use_case=scheduling_commands.cancel,
+        help="cancel a meeting and give a reason",
+        intents=(
+            IntentSpec(
+                Effect.DESTROYS, "Cancel {meeting}", arguments="[{M}][ because {text}]"
+            ),
+        ),
+        check=meeting_checks.check_editable,
+    ),
+    Command(
+        "/meeting reopen",
+        "M-4",
+        handler=meetings_handlers.reopen_command,
+        use_case=scheduling_commands.reopen,
+        help="restore a cancelled meeting",
+        intents=(IntentSpec(Effect.CHANGES, "Restore {meeting}", arguments="[{M}]"),),
+        check=meeting_checks.check_restore,
+    ),
+    Command(
+        "/meeting agenda",
+        "Licence of the paper",
+        use_case=agendas.propose,
+        help="propose an agenda item; put M-5 first to choose the meeting",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES,
+                "Propose “{text}”[ ({minutes} min)] for {meeting}",
+                arguments="[{M} ]{text}[, {minutes} min]",
+                name="/meeting agenda …",
+            ),
+        ),
+    ),
+)
+
 FEATURE = Feature(
+    commands=_COMMANDS,
     listeners=(
-        meetings_handlers.register,
-        agendas_handlers.register,
+        meetings_handlers.bind,
+        agendas_handlers.bind,
     ),
     renderers={
         MessageKind.MEETING_ANNOUNCED: _meeting(meeting_messages.announced),
@@ -120,56 +263,5 @@ FEATURE = Feature(
     group_jobs=(
         _extend_series,
         lambda db, clock, sig: meeting_reminders.plan_all(db, clock, [sig]),
-    ),
-    help=(
-        HelpLine(
-            "/meeting next", "show the next meeting", Permission.READ_MEETINGS, rank=1
-        ),
-        HelpLine(
-            "/meeting agenda",
-            "show the next meeting's agenda",
-            Permission.READ_MEETINGS,
-            rank=3,
-        ),
-        HelpLine(
-            "/meeting schedule",
-            "schedule a meeting or a series (chair, secretariat)",
-            Permission.SCHEDULE_MEETINGS,
-            rank=4,
-        ),
-        HelpLine(
-            "/meeting list",
-            "list upcoming meetings; add `past` or `cancelled` for the others",
-            Permission.READ_MEETINGS,
-            rank=5,
-        ),
-        HelpLine(
-            "/meeting show M-4", "show its details", Permission.READ_MEETINGS, rank=6
-        ),
-        HelpLine(
-            "/meeting move M-4",
-            "reschedule a meeting, or the rest of its series",
-            Permission.SCHEDULE_MEETINGS,
-        ),
-        HelpLine(
-            "/meeting link M-4",
-            "set the join link for the whole series",
-            Permission.SCHEDULE_MEETINGS,
-        ),
-        HelpLine(
-            "/meeting cancel M-4",
-            "cancel a meeting and give a reason",
-            Permission.SCHEDULE_MEETINGS,
-        ),
-        HelpLine(
-            "/meeting reopen M-4",
-            "restore a cancelled meeting",
-            Permission.SCHEDULE_MEETINGS,
-        ),
-        HelpLine(
-            "/meeting agenda Licence of the paper",
-            "propose an agenda item; put M-5 first to choose the meeting",
-            Permission.PROPOSE_AGENDA,
-        ),
     ),
 )

@@ -3,17 +3,260 @@
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
+from bot.features.command import Command
+from bot.intents.catalogue import Effect, IntentSpec
+from bot.services.practices import images as image_service
 from bot.services.whitepaper import comments as comment_service
-from bot.services.whitepaper import import_suggestions, publishing
+from bot.services.whitepaper import credit, import_suggestions, publishing
+from bot.services.whitepaper import editions as edition_service
 from bot.services.whitepaper import imports as paper_imports
-from handlers import whitepaper as whitepaper_handlers
+from bot.services.whitepaper import outline as outline_service
+from bot.services.whitepaper import sections as section_service
+from handlers.practices import images as images_handlers
+from handlers.whitepaper import editions as edition_handlers
+from handlers.whitepaper import imports as paper_import_handlers
+from handlers.whitepaper import publishing as publishing_handlers
+from handlers.whitepaper import sections as section_handlers
 from handlers.whitepaper.imports import suggestions_message
-from templates.common.help import HelpLine
 from templates.whitepaper import comments, editions
 from templates.whitepaper.import_conflicts import purpose_suggested
 
+_COMMANDS = (
+    Command(
+        "/whitepaper draft",
+        handler=edition_handlers.draft_command,
+        use_case=edition_service.save_edition,
+        help="create a draft of the white paper",
+        rank=1,
+        intents=(
+            IntentSpec(Effect.CHANGES, "Create a new draft of the white paper"),
+            IntentSpec(
+                Effect.CHANGES,
+                "Create the position paper",
+                arguments="position",
+                name="/whitepaper draft position",
+            ),
+            IntentSpec(
+                Effect.CHANGES,
+                "Create slides[ of {P}]",
+                arguments="slides [{P}]",
+                name="/whitepaper draft slides",
+            ),
+        ),
+    ),
+    Command(
+        "/whitepaper title",
+        handler=edition_handlers.title_command,
+        use_case=outline_service.update_title,
+        help="set the paper's title, subtitle, contact and colour",
+        rank=2,
+        intents=(
+            IntentSpec(
+                Effect.CHANGES,
+                "Change the white paper's title[ to “{text}”]",
+                arguments="[{text}]",
+            ),
+        ),
+    ),
+    Command(
+        "/whitepaper check",
+        handler=edition_handlers.check_command,
+        use_case=publishing.status,
+        help="see what to fix before publishing",
+        rank=3,
+        intents=(IntentSpec(Effect.READS, "Check the white paper"),),
+    ),
+    Command(
+        "/whitepaper outline",
+        handler=section_handlers.outline_command,
+        use_case=outline_service.outline,
+        help="list the sections with their owners, status and due dates",
+        rank=4,
+        button="View outline",
+        intents=(IntentSpec(Effect.READS, "Show the white paper's outline"),),
+    ),
+    Command(
+        "/whitepaper edit",
+        "introduction",
+        handler=section_handlers.edit_command,
+        aliases=("write",),
+        use_case=section_service.section_for_editing,
+        help="edit a section, by number or title",
+        rank=5,
+        intents=(
+            IntentSpec(
+                Effect.CHANGES, "Edit the section “{section}”", arguments="{section}"
+            ),
+        ),
+    ),
+    Command(
+        "/whitepaper section",
+        "introduction",
+        handler=section_handlers.section_command,
+        use_case=section_service.history,
+        help="show a section's text and history",
+        rank=6,
+        intents=(
+            IntentSpec(
+                Effect.READS, "Show the section “{section}”", arguments="{section}"
+            ),
+        ),
+    ),
+    Command(
+        "/whitepaper comment",
+        "introduction",
+        handler=section_handlers.comment_command,
+        use_case=comment_service.add_comment,
+        help="comment on a section or suggest new wording",
+        rank=7,
+        intents=(
+            IntentSpec(
+                Effect.CHANGES,
+                "Comment on the section “{section}”",
+                arguments="{section}",
+            ),
+        ),
+    ),
+    Command(
+        "/whitepaper position",
+        "introduction",
+        handler=section_handlers.position_command,
+        use_case=comment_service.save_position,
+        help="give your cluster's position on a section",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES,
+                "State your cluster's position on “{section}”",
+                arguments="{section}",
+            ),
+        ),
+    ),
+    Command(
+        "/whitepaper comments",
+        handler=section_handlers.comments_command,
+        use_case=comment_service.overview,
+        help="list comments, replies and the deadline",
+        rank=8,
+        button="View comments",
+        intents=(IntentSpec(Effect.READS, "Show comments on the white paper"),),
+    ),
+    Command(
+        "/whitepaper import",
+        handler=paper_import_handlers.import_command,
+        needs=Permission.WRITE_SECTION,
+        help="upload a draft that you've edited in Word or another editor",
+        intents=(IntentSpec(Effect.CHANGES, "Import an edited draft"),),
+    ),
+    Command(
+        "/whitepaper conflicts",
+        handler=paper_import_handlers.conflicts_command,
+        use_case=paper_imports.list_conflicts,
+        help="resolve conflicts where two people edited the same text",
+        intents=(IntentSpec(Effect.READS, "Show conflicting edits"),),
+    ),
+    Command(
+        "/whitepaper export",
+        "pdf",
+        handler=edition_handlers.export_command,
+        use_case=edition_service.get_edition,
+        help=(
+            "download the paper as `md`, `html`, `pdf`, `docx` or `canvas`; add "
+            "0.3 for that edition"
+        ),
+        rank=9,
+        intents=(
+            IntentSpec(Effect.READS, "Download the white paper", arguments="{format}"),
+        ),
+    ),
+    Command(
+        "/whitepaper draft booklet",
+        use_case=edition_service.load_snapshot,
+        help=(
+            "create a booklet with one practice per page; also `position` (a short "
+            "paper), `slides` or `slides P-7`"
+        ),
+        intents=(IntentSpec(Effect.CHANGES, "Create the booklet of practices"),),
+    ),
+    Command(
+        "/whitepaper logo",
+        handler=images_handlers.logo_command,
+        use_case=image_service.save,
+        needs=Permission.DRAFT_WHITEPAPER,
+        help="set the logo for these documents",
+        intents=(IntentSpec(Effect.CHANGES, "Set the white paper's logo"),),
+    ),
+    Command(
+        "/whitepaper status",
+        handler=edition_handlers.status_command,
+        use_case=publishing.status,
+        help="see the paper's progress and what's missing",
+        button="View status",
+        intents=(IntentSpec(Effect.READS, "Show the white paper's status"),),
+    ),
+    Command(
+        "/whitepaper coverage",
+        handler=edition_handlers.coverage_command,
+        use_case=edition_service.current_document,
+        help="see the themes and countries covered, and contributions by cluster",
+        intents=(IntentSpec(Effect.READS, "Show what the white paper covers"),),
+    ),
+    Command(
+        "/whitepaper credit",
+        handler=edition_handlers.credit_command,
+        use_case=credit.save_roles,
+        help="set your contributor roles; editors can add an @name",
+        intents=(IntentSpec(Effect.CHANGES, "Show how you're credited"),),
+    ),
+    Command(
+        "/whitepaper history",
+        handler=edition_handlers.history_command,
+        use_case=edition_service.list_editions,
+        help="list all editions",
+        button="List editions",
+        intents=(IntentSpec(Effect.READS, "Show all editions"),),
+    ),
+    Command(
+        "/whitepaper diff",
+        "0.3 0.4",
+        handler=edition_handlers.diff_command,
+        use_case=edition_service.compare,
+        help="compare two editions",
+        intents=(
+            IntentSpec(Effect.READS, "Compare editions", arguments="[{editions}]"),
+        ),
+    ),
+    Command(
+        "/whitepaper publish",
+        handler=publishing_handlers.publish_command,
+        use_case=publishing.publish,
+        help="publish the white paper",
+        intents=(IntentSpec(Effect.DESTROYS, "Publish the white paper"),),
+    ),
+    Command(
+        "/whitepaper withdraw",
+        "1.0",
+        handler=edition_handlers.withdraw_command,
+        use_case=publishing.withdraw,
+        help="withdraw a published edition and give a reason",
+        intents=(
+            IntentSpec(
+                Effect.DESTROYS,
+                "Withdraw the published edition[ {editions}]",
+                arguments="[{editions}]",
+            ),
+        ),
+        check=edition_handlers.check_withdraw,
+    ),
+)
+
 FEATURE = Feature(
-    listeners=(whitepaper_handlers.register,),
+    commands=_COMMANDS,
+    listeners=(
+        edition_handlers.bind,
+        publishing_handlers.bind,
+        paper_import_handlers.bind,
+        section_handlers.bind,
+    ),
     renderers={
         MessageKind.PRACTICE_PROPOSAL: renderer(
             comment_service.load_proposal, comments.proposal
@@ -38,120 +281,4 @@ FEATURE = Feature(
         ),
     },
     jobs=(paper_imports.purge_expired_imports,),
-    help=(
-        HelpLine(
-            "/whitepaper draft",
-            "create a draft of the white paper (chair, secretariat, editors)",
-            Permission.DRAFT_WHITEPAPER,
-            rank=1,
-        ),
-        HelpLine(
-            "/whitepaper title",
-            "set the paper's title, subtitle, contact and colour",
-            Permission.OUTLINE_WHITEPAPER,
-            rank=2,
-        ),
-        HelpLine(
-            "/whitepaper check",
-            "see what to fix before publishing",
-            Permission.READ_WHITEPAPER,
-            rank=3,
-        ),
-        HelpLine(
-            "/whitepaper outline",
-            "list the sections with their owners, status and due dates",
-            Permission.READ_WHITEPAPER,
-            rank=4,
-        ),
-        HelpLine(
-            "/whitepaper edit introduction",
-            "edit a section, by number or title",
-            Permission.WRITE_SECTION,
-            rank=5,
-        ),
-        HelpLine(
-            "/whitepaper section introduction",
-            "show a section's text and history",
-            Permission.READ_WHITEPAPER,
-            rank=6,
-        ),
-        HelpLine(
-            "/whitepaper comment introduction",
-            "comment on a section or suggest new wording",
-            Permission.COMMENT_WHITEPAPER,
-            rank=7,
-        ),
-        HelpLine(
-            "/whitepaper position introduction",
-            "give your cluster's position on a section",
-            Permission.COMMENT_WHITEPAPER,
-        ),
-        HelpLine(
-            "/whitepaper comments",
-            "list comments, replies and the deadline",
-            Permission.READ_WHITEPAPER,
-            rank=8,
-        ),
-        HelpLine(
-            "/whitepaper import",
-            "upload a draft that you've edited in Word or another editor",
-            Permission.WRITE_SECTION,
-        ),
-        HelpLine(
-            "/whitepaper conflicts",
-            "resolve conflicts where two people edited the same text",
-            Permission.IMPORT_WHITEPAPER,
-        ),
-        HelpLine(
-            "/whitepaper export pdf",
-            "download the paper as `md`, `html`, `pdf`, `docx` or `canvas`; add 0.3 "
-            "for that edition",
-            Permission.READ_WHITEPAPER,
-            rank=9,
-        ),
-        HelpLine(
-            "/whitepaper draft booklet",
-            "create a booklet with one practice per page; also `position` (a short "
-            "paper), `slides` or `slides P-7`",
-            Permission.DRAFT_WHITEPAPER,
-        ),
-        HelpLine(
-            "/whitepaper logo",
-            "set the logo for these documents",
-            Permission.DRAFT_WHITEPAPER,
-        ),
-        HelpLine(
-            "/whitepaper status",
-            "see the paper's progress and what's missing",
-            Permission.READ_WHITEPAPER,
-        ),
-        HelpLine(
-            "/whitepaper coverage",
-            "see the themes and countries covered, and contributions by cluster",
-            Permission.READ_WHITEPAPER,
-        ),
-        HelpLine(
-            "/whitepaper credit",
-            "set your contributor roles; editors can add an @name",
-            Permission.READ_WHITEPAPER,
-        ),
-        HelpLine(
-            "/whitepaper history", "list all editions", Permission.READ_WHITEPAPER
-        ),
-        HelpLine(
-            "/whitepaper diff 0.3 0.4",
-            "compare two editions",
-            Permission.READ_WHITEPAPER,
-        ),
-        HelpLine(
-            "/whitepaper publish",
-            "publish the white paper (chair, secretariat)",
-            Permission.PUBLISH_WHITEPAPER,
-        ),
-        HelpLine(
-            "/whitepaper withdraw 1.0",
-            "withdraw a published edition and give a reason",
-            Permission.PUBLISH_WHITEPAPER,
-        ),
-    ),
 )

@@ -12,7 +12,7 @@ from bot.domain.common import folding
 from bot.domain.common.text import MENTION
 from bot.domain.meetings import Meeting
 from bot.intents import classifier, slots
-from bot.intents.catalogue import INTENTS, Intent
+from bot.intents.catalogue import Intent
 
 Slots = dict[str, str]
 _ABOUT_THE_PAST = ("/meeting minutes", "/meeting attendance")
@@ -88,10 +88,8 @@ class Context:
     managed_actions: Mapping[str, str] = field(default_factory=dict)
 
 
-def complete(
-    intent: Intent, line: str, context: Context | None
-) -> tuple[Intent, Slots]:
-    """Return the slots of a request, and the intent that they narrow it down to.
+def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str, Slots]:
+    """Return the name of the intent that a request's slots lead to, and those slots.
 
     Without a context, dates stay in words and no meeting is looked up.
     """
@@ -114,7 +112,7 @@ def complete(
         old, values["successor"] = references[:2][::order]
         values[old[0]] = old
     values["other"] = next((ref for ref in references if ref[0] != "A"), "")
-    return INTENTS[_narrow_intent(intent, values)], values
+    return _narrow_intent(intent, values), values
 
 
 def _free_text(intent: Intent, line: str) -> str:

@@ -1,7 +1,7 @@
 """Intent recognition: turns a request in plain words into a command."""
 
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from functools import lru_cache, partial
 from typing import NamedTuple
 
@@ -9,21 +9,20 @@ from bot.domain.common.text import normalise_line
 from bot.intents import classifier
 from bot.intents.catalogue import (
     GREETING,
-    INTENTS,
     INTERCHANGEABLE,
     OFF_TOPIC,
     OTHER_LANGUAGE,
     UNCLEAR,
+    Catalogue,
     Effect,
+    Intent,
     fill,
 )
 from bot.intents.classifier import Prediction
-from bot.intents.context import Context, complete
+from bot.intents.context import Context, read_slots
 from bot.intents.slots import REFERENCE
 from bot.intents.titles import find_named
 
-# The subcommands of each slash command; an intent without one is never recognised.
-Commands = Mapping[str, Collection[str]]
 _MAX_LENGTH = 300
 # The probability above which an intent is acted on, and above which it is offered.
 _ACT_THRESHOLD = {Effect.READS: 0.55, Effect.CHANGES: 0.6, Effect.DESTROYS: 0.8}
@@ -102,40 +101,31 @@ class Recognition(NamedTuple):
         return self.intent not in {UNCLEAR, OTHER_LANGUAGE}
 
 
-def wanted(text: str, commands: Commands) -> Sequence[Invocation]:
-    """Return what a message asks for: two if either may be meant, none if unclear."""
-    recognition = recognise(text, commands)
-    invocations = tuple(choice.invocation for choice in recognition.choices)
-    if recognition.is_sure or len(invocations) > 1:
-        return invocations
-    return tuple(invocation._replace(asks_first=True) for invocation in invocations)
-
-
 def recognise(
-    text: str, commands: Commands, context: Context | None = None
+    text: str, catalogue: Catalogue, context: Context | None = None
 ) -> Recognition:
     """Recognise a request; after a slash command, only that command's intents count."""
     line = with_references(
         normalise_line(text[: _MAX_LENGTH * 4])[:_MAX_LENGTH].strip(" ¿¡")
     )
-    if invocation := _parse_command(line.strip(" .,;:!?"), commands):
+    if invocation := _parse_command(line.strip(" .,;:!?"), catalogue):
         return Recognition(
             invocation.line, [Choice(invocation, f"Run {invocation.line}")]
         )
     if line.startswith("/"):
         command, _, line = line.partition(" ")
-        if command not in commands:
+        if command not in catalogue.commands:
             return Recognition(UNCLEAR)
-        commands = {command: commands[command]}
+        catalogue = catalogue._replace(commands={command: catalogue.commands[command]})
     line = _SALUTATION.sub("", line)
-    recognition = _classify(line, commands, context)
+    recognition = _classify(line, catalogue, context)
     if context is None or REFERENCE.search(line):
         return recognition
-    return _finished_action(line, recognition, commands, context) or recognition
+    return _finished_action(line, recognition, catalogue, context) or recognition
 
 
 def _finished_action(
-    line: str, recognition: Recognition, commands: Commands, context: Context
+    line: str, recognition: Recognition, catalogue: Catalogue, context: Context
 ) -> Recognition | None:
     """Recognise a report that an action, named by its title, has been done."""
     own = find_named(line, context.own_actions)
@@ -146,59 +136,68 @@ def _finished_action(
         # With its reference in place of its title, the wording may be clearer.
         if recognition.is_sure and recognition.intent not in _MISTAKEN_FOR_DONE:
             return None
-        if _classify(named.line, commands, context).intent != "/action done":
+        if _classify(named.line, catalogue, context).intent != "/action done":
             return None
     invocation = Invocation("/action", f"done {named.ref}", asks_first=True)
     label = f"Mark {named.ref} (“{named.title}”) as done"
     return Recognition("/action done", [Choice(invocation, label)])
 
 
-def _classify(line: str, commands: Commands, context: Context | None) -> Recognition:
+def _classify(line: str, catalogue: Catalogue, context: Context | None) -> Recognition:
+    intents = catalogue.intents
     words = classifier.words_of(line)
     if not any(len(word) > 1 for word in words):
         return Recognition(GREETING)
     kinds = frozenset(reference[0] for reference in REFERENCE.findall(line))
-    possible = partial(_fits, kinds=kinds, commands=commands)
+    possible = partial(_fits, kinds=kinds, catalogue=catalogue)
     as_command = f"/{line.lower()}"
-    exact = as_command if as_command in INTENTS else classifier.phrase_intent(words)
+    exact = as_command if as_command in intents else classifier.phrase_intent(words)
     if exact and possible(exact):
         predictions = [Prediction(exact, 1.0)]
     elif REFERENCE.fullmatch(line.strip(" .?!")):
         name = next(
-            (n for n in INTENTS if n.endswith(" show") and possible(n)), UNCLEAR
+            (n for n in intents if n.endswith(" show") and possible(n)), UNCLEAR
         )
         predictions = [Prediction(name, 1.0)]
     else:
         predictions = classifier.classify(words, possible)
-    predictions = [p for p in predictions if not _is_denied(p.intent, line)]
+    predictions = [
+        p for p in predictions if not _is_denied(intents.get(p.intent), line)
+    ]
     predictions.append(Prediction(UNCLEAR, 0))
     best = predictions[0]
     if best.intent == OTHER_LANGUAGE or _is_foreign(line, words):
         return Recognition(OTHER_LANGUAGE)
     if _QUESTION_WORD.fullmatch(" ".join(words).removesuffix(" ?")):
         predictions = [p for p in predictions if not p.intent.endswith("…")]
-    elif _is_likely(predictions) and _is_familiar(line, best):
-        choices = [_choice(best, line, context)] if best.intent in INTENTS else []
-        return Recognition(best.intent, choices)
+    elif _is_likely(predictions, intents) and _is_familiar(
+        line, intents.get(best.intent)
+    ):
+        if best.intent not in intents:
+            return Recognition(best.intent)
+        return Recognition(
+            best.intent, [_choice(best.intent, line, catalogue, context)]
+        )
     if not any(word in classifier.model().vocabulary for word in words):
         return Recognition(UNCLEAR)
-    nearest = (_choice(p, line, context) for p in predictions[:4] if _is_near(p))
-    distinct = {choice.invocation: choice for choice in nearest}
-    return Recognition(UNCLEAR, list(distinct.values())[:2])
+    return Recognition(UNCLEAR, _nearest_choices(predictions, line, catalogue, context))
 
 
-def _is_denied(name: str, line: str) -> bool:
+def _is_denied(intent: Intent | None, line: str) -> bool:
     """Whether a negation rules out an intent that would be hard to undo."""
-    if name == "/practice accept":
+    if intent is None:
+        return False
+    if intent.name == "/practice accept":
         return bool(_REFUSAL.search(line))
-    destroys = name in INTENTS and INTENTS[name].effect is Effect.DESTROYS
-    return destroys and bool(_NEGATED.search(line))
+    return intent.effect is Effect.DESTROYS and bool(_NEGATED.search(line))
 
 
-def _is_likely(predictions: Sequence[Prediction]) -> bool:
+def _is_likely(
+    predictions: Sequence[Prediction], intents: Mapping[str, Intent]
+) -> bool:
     """Whether the best intent is probable enough, with any that would do as well."""
     best, *others = predictions
-    intent = INTENTS.get(best.intent)
+    intent = intents.get(best.intent)
     probability = best.probability + sum(
         other.probability
         for other in others[:1]
@@ -221,7 +220,7 @@ def with_references(line: str) -> str:
     )
 
 
-def _parse_command(line: str, commands: Commands) -> Invocation | None:
+def _parse_command(line: str, catalogue: Catalogue) -> Invocation | None:
     """Read a command, with or without its slash: ``practice search diabetes``."""
     name, _, rest = line.partition(" ")
     has_slash = name.startswith("/")
@@ -232,27 +231,30 @@ def _parse_command(line: str, commands: Commands) -> Invocation | None:
         rest = "help"
     word, *arguments = rest.lower().split() or [""]
     for command in (f"/{name}", f"/{name.removesuffix('s')}"):
-        if word and command in commands and word in {"help", *commands[command]}:
+        subcommands = catalogue.commands.get(command)
+        if word and subcommands is not None and word in {"help", *subcommands}:
             if has_slash or (
                 word in _SAFE_WORDS and (word == "search" or not arguments[1:])
             ):
                 return Invocation(command, rest)
             # "Meeting start time?" is a question, not a command.
-            if f"{command} {word}" not in INTENTS and not arguments[1:]:
+            if f"{command} {word}" not in catalogue.intents and not arguments[1:]:
                 return Invocation(command, rest, asks_first=True)
     return None
 
 
-def _fits(name: str, kinds: frozenset[str], commands: Commands) -> bool:
-    if name not in INTENTS:
+def _fits(name: str, kinds: frozenset[str], catalogue: Catalogue) -> bool:
+    if name not in catalogue.intents:
         return not kinds or name in {UNCLEAR, OTHER_LANGUAGE}
-    command, word, *_ = (*name.removesuffix("…").split(), "")
-    return word in commands.get(command, ()) and _accepts(name, kinds)
+    command, _, rest = name.removesuffix(" …").partition(" ")
+    word = rest.partition(" ")[0]
+    is_available = word in catalogue.commands.get(command, ())
+    return is_available and _accepts(catalogue.intents[name], kinds)
 
 
 @lru_cache(maxsize=4096)
-def _accepts(name: str, kinds: frozenset[str]) -> bool:
-    return INTENTS[name].accepts(kinds)
+def _accepts(intent: Intent, kinds: frozenset[str]) -> bool:
+    return intent.accepts(kinds)
 
 
 def _is_foreign(line: str, words: Sequence[str]) -> bool:
@@ -266,32 +268,43 @@ def _is_foreign(line: str, words: Sequence[str]) -> bool:
     )
 
 
-def _is_familiar(line: str, best: Prediction) -> bool:
+def _is_familiar(line: str, intent: Intent | None) -> bool:
     """Whether at least half of the words are known; free text need not be."""
     texts = [line]
-    if best.intent in INTENTS and "{text}" in INTENTS[best.intent].line:
-        slot = classifier.tag(line, best.intent, is_required=False)
+    if intent and "{text}" in intent.line:
+        slot = classifier.tag(line, intent.name, is_required=False)
         texts.append(line.replace(slot, "", 1))
     for text in texts:
         words = [word for word in classifier.words_of(text) if len(word) > 1]
-        if words and 2 * sum(w in classifier.model().vocabulary for w in words) >= len(
-            words
-        ):
+        known = sum(word in classifier.model().vocabulary for word in words)
+        if words and 2 * known >= len(words):
             return True
     return False
 
 
-def _is_near(prediction: Prediction) -> bool:
-    intent = INTENTS.get(prediction.intent)
-    return (
-        intent is not None and prediction.probability > _OFFER_THRESHOLD[intent.effect]
-    )
+def _nearest_choices(
+    predictions: Sequence[Prediction],
+    line: str,
+    catalogue: Catalogue,
+    context: Context | None,
+) -> list[Choice]:
+    """Return up to two different commands that are probable enough to offer."""
+    distinct = {}
+    for prediction in predictions[:4]:
+        intent = catalogue.intents.get(prediction.intent)
+        if intent and prediction.probability > _OFFER_THRESHOLD[intent.effect]:
+            choice = _choice(intent.name, line, catalogue, context)
+            distinct[choice.invocation] = choice
+    return list(distinct.values())[:2]
 
 
-def _choice(prediction: Prediction, line: str, context: Context | None) -> Choice:
+def _choice(
+    name: str, line: str, catalogue: Catalogue, context: Context | None
+) -> Choice:
     # The last full stop of "6.1." is part of the date.
     line = line if re.search(r"\b\d\d?\.\d\d?\.$", line) else line.rstrip(" .!?")
-    intent, slots = complete(INTENTS[prediction.intent], line, context)
+    narrowed, slots = read_slots(catalogue.intents[name], line, context)
+    intent = catalogue.intents[narrowed]
     command, _, arguments = fill(intent.line, slots).partition(" ")
     invocation = Invocation(
         command, arguments, asks_first=intent.effect is not Effect.READS

@@ -14,6 +14,7 @@ from bot.domain.common.content import ContentKind, is_content
 from bot.domain.common.errors import ConvenorError
 from bot.domain.common.permissions import Permission
 from bot.domain.common.text import decode_slack
+from bot.intents.catalogue import Intent
 from bot.metrics import Metrics
 from bot.services.group.callers import Caller, NoGroupError
 from bot.slack.callers import NewcomerError
@@ -64,6 +65,11 @@ _NUMBER = re.compile(r"\b[A-Za-z]-\d")
 _START = 20
 
 
+def _split_first_word(text: str) -> tuple[str, str]:
+    word = text.split(maxsplit=1)[0] if text else ""
+    return word, text.removeprefix(word).lstrip()
+
+
 def _asks_help(word: str, rest: str) -> bool:
     return rest.strip().lower() == "help" and word.lower() not in _TAKES_ANY_TEXT
 
@@ -78,7 +84,7 @@ class SlashCommand:
     """A slash command's sub-commands, and its handler for any other text.
 
     With ``takes_pasted_text``, a long text goes to that handler whatever its first
-    word.
+    word. ``checks`` has the router's availability checks, by sub-command.
     """
 
     name: str
@@ -87,11 +93,12 @@ class SlashCommand:
     subcommands: dict[str, SubcommandHandler] = field(default_factory=dict)
     fallback: SubcommandHandler | None = None
     takes_pasted_text: bool = False
+    checks: dict[str, Callable[[Any, str, str], None]] = field(default_factory=dict)
 
     def __call__(self, args: Args) -> None:
         """Dispatch the sub-command; reply to an unknown one with help."""
         text = decode_slack(str(args.body.get("text") or "")).strip()
-        word, rest, *_ = (*text.split(maxsplit=1), "", "")
+        word, rest = _split_first_word(text)
         help_topic = word.lower() if _asks_help(word, rest) else None
         if self.fallback and self.takes_pasted_text and _is_pasted(word, text):
             self.fallback(args, text)
@@ -144,6 +151,7 @@ class Listeners:
     homes: list[HomePublisher] = field(default_factory=list)
     files: list[FileKind] = field(default_factory=list)
     contents: dict[ContentKind, ContentHandler] = field(default_factory=dict)
+    intents: Mapping[str, Intent] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
         """Register one dispatching Bolt listener for each type of request."""

@@ -221,6 +221,8 @@ SelectOptions = Sequence[dict[str, Any]]
 SubmitOutcome = AnyView | Post | AfterAck | None
 RequestHandler = Callable[[Request], None]
 CommandHandler = Callable[[Request, str], None]
+# Gets a subcommand and its first argument; raises if it cannot be run now.
+AvailabilityCheck = Callable[[Request, str, str], None]
 
 
 @dataclass(frozen=True, slots=True)

@@ -13,7 +13,7 @@ from templates.common.forms import RecordModalState
 from templates.group import clusters as cluster_views
 
 
-def register(on: Router) -> None:
+def bind(on: Router) -> None:
     handlers = RegisterHandlers(
         on=on,
         noun="cluster",

@@ -8,7 +8,7 @@ from templates.common import expandable, forms
 from templates.common.long_menus import LONG_MENUS
 
 
-def register(on: Router) -> None:
+def bind(on: Router) -> None:
     on.action(forms.VALUE, expandable.RESTORED_VALUE, handler=_autosave)
     on.options(forms.VALUE, handler=_search_menu)
 

@@ -11,7 +11,7 @@ from templates.common import buttons
 from templates.group import checklist
 
 
-def register(on: Router) -> None:
+def bind(on: Router) -> None:
     on.action(checklist.INVITE, handler=_invite)
 
 

@@ -17,16 +17,12 @@ from templates.group import member_modals, roles
 from templates.group import members as member_views
 from templates.group.member_modals import MemberModalState
 
-COMMAND = "/sig"
 PRACTICE = "/practice"
 # Maximum length of the search filter, which is carried in a button's value.
 _MAX_FILTER_LENGTH = 100
 
 
-def register(on: Router) -> None:
-    on.subcommand(COMMAND, "members", handler=_command)
-    on.subcommand(COMMAND, "leave", handler=lambda request, _: _ask_to_leave(request))
-    on.subcommand(COMMAND, "handover", handler=_open_handover)
+def bind(on: Router) -> None:
     on.form(roles.HANDOVER, on_submit=_submit_handover)
     on.action(member_views.PREVIOUS_PAGE, member_views.NEXT_PAGE, handler=_change_page)
     on.action(member_views.REMOVE, handler=_remove)
@@ -66,7 +62,11 @@ def register(on: Router) -> None:
     )
 
 
-def _command(request: Request, rest: str) -> None:
+def leave_command(request: Request, _: str) -> None:
+    _ask_to_leave(request)
+
+
+def members_command(request: Request, rest: str) -> None:
     word = rest.split(maxsplit=1)[0].lower() if rest else ""
     # Use the raw text: mentions in ``rest`` have already been decoded to names.
     user = mentioned_user(str(request.args.body.get("text") or ""))
@@ -124,7 +124,7 @@ def _restore(request: Request) -> None:
     request.reply(member_views.changed(entry), instead=True)
 
 
-def _open_handover(request: Request, _: str) -> None:
+def handover_command(request: Request, _: str) -> None:
     request.require(Permission.HAND_OVER)
     user = mentioned_user(str(request.args.body.get("text") or ""))
     state = MemberModalState(sig_id=request.caller.sig.id, user=user)

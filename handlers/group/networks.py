@@ -8,18 +8,18 @@ from bot.domain.group.networks import NetworkCard
 from bot.domain.group.registers import EditResult
 from bot.services.group import networks
 from bot.slack.router import Request, Router
-from handlers.group.registers import bind, bind_details
+from handlers.group import registers as register_handlers
 from templates.common.forms import RecordModalState
 from templates.group import networks as network_views
 
 
-def register(on: Router) -> None:
+def bind(on: Router) -> None:
     spec = networks.REGISTER
     log = networks.log_contact
-    handlers = bind(
+    handlers = register_handlers.bind(
         on, spec, listing=network_views.listing, card=network_views.card, form=_form
     )
-    bind_details(handlers, spec, _reopen_form)
+    register_handlers.bind_details(handlers, spec, _reopen_form)
     handlers.bind_action("contact", network_views.LOG_CONTACT, _open_contact_form)
     handlers.bind_form(network_views.CONTACT, _reopen_contact, edit=log, add=log)
 

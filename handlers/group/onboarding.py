@@ -19,7 +19,7 @@ from templates.group import members as member_views
 from templates.group.member_modals import MemberModalState, read_state
 
 
-def register(on: Router) -> None:
+def bind(on: Router) -> None:
     on.listeners.welcomes.append(
         lambda args, error: _welcome(on.request(args), error, replayable_request(args))
     )

@@ -22,6 +22,7 @@ from bot.domain.common.errors import (
     SetupNeededError,
     UnavailableError,
 )
+from bot.domain.common.permissions import Permission
 from bot.domain.group import settings as group_settings
 from bot.domain.group.models import ChannelState, ChannelStatus, Sig, SigState
 from bot.domain.group.settings import form_values
@@ -40,7 +41,6 @@ from templates.group import messages as group_messages
 from templates.group import modals as group_modals
 from templates.group.modals import SettingsModalState
 
-COMMAND = "/sig"
 # The state each event implies, as a fallback when the lookup fails.
 _EVENT_STATES: Mapping[str, ChannelState] = {
     "channel_archive": ChannelState(status=ChannelStatus.ARCHIVED),
@@ -64,10 +64,7 @@ _NO_ANSWER = (
 _LOOKUP_LOCKS: defaultdict[str, threading.Lock] = defaultdict(threading.Lock)
 
 
-def register(on: Router) -> None:
-    on.subcommand(
-        COMMAND, "setup", handler=lambda request, _: _set_up(request), anybody=True
-    )
+def bind(on: Router) -> None:
     on.listeners.setup_offers.append(lambda args: _offer_setup(on.request(args)))
     on.form(*group_modals.SETUP, on_submit=_submit_setup, anybody=True)
     on.action(group_modals.BACK, handler=_go_back, anybody=True)
@@ -91,6 +88,10 @@ def register(on: Router) -> None:
                 str(request.args.context.team_id)
             ),
         )
+
+
+def setup_command(request: Request, _: str) -> None:
+    _set_up(request)
 
 
 def explain_no_group(request: Request, origin: Origin) -> None:
@@ -424,3 +425,8 @@ def _parse_channel(info: dict[str, Any]) -> ChannelState:
     status = ChannelStatus.OPEN if info.get("is_member", True) else ChannelStatus.LEFT
     status = ChannelStatus.ARCHIVED if info.get("is_archived") else status
     return ChannelState(status=status, is_shared=bool(info.get("is_ext_shared")))
+
+
+def check_setup(request: Request, *_: str) -> None:
+    """Anyone may type the command, but in a group it changes the settings."""
+    request.require(Permission.CHANGE_GROUP)

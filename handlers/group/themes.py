@@ -8,15 +8,15 @@ from bot.domain.group.registers import EditResult
 from bot.domain.group.themes import ThemeCard
 from bot.services.group import themes
 from bot.slack.router import Request, Router
-from handlers.group.registers import bind
+from handlers.group import registers as register_handlers
 from templates.common.forms import RecordModalState
 from templates.common.messages import Post, paragraph
 from templates.group import themes as theme_views
 
 
-def register(on: Router) -> None:
+def bind(on: Router) -> None:
     spec = themes.REGISTER
-    handlers = bind(
+    handlers = register_handlers.bind(
         on, spec, listing=theme_views.listing, card=theme_views.card, form=_form
     )
     handlers.bind_action("merge", theme_views.ASK_MERGE, _open_merge_form)

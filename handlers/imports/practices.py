@@ -15,7 +15,7 @@ from templates.imports.uploads import reclassify_button
 from templates.practices import short_form
 
 
-def register(on: Router) -> None:
+def bind(on: Router) -> None:
     on.content(ContentKind.PRACTICE, handler=_on_text)
 
 

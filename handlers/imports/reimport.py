@@ -24,8 +24,7 @@ from templates.imports import reimport as reimport_views
 from templates.practices import exports as practice_exports
 
 
-def register(on: Router) -> None:
-    """Register the spreadsheet re-import listeners."""
+def bind(on: Router) -> None:
     on.content(ContentKind.EXPORT, handler=_on_file_shared)
     on.action(reimport_views.SAVE, handler=_apply)
 

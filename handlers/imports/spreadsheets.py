@@ -32,8 +32,7 @@ _PASTED_PREFIX = "table:"
 _SLOW_ROW_COUNT = 40  # rows; saving this many takes a few seconds
 
 
-def register(on: Router) -> None:
-    """Register the spreadsheet import listeners."""
+def bind(on: Router) -> None:
     on.content(ContentKind.TABLE, handler=_handle_table)
     on.action(spreadsheet_views.SAVE, handler=_save)
     on.action(spreadsheet_views.FULL, handler=_send_preview)

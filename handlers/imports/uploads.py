@@ -41,8 +41,7 @@ _REQUIRED_PERMISSIONS = {
 }
 
 
-def register(on: Router) -> None:
-    """Register this feature's listeners."""
+def bind(on: Router) -> None:
     on.event("file_shared", handler=_file_shared)
     on.file("/practice import", handler=_classify)
     on.action(*upload_views.GROUPS, handler=_group_chosen)

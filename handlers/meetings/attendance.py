@@ -10,11 +10,8 @@ from bot.slack.router import Request, Router
 from templates.common.messages import Post
 from templates.meetings import attendance as attendance_views
 
-COMMAND = "/meeting"
 
-
-def register(on: Router) -> None:
-    on.subcommand(COMMAND, "attendance", "attend", handler=_attendance_command)
+def bind(on: Router) -> None:
     on.action(
         attendance_views.MARK,
         handler=lambda request: _open(request, _editable_sheet(request, request.value)),
@@ -22,7 +19,7 @@ def register(on: Router) -> None:
     on.form(attendance_views.FORM, on_submit=_submit)
 
 
-def _attendance_command(request: Request, text: str) -> None:
+def attendance_command(request: Request, text: str) -> None:
     sheet = request.read(attendance.get_sheet, text=text)
     if sheet.may_mark and not sheet.is_marked:
         _open(request, sheet)

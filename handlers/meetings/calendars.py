@@ -10,21 +10,17 @@ from templates.common.messages import Post
 from templates.meetings import calendars as calendar_views
 from templates.meetings import guests as guest_views
 
-COMMAND = "/meeting"
 
-
-def register(on: Router) -> None:
-    on.subcommand(COMMAND, "calendar", handler=_calendar_command)
+def bind(on: Router) -> None:
     on.action(calendar_views.ADD_TO_CALENDAR, handler=_send_file)
     on.action(calendar_views.RENEW, handler=_renew)
     on.action(calendar_views.SWITCH_OFF, handler=_switch_off)
-    on.subcommand(COMMAND, "guests", handler=_guests)
     on.action(guest_views.INVITE, handler=_invite)
     on.action(guest_views.END, handler=_end_invitation)
     on.form(guest_views.FORM, on_submit=_submit_invitation, expand=_invitation)
 
 
-def _calendar_command(request: Request, text: str) -> None:
+def calendar_command(request: Request, text: str) -> None:
     if text:
         request.reply(
             calendar_views.file_requested(
@@ -68,7 +64,7 @@ def _show(request: Request, feed: CalendarFeed, *, instead: bool) -> None:
     )
 
 
-def _guests(request: Request, _: str) -> None:
+def guests_command(request: Request, _: str) -> None:
     guest_list = request.read(guests.list_guests)
     can_send = request.deps.has_mail or guest_list.guests
     request.reply(

@@ -8,13 +8,10 @@ from templates.common import pagination
 from templates.common.messages import Post
 from templates.meetings import rsvps as rsvp_views
 
-COMMAND = "/meeting"
 _REPLIES = {**{rsvp.value: rsvp for rsvp in Rsvp}, "substitute": Rsvp.REPRESENTED}
 
 
-def register(on: Router) -> None:
-    on.subcommand(COMMAND, "rsvp", handler=_rsvp_command)
-    on.subcommand(COMMAND, "remind", handler=_remind)
+def bind(on: Router) -> None:
     on.action(*rsvp_views.ANSWERS, handler=_answer)
     on.form(rsvp_views.SUBSTITUTE_FORM, on_submit=_submit_substitute)
     on.action(
@@ -24,7 +21,7 @@ def register(on: Router) -> None:
     )
 
 
-def _rsvp_command(request: Request, text: str) -> None:
+def rsvp_command(request: Request, text: str) -> None:
     """Show the replies to an invitation, or save the one that ends the command."""
     name, _, word = text.rpartition(" ")
     if reply := _REPLIES.get(word.lower()):
@@ -33,7 +30,7 @@ def _rsvp_command(request: Request, text: str) -> None:
         request.reply(rsvp_views.status(request.read(rsvps.get_replies, text=text)))
 
 
-def _remind(request: Request, text: str) -> None:
+def remind_command(request: Request, text: str) -> None:
     name, _, last = text.rpartition(" ")
     in_channel = last.lower() in {"everyone", "everybody", "all"}
     name = name if in_channel else text

@@ -29,14 +29,12 @@ from templates.minutes import messages as minutes_messages
 from templates.minutes import modals as minutes_modals
 from templates.minutes.live import MINUTES
 
-COMMAND = "/meeting"
 _MIN_NOTES_WORDS = 6
 _SAVE_AS = "Please save it as plain text (UTF-8)."
 
 
-def register(on: Router) -> None:
-    notes.register(on)
-    on.subcommand(COMMAND, "minutes", handler=_minutes_command)
+def bind(on: Router) -> None:
+    notes.bind(on)
     on.action(MINUTES, handler=_open)
     on.action(
         requests.WAIVE, requests.NOT_HELD, requests.WAS_HELD, handler=_answer_request
@@ -65,7 +63,7 @@ def register(on: Router) -> None:
     on.form(minutes_modals.FILE_FORM, on_submit=_submit_file)
 
 
-def _minutes_command(request: Request, text: str) -> None:
+def minutes_command(request: Request, text: str) -> None:
     """Show the named meeting's minutes, or parse the notes pasted after the command."""
     first, rest = (*text.split(maxsplit=1), "", "")[:2]
     has_ref = is_reference(first, RecordKind.MEETING)

@@ -2,33 +2,39 @@
 
 from slack_sdk.models.views import View
 
+from bot.domain.common.errors import (
+    InvalidTransitionError,
+)
 from bot.domain.common.permissions import Permission
+from bot.domain.meetings import MeetingStatus
+from bot.domain.meetings.views import MeetingFilter
+from bot.services.group.callers import today
+from bot.services.meetings import queries as meeting_queries
 from bot.services.minutes import live
+from bot.services.scheduling import commands as scheduling_commands
 from bot.slack.router import Request, Router
 from handlers.minutes import notes
+from handlers.scheduling.checks import meeting_name
 from templates import decisions as decision_views
 from templates.common.messages import Post
 from templates.minutes import live as live_views
 
-COMMAND = "/meeting"
 
-
-def register(on: Router) -> None:
-    on.subcommand(COMMAND, "start", handler=_start)
-    on.subcommand(COMMAND, "note", handler=_note)
-    on.subcommand(COMMAND, "end", handler=_end)
+def bind(on: Router) -> None:
     on.action(live_views.NOTE, handler=_open_note)
     on.action(live_views.NOTE_CHANGE, handler=_open_edit)
-    on.action(live_views.END, handler=lambda request: _end(request, request.value))
+    on.action(
+        live_views.END, handler=lambda request: end_command(request, request.value)
+    )
     on.form(live_views.NEW_FORM, on_submit=_submit_note)
     on.form(live_views.CHANGE_FORM, on_submit=_submit_edit)
 
 
-def _start(request: Request, name: str) -> None:
+def start_command(request: Request, name: str) -> None:
     request.reply(live_views.started(request.save(live.start, text=name)))
 
 
-def _end(request: Request, name: str) -> None:
+def end_command(request: Request, name: str) -> None:
     """End a meeting and, if its thread has replies, preview them as notes."""
     request.require(Permission.RUN_MEETING)
     number = request.read(live.get_record, text=name).meeting.number
@@ -38,7 +44,7 @@ def _end(request: Request, name: str) -> None:
         notes.receive(request, "", held=number)
 
 
-def _note(request: Request, text: str) -> None:
+def note_command(request: Request, text: str) -> None:
     if not text:
         _open_note(request)
         return
@@ -93,3 +99,25 @@ def _submit_edit(request: Request) -> Post | View:
     return live_views.note_form(
         state.of(stored), editable.meeting, stored, edited.unsaved
     )
+
+
+def check_start(request: Request, _: str, argument: str) -> None:
+    meeting = request.read(
+        scheduling_commands.editable, text=meeting_name(argument)
+    ).meeting
+    if meeting.starts_local.date() > today(request.deps.clock, request.caller.sig):
+        raise InvalidTransitionError(
+            f"{meeting.ref} isn't until {meeting.starts_local:%-d %B}. If it's taking "
+            f"place today, reschedule it first with /meeting move {meeting.ref}."
+        )
+
+
+def check_end(request: Request, *_: str) -> None:
+    page = request.read(meeting_queries.list_meetings, period=MeetingFilter.COMING)
+    now = request.deps.clock()
+    if all(m.at(now).status is not MeetingStatus.IN_PROGRESS for m in page.meetings):
+        raise InvalidTransitionError("No meeting is in progress.")
+
+
+def check_note(request: Request, *_: str) -> None:
+    request.read(live.meeting_for_note)

@@ -38,7 +38,7 @@ from templates.minutes.preview import DraftItemRef
 logger = logging.getLogger(__name__)
 
 
-def register(on: Router) -> None:
+def bind(on: Router) -> None:
     on.content(ContentKind.NOTES, handler=_receive_file)
     on.action(requests.ADD, handler=_add)
     on.form(notes.FORM, on_submit=_submit_notes)

@@ -8,7 +8,7 @@ from templates.minutes import preview
 from templates.minutes import withdrawals as withdrawal_views
 
 
-def register(on: Router) -> None:
+def bind(on: Router) -> None:
     on.action(
         withdrawal_views.UNDO_NOTES, withdrawal_views.UNDO_CIRCULATE, handler=_undo
     )

@@ -11,20 +11,12 @@ from bot.services.overview import home, recap
 from bot.services.waiting import queries as waiting_queries
 from bot.services.waiting import settings
 from bot.services.whitepaper import editions as edition_service
-from bot.slack.router import Request, Router
+from bot.slack.router import Request
 from templates import waiting as waiting_views
 from templates.overview import briefings
 
 _RECAP_PERIOD = timedelta(days=35)
 _WHICH_DAY = "I couldn't read that date. Try “15 April” or “2 weeks”."
-
-
-def register(on: Router) -> None:
-    on.subcommand("/sig", "recap", handler=_recap)
-    on.subcommand("/sig", "deadlines", handler=_deadlines)
-    on.subcommand("/sig", "pending", handler=_pending)
-    on.subcommand("/sig", "pause", handler=_pause)
-    on.subcommand("/meeting", "join", handler=_join_link)
 
 
 def _today(request: Request) -> date:
@@ -38,7 +30,7 @@ def _parse_day(request: Request, text: str, *, is_past: bool) -> date:
     return day
 
 
-def _recap(request: Request, text: str) -> None:
+def recap_command(request: Request, text: str) -> None:
     since = _today(request) - _RECAP_PERIOD
     if text:
         since = _parse_day(request, text, is_past=True)
@@ -49,12 +41,12 @@ def _recap(request: Request, text: str) -> None:
     )
 
 
-def _deadlines(request: Request, _: str) -> None:
+def deadlines_command(request: Request, _: str) -> None:
     waiting = request.read(waiting_queries.read)
     request.reply(waiting_views.deadlines(request.caller.sig, _today(request), waiting))
 
 
-def _pending(request: Request, text: str) -> None:
+def pending_command(request: Request, text: str) -> None:
     """Show who hasn't replied to whatever is open, or who has shared no practice."""
     sig = request.caller.sig
     if text.lower().startswith(("practice", "contribution")):
@@ -68,7 +60,7 @@ def _pending(request: Request, text: str) -> None:
     request.reply(post)
 
 
-def _pause(request: Request, text: str) -> None:
+def pause_command(request: Request, text: str) -> None:
     person = request.caller.person
     if text.lower() in {"off", "always"}:
         person = request.save(settings.set_reminders, enabled=text.lower() == "off")
@@ -78,7 +70,7 @@ def _pause(request: Request, text: str) -> None:
     request.reply(briefings.pause(request.caller.sig, person, _today(request)))
 
 
-def _join_link(request: Request, text: str) -> None:
+def join_command(request: Request, text: str) -> None:
     sig = request.caller.sig
     may_schedule = request.caller.may(request.deps.clock, Permission.SCHEDULE_MEETINGS)
     try:

@@ -3,7 +3,6 @@
 import re
 from dataclasses import replace
 from datetime import date
-from functools import partial
 from typing import ParamSpec, TypeVar
 
 from bot.domain.common.content import is_content
@@ -20,7 +19,6 @@ from bot.domain.meetings.views import MeetingFilter
 from bot.intents import catalogue, slots
 from bot.intents.context import ClusterName, Context
 from bot.intents.recognition import (
-    Commands,
     Invocation,
     Recognition,
     recognise,
@@ -47,18 +45,13 @@ from templates.overview.home import summary
 P = ParamSpec("P")
 T = TypeVar("T")
 _MAX_GROUPS = 20
-# These commands have no form of their own to open.
-_BARE_COMMANDS = ("/sig", "/meeting", "/whitepaper")
 # Events with these fields are files, edits, deletions or joins, not requests.
 _IGNORED_FIELDS = ("subtype", "edited", "hidden")
 
 
-def register(on: Router) -> None:
+def bind(on: Router) -> None:
     on.event("app_mention", handler=_on_message)
     on.event("message", handler=_on_direct_message)
-    for command in _BARE_COMMANDS:
-        on.subcommand(command, "", handler=_answer, anybody=True)
-        on.fallback(command, handler=partial(_on_sentence, command), anybody=True)
     groups = (f"{conversation.IN_GROUP}_{index}" for index in range(_MAX_GROUPS))
     on.action(*groups, handler=_on_group_selected, anybody=True)
 
@@ -69,12 +62,12 @@ def _on_direct_message(request: Request) -> None:
         _on_message(request)
 
 
-def _on_sentence(command: str, request: Request, text: str) -> None:
+def answer_sentence(command: str, request: Request, text: str) -> None:
     """Answer a sentence after a command; a single word is a mistyped subcommand."""
     first, _, more = text.partition(" ")
-    recognition = recognise(text, _commands(request))
+    recognition = recognise(text, _catalogue(request))
     if more and (recognition.intent != catalogue.UNCLEAR or recognition.choices):
-        _answer(request, str(request.args.body["text"]))
+        answer(request, str(request.args.body["text"]))
     else:
         request.reply(request.listeners.help.unknown(command, first))
 
@@ -106,12 +99,12 @@ def _on_message(request: Request) -> None:
         if _is_content(text):
             uploads.receive(scoped, event)
         else:
-            _answer(scoped, text)
+            answer(scoped, text)
 
     scoped.run_guarded(answer_once)
 
 
-def _answer(request: Request, text: str) -> None:
+def answer(request: Request, text: str) -> None:
     """Find the group and answer; a command on its own shows the overview."""
     request.args.body["text"] = text
     words = text.replace(f"<@{request.args.context.bot_user_id}>", " ").strip()
@@ -138,14 +131,14 @@ def _answer_in(request: Request, sig: Sig, text: str) -> None:
     origin = replace(request.origin, sig_id=sig.id)
     caller = members.find(request.deps.db, origin)
     if caller is None or not caller.has_seen_notice:
-        _invite(request, origin, sig, _immediate(recognise(text, _commands(request))))
+        _invite(request, origin, sig, _immediate(recognise(text, _catalogue(request))))
         return
     members.require_access(request.deps.clock, caller)
     request = replace(request, known_caller=caller)
     context = _context(request, text) if text else None
     if context is not None:
         context = offers.with_open_actions(request, context)
-    recognition = offers.screen(request, recognise(text, _commands(request), context))
+    recognition = offers.screen(request, recognise(text, _catalogue(request), context))
     if invocation := _immediate(recognition):
         try:
             _run(request, invocation)
@@ -187,8 +180,10 @@ def _immediate(recognition: Recognition) -> Invocation | None:
     )
 
 
-def _commands(request: Request) -> Commands:
-    return {name: spec.subcommands for name, spec in request.listeners.commands.items()}
+def _catalogue(request: Request) -> catalogue.Catalogue:
+    commands = request.listeners.commands.values()
+    subcommands = {command.name: command.subcommands for command in commands}
+    return catalogue.Catalogue(request.listeners.intents, subcommands)
 
 
 def _read_if_allowed(

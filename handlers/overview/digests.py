@@ -12,14 +12,13 @@ from templates.overview import briefings
 from templates.overview import digests as digest_views
 
 
-def register(on: Router) -> None:
-    on.subcommand(
-        "/action",
-        "reminders",
-        handler=lambda request, _: _show(request, request.caller.person),
-    )
+def bind(on: Router) -> None:
     on.action(digest_views.PAUSE, handler=_pause)
     on.action(digest_views.STOP, digest_views.RESUME, handler=_turn_on_or_off)
+
+
+def reminders_command(request: Request, _: str) -> None:
+    _show(request, request.caller.person)
 
 
 def _pause(request: Request) -> None:

@@ -14,14 +14,13 @@ from templates.overview import help as help_views
 COMMAND = "/sig"
 
 
-def register(on: Router) -> None:
-    on.subcommand(COMMAND, "help", handler=_command, anybody=True)
+def bind(on: Router) -> None:
     on.action(buttons.HELP, handler=_show_jobs)
     on.action(*help_views.TOPIC_ACTIONS, handler=_show_topic)
     on.action(ALL_COMMANDS, handler=_show_all_commands, anybody=True)
 
 
-def _command(request: Request, _: str) -> None:
+def help_command(request: Request, _: str) -> None:
     """Show a member's jobs; help must also work without a group, and adds no one."""
     caller = None
     with suppress(ConvenorError):

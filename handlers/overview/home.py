@@ -19,7 +19,7 @@ from templates.overview.home import page, summary
 _REPLY_KEYS = ("view", "container", "message", "response_url", "type")
 
 
-def register(on: Router) -> None:
+def bind(on: Router) -> None:
     on.event("app_home_opened", handler=_on_home_opened)
     on.listeners.homes.append(
         lambda args, notice: _publish_home(on.request(args), notice)

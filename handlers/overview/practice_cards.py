@@ -14,8 +14,7 @@ from templates.practices import cards
 from templates.recommendations import messages as recommendation_messages
 
 
-def register(on: Router) -> None:
-    on.subcommand("/practice", "show", handler=show)
+def bind(on: Router) -> None:
     on.action(practice_buttons.READ, handler=_open)
 
 

@@ -22,7 +22,7 @@ from templates.overview import privacy_reviews as privacy_review_views
 from templates.overview import privacy_texts
 
 
-def register(on: Router) -> None:
+def bind(on: Router) -> None:
 
     def pressed(handler: Callable[[Request], None], request: Request) -> None:
         is_erasing = request.action_id == privacy_views.ERASE
@@ -34,9 +34,6 @@ def register(on: Router) -> None:
             request if is_open else replace(request, known_caller=_subject(request))
         )
 
-    on.subcommand(
-        "/sig", "privacy", handler=lambda request, _: _notice(request), anybody=True
-    )
     for action_id, handler in {
         privacy_notice.READ: _notice,
         privacy_views.MINE: _notice,
@@ -53,6 +50,10 @@ def register(on: Router) -> None:
     )
     on.form(privacy_views.CHOOSE, on_submit=_choose, enrol=_subject)
     on.form(privacy_views.OTHER, on_submit=_submit_other)
+
+
+def privacy_command(request: Request, _: str) -> None:
+    _notice(request)
 
 
 def _subject(request: Request) -> Caller:

@@ -10,9 +10,7 @@ from templates.practices import lists as practice_lists
 _IN_PRACTICES = f"in:{RecordKind.PRACTICE}"
 
 
-def register(on: Router) -> None:
-    on.subcommand("/sig", "search", "find", handler=_search)
-    on.subcommand("/practice", "search", "find", handler=_search_practices)
+def bind(on: Router) -> None:
     on.action(search_views.FIELD, handler=_on_enter)
     on.action(
         search_views.BEFORE,
@@ -32,7 +30,7 @@ def register(on: Router) -> None:
     )
 
 
-def _search(request: Request, text: str) -> None:
+def search_command(request: Request, text: str) -> None:
     if text.strip():
         request.reply(search_views.results(request.read(search, words=text)))
     else:
@@ -43,8 +41,8 @@ def _search(request: Request, text: str) -> None:
         )
 
 
-def _search_practices(request: Request, text: str) -> None:
-    _search(request, f"{_IN_PRACTICES} {text}")
+def practice_search_command(request: Request, text: str) -> None:
+    search_command(request, f"{_IN_PRACTICES} {text}")
 
 
 def _on_enter(request: Request) -> None:

@@ -10,17 +10,12 @@ from templates.email import upcoming as upcoming_views
 from templates.overview import reports as report_views
 from templates.overview import status as status_views
 
-COMMAND = "/sig"
 
-
-def register(on: Router) -> None:
-    on.subcommand(COMMAND, "status", handler=_screen)
+def bind(on: Router) -> None:
     on.action(status_views.DELIVERY_LOG, handler=_log)
-    on.subcommand(COMMAND, "report", handler=_report)
-    on.subcommand(COMMAND, "page", handler=_make_page)
 
 
-def _screen(request: Request, _: str) -> None:
+def status_command(request: Request, _: str) -> None:
     request.reply(status_views.screen(request.read(status.read)))
 
 
@@ -28,7 +23,7 @@ def _log(request: Request) -> None:
     request.reply(status_views.log(*request.read(status.delivery_log)))
 
 
-def _report(request: Request, year: str) -> None:
+def report_command(request: Request, year: str) -> None:
     """Show a year's figures immediately, then send the files by direct message."""
     report = request.read(reports.read, year=year)
     request.reply(report_views.summary(report))
@@ -38,7 +33,7 @@ def _report(request: Request, year: str) -> None:
         )
 
 
-def _make_page(request: Request, _: str) -> None:
+def page_command(request: Request, _: str) -> None:
     """Create the group's canvas in its channel."""
     db = request.deps.db
     client = request.args.client

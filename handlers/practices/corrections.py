@@ -10,7 +10,7 @@ from templates.practices import comparison as comparison_views
 from templates.practices import corrections as correction_views
 
 
-def register(on: Router) -> None:
+def bind(on: Router) -> None:
     """Register the listeners for objections."""
     on.action(correction_views.OBJECT, handler=_open_objection)
     on.form(correction_views.OBJECTION_MODAL, on_submit=_submit_objection)

@@ -9,7 +9,6 @@ from bot.domain.practices.reviews import parse_label
 from bot.services import practices
 from bot.slack.router import Request, Router
 from handlers.practices.lookup import (
-    COMMAND,
     find_practice,
     handle_stale_button,
     read_button,
@@ -20,28 +19,33 @@ from templates.practices import buttons as practice_buttons
 from templates.practices import cards, modals, notifications
 
 
-def register(on: Router) -> None:
-    """Register this module's listeners."""
-    on.subcommand(COMMAND, "accept", handler=_accept_command)
-    on.subcommand(COMMAND, "withdraw", handler=_confirm_withdrawal)
+def bind(on: Router) -> None:
     on.action(practice_buttons.ACCEPT, handler=_accept_button)
     on.action(practice_buttons.WITHDRAW, handler=_withdraw)
-    on.subcommand(COMMAND, "reopen", handler=_reopen_command)
     on.action(practice_buttons.REOPEN, handler=_reopen_button)
     on.action(practice_buttons.UNDO, handler=_undo)
     on.action(practice_buttons.REQUEST_CHANGES, handler=_ask_for_comment)
     on.form(modals.CHANGES_FORM, on_submit=_submit_comment)
-    for word, button, event in (
-        ("reject", practice_buttons.REJECT, PracticeEvent.REJECT),
-        ("supersede", practice_buttons.SUPERSEDE, PracticeEvent.SUPERSEDE),
-    ):
-        on.subcommand(COMMAND, word, handler=partial(_decision_command, event))
-        on.action(button, handler=partial(_decision_button, event))
+    on.action(
+        practice_buttons.REJECT, handler=partial(_decision_button, PracticeEvent.REJECT)
+    )
+    on.action(
+        practice_buttons.SUPERSEDE,
+        handler=partial(_decision_button, PracticeEvent.SUPERSEDE),
+    )
     on.form(modals.REJECT_FORM, on_submit=_submit_rejection)
     on.form(modals.SUPERSEDE_FORM, on_submit=_submit_successor)
 
 
-def _accept_command(request: Request, text: str) -> None:
+def reject_command(request: Request, text: str) -> None:
+    _decision_command(PracticeEvent.REJECT, request, text)
+
+
+def supersede_command(request: Request, text: str) -> None:
+    _decision_command(PracticeEvent.SUPERSEDE, request, text)
+
+
+def accept_command(request: Request, text: str) -> None:
     name, _, label_text = text.partition(" ")
     practice_id = find_practice(request, name).id
     label = parse_label(label_text)
@@ -95,7 +99,7 @@ def _submit_rejection(request: Request) -> Post:
     return notifications.rejected_for_actor(practice)
 
 
-def _confirm_withdrawal(request: Request, name: str) -> None:
+def withdraw_command(request: Request, name: str) -> None:
     practice = find_practice(request, name)
     practices.require_event_permission(
         request.deps.clock, request.caller, practice, PracticeEvent.WITHDRAW
@@ -138,7 +142,7 @@ def _submit_comment(request: Request) -> Post:
     return notifications.sent_back_for_actor(practice)
 
 
-def _reopen_command(request: Request, name: str) -> None:
+def reopen_command(request: Request, name: str) -> None:
     request.reply(_reopen(request, find_practice(request, name).id))
 
 

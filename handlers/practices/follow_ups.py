@@ -9,8 +9,7 @@ from templates.practices import follow_ups, form
 from templates.practices.form import PracticeModalState
 
 
-def register(on: Router) -> None:
-    """Register this module's listeners."""
+def bind(on: Router) -> None:
     on.action(follow_ups.ANSWER, handler=_open)
     on.action(follow_ups.LATER, handler=_postpone)
     on.action(follow_ups.UNKNOWN, handler=_skip)

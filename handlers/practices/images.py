@@ -12,16 +12,17 @@ from templates.practices import images as image_views
 from templates.practices.image_files import shrink_image
 
 
-def register(on: Router) -> None:
-    """Register this feature's listeners."""
-    on.subcommand(
-        "/practice",
-        "picture",
-        handler=lambda request, name: _open(request, parse(name, RecordKind.PRACTICE)),
-    )
-    on.subcommand("/whitepaper", "logo", handler=lambda request, _: _open(request, 0))
+def bind(on: Router) -> None:
     on.form(image_views.FORM, on_submit=_submit)
     on.action(image_views.REMOVE, handler=_remove)
+
+
+def picture_command(request: Request, name: str) -> None:
+    _open(request, parse(name, RecordKind.PRACTICE))
+
+
+def logo_command(request: Request, _: str) -> None:
+    _open(request, 0)
 
 
 def _open(request: Request, number: int) -> None:

@@ -29,7 +29,6 @@ from bot.slack.replies import in_same_modal
 from bot.slack.router import AfterAck, Request, Router
 from bot.slack.scopes import PROPOSE_SHORTCUT, SAVE_SHORTCUT
 from bot.uploads import workbooks
-from handlers.practices.lookup import COMMAND
 from handlers.practices.short_form import open_draft
 from templates.common import forms
 from templates.practices import imports as practice_imports
@@ -42,9 +41,7 @@ _NOT_YOURS = (
 _NEW = {"command": "/practice", "text": "new"}
 
 
-def register(on: Router) -> None:
-    """Register this module's listeners."""
-    on.subcommand(COMMAND, "import", handler=_open)
+def bind(on: Router) -> None:
     on.form(practice_imports.IMPORT, on_submit=_submit_file)
     on.action(practice_imports.SEND_FORM, handler=_send_form)
     on.action(practice_imports.CONFIRM_IMPORT, handler=_import)
@@ -58,7 +55,7 @@ def register(on: Router) -> None:
     on.form(practice_imports.GROUP_FORM, on_submit=_submit_group, anybody=True)
 
 
-def _open(request: Request, _: str) -> None:
+def import_command(request: Request, _: str) -> None:
     request.require(Permission.SUBMIT_PRACTICE)
     request.open_modal(practice_imports.import_modal(request.caller.sig.id))
 

@@ -16,7 +16,7 @@ from bot.services.practices import ContentCheck, PracticeEditResult, reviews
 from bot.slack.files import fetch
 from bot.slack.lookups import MentionResolver
 from bot.slack.router import Request, Router
-from handlers.practices.lookup import COMMAND, find_practice, read_button
+from handlers.practices.lookup import find_practice, read_button
 from templates.common import forms
 from templates.common.messages import Post
 from templates.practices import buttons as practice_buttons
@@ -28,15 +28,7 @@ from templates.practices.form import PracticeFormValues, PracticeModalState
 _DOWNLOAD_SECONDS = 1
 
 
-def register(on: Router) -> None:
-    """Register this module's listeners."""
-    on.subcommand(
-        COMMAND,
-        "edit",
-        handler=lambda request, name: open_long_form(
-            request, find_practice(request, name)
-        ),
-    )
+def bind(on: Router) -> None:
     on.action(practice_buttons.EDIT, handler=_edit_button)
     on.action(form.RESUME, handler=_resume)
     on.form(
@@ -58,6 +50,10 @@ def register(on: Router) -> None:
     on.action(form.SAVE_FOR_LATER, handler=_save_for_later)
     on.form(form.STEP_2, on_submit=_submit_step_2)
     on.form(modals.DUPLICATE_FORM, on_submit=_submit_duplicate_choice)
+
+
+def edit_command(request: Request, name: str) -> None:
+    open_long_form(request, find_practice(request, name))
 
 
 class SavedForm(NamedTuple):

@@ -7,7 +7,7 @@ from slack_sdk.models.views import View
 
 from bot.services import practices
 from bot.slack.router import Request, Router
-from handlers.practices.lookup import COMMAND, find_practice, read_button
+from handlers.practices.lookup import find_practice, read_button
 from templates.common.files import OutgoingFile
 from templates.common.messages import Post
 from templates.practices import buttons as practice_buttons
@@ -17,18 +17,8 @@ from templates.practices import exports as practice_exports
 from templates.practices import lists as practice_lists
 
 
-def register(on: Router) -> None:
-    """Register this module's listeners."""
-    on.subcommand(COMMAND, "mine", handler=_mine)
-    on.subcommand(
-        COMMAND,
-        "list",
-        handler=lambda request, filters: request.reply(_list(request, filters)),
-    )
-    on.subcommand(COMMAND, "export", handler=_export)
-    on.subcommand(COMMAND, "suggest", handler=_suggest)
+def bind(on: Router) -> None:
     on.action(practice_lists.BEFORE, practice_lists.AFTER, handler=_change_page)
-    on.subcommand(COMMAND, "compare", handler=_compare)
     on.action(practice_buttons.COMPARE, handler=_compare_button)
     on.action(comparison_views.FIRST, comparison_views.SECOND, handler=_show_revision)
     on.action(
@@ -36,7 +26,11 @@ def register(on: Router) -> None:
     )
 
 
-def _mine(request: Request, _: str) -> None:
+def list_command(request: Request, filters: str) -> None:
+    request.reply(_list(request, filters))
+
+
+def mine_command(request: Request, _: str) -> None:
     request.reply(cards.own_practices(request.read(practices.list_own)))
 
 
@@ -57,14 +51,14 @@ def _list(request: Request, filters: str, offset: int = 0) -> Post:
     )
 
 
-def _suggest(request: Request, _: str) -> None:
+def suggest_command(request: Request, _: str) -> None:
     suggestion = request.read(practices.suggest)
     request.reply(
         practice_lists.suggestion(suggestion.practice, waiting=suggestion.waiting)
     )
 
 
-def _export(request: Request, text: str) -> None:
+def export_command(request: Request, text: str) -> None:
     format_name, _, filters = text.partition(" ")
     kind = practice_exports.read_format(format_name)
     sig = request.caller.sig
@@ -90,7 +84,7 @@ def _export(request: Request, text: str) -> None:
     )
 
 
-def _compare(request: Request, text: str) -> None:
+def compare_command(request: Request, text: str) -> None:
     name, version = comparison_views.parse_arguments(text)
     request.open_modal(
         _comparison_view(request, find_practice(request, name).id, version)

@@ -14,8 +14,7 @@ from templates.practices import reviews as review_views
 from templates.practices.buttons import PracticeTarget
 
 
-def register(on: Router) -> None:
-    """Register this feature's listeners."""
+def bind(on: Router) -> None:
     on.action(practice_buttons.REVIEW, handler=_review_button)
     on.action(practice_buttons.REVIEWS, handler=_show_reviews)
     on.form(review_views.STEP_1, on_submit=_submit_step_1)

@@ -31,7 +31,7 @@ from bot.services.group.callers import Caller, require_permission
 from bot.services.group.members.onboarding import JoinResult
 from bot.slack.callers import NewcomerError, newcomer_origin
 from bot.slack.router import Request, Router
-from handlers.practices import long_form
+from handlers.practices import long_form as long_form_handlers
 from handlers.practices.lookup import COMMAND, read_button
 from templates.common.forms import pack_metadata
 from templates.common.messages import Post, as_view
@@ -42,12 +42,8 @@ from templates.practices import lists as practice_lists
 from templates.practices.form import PracticeModalState
 
 
-def register(on: Router) -> None:
-    """Register this module's listeners."""
+def bind(on: Router) -> None:
     # A newcomer joins the group by submitting the form, not before.
-    on.subcommand(COMMAND, "", "new", handler=_start, anybody=True)
-    on.fallback(COMMAND, handler=_free_text, anybody=True)
-    on.listeners.command(COMMAND).takes_pasted_text = True
     on.action(practice_lists.BEGIN, handler=_start_with_title)
     on.action(practice_buttons.CONTINUE, practice_buttons.COMPLETE, handler=_continue)
     on.action(practice_buttons.CONFIRM, handler=_allow_publication)
@@ -56,9 +52,9 @@ def register(on: Router) -> None:
     on.form(form.FIRST_IDEA, on_submit=_submit_as_newcomer, enrol=_join)
 
 
-def _free_text(request: Request, text: str) -> None:
+def free_text_command(request: Request, text: str) -> None:
     if is_description(text):
-        _start(request, text)
+        new_command(request, text)
     elif is_reference(text, RecordKind.PRACTICE):
         request.redispatch({"command": COMMAND, "text": f"show {text}"})
     else:
@@ -66,7 +62,7 @@ def _free_text(request: Request, text: str) -> None:
         request.reply(practice_lists.share_or_search(text, closest))
 
 
-def _start(request: Request, text: str) -> None:
+def new_command(request: Request, text: str) -> None:
     try:
         if is_description(text):
             content = sandbox.run_on_text(extract_practice, text)
@@ -170,7 +166,7 @@ def _continue(request: Request) -> None:
     elif practice.status is PracticeStatus.DRAFT and is_from_text(practice):
         open_draft(request, practice)
     else:
-        long_form.open_long_form(request, practice)
+        long_form_handlers.open_long_form(request, practice)
 
 
 def _open_idea(request: Request, idea: Practice) -> None:
@@ -198,25 +194,27 @@ def _allow_publication(request: Request) -> None:
         revision=target.revision or 0,
         needed=request.deps.reviews,
     )
-    request.reply(long_form.submission_confirmation(request, practice), instead=True)
+    request.reply(
+        long_form_handlers.submission_confirmation(request, practice), instead=True
+    )
 
 
 def _switch_to_long_form(request: Request) -> None:
     """Switch to the long form, keeping the values entered so far."""
-    state, answers = long_form.read_submission(request)
+    state, answers = long_form_handlers.read_submission(request)
     if answers.idea and answers.idea.may_print:
         state = replace(
             state, declared=full_consent(request.caller.person.display_name)
         )
-    context = long_form.with_options(
-        request, long_form.base_context(request, None, state)
+    context = long_form_handlers.with_options(
+        request, long_form_handlers.base_context(request, None, state)
     )
     is_stored = state.practice_id or state.nonce in {
         draft.nonce for draft in context.drafts
     }
     if is_stored or tidy(answers.apply_to(context.defaults)) != tidy(context.defaults):
-        view = long_form.first_step(
-            request, long_form.save_step(request, state, answers)
+        view = long_form_handlers.first_step(
+            request, long_form_handlers.save_step(request, state, answers)
         )
     else:
         view = form.step_1(state, context.defaults, context)
@@ -226,7 +224,7 @@ def _switch_to_long_form(request: Request) -> None:
 
 def _share(request: Request) -> Practice | View:
     """Share the form's content, warning first if it contains contact details."""
-    state, answers = long_form.read_submission(request)
+    state, answers = long_form_handlers.read_submission(request)
     idea = answers.idea or ShortFormAnswers()
     needed = request.deps.reviews
     warnings = request.read(
@@ -261,7 +259,7 @@ def _share(request: Request) -> Practice | View:
 def _confirmation(request: Request, practice: Practice) -> Post:
     if practice.status is PracticeStatus.IDEA:
         return short_form.shared_as_idea(practice, request.caller.sig.licence)
-    return long_form.submission_confirmation(request, practice)
+    return long_form_handlers.submission_confirmation(request, practice)
 
 
 def _submit(request: Request) -> Post | View:
@@ -299,7 +297,7 @@ def _submit_as_newcomer(request: Request) -> Post | View:
 
 def _join(request: Request) -> Caller:
     """Add a newcomer to the group; the greeting is sent with the confirmation."""
-    state, _ = long_form.read_submission(request)
+    state, _ = long_form_handlers.read_submission(request)
     joined = members.join(
         *request.deps.db_and_clock,
         newcomer_origin(request.args, request.deps, team=state.team),

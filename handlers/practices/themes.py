@@ -2,15 +2,13 @@
 
 from bot.domain.common.references import RecordKind, parse
 from bot.domain.practices import Practice
-from bot.services.practices import themes
+from bot.services.practices import themes as theme_service
 from bot.slack.router import Request, Router
 from templates.common.messages import Post
 from templates.practices import themes as theme_views
 
 
-def register(on: Router) -> None:
-    """Register this feature's listeners."""
-    on.subcommand("/practice", "themes", handler=_open)
+def bind(on: Router) -> None:
     on.form(theme_views.FORM, on_submit=_submit)
     on.action(*theme_views.ADD, handler=_add)
 
@@ -19,7 +17,7 @@ def with_suggestions(request: Request, post: Post, practice: Practice) -> Post:
     """Add suggested themes to a message about a practice that has none."""
     if practice.content.themes:
         return post
-    suggestions = request.read(themes.suggest, practices=[practice])
+    suggestions = request.read(theme_service.suggest, practices=[practice])
     return theme_views.with_suggestions(
         post, practice, suggestions.get(practice.id, ())
     )
@@ -28,13 +26,15 @@ def with_suggestions(request: Request, post: Post, practice: Practice) -> Post:
 def _add(request: Request) -> None:
     sig_id, practice_id, slug = theme_views.read_suggestion(request.value)
     request = request.for_group(sig_id)
-    practice, label = request.save(themes.add, practice_id=practice_id, slug=slug)
+    practice, label = request.save(
+        theme_service.add, practice_id=practice_id, slug=slug
+    )
     request.reply(theme_views.added(practice, label))
 
 
-def _open(request: Request, name: str) -> None:
+def themes_command(request: Request, name: str) -> None:
     number = parse(name, RecordKind.PRACTICE) if name.strip() else None
-    practices, choices = request.read(themes.form_data, number=number)
+    practices, choices = request.read(theme_service.form_data, number=number)
     sig_id = request.caller.sig.id
     if not practices:
         request.reply(theme_views.no_practices(sig_id))
@@ -43,12 +43,12 @@ def _open(request: Request, name: str) -> None:
     else:
         state = request.new_modal_state()
         shown = practices[: theme_views.MAX_PRACTICES]
-        suggestions = request.read(themes.suggest, practices=shown)
+        suggestions = request.read(theme_service.suggest, practices=shown)
         request.open_modal(theme_views.form(state, practices, choices, suggestions))
 
 
 def _submit(request: Request) -> Post:
     chosen = theme_views.read_changes(request.view)
-    unthemed = request.save(themes.assign, chosen=chosen)
+    unthemed = request.save(theme_service.assign, chosen=chosen)
     sig_id = request.caller.sig.id
     return theme_views.saved(len(chosen), unthemed=unthemed, sig_id=sig_id)

@@ -14,13 +14,11 @@ from templates.common.messages import Post
 from templates.meetings.cards import AGENDA
 from templates.scheduling import agendas as agenda_views
 
-COMMAND = "/meeting"
 # A topic with a trailing duration: "Our project, 10 min".
 _TIMED = re.compile(r"(.+?),? \(?(\d{1,3}) ?min(?:utes?|s)?\)?", re.IGNORECASE)
 
 
-def register(on: Router) -> None:
-    on.subcommand(COMMAND, "agenda", handler=_agenda_command)
+def bind(on: Router) -> None:
     on.action(agenda_views.PROPOSE, agenda_views.SUGGESTED, handler=_propose)
     on.form(agenda_views.NEW_FORM, on_submit=_submit_new, expand=_expanded_new_form)
     on.action(agenda_views.EDIT, handler=_open_edit)
@@ -40,7 +38,7 @@ def register(on: Router) -> None:
     )
 
 
-def _agenda_command(request: Request, text: str) -> None:
+def agenda_command(request: Request, text: str) -> None:
     meeting, topic = split_reference(text)
     if topic:
         _open_new(

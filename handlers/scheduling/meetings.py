@@ -23,7 +23,7 @@ from bot.services.meetings import queries as meeting_queries
 from bot.services.scheduling import commands as scheduling_commands
 from bot.services.scheduling import creation
 from bot.services.scheduling import series as series_service
-from bot.slack.router import Request, Router
+from bot.slack.router import CommandHandler, Request, RequestHandler, Router
 from templates.actions.cards import with_actions
 from templates.common.messages import Post
 from templates.meetings import cards as meeting_cards
@@ -39,11 +39,10 @@ _FILTERS = {
 }
 
 
-def register(on: Router) -> None:
-    on.subcommand(COMMAND, "list", handler=_list)
+def bind(on: Router) -> None:
     on.action(*meeting_cards.FILTERS.values(), *meeting_cards.PAGES, handler=_turn_page)
-    _register_for_meeting(on, meeting_cards.SHOW, "show", "next", handler=_show)
-    _register_for_meeting(on, meeting_cards.NEW, "schedule", handler=_schedule)
+    on.action(meeting_cards.SHOW, handler=_for_named_meeting(show_command))
+    on.action(meeting_cards.NEW, handler=_for_named_meeting(schedule_command))
     on.form(
         scheduling_modals.SCHEDULE,
         on_submit=_preview,
@@ -51,7 +50,7 @@ def register(on: Router) -> None:
         expand=_expanded(scheduling_modals.schedule_modal),
     )
     on.form(previews.PREVIEW, on_submit=_submit_schedule, closes_all=True)
-    _register_for_meeting(on, meeting_cards.MOVE, "move", "change", handler=_reschedule)
+    on.action(meeting_cards.MOVE, handler=_for_named_meeting(move_command))
     on.form(
         scheduling_modals.CHANGE, on_submit=_submit_edit, expand=_expanded_edit_form
     )
@@ -62,13 +61,12 @@ def register(on: Router) -> None:
         expand=_expanded(scheduling_modals.series_modal),
     )
     on.form(previews.RULE_PREVIEW, on_submit=_submit_recurrence, closes_all=True)
-    _register_for_meeting(on, meeting_cards.CANCEL, "cancel", handler=_cancel)
+    on.action(meeting_cards.CANCEL, handler=_for_named_meeting(cancel_command))
     on.form(scheduling_modals.CANCEL, on_submit=_submit_cancel)
-    _register_for_meeting(on, meeting_cards.REOPEN, "reopen", handler=_reopen)
-    on.subcommand(COMMAND, "link", handler=_link)
+    on.action(meeting_cards.REOPEN, handler=_for_named_meeting(reopen_command))
     on.action(
         meeting_cards.LINK,
-        handler=lambda request: _link(
+        handler=lambda request: link_command(
             request.for_group(request.numbers[0]), str(request.numbers[1])
         ),
     )
@@ -76,12 +74,9 @@ def register(on: Router) -> None:
     on.action(*meeting_messages.HOLIDAY_CHOICES, handler=_decide_on_holiday)
 
 
-def _register_for_meeting(
-    on: Router, action: str, *words: str, handler: Callable[[Request, str], None]
-) -> None:
-    """Register a button and the subcommands that do the same for a named meeting."""
-    on.subcommand(COMMAND, *words, handler=handler)
-    on.action(action, handler=lambda request: handler(request, request.value))
+def _for_named_meeting(handler: CommandHandler) -> RequestHandler:
+    """Return a button's handler that does what a subcommand does for its meeting."""
+    return lambda request: handler(request, request.value)
 
 
 def _expanded(render: Callable[[MeetingModalState], View]) -> Callable[[Request], View]:
@@ -96,7 +91,7 @@ def _expanded_edit_form(request: Request) -> View:
     return scheduling_modals.edit_modal(state, editable, reader=request.zone)
 
 
-def _list(request: Request, rest: str) -> None:
+def list_command(request: Request, rest: str) -> None:
     if rest.lower() in _FILTERS:
         request.reply(_listing(request, _FILTERS[rest.lower()]))
     else:
@@ -113,7 +108,7 @@ def _listing(request: Request, period: MeetingFilter, *, offset: int = 0) -> Pos
     return meeting_cards.listing(meetings, offset=offset, reader=request.zone)
 
 
-def _show(request: Request, text: str) -> None:
+def show_command(request: Request, text: str) -> None:
     view = request.read(meeting_queries.show, text=text)
     number = view.meeting.number
     related = request.read(
@@ -122,7 +117,7 @@ def _show(request: Request, text: str) -> None:
     request.reply(with_actions(meeting_cards.card(view, reader=request.zone), related))
 
 
-def _schedule(request: Request, text: str) -> None:
+def schedule_command(request: Request, text: str) -> None:
     defaults = request.read(creation.form_defaults)
     nonce = request.new_modal_state().nonce
     day = today(request.deps.clock, request.caller.sig)
@@ -148,7 +143,7 @@ def _submit_schedule(request: Request) -> Post:
     return meeting_messages.scheduled(result, reader=request.zone)
 
 
-def _reschedule(request: Request, text: str) -> None:
+def move_command(request: Request, text: str) -> None:
     name, _, when = f" {text}".partition(" to ")
     editable = request.read(scheduling_commands.editable, text=name.strip())
     day = today(request.deps.clock, request.caller.sig)
@@ -218,7 +213,7 @@ def _submit_recurrence(request: Request) -> Post | View:
     return meeting_messages.series_changed(result)
 
 
-def _link(request: Request, text: str) -> None:
+def link_command(request: Request, text: str) -> None:
     """Save the join link given after the command, or ask for one."""
     name, scheme, rest = text.partition("https://")
     editable = request.read(scheduling_commands.editable, text=name.strip())
@@ -245,7 +240,7 @@ def _save_link(request: Request, number: int, values: FormValues) -> Post:
     )
 
 
-def _cancel(request: Request, text: str) -> None:
+def cancel_command(request: Request, text: str) -> None:
     name, _, reason = f" {text}".partition(" because ")
     editable = request.read(scheduling_commands.editable, text=name.strip())
     state = replace(
@@ -273,7 +268,7 @@ def _submit_cancel(request: Request) -> Post | View:
     )
 
 
-def _reopen(request: Request, text: str) -> None:
+def reopen_command(request: Request, text: str) -> None:
     request.reply(
         meeting_messages.saved(
             request.save(scheduling_commands.reopen, text=text), reader=request.zone

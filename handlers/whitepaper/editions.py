@@ -39,28 +39,20 @@ from templates.whitepaper.documents.export import (
     pdf_and_word,
 )
 
-COMMAND = "/whitepaper"
 
-
-def register(on: Router) -> None:
+def bind(on: Router) -> None:
     """Register the listeners for editions, status and coverage."""
-    on.subcommand(COMMAND, "draft", handler=_draft)
-    on.subcommand(COMMAND, "check", handler=lambda request, _: _check(request))
-    on.subcommand(COMMAND, "title", handler=_open_title)
     on.form(checks.TITLE, on_submit=_submit_title)
-    on.subcommand(COMMAND, "withdraw", handler=_open_withdrawal)
     on.form(editions.WITHDRAW, on_submit=_withdraw)
-    on.subcommand(COMMAND, "history", handler=_history)
     on.pagination(editions.FEATURE, edition_service.list_editions, editions.history)
-    on.subcommand(COMMAND, "diff", handler=_compare)
-    on.subcommand(COMMAND, "export", handler=_export)
-    on.subcommand(COMMAND, "status", handler=_status)
-    on.subcommand(COMMAND, "coverage", handler=_show_coverage)
-    on.subcommand(COMMAND, "credit", handler=_open_roles)
     on.form(coverage.CREDIT, on_submit=_submit_roles)
 
 
-def _draft(request: Request, text: str) -> None:
+def check_command(request: Request, _: str) -> None:
+    _check(request)
+
+
+def draft_command(request: Request, text: str) -> None:
     # Check permission before posting anything, so that a refusal stays private.
     snapshot, as_of = request.read(edition_service.load_snapshot)
     kind, numbers = parse_publication(text)
@@ -105,7 +97,7 @@ def _check(request: Request, *, limit: int = checks.FULL_REPORT) -> None:
     request.reply(checks.check_report(request.read(publishing.status), limit=limit))
 
 
-def _open_title(request: Request, title: str) -> None:
+def title_command(request: Request, title: str) -> None:
     request.require(Permission.OUTLINE_WHITEPAPER)
     paper = request.read(edition_service.current_document)
     paper = replace(paper, title=title[:PAPER_TITLE_LIMIT] or paper.title)
@@ -139,7 +131,7 @@ def _build_in_background(
     request.run_job(run)
 
 
-def _open_withdrawal(request: Request, text: str) -> None:
+def withdraw_command(request: Request, text: str) -> None:
     edition = request.read(publishing.get_withdrawable, version=text.strip())
     request.open_modal(editions.withdraw_form(edition, channel=request.channel))
 
@@ -152,15 +144,15 @@ def _withdraw(request: Request) -> Post:
     return editions.withdrawal_confirmation(edition)
 
 
-def _history(request: Request, _: str) -> None:
+def history_command(request: Request, _: str) -> None:
     request.reply(editions.history(request.read(edition_service.list_editions)))
 
 
-def _status(request: Request, _: str) -> None:
+def status_command(request: Request, _: str) -> None:
     request.reply(editions.status(request.read(publishing.status)))
 
 
-def _compare(request: Request, text: str) -> None:
+def diff_command(request: Request, text: str) -> None:
     """Show the changes between two editions, and send the full comparison by DM."""
     changes, newer = request.read(edition_service.compare, text=text)
 
@@ -175,7 +167,7 @@ def _compare(request: Request, text: str) -> None:
     request.run_job(run)
 
 
-def _show_coverage(request: Request, _: str) -> None:
+def coverage_command(request: Request, _: str) -> None:
     """Summarise the paper's coverage, and send the charts by DM."""
     document = request.read(edition_service.current_document, with_unconfirmed=True)
     request.reply(coverage.coverage(document))
@@ -186,7 +178,7 @@ def _show_coverage(request: Request, _: str) -> None:
         )
 
 
-def _export(request: Request, text: str) -> None:
+def export_command(request: Request, text: str) -> None:
     """Send a stored edition to the user as a file or canvas."""
     requested, version = parse_export_request(text)
     edition, images = request.read(edition_service.get_edition, version=version)
@@ -234,7 +226,7 @@ def _export(request: Request, text: str) -> None:
     request.run_job(run)
 
 
-def _open_roles(request: Request, text: str) -> None:
+def credit_command(request: Request, text: str) -> None:
     contributor = request.read(credit.roles_form_data, text=text)
     request.open_modal(
         coverage.roles_modal(
@@ -253,3 +245,7 @@ def _submit_roles(request: Request) -> Post | View:
     if contributor.unsaved is None:
         return coverage.roles_saved(contributor)
     return coverage.roles_modal(request.modal_state, contributor)
+
+
+def check_withdraw(request: Request, _: str, version: str) -> None:
+    request.read(publishing.get_withdrawable, version=version)

@@ -25,12 +25,8 @@ from templates.whitepaper import import_conflicts
 from templates.whitepaper import imports as paper_import_views
 from templates.whitepaper.import_buttons import ImportTarget, PreviewKind, read_target
 
-COMMAND = "/whitepaper"
 
-
-def register(on: Router) -> None:
-    """Register the import and conflict listeners."""
-    on.subcommand(COMMAND, "import", handler=_open)
+def bind(on: Router) -> None:
     on.form(paper_import_views.IMPORT, on_submit=_submit_file)
     on.content(
         ContentKind.PAPER, handler=lambda request, file, _: _preview_file(request, file)
@@ -46,7 +42,6 @@ def register(on: Router) -> None:
     on.action(paper_import_views.SEND, handler=_send_suggestions)
     on.action(paper_import_views.DISCARD, handler=_discard)
     on.action(paper_import_views.SAVE_AS_COMMENTS, handler=_save_as_comments)
-    on.subcommand(COMMAND, "conflicts", handler=_list_conflicts)
     on.action(import_conflicts.RESOLVE, handler=_open_conflict)
     on.form(import_conflicts.RESOLVE_MODAL, on_submit=_resolve_conflict)
 
@@ -61,7 +56,7 @@ def _require_may_upload(request: Request) -> None:
         request.require(Permission.IMPORT_WHITEPAPER)
 
 
-def _open(request: Request, _: str) -> None:
+def import_command(request: Request, _: str) -> None:
     _require_may_upload(request)
     request.open_modal(
         paper_import_views.upload_modal(
@@ -215,7 +210,7 @@ def _save_as_comments(request: Request) -> None:
     request.reply(paper_import_views.comments_saved(result.titles, result.skipped))
 
 
-def _list_conflicts(request: Request, _: str) -> None:
+def conflicts_command(request: Request, _: str) -> None:
     request.reply(
         import_conflicts.conflict_list(
             request.read(paper_imports.list_conflicts), request.caller.sig.id

@@ -24,13 +24,12 @@ from templates.whitepaper.documents.export import citation_file, pdf_and_word
 from templates.whitepaper.proofs import PublishButton
 
 
-def register(on: Router) -> None:
+def bind(on: Router) -> None:
     """Register the listeners for the proof and for publishing."""
-    on.subcommand("/whitepaper", "publish", handler=_request_proof)
     on.action(editions.PUBLISH, handler=_press_publish)
 
 
-def _request_proof(request: Request, _: str) -> None:
+def publish_command(request: Request, _: str) -> None:
     snapshot, as_of, readiness = request.read(publishing.prepare_publication)
     if readiness.is_blocked:
         _explain_blockers(request, readiness)

@@ -27,22 +27,19 @@ from templates.whitepaper import comments, outline
 from templates.whitepaper import sections as section_views
 from templates.whitepaper.documents import summaries
 
-COMMAND = "/whitepaper"
 _DEFAULT_COMMENT_PERIOD = timedelta(days=14)
 
 
-def register(on: Router) -> None:
-    """Register the outline, section and comment listeners."""
-    _register_outline(on)
+def bind(on: Router) -> None:
+    _bind_outline(on)
     # A command identifies a section by name, a button by id.
-    for words, action_id, handler in (
-        (["edit", "write"], outline.WRITE, _edit),
-        (["section"], outline.HISTORY, _show_text),
-        (["comment"], comments.ADD_COMMENT, _open_comment),
-        (["comments"], outline.COMMENTS, _show_comments),
-        (["position"], comments.POSITION, _open_position),
+    for action_id, handler in (
+        (outline.WRITE, edit_command),
+        (outline.HISTORY, section_command),
+        (comments.ADD_COMMENT, comment_command),
+        (outline.COMMENTS, comments_command),
+        (comments.POSITION, position_command),
     ):
-        on.subcommand(COMMAND, *words, handler=handler)
         on.action(action_id, handler=partial(_with_section_id, handler))
     on.form(section_views.EDIT, on_submit=_submit_text)
     on.action(
@@ -62,6 +59,10 @@ def register(on: Router) -> None:
     on.action(comments.END, handler=_end_period)
 
 
+def outline_command(request: Request, _: str) -> None:
+    _list(request)
+
+
 def _with_section_id(handler: Callable[[Request, int], None], request: Request) -> None:
     handler(request, int(request.value))
 
@@ -69,8 +70,7 @@ def _with_section_id(handler: Callable[[Request, int], None], request: Request) 
 # --- The outline ---
 
 
-def _register_outline(on: Router) -> None:
-    on.subcommand(COMMAND, "outline", handler=lambda request, _: _list(request))
+def _bind_outline(on: Router) -> None:
     on.action(outline.LIST, handler=_list)
     on.pagination(outline.FEATURE, outline_service.outline, outline.outline_list)
     on.action(
@@ -203,7 +203,7 @@ def _change_state(state: SectionState, request: Request) -> None:
 # --- The text of a section ---
 
 
-def _edit(request: Request, name: str | int) -> None:
+def edit_command(request: Request, name: str | int) -> None:
     view = request.read(section_service.section_for_editing, name=name)
     stored = view.stored
     unsaved = view.unsaved
@@ -256,7 +256,7 @@ def _submit_text(request: Request) -> Post | View:
     )
 
 
-def _show_text(request: Request, name: str | int) -> None:
+def section_command(request: Request, name: str | int) -> None:
     request.reply(
         section_views.history(request.read(section_service.history, name=name))
     )
@@ -311,7 +311,7 @@ def _send(request: Request, stored: StoredSection) -> None:
 # --- Comments ---
 
 
-def _show_comments(request: Request, name: str | int) -> None:
+def comments_command(request: Request, name: str | int) -> None:
     if name == "":
         request.reply(comments.overview(request.read(comment_service.overview)))
     else:
@@ -328,7 +328,7 @@ def _page_comments(request: Request) -> None:
     request.reply(comments.section_comments(view, offset=offset), instead=True)
 
 
-def _open_comment(request: Request, name: str | int) -> None:
+def comment_command(request: Request, name: str | int) -> None:
     view = request.read(comment_service.comment_form_data, name=name)
     request.open_modal(
         comments.comment_modal(
@@ -352,7 +352,7 @@ def _submit_comment(request: Request) -> Post:
     )
 
 
-def _open_position(request: Request, name: str | int) -> None:
+def position_command(request: Request, name: str | int) -> None:
     position = request.read(comment_service.position, name=name)
     request.open_modal(
         comments.position_modal(

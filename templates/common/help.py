@@ -1,5 +1,6 @@
 """Help for the slash commands, with examples for the reader's role."""
 
+import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from difflib import get_close_matches
 from typing import NamedTuple
@@ -10,23 +11,40 @@ from templates.common.text import mrkdwn
 
 ALL = "help_all"
 _SHORT_LENGTH = 5
-_UNRANKED = 100
+UNRANKED = 100
 # What anyone in the workspace can do: their first command makes them a member.
 _GENERAL = frozenset(
     permission for permission, roles in TABLE.items() if Role.MEMBER in roles
 )
+# The vice-chair may do what the chair may, except hand over.
+_ROLE_NAMES = {
+    Role.CHAIR: "chair",
+    Role.SECRETARIAT: "secretariat",
+    Role.EDITOR: "editors",
+    Role.REVIEWER: "reviewers",
+}
 
 
 class HelpLine(NamedTuple):
     """An example command, what it does, and the permission that it needs.
 
     A line with a ``rank`` is listed before the others, so the short help shows it.
+    ``button`` labels the command where it is offered as an error's next step.
     """
 
     example: str
     does: str
     needs: Permission | None = None
-    rank: int = _UNRANKED
+    rank: int = UNRANKED
+    button: str = ""
+
+
+def with_roles(description: str, permission: Permission | None) -> str:
+    """Add who may use a command, unless every member may."""
+    if permission is None or permission in _GENERAL:
+        return description
+    names = [name for role, name in _ROLE_NAMES.items() if role in permission.roles]
+    return f"{description} ({', '.join(names)})"
 
 
 class Help:
@@ -46,6 +64,12 @@ class Help:
     def subcommands(self, command: str) -> tuple[str, ...]:
         words = map(_subcommand, self.commands.get(command, ()))
         return tuple(dict.fromkeys(filter(None, words)))
+
+    def line_for(self, command_line: str) -> HelpLine:
+        """Return the shortest line whose example starts most like a command line."""
+        words = _without_numbers(command_line)
+        lines = sorted(self.commands[words[0]], key=lambda line: len(line.example))
+        return max(lines, key=lambda line: _common_length(line, words))
 
     def short(
         self, command: str, allowed: Collection[Permission] | None = None
@@ -105,7 +129,22 @@ class Help:
 
 
 def _subcommand(line: HelpLine) -> str:
-    return (*line.example.split(), "")[1]
+    words = line.example.split()
+    return words[1] if len(words) > 1 else ""
+
+
+def _without_numbers(command_line: str) -> list[str]:
+    return re.sub(r"\d+", "#", command_line).split()
+
+
+def _common_length(line: HelpLine, words: Sequence[str]) -> int:
+    """Return how many of the words the line's example starts with."""
+    length = 0
+    for one, other in zip(_without_numbers(line.example), words, strict=False):
+        if one != other:
+            break
+        length += 1
+    return length
 
 
 def _format_line(line: HelpLine) -> str:

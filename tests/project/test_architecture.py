@@ -3,6 +3,7 @@
 import ast
 import subprocess
 import sys
+from collections import defaultdict
 from pathlib import Path
 
 import pytest
@@ -36,6 +37,56 @@ def test_functions_are_short(path):
         if isinstance(node, ast.FunctionDef) and "migrations" not in path.parts:
             length = node.end_lineno - node.lineno + 1
             assert length <= LONGEST_FUNCTION, node.name
+
+
+@pytest.mark.parametrize(
+    "path",
+    [path for path in MODULES if path.name == "__init__.py"],
+    ids=lambda path: str(path.parent.relative_to(ROOT)),
+)
+def test_packages_define_no_functions_or_classes(path):
+    definitions = ast.FunctionDef | ast.ClassDef
+
+    assert [
+        node.name for node in tree(path).body if isinstance(node, definitions)
+    ] == []
+
+
+@pytest.mark.slow
+def test_each_module_is_imported_under_one_name():
+    names = defaultdict(set)
+    for path in MODULES:
+        for node in ast.walk(tree(path)):
+            for alias in node.names if isinstance(node, ast.ImportFrom) else ():
+                source = ROOT.joinpath(*node.module.split("."), alias.name)
+                if source.with_suffix(".py").exists() or source.is_dir():
+                    module = f"{node.module}.{alias.name}"
+                    names[module].add(alias.asname or alias.name)
+
+    assert names["storage.meetings.records"] == {"meeting_rows"}
+    assert {module: each for module, each in names.items() if len(each) > 1} == {}
+
+
+@pytest.mark.slow
+def test_one_assignment_per_line():
+    """Only a swap needs to assign several values at once."""
+    crowded = [
+        f"{path.relative_to(ROOT)}:{node.lineno}"
+        for path in MODULES
+        for node in ast.walk(tree(path))
+        if _assigns_several(node)
+    ]
+
+    assert crowded == []
+
+
+def _assigns_several(node):
+    if not (isinstance(node, ast.Assign) and isinstance(node.value, ast.Tuple)):
+        return False
+    (target, *_) = node.targets
+    if not isinstance(target, ast.Tuple):
+        return False
+    return set(map(ast.unparse, target.elts)) != set(map(ast.unparse, node.value.elts))
 
 
 def test_system_clock_is_read_in_one_place():

@@ -133,9 +133,16 @@ def test_manifest_lists_every_command(name):
 
     assert {command["command"] for command in commands} == set(HELP.commands)
     assert all(command["should_escape"] for command in commands)
-    for command in commands:
-        for word in HELP.subcommands(command["command"]):
-            assert word in command["usage_hint"]
+
+
+@pytest.mark.parametrize("name", MANIFESTS)
+def test_generated_usage_hints_are_up_to_date(name):
+    path = ROOT / name
+    expected = reference_pages.with_usage_hints(path.read_text("utf-8"))
+    if os.environ.get("UPDATE_GOLDEN"):
+        path.write_text(expected, "utf-8")
+
+    assert path.read_text("utf-8") == expected
 
 
 @pytest.mark.parametrize("name", MANIFESTS)

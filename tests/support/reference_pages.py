@@ -1,9 +1,10 @@
-"""Generate the manual's lists of commands and roles from the code."""
+"""Generate the lists of commands and roles in the manual and the manifests."""
 
+import json
 from collections import defaultdict
 
 from bot.domain.common.permissions import Permission, Role
-from bot.features.registry import HELP
+from bot.features.registry import DECLARED_COMMANDS, HELP
 from templates.group.labels import ROLES
 
 _GENERATED = '<!-- Generated: UPDATE_GOLDEN=1 make test ARGS="-k docs" -->'
@@ -11,7 +12,6 @@ _COMMANDS = """\
 # Slack commands
 
 In Slack, add `help` to a command to see what [your role](roles.md) can use.
-`/sig members` also takes `show @name`, `change`, `remove @name`, `invite` and `leave`.
 """
 _ROLES = """\
 # Roles and permissions
@@ -22,6 +22,12 @@ They can read their own practices and accepted public ones. Practices that were 
 or returned for changes are visible to their authors, editors, the chair and the
 secretariat. Members can write only the sections assigned to them.
 """
+# What a bare command takes instead of a subcommand.
+_FREE_TEXT = {
+    "/practice": "a description or link",
+    "/decision": "the decision",
+    "/action": "@someone task by 3 December",
+}
 
 
 def commands() -> str:
@@ -31,6 +37,28 @@ def commands() -> str:
         parts.append(f"## {command}")
         parts.append("\n".join(f"- `{line.example}`: {line.does}" for line in lines))
     return "\n\n".join(parts) + "\n"
+
+
+def with_usage_hints(manifest: str) -> str:
+    """Return a manifest whose hints list the declared subcommands."""
+    for command in json.loads(manifest)["features"]["slash_commands"]:
+        hint = _usage_hint(command["command"])
+        manifest = manifest.replace(command["usage_hint"], hint)
+    return manifest
+
+
+def _usage_hint(name: str) -> str:
+    uses = {"": _FREE_TEXT[name]} if name in _FREE_TEXT else {}
+    for command in sorted(DECLARED_COMMANDS, key=lambda command: command.rank):
+        if command.slash_command == name and command.subcommand and command.help:
+            uses.setdefault(command.subcommand, _short_use(command))
+    return f"[{' | '.join([*uses.values(), 'help'])}]"
+
+
+def _short_use(command) -> str:
+    """Return the subcommand, with its example if that is short."""
+    example = command.example if len(command.example.split()) <= 2 else ""
+    return f"{command.subcommand} {example}".strip()
 
 
 def roles() -> str:

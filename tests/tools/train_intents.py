@@ -17,10 +17,10 @@ from functools import cache
 from pathlib import Path
 from typing import NamedTuple
 
+from bot.features.registry import INTENTS
 from bot.intents import classifier
 from bot.intents.catalogue import (
     GREETING,
-    INTENTS,
     OFF_TOPIC,
     OTHER_LANGUAGE,
     THANKS,

@@ -251,9 +251,23 @@ def _use_case(
                     UserUnitOfWork.for_caller(caller, session, clock()), *args, **kwargs
                 )
 
-        return named_after(run, body)
+        return as_use_case(run, body, permission)
 
     return decorate
+
+
+def as_use_case(
+    wrapper: T, body: Callable[..., object], permission: Permission | None
+) -> T:
+    """Name a wrapper after its body, and record the permission that it checks."""
+    vars(wrapper)["permission"] = permission
+    return named_after(wrapper, body)
+
+
+def permission_of(use_case: Callable[..., object]) -> Permission | None:
+    """Return the permission that a use case's decorator checks."""
+    permission: Permission | None = vars(use_case)["permission"]
+    return permission
 
 
 def named_after(wrapper: T, wrapped: Callable[..., object]) -> T:

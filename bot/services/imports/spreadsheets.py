@@ -31,7 +31,7 @@ from bot.services.imports.table_plans import (
     SAME_TIME,
     action_change,
 )
-from bot.services.practices import imports as practice_imports
+from bot.services.practices import imports as practice_import_service
 from bot.services.scheduling import creation
 from storage import imports as imported_rows
 from storage.common.database import Database
@@ -89,7 +89,9 @@ def operator_caller(db: Database, sig: Sig, sponsor: str | None) -> Caller:
         NotFoundError: The group has no such person.
     """
     representative_id = (
-        practice_imports.find_sponsor(db, sig, sponsor).person.id if sponsor else None
+        practice_import_service.find_sponsor(db, sig, sponsor).person.id
+        if sponsor
+        else None
     )
     with db.read() as session:
         people = [
@@ -109,7 +111,7 @@ def operator_caller(db: Database, sig: Sig, sponsor: str | None) -> Caller:
 def _save_own_draft(
     work: UserUnitOfWork, *, nonce: str, content: PracticeContent
 ) -> None:
-    practice_imports.store_draft(work, work.caller.person.id, nonce, content)
+    practice_import_service.store_draft(work, work.caller.person.id, nonce, content)
 
 
 @dataclass(frozen=True, slots=True)
@@ -144,7 +146,9 @@ class _RowSaver:
         draft: dict[str, Any] = {"nonce": self.row.key, "content": self.row.practice}
         if cluster_id := self.row.values["cluster_id"]:
             self._run(
-                practice_imports.save_draft_for_cluster, cluster_id=cluster_id, **draft
+                practice_import_service.save_draft_for_cluster,
+                cluster_id=cluster_id,
+                **draft,
             )
         else:
             self._run(_save_own_draft, **draft)

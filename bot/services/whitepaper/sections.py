@@ -48,8 +48,8 @@ from bot.services.group.unit_of_work import (
     UseCase,
     UseCaseBody,
     UserUnitOfWork,
+    as_use_case,
     command,
-    named_after,
     query,
 )
 from storage.common.database import Database
@@ -251,7 +251,7 @@ def outline_query(
                     ensure_paper(session, caller.sig)
             return read(db, clock, caller, *args, **kwargs)
 
-        return named_after(run, body)
+        return as_use_case(run, body, permission)
 
     return make
 

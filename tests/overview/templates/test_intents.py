@@ -6,11 +6,11 @@ from datetime import date, datetime
 
 import pytest
 
-from bot.features.registry import HELP
+from bot.features.registry import HELP, INTENTS
 from bot.intents import classifier
-from bot.intents.catalogue import INTENTS
+from bot.intents import recognition as recogniser
+from bot.intents.catalogue import Catalogue
 from bot.intents.context import ClusterName, Context
-from bot.intents.recognition import recognise, wanted
 
 from support.factories_meetings import make_meeting
 from support.paths import DATA
@@ -36,6 +36,19 @@ COMMANDS = {
     "/sig": {"status", "members"},
     "/whitepaper": {"draft"},
 }
+
+
+def recognise(text, commands, context=None):
+    return recogniser.recognise(text, Catalogue(INTENTS, commands), context)
+
+
+def wanted(text, commands):
+    """Return the commands that a request leads to; a single guess is confirmed."""
+    recognition = recognise(text, commands)
+    invocations = tuple(choice.invocation for choice in recognition.choices)
+    if recognition.is_sure or len(invocations) > 1:
+        return invocations
+    return tuple(each._replace(asks_first=True) for each in invocations)
 
 
 @pytest.mark.parametrize(
@@ -312,9 +325,7 @@ def test_trained_intents_are_in_catalogue_with_commands():
         assert word in ALL_COMMANDS[command] or word == "{text}", intent
 
 
-def test_every_subcommand_has_intent():
-    covered = {tuple(name.split()[:2]) for name in classifier.model().intents}
-    words = {(name, word) for name in ALL_COMMANDS for word in HELP.subcommands(name)}
+def test_declared_intents_have_training_sentences():
+    follow_from_slots = {"/meeting reply", "/sig pause until"}
 
-    # The bot's own answers stand in for help, and /sig pause for the digest's settings.
-    assert {word for _, word in words - covered} == {"help", "reminders"}
+    assert set(INTENTS) - set(classifier.model().intents) == follow_from_slots
