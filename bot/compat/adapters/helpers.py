@@ -12,6 +12,8 @@ from bot.slack.deps import Deps
 from bot.slack.durable_jobs.leases import JobLeases
 from bot.slack.listeners import Listeners
 
+REFRESH_SEPARATOR = "|"
+
 _LEASE = timedelta(minutes=1)
 _LISTENER_FIELDS = (
     *("app", "permissions_of", "metrics", "commands", "actions", "shortcuts", "views"),

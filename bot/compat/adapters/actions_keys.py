@@ -1,3 +1,0 @@
-"""Released names for parts of outbox keys, which now have types."""
-
-REFRESH_SEPARATOR = "|"
