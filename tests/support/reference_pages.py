@@ -16,11 +16,14 @@ In Slack, add `help` to a command to see what [your role](roles.md) can use.
 _ROLES = """\
 # Roles and permissions
 
-The chair or secretariat assigns roles with `/sig members change`. Guests are limited to
-their invitation: its meetings, its last day, and whether it allows sharing practices.
-They can read their own practices and accepted public ones. Practices that were rejected
-or returned for changes are visible to their authors, editors, the chair and the
-secretariat. Members can write only the sections assigned to them.
+The chair or secretariat assigns roles with `/sig members change`. An alternate is a
+cluster's second person, with the same rights as a member.
+
+Guests are limited to their invitation: its meetings, its last day, and whether it
+allows sharing practices. They can read their own practices and accepted public ones.
+Rejected and withdrawn practices are visible to their authors, editors, the chair and
+the secretariat; those returned for changes, to reviewers too. Members can write only
+the sections assigned to them or their cluster.
 """
 # What a bare command takes instead of a subcommand.
 _FREE_TEXT = {
