@@ -112,7 +112,9 @@ def _play_first_day(folder: Path, port: int) -> None:
 
 
 def _show_sample(folder: Path, port: int, *, once: bool) -> None:
-    typer.echo("\n" * once + "Creating the sample group (fictional) and its paper…")
+    if once:
+        typer.echo()
+    typer.echo("Creating the sample group (fictional) and its paper…")
     sys.stdout.flush()
     with running(folder, port=port, clock=SimulatedClock(system_clock)) as stage:
         typer.echo(f"The sample group's paper: {stage.paper}")

@@ -172,24 +172,27 @@ def preview_json(preview: NotesPreview, meeting: Meeting | None = None) -> str:
     """Return the meeting, who was present, the decisions and the actions."""
     draft = preview.draft
     meeting = meeting or preview.meeting
+    decisions = _items_of_kind(preview, NotesItemKind.DECISION)
+    actions = _items_of_kind(preview, NotesItemKind.ACTION)
     value = {
         "meeting": str(meeting.ref) if meeting else None,
         "present": [*_attendees(preview), *draft.strangers],
         "decisions": [
-            {"text": item.text, "selected": item.selected}
-            for item in _items_of_kind(preview, NotesItemKind.DECISION)
+            {"text": item.text, "selected": item.selected} for item in decisions
         ],
-        "actions": [
-            {
-                "text": item.text,
-                "owner": _owner(preview, item) or None,
-                "due": due.isoformat() if (due := _due(preview, item)) else None,
-                "selected": item.selected,
-            }
-            for item in _items_of_kind(preview, NotesItemKind.ACTION)
-        ],
+        "actions": [_action_json(preview, item) for item in actions],
     }
     return json.dumps(value, ensure_ascii=False, indent=2)
+
+
+def _action_json(preview: NotesPreview, item: NotesItem) -> dict[str, object]:
+    due = _due(preview, item)
+    return {
+        "text": item.text,
+        "owner": _owner(preview, item) or None,
+        "due": due.isoformat() if due else None,
+        "selected": item.selected,
+    }
 
 
 def preview_lines(preview: NotesPreview) -> Iterator[str]:

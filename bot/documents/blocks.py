@@ -26,8 +26,10 @@ _TITLE_WINDOW = 12  # the title is the largest text among this many opening para
 def as_cell(blocks: Iterable[TextBlock]) -> str:
     """Join the paragraphs of a cell on one line, with semicolons where needed."""
     texts = [text for block in blocks if (text := block.text.strip())]
-    punctuated = [text + ";" * text[-1].isalnum() for text in texts[:-1]]
-    return " ".join([*punctuated, *texts[-1:]])
+    for at, text in enumerate(texts[:-1]):
+        if text[-1].isalnum():
+            texts[at] = f"{text};"
+    return " ".join(texts)
 
 
 def link_note(label: str, address: str) -> str:

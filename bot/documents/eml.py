@@ -85,9 +85,11 @@ class _HtmlReader(HTMLParser):
     def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
         values = {name: value or "" for name, value in attrs}
         if self._hidden:
-            self._hidden += [tag] * (tag == self._hidden[0])
+            if tag == self._hidden[0]:
+                self._hidden.append(tag)
         elif tag in _INVISIBLE or _HIDDEN.search(values.get("style", "")):
-            self._hidden += [tag] * (tag not in _VOID)
+            if tag not in _VOID:
+                self._hidden.append(tag)
         elif tag == "br":
             self._text.append("\n")
         elif tag == "a":
@@ -99,10 +101,14 @@ class _HtmlReader(HTMLParser):
             self._end_block()
             self._cells = []  # a row that holds a table is only there for the layout
         elif tag in _BLOCKS:
-            self._end_block()
-            self._level = _HEADINGS.get(tag, 0)
-            self._lists += tag in {"ul", "ol"}
-            self._is_item = self._is_item or tag == "li"
+            self._start_block(tag)
+
+    def _start_block(self, tag: str) -> None:
+        self._end_block()
+        self._level = _HEADINGS.get(tag, 0)
+        if tag in {"ul", "ol"}:
+            self._lists += 1
+        self._is_item = self._is_item or tag == "li"
 
     def handle_endtag(self, tag: str) -> None:
         if self._hidden:
@@ -118,7 +124,8 @@ class _HtmlReader(HTMLParser):
             self._end_block()
             self._level = 0
             self._is_item = False
-            self._lists = max(0, self._lists - (tag in {"ul", "ol"}))
+            if tag in {"ul", "ol"} and self._lists:
+                self._lists -= 1
 
     def handle_data(self, data: str) -> None:
         if not self._hidden:

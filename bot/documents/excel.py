@@ -90,7 +90,8 @@ def _sheet(sheet: Any, formulas: Any) -> SheetGrid:
     # Visit only existing cells: a sheet may be formatted down to its millionth row.
     cells = formulas._cells  # noqa: SLF001
     used = [at for at, cell in cells.items() if cell.value is not None]
-    height, width = (max((at[axis] for at in used), default=0) for axis in (0, 1))
+    height = max((row for row, _ in used), default=0)
+    width = max((column for _, column in used), default=0)
     if height > MAX_LINES or width > MAX_COLUMNS:
         raise too_large_error(rows=height, columns=width)
     rows = [[""] * width for _ in range(height)]
@@ -107,42 +108,57 @@ def _sheet(sheet: Any, formulas: Any) -> SheetGrid:
         else:
             url = cell.hyperlink.target if cell.hyperlink else ""
             rows[row - 1][column - 1] = markup.with_link(_text(cell), url or "")
-    for area in sheet.merged_cells.ranges:  # a merged cell applies to each of its rows
-        for line in rows[area.min_row : area.max_row] if area.min_col <= width else ():
-            line[area.min_col - 1] = rows[area.min_row - 1][area.min_col - 1]
+    _fill_merged_rows(sheet, rows, width)
     hidden = _hidden_columns(sheet, width)
+    has_drawings = sheet._images or sheet._charts  # noqa: SLF001
     skipped = {
         "Formulas without a result": unknown,
-        "Hidden columns": [
-            f"“{first[:40]}”"
-            for at in sorted(hidden)
-            if (first := next((row[at] for row in rows if row[at]), ""))
-        ],
+        "Hidden columns": _column_names(rows, hidden),
         "Cell comments": [cell.coordinate for cell in cells.values() if cell.comment],
-        "Images and charts": [sheet.title] * bool(sheet._images or sheet._charts),  # noqa: SLF001
+        "Images and charts": [sheet.title] if has_drawings else [],
     }
+    visible = [at for at in range(width) if at not in hidden]
     return SheetGrid(
-        rows=[
-            [text for at, text in enumerate(row) if at not in hidden] for row in rows
-        ],
+        rows=[[row[at] for at in visible] for row in rows],
         name=sheet.title,
         hidden={at for at, dim in sheet.row_dimensions.items() if dim.hidden},
-        notes=[
-            f"{label} were skipped: {', '.join(refs[:_MAX_LISTED])}"
-            + (f" and {len(refs) - _MAX_LISTED} more." if refs[_MAX_LISTED:] else ".")
-            for label, refs in skipped.items()
-            if refs
-        ],
+        notes=[_skipped_note(label, refs) for label, refs in skipped.items() if refs],
     )
 
 
+def _fill_merged_rows(sheet: Any, rows: list[list[str]], width: int) -> None:
+    """Copy the text of each merged cell to all the rows that it spans."""
+    for area in sheet.merged_cells.ranges:
+        if area.min_col > width:
+            continue
+        column = area.min_col - 1
+        for row in rows[area.min_row : area.max_row]:
+            row[column] = rows[area.min_row - 1][column]
+
+
+def _column_names(rows: list[list[str]], columns: set[int]) -> list[str]:
+    """Return the first text of each column that has one, in quotation marks."""
+    names = []
+    for at in sorted(columns):
+        first = next((row[at] for row in rows if row[at]), "")
+        if first:
+            names.append(f"“{first[:40]}”")
+    return names
+
+
+def _skipped_note(label: str, refs: list[str]) -> str:
+    listed = ", ".join(refs[:_MAX_LISTED])
+    if len(refs) > _MAX_LISTED:
+        listed += f" and {len(refs) - _MAX_LISTED} more"
+    return f"{label} were skipped: {listed}."
+
+
 def _hidden_columns(sheet: Any, width: int) -> set[int]:
-    return {
-        at
-        for group in sheet.column_dimensions.values()
-        if group.hidden and group.min
-        for at in range(group.min - 1, min(group.max, width))
-    }
+    hidden: set[int] = set()
+    for group in sheet.column_dimensions.values():
+        if group.hidden and group.min:
+            hidden.update(range(group.min - 1, min(group.max, width)))
+    return hidden
 
 
 def _text(cell: Any) -> str:

@@ -103,24 +103,28 @@ def new_cluster(
             parents[0], id=0, key=key, name=name, name_original=None, acronym=None
         )
     country = plan.country or parents[0].country
-    in_country = all(parent.country == country for parent in parents)
-    nuts = _common_value([(parent.nuts, parent.nuts_name) for parent in parents])
+    country = plan.country or parents[0].country
+    region = None
+    zone = None
+    if all(parent.country == country for parent in parents):
+        region = _common_value([(parent.nuts, parent.nuts_name) for parent in parents])
+        zone = _common_value([parent.zone for parent in parents])
+    nuts, nuts_name = region or (None, None)
+    kind = _common_value([parent.kind for parent in parents])
+    priorities = (item for parent in parents for item in parent.s3_priorities)
     is_split = plan.kind is SuccessionKind.SPLIT
     return Cluster(
         key=key,
         name=name,
-        kind=_common_value([parent.kind for parent in parents])
-        or "cluster_organisation",
+        kind=kind or "cluster_organisation",
         country=country,
-        nuts=nuts[0] if nuts and in_country else None,
-        nuts_name=nuts[1] if nuts and in_country else None,
-        zone=_common_value([parent.zone for parent in parents]) if in_country else None,
+        nuts=nuts,
+        nuts_name=nuts_name,
+        zone=zone,
         networks=combined_networks(parents),
         # After a split, only the new clusters know which of them keeps each office.
         hubs=() if is_split else combined_hubs(parents),
-        s3_priorities=tuple(
-            dict.fromkeys(item for parent in parents for item in parent.s3_priorities)
-        ),
+        s3_priorities=tuple(dict.fromkeys(priorities)),
     )
 
 

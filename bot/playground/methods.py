@@ -141,16 +141,20 @@ class MethodSpec(NamedTuple):
     errors: tuple[str, ...]
 
 
-METHODS: Mapping[str, MethodSpec] = {
-    name: MethodSpec(
-        scope=scope or "",
-        required=tuple((required or "").split()),
-        errors=tuple(sorted({*_COMMON_ERRORS.split(), *errors.split()})),
-    )
-    for name, scope, required, errors in (
-        entry.groups() for entry in _ENTRY.finditer(_TABLE)
-    )
-}
+def _parse_table(table: str) -> dict[str, MethodSpec]:
+    methods = {}
+    for entry in _ENTRY.finditer(table):
+        name, scope, required, errors = entry.groups(default="")
+        all_errors = {*_COMMON_ERRORS.split(), *errors.split()}
+        methods[name] = MethodSpec(
+            scope=scope,
+            required=tuple(required.split()),
+            errors=tuple(sorted(all_errors)),
+        )
+    return methods
+
+
+METHODS: Mapping[str, MethodSpec] = _parse_table(_TABLE)
 # Undocumented errors that the simulator returns, and when. Only a real workspace can
 # confirm Slack's behaviour in these cases.
 GUESSED: Mapping[tuple[str, str], str] = {

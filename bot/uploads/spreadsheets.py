@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Sequence
 from functools import cache
+from itertools import chain
 from typing import Any
 
 from pydantic import TypeAdapter
@@ -50,7 +51,8 @@ def read(
         detected = detect_tables(sheet, labels, mapping)
         tables += detected
         notes += sheet.notes
-        first = next((cell for row in sheet.rows for cell in row if cell), "")
+        cells = chain.from_iterable(sheet.rows)
+        first = next(filter(None, cells), "")
         if first and not detected:
             name = sheet.name or first[:40]
             notes.append(f"I skipped “{name}” because I can't find any headings in it.")

@@ -151,14 +151,11 @@ def sheets(data: bytes, page: str | None = None) -> Sequence[SheetGrid]:
 def _has_form_layout(sheet: SheetGrid) -> bool:
     """Return whether the form's questions run down an early column or along a row."""
     questions = index_questions(offline_form_views.questions(()))
-    question_columns = [
-        {
-            at
-            for at, text in enumerate(row[:MAX_COLUMNS])
-            if find_question(text[:100], questions)
-        }
-        for row in sheet.rows[:100]
-    ]
+    question_columns = []
+    for row in sheet.rows[:100]:
+        cells = enumerate(row[:MAX_COLUMNS])
+        columns = {at for at, text in cells if find_question(text[:100], questions)}
+        question_columns.append(columns)
     counts = (
         sum(at in row for row in question_columns)
         for at in range(_MIN_COLUMN_QUESTIONS + 1)
@@ -173,21 +170,22 @@ def _is_own_export(sheet: SheetGrid) -> bool:
     rows = sheet.rows[:100]
     cells = {cell.strip() for row in rows for cell in row}
     is_numbered = reimport.VERSION in cells or any(map(_REFERENCE.fullmatch, cells))
-    layouts = (practice_exports.COLUMNS, action_files.COLUMNS)
-    return _has_form_layout(sheet) or any(
-        cols[0] in cells
-        and (is_numbered or cols[1] in cells)
-        and not _has_titles(rows, cols[0])
-        for cols in layouts
-    )
+    if _has_form_layout(sheet):
+        return True
+    for first, second, *_ in (practice_exports.COLUMNS, action_files.COLUMNS):
+        has_layout = first in cells and (is_numbered or second in cells)
+        if has_layout and not _has_titles(rows, first):
+            return True
+    return False
 
 
 def _has_titles(rows: Sequence[Sequence[str]], heading: str) -> bool:
     """Return whether a column holds titles where Convenor's export has references."""
     at = next((row.index(heading) for row in rows if heading in row), 0)
-    return not any(
-        _REFERENCE.fullmatch(cell) for row in rows for cell in row[at : at + 1]
-    ) and any(cell not in {"", heading} for row in rows for cell in row[at : at + 1])
+    column = [row[at] for row in rows if at < len(row)]
+    if any(map(_REFERENCE.fullmatch, column)):
+        return False
+    return any(cell not in {"", heading} for cell in column)
 
 
 def _count_questions(lines: Sequence[str]) -> int:

@@ -142,8 +142,7 @@ def digest_actions(
     near = [
         task
         for task in active
-        if (task.due_on or today) <= today + DIGEST_HORIZON
-        or task.meeting_id == from_meeting
+        if _is_due_soon(task.due_on, today) or task.meeting_id == from_meeting
     ]
     near.sort(key=lambda task: (task.due_on or date.max, task.number))
     visible = tuple(near[:DIGEST_LIMIT])
@@ -152,14 +151,19 @@ def digest_actions(
 
 def unwritten(sections: Iterable[Section], today: date) -> tuple[Section, ...]:
     """Return the unwritten sections that are overdue or due soon, earliest first."""
+    editable = (part for part in sections if not (part.locked or part.is_removed))
     due_soon = [
         part
-        for part in sections
-        if part.is_unwritten and not (part.locked or part.is_removed)
-        if (part.due_on or today) <= today + DIGEST_HORIZON
+        for part in editable
+        if part.is_unwritten and _is_due_soon(part.due_on, today)
     ]
     due_soon.sort(key=lambda part: (part.due_on or date.max, part.position))
     return tuple(due_soon)
+
+
+def _is_due_soon(due_on: date | None, today: date) -> bool:
+    """Return whether something is undated, overdue or due soon."""
+    return due_on is None or due_on <= today + DIGEST_HORIZON
 
 
 def pending_surveys(

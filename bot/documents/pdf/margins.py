@@ -98,15 +98,18 @@ def _is_page_number(line: Line, at: int, edges: Sequence[Sequence[Line]]) -> boo
     """Whether a line is the page's number, or counts on from a neighbouring page."""
     if (number := _number(line)) is None:
         return False
-    neighbours = (
-        (other, step)
-        for step in (-1, 1)
-        if 0 <= at + step < len(edges)
-        for other in edges[at + step]
-        if abs(other.baseline - line.baseline) <= _SAME_HEIGHT
-    )
-    is_counted = any(_number(other) == number + step for other, step in neighbours)
-    return number == at + 1 or (is_counted and number < _FIRST_YEAR)
+    if number == at + 1:
+        return True
+    if number >= _FIRST_YEAR:
+        return False
+    for step in (-1, 1):
+        if not 0 <= at + step < len(edges):
+            continue
+        for other in edges[at + step]:
+            is_level = abs(other.baseline - line.baseline) <= _SAME_HEIGHT
+            if is_level and _number(other) == number + step:
+                return True
+    return False
 
 
 def _number(line: Line) -> int | None:

@@ -81,11 +81,10 @@ def _resolve_changes(story: Xml, is_accepted: Callable[[Xml], bool]) -> None:
         current = element.getparent()
         marks = [*current.iterchildren(f"{W}rPr", *INSERTED, *DELETED)]
         before = [old for properties in element for old in properties]
-        current[:] = (
-            [node for node in current if node is not element]
-            if is_accepted(element)
-            else [*before, *marks]
-        )
+        if is_accepted(element):
+            current[:] = [node for node in current if node is not element]
+        else:
+            current[:] = [*before, *marks]
     additions = (*INSERTED, f"{W}cellIns")
     for element in [*story.iter(*additions, *DELETED, f"{W}cellDel")]:
         parent = element.getparent()
@@ -107,7 +106,7 @@ def _join_next(paragraph: Xml) -> None:
     blocks = paragraph.itersiblings(f"{W}p", f"{W}tbl", f"{W}sdt")
     following = next(blocks, None)
     if following is not None and following.tag == f"{W}p":
-        at = int(child(following, "pPr") is not None)
+        at = 0 if child(following, "pPr") is None else 1  # the properties stay first
         following[at:at] = [
             element for element in paragraph if element.tag != f"{W}pPr"
         ]
@@ -204,12 +203,11 @@ def _paragraph(sibling: Xml, text: str) -> Xml:
 
 
 def _name(drawing: Xml) -> str:
-    elements = drawing.iter(f"{_FRAME}docPr", "{*}OLEObject")
-    keys = ("title", "descr", "name", "ProgID")
-    return next(
-        (element.get(key) for element in elements for key in keys if element.get(key)),
-        "",
-    )
+    for element in drawing.iter(f"{_FRAME}docPr", "{*}OLEObject"):
+        for key in ("title", "descr", "name", "ProgID"):
+            if name := element.get(key):
+                return str(name)
+    return ""
 
 
 def _write_equations(story: Xml) -> Iterator[Loss]:
@@ -308,7 +306,8 @@ def _apply_style(properties: Xml, package: WordPackage) -> None:
 def _join_drop_caps(story: Xml) -> None:
     for frame in [*story.iter(f"{W}framePr")]:
         if frame.get(f"{W}dropCap") in {"drop", "margin"}:
-            for paragraph in [*frame.iterancestors(f"{W}p")][:1]:
+            paragraph = next(frame.iterancestors(f"{W}p"), None)
+            if paragraph is not None:
                 _join_next(paragraph)
 
 

@@ -29,15 +29,16 @@ class RunStyles:
     def __init__(self, package: WordPackage) -> None:
         self._package = package
         self._inherited: dict[tuple[str | None, str | None], _Settings] = {}
-        self._defaults = [
-            source
-            for part in package.parts("styles")
-            for path in (
-                f"{W}style[@{W}type='paragraph'][@{W}default='1']",
-                f"{W}docDefaults/{W}rPrDefault",
-            )
-            for source in part.findall(path)[:1]
-        ]
+        paths = (
+            f"{W}style[@{W}type='paragraph'][@{W}default='1']",
+            f"{W}docDefaults/{W}rPrDefault",
+        )
+        self._defaults: list[Xml] = []
+        for part in package.parts("styles"):
+            for path in paths:
+                source = part.find(path)
+                if source is not None:
+                    self._defaults.append(source)
 
     def font(self, run: Xml, paragraph_style: str | None) -> Font:
         """Return the font of a run in a paragraph of the given style."""

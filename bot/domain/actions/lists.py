@@ -139,14 +139,13 @@ def to_carry_over(
     ``new`` holds the ids of actions created since it started, which are excluded.
     """
     day = meeting.starts_local.date()
-    return tuple(
-        action
-        for action in actions
-        if action.is_open
-        and action.meeting != meeting.number
-        and action.id not in new
-        and (action.due_on is None or action.due_on <= day)
-    )
+    carried = []
+    for action in actions:
+        existed = action.meeting != meeting.number and action.id not in new
+        was_due = action.due_on is None or action.due_on <= day
+        if action.is_open and existed and was_due:
+            carried.append(action)
+    return tuple(carried)
 
 
 def to_report(
@@ -161,14 +160,15 @@ def to_report(
     of the last meeting held; anything completed earlier is left out, even if it was
     imported later.
     """
-    completed = [
-        action
-        for action in actions
-        if action.status is ActionStatus.DONE
-        and action.done_on is not None
-        and (last is None or action.done_on >= last)
-        and (action.id not in reported_on or action.done_on > reported_on[action.id])
-    ]
+    completed = []
+    for action in actions:
+        if action.status is not ActionStatus.DONE or action.done_on is None:
+            continue
+        is_recent = last is None or action.done_on >= last
+        reported = reported_on.get(action.id)
+        is_unreported = reported is None or action.done_on > reported
+        if is_recent and is_unreported:
+            completed.append(action)
     return tuple(sorted(completed, key=lambda action: (action.done_on, action.number)))
 
 

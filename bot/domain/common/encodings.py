@@ -251,10 +251,12 @@ def _count_oddities(text: str) -> int:
             continue
         if char.isalpha():
             is_mixed = char >= _GREEK and before.isascii() and before.isalpha()
-            count += is_mixed or (before.islower() and char.isupper())
+            if is_mixed or (before.islower() and char.isupper()):
+                count += 1
         elif char not in _INSIDE_WORDS:
             is_beside = char in _AROUND_WORDS and not before.isalpha()
-            count += not char.isprintable() or (after.isalpha() and not is_beside)
+            if not char.isprintable() or (after.isalpha() and not is_beside):
+                count += 1
     return count
 
 

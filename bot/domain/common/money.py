@@ -197,21 +197,25 @@ def _split_words(tokens: list[str]) -> tuple[tuple[int, ...], list[str]]:
         key = min(names.keys(word), default=word)
         # TEUR, MSEK: a currency code prefixed with thousands or millions.
         is_joined = len(key) > len("EUR") and find_currencies(key[1:], is_whole=True)
-        number = next(
-            (n for pattern, n in _MULTIPLIERS.items() if pattern.fullmatch(key)), None
-        )
+        number = _multiplier(key)
         if number is None and is_joined:
-            number = next(
-                (n for pattern, n in _MULTIPLIERS.items() if pattern.fullmatch(key[0])),
-                None,
-            )
-            words += [key[1:]] if number else [word]
+            number = _multiplier(key[0])
+            words.append(key[1:] if number else word)
         elif number is None and key not in _FILLERS:
             words.append(word)
         # "mil" is a thousand in Spanish but short for a million in Slovak.
-        is_either = word.casefold() == "mil"
-        factors = (10**3, 10**6) if is_either else (number,) if number else factors
+        if word.casefold() == "mil":
+            factors = (10**3, 10**6)
+        elif number:
+            factors = (number,)
     return factors, words
+
+
+def _multiplier(word: str) -> int | None:
+    for pattern, number in _MULTIPLIERS.items():
+        if pattern.fullmatch(word):
+            return number
+    return None
 
 
 @cache

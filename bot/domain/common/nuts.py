@@ -137,12 +137,12 @@ def _lines(text: str) -> list[str]:
 
 
 def _codes(regions: str) -> list[str]:
-    parts = (region.partition(":") for region in regions.split())
-    return [
-        code
-        for level_2, _, last in parts
-        for code in (level_2, *(level_2 + char for char in last))
-    ]
+    codes = []
+    for region in regions.split():
+        level_2, _, endings = region.partition(":")
+        codes.append(level_2)
+        codes += [level_2 + ending for ending in endings]
+    return codes
 
 
 def _with_parents(codes: set[str]) -> frozenset[str]:

@@ -241,13 +241,18 @@ def full_names(names: Iterable[str], *, common: Collection[str]) -> list[str]:
     This excludes first names, roles and parts of the group's ``common`` names.
     """
     common_text = "\n".join(common).casefold()
+    bare_names = (bare_name(normalise_line(name)) for name in names)
     return [
         name
-        for name in dict.fromkeys(bare_name(normalise_line(name)) for name in names)
-        if len(words := name.split()) > 1
-        and not (words[0].islower() or words[-1].islower())
-        and name.casefold() not in common_text
+        for name in dict.fromkeys(bare_names)
+        if _is_full_name(name) and name.casefold() not in common_text
     ]
+
+
+def _is_full_name(name: str) -> bool:
+    """Return whether it has several words, neither the first nor last in lower case."""
+    words = name.split()
+    return len(words) > 1 and not (words[0].islower() or words[-1].islower())
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

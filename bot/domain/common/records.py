@@ -349,17 +349,16 @@ def form_options(record: type[Any]) -> Mapping[str, FormOptions]:
 
     By default, a labelled field comes first if it is required.
     """
-    labelled = {
+    options = {
         spec.attribute: FormOptions(first=spec.is_required)
         for spec in declared_fields(record)
         if spec.label.text
     }
-    return labelled | {
-        option.by or field.name: option
-        for field in fields(record)
-        for option in annotations_of(field)
-        if isinstance(option, FormOptions)
-    }
+    for field in fields(record):
+        for annotation in annotations_of(field):
+            if isinstance(annotation, FormOptions):
+                options[annotation.by or field.name] = annotation
+    return options
 
 
 def reusable_values(typed: Mapping[str, T], *records: type[Any]) -> dict[str, T]:

@@ -129,8 +129,13 @@ def excerpt(text: str, terms: AbstractSet[str]) -> tuple[Span, ...]:
     while end < len(words) and (room > 0 or end <= first):
         room -= len(words[end]) + 1
         end += 1
+    shown = words[start:end]
+    if start > 0:
+        shown.insert(0, "…")
+    if end < len(words):
+        shown.append("…")
     spans: list[Span] = []
-    for word in ["…"] * bool(start) + words[start:end] + ["…"] * (end < len(words)):
+    for word in shown:
         is_match = _is_match(word, terms)
         if spans and not is_match and not spans[-1].is_match:
             spans[-1] = Span(f"{spans[-1].text} {word}", is_match=False)

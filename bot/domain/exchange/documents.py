@@ -160,10 +160,11 @@ def identity(record: Any) -> Any:
 
 def keys_of(*documents: ExchangeDocument) -> dict[RecordKind, dict[int, str]]:
     """Return the identifiers of numbered records; later documents take precedence."""
-    return {
-        kind: {n: key for doc in documents for n, key in doc.keys(kind).items()}
-        for kind in RecordKind
-    }
+    keys: dict[RecordKind, dict[int, str]] = {kind: {} for kind in RecordKind}
+    for kind in RecordKind:
+        for document in documents:
+            keys[kind].update(document.keys(kind))
+    return keys
 
 
 def write(document: ExchangeDocument) -> Json:

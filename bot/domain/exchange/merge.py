@@ -113,10 +113,13 @@ def _records_after_import(
     """Return the records that a list will contain after the import."""
     stored = group.by_identity(name)
     imported = document.by_identity(name)
-    return [entry.value for key, entry in stored.items() if key not in imported] + [
-        merge_record(entry.value, stored[key].value) if key in stored else entry.value
-        for key, entry in imported.items()
-    ]
+    records = [entry.value for key, entry in stored.items() if key not in imported]
+    for key, entry in imported.items():
+        if key in stored:
+            records.append(merge_record(entry.value, stored[key].value))
+        else:
+            records.append(entry.value)
+    return records
 
 
 def _with_merged_themes(record: Any, targets: Mapping[str, str]) -> Any:
@@ -193,8 +196,14 @@ def compare(document: ExchangeDocument, group: ExchangeDocument) -> ImportDiff:
     unchanged: list[str] = []
 
     def differs(name: str, key: str, new: Any, old: Any) -> bool:
-        (unchanged if new == old else changed[name] if old else added[name]).append(key)
-        return bool(new != old)
+        if new == old:
+            unchanged.append(key)
+            return False
+        if old:
+            changed[name].append(key)
+        else:
+            added[name].append(key)
+        return True
 
     def needs_saving(
         name: str, new: ExchangeEntry[Any], old: ExchangeEntry[Any] | None
@@ -202,9 +211,8 @@ def compare(document: ExchangeDocument, group: ExchangeDocument) -> ImportDiff:
         # A person who has moved to another list counts as changed.
         imported = new.to_json(after), type(new.value)
         stored = old and (old.to_json(before), type(old.value))
-        return differs(
-            name, imported[0]["id"] if name in LISTS else name, imported, stored
-        )
+        key = imported[0]["id"] if name in LISTS else name
+        return differs(name, key, imported, stored)
 
     lists = {}
     for name in (*LISTS, PAPER, SIG):

@@ -238,10 +238,10 @@ def _fill_record(raw: Any, stored: Mapping[str, Any] | None, name: str) -> Any:
         raw = raw | {part: _fill_records(raw[part], stored[part], part, by=by)}
     if name == _MEETINGS and "agenda" in raw:
         raw = raw | {"agenda": fill_agenda(raw["agenda"], stored["agenda"])}
+    if name == _PRACTICES:
+        skipped.update(field for field in stored if field not in _PRACTICE_FIELDS)
     inherited = {
-        field: value
-        for field, value in stored.items()
-        if field not in skipped and (name != _PRACTICES or field in _PRACTICE_FIELDS)
+        field: value for field, value in stored.items() if field not in skipped
     }
     return raw | inherited
 

@@ -5,6 +5,7 @@ import io
 import json
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
+from itertools import zip_longest
 from typing import Any
 
 from bot.domain.common.errors import ImportRejectedError
@@ -111,15 +112,18 @@ def read_table(name: str, text: str, stored: Json) -> Json:
     header, *cells = _read_csv(text)
     if name == "attendance":
         return _read_attendance(stored, cells)
-    rows = [
-        dict(zip(header, [*row, *[""] * len(header)], strict=False)) for row in cells
-    ]
+    rows = [_by_heading(header, row) for row in cells]
     if name in _NESTED_TABLES:
         return _read_nested_table(name, stored, rows)
     existing = records_in(stored, name)
     by_id = {record["id"]: record for record in existing}
     records = [_apply_row(row, by_id.get(row["id"]), existing) for row in rows]
     return {name: as_part(name, records)}
+
+
+def _by_heading(header: Sequence[str], row: Sequence[str]) -> dict[str, str]:
+    """Return a cell for each heading; those missing from a short row are empty."""
+    return dict(zip_longest(header, row[: len(header)], fillvalue=""))
 
 
 def _read_csv(text: str) -> list[list[str]]:
@@ -197,7 +201,10 @@ def _read_attendance(stored: Json, rows: Sequence[Sequence[str]]) -> Json:
     by_meeting = defaultdict(list)
     problems = []
     for row in rows:
-        meeting_id, key, state = (*row, "", "")[:3]
+        cells = _by_heading(("meeting", "key", "state"), row)
+        meeting_id = cells["meeting"]
+        key = cells["key"]
+        state = cells["state"]
         by_meeting[meeting_id].append((key, state))
         if not state:
             problems.append(f"{meeting_id}: The state of {key} is missing.")
@@ -206,12 +213,12 @@ def _read_attendance(stored: Json, rows: Sequence[Sequence[str]]) -> Json:
     for meeting_id, entries in by_meeting.items():
         before = meetings[meeting_id].get("attendance") or {}
         states = dict.fromkeys((*before, *(state for _, state in entries)))
-        updated = {
-            state: [key for key, status in entries if status == state]
-            if isinstance(before.get(state, []), list)
-            else before[state]
-            for state in states
-        }
+        updated = {}
+        for state in states:
+            if state in before and not isinstance(before[state], list):
+                updated[state] = before[state]
+            else:
+                updated[state] = [key for key, status in entries if status == state]
         changed.append({"id": meeting_id, "attendance": updated})
     return {"meetings": changed}
 
@@ -238,10 +245,10 @@ def _apply_rows(
     for index, row in enumerate(rows):
         cells = {name: text for name, text in row.items() if name != owner}
         name = next((key for key in _ID_FIELDS if cells.get(key)), "")
-        old = next(
-            (item for item in stored if name and item.get(name) == cells[name]), None
-        )
-        if not name and index < len(stored):
+        old = None
+        if name:
+            old = next((item for item in stored if item.get(name) == cells[name]), None)
+        elif index < len(stored):
             old = stored[index]
         if old is not None and old in remaining:  # validation reports a duplicate
             remaining.remove(old)

@@ -168,15 +168,16 @@ class OwnerIndex:
         if line.startswith("@"):
             words = list(re.finditer(r"\S+", head))[:_MAX_WORDS]
             cuts += [(word.end(), word.end()) for word in words]
-        splits = [
-            (matches, line[start:].lstrip(" ,:"))
-            for end, start in sorted(cuts, reverse=True)
-            if (matches := self.resolve_each(line[:end]))
-            and all(match.is_known for match in matches)
-        ]
+        split: tuple[tuple[OwnerMatch, ...], str] = ((), line)
         # Prefer the longest exact name; among partial matches, the shortest.
-        exact = (split for split in splits if not any(m.is_partial for m in split[0]))
-        return next(exact, splits[-1] if splits else ((), line))
+        for end, start in sorted(cuts, reverse=True):
+            matches = self.resolve_each(line[:end])
+            if not matches or not all(match.is_known for match in matches):
+                continue
+            split = (matches, line[start:].lstrip(" ,:"))
+            if not any(match.is_partial for match in matches):
+                break
+        return split
 
     def _candidates(self, text: str) -> Iterator[list[Owner]]:
         """Yield the candidates of each way to read a name, the most exact first."""
@@ -191,26 +192,22 @@ class OwnerIndex:
         yield self._owners((m for m, form in forms if form is NameForm.FULL), same_name)
         yield self._owners(m for m, form in forms if form is NameForm.SHORT)
         yield self._owners(m for m, form in forms if form is NameForm.PART)
+        phrase = " ".join(words)
         yield self._owners(
-            member
-            for member in self._members
-            if (role := _ROLES.get(member.membership.role))
-            and role.fullmatch(" ".join(words))
+            member for member in self._members if _has_role(member, phrase)
         )
         letters = "".join(words)
         is_capitals = text[0].isupper() and text.rstrip(".")[-1].isupper()
         is_country = country_names.is_country(text) and (is_capitals or letters[3:])
         countries = country_names.find_codes(text) if is_country else ()
-        yield self._owners(
-            (member for member, form in forms if form is NameForm.INITIALS),
-            (
-                cluster
-                for cluster in clusters
-                if cluster.country in countries
-                or names.are_same(text, cluster.city or "")
-                or (is_capitals and letters in initials(cluster.name))
-            ),
-        )
+
+        def is_meant(cluster: Cluster) -> bool:
+            if cluster.country in countries or names.are_same(text, cluster.city or ""):
+                return True
+            return is_capitals and letters in initials(cluster.name)
+
+        by_initials = (member for member, form in forms if form is NameForm.INITIALS)
+        yield self._owners(by_initials, filter(is_meant, clusters))
 
     def _owners(
         self, members: Iterable[Member], clusters: Iterable[Cluster] = ()
@@ -248,6 +245,12 @@ class OwnerKeys:
         if match.owner and match.owner.person:
             return self.people.get(match.owner.person.id)
         return match.owner.cluster.key if match.owner and match.owner.cluster else None
+
+
+def _has_role(member: Member, phrase: str) -> bool:
+    """Return whether a phrase such as "the chair" names the member's role."""
+    pattern = _ROLES.get(member.membership.role)
+    return bool(pattern and pattern.fullmatch(phrase))
 
 
 def _is_part_of(words: list[str], cluster: Cluster) -> bool:

@@ -55,7 +55,9 @@ def form_values(sig: Sig) -> dict[str, str | tuple[str, ...]]:
 def _form_value(value: Any) -> str | tuple[str, ...]:
     if isinstance(value, time):
         return f"{value:%H:%M}"
-    return value if isinstance(value, tuple) else "" if value is None else str(value)
+    if value is None:
+        return ""
+    return value if isinstance(value, tuple) else str(value)
 
 
 def apply_settings(

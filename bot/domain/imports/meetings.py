@@ -137,8 +137,10 @@ def _venue(row: RowReader) -> dict[str, str]:
     if target and not (
         _ONLINE.search(normalise_heading(label)) or _JOIN_URL.match(target)
     ):
-        place = label if _is_physical(label) else place  # a map, not a call
-        row.warnings += [f"the link on “{label}” will be ignored"] * (place == label)
+        if _is_physical(label):  # a map, not a call
+            place = label
+        if place == label:
+            row.warnings.append(f"the link on “{label}” will be ignored")
     if (url_match := _URL.search(place)) and not link:
         place = place.replace(url_match[0], "").strip(" ,;:")
         link = url_match[1]
@@ -146,21 +148,25 @@ def _venue(row: RowReader) -> dict[str, str]:
         place = ""
     if row["link"] and not row.url("link"):
         is_hint = not place and _ONLINE.search(normalise_heading(row["link"]))
-        place = row["link"] if is_hint else place
+        if is_hint:
+            place = row["link"]
         row.warn("link", "isn't a valid link")
     # Calendars export the join link inside the description.
     matches = (_JOIN_URL.search(cell) for _, cell in row.row.others)
     link = link or next((match[0] for match in matches if match), "")
     if not (place or link or row["link"]):
         return {}
-    mode = (
-        MeetingFormat.HYBRID
-        if link or _ONLINE.search(normalise_heading(place))
-        else MeetingFormat.PLACE
-    )
-    mode = mode if _is_physical(place) else MeetingFormat.ONLINE
+    mode = _meeting_format(place, link)
     place = "" if normalise_heading(place) == "online" else place
     return {"mode": mode.value, "place": place, "join_url": link}
+
+
+def _meeting_format(place: str, link: str) -> MeetingFormat:
+    if not _is_physical(place):
+        return MeetingFormat.ONLINE
+    if link or _ONLINE.search(normalise_heading(place)):
+        return MeetingFormat.HYBRID
+    return MeetingFormat.PLACE
 
 
 def _is_physical(place: str) -> bool:

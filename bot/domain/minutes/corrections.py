@@ -106,13 +106,11 @@ def review(
     imports: Iterable[NotesImport],
 ) -> Iterator[NotesItem]:
     """Yield actions for the preview; a reopened one is not ticked as done again."""
-    reported = {
-        number
-        for record in imports
-        for old in record.items
-        if old.kind is NotesItemKind.DONE
-        for number in old.numbers
-    }
+    reported: set[int] = set()
+    for record in imports:
+        for old in record.items:
+            if old.kind is NotesItemKind.DONE:
+                reported.update(old.numbers)
     for item in apply_review(items, actions):
         if item.kind is not NotesItemKind.DONE:
             yield item

@@ -223,19 +223,17 @@ def link_actions(
     for is_strict in (True, False):
         for (owners, is_review), indexes in by_owner.items():
             taken = {number for link in linked for number in link.numbers}
-            candidates = [
-                action
-                for action in stored
-                if action.number not in taken
-                and (action.is_open or action.meeting == meeting or is_review)
-                and (
-                    _is_owned(action, owners, cluster_of)
-                    if is_strict
-                    else action.meeting == meeting
-                    or is_review
-                    or not (owners and action.owner)
-                )
-            ]
+            candidates = []
+            for action in stored:
+                is_current = action.meeting == meeting or is_review
+                if action.number in taken or not (action.is_open or is_current):
+                    continue
+                if is_strict:
+                    owner_fits = _is_owned(action, owners, cluster_of)
+                else:
+                    owner_fits = is_current or not (owners and action.owner)
+                if owner_fits:
+                    candidates.append(action)
             unlinked = [index for index in indexes if not linked[index].numbers]
             groups = _group_copies(candidates, cluster_of, meeting) if unlinked else {}
             matches = match_existing([items[index].text for index in unlinked], groups)
@@ -306,12 +304,14 @@ def _group_copies(
     groups = defaultdict(list)
     for action in sorted(actions, key=lambda a: (a.meeting != meeting, not a.is_open)):
         is_cluster = action.owner and cluster_of.get(action.owner) == action.owner
-        groups[action.title, action.meeting, 0 if is_cluster else action.number].append(
-            action
-        )
-    return {
-        tuple(sorted(copy.number for copy in group)): group[0].detail or title
-        if title.endswith("…")
-        else title
-        for (title, *_), group in groups.items()
-    }
+        number = 0 if is_cluster else action.number
+        groups[action.title, action.meeting, number].append(action)
+    titles = {}
+    for group in groups.values():
+        first = group[0]
+        numbers = tuple(sorted(copy.number for copy in group))
+        if first.title.endswith("…") and first.detail:
+            titles[numbers] = first.detail
+        else:
+            titles[numbers] = first.title
+    return titles

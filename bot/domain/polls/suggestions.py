@@ -82,14 +82,15 @@ def _best_start(
 ) -> datetime | None:
     """Return the best start in the earlier or later part of a day."""
     starts = (datetime.combine(day, time()) + _HALF_HOUR * n for n in range(48))
-    costs = {
-        local: sum(
-            people * sum(_minutes_outside(*_local_span(moment, minutes, their_zone)))
-            for their_zone, people in zones.items()
-        )
-        for local in starts
-        if (moment := to_utc(local, zone))
-    }
+    costs = {}
+    for local in starts:
+        moment = to_utc(local, zone)
+        if moment is None:
+            continue
+        costs[local] = 0
+        for their_zone, people in zones.items():
+            span = _local_span(moment, minutes, their_zone)
+            costs[local] += people * sum(_minutes_outside(*span))
     if not costs:
         return None
     least = min(costs.values())

@@ -147,13 +147,11 @@ def _score(
         summary = _ratio(first.summary, second.summary, needed)
     if summary < needed:
         return score
-    is_same_country = first.country == second.country != ""
-    return (
-        score
-        + _SUMMARY * summary
-        + _ORGANISATION * _ratio(first.organisation, second.organisation)
-        + _COUNTRY * 100 * is_same_country
-    )
+    score += _SUMMARY * summary
+    score += _ORGANISATION * _ratio(first.organisation, second.organisation)
+    if first.country == second.country != "":
+        score += _COUNTRY * 100
+    return score
 
 
 def _title_ratio(first: Gist, second: Gist) -> float:

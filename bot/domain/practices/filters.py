@@ -86,13 +86,15 @@ class PracticeFilters:
     def matches(self, practice: Practice, *, person_id: int) -> bool:
         """Return whether a practice matches, for the person who is asking."""
         content = practice.content
-        return (
-            (not self.mine or practice.author_id == person_id)
-            and (not self.themes or not self.themes.keys().isdisjoint(content.themes))
-            and (not self.countries or content.country in self.countries)
-            and (not self.clusters or practice.cluster_id in self.clusters)
-            and (not self.statuses or practice.status in self.statuses)
-        )
+        if self.mine and practice.author_id != person_id:
+            return False
+        if self.themes and self.themes.keys().isdisjoint(content.themes):
+            return False
+        if self.countries and content.country not in self.countries:
+            return False
+        if self.clusters and practice.cluster_id not in self.clusters:
+            return False
+        return not self.statuses or practice.status in self.statuses
 
 
 def parse(text: str, options: FilterOptions) -> PracticeFilters:

@@ -167,11 +167,13 @@ def read_links(text: str) -> tuple[str, ...]:
     """Parse a list of URLs with any common separator."""
     plain = _MARKDOWN_LINK.sub(r"\1", text)
     links = (part.strip("<>()\"'.,;") for part in _BETWEEN_LINKS.split(plain))
-    return tuple(
-        f"https://{link}" if link.lower().startswith("www.") else link
-        for link in links
-        if link and link.lower() not in _NO_LINKS
-    )
+    urls = []
+    for link in links:
+        if link.lower().startswith("www."):
+            urls.append(f"https://{link}")
+        elif link and link.lower() not in _NO_LINKS:
+            urls.append(link)
+    return tuple(urls)
 
 
 def is_web_link(link: str) -> bool:
@@ -198,14 +200,11 @@ def is_slack_message(link: str) -> bool:
 def changed_fields(before: PracticeContent, after: PracticeContent) -> tuple[str, ...]:
     """Return the fields in which two revisions differ, even if only in formatting."""
     reformatted = {*before.formatted} ^ {*after.formatted}
+    names = (item.name for item in fields(PracticeContent) if item.name != "formatted")
     return tuple(
-        item.name
-        for item in fields(PracticeContent)
-        if item.name != "formatted"
-        and (
-            item.name in reformatted
-            or getattr(before, item.name) != getattr(after, item.name)
-        )
+        name
+        for name in names
+        if name in reformatted or getattr(before, name) != getattr(after, name)
     )
 
 

@@ -134,33 +134,30 @@ def _numbered_consecutively(document: Document, snapshot: Snapshot) -> Document:
 
 def _as_of(snapshot: Snapshot, as_of: date) -> Snapshot:
     """Omit meetings and decisions that took place after the paper's date."""
-    return replace(
-        snapshot,
-        meetings=tuple(
-            meeting
-            for meeting in snapshot.meetings
-            if meeting.status is not MeetingStatus.HELD
-            or meeting.starts_local.date() <= as_of
-        ),
-        decisions=tuple(
-            decision
-            for decision in snapshot.decisions
-            if (decision.decided_on or as_of) <= as_of
-        ),
+    meetings = tuple(
+        meeting
+        for meeting in snapshot.meetings
+        if meeting.status is not MeetingStatus.HELD
+        or meeting.starts_local.date() <= as_of
     )
+    decisions = tuple(
+        decision
+        for decision in snapshot.decisions
+        if decision.decided_on is None or decision.decided_on <= as_of
+    )
+    return replace(snapshot, meetings=meetings, decisions=decisions)
 
 
 def _sections(snapshot: Snapshot) -> tuple[Section, ...]:
     """Return the outline, naming each owner as recorded, or by role or cluster."""
     names = _ROLES | {cluster.key: cluster.name for cluster in snapshot.clusters}
     names |= {external.key: external.role for external in snapshot.externals}
-    return tuple(
-        replace(
-            section, owner_name=section.owner_name or names.get(section.owner or "")
-        )
-        for section in outlines.current(snapshot.paper.sections)
-        if not section.is_left_out
-    )
+    sections = []
+    for section in outlines.current(snapshot.paper.sections):
+        if not section.is_left_out:
+            owner_name = section.owner_name or names.get(section.owner or "")
+            sections.append(replace(section, owner_name=owner_name))
+    return tuple(sections)
 
 
 def _counts(
@@ -277,18 +274,21 @@ def theme_groups(
 
     boxes = {slug: tuple(map(box, by_theme[slug])) for slug in (*themes, "")}
     all_boxes = _in_order(boxes.values())
+    groups = []
+    for slug, own_boxes in boxes.items():
+        elsewhere = _cross_referred(slug, all_boxes) if slug else ()
+        if slug or own_boxes:
+            theme = themes.get(slug)
+            groups.append(ThemeGroup(theme=theme, boxes=own_boxes, elsewhere=elsewhere))
+    return tuple(groups)
+
+
+def _cross_referred(slug: str, boxes: Iterable[CaseBox]) -> tuple[CaseBox, ...]:
+    """Return the practices that have a theme but are printed under another."""
     return tuple(
-        ThemeGroup(
-            theme=themes.get(slug),
-            boxes=own_boxes,
-            elsewhere=tuple(
-                box
-                for box in all_boxes
-                if slug and slug in box.content.themes and box.themes[0].slug != slug
-            ),
-        )
-        for slug, own_boxes in boxes.items()
-        if slug or own_boxes
+        box
+        for box in boxes
+        if slug in box.content.themes and box.themes[0].slug != slug
     )
 
 
@@ -376,15 +376,13 @@ def offer_entries(
         or lineage.has_ended(cluster.key)
     }
     positions = {theme.slug: theme.position for theme in snapshot.themes}
-    offers = (
-        offer
-        for offer in snapshot.offers
-        if offer.may_print
-        and offer.is_open(as_of)
-        and offer.stated_on <= as_of
-        and offer.cluster_id in names
-        and offer.cluster_id not in snapshot.unconfirmed
-    )
+
+    def is_printed(offer: Offer) -> bool:
+        if not offer.may_print:
+            return False
+        is_current = offer.is_open(as_of) and offer.stated_on <= as_of
+        is_confirmed = offer.cluster_id not in snapshot.unconfirmed
+        return is_current and is_confirmed and offer.cluster_id in names
 
     def place(offer: Offer) -> tuple[bool, int, str, date, str, int]:
         return (
@@ -407,7 +405,7 @@ def offer_entries(
             if offer.practice_number in printed
             else None,
         )
-        for offer in sorted(offers, key=place)
+        for offer in sorted(filter(is_printed, snapshot.offers), key=place)
     )
 
 
@@ -504,20 +502,20 @@ def network_entries(
 ) -> tuple[NetworkEntry, ...]:
     """Return the networks in the group's order, with their clusters and practices."""
     clusters = sorted(snapshot.current, key=lambda cluster: cluster.country)
-    return tuple(
-        NetworkEntry(
-            network=network,
-            clusters=tuple(
-                cluster for cluster in clusters if network.slug in cluster.networks
-            ),
-            practices=tuple(
-                practice.number or 0
-                for practice in printed
-                if network.slug in practice.content.networks
-            ),
+    entries = []
+    for network in sorted(snapshot.networks, key=lambda item: item.position):
+        members = tuple(
+            cluster for cluster in clusters if network.slug in cluster.networks
         )
-        for network in sorted(snapshot.networks, key=lambda item: item.position)
-    )
+        numbers = tuple(
+            practice.number or 0
+            for practice in printed
+            if network.slug in practice.content.networks
+        )
+        entries.append(
+            NetworkEntry(network=network, clusters=members, practices=numbers)
+        )
+    return tuple(entries)
 
 
 def meeting_log(

@@ -167,12 +167,14 @@ def _check_printed(
 
 def _private_details(text: str, contact: str) -> list[str]:
     """Return email addresses and phone numbers, except the paper's own contact."""
-    details = (detail.strip('*_[]“"') for detail in contact_details(text))
-    return [
-        detail
-        for detail in details
-        if detail not in contact and ("@" in detail or _is_phone_number(detail, text))
-    ]
+    private = []
+    for match in contact_details(text):
+        detail = match.strip('*_[]“"')
+        if detail in contact:
+            continue
+        if "@" in detail or _is_phone_number(detail, text):
+            private.append(detail)
+    return private
 
 
 def _is_phone_number(number: str, text: str) -> bool:
@@ -192,12 +194,11 @@ def _check_claims(
 
 def _introduced(section: Section, paper: Document) -> list[str]:
     """Return the practices that a theme's introduction is about."""
-    return [
-        box.ref
-        for group in paper.themes
-        if group.theme and opening_key(group.theme) == section.key
-        for box in group.boxes
-    ]
+    refs = []
+    for group in paper.themes:
+        if group.theme and opening_key(group.theme) == section.key:
+            refs += [box.ref for box in group.boxes]
+    return refs
 
 
 def _check_sentences(

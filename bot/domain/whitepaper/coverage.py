@@ -231,14 +231,18 @@ def structure_warnings(section: Section) -> Iterator[Gap]:
         yield Gap(kind=GapKind.HEADING_TOO_HIGH, subject=title)
     if fence:
         yield Gap(kind=GapKind.OPEN_FENCE, subject=title)
-    linked = tuple(
-        match["words"] or match["source"] or "?"
-        for match in _PICTURE.finditer(body)
-        if match["source"] not in CHART_FILES
-        and not PASTED.fullmatch(match["source"] or "")
-    )
-    if linked:
+    if linked := _linked_pictures(body):
         yield Gap(kind=GapKind.PICTURE_LINKED, subject=title, names=linked)
+
+
+def _linked_pictures(body: str) -> tuple[str, ...]:
+    """Return the names of the images that are neither charts nor pasted."""
+    names = []
+    for match in _PICTURE.finditer(body):
+        source = match["source"] or ""
+        if source not in CHART_FILES and not PASTED.fullmatch(source):
+            names.append(match["words"] or source or "?")
+    return tuple(names)
 
 
 def _fence_after(line: str, fence: str | None) -> str | None:

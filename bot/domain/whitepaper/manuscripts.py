@@ -2,7 +2,7 @@
 
 import json
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict, dataclass, replace
 from itertools import islice, pairwise
 from typing import Self
@@ -84,9 +84,8 @@ def looks_like_a_paper(text: str) -> bool:
     """Whether a text's Markdown headings look like the chapters of a paper."""
     titles = (match["title"] for match in islice(_HEADING.finditer(text), 200))
     keys = {_standard_key(title) for title in titles} - {None}
-    return len(keys) > 1 + ("recommendations" not in keys) and bool(
-        keys & _DISTINCTIVE_KEYS
-    )
+    needed = 2 if "recommendations" in keys else 3
+    return len(keys) >= needed and not keys.isdisjoint(_DISTINCTIVE_KEYS)
 
 
 def plan_chapters(
@@ -120,13 +119,17 @@ def plan_chapters(
         if edit.is_new or not _ends_with_chapter(edit.current, edit.edited)
     )
     filled = {edit.key for edit in bodies if edit.fate.is_clean}
-    unplaced_text = by_key[UNPLACED].body or "" if UNPLACED in by_key else ""
+    unplaced_text = ""
+    if UNPLACED in by_key:
+        unplaced_text = by_key[UNPLACED].body or ""
     title = "" if has_title or manuscript.title == paper.title else manuscript.title
     subtitle = "" if paper.subtitle else manuscript.subtitle
     used = {paper.title, paper.subtitle, title, subtitle}
     unused = [
         text for text in (manuscript.title, manuscript.subtitle) if text not in used
     ]
+    present_keys = [section.key for section in present]
+    edited_keys = [edit.key for edit in edits]
     return PaperImportPlan(
         version="",
         bodies=bodies,
@@ -135,18 +138,21 @@ def plan_chapters(
         losses=tuple(Loss(LossKind.TITLE, text) for text in unused if text),
         title=title,
         subtitle=subtitle,
-        sections=tuple(
-            replace(
-                section,
-                mode=section.mode if section.is_protected else SectionMode.MIXED,
-            )
-            for section in targets.values()
-            if section.key in {edit.key for edit in bodies} and not section.locked
-        ),
-        order=_section_order(
-            [section.key for section in present], [edit.key for edit in edits], filled
-        ),
+        sections=_receiving_sections(targets.values(), {edit.key for edit in bodies}),
+        order=_section_order(present_keys, edited_keys, filled),
     )
+
+
+def _receiving_sections(
+    targets: Iterable[Section], keys: set[str]
+) -> tuple[Section, ...]:
+    """Return the unlocked sections that receive text, in a mode that keeps it."""
+    sections = []
+    for section in targets:
+        if section.key in keys and not section.locked:
+            mode = section.mode if section.is_protected else SectionMode.MIXED
+            sections.append(replace(section, mode=mode))
+    return tuple(sections)
 
 
 def _ends_with_chapter(text: str, chapter: str) -> bool:
@@ -175,20 +181,20 @@ def _match_sections(
         for section in sections
         if section.key not in {TITLE_PAGE, UNPLACED}
     }
+
+    def same_title(title: str) -> str | None:
+        keys = (key for key, section in free.items() if section.title == title)
+        return next(keys, None)
+
+    def similar_title(title: str) -> str | None:
+        titles = (
+            (_without_annex_prefix(section.title), section.key)
+            for section in free.values()
+        )
+        return names.same_as(_without_annex_prefix(title), titles)
+
     matched = dict[int, Section]()
-    for key_of in (
-        lambda title: next(
-            (k for k, section in free.items() if section.title == title), None
-        ),
-        lambda title: names.same_as(
-            _without_annex_prefix(title),
-            (
-                (_without_annex_prefix(section.title), section.key)
-                for section in free.values()
-            ),
-        ),
-        _standard_key,
-    ):
+    for key_of in (same_title, similar_title, _standard_key):
         for at, chapter in enumerate(chapters):
             if at not in matched and (key := key_of(chapter.title)) in free:
                 matched[at] = free.pop(key)

@@ -105,22 +105,22 @@ def contributors(snapshot: Snapshot, printed: Sequence[Practice]) -> Contributor
     by_organisation = defaultdict(list)
     for practice in credited:
         by_organisation[practice.content.organisation].append(practice)
-    organisations = (
-        Organisation(
-            name=name,
-            countries=distinct(
-                practice.content.country for practice in by_organisation[name]
-            ),
-            names=distinct(map(credited_person, by_organisation[name])),
-            practices=tuple(practice.number or 0 for practice in by_organisation[name]),
-        )
-        for name in sorted(by_organisation, key=lambda name: (name.casefold(), name))
-    )
+    names = sorted(by_organisation, key=lambda name: (name.casefold(), name))
+    organisations = (_organisation(name, by_organisation[name]) for name in names)
     kinds = Counter(external.kind for external in snapshot.externals)
     return Contributors(
         organisations=tuple(organisations),
         externals=tuple(sorted(kinds.items())),
         anonymous=len(printed) - len(credited),
+    )
+
+
+def _organisation(name: str, practices: Sequence[Practice]) -> Organisation:
+    return Organisation(
+        name=name,
+        countries=distinct(practice.content.country for practice in practices),
+        names=distinct(map(credited_person, practices)),
+        practices=tuple(practice.number or 0 for practice in practices),
     )
 
 
@@ -131,11 +131,11 @@ def printed_content(practice: Practice, snapshot: Snapshot) -> PracticeContent:
     unless the contributor is anonymous.
     """
     content = practice.content
-    changes: dict[str, Any] = {
-        name: ""
-        for name in _FREE_TEXTS
-        if (text := getattr(content, name)) and not is_answer(text)
-    }
+    changes: dict[str, Any] = {}
+    for name in _FREE_TEXTS:
+        text = getattr(content, name)
+        if text and not is_answer(text):
+            changes[name] = ""
     if content.summary and any(
         repeats(content.summary, other)
         for other in (content.description, content.title)
@@ -178,12 +178,12 @@ def as_printed(snapshot: Snapshot, printed: Iterable[Practice]) -> Iterator[Prac
     This applies only if the organisation is a former cluster; other text is the
     author's own.
     """
-    remarks = {
-        name.casefold(): snapshot.lineage.remark(cluster.key)
-        for cluster in snapshot.clusters
-        for name in (cluster.name, cluster.name_original, cluster.acronym)
-        if name and snapshot.lineage.has_ended(cluster.key)
-    }
+    remarks = {}
+    for former in snapshot.clusters:
+        if snapshot.lineage.has_ended(former.key):
+            names = (former.name, former.name_original, former.acronym)
+            for name in filter(None, names):
+                remarks[name.casefold()] = snapshot.lineage.remark(former.key)
     # A reused name refers to the cluster that has it now.
     for cluster in snapshot.current:
         remarks.pop(cluster.name.casefold(), None)

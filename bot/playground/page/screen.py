@@ -65,11 +65,13 @@ class UserScreen:
         if self.person.is_outsider or self.person.user.is_guest:
             return []
         with self.slack.workspace.look():
-            return [
+            public = (
                 channel
                 for channel in self.slack.workspace.channels.values()
                 if not (channel.private or channel.is_im or channel.archived)
-                and self.person.id not in channel.members
+            )
+            return [
+                channel for channel in public if self.person.id not in channel.members
             ]
 
     @cached_property
@@ -110,10 +112,13 @@ class UserScreen:
         ]
 
     def _shortcuts(self, kind: str) -> list[Json]:
+        if not self.features or not self.person.has_commands:
+            return []
+        shortcuts = self.features.get("shortcuts") or ()
         return [
             {"name": shortcut["name"], "callback_id": shortcut["callback_id"]}
-            for shortcut in (self.features or {}).get("shortcuts") or ()
-            if shortcut.get("type") == kind and self.person.has_commands
+            for shortcut in shortcuts
+            if shortcut.get("type") == kind
         ]
 
     def _has_home(self) -> bool:

@@ -57,7 +57,9 @@ class SurfaceElement:
     def selection(self) -> list[Any]:
         """The current value as a list."""
         value = self.value
-        return value if isinstance(value, list) else [] if value is None else [value]
+        if value is None:
+            return []
+        return value if isinstance(value, list) else [value]
 
     @property
     def in_form(self) -> bool:

@@ -106,13 +106,19 @@ def el(tag: str, *children: Child, **attributes: str | int | bool | None) -> Dom
     `_` in an attribute name becomes `-`. A trailing one is dropped, as in `class_` and
     `for_`.
     """
-    normalised = {
-        name.rstrip("_").replace("_", "-"): "" if value is True else str(value)
-        for name, value in attributes.items()
-        if value is not None and value is not False
-    }
-    nested = ([c] if isinstance(c, str | DomElement) else c or () for c in children)
-    return DomElement(tag, normalised, list(itertools.chain.from_iterable(nested)))
+    normalised = {}
+    for keyword, value in attributes.items():
+        if value is None or value is False:
+            continue
+        name = keyword.rstrip("_").replace("_", "-")
+        normalised[name] = "" if value is True else str(value)
+    flattened: list[Tree] = []
+    for child in children:
+        if isinstance(child, str | DomElement):
+            flattened.append(child)
+        elif child:
+            flattened.extend(child)
+    return DomElement(tag, normalised, flattened)
 
 
 def icon(symbol: str) -> DomElement:
@@ -245,7 +251,9 @@ def _reference(body: str, ctx: RenderContext, *, starts_line: bool = False) -> T
     target = _unescape(target)
     label = _unescape(label)
     if target.startswith("!date^"):
-        stamp, template, url = [*target.split("^")[1:], "", "", ""][:3]
+        stamp, _, rest = target.removeprefix("!date^").partition("^")
+        template, _, rest = rest.partition("^")
+        url = rest.partition("^")[0]
         return _date(
             stamp, template, url=url, fallback=label, ctx=ctx, capitalise=starts_line
         )

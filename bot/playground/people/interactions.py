@@ -161,13 +161,12 @@ class Interactor(Viewer):
         the confirmation dialog, if there is one.
         """
         buttons = list(_buttons(target))
-        matches = [
-            (block, element, option)
-            for block, element, option in buttons
-            if what in (element["action_id"], _caption(element, option))
-            and value in (None, (option or element).get("value"))
-            and block_id in (None, block["block_id"])
-        ]
+        matches = []
+        for block, element, option in buttons:
+            has_name = what in (element["action_id"], _caption(element, option))
+            has_value = value in (None, (option or element).get("value"))
+            if has_name and has_value and block_id in (None, block["block_id"]):
+                matches.append((block, element, option))
         if len(matches) != 1:
             captions = [
                 _caption(element, option) for _block, element, option in buttons
@@ -180,9 +179,9 @@ class Interactor(Viewer):
             return ActionOutcome(ok=True)
         keys = ("type", "action_id", "text", "value", "style")
         action = {key: element[key] for key in keys if key in element}
-        return self._send_action(
-            target, block, action | ({"selected_option": option} if option else {})
-        )
+        if option:
+            action["selected_option"] = option
+        return self._send_action(target, block, action)
 
     def choose(
         self, target: Target, what: forms.FieldSelector, value: Any

@@ -356,11 +356,11 @@ def _chapter_title(heading: _Heading, taken: Sequence[str], losses: list[Loss]) 
     title = _truncate_title(title, losses)
     others = (f"{title} ({number})" for number in range(2, MAX_CHAPTERS + 2))
     existing = [(name, name) for name in taken]
-    return next(
-        name
-        for name in (title, *others)
-        if name not in taken and not names.same_as(name, existing)
-    )
+
+    def is_free(name: str) -> bool:
+        return name not in taken and not names.same_as(name, existing)
+
+    return next(filter(is_free, (title, *others)))
 
 
 def _truncate_title(title: str, losses: list[Loss]) -> str:
@@ -378,11 +378,12 @@ def _inline(markdown: str) -> Sequence[Token]:
 def _plain(markdown: str) -> str:
     """Return a heading's plain text, without footnotes and images."""
     text = _ATTRIBUTES.sub("", _FOOTNOTE_REFERENCE.sub("", markdown).rstrip())
-    words = {"text", "code_inline"}
-    parts = (
-        token.content if token.type in words else " " * ("break" in token.type)
-        for token in _inline(text)
-    )
+    parts = []
+    for token in _inline(text):
+        if token.type in {"text", "code_inline"}:
+            parts.append(token.content)
+        elif "break" in token.type:
+            parts.append(" ")
     return normalise_line("".join(parts))
 
 

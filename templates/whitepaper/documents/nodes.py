@@ -221,7 +221,10 @@ class NodeBuilder:
             return []
         head, *body = rows
         count = len(head)
-        body = [(row + [HtmlElement("td")] * count)[:count] for row in body]
+        for row in body:
+            del row[count:]
+            missing = count - len(row)
+            row.extend([HtmlElement("td")] * missing)
         # The header repeats on every page, so it has no footnotes or formatting.
         header = [[self._plain(cell.text()).strip()] for cell in head]
         cells = [self.inline(cell.children) for row in body for cell in row]

@@ -280,11 +280,12 @@ def _message_slides(paper: Document) -> Iterator[_Slide]:
     for section in key_message_sections(paper):
         text = paper.numbering.apply(summaries.printed_text(paper, section))
         tree = parse_html(render_handwritten(text, section.key).html)
-        texts = (
-            element.text()
-            for block in tree.elements()
-            for element in (block.elements() if block.tag in {"ul", "ol"} else [block])
-        )
+        texts = []
+        for block in tree.elements():
+            if block.tag in {"ul", "ol"}:
+                texts += [entry.text() for entry in block.elements()]
+            else:
+                texts.append(block.text())
         yield from _paginate("Key messages", texts)
     for item in sorted_recommendations(paper):
         recommendation = item.recommendation
@@ -293,11 +294,8 @@ def _message_slides(paper: Document) -> Iterator[_Slide]:
             recommendation.statement,
             f"Addressed to: {addressees}." if addressees else "",
         ]
-        lines += (
-            [f"Dissenting opinion: {recommendation.dissent}"]
-            if recommendation.dissent
-            else []
-        )
+        if recommendation.dissent:
+            lines.append(f"Dissenting opinion: {recommendation.dissent}")
         title = paper.numbering.apply(f"{recommendation.ref}: {recommendation.title}")
         yield from _paginate(title, map(paper.numbering.apply, lines))
 

@@ -215,7 +215,9 @@ def _theme_introduction(
     if len(boxes) > 1:
         amount = wording.sentence_case(wording.spelled(len(boxes), "practice"))
         origin = _origin(boxes)
-        parts = [f"{amount}{origin}{',' * origin.startswith(',')} address this theme."]
+        if origin.startswith(","):
+            origin += ","
+        parts = [f"{amount}{origin} address this theme."]
         numbers = {box.number for box in boxes}
         results = [result for result in ranked if result.box.number in numbers]
         best = highlights.top_results(results, language=language, limit=1)

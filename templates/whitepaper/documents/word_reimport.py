@@ -157,17 +157,16 @@ def _split_off_passages(
     """Return the edited passages of records, and the blocks with those edits undone."""
     anchors = _anchors(markdown)
     written = {at for start, end in base.regions for at in range(start, end)}
-    old_blocks = [
-        DraftBlock(
-            text=block.key,
-            level=block.level,
-            anchor=anchors.get(block.letters, "")
-            if block.level and at not in written
-            else "",
-            is_written=at in written,
+    old_blocks = []
+    for at, block in enumerate(base.blocks):
+        is_written = at in written
+        is_generated_heading = block.level and not is_written
+        anchor = anchors.get(block.letters, "") if is_generated_heading else ""
+        old_blocks.append(
+            DraftBlock(
+                text=block.key, level=block.level, anchor=anchor, is_written=is_written
+            )
         )
-        for at, block in enumerate(base.blocks)
-    ]
     new_blocks = [DraftBlock(text=block.key, level=block.level) for block in new]
     locations = _locations(markdown, base)
     edits = []

@@ -74,6 +74,7 @@ def apply_edits(body: str, blocks: Sequence[WordBlock], edits: BlockEdits) -> st
     seen = 0
     for start, end, first, last in spans:
         output += lines[at:start]
+        at = end
         for text in edits.texts(seen, first):
             output += [text, ""]
         # Additions at the block's boundaries go before or after it.
@@ -84,12 +85,12 @@ def apply_edits(body: str, blocks: Sequence[WordBlock], edits: BlockEdits) -> st
             text = "\n\n".join(
                 BlockEdits(edits.changed, added).texts(first, last, blocks)
             )
-            output += _keep_alignment(lines[start:end], text) if text else []
-            # Delete the blank line after a deleted paragraph too.
-            at = end + (not text and lines[end : end + 1] == [""])
+            if text:
+                output += _keep_alignment(lines[start:end], text)
+            elif end < len(lines) and not lines[end]:
+                at += 1  # the blank line after a deleted paragraph goes too
         else:
             output += lines[start:end]
-            at = end
         seen = last
     for text in edits.texts(seen, len(blocks)):
         output += ["", text]

@@ -67,7 +67,8 @@ def parse_partial(text: str) -> str:
     parts = values(tokens)
     is_short = all(token.kind is not TokenKind.YEAR for token in tokens)
     year = parts.get("year", parts.get("number", 0) + _CENTURY)
-    year -= 100 * (is_short and year >= _SHORT_YEAR_PIVOT)
+    if is_short and year >= _SHORT_YEAR_PIVOT:
+        year -= 100
     day = None if is_month else parts.get("number")
     pairs = [(day, parts.get("month"))]
     if "slash_first" in parts:
@@ -76,7 +77,7 @@ def parse_partial(text: str) -> str:
             (parts["slash_second"], parts["slash_first"]),
         ]
     days = [day_of(year, _or_first(m), _or_first(d)) for d, m in pairs]
-    length = 10 if pairs[0][0] is not None else 7 if pairs[0][1] else 4
+    length = _stored_length(*pairs[0])
     readings = sorted(
         {f"{candidate}"[:length] for candidate in days if isinstance(candidate, date)}
     )
@@ -86,6 +87,15 @@ def parse_partial(text: str) -> str:
         problem = "is ambiguous" if len(readings) > 1 else "needs a four-digit year"
         raise ValueError(f"{quoted} {problem}. Enter {' or '.join(readings)}.")
     return readings[0]
+
+
+def _stored_length(day: int | None, month: int | None) -> int:
+    """Return how much of an ISO date is known."""
+    if day is not None:
+        return len("YYYY-MM-DD")
+    if month:
+        return len("YYYY-MM")
+    return len("YYYY")
 
 
 def _or_first(number: int | None) -> int:
@@ -175,13 +185,13 @@ def normalise_cell(cell: str, column: Iterable[str]) -> tuple[str, bool]:
 def order_evidence(column: Iterable[str]) -> list[str]:
     """Return a cell that proves day-first order, and one that proves month-first."""
     matches = [match for text in column if (match := _NUMERIC_DATE.search(text))]
-    proofs = (
-        next(
-            (match[0] for match in matches if int(match[group]) > _MONTHS_IN_A_YEAR), ""
-        )
-        for group in (1, 3)
-    )
-    return [*filter(None, proofs)]
+    proofs = []
+    for group in (1, 3):
+        for match in matches:
+            if int(match[group]) > _MONTHS_IN_A_YEAR:
+                proofs.append(match[0])
+                break
+    return proofs
 
 
 def _in_english(word: re.Match[str]) -> str:

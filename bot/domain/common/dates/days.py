@@ -120,7 +120,8 @@ def next_occurrence(today: date, month: int, day: int) -> DateMeaning:
         return _leap_day(today)
     this_year = day_of(today.year, month, day)
     if isinstance(this_year, InvalidDate):
-        return day_of(today.year + (month < today.month), month, day)
+        year = today.year + 1 if month < today.month else today.year
+        return day_of(year, month, day)
     if this_year >= today:
         return this_year
     next_year = date(today.year + 1, month, day)

@@ -73,10 +73,13 @@ def _slash_date(v: TokenValues, today: date) -> DateMeaning | None:
     """Read 31/12; where both numbers may be the month there are two readings."""
     first = v["slash_first"]
     second = v["slash_second"]
-    orders = [{"number": first, "month": second}, {"number": second, "month": first}]
-    if first == second or max(first, second) > _MONTHS_PER_YEAR:
-        return _day_and_month({**v, **orders[second > _MONTHS_PER_YEAR]}, today)
-    readings = [_day_and_month({**v, **order}, today) for order in orders]
+    day_first = {**v, "number": first, "month": second}
+    month_first = {**v, "number": second, "month": first}
+    if second > _MONTHS_PER_YEAR:
+        return _day_and_month(month_first, today)
+    if first > _MONTHS_PER_YEAR or first == second:
+        return _day_and_month(day_first, today)
+    readings = [_day_and_month(day_first, today), _day_and_month(month_first, today)]
     matching = [
         day
         for day in readings
@@ -161,16 +164,20 @@ def _unit(v: TokenValues, today: date) -> DateSpan | None:
 
 def _months(v: TokenValues, today: date) -> DateMeaning | None:
     """Read a month, quarter or half-year: this year's, or next year's if it is over."""
-    length = 1 if "month" in v else 6 if {"half_number", "half"} & {*v} else 3
+    if "month" in v:
+        length = 1
+    elif "half_number" in v or "half" in v:
+        length = 6
+    else:
+        length = 3
     kinds = ("month", "quarter_number", "half_number", "ordinal_word", "number")
     nth = next((v[kind] for kind in kinds if kind in v), 0)
-    year = (
-        today.year + min(v["this_or_next"], 1) if "this_or_next" in v else v.get("year")
-    )
-    if v.get("unit") not in {
-        None,
-        tokeniser.YEAR if "this_or_next" in v else tokeniser.QUARTER,
-    }:
+    year = v.get("year")
+    expected_unit = tokeniser.QUARTER
+    if "this_or_next" in v:
+        year = today.year + min(v["this_or_next"], 1)
+        expected_unit = tokeniser.YEAR
+    if v.get("unit") not in {None, expected_unit}:
         return None  # "March next week", "the first week"
     if not 1 <= nth <= _MONTHS_PER_YEAR // length:
         return InvalidDate(reason=f"isn't a valid date: there's no month {nth}")
@@ -205,7 +212,8 @@ def _holiday(v: TokenValues, today: date) -> DateMeaning:
         return UNCLEAR
     if v["holiday"] != tokeniser.EASTER:
         return days.next_occurrence(today, *divmod(v["holiday"], 100))
-    return next(day for ahead in (0, 1) if (day := easter(today.year + ahead)) >= today)
+    this_year = easter(today.year)
+    return this_year if this_year >= today else easter(today.year + 1)
 
 
 def _relative_day(v: TokenValues, today: date) -> DateMeaning:
@@ -367,6 +375,8 @@ def values(tokens: Sequence[Token]) -> TokenValues:
     by_kind: dict[str, int] = {}
     for token in tokens:
         kind = _EQUIVALENT.get(token.kind, token.kind).name.lower()
-        value = token.value + _CENTURY * (token.kind is TokenKind.SHORT_YEAR)
+        value = token.value
+        if token.kind is TokenKind.SHORT_YEAR:
+            value += _CENTURY
         by_kind.setdefault(f"second_{kind}" if kind in by_kind else kind, value)
     return by_kind

@@ -102,22 +102,28 @@ def phrases(tokens: Sequence[Token], now: DateContext) -> Iterator[DatePhrase]:
 
 def _in_run(run: Sequence[Token], now: DateContext) -> Iterator[DatePhrase]:
     """Yield the dates in a run of date words, preferring the longest match."""
-    at = len(run) * ({token.kind for token in run} <= _FILLERS)
+    if {token.kind for token in run} <= _FILLERS:
+        return
+    at = 0
     while at < len(run):
-        ends = range(min(at + _MAX_TOKENS, len(run)), at, -1)
-        attempts = ((end, parse_tokens(run[at:end], now)) for end in ends)
-        end, phrase = next(
-            (attempt for attempt in attempts if attempt[1]), (at + 1, None)
-        )
+        end, phrase = _longest_phrase(run, at, now)
         if phrase:
-            is_changed = not phrase.is_descriptive and _is_modified(
-                run, at, end, phrase.lead
-            )
-            start = run[at - 1 if at else at].start
-            yield (
-                replace(phrase, meaning=UNCLEAR, start=start) if is_changed else phrase
-            )
+            if not phrase.is_descriptive and _is_modified(run, at, end, phrase.lead):
+                start = run[max(at - 1, 0)].start
+                phrase = replace(phrase, meaning=UNCLEAR, start=start)
+            yield phrase
         at = end
+
+
+def _longest_phrase(
+    run: Sequence[Token], at: int, now: DateContext
+) -> tuple[int, DatePhrase | None]:
+    """Return where to continue, and the longest date that starts at a token."""
+    last = min(at + _MAX_TOKENS, len(run))
+    for end in range(last, at, -1):
+        if phrase := parse_tokens(run[at:end], now):
+            return end, phrase
+    return at + 1, None
 
 
 def _is_modified(run: Sequence[Token], start: int, end: int, lead: Lead) -> bool:
@@ -239,18 +245,18 @@ def _offset_from(
         return days.any_of(_offset_from(v, relation, day) for day in anchor.days)
     if not isinstance(anchor, date):
         return None
-    # "the week of 3 March"
-    is_same = not relation or (relation is TokenKind.OF and "number" not in v)
-    step = 0 if is_same else -1 if relation is TokenKind.BEFORE else 1
+    if not relation or (relation is TokenKind.OF and "number" not in v):
+        step = 0  # "the week of 3 March"
+    elif relation is TokenKind.BEFORE:
+        step = -1
+    else:
+        step = 1
     if "weekday" in v:
         first = anchor + days.DAY if step > 0 else anchor - days.WEEK
         return days.weekday_on_or_after(first, v["weekday"]) if step else None
     if "number" in v or v["unit"] == tokeniser.DAY:
-        return (
-            days.add_units(anchor, step * v.get("number", 1), v["unit"])
-            if step
-            else None
-        )
+        amount = step * v.get("number", 1)
+        return days.add_units(anchor, amount, v["unit"]) if step else None
     return (
         days.week_of(anchor + days.WEEK * step) if v["unit"] == tokeniser.WEEK else None
     )

@@ -100,17 +100,21 @@ def _unless_time(bracket: str) -> str:
 
 
 def _hours(matches: list[re.Match[str]]) -> tuple[time, ...]:
-    hours = [
-        time(
-            int(hour) % _NOON + _NOON * (half == "p") if half else int(hour),
-            int(minute or 0),
-        )
-        for hour, minute, half in (match.groups() for match in matches)
-    ]
+    hours = [_time_of(match) for match in matches]
     shares_suffix = [match[3] for match in matches] == [None, "p"]  # 2-4 pm
     if shares_suffix and hours[0].hour + _NOON <= hours[1].hour:
         hours[0] = hours[0].replace(hour=hours[0].hour + _NOON)
     return tuple(hours)
+
+
+def _time_of(match: re.Match[str]) -> time:
+    digits, minute, half = match.groups()
+    hour = int(digits)
+    if half:
+        hour %= _NOON
+    if half == "p":
+        hour += _NOON
+    return time(hour, int(minute or 0))
 
 
 def parse_minutes(cell: str) -> int | None:
@@ -151,14 +155,7 @@ def day_and_time(
     rest = cells.normalise_cell(text, ())[0] if dated and "/" not in text else text
     rest = re.sub(r"\b(at|um|à|from|uhr|noon)\b|,", "", _CLOCK.sub("", rest))
     rest = re.sub(r"(\s|-|\u2013|\bto\b)+$", "", rest).strip()
-    week = (near + timedelta(weekday - near.weekday()) for weekday in range(7))
-    day = next(
-        (day for day in week if f"{day:%A}".lower() == rest and day > today), None
-    )
-    readings = (read(text, DateContext(day=today)) for text in (rest, f"on {rest}"))
-    day = day or next(
-        (reading.day for reading in readings if isinstance(reading, ExactDate)), None
-    )
+    day = _weekday_near(rest, near, today) or _exact_day(rest, today)
     if not times.hours:
         return {"day": str(day)} if day else {}
     wall = datetime.combine(day or near, times.hours[0])
@@ -169,6 +166,23 @@ def day_and_time(
     if (length := minutes_between(times.hours)) is not None:
         values["duration"] = str(length)
     return values
+
+
+def _weekday_near(name: str, near: date, today: date) -> date | None:
+    """Return the named weekday in the week of ``near``, if it is still to come."""
+    for weekday in range(7):
+        day = near + timedelta(weekday - near.weekday())
+        if f"{day:%A}".lower() == name and day > today:
+            return day
+    return None
+
+
+def _exact_day(text: str, today: date) -> date | None:
+    for phrase in (text, f"on {text}"):
+        reading = read(phrase, DateContext(day=today))
+        if isinstance(reading, ExactDate):
+            return reading.day
+    return None
 
 
 def minutes_between(hours: tuple[time, ...]) -> int | None:

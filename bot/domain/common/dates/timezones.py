@@ -67,11 +67,12 @@ def zone_in(text: str) -> tzinfo | None:
 
 def _offsets(text: str) -> Iterator[ZoneMention]:
     for match in _OFFSET.finditer(text):
-        hours, minutes = (int(match[name] or 0) for name in ("hours", "minutes"))
-        offset = timedelta(hours=hours, minutes=minutes)
-        yield ZoneMention(
-            timezone(offset * (match["sign"] == "+" or -1)), *match.span()
+        offset = timedelta(
+            hours=int(match["hours"] or 0), minutes=int(match["minutes"] or 0)
         )
+        if match["sign"] != "+":
+            offset = -offset
+        yield ZoneMention(timezone(offset), *match.span())
 
 
 def _named_zones(text: str) -> Iterator[ZoneMention]:
@@ -100,14 +101,13 @@ def _alternatives(name: str, start: int) -> Iterator[tuple[str, int]]:
 @cache
 def _zones() -> Mapping[str, str]:
     keys = sorted(key for key in available_timezones() if "/" in key)
-    cities = (key for key in keys if key.startswith("Europe/"))
-    return (
-        {key.lower(): key for key in keys}
-        | {key.partition("/")[2].lower(): key for key in cities}
-        | {"new york": "America/New_York"}
-        | {
-            name.replace("_", " "): key
-            for key, names in _NAMES.items()
-            for name in names.split()
-        }
-    )
+    zones = {key.lower(): key for key in keys}
+    for key in keys:
+        continent, _, city = key.partition("/")
+        if continent == "Europe":
+            zones[city.lower()] = key
+    zones["new york"] = "America/New_York"
+    for key, names in _NAMES.items():
+        for name in names.split():
+            zones[name.replace("_", " ")] = key
+    return zones

@@ -218,13 +218,12 @@ def _shapes() -> list[re.Pattern[str]]:
 @cache
 def _words() -> tuple[dict[str, tuple[TokenKind, int]], re.Pattern[str]]:
     """Return each word's kind and value, and a pattern that finds the longest word."""
-    vocabulary = {
-        _normalise(word): (TokenKind[name], value)
-        for line in filter(None, VOCABULARY.splitlines())
-        for name, first, words in [re.split(":? ", line, maxsplit=2)]
-        for value, synonyms in enumerate(words.split(" / "), int(first))
-        for word in synonyms.split(", ")
-    }
+    vocabulary = {}
+    for line in filter(None, VOCABULARY.splitlines()):
+        name, first, words = re.split(":? ", line, maxsplit=2)
+        for value, synonyms in enumerate(words.split(" / "), int(first)):
+            for word in synonyms.split(", "):
+                vocabulary[_normalise(word)] = (TokenKind[name], value)
     alternatives = "|".join(map(re.escape, sorted(vocabulary, key=len, reverse=True)))
     return vocabulary, re.compile(rf"({alternatives})(?![\w'])")
 
@@ -284,8 +283,10 @@ def _next_tokens(folded: str, at: int) -> list[Token]:
     vocabulary, words = _words()
     if match := words.match(folded, at):
         kind, value = vocabulary[match[1]]
-        has_stop = kind in _ABBREVIATED and _SHORT.match(folded, match.end())
-        return [Token(kind, value, at, match.end() + bool(has_stop))]
+        end = match.end()
+        if kind in _ABBREVIATED and _SHORT.match(folded, end):
+            end += 1  # the abbreviation's full stop
+        return [Token(kind, value, at, end)]
     match = _OTHER.match(folded, at)
     end = match.end() if match else at + 1
     return [Token(_PUNCTUATION.get(folded[at:end], TokenKind.OTHER), 0, at, end)]

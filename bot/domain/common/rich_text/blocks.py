@@ -284,10 +284,10 @@ def _text(element: Json, names: NameLookup) -> str:
     if kind == "broadcast":
         return f"@{element.get('range') or 'channel'}"
     # Links, dates, colours and text each store their content under a different key.
-    candidates = (element.get(name) for name in ("text", "fallback", "url", "value"))
-    return str(
-        next((text for text in candidates if text), "@group" * (kind == "usergroup"))
-    )
+    for key in ("text", "fallback", "url", "value"):
+        if text := element.get(key):
+            return str(text)
+    return "@group" if kind == "usergroup" else ""
 
 
 def _emoji(element: Json) -> str:

@@ -58,13 +58,17 @@ _FIELDS = {
         "link=links"
     ),
 }
-FIELDS = {
-    kind: {
-        name: (heads or name).split(",")
-        for name, _, heads in (entry.partition("=") for entry in spec.split())
-    }
-    for kind, spec in _FIELDS.items()
-}
+
+
+def _parse_fields(spec: str) -> dict[str, list[str]]:
+    fields = {}
+    for entry in spec.split():
+        name, _, heads = entry.partition("=")
+        fields[name] = (heads or name).split(",")
+    return fields
+
+
+FIELDS = {kind: _parse_fields(spec) for kind, spec in _FIELDS.items()}
 EXTRA_PREFIX = "+"
 EMAIL_ADDRESS = re.compile(r"[^\s<>;,:()]{1,64}@[^\s<>;,()]+")
 _DATE = re.compile(r"\b(19|20)\d\d\b|^\w{3,5}\.?-\d\d$|\d\d?[./-]\d\d?[./-]\d\d$")
@@ -132,12 +136,12 @@ def is_guess(kind: TableKind, columns: Sequence[MatchedColumn]) -> bool:
     """Return whether no heading confirms the table's kind."""
     used = [column for column in columns if column.field and not column.is_guess]
     fields = {column.field for column in used}
-    indicators = {
-        word
-        for column in used
-        for word, weight in meanings(column.heading).items()
-        if weight > _TYPE_MATCH_SCORE or column.field == next(iter(FIELDS[kind]))
-    }
+    first = next(iter(FIELDS[kind]))
+    indicators = set()
+    for column in used:
+        for word, weight in meanings(column.heading).items():
+            if weight > _TYPE_MATCH_SCORE or column.field == first:
+                indicators.add(word)
     if kind is TableKind.DATES and fields & {"time", "end_day"}:
         return False
     return indicators.isdisjoint(_KIND_INDICATORS[kind].split())
@@ -162,32 +166,24 @@ def match_columns(
     ``labels`` maps the questions on the group's own form to their fields.
     """
     if mapping and len(mapping.fields) == len(heads):
-        return mapping.kind, [
-            MatchedColumn(head, is_kept=True)
-            if field == EXTRA_PREFIX
-            else MatchedColumn(head, field)
-            for head, field in zip(heads, mapping.fields, strict=True)
-        ]
-    filled = [
-        [row[at] for row in rows[:_SAMPLE] if row[at]] for at in range(len(heads))
-    ]
-    types = [
-        [_cell_type_under(head, cell) for cell in cells]
-        for head, cells in zip(heads, filled, strict=True)
-    ]
-    column_types = [_column_type(cell_types) for cell_types in types]
-    assignments = {
-        column: _assign_columns(
-            column, heads, column_types, labels if column is TableKind.PRACTICES else {}
-        )
-        for column in ([mapping.kind] if mapping else TableKind)
-    }
+        return mapping.kind, list(map(_chosen_column, heads, mapping.fields))
+    sample = rows[:_SAMPLE]
+    filled = [_filled_cells(sample, at) for at in range(len(heads))]
+    column_types = []
+    for head, cells in zip(heads, filled, strict=True):
+        cell_types = [_cell_type_under(head, cell) for cell in cells]
+        column_types.append(_column_type(cell_types))
+    kinds = [mapping.kind] if mapping else list(TableKind)
+    assignments = {}
+    for kind in kinds:
+        own_labels = labels if kind is TableKind.PRACTICES else {}
+        assignments[kind] = _assign_columns(kind, heads, column_types, own_labels)
     scores = {kind: score for kind, (score, _) in assignments.items()}
     if scores.get(TableKind.DATES):
         scores[TableKind.DATES] += _TIMES_BONUS * sum(
             map(_are_meeting_times, heads, filled)
         )
-    best = max(scores, key=lambda column: scores[column])
+    best = max(scores, key=lambda kind: scores[kind])
     columns = assignments[best][1]
     first = next(iter(FIELDS[best]))
     if first not in {column.field for column in columns}:
@@ -197,16 +193,27 @@ def match_columns(
         free = [at for at in texts if not columns[at].field]
         free = free or [at for at in texts if columns[at].field == "detail"]
         if free:
-            at = max(free, key=lambda i: min(len(max(filled[i], key=len)), _SHORT // 2))
+            at = max(free, key=lambda i: min(_max_length(filled[i]), _SHORT // 2))
             columns[at] = MatchedColumn(heads[at], first, is_guess=True)
     for at, column in enumerate(columns if best is TableKind.PRACTICES else ()):
-        is_text = (
-            not column_types[at]
-            and len(max(filled[at], key=len, default="")) > _MIN_TEXT_LENGTH
-        )
+        is_text = not column_types[at] and _max_length(filled[at]) > _MIN_TEXT_LENGTH
         if is_text and not column.field and "person" not in meanings(column.heading):
             columns[at] = column._replace(is_kept=True)
     return best, columns
+
+
+def _chosen_column(heading: str, field: str) -> MatchedColumn:
+    if field == EXTRA_PREFIX:
+        return MatchedColumn(heading, is_kept=True)
+    return MatchedColumn(heading, field)
+
+
+def _filled_cells(rows: Sequence[Sequence[str]], at: int) -> list[str]:
+    return [row[at] for row in rows if row[at]]
+
+
+def _max_length(cells: Sequence[str]) -> int:
+    return max(map(len, cells), default=0)
 
 
 def _are_meeting_times(head: str, cells: Sequence[str]) -> bool:
@@ -224,14 +231,11 @@ def _end_or_zone(head: str, column_type: str) -> str:
         return "zone"
     if "end" not in meanings(head) or "start" in meanings(head):
         return ""
-    is_hour = column_type in {"time", "count"}
-    return (
-        "end_time"
-        if is_hour
-        else "end_day"
-        if column_type in {"date", "serial"}
-        else ""
-    )
+    if column_type in {"time", "count"}:
+        return "end_time"
+    if column_type in {"date", "serial"}:
+        return "end_day"
+    return ""
 
 
 def _assign_columns(
@@ -263,9 +267,10 @@ def _assign_columns(
                 heads[at], field, is_guess=score == _CONTENT_ONLY_SCORE
             )
             taken[field] = score
-    is_possible = kind is not TableKind.DATES or "day" in taken
+    if kind is TableKind.DATES and "day" not in taken:
+        return 0, columns
     title_score = taken.get(next(iter(FIELDS[kind])), 0)
-    return (sum(taken.values()) + title_score) * is_possible, columns
+    return sum(taken.values()) + title_score, columns
 
 
 def _score(field: str, by_heading: float, actual: str) -> float:
@@ -273,7 +278,8 @@ def _score(field: str, by_heading: float, actual: str) -> float:
     if actual == "state":
         if field == "title":  # e.g. an "All day event" column of True and False
             return 0
-        return by_heading or _CONTENT_ONLY_SCORE * (field in {"status", "stage"})
+        by_cells = _CONTENT_ONLY_SCORE if field in {"status", "stage"} else 0
+        return by_heading or by_cells
     if expected and actual == expected:
         # A date could mean anything, such as the last update.
         by_cells = 0 if field in {"start", "end"} else _CONTENT_ONLY_SCORE

@@ -145,20 +145,18 @@ def detect_tables(
     height = max((at + 1 for at, row in enumerate(sheet.rows) if any(row)), default=0)
     if width > MAX_COLUMNS or height > MAX_LINES:
         raise too_large_error(rows=height, columns=width)
-    rows = [
-        [_normalise_cell(cell) for cell in (*row, *[""] * width)[:width]]
-        for row in sheet.rows[:height]
-    ]
+    rows = []
+    for row in sheet.rows[:height]:
+        cells = [_normalise_cell(cell) for cell in row[:width]]
+        cells += [""] * (width - len(cells))
+        rows.append(cells)
     gaps = [at for at in range(width) if not any(row[at] for row in rows)]
-    parts = [
-        [
-            *_stacked_tables(
-                replace(sheet, rows=[row[a + 1 : b] for row in rows]), labels, mapping
-            )
-        ]
-        for a, b in pairwise([-1, *gaps, width])
-        if b > a + 1
-    ]
+    parts = []
+    for left, right in pairwise([-1, *gaps, width]):
+        start = left + 1
+        if start < right:
+            between = replace(sheet, rows=[row[start:right] for row in rows])
+            parts.append(_stacked_tables(between, labels, mapping))
     if len(parts) == 1 or all(any(map(_stands_alone, part)) for part in parts):
         return [table for part in parts for table in part]
     return [*_stacked_tables(replace(sheet, rows=rows), labels, mapping)]
@@ -184,12 +182,11 @@ def _stacked_tables(
     heads = [*_header_rows(sheet.rows)]
     spans = pairwise([*heads, len(sheet.rows)])
     detected = [_table(sheet, head, end, labels, mapping) for head, end in spans]
-    used = {
-        number
-        for head, table in zip(heads, detected, strict=True)
-        if table.rows
-        for number in (head + 1, *(row.number for row in table.rows))
-    }
+    used = set()
+    for head, table in zip(heads, detected, strict=True):
+        if table.rows:
+            used.add(head + 1)
+            used.update(row.number for row in table.rows)
     repeated = [sheet.rows[head] for head in heads if head + 1 in used]
     rest = [
         (number, row)
@@ -198,10 +195,10 @@ def _stacked_tables(
     ]
     skipped = [_skip_reason(sheet, number, row) for number, row in rest]
     context = [" ".join(filter(None, row)) for _, row in rest[:_MAX_CONTEXT_ROWS]]
-    return [
-        replace(table, skipped=() if at else skipped, context=context)
-        for at, table in enumerate(table for table in detected if table.rows)
-    ]
+    tables = [replace(table, context=context) for table in detected if table.rows]
+    if tables:
+        tables[0] = replace(tables[0], skipped=skipped)
+    return tables
 
 
 def _skip_reason(sheet: SheetGrid, number: int, row: Cells) -> str:
@@ -220,19 +217,18 @@ def _table(
 ) -> DetectedTable:
     rows = sheet.rows
     records = []
-    full = [row for row in rows[head + 1 : end] if _count_filled(row) > 1]
+    body = rows[head + 1 : end]
+    full = [row for row in body if _count_filled(row) > 1]
     headings = [label_and_link(cell)[0] for cell in rows[head]]
     kind, matched_columns = match_columns(
         headings, full, labels=labels, mapping=mapping
     )
-    columns = [
-        column._replace(heading=f"Column {at + 1}")
-        if not column.heading and any(row[at] for row in rows[head + 1 : end])
-        else column
-        for at, column in enumerate(matched_columns)
-    ]
+    columns = list(matched_columns)
+    for at, column in enumerate(matched_columns):
+        if not column.heading and any(row[at] for row in body):
+            columns[at] = column._replace(heading=f"Column {at + 1}")
     first = next(iter(FIELDS[kind]))
-    for number, row in enumerate(rows[head + 1 : end], start=head + 2):
+    for number, row in enumerate(body, start=head + 2):
         if not _has_words(row) or row == rows[head] or number in sheet.hidden:
             continue
         record = _record(number, row, columns)

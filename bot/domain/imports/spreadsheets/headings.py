@@ -174,7 +174,11 @@ def meanings(heading: str) -> Mapping[str, float]:
     scores = dict[str, float]()
     for meaning, weight, pattern in _patterns():
         if match := pattern.search(words):
-            score = weight + (" " in match[0]) + 0.4 * (match.start() == 0)
+            score: float = weight
+            if " " in match[0]:  # a phrase says more than a word
+                score += 1
+            if match.start() == 0:
+                score += 0.4
             scores[meaning] = max(score, scores.get(meaning, 0))
     if scores:
         return scores

@@ -112,7 +112,8 @@ class RowReader:
     def require_not_cancelled(self) -> None:
         """Reject a row marked as cancelled by a status, a tick or its title."""
         pattern = STATES[ActionStatus.CANCELLED]
-        pattern += f"|{POSTPONED}" * (self.table.kind is TableKind.DATES)
+        if self.table.kind is TableKind.DATES:
+            pattern += f"|{POSTPONED}"
         matched = [
             (self.table.heading(name), self[name])
             for name in self.row.cells

@@ -177,7 +177,9 @@ def _parse_list(text: str) -> list[Attendee]:
 def _parse_row(cells: Sequence[str], header: Sequence[str]) -> Iterator[Attendee]:
     """Read a row by its table's header, or else as a name and an organisation."""
     filled = [cell for cell in cells if cell[1:] and not cell.isdigit()]
-    names, organisation = (*filled, "", "")[:2]
+    texts = iter(filled)
+    names = next(texts, "")
+    organisation = next(texts, "")
     for title, cell in zip(header, cells, strict=False):
         if pattern(vocabulary.NAME).fullmatch(title) and cell != names:
             organisation = names

@@ -25,12 +25,13 @@ def match_existing(texts: Sequence[str], existing: Mapping[K, str]) -> list[K | 
     Each existing item matches at most one text; the closest pairs are matched first.
     """
     candidates = [(key, keywords(text)) for key, text in existing.items()]
-    pairs = [
-        (score, index, key)
-        for index, words in enumerate(map(keywords, texts))
-        for key, other in candidates
-        if (score := similarity(words, other)) >= DUPLICATE_SCORE
-    ]
+    pairs = []
+    for index, text in enumerate(texts):
+        words = keywords(text)
+        for key, other in candidates:
+            score = similarity(words, other)
+            if score >= DUPLICATE_SCORE:
+                pairs.append((score, index, key))
     matches: dict[int, K] = {}
     for _, index, key in sorted(pairs, key=lambda pair: -pair[0]):
         if index not in matches and key not in matches.values():

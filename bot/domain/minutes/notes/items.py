@@ -124,14 +124,17 @@ class ItemCollector:
         """Add "- Anna will ... by 3 March", and the commitments listed after it."""
         is_listed = line.is_bullet and self._is_commitment(line.text)
         actions = self._reader.read_all(line.text) if is_listed else []
-        self._follows_commitment = bool(actions) and all(
-            any(map(self._reader.people.is_known, action.owners))
-            and (action.due or self._follows_commitment)
-            for action in actions
-        )
-        for action in actions if self._follows_commitment else ():
-            self._collect(action, line)
+        self._follows_commitment = bool(actions) and all(map(self._is_firm, actions))
+        if self._follows_commitment:
+            for action in actions:
+                self._collect(action, line)
         return self._follows_commitment
+
+    def _is_firm(self, action: ProposedAction) -> bool:
+        """Whether it has a known owner, and a due date or a commitment before it."""
+        if not any(map(self._reader.people.is_known, action.owners)):
+            return False
+        return bool(action.due) or self._follows_commitment
 
     def _add_marked(self, line: NotesLine) -> bool:
         items = list(marked_items(line.text, self._previous, self._reader))

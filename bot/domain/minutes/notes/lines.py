@@ -142,8 +142,10 @@ def _with_table_edges(lines: list[str]) -> Iterator[str]:
 
 def _line(raw: str, *, follows_blank: bool, follows_rule: bool) -> NotesLine:
     text = raw.strip()
-    indent = len(raw[: len(raw) - len(raw.lstrip())].expandtabs(4))
-    indent += text.startswith(_SUB_BULLETS)
+    margin = raw[: len(raw) - len(raw.lstrip())]
+    indent = len(margin.expandtabs(4))
+    if text.startswith(_SUB_BULLETS):
+        indent += 1
     if heading := _HEADING.match(text):
         text = _HEADING_END.sub("", text[heading.end() :])
     if bullet := _BULLET.match(text):

@@ -97,13 +97,7 @@ def _marker(text: str, match: re.Match[str], reader: ActionReader) -> _Marker | 
     starts_clause = bool(match["open"]) or not before[-1:].isalnum()
     stands_out = starts_clause or word.isupper()
     colon = _COLON.match(fold_aligned(rest))
-    is_word = (
-        (colon and colon["bracket"] and not match["open"])
-        or (match["short"] and not (word.isupper() and starts_clause))
-        or (match["weak"] and not (colon and starts_clause and not colon["bracket"]))
-        or not (stands_out or (word[0].isupper() and not match["decision"]))
-    )
-    if is_word:
+    if _is_ordinary_word(match, word, colon, starts_clause=starts_clause):
         return None
     if colon:
         is_ambiguous = bool(match["short"] or (match["weak"] and match["number"]))
@@ -131,6 +125,23 @@ def _marker(text: str, match: re.Match[str], reader: ActionReader) -> _Marker | 
     return None
 
 
+def _is_ordinary_word(
+    match: re.Match[str], word: str, colon: re.Match[str] | None, *, starts_clause: bool
+) -> bool:
+    """Whether the case, position or punctuation of a word rules it out as a marker."""
+    closes_bracket = colon and colon["bracket"]
+    if closes_bracket and not match["open"]:
+        return True
+    if match["short"] and not (word.isupper() and starts_clause):
+        return True
+    is_label = colon and starts_clause and not closes_bracket
+    if match["weak"] and not is_label:
+        return True
+    if starts_clause or word.isupper():
+        return False
+    return bool(match["decision"]) or not word[0].isupper()
+
+
 def _marks_without_colon(
     match: re.Match[str], word: str, body: str, reader: ActionReader
 ) -> bool:
@@ -142,12 +153,14 @@ def _marks_without_colon(
     name = re.split(r"[)\]]", body)[0]
     if match["short"] or word.endswith("s"):
         return bool(match["open"]) and reader.people.is_person(name)
-    return bool(
-        (is_capitals and (body[:1].isupper() or starts_with_verb(body)))
-        or reader.people.is_person(name)
-        or (word[0].isupper() and match["open"] and reader.people.names(name))
-        or (word[0].isupper() and reader.read(body).owners)
-    )
+    if is_capitals and (body[:1].isupper() or starts_with_verb(body)):
+        return True
+    if reader.people.is_person(name):
+        return True
+    if not word[0].isupper():
+        return False
+    is_bracketed_name = match["open"] and reader.people.names(name)
+    return bool(is_bracketed_name or reader.read(body).owners)
 
 
 def _is_task(text: str, reader: ActionReader, *, is_ambiguous: bool) -> bool:

@@ -73,16 +73,24 @@ class NameRecogniser:
     def is_known(self, name: str) -> bool:
         """Whether a name matches an attendee or someone in the group."""
         if name not in self._known:
-            parts = name_words(name)
-            is_short = parts and parts[0] in self._names and not parts[2:]
             self._known[name] = (
                 means_everyone(name)
-                or (bool(name) and name == self._author)
-                or bool(parts and {name, " ".join(parts)} & self._names)
-                or bool(is_short and name.istitle())
+                or self._is_attendee(name)
                 or self._is_in_group(name)
             )
         return self._known[name]
+
+    def _is_attendee(self, name: str) -> bool:
+        """Whether a name is the author's or one of those listed in the notes."""
+        if name and name == self._author:
+            return True
+        parts = name_words(name)
+        if not parts:
+            return False
+        if name in self._names or " ".join(parts) in self._names:
+            return True
+        is_short = not parts[2:]
+        return is_short and parts[0] in self._names and name.istitle()
 
     def is_person(self, heading: str) -> bool:
         """Whether a heading consists of known names."""
@@ -132,8 +140,11 @@ class NameRecogniser:
 
     def within(self, text: str) -> tuple[str, ...]:
         """Return the known owner in "Budget (Anna): ..." or "... - Anna will ask"."""
-        candidates = (self.names(m[1] or m[2]) for m in _WITHIN.finditer(text))
-        return next((o for o in candidates if o and all(map(self.is_known, o))), ())
+        for match in _WITHIN.finditer(text):
+            owners = self.names(match[1] or match[2])
+            if owners and all(map(self.is_known, owners)):
+                return owners
+        return ()
 
     def _is_in_group(self, name: str) -> bool:
         match = self._group.resolve(name) if self._group else None
@@ -157,12 +168,7 @@ class NameRecogniser:
             return not vocabulary.FILLERS.intersection(parts[1:]) and parts[3:] == []
         if not parts[1:] and self._is_ordinary(parts[0]):
             return False
-        return all(
-            (part[0].isupper() and part.lower() not in vocabulary.VERBS)
-            or part[0] == "@"
-            or (part in vocabulary.NAME_PARTICLES and part != parts[-1])
-            for part in parts
-        )
+        return all(_is_name_part(part, last=parts[-1]) for part in parts)
 
     def _is_ordinary(self, word: str) -> bool:
         """Whether the text has this word in lower case too, and never as a name."""
@@ -211,6 +217,15 @@ class NameRecogniser:
             if owners and verb in vocabulary.VERBS and is_likely:
                 return owners, strip_modal_verb(rest)
         return (), text
+
+
+def _is_name_part(part: str, *, last: str) -> bool:
+    """Whether a word can be part of a name whose final word is ``last``."""
+    if part.startswith("@"):
+        return True
+    if part[0].isupper() and part.lower() not in vocabulary.VERBS:
+        return True
+    return part in vocabulary.NAME_PARTICLES and part != last
 
 
 def strip_edges(text: str) -> str:

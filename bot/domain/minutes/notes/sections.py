@@ -151,14 +151,12 @@ class _OpenSection:
         first = self.first
         if first is None or first.level:
             return False
+        is_next_topic = line.is_numbered and not first.is_numbered
         if self.has_subheadings:
-            return (
-                not (line.is_bullet or line.is_short)
-                or line.is_numbered > first.is_numbered
-            )
+            return is_next_topic or not (line.is_bullet or line.is_short)
         if first.is_bullet and line.is_bullet:
-            is_next_topic = line.is_numbered and not first.is_numbered
-            return line.indent < first.indent + is_next_topic
+            is_sibling = line.indent == first.indent
+            return line.indent < first.indent or (is_sibling and is_next_topic)
         if first.is_bullet or first.cells:
             return not line.cells and line.indent <= first.indent
         if line.is_bullet and (first.is_title or not line.is_numbered):

@@ -23,14 +23,20 @@ def related_words(word: str) -> tuple[tuple[str, ...], ...]:
         bases |= {word.removesuffix(ending), word.removesuffix(ending) + "e"}
     if groups := tuple(words for words, _ in _entries() if bases.intersection(words)):
         return groups
-    matches = {
-        stem: words
-        for words, stems in _entries()
-        for stem in stems
-        if stem in bases
-        or (len(stem) >= _MIN_PREFIX and word.startswith(stem))
-        or (len(stem) >= _MIN_INFIX and stem in word)
-    }
-    # Where one stem contains another, only the longer one is meant.
-    longest = (s for s in matches if not any(s in other for other in {*matches} - {s}))
-    return tuple(dict.fromkeys(matches[stem] for stem in longest))
+    matches = {}
+    for words, stems in _entries():
+        for stem in stems:
+            if stem in bases or (stem in word and _is_long_enough(stem, word)):
+                matches[stem] = words
+    related = []
+    for stem, words in matches.items():
+        # Where one stem contains another, only the longer one is meant.
+        if not any(stem in other for other in matches if other != stem):
+            related.append(words)
+    return tuple(dict.fromkeys(related))
+
+
+def _is_long_enough(stem: str, word: str) -> bool:
+    """Return whether a stem found in a word is too long to be a coincidence."""
+    shortest = _MIN_PREFIX if word.startswith(stem) else _MIN_INFIX
+    return len(stem) >= shortest

@@ -89,11 +89,8 @@ def sections_of(text: str) -> list[TextSection]:
             new.gap = "\n" if before and not new.level else "\n\n"
             sections.append(new)
         elif line and _is_complete(current, before, line):
-            sections.append(
-                TextSection(
-                    lines=[_strip_markdown(line)], gap="\n" + "\n" * (not before)
-                )
-            )
+            gap = "\n" if before else "\n\n"
+            sections.append(TextSection(lines=[_strip_markdown(line)], gap=gap))
         elif line or any(current.lines[-1:]):
             current.lines.append(new.heading if new else _strip_markdown(line))
             if new and new.is_marked:
@@ -223,23 +220,30 @@ def _unwrap(lines: Iterable[str]) -> Iterator[str]:
     is_first = True
     for line in lines:
         last = parts[-1] if parts else ""
-        label = _LABEL.fullmatch(line)
-        is_wrapped = (
-            len(last) >= _MIN_WRAPPED_LENGTH
-            and (last[-1].isalnum() or last[-1] == ",")
-            and not last.startswith("#")
-            and "://" not in last[-_MIN_WRAPPED_LENGTH:]
-            and " | " not in last
-            and line[:1].isalnum()
-            and not (_is_item(line) or topic_of(label[1] if label else line))
-            and (line[0].islower() or not (is_first or label or _LABEL.match(last)))
-        )
-        if parts and not is_wrapped:
+        if parts and not _is_wrapped(last, line, is_first=is_first):
             yield " ".join(parts)
             is_first = is_first and not last
             parts = []
         parts.append(line)
     yield " ".join(parts)
+
+
+def _is_wrapped(last: str, line: str, *, is_first: bool) -> bool:
+    """Return whether a line continues the sentence of the line before it."""
+    if len(last) < _MIN_WRAPPED_LENGTH or not line[:1].isalnum():
+        return False
+    ends_mid_sentence = last[-1].isalnum() or last[-1] == ","
+    is_heading_or_row = last.startswith("#") or " | " in last
+    ends_with_link = "://" in last[-_MIN_WRAPPED_LENGTH:]
+    if not ends_mid_sentence or is_heading_or_row or ends_with_link:
+        return False
+    label = _LABEL.fullmatch(line)
+    if _is_item(line) or topic_of(label[1] if label else line):
+        return False
+    if line[0].islower():
+        return True
+    # After a title or next to a label, a capital letter starts something new.
+    return not (is_first or label or _LABEL.match(last))
 
 
 def _strip_markdown(line: str) -> str:

@@ -152,7 +152,7 @@ _LOOKUPS: Mapping[str, Callable[[str], Sequence[str]]] = {
 # Answers that mean "not applicable".
 _NOT_APPLICABLE = {"na", "none", "nil", "unknown", "notapplicable", "notknown"}
 _ONGOING = {"ongoing", "continuing", "goeson"}
-_AND = (["and"], ["&"])
+_AND = ("and", "&")
 _TEXT_KINDS = {AnswerKind.LINE, AnswerKind.TEXT}
 _FUNDING_PREFIX = "funding_"
 # Bullet characters, including those from Word's symbol fonts.
@@ -250,14 +250,7 @@ class _AnswerParser:
         for line in normalise(text).split("\n"):
             words = normalise_line(_BULLET.sub("", line)).split()[:_MAX_LINE_WORDS]
             while words:  # one line may hold several options, with any separator
-                ends = range(min(len(words), _MAX_OPTION_WORDS), 0, -1)
-                prefixes = (
-                    (end, _matching_options(question, " ".join(words[:end])))
-                    for end in ends
-                )
-                end, values = next(
-                    (prefix for prefix in prefixes if prefix[1]), (0, ())
-                )
+                end, values = _leading_options(question, words)
                 if not values:
                     rest = " ".join(words).rstrip(".;")
                     self.add_error(
@@ -265,7 +258,9 @@ class _AnswerParser:
                     )
                     return tuple(chosen)
                 chosen |= dict.fromkeys(values)
-                words = words[end + (words[end : end + 1] in _AND) :]
+                words = words[end:]
+                if words and words[0] in _AND:
+                    del words[0]
         if question.limit and len(chosen) > question.limit:
             self.add_error(question.name, f"Choose up to {question.limit}.")
         return tuple(chosen)
@@ -290,6 +285,17 @@ def _field_value(name: str, slug: str) -> Any:
         case IntegerField():
             return int(slug)
     return slug
+
+
+def _leading_options(
+    question: FormQuestion, words: Sequence[str]
+) -> tuple[int, Sequence[str]]:
+    """Return the most leading words that name options, as a count, and the options."""
+    longest = min(len(words), _MAX_OPTION_WORDS)
+    for end in range(longest, 0, -1):
+        if values := _matching_options(question, " ".join(words[:end])):
+            return end, values
+    return 0, ()
 
 
 def _matching_options(question: FormQuestion, text: str) -> Sequence[str]:

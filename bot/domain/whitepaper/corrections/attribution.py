@@ -93,12 +93,11 @@ class _Reader:
         self._slots = defaultdict[int, list[Slot]](list)
         for slot in sorted(layout.slots, key=lambda slot: (slot.line, slot.start)):
             self._slots[slot.line].append(slot)
-        # Bold words at the start of a field's own text are not labels.
-        self._labels = {*layout.labels} | {
-            line.label
-            for at, line in enumerate(self._old)
-            if line.label and all(slot.start for slot in self._slots[at])
-        }
+        self._labels = set(layout.labels)
+        for at, line in enumerate(self._old):
+            # Bold words at the start of a field's own text are not labels.
+            if line.label and all(slot.start for slot in self._slots[at]):
+                self._labels.add(line.label)
         self._fixed_texts = {
             line.text for at, line in enumerate(self._old) if not self._slots[at]
         }
@@ -273,7 +272,7 @@ class _Reader:
             if old.label and (is_split_off or not is_rewrite):
                 return _NEVER
         is_same_shape = has_same_start and old.block.kind is new.block.kind
-        shares = (float(is_same_shape), length_share, figure_share)
+        shares = (1.0 if is_same_shape else 0.0, length_share, figure_share)
         return alike + _SAME_SHAPE * sum(shares)
 
 

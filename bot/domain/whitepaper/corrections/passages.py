@@ -86,10 +86,10 @@ def _purpose_range(
 ) -> tuple[int, int] | None:
     """Return the blocks that print the longest of the purposes."""
     in_records = {at for span in _record_ranges(blocks) for at in range(*span)}
-    letters = [
-        "" if block.is_written or block.level or at in in_records else block.letters
-        for at, block in enumerate(blocks)
-    ]
+    letters = []
+    for at, block in enumerate(blocks):
+        is_excluded = block.is_written or block.level or at in in_records
+        letters.append("" if is_excluded else block.letters)
     for purpose in sorted(purposes, key=len, reverse=True):
         paragraphs = [*filter(None, map(_letters, re.split(r"\n\s*\n", purpose)))]
         if not paragraphs:

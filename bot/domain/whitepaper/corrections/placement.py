@@ -170,9 +170,10 @@ def _paragraph_slots(
 
 def labels_of(slots: Sequence[Slot], lines: Sequence[Line]) -> dict[str, str]:
     """Return the fields by the label that is printed before them."""
-    return {
-        label: slot.field
-        for slot in slots
-        if (label := lines[slot.line].label)
-        and lines[slot.line].text[: slot.start].strip() == label
-    }
+    fields = {}
+    for slot in slots:
+        line = lines[slot.line]
+        text_before = line.text[: slot.start].strip()
+        if line.label and text_before == line.label:
+            fields[line.label] = slot.field
+    return fields

@@ -248,11 +248,11 @@ def _record_edit(record: StoredRecord, changes: FieldChanges) -> RecordEdit:
 
 def clean_texts(edit: RecordEdit) -> dict[str, str]:
     """Return the texts that can be saved without anyone's decision, by field."""
-    return {
-        key.name: field.result
-        for field in edit.fields
-        if field.fate.is_clean and (key := FieldKey.parse(field.key))
-    }
+    texts = {}
+    for field in edit.fields:
+        if field.fate.is_clean and (key := FieldKey.parse(field.key)):
+            texts[key.name] = field.result
+    return texts
 
 
 def _field_edit(record: StoredRecord, name: str, changes: FieldChanges) -> BodyEdit:
@@ -323,14 +323,15 @@ def _without_new_titles(
     records: Mapping[RecordKey, StoredRecord],
 ) -> Iterator[GeneratedEdit]:
     """Omit the edits that only repeat a corrected title where it is cited."""
-    titles = [
-        (field.base, field.edited)
-        for edit in edits
-        for field in edit.fields
-        if (key := FieldKey.parse(field.key))
-        and (key.name == TITLE or records[key.record].has_derived_title)
-        and field.base
-    ]
+    titles = []
+    for edit in edits:
+        for field in edit.fields:
+            key = FieldKey.parse(field.key)
+            if key is None:
+                continue
+            is_title = key.name == TITLE or records[key.record].has_derived_title
+            if is_title and field.base:
+                titles.append((field.base, field.edited))
     for note in notes:
         if note.by or _retitled(note.before, titles) != _retitled(note.after, titles):
             yield note
