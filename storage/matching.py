@@ -42,12 +42,14 @@ def offers(session: Session, sig_id: int, **where: Any) -> tuple[Offer, ...]:
     """Return the group's offers and requests that match ``where``, newest first."""
     rows = _OFFERS.rows(session, sig_id=sig_id, **where)
     themes = _themes_by_id(session, sig_id) if rows else {}
-    return tuple(
-        record_of(Offer, row, theme=theme.slug, theme_label=theme.label)
-        if (theme := themes.get(row.theme_id))
-        else record_of(Offer, row, theme=None)
-        for row in rows
-    )
+    records = []
+    for row in rows:
+        if theme := themes.get(row.theme_id):
+            offer = record_of(Offer, row, theme=theme.slug, theme_label=theme.label)
+        else:
+            offer = record_of(Offer, row, theme=None)
+        records.append(offer)
+    return tuple(records)
 
 
 _OFFER_RECORDS = Repository(OfferRow, offers, _NO_OFFER)

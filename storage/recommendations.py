@@ -123,20 +123,25 @@ def _load_records(
     rounds = _ROUNDS.by(session, "recommendation_id", recommendation_id=ids)
     positions = _POSITIONS.by(session, "recommendation_id", recommendation_id=ids)
     last = {id_: history[-1] for id_, history in rounds.items()}
-    return tuple(
-        record_of(
+    records = []
+    for row, recommendation in pairs:
+        latest = last.get(row.id)
+        stances = []
+        if latest:
+            stances = [
+                stance
+                for number, stance in positions[row.id]
+                if number == latest.number
+            ]
+        record = record_of(
             RecommendationRecord,
             row,
             recommendation=recommendation,
-            round=(latest := last.get(row.id)),
-            positions=tuple(
-                stance
-                for number, stance in positions[row.id]
-                if latest and number == latest.number
-            ),
+            round=latest,
+            positions=tuple(stances),
         )
-        for row, recommendation in pairs
-    )
+        records.append(record)
+    return tuple(records)
 
 
 _NOT_FOUND = (

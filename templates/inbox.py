@@ -71,14 +71,17 @@ def waiting_for_draft(inbox: Inbox) -> Post | None:
     )
     review = buttons.button("Review", buttons.INBOX, inbox.sig_id)
     if not waiting:
-        return paragraph(note, *([review] if inbox.ideas else [])) if note else None
+        if not note:
+            return None
+        return paragraph(note, review) if inbox.ideas else paragraph(note)
     head = (
         f"*{count(len(inbox.acceptable), 'practice')} waiting for your approval* and "
         "not yet in this draft:"
     )
-    lines = [
-        f"• {quoted_title(p)}{' (edited)' * p.has_pending_revision}" for p in waiting
-    ]
+    lines = []
+    for practice in waiting:
+        suffix = " (edited)" if practice.has_pending_revision else ""
+        lines.append(f"• {quoted_title(practice)}{suffix}")
     accept = _accept_all("Accept and update draft", ACCEPT_AND_DRAFT, inbox)
     return paragraph("\n".join(filter(None, (head, *lines, note))), accept, review)
 

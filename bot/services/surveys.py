@@ -78,12 +78,12 @@ def plan_all(db: Database, clock: Clock, only: Collection[Sig] = ()) -> None:
     """
     now = clock()
     with db.read() as session:
-        stale = [
-            (sig, survey.id)
-            for sig in only or sig_rows.all_sigs(session)
-            for survey in survey_rows.list_open(session, sig.id, now)
-            if not _plan(UnitOfWork(session=session, sig=sig, now=now), survey).is_empty
-        ]
+        stale = []
+        for sig in only or sig_rows.all_sigs(session):
+            for survey in survey_rows.list_open(session, sig.id, now):
+                work = UnitOfWork(session=session, sig=sig, now=now)
+                if not _plan(work, survey).is_empty:
+                    stale.append((sig, survey.id))
     for sig, survey_id in stale:
         with db.begin() as session:
             work = UnitOfWork(session=session, sig=sig, now=now)

@@ -165,12 +165,12 @@ def _rows(
             for column in personal_data.columns_holding(table, DataClass.SECRET)
         }
         where = personal_data.of_group(table, sig_id)
-    order = (
-        column.collate("C")
-        if is_postgresql and isinstance(column.type, sa.String)
-        else column
-        for column in table.primary_key
-    )
+    order: list[sa.ColumnElement[Any]] = []
+    for column in table.primary_key:
+        if is_postgresql and isinstance(column.type, sa.String):
+            order.append(column.collate("C"))
+        else:
+            order.append(column)
     query = sa.select(*(table.c[name] for name in sorted(names))).where(where)
     query = query.order_by(*order).execution_options(yield_per=_BATCH_SIZE)
     for row in connection.execute(query).mappings():

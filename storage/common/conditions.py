@@ -38,17 +38,20 @@ def split_filters(where: Mapping[str, Any]) -> tuple[FilterShape, dict[str, Any]
     shape = []
     values = {}
     for name, condition in where.items():
-        comparison, value = (
-            (type(condition), condition.value)
-            if isinstance(condition, _Comparison)
-            else (None, condition)
-        )
-        is_many = isinstance(value, Collection) and not isinstance(value, str)
-        shape.append(
-            (name, comparison, _NONE if value is None else _MANY if is_many else _ONE)
-        )
-        if value is not None:
-            values[f"where_{name}"] = [*value] if is_many else value
+        comparison = None
+        value = condition
+        if isinstance(condition, _Comparison):
+            comparison = type(condition)
+            value = condition.value
+        if value is None:
+            arity = _NONE
+        elif isinstance(value, Collection) and not isinstance(value, str):
+            arity = _MANY
+            values[f"where_{name}"] = [*value]
+        else:
+            arity = _ONE
+            values[f"where_{name}"] = value
+        shape.append((name, comparison, arity))
     return tuple(shape), values
 
 

@@ -87,9 +87,9 @@ def _claim_statement(*, by_mail: bool | None) -> Any:
     )
     may_retry = sa.func.coalesce(col(OutboxRow.retry_at), now) <= now
     waits = sa.or_(_waits_for_channel(), _waits_for_thread())
-    matches_transport = (
-        sa.true() if by_mail is None else _IS_MAIL if by_mail else ~_IS_MAIL
-    )
+    matches_transport: sa.ColumnElement[bool] = sa.true()
+    if by_mail is not None:
+        matches_transport = _IS_MAIL if by_mail else ~_IS_MAIL
     chosen = (
         select(OutboxRow.id)
         .where(_is_unsent(), col(OutboxRow.due_at) <= now, free, may_retry, ~waits)
@@ -161,7 +161,7 @@ def release(
         claimed_by=None,
         lease_until=None,
         retry_at=retry_at,
-        attempts=message.attempts - (not is_attempt),
+        attempts=_attempts(message, is_attempt=is_attempt),
     )
 
 
@@ -218,8 +218,13 @@ def hold(
         message,
         worker=worker,
         lease_until=until,
-        attempts=message.attempts - (not is_attempt),
+        attempts=_attempts(message, is_attempt=is_attempt),
     )
+
+
+def _attempts(message: OutboxMessage, *, is_attempt: bool) -> int:
+    """Return the number of attempts; claiming the message has already counted one."""
+    return message.attempts if is_attempt else message.attempts - 1
 
 
 def finish(

@@ -101,6 +101,11 @@ def load_people(rows: GroupRows) -> dict[str, tuple[ExchangeEntry[MemberRecord],
     results: Any = rows.session.exec(query)  # outer joins give None
     people = rows.directory.people
     for membership, person, organisation, credit in results:
+        roles = None
+        credit_by = None
+        if credit:
+            roles = tuple(role for role in CreditRole if role in credit.roles)
+            credit_by = people.get(credit.changed_by or 0)
         member = rows.record(
             LISTS[membership.listed_as],
             membership,
@@ -109,9 +114,8 @@ def load_people(rows: GroupRows) -> dict[str, tuple[ExchangeEntry[MemberRecord],
             organisation=(organisation.name or None) if organisation else None,
             kind=organisation.kind if organisation else None,
             country=(organisation.country or None) if organisation else None,
-            credit=credit
-            and tuple(role for role in CreditRole if role in credit.roles),
-            credit_by=people.get(credit.changed_by or 0) if credit else None,
+            credit=roles,
+            credit_by=credit_by,
         )
         entry = ExchangeEntry(value=member, extra=membership.extra or {})
         by_list[membership.listed_as] = (*by_list.get(membership.listed_as, ()), entry)

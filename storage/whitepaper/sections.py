@@ -98,12 +98,14 @@ def owned_by(
     cluster_id: int | None = None,
 ) -> tuple[Section, ...]:
     """Return the sections owned by this person or cluster."""
-    rows = [
-        row
-        for row in _SECTIONS.rows(session, sig_id=sig_id, removed_at=None)
-        if row.owner_person_id == (person_id or 0)
-        or row.owner_cluster_id == (cluster_id or 0)
-    ]
+
+    def is_owned(row: SectionRow) -> bool:
+        if person_id is not None and row.owner_person_id == person_id:
+            return True
+        return cluster_id is not None and row.owner_cluster_id == cluster_id
+
+    sections = _SECTIONS.rows(session, sig_id=sig_id, removed_at=None)
+    rows = [row for row in sections if is_owned(row)]
     if not rows:
         return ()
     parties = directory(session, sig_id)

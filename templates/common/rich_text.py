@@ -80,16 +80,18 @@ def _separators(document: RichDocument) -> Iterator[str]:
     """Yield the separator before each block: a blank line, except within a list."""
     above: dict[int, RichBlock] = {}
     for index, block in enumerate(document):
+        blank_line = "\n\n" if index else ""
         if block.kind is not BlockKind.ITEM:
             above = {}
-            yield "\n\n" if index else ""
+            yield blank_line
             continue
         sibling = above.get(block.level)
         opens_sublist = (
             sibling is None and block.level > 0 and block.number in {None, 1}
         )
         continues_list = sibling and (sibling.number is None) == (block.number is None)
-        yield "\n" if opens_sublist or continues_list else "\n\n" if index else ""
+        is_tight = opens_sublist or continues_list
+        yield "\n" if is_tight else blank_line
         above = {
             level: parent for level, parent in above.items() if level < block.level
         }
@@ -117,7 +119,8 @@ def _table(rows: list[tuple[str, ...]]) -> str:
         rows = [(), *rows]
     lines = []
     for cells in rows:
-        texts = [*map(markdown_inline, cells), *[""] * (width - len(cells))]
+        texts: list[str] = [markdown_inline(cell) for cell in cells]
+        texts += [""] * (width - len(cells))
         lines.append(f"| {' | '.join(texts)} |")
     lines.insert(1, "|" + "---|" * width)
     return "\n".join(lines)
@@ -158,6 +161,8 @@ def _span(span: TextSpan, *, is_apart: bool, is_alone: bool) -> str:
         url = safe_url(span.url)
         rendered = f"[{rendered}](<{url}>)" if url else rendered
     if is_alone or (is_apart and _WORD_EDGES.fullmatch(span.text)):
-        markers = "*" * (2 * span.bold + span.italic)
-        rendered = f"{markers}{rendered}{markers}"
+        if span.italic:
+            rendered = f"*{rendered}*"
+        if span.bold:
+            rendered = f"**{rendered}**"
     return f"{head}{rendered}{tail}"

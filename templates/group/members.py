@@ -246,12 +246,12 @@ def listing(roster: Roster, sig: Sig, *, offset: int = 0, only: str = "") -> Pos
     groups: dict[str, list[str]] = {}
     for entry in page.entries:
         groups.setdefault(_heading(entry), []).append(f"• {_line(entry)}")
-    parts = [
-        "\n".join(lines[start : start + _LINES_PER_BLOCK])
-        for name, rows in groups.items()
-        for lines in [[f"*{name}*", *rows]]
-        for start in range(0, len(lines), _LINES_PER_BLOCK)
-    ]
+    parts = []
+    for name, rows in groups.items():
+        lines = [f"*{name}*", *rows]
+        for start in range(0, len(lines), _LINES_PER_BLOCK):
+            chunk = lines[start : start + _LINES_PER_BLOCK]
+            parts.append("\n".join(chunk))
     buttons = page.buttons("members", lambda start: f"{start}:{only}")
     if roster.may_manage:
         buttons.append(button("Change role or cluster", CHANGE, 0))

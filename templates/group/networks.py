@@ -121,7 +121,12 @@ def _last_contact(card: NetworkCard) -> str:
     if network.last_contact_on is None:
         return "no contact logged yet"
     days = (card.today - network.last_contact_on).days
-    ago = "today" if days == 0 else "yesterday" if days == 1 else f"{days} days ago"
+    if days == 0:
+        ago = "today"
+    elif days == 1:
+        ago = "yesterday"
+    else:
+        ago = f"{days} days ago"
     return f"last contact {ago} ({network.last_contact_on})"
 
 

@@ -6,7 +6,12 @@ from typing import Any
 from slack_sdk.models.views import View
 
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.imports.spreadsheets.columns import EXTRA_PREFIX, FIELDS, TableKind
+from bot.domain.imports.spreadsheets.columns import (
+    EXTRA_PREFIX,
+    FIELDS,
+    MatchedColumn,
+    TableKind,
+)
 from bot.domain.imports.spreadsheets.plans import ImportPlan, PlannedRow, PlannedTable
 from templates.common import forms
 from templates.common.files import DeliveryMessages, OutgoingFile
@@ -118,20 +123,14 @@ def columns_form(
 ) -> View:
     """Return the column mapping modal, prefilled with the detected fields."""
     options = {name: name.replace("_", " ") for name in FIELDS[table.kind]}
-    options |= (
-        {EXTRA_PREFIX: "add to description"}
-        if table.kind is TableKind.PRACTICES
-        else {}
-    )
-    blocks = [
-        forms.menu(
-            str(at),
-            plain(column.heading, _MAX_HEADING) or f"Column {at + 1}",
-            options | {_SKIP: "skip"},
-            EXTRA_PREFIX if column.is_kept else column.field or _SKIP,
-        )
-        for at, column in enumerate(table.columns)
-    ]
+    if table.kind is TableKind.PRACTICES:
+        options[EXTRA_PREFIX] = "add to description"
+    options[_SKIP] = "skip"
+    blocks = []
+    for at, column in enumerate(table.columns):
+        label = plain(column.heading, _MAX_HEADING) or f"Column {at + 1}"
+        chosen = EXTRA_PREFIX if column.is_kept else column.field
+        blocks.append(forms.menu(str(at), label, options, chosen or _SKIP))
     meta = {"f": source["f"], "g": source["g"], "k": table.kind, "c": channel}
     return forms.modal(COLUMNS, meta, blocks, title="Match columns", submit="Preview")
 
@@ -157,11 +156,7 @@ def _preview_sections(plan: ImportPlan) -> Iterator[tuple[str, Sequence[str]]]:
     if plan.notes:
         yield "About the file", plan.notes
     for table in plan.tables:
-        mapped = [
-            f"{c.heading} → {c.field.replace('_', ' ')}{' (my guess)' * c.is_guess}"
-            for c in table.columns
-            if c.field
-        ]
+        mapped = [_mapping_line(column) for column in table.columns if column.field]
         mapped += [
             f"{c.heading} → added to description" for c in table.columns if c.is_kept
         ]
@@ -169,15 +164,14 @@ def _preview_sections(plan: ImportPlan) -> Iterator[tuple[str, Sequence[str]]]:
             "The headings don't say what these are, so I've assumed they're "
             f"{table.kind.word}. Please check before you save."
         )
+        reading = [guess] if table.is_guess else []
+        reading.append("; ".join(mapped))
         unknown = [f"“{c.heading}”" for c in table.columns if c.heading and not c.key]
         skipped = [f"Columns: {', '.join(unknown)}"] if unknown else []
         skipped += _row_errors(table.rows)
         skipped += [f"Not imported: {reason}" for reason in table.left]
         parts = {
-            f"{table.sheet or 'This table'}, read as {table.kind.word}": [
-                *[guess] * table.is_guess,
-                "; ".join(mapped),
-            ],
+            f"{table.sheet or 'This table'}, read as {table.kind.word}": reading,
             "Will be saved": [row.summary for row in table.rows if not row.refusal],
             "Please check": [
                 f"Row {row.number}: {'; '.join(row.doubts)}"
@@ -187,6 +181,11 @@ def _preview_sections(plan: ImportPlan) -> Iterator[tuple[str, Sequence[str]]]:
             "Skipped": skipped,
         }
         yield from (part for part in parts.items() if part[1])
+
+
+def _mapping_line(column: MatchedColumn) -> str:
+    line = f"{column.heading} → {column.field.replace('_', ' ')}"
+    return f"{line} (my guess)" if column.is_guess else line
 
 
 def _row_errors(rows: Iterable[PlannedRow]) -> list[str]:

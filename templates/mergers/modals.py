@@ -232,13 +232,16 @@ def read(view: Mapping[str, Any]) -> MergerModalState:
 
 
 def _unticked(view: Mapping[str, Any], inputs: Mapping[str, Any]) -> set[int]:
-    return {
-        int(option["value"])
-        for block in view["blocks"]
-        if block.get("block_id", "").startswith(_ACTIONS)
-        for option in block["element"]["options"]
-        if option["value"] not in inputs.get(block["block_id"], ())
-    }
+    unticked = set()
+    for block in view["blocks"]:
+        block_id = block.get("block_id", "")
+        if not block_id.startswith(_ACTIONS):
+            continue
+        ticked = inputs.get(block_id, ())
+        for option in block["element"]["options"]:
+            if option["value"] not in ticked:
+                unticked.add(int(option["value"]))
+    return unticked
 
 
 def _modal(

@@ -62,7 +62,9 @@ def _items(lines: Sequence[str]) -> Iterator[str]:
     indents: list[int] = []
     for match in filter(None, map(_ITEM.fullmatch, lines)):
         indent = len(match[1].expandtabs(4))
-        indents = [*(outer for outer in indents if outer < indent), indent][:_MAX_DEPTH]
+        indents = [outer for outer in indents if outer < indent]
+        if len(indents) < _MAX_DEPTH:
+            indents.append(indent)
         text = f"{match[2]}. {match[3]}" if match[2] else match[3]
         yield f"{'    ' * (len(indents) - 1)}- {_inline(text)}"
 
@@ -76,7 +78,9 @@ def _table(lines: Sequence[str]) -> Iterator[str]:
     ]
     width = max(map(len, rows))
     head, *body = ([_inline(cell) for cell in row] for row in rows)
-    for cells in (head + [""] * (width - len(head)), ["---"] * width, *body):
+    head += [""] * (width - len(head))
+    rule = ["---"] * width
+    for cells in (head, rule, *body):
         yield f"| {' | '.join(cells)} |"
 
 

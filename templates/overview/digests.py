@@ -184,14 +184,14 @@ def _practices(data: Digest) -> Iterator[Content]:
 def _summary_line(data: Digest) -> str:
     actions = len(data.actions) + data.more
     totals = (
-        (int(data.missed is not None), "missed meeting"),
+        (0 if data.missed is None else 1, "missed meeting"),
         (len(data.inbox), "pending decision"),
         (actions, "action"),
         (len(data.reviews), "review"),
         (len(data.rounds), "recommendation"),
         (len(data.surveys), "question"),
         (len(data.polls), "poll"),
-        (int(data.meeting is not None), "invitation"),
+        (0 if data.meeting is None else 1, "invitation"),
         (len(data.sections), "section"),
         (len(data.revisions) + len(data.ideas), "practice"),
     )

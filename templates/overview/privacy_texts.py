@@ -120,13 +120,15 @@ def _describe_row(row: Mapping[str, Any]) -> str:
 
 def stored(data: PersonalData) -> TextByHeading:
     """Return all stored data, one line per entry."""
-    return {
-        f"{sentence_case(_label(kind))} ({len(rows)})": "".join(
-            "\n• " + "; ".join(_format_field(*item) for item in _timestamps_last(row))
-            for row in rows
-        )
-        for kind, rows in data.items()
-    }
+    texts = {}
+    for kind, rows in data.items():
+        heading = f"{sentence_case(_label(kind))} ({len(rows)})"
+        lines = []
+        for row in rows:
+            fields = "; ".join(_format_field(*item) for item in _timestamps_last(row))
+            lines.append(f"\n• {fields}")
+        texts[heading] = "".join(lines)
+    return texts
 
 
 def lines(parts: TextByHeading) -> Sequence[str]:

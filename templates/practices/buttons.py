@@ -41,7 +41,10 @@ class PracticeTarget:
 def read_target(value: str) -> PracticeTarget:
     """Decode a button value; older buttons hold only the practice's id."""
     numbers = [int(part) if part else None for part in value.split(":")]
-    practice_id, revision, sig_id = (*numbers, None, None)[:3]
+    fields = iter(numbers)
+    practice_id = next(fields)
+    revision = next(fields, None)
+    sig_id = next(fields, None)
     return PracticeTarget(
         practice_id=practice_id or 0, revision=revision, sig_id=sig_id
     )

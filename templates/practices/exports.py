@@ -36,13 +36,21 @@ _FACTS = (
     *("organisation", "country", "nuts_name", "themes", "type", "scope", "stage"),
     *("start", "end", "target_groups", "trl", "twinning_role", "valid_as_of"),
 )
-_TEXTS = tuple(
-    field_name
-    for name in SECTION_FIELDS
-    if name not in _FACTS
-    for field_name in (name, LEVELS.get(name))
-    if field_name
-)
+
+
+def _text_fields() -> tuple[str, ...]:
+    """Return the sections' fields, each followed by its level if it has one."""
+    names = []
+    for name in SECTION_FIELDS:
+        if name in _FACTS:
+            continue
+        names.append(name)
+        if level := LEVELS.get(name):
+            names.append(level)
+    return tuple(names)
+
+
+_TEXTS = _text_fields()
 _TITLES = ("title", "title_original", "summary")
 # Maps each CSV column heading to its field.
 FIELDS: Mapping[str, str] = {

@@ -296,4 +296,10 @@ def _read(name: str, values: Mapping[str, Any]) -> Any:
             return read_links(value or "")
         case records.NestedRecord():
             return _read_funding(values)
-    return value or "" if default == "" else (value or "").strip() or None
+    return _read_text(value or "", is_nullable=default != "")
+
+
+def _read_text(text: str, *, is_nullable: bool) -> str | None:
+    if is_nullable:
+        return text.strip() or None
+    return text

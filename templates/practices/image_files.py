@@ -59,9 +59,12 @@ def size_of(picture: Picture) -> tuple[int, int]:
 def printed_width(picture: Picture) -> float:
     """Return the printed width of an uploaded image in millimetres."""
     width, height = size_of(picture)
-    max_height = (
-        20 if picture.name == LOGO else 150 if PASTED.match(picture.name) else 65
-    )
+    if picture.name == LOGO:
+        max_height = 20
+    elif PASTED.match(picture.name):
+        max_height = 150
+    else:
+        max_height = 65
     return min(150, max_height * width / height, width / _PIXELS_PER_MM)
 
 

@@ -55,7 +55,7 @@ def listing(
     if not practices and not criteria:
         return paragraph("No one has shared a practice yet.", share_button())
     if not practices:
-        rest = f" Use `/practice list` to see all {total}." * bool(total)
+        rest = f" Use `/practice list` to see all {total}." if total else ""
         if filters == PracticeFilters(mine=True):
             return paragraph(
                 f"You haven't shared a practice yet.{rest}", share_button()

@@ -270,11 +270,10 @@ def _attribution_note(practice: Practice) -> str:
     if content.visibility is Visibility.SIG_ONLY:
         return "It won't be published. Only members of this group can read it."
     if content.attribution is Attribution.ANONYMOUS:
-        lead_note = f" {organisation} will be named as the lead organisation."
-        return (
-            "It will be published without naming a "
-            f"contributor.{lead_note * bool(organisation)}"
-        )
+        note = "It will be published without naming a contributor."
+        if organisation:
+            note += f" {organisation} will be named as the lead organisation."
+        return note
     organisation = organisation or mrkdwn(practice.cluster_name or "")
     if content.attribution is Attribution.NAME_AND_ORGANISATION:
         names = " and ".join(filter(None, ("your name", organisation)))

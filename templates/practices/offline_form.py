@@ -66,15 +66,13 @@ def questions(themes: Sequence[Theme]) -> tuple[FormQuestion, ...]:
     """Return the questions in order, with the group's themes as choices."""
     labels = {theme.slug: theme.label for theme in themes}
     split = _ORDER.index("links")
-    return tuple(
-        question
-        for name in (*_ORDER[:split], *_EXTRA_FIELDS, *_ORDER[split:])
-        for question in (
-            map(_funding_question, declared_fields(Funding))
-            if name == "funding"
-            else [_question(name, labels)]
-        )
-    )
+    ordered: list[FormQuestion] = []
+    for name in (*_ORDER[:split], *_EXTRA_FIELDS, *_ORDER[split:]):
+        if name == "funding":
+            ordered += map(_funding_question, declared_fields(Funding))
+        else:
+            ordered.append(_question(name, labels))
+    return tuple(ordered)
 
 
 def markdown(form_questions: Sequence[FormQuestion], *, group: str) -> str:

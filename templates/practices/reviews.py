@@ -122,7 +122,7 @@ def review_cancelled(practice: Practice) -> Post:
 
 def too_few_reviewers(practice: Practice, count: int) -> Post:
     """Tell the chair and secretariat that there are too few reviewers."""
-    amount = "no one" if not count else "only one person" if count == 1 else f"{count}"
+    amount = {0: "no one", 1: "only one person"}.get(count, str(count))
     text = (
         f"{quoted_title(practice)} needs more reviewers: I found {amount} to ask in "
         "other clusters. Give someone the reviewer role with `/sig members`, or decide "
@@ -367,13 +367,13 @@ def read_answers(view: Mapping[str, Any]) -> ReviewFormValues:
         return ReviewFormValues(values={"remarks": remarks})
     verdict = values.get("verdict")
     label = values.get("label")
+    answers = {}
+    for criterion in Criterion:
+        if answer := values.get(criterion.value):
+            answers[criterion] = CriterionAnswer(answer)
     return ReviewFormValues(
         values={
-            "answers": {
-                criterion: CriterionAnswer(value)
-                for criterion in Criterion
-                if (value := values.get(criterion.value))
-            },
+            "answers": answers,
             "verdict": Verdict(verdict) if verdict else None,
             "label": PracticeLabel(label) if label else None,
             "names_no_patient": bool(values.get(_NO_PATIENT)),

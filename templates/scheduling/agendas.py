@@ -193,13 +193,13 @@ def _item_line(agenda: Agenda, item: AgendaItem) -> str:
     position = agenda_rules.position_of(agenda.accepted, item.id)
     is_done = item.state is AgendaState.DONE
     name = f"~{mrkdwn(item.title)}~" if is_done else f"*{mrkdwn(item.title)}*"
-    speaker = agenda.presenters.get(item.presenter or "")
+    presenter = ""
+    if speaker := agenda.presenters.get(item.presenter or ""):
+        presenter = f"<@{speaker.user_id}>" if speaker.user_id else mrkdwn(speaker.name)
     facts = [
         mrkdwn(AgendaKind.said(item.kind)),
         f"P-{item.practice}" if item.practice else "",
-        (f"<@{speaker.user_id}>" if speaker.user_id else mrkdwn(speaker.name))
-        if speaker
-        else "",
+        presenter,
         f"{item.minutes} min",
         "carried over from the last meeting" if item.carried_from_id else "",
         "done" if is_done else "",

@@ -27,10 +27,6 @@ END = "call_end"
 EXTEND = "call_extend"
 WITHDRAW = "call_withdraw"
 NO_ANSWER_LABEL = "Nothing this time"
-_EFFORT = {
-    False: "One sentence is enough.",
-    True: "There are three short questions: what you do, where, and with what result.",
-}
 _QUESTION_LIMIT = 700
 _ANSWER_LIMIT = 2500
 _NAMES_LIMIT = 500
@@ -57,7 +53,12 @@ def button_value(view: SurveyView) -> str:
 
 def question(view: SurveyView) -> Post:
     """Return the direct message that asks someone to answer for their cluster."""
-    effort = _EFFORT[view.survey.is_for_practices]
+    if view.survey.is_for_practices:
+        effort = (
+            "There are three short questions: what you do, where, and with what result."
+        )
+    else:
+        effort = "One sentence is enough."
     text = (
         f"*A question for your cluster:*\n{_quote(view)}\n{effort} Please answer by "
         f"{closing_date(view)}."

@@ -1,7 +1,7 @@
 """Messages and modals for section comments, cluster positions and comment periods."""
 
 from collections.abc import Mapping, Sequence
-from datetime import date
+from datetime import date, timedelta
 from functools import partial
 from zoneinfo import ZoneInfo
 
@@ -340,7 +340,9 @@ def _scope(notice: CommentPeriodNotice) -> str:
 def _closing_date(notice: CommentPeriodNotice) -> str:
     """Return the last day in the group's time zone; midnight ends the day before."""
     local = notice.period.closes_at.astimezone(ZoneInfo(notice.zone))
-    last = date.fromordinal(local.date().toordinal() - (local.hour == 0))
+    last = local.date()
+    if local.hour == 0:
+        last -= timedelta(days=1)
     return f"{long_date(last)} ({mrkdwn(notice.zone)})"
 
 

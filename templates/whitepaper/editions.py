@@ -255,8 +255,12 @@ def _needs_tracking(stored: StoredSection) -> bool:
 def _section(stored: StoredSection, readiness: Readiness) -> str:
     part = stored.section
     text = f"{STATES[part.state]} *{mrkdwn(part.title)}*"
-    owner = part.owner_name or ("" if stored.needs_owner else part.owner or "")
-    text += f" · {mrkdwn(owner)}" if owner else " · needs an owner" * stored.needs_owner
+    if part.owner_name:
+        text += f" · {mrkdwn(part.owner_name)}"
+    elif stored.needs_owner:
+        text += " · needs an owner"
+    elif part.owner:
+        text += f" · {mrkdwn(part.owner)}"
     if part.due_on:
         mark = ":red_circle: was due" if readiness.is_overdue(stored) else "due"
         text += f" · {mark} {long_date(part.due_on)}"

@@ -159,13 +159,12 @@ def _save(
 
 def _check_names(work: UserUnitOfWork, form: FormReader, cluster: Cluster) -> None:
     """Validate the form, rejecting names that another cluster already has."""
-    others = [
-        (name, other)
-        for other in work.clusters()
-        if other.id != cluster.id
-        for name in (other.name, other.name_original)
-        if name
-    ]
+    others = []
+    for other in work.clusters():
+        if other.id != cluster.id:
+            others += [
+                (name, other) for name in (other.name, other.name_original) if name
+            ]
     for field in ("name", "name_original"):
         value = getattr(cluster, field)
         if value and (duplicate := names.same_as(value, others)):

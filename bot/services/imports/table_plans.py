@@ -245,13 +245,11 @@ class _ImportPlanner:
                 person.id if person else None, cluster.id if cluster else None
             )
 
-        exact = [
-            key
-            for key, name in directory.names.items()
-            if names.are_same(name, text)
-            or text == key
-            or (text.startswith("@") and key.endswith(f".{text[1:]}"))
-        ]
+        def is_exact(key: str, name: str) -> bool:
+            is_handle = text.startswith("@") and key.endswith(f".{text[1:]}")
+            return is_handle or text == key or names.are_same(name, text)
+
+        exact = [key for key, name in directory.names.items() if is_exact(key, name)]
         if len(exact) == 1:
             return [*exact]
         return [key_of(match.owner) for match in self._index.resolve_each(text)]

@@ -268,19 +268,21 @@ def _linkable_practices(work: UserUnitOfWork) -> tuple[Practice, ...]:
     """Return practices of the caller's cluster, and what is accepted and public."""
     successors = matching_rows.cluster_successors(work.session, work.sig.id)
     cluster_id = work.caller.actor.cluster_id
-    return tuple(
-        practice
-        for practice in practice_rows.list_numbered(work.session, work.sig.id)
-        if (
+
+    def is_public(practice: Practice) -> bool:
+        return (
             practice.status in DECIDED
             and practice.content.visibility is Visibility.PUBLIC
         )
-        or (
-            practice.status not in RETIRED
-            and cluster_id is not None
-            and practice.cluster_id is not None
-            and cluster_id in successors.get(practice.cluster_id, {practice.cluster_id})
-        )
+
+    def is_ours(practice: Practice) -> bool:
+        if practice.status in RETIRED or practice.cluster_id is None:
+            return False
+        return cluster_id in successors.get(practice.cluster_id, {practice.cluster_id})
+
+    practices = practice_rows.list_numbered(work.session, work.sig.id)
+    return tuple(
+        practice for practice in practices if is_public(practice) or is_ours(practice)
     )
 
 

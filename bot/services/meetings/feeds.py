@@ -76,7 +76,10 @@ def read(db: Database, clock: Clock, *, secret: str) -> Calendar | None:
         if not hmac.compare_digest(expected, token) or row is None:
             return None
         calendar = _calendar(session, clock, sig_id=row[0], person_id=row[1])
-    if calendar and (new := [e for e in calendar.entries if e.meeting.uid is None]):
+    if calendar is None:
+        return None
+    new = [entry for entry in calendar.entries if entry.meeting.uid is None]
+    if new:
         with db.begin() as session:
             for entry in new:
                 calendar_rows.ensure_uid(session, entry.meeting.id, entry.uid)

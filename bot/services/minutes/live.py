@@ -139,12 +139,12 @@ def _overdue_meetings(work: UnitOfWork) -> list[Meeting]:
     candidates = (
         meeting_rows.find(work.session, work.sig.id, number) for number in numbers
     )
-    return [
-        m
-        for m in filter(None, candidates)
-        if m.took_place(work.now)
-        or max(m.ends_at, m.began_at or m.ends_at) + _HALF_A_DAY <= work.now
-    ]
+    overdue = []
+    for meeting in filter(None, candidates):
+        latest = max(meeting.ends_at, meeting.began_at or meeting.ends_at)
+        if meeting.took_place(work.now) or latest + _HALF_A_DAY <= work.now:
+            overdue.append(meeting)
+    return overdue
 
 
 # Finds the message that opens the thread of another message's meeting.

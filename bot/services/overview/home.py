@@ -198,7 +198,8 @@ def screen(db: Database, clock: Clock, *, origin: Origin) -> HomeScreen:
         tab = home_rows.find(session, person.id) if person else None
         if person is None or not groups:
             return HomeScreen(groups=groups, tab=tab, event=event)
-        sig = next((g for g in groups if tab and g.id == tab.sig_id), groups[0])
+        chosen_id = tab.sig_id if tab else None
+        sig = next((group for group in groups if group.id == chosen_id), groups[0])
         empty = HomeScreen(groups=groups, sig=sig, tab=tab, event=event)
         actor = member_rows.actor(session, sig.id, person.id)
         if not privacy.has_seen(person.notice_version):

@@ -227,12 +227,12 @@ def _load(work: UserUnitOfWork, matches: Sequence[Match]) -> dict[Match, SearchR
     }
     # A change that was saved since the index was refreshed may have hidden a record.
     reach = readable_states(work.clock, work.caller)
-    return {
-        match: record
-        for match in matches
-        if (record := loaded.get(match))
-        and (record.practice is None or record.practice in reach)
-    }
+    readable = {}
+    for match in matches:
+        record = loaded.get(match)
+        if record and (record.practice is None or record.practice in reach):
+            readable[match] = record
+    return readable
 
 
 def _ids(matches: Sequence[Match], kind: RecordKind) -> list[int]:

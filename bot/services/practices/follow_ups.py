@@ -153,7 +153,9 @@ def answer(
         work.session, practice.id, work.caller.person.id
     ):
         text = validation.tidy(change(working_copy.content))
-        revision = practice.revision + (content != practice.content)
+        revision = practice.revision
+        if content != practice.content:
+            revision += 1  # the one that is saved below
         edit = replace(working_copy, content=text, revision=revision)
         practice_rows.save_working_copy(work.session, edit)
     practice = save_version(work, practice, content, needed=needed)

@@ -156,12 +156,14 @@ def set_link(
     series = series_of(work, meeting)
     if series and meeting.join_url in {"", series.join_url}:
         series_rows.change(work.session, replace(series, join_url=url))
-        changed = [
-            m
-            for m in meeting_notifications.meetings_of(work, series)
-            if m.id == meeting.id
-            or (m.is_upcoming and m.join_url in {"", series.join_url})
-        ]
+        changed = []
+        for other in meeting_notifications.meetings_of(work, series):
+            follows_series = other.is_upcoming and other.join_url in {
+                "",
+                series.join_url,
+            }
+            if follows_series or other.id == meeting.id:
+                changed.append(other)
     for target in (m for m in changed if m.join_url != url):
         linked = replace(target, join_url=url)
         if target.sequence or calendars.announced_at(target, now=work.now) <= work.now:

@@ -180,7 +180,8 @@ def _missing_occurrences(work: UnitOfWork, series: Series) -> list[Occurrence]:
     for occurrence in recurrence.meetings(series, after=work.now):
         if occurrence.occurs_on not in existing:
             missing.append(occurrence)
-        ready += existing.get(occurrence.occurs_on, MeetingStatus.SCHEDULED) in UPCOMING
+        if existing.get(occurrence.occurs_on, MeetingStatus.SCHEDULED) in UPCOMING:
+            ready += 1
         if ready >= series.ahead:
             break
     return missing

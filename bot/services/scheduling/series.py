@@ -92,18 +92,21 @@ def end(
     if meeting.version != version:
         return MeetingChange(meeting=meeting, is_stale=True)
     series_rows.change(work.session, replace(old, ends_on=first - timedelta(days=1)))
-    cancelled = tuple(
-        scheduling_commands.cancel_meeting(
-            work, carryover.undo_close(work, m), reason=reason, announce=False
-        )
-        for m in meeting_notifications.meetings_of(work, old)
-        if (m.is_upcoming or m.is_assumed_held) and _occurrence_date(m) >= first
-    )
+    cancelled = []
+    for other in meeting_notifications.meetings_of(work, old):
+        can_cancel = other.is_upcoming or other.is_assumed_held
+        if can_cancel and _occurrence_date(other) >= first:
+            reopened = carryover.undo_close(work, other)
+            cancelled.append(
+                scheduling_commands.cancel_meeting(
+                    work, reopened, reason=reason, announce=False
+                )
+            )
     notice = meeting_notifications.announce_series(work, old, MessageKind.SERIES_ENDED)
     for target in cancelled:
         meeting_notifications.announce_with_series(work, target, announcement=notice)
     work.audit("ended", "meeting_series", old.id)
-    return MeetingChange(meeting=meeting, is_new=True, cancelled=cancelled)
+    return MeetingChange(meeting=meeting, is_new=True, cancelled=tuple(cancelled))
 
 
 def _plan(

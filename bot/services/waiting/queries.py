@@ -118,12 +118,11 @@ def _actions(work: UserUnitOfWork) -> tuple[tuple[ActionView, ...], frozenset[in
     if not is_owner:
         return (), frozenset()
     active = action_rows.all_actions(work.session, work.sig.id, number=list(is_owner))
-    waiting = [
-        action
-        for action in active
-        if (action.snoozed_until or work.today) <= work.today
-        and not overdue.is_escalated(action, work.today)
-    ]
+    waiting = []
+    for action in active:
+        is_snoozed = action.snoozed_until and action.snoozed_until > work.today
+        if not is_snoozed and not overdue.is_escalated(action, work.today):
+            waiting.append(action)
     waiting.sort(key=lambda action: action.sort_key)
     helping = frozenset(number for number, owns in is_owner.items() if not owns)
     return action_common.views_of(work.session, work.sig.id, waiting), helping

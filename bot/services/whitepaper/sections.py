@@ -122,12 +122,14 @@ def _add_missing_sections(
     present = [
         stored.section for stored in by_key.values() if not stored.section.is_removed
     ]
-    new = [
-        Section(key=key, title=theme.label, position=0, mode=SectionMode.HANDWRITTEN)
-        for theme in theme_rows.themes(session, sig.id)
-        if (key := opening_key(theme)) in keys and key not in by_key
-    ]
-    added = [section_rows.add(session, paper_id, section) for section in new]
+    added = []
+    for theme in theme_rows.themes(session, sig.id):
+        key = opening_key(theme)
+        if key in keys and key not in by_key:
+            opening = Section(
+                key=key, title=theme.label, position=0, mode=SectionMode.HANDWRITTEN
+            )
+            added.append(section_rows.add(session, paper_id, opening))
     for stored in (by_key[key] for key in keys if key in by_key):
         if stored.section.is_removed and stored.section.body is None:
             section_rows.update(session, stored, removed_at=None)

@@ -47,13 +47,12 @@ def header_addresses(
     session: Session, sig_id: int, identifiers: PersonIdentifiers
 ) -> set[str]:
     """Return the addresses that the group's texts give after the person's name."""
-    return {
-        address
-        for table, row in _rows(session, sig_id)
-        for text in _texts(table, row)
-        if "@" in text or "&#64;" in text
-        for address in identifiers.header_addresses(text)
-    }
+    addresses: set[str] = set()
+    for table, row in _rows(session, sig_id):
+        for text in _texts(table, row):
+            if "@" in text or "&#64;" in text:
+                addresses.update(identifiers.header_addresses(text))
+    return addresses
 
 
 def find(

@@ -176,7 +176,11 @@ def _names(session: Session, sig_id: int, table: sa.Table) -> Mapping[int, Any]:
     rows = session.connection().execute(
         query.where(personal_data.of_group(table, sig_id))
     )
-    return {key: ", ".join(str(v) for v in values if v) or key for key, *values in rows}
+    names = {}
+    for key, *values in rows:
+        name = ", ".join(str(value) for value in values if value)
+        names[key] = name or key
+    return names
 
 
 def consents_of(

@@ -214,8 +214,8 @@ class Searcher:
 
     def _token(self, token: str, *, is_prefix: bool = False) -> str:
         if self._is_sqlite:
-            return f'"{token}"' + " *" * is_prefix
-        return f"'{token}'" + ":*" * is_prefix
+            return f'"{token}" *' if is_prefix else f'"{token}"'
+        return f"'{token}':*" if is_prefix else f"'{token}'"
 
     def _any(self, tokens: Iterable[str]) -> str:
         return f"({(' OR ' if self._is_sqlite else ' | ').join(tokens)})"

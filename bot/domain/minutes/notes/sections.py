@@ -138,11 +138,10 @@ class _OpenSection:
             return True
         if heading.level and self.section not in ATTENDANCE:
             return False
-        is_outside = (
-            line.is_numbered >= heading.is_numbered
-            if line.is_bullet
-            else self.in_list and not line.cells
-        )
+        if line.is_bullet:
+            is_outside = line.is_numbered or not heading.is_numbered
+        else:
+            is_outside = self.in_list and not line.cells
         if heading.is_bullet and line.indent <= heading.indent and is_outside:
             return True
         return self._ends_list(line)

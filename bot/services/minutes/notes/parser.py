@@ -44,15 +44,19 @@ _MAX_UNRECOGNISED = 30
 
 def past_meetings(work: UnitOfWork) -> tuple[Meeting, ...]:
     """Return the meetings that can have notes, including today's, latest first."""
-    meetings = [
-        m
-        for m in meeting_rows.all_meetings(work.session, work.sig.id)
-        if not m.is_cancelled
-        and (not m.at(work.now).is_upcoming or m.starts_local.date() <= work.today)
-    ]
+
+    def has_started(meeting: Meeting) -> bool:
+        return not meeting.at(work.now).is_upcoming
+
+    meetings = []
+    for meeting in meeting_rows.all_meetings(work.session, work.sig.id):
+        if meeting.is_cancelled:
+            continue
+        if has_started(meeting) or meeting.starts_local.date() <= work.today:
+            meetings.append(meeting)
     # A meeting that has started ranks before one later today.
     meetings.sort(
-        key=lambda m: (not m.at(work.now).is_upcoming, m.starts_at), reverse=True
+        key=lambda meeting: (has_started(meeting), meeting.starts_at), reverse=True
     )
     return tuple(meetings)
 

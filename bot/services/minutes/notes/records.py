@@ -108,12 +108,13 @@ def _save_action(
     """Add, update or finish an action, and return the numbers of its copies."""
     stored = [action_rows.find(work.session, work.sig.id, n) for n in item.numbers]
     if item.kind is not NotesItemKind.ACTION:
-        is_finished = _finish(work, meeting, item.kind, stored)
-        counts["done" if item.kind is NotesItemKind.DONE else "updated"] += is_finished
+        if _finish(work, meeting, item.kind, stored):
+            counts["done" if item.kind is NotesItemKind.DONE else "updated"] += 1
         return item.numbers
     if stored:
         numbers, is_updated = _update(work, meeting, item, stored)
-        counts["updated"] += is_updated
+        if is_updated:
+            counts["updated"] += 1
         return numbers
     title, detail = _title_and_detail(item)
     new = ActionItem(

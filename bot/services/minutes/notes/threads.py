@@ -57,15 +57,15 @@ def list_threads(work: UserUnitOfWork, *, number: int) -> tuple[MeetingThread, .
         state=MessageState.SENT,
     )
     start = (meeting.began_at or meeting.starts_at) - _EARLY_REPLIES
-    return tuple(
-        MeetingThread(
-            channel=message.channel_id,
-            ts=message.ts,
-            since=None if message.kind in _OWN_THREADS else start,
+    threads = []
+    for message in posted:
+        if not message.channel_id or not message.ts or message.thread_key is not None:
+            continue
+        since = None if message.kind in _OWN_THREADS else start
+        threads.append(
+            MeetingThread(channel=message.channel_id, ts=message.ts, since=since)
         )
-        for message in posted
-        if message.channel_id and message.ts and message.thread_key is None
-    )
+    return tuple(threads)
 
 
 @command(Permission.WRITE_MINUTES)
