@@ -276,10 +276,13 @@ def read_form(view: Mapping[str, Any]) -> SettingsModalState:
 
 
 def _lists_to_tuples(values: Mapping[str, Any]) -> dict[str, str | tuple[str, ...]]:
-    return {
-        name: tuple(value) if isinstance(value, list) else str(value or "")
-        for name, value in values.items()
-    }
+    converted: dict[str, str | tuple[str, ...]] = {}
+    for name, value in values.items():
+        if isinstance(value, list):
+            converted[name] = tuple(value)
+        else:
+            converted[name] = str(value or "")
+    return converted
 
 
 def _modal(

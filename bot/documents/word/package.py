@@ -119,5 +119,10 @@ def text_of(element: Xml) -> str:
     """Return all text in an element, with a space between paragraphs."""
     breaks = (f"{W}p", f"{A}p", f"{W}tab", f"{W}br")
     nodes = element.iter(f"{W}t", f"{W}delText", f"{M}t", f"{A}t", *breaks)
-    texts = (" " if node.tag in breaks else node.text or "" for node in nodes)
+    texts = []
+    for node in nodes:
+        if node.tag in breaks:
+            texts.append(" ")
+        elif node.text:
+            texts.append(node.text)
     return " ".join("".join(texts).split())

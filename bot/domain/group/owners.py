@@ -248,7 +248,7 @@ class OwnerKeys:
 
 
 def _has_role(member: Member, phrase: str) -> bool:
-    """Return whether a phrase such as "the chair" names the member's role."""
+    """Return whether a phrase such as "chairwoman" names the member's role."""
     pattern = _ROLES.get(member.membership.role)
     return bool(pattern and pattern.fullmatch(phrase))
 

@@ -29,16 +29,23 @@ from bot.domain.practices.texts import readable_text, tidy_formatted
 
 # These have no text input of their own.
 _PLACE = ("country", "nuts_name", "nuts_version")
+
+
+def _text_limits() -> dict[str, int]:
+    """Return each free-text field's limit, which is higher if it may be formatted."""
+    limits = {}
+    for name, spec in FIELDS.items():
+        if spec.is_date or name in _PLACE:
+            continue
+        if isinstance(spec.kind, ShortText | LongText):
+            limits[name] = getattr(spec.kind, "rich", 0) or spec.kind.limit
+    return limits
+
+
 # Limits count visible characters: after normalisation, before escaping, without
 # Markdown syntax. The title's limit and the summary as a subtitle follow Interreg
 # Europe's good practice form.
-LIMITS: Mapping[str, int] = {
-    name: getattr(spec.kind, "rich", 0) or spec.kind.limit
-    for name, spec in FIELDS.items()
-    if isinstance(spec.kind, ShortText | LongText)
-    and not spec.is_date
-    and name not in _PLACE
-}
+LIMITS: Mapping[str, int] = _text_limits()
 # Recommended lengths; longer texts are accepted up to the limit.
 RECOMMENDED_LENGTHS: Mapping[str, int] = {"description": 1500}
 REQUIRED = tuple(name for name, spec in FIELDS.items() if spec.label.needed)

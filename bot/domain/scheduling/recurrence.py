@@ -159,8 +159,10 @@ def _occurrence(series: Series, day: date, *, exists: bool) -> Occurrence:
 def _days(series: Series, until: date) -> Iterator[tuple[date, bool]]:
     """Yield the rule's dates up to ``until``, each with whether it exists."""
     start = series.starts_on
-    near = (_step(series, start, steps) for steps in count())
-    first = next(day for day, exists in near if exists and day >= start)
+    for steps in count():
+        first, exists = _step(series, start, steps)
+        if exists and first >= start:
+            break
     days = (_step(series, first, steps) for steps in count(0, series.every))
     return takewhile(lambda pair: pair[0] <= until, days)
 
