@@ -216,7 +216,8 @@ def store(work: UserUnitOfWork, changed: ActionItem, verb: ActionChange) -> Acti
     jobs.replan(work, [saved.number])
     view = view_of(work, saved)
     # For an action assigned to all clusters, the channel shows the first copy.
-    first = (*with_copies(work, [view])[0].copies, view)[0].action_id
+    copies = with_copies(work, [view])[0].copies
+    first = copies[0].action_id if copies else view.action_id
     posted = outbox.by_key(session, recorded_key(first))
     if posted is not None and work.sig.channel_id is not None:
         key = f"action:{saved.id}:refresh:v{saved.version}"
@@ -304,15 +305,14 @@ def representative_ids(
 
 def sponsors_of(view: ActionView, members: tuple[Member, ...]) -> set[int]:
     """Return the ids of the sponsor's representatives if the owner is a guest."""
-    return {
-        person_id
-        for member in members
-        if member.person.id == view.owner_person_id
-        and member.membership.role is Role.EXTERNAL
-        for person_id in representative_ids(
-            (member.membership.sponsor_cluster_id or 0,), members
-        )
-    }
+    sponsors: set[int] = set()
+    for member in members:
+        membership = member.membership
+        is_owner = member.person.id == view.owner_person_id
+        if is_owner and membership.role is Role.EXTERNAL:
+            cluster_id = membership.sponsor_cluster_id or 0
+            sponsors.update(representative_ids((cluster_id,), members))
+    return sponsors
 
 
 def resolve_cluster(work: UserUnitOfWork, name: str) -> str:
@@ -321,17 +321,11 @@ def resolve_cluster(work: UserUnitOfWork, name: str) -> str:
     Raises:
         NotFoundError: None or several match. Members are told the nearest.
     """
-    spellings = [
-        (spelling, cluster.name, cluster.key)
-        for cluster in work.clusters()
-        if not is_former(cluster)
-        for spelling in (
-            cluster.key,
-            cluster.name,
-            cluster.name_original,
-            cluster.acronym,
-        )
-        if spelling
-    ]
+    spellings = []
+    for cluster in work.clusters():
+        if is_former(cluster):
+            continue
+        forms = (cluster.key, cluster.name, cluster.name_original, cluster.acronym)
+        spellings += [(form, cluster.name, cluster.key) for form in forms if form]
     may_list = work.may(Permission.READ_GROUP)
     return find("cluster", decode_slack(name).strip(), spellings, may_list=may_list)

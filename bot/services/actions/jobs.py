@@ -86,13 +86,15 @@ def _reminders(
 ) -> OutboxPlan:
     kind = _REMINDER
     now = work.now
-    wanted = [
-        due.message(kind, work.sig, task.id, member.person.user_id)
-        for task in tasks
-        for member in action_reminders.owners(task, members)
-        for due in _unexpired(work, task, member)
-        if due.due_at <= now + action_reminders.PLANNED_AHEAD
-    ]
+    horizon = now + action_reminders.PLANNED_AHEAD
+    wanted = []
+    for task in tasks:
+        for member in action_reminders.owners(task, members):
+            wanted += [
+                due.message(kind, work.sig, task.id, member.person.user_id)
+                for due in _unexpired(work, task, member)
+                if due.due_at <= horizon
+            ]
     return reminder_rows.plan(
         work.session, work.sig.id, wanted, kind=kind, object_ids=action_ids, now=now
     )

@@ -52,22 +52,19 @@ def load_assignments(work: UnitOfWork, message: OutboxMessage) -> NewAssignments
     if reader is None:
         return None
     reader_id = reader.person.id
-    actions = tuple(
-        view
-        for view in action_common.views_where(
-            work, lambda item: item.id >= message.object_id and item.is_open
-        )
-        if view.action.recorded_by != reader_id
-        and (
-            reader_id in view.people
-            or action_common.representative_ids(view.clusters, (reader,))
-        )
+    views = action_common.views_where(
+        work, lambda item: item.id >= message.object_id and item.is_open
     )
-    return (
-        NewAssignments(sig=work.sig, actions=actions, today=work.today)
-        if actions
-        else None
-    )
+    actions = []
+    for view in views:
+        if view.action.recorded_by == reader_id:
+            continue
+        is_named = reader_id in view.people
+        if is_named or action_common.representative_ids(view.clusters, (reader,)):
+            actions.append(view)
+    if not actions:
+        return None
+    return NewAssignments(sig=work.sig, actions=tuple(actions), today=work.today)
 
 
 # Finds the earlier message that a refresh updates.

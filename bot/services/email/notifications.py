@@ -66,18 +66,16 @@ def enqueue_due(db: Database, clock: Clock) -> None:
         groups = [
             sig_rows.get(session, sig_id) for sig_id in mailbox_rows.groups(session)
         ]
-        new = [
-            message
-            for sig in groups
-            for mailbox in mailbox_rows.of_group(session, sig.id).values()
-            for message in _due_messages(
-                UserUnitOfWork.for_caller(
-                    Caller.of(sig, mailbox.member), session, clock()
-                ),
-                mailbox,
-            )
-            if outbox.by_key(session, message.key) is None
-        ]
+        new = []
+        for sig in groups:
+            for mailbox in mailbox_rows.of_group(session, sig.id).values():
+                caller = Caller.of(sig, mailbox.member)
+                work = UserUnitOfWork.for_caller(caller, session, clock())
+                new += [
+                    message
+                    for message in _due_messages(work, mailbox)
+                    if outbox.by_key(session, message.key) is None
+                ]
     for message in new:
         with db.begin() as session:
             outbox.enqueue(session, message)

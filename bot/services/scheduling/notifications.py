@@ -119,17 +119,15 @@ def load_series(work: UnitOfWork, message: OutboxMessage) -> SeriesAnnouncement 
         return None
     meetings = sorted(meetings_of(work, series), key=lambda m: (m.starts_at, m.number))
     last = series.ends_on or date.max
-    announcement = SeriesAnnouncement(
-        series=series,
-        meetings=tuple(m for m in meetings if m.is_upcoming),
-        cancelled=tuple(
-            m for m in meetings if m.is_cancelled and m.occurs_on and m.occurs_on > last
-        ),
-    )
+    upcoming = tuple(m for m in meetings if m.is_upcoming)
     is_end = message.kind is MessageKind.SERIES_ENDED
-    return (
-        announcement if (series.ends_on if is_end else announcement.meetings) else None
+    applies = series.ends_on is not None if is_end else bool(upcoming)
+    if not applies:
+        return None
+    cancelled = tuple(
+        m for m in meetings if m.is_cancelled and m.occurs_on and m.occurs_on > last
     )
+    return SeriesAnnouncement(series=series, meetings=upcoming, cancelled=cancelled)
 
 
 @meeting_loader

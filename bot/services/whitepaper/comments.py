@@ -129,10 +129,15 @@ def visible_comments(
     )
     actor = work.caller.actor
     sees_all = work.may(Permission.ANSWER_COMMENTS) or may_write(actor, section)
+    if not comments:
+        return ()
+    views = _comment_views(work, comments)
+    if sees_all:
+        return tuple(views)
     return tuple(
         view
-        for view in (_comment_views(work, comments) if comments else ())
-        if sees_all or view.is_mine or view.is_ours or view.comment.is_position
+        for view in views
+        if view.is_mine or view.is_ours or view.comment.is_position
     )
 
 
@@ -240,17 +245,18 @@ def _position(
         cluster_id=cluster_id,
         text="",
     )
+    name = next(cluster.name for cluster in work.clusters() if cluster.id == cluster_id)
+    comment = comment_rows.first(work.session, work.sig.id, nonce=nonce)
+    colleagues = tuple(
+        view
+        for view in visible_comments(work, section)
+        if view.is_ours and not view.comment.is_position
+    )
     view = PositionView(
         stored=section,
-        cluster=next(
-            cluster.name for cluster in work.clusters() if cluster.id == cluster_id
-        ),
-        comment=comment_rows.first(work.session, work.sig.id, nonce=nonce) or blank,
-        colleagues=tuple(
-            view
-            for view in visible_comments(work, section)
-            if view.is_ours and not view.comment.is_position
-        ),
+        cluster=name,
+        comment=comment or blank,
+        colleagues=colleagues,
         is_late=is_late,
     )
     return view, nonce
