@@ -414,4 +414,7 @@ def check_action(request: Request, word: str, name: str) -> None:
         is_possible = view.action.is_open or word in {"link", "unlink"}
     if not is_possible:
         status = view.action.status.replace("_", " ")
-        raise InvalidTransitionError(f"{name} is {status}. See /action show {name}.")
+        raise InvalidTransitionError(
+            f"{name} is {status}. See /action show {name}.",
+            next_step=f"/action show {name}",
+        )

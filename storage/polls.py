@@ -6,6 +6,7 @@ from typing import Any
 
 from sqlmodel import Session
 
+from bot.domain.common.errors import ErrorMessage
 from bot.domain.group.models import PersonState
 from bot.domain.polls import Poll, PollAnswer, PollVote, Slot
 from storage.common.mapping import record_of, values_of
@@ -21,8 +22,9 @@ from storage.group.directory import CLUSTERS, KEY
 from storage.group.members import MEMBERS
 from storage.tables import MeetingRow, PollAnswerRow, PollRow, PollSlotRow
 
-_NOT_FOUND = (
-    "That poll doesn't exist in this group. Use /meeting poll list to see them all."
+_NOT_FOUND = ErrorMessage(
+    "That poll doesn't exist in this group. Use /meeting poll list to see them all.",
+    next_step="/meeting poll list",
 )
 _POLLS = TableQuery(
     Poll, PollRow, "-number", meeting=(PollRow.meeting_id, MeetingRow.number)

@@ -7,7 +7,7 @@ from typing import Any
 
 from sqlmodel import Session
 
-from bot.domain.common.errors import InvalidInputError, StaleVersionError
+from bot.domain.common.errors import ErrorMessage, InvalidInputError, StaleVersionError
 from bot.domain.common.references import RecordKind
 from bot.domain.recommendations import Recommendation
 from bot.domain.recommendations.rounds import ClusterStance, RecommendationRecord, Round
@@ -144,8 +144,12 @@ def _load_records(
     return tuple(records)
 
 
-_NOT_FOUND = (
-    "There's no recommendation R-{}. See /whitepaper recommendations for the full list."
+_NOT_FOUND = ErrorMessage(
+    (
+        "There's no recommendation R-{}. See /whitepaper recommendations for the full "
+        "list."
+    ),
+    next_step="/whitepaper recommendations",
 )
 _RECORDS = Repository(RecommendationRow, _load_records, _NOT_FOUND, key="number")
 list_records = _RECORDS.all

@@ -6,7 +6,7 @@ from typing import Any
 
 from sqlmodel import Session
 
-from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.errors import ErrorMessage, InvalidInputError
 from bot.domain.meetings import AgendaItem, Meeting
 from storage.common.mapping import values_of
 from storage.common.queries import TableQuery, through
@@ -16,12 +16,14 @@ from storage.group.networks import network_ids
 from storage.meetings.records import practice_ids
 from storage.tables import AgendaItemRow, MeetingRow
 
-NOT_FOUND = (
-    "This agenda item no longer exists. Use /meeting agenda to see the latest version."
+NOT_FOUND = ErrorMessage(
+    "This agenda item no longer exists. Use /meeting agenda to see the latest version.",
+    next_step="/meeting agenda",
 )
-_STALE = (
+_STALE = ErrorMessage(
     "Someone else has just changed the agenda. Check it with /meeting agenda and try "
-    "again."
+    "again.",
+    next_step="/meeting agenda",
 )
 _MEETINGS = TableQuery(
     lambda row: int(row.number),

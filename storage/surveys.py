@@ -9,6 +9,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
+from bot.domain.common.errors import ErrorMessage
 from bot.domain.practices.models import REMOVED
 from bot.domain.surveys import Survey, SurveyAnswer, SurveyPractice
 from storage.common.conditions import After
@@ -30,8 +31,14 @@ from storage.tables import (
     PracticeRow,
 )
 
-_STALE = "Someone else has just changed this survey. See /sig ask list."
-_NOT_FOUND = "I can't find that survey in this group. See /sig ask list."
+_STALE = ErrorMessage(
+    "Someone else has just changed this survey. See /sig ask list.",
+    next_step="/sig ask list",
+)
+_NOT_FOUND = ErrorMessage(
+    "I can't find that survey in this group. See /sig ask list.",
+    next_step="/sig ask list",
+)
 _SURVEYS = TableQuery(Survey, CallRow, "-id")
 _ANSWERS = TableQuery(
     SurveyAnswer, CallAnswerRow, "said_at", cluster=(CallAnswerRow.cluster_id, *KEY)

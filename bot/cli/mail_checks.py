@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 from bot.cli.checks import CheckResult
 from bot.delivery import NotSentError
-from bot.delivery.email import connect, parse_reply
+from bot.delivery.email import PasswordsDisabledError, connect, parse_reply
 from bot.domain.email.replies import SmtpReply
 from bot.settings import Settings
 
@@ -50,7 +50,7 @@ def _connection_advice(error: NotSentError) -> str:
     sentences = [f"{str(error).rstrip('.')}."]
     if isinstance(cause := error.__cause__, smtplib.SMTPResponseException):
         sentences.append(_quote(parse_reply(cause.smtp_code, cause.smtp_error)))
-    if "Microsoft 365" not in str(error):
+    if not isinstance(error, PasswordsDisabledError):
         sentences.append(_CHECK_URL)
     return " ".join(sentences)
 

@@ -72,6 +72,10 @@ _SENDER_REJECTED = "mail_sender_rejected"  # explained in templates.common.notic
 _MAX_REPLY_LENGTH = 500
 
 
+class PasswordsDisabledError(NotSentError):
+    """The mail server accepts no password at all, so checking it will not help."""
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class EmailSender:
     """Delivers emails over SMTP; does nothing if no server is configured.
@@ -283,7 +287,7 @@ def _check_reply(reply: SmtpReply, *, rejection: str) -> None:
 def _not_sent(error: Exception) -> NotSentError:
     code = getattr(error, "smtp_code", "")
     if _PASSWORDS_OFF.search(str(getattr(error, "smtp_error", ""))):
-        return NotSentError(_MICROSOFT_HINT, wait=_FIRST_RETRY)
+        return PasswordsDisabledError(_MICROSOFT_HINT, wait=_FIRST_RETRY)
     reason = f"{type(error).__name__} {code}".strip()
     return NotSentError(
         f"no connection to the mail server ({reason})", wait=_FIRST_RETRY

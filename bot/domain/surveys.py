@@ -274,5 +274,6 @@ def require_open(survey: Survey, now: datetime) -> None:
         )
     if not survey.is_open(now):
         raise InvalidTransitionError(
-            "This survey has closed. See the results with /sig ask list."
+            "This survey has closed. See the results with /sig ask list.",
+            next_step="/sig ask list",
         )

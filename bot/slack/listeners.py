@@ -158,7 +158,7 @@ class Listeners:
         app = self.app
 
         def dispatch(handlers: Mapping[str, BoltHandler]) -> BoltHandler:
-            return self._timed(_dispatcher(handlers))
+            return self._prepared(_dispatcher(handlers))
 
         command = self._with_onboarding(dispatch(self.commands))
         command = guarded(self._with_setup_offer(command))
@@ -186,6 +186,7 @@ class Listeners:
         body["channel_id"] = channel or channel_of(args.body)
         replayed = copy.copy(args)
         replayed.body = body
+        replayed.context["help"] = self.help
         if command := self.commands.get(str(body.get("command"))):
             command(replayed)
         for action in body.get("actions") or ():
@@ -221,7 +222,7 @@ class Listeners:
     def event(self, name: str, *, handler: BoltHandler) -> None:
         """Register an event handler; it must be idempotent, as Slack may redeliver."""
         self.app.event(name)(
-            ack=_acknowledge, lazy=[_log_errors(self._timed(handler, name))]
+            ack=_acknowledge, lazy=[_log_errors(self._prepared(handler, name))]
         )
 
     def kind_of(self, file: SharedFile) -> FileKind:
@@ -234,8 +235,11 @@ class Listeners:
             name, SlashCommand(name, self.permissions_of, self.help)
         )
 
-    def _timed(self, handler: BoltHandler, name: str = "") -> BoltHandler:
+    def _prepared(self, handler: BoltHandler, name: str = "") -> BoltHandler:
+        """Time a handler, and give its request the help."""
+
         def run(args: Args) -> None:
+            args.context["help"] = self.help  # labels the buttons of an error
             with self.metrics.time_request(name or _handler_name(args.body)):
                 handler(args)
 

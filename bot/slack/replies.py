@@ -3,7 +3,7 @@
 import json
 import logging
 import uuid
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from http import HTTPStatus
 from typing import Any
@@ -83,16 +83,21 @@ def guarded(
 
     ``failed`` overrides where they are reported.
     """
-    report = failed or _show_error
+
+    def report(args: Args, message: str, next_steps: Sequence[str] = ()) -> None:
+        if failed:
+            failed(args, message)
+        else:
+            _show_error(args, message, next_steps)
 
     def run(args: Args) -> None:
         try:
             with when_queued(lambda: report_queued(args)):
                 handler(args)
         except ImportRejectedError as error:
-            report(args, _BULLET.join([str(error), *error.problems]))
+            report(args, _BULLET.join([str(error), *error.problems]), error.next_steps)
         except ConvenorError as error:
-            report(args, str(error))
+            report(args, str(error), error.next_steps)
         except Exception as error:  # noqa: BLE001 - the boundary for every listener
             # Whatever the error, the user gets one polite sentence.
             report(args, _log_unexpected(error))
@@ -267,25 +272,25 @@ def update_view(args: Args, view: AnyView) -> bool:
     return True
 
 
-def _show_error(args: Args, message: str) -> None:
+def _show_error(args: Args, message: str, next_steps: Sequence[str]) -> None:
     """Show an error in the current modal, or else in a private reply."""
     view = args.body.get("view") or {}
     is_modal = args.body.get("type") == "block_actions" and view.get("type") == "modal"
     if not (is_modal and update_view(args, messages.with_error(view, message))):
-        reply(args, _error_post(args, message))
+        reply(args, _error_post(args, message, next_steps))
 
 
-def _error_post(args: Args, message: str) -> messages.Post:
-    """Return an error with buttons for the commands that it recommends.
+def _error_post(args: Args, message: str, next_steps: Sequence[str]) -> messages.Post:
+    """Return an error with buttons for its next steps.
 
     Home shows errors as a line of text at the top, so it gets no buttons.
     """
     actor = args.context.get("actor")
     if actor is None or is_from_home(args.body):
         return messages.sentence(message)
-    # The bullets of a rejected import quote the file.
-    summary = message.partition(_BULLET)[0]
-    steps = buttons.next_steps(summary, sig_id=actor.sig_id, role=actor.role)
+    steps = buttons.for_next_steps(
+        next_steps, args.context["help"], sig_id=actor.sig_id, role=actor.role
+    )
     return messages.paragraph(mrkdwn(message), *steps)
 
 

@@ -108,7 +108,8 @@ def check_start(request: Request, _: str, argument: str) -> None:
     if meeting.starts_local.date() > today(request.deps.clock, request.caller.sig):
         raise InvalidTransitionError(
             f"{meeting.ref} isn't until {meeting.starts_local:%-d %B}. If it's taking "
-            f"place today, reschedule it first with /meeting move {meeting.ref}."
+            f"place today, reschedule it first with /meeting move {meeting.ref}.",
+            next_step=f"/meeting move {meeting.ref}",
         )
 
 

@@ -8,7 +8,7 @@ from typing import Any
 from sqlmodel import Session, col, select
 
 from bot.domain.actions import ActionItem, ActionStatus
-from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.errors import ErrorMessage, InvalidInputError
 from bot.domain.common.references import RecordKind
 from storage.common.mapping import record_of, values_of
 from storage.common.queries import (
@@ -99,7 +99,10 @@ def all_actions(
     )
 
 
-_NOT_FOUND = "There's no action A-{}. Use /action list all to see them all."
+_NOT_FOUND = ErrorMessage(
+    "There's no action A-{}. Use /action list all to see them all.",
+    next_step="/action list all",
+)
 _RECORDS = Repository(ActionItemRow, all_actions, _NOT_FOUND, key="number")
 find = _RECORDS.get
 first = _RECORDS.first
@@ -170,9 +173,10 @@ def change(session: Session, sig_id: int, action: ActionItem) -> ActionItem:
     """
     parties = directory(session, sig_id)
     values = _values(action, parties, _ids(session, sig_id))
-    stale = (
+    stale = ErrorMessage(
         f"Someone else has just changed {action.ref}, so your change wasn't saved. "
-        f"Check it with /action show {action.ref} and try again."
+        f"Check it with /action show {action.ref} and try again.",
+        next_step=f"/action show {action.ref}",
     )
     update_versioned(session, ActionItemRow, action, stale=stale, **values)
     _write_co_owners(session, action.id, action, parties)

@@ -5,6 +5,7 @@ from typing import Any
 
 from sqlmodel import Session
 
+from bot.domain.common.errors import ErrorMessage
 from bot.domain.common.references import RecordKind
 from bot.domain.meetings import Decision
 from bot.domain.meetings.decisions import (
@@ -22,7 +23,10 @@ from storage.meetings.child_rows import decision_values
 from storage.meetings.records import DECISIONS, to_decision
 from storage.tables import BallotRow, DecisionRow
 
-_NOT_FOUND = "There's no decision D-{}. Use /decision list to see them all."
+_NOT_FOUND = ErrorMessage(
+    "There's no decision D-{}. Use /decision list to see them all.",
+    next_step="/decision list",
+)
 _BALLOTS = TableQuery(
     lambda row: record_of(
         ClusterVote, row, choice=VoteChoice(row.choice), cast_at=row.updated_at

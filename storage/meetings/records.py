@@ -211,7 +211,8 @@ def change(session: Session, sig_id: int, meeting: Meeting) -> Meeting:
         raise NotFoundError(f"There's no meeting {meeting.ref} in this group.")
     raise StaleVersionError(
         f"Someone else has just changed {meeting.ref}. Check it with /meeting show "
-        f"{meeting.ref} and try again."
+        f"{meeting.ref} and try again.",
+        next_step=f"/meeting show {meeting.ref}",
     )
 
 

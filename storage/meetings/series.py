@@ -6,6 +6,7 @@ from typing import Any
 
 from sqlmodel import Session, col, select
 
+from bot.domain.common.errors import ErrorMessage
 from bot.domain.common.outbox import MessageKind
 from bot.domain.meetings import UPCOMING, MeetingStatus
 from bot.domain.meetings.recurrence import Series
@@ -21,9 +22,10 @@ from storage.common.statements import insert_record, update_rows, update_version
 from storage.group import clusters as cluster_rows
 from storage.tables import MeetingRow, MeetingSeriesRow
 
-_STALE = (
+_STALE = ErrorMessage(
     "Someone else has just changed this series. Check it with /meeting list and try "
-    "again."
+    "again.",
+    next_step="/meeting list",
 )
 _NOT_FOUND = "That meeting series doesn't exist in this group."
 _SERIES = TableQuery(Series, MeetingSeriesRow)

@@ -7,6 +7,7 @@ from datetime import datetime
 
 from sqlmodel import Session
 
+from bot.domain.common.errors import ErrorMessage
 from bot.domain.whitepaper.comments import Comment, CommentPeriod, CommentState
 from storage.common.mapping import values_of
 from storage.common.queries import Repository, TableQuery, column
@@ -14,10 +15,14 @@ from storage.common.statements import insert_new, revise_rows, update_versioned
 from storage.tables import CommentWindowRow, SectionCommentRow
 
 _NO_PERIOD = "I can't find that comment period in this group."
-_NOT_FOUND = "I can't find that comment in this group. See /whitepaper comments."
-_CHANGED = (
+_NOT_FOUND = ErrorMessage(
+    "I can't find that comment in this group. See /whitepaper comments.",
+    next_step="/whitepaper comments",
+)
+_CHANGED = ErrorMessage(
     "Someone else has just changed this, so your change wasn't saved. Check the "
-    "latest version with /whitepaper comments."
+    "latest version with /whitepaper comments.",
+    next_step="/whitepaper comments",
 )
 _PERIODS = Repository(
     CommentWindowRow,

@@ -7,7 +7,7 @@ from hashlib import sha256
 
 from sqlmodel import Session, col, select
 
-from bot.domain.common.errors import StaleVersionError
+from bot.domain.common.errors import ErrorMessage, StaleVersionError
 from bot.domain.common.text import digest
 from bot.domain.whitepaper import Edition, Picture
 from bot.domain.whitepaper.conflicts import (
@@ -51,12 +51,13 @@ def find(session: Session, sig_id: int, version: str) -> Edition:
         NotFoundError: There is no such edition.
     """
     if version:
-        missing = (
-            f"There's no edition {version}. See /whitepaper history for the full list."
+        missing = ErrorMessage(
+            f"There's no edition {version}. See /whitepaper history for the full list.",
+            next_step="/whitepaper history",
         )
         return _NEWEST.one(session, missing, sig_id=sig_id, label=version)
-    missing = "There are no editions yet. Create one with /whitepaper draft."
-    return _NEWEST.one(session, missing, sig_id=sig_id)
+    none_yet = "There are no editions yet. Create one with /whitepaper draft."
+    return _NEWEST.one(session, none_yet, sig_id=sig_id)
 
 
 def of_snapshot(

@@ -6,7 +6,7 @@ from typing import Any
 
 from sqlmodel import Session, col, select
 
-from bot.domain.common.errors import NotFoundError
+from bot.domain.common.errors import ErrorMessage, NotFoundError
 from bot.domain.common.text import digest
 from bot.domain.whitepaper import Section
 from bot.domain.whitepaper.sections import (
@@ -36,10 +36,14 @@ from storage.tables import (
     WhitePaperRow,
 )
 
-_NOT_FOUND = "I can't find that section. See /whitepaper outline for the full list."
-_CHANGED = (
+_NOT_FOUND = ErrorMessage(
+    "I can't find that section. See /whitepaper outline for the full list.",
+    next_step="/whitepaper outline",
+)
+_CHANGED = ErrorMessage(
     "Someone else has just changed this section, so your change wasn't saved. Check "
-    "the latest version with /whitepaper outline."
+    "the latest version with /whitepaper outline.",
+    next_step="/whitepaper outline",
 )
 _SECTIONS = TableQuery(
     Section, SectionRow, "position", sig_id=(SectionRow.paper_id, WhitePaperRow.sig_id)

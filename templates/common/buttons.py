@@ -1,13 +1,13 @@
 """Buttons that run a command: on Home, in replies and below error messages."""
 
 import json
-import re
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 
 from slack_sdk.models.blocks import ButtonElement
 
-from bot.domain.common.permissions import Permission, Role
+from bot.domain.common.permissions import Role
 from templates.common import messages
+from templates.common.help import Help
 
 GROUP = "home_group"
 BEFORE = "home_before"
@@ -49,45 +49,6 @@ COMMANDS: Mapping[str, str] = {
     ASK_FOR_PRACTICES: "/sig ask practices about what works well in your region",
     **dict.fromkeys((*INTENT_ACTIONS, OPEN), ""),
 }
-# The commands that an error may offer as a button, as patterns. List only those that
-# show something or open a form: the button runs them without a confirmation.
-_NEXT_STEPS: Mapping[str, tuple[str, Permission]] = {
-    r"/action list(?: all)?": ("List actions", Permission.READ_ACTIONS),
-    r"/action mine": ("My actions", Permission.READ_ACTIONS),
-    r"/action show A-\d+": ("View action", Permission.READ_ACTIONS),
-    r"/decision list": ("List decisions", Permission.READ_DECISIONS),
-    r"/meeting agenda": ("View agenda", Permission.READ_MEETINGS),
-    r"/meeting list(?: past| cancelled)?": ("List meetings", Permission.READ_MEETINGS),
-    r"/meeting minutes(?: M-\d+)?": ("View minutes", Permission.READ_MINUTES),
-    r"/meeting move M-\d+": ("Reschedule", Permission.SCHEDULE_MEETINGS),
-    r"/meeting next": ("Next meeting", Permission.READ_MEETINGS),
-    r"/meeting poll": ("Start a poll", Permission.POLL_DATES),
-    r"/meeting poll \d+": ("View poll", Permission.READ_RSVP),
-    r"/meeting poll list": ("List polls", Permission.READ_RSVP),
-    r"/meeting rsvp(?: M-\d+)?": ("View replies", Permission.READ_RSVP),
-    r"/meeting schedule": ("Schedule a meeting", Permission.SCHEDULE_MEETINGS),
-    r"/meeting show M-\d+": ("View meeting", Permission.READ_MEETINGS),
-    r"/practice list": ("List practices", Permission.READ_PRACTICES),
-    r"/sig ask list": ("List surveys", Permission.READ_STATUS),
-    r"/sig clusters": ("List clusters", Permission.READ_GROUP),
-    r"/sig funding": ("List funding schemes", Permission.READ_GROUP),
-    r"/sig match": ("View matches", Permission.MATCH_OFFERS),
-    r"/sig members": ("List members", Permission.READ_MEMBERS),
-    r"/sig networks": ("List networks", Permission.READ_GROUP),
-    r"/sig offer list": ("List offers", Permission.READ_GROUP),
-    r"/sig themes": ("List themes", Permission.READ_GROUP),
-    r"/whitepaper comments": ("View comments", Permission.READ_WHITEPAPER),
-    r"/whitepaper history": ("List editions", Permission.READ_WHITEPAPER),
-    r"/whitepaper outline": ("View outline", Permission.READ_WHITEPAPER),
-    r"/whitepaper recommendations": ("Recommendations", Permission.READ_WHITEPAPER),
-    r"/whitepaper status": ("View status", Permission.READ_WHITEPAPER),
-}
-# A command in a sentence ends at punctuation, or at a word that continues the sentence.
-_COMMAND = re.compile(
-    r"(?<![^\s`(])/[a-z]+(?: [\w-]+){1,2}?(?=[.,;)`]|$| (?:to|and|or|for|before)\b| \()"
-)
-# Errors quote what users have written.
-_QUOTED = re.compile("“.*”", re.DOTALL)
 
 
 def button(
@@ -111,15 +72,12 @@ def start(sig_id: int, argument: str = "") -> ButtonElement:
     return button("Start", START, sig_id, argument=argument, style="primary")
 
 
-def next_steps(message: str, *, sig_id: int, role: Role) -> list[ButtonElement]:
-    """Return buttons for the commands that an error recommends and the role allows."""
-    commands = dict.fromkeys(_COMMAND.findall(_QUOTED.sub("", message)))
-    steps = [
-        (label, command)
-        for command in commands
-        for pattern, (label, permission) in _NEXT_STEPS.items()
-        if role in permission.roles and re.fullmatch(pattern, command)
-    ]
+def for_next_steps(
+    commands: Iterable[str], help_lines: Help, *, sig_id: int, role: Role
+) -> list[ButtonElement]:
+    """Return buttons for those of an error's next steps that the role allows."""
+    labels = {command: help_lines.button_label(command, role) for command in commands}
+    steps = [(label, command) for command, label in labels.items() if label]
     return [
         button(label, action_id, sig_id, argument=command)
         for (label, command), action_id in zip(steps, INTENT_ACTIONS, strict=False)

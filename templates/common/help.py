@@ -71,6 +71,13 @@ class Help:
         lines = sorted(self.commands[words[0]], key=lambda line: len(line.example))
         return max(lines, key=lambda line: _common_length(line, words))
 
+    def button_label(self, command_line: str, role: Role) -> str:
+        """Return the label of a button for a command; empty if the role gets none."""
+        line = self.line_for(command_line)
+        is_declared = line.example.split()[:2] == command_line.split()[:2]
+        is_allowed = line.needs is None or role in line.needs.roles
+        return line.button if is_declared and is_allowed else ""
+
     def short(
         self, command: str, allowed: Collection[Permission] | None = None
     ) -> Post:

@@ -1,9 +1,13 @@
 """Stand-ins for what the declarations of commands have replaced."""
 
+import re
 from collections.abc import Callable, Collection, Mapping, Sequence
 from functools import cache, partial
 from typing import Any
 
+from slack_sdk.models.blocks import ButtonElement
+
+from bot.domain.common.permissions import Role
 from bot.features import registry
 from bot.features.base import Feature
 from bot.features.command import Command
@@ -12,11 +16,17 @@ from bot.intents.catalogue import Catalogue, Intent
 from bot.intents.context import Context, Slots, read_slots
 from bot.intents.recognition import Invocation, Recognition
 from bot.slack.router import Router
+from templates.common import buttons
 from templates.common.help import HelpLine
 
 Commands = Mapping[str, Collection[str]]
 # Their package's ``register`` never included these.
 _REGISTERED_SEPARATELY = {"handlers.practices.images", "handlers.practices.reviews"}
+_RECOMMENDED = re.compile(
+    r"(?<![^\s`(])/(?:action|decision|meeting|practice|sig|whitepaper) [a-z]+"
+    r"(?: (?:all|cancelled|list|past|(?:[A-Z]-)?\d+))?"
+    r"(?=[.,;)`]|$| (?:to|and|or|for|before)\b| \()"
+)
 SLASH_COMMANDS = {name.removeprefix("/"): name for name in registry.COMMANDS}
 
 
@@ -80,3 +90,9 @@ def complete(
 ) -> tuple[Intent, Slots]:
     name, slots = read_slots(intent, line, context)
     return registry.INTENTS[name], slots
+
+
+def next_steps(message: str, *, sig_id: int, role: Role) -> list[ButtonElement]:
+    unquoted = re.sub("“.*”", "", message, flags=re.DOTALL)
+    commands = dict.fromkeys(_RECOMMENDED.findall(unquoted))
+    return buttons.for_next_steps(commands, registry.HELP, sig_id=sig_id, role=role)

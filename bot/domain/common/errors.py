@@ -1,14 +1,45 @@
 """User-facing errors. Each message says what went wrong and what to do next."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
+from typing import Self
+
+
+class ErrorMessage(str):
+    """An error's message with its next step, for an error that is raised elsewhere.
+
+    ``format`` fills in both. Any other string operation returns only the text.
+    """
+
+    __slots__ = ("next_step",)
+    next_step: str
+
+    def __new__(cls, text: str, *, next_step: str = "") -> Self:
+        """Create the message; ``next_step`` is a command line."""
+        message = super().__new__(cls, text)
+        message.next_step = next_step
+        return message
+
+    def format(self, *args: object, **kwargs: object) -> "ErrorMessage":
+        next_step = self.next_step.format(*args, **kwargs)
+        return ErrorMessage(super().format(*args, **kwargs), next_step=next_step)
+
+
+def _next_steps_of(messages: Iterable[object]) -> tuple[str, ...]:
+    steps = [each.next_step for each in messages if isinstance(each, ErrorMessage)]
+    return tuple(dict.fromkeys(steps))
 
 
 class ConvenorError(Exception):
     """Base class for errors that a user can understand and act on.
 
     ``str(error)`` is an unescaped sentence suitable for Slack and the command line.
-    Subclasses exist where callers need to distinguish them.
+    Subclasses exist where callers need to distinguish them. ``next_steps`` are the
+    commands to offer as buttons, such as ``/meeting list``.
     """
+
+    def __init__(self, *args: object, next_step: str = "") -> None:
+        super().__init__(*args)
+        self.next_steps = (next_step,) if next_step else _next_steps_of(args)
 
 
 class NotFoundError(ConvenorError):
@@ -59,6 +90,7 @@ class InvalidInputError(ConvenorError):
     def __init__(self, fields: Mapping[str, str]) -> None:
         self.fields = dict(fields)
         super().__init__(" ".join(self.fields.values()))
+        self.next_steps = _next_steps_of(self.fields.values())
 
 
 class ImportRejectedError(ConvenorError):

@@ -11,6 +11,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from bot.domain.common import dates, tables
+from bot.domain.common.dates.cells import AmbiguousDateError
 from bot.domain.common.encodings import CODE_PAGES, decode
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.file_positions import FilePosition, FileProblem, RawAnswer
@@ -172,8 +173,10 @@ def _is_same(text: str, exported: str) -> bool:
         return False
     try:
         return dates.parse_partial(text) == exported
-    except ValueError as error:  # 03/04/2021 is ambiguous: accept either reading
-        return exported in str(error)
+    except AmbiguousDateError as error:  # accept either reading of 03/04/2021
+        return exported in error.readings
+    except ValueError:
+        return False
 
 
 def ignored_edit_notes(

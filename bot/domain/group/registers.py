@@ -72,7 +72,8 @@ def find(
         return records[matches[0]]
     if not may_list:
         raise NotFoundError(ask_for_full_name(kind))
-    see_list = f"See the full list with /sig {kind}s."
+    list_command = f"/sig {kind}s"
+    see_list = f"See the full list with {list_command}."
     if matches:
         options = "; ".join(titles[key] for key in matches[:_MAX_MATCHES_SHOWN])
         raise NotFoundError(
@@ -80,7 +81,13 @@ def find(
             "name."
         )
     if not text:
-        raise NotFoundError(f"Which {kind}? Add its name to the command. {see_list}")
+        raise NotFoundError(
+            f"Which {kind}? Add its name to the command. {see_list}",
+            next_step=list_command,
+        )
     similar = names.similar(text, {title for _, title, _ in candidates})
     hint = f"Did you mean {' or '.join(similar)}? " if similar else ""
-    raise NotFoundError(f"I can't find a {kind} called “{text}”. {hint}{see_list}")
+    raise NotFoundError(
+        f"I can't find a {kind} called “{text}”. {hint}{see_list}",
+        next_step=list_command,
+    )

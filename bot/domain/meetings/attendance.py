@@ -4,6 +4,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from datetime import datetime
 
+from bot.domain.common.errors import ErrorMessage
 from bot.domain.common.form_input import FormReader
 from bot.domain.common.text import digest
 from bot.domain.meetings.models import (
@@ -104,14 +105,16 @@ def parse_form(
 def reason_not_editable(meeting: Meeting, *, now: datetime) -> str | None:
     """Return why attendance cannot be recorded now, or None if it can."""
     if meeting.status is MeetingStatus.CANCELLED:
-        return (
+        return ErrorMessage(
             f"{meeting.ref} was cancelled, so there's no attendance to record. Use "
-            "/meeting list to find another meeting."
+            "/meeting list to find another meeting.",
+            next_step="/meeting list",
         )
     if meeting.status not in STARTED and now < meeting.starts_at:
-        return (
+        return ErrorMessage(
             f"You can record attendance once {meeting.ref} has started. To see who's "
-            f"expected, use /meeting rsvp {meeting.ref}."
+            f"expected, use /meeting rsvp {meeting.ref}.",
+            next_step=f"/meeting rsvp {meeting.ref}",
         )
     if meeting.minutes_status is MinutesStatus.APPROVED:
         return (

@@ -65,7 +65,8 @@ def require_open(meeting: Meeting, *, now: datetime) -> None:
     if meeting.is_cancelled:
         raise InvalidTransitionError(
             f"{meeting.ref} has been cancelled, so there's no need to reply. Use "
-            "/meeting next to see the next meeting."
+            "/meeting next to see the next meeting.",
+            next_step="/meeting next",
         )
     is_over = meeting.status is MeetingStatus.HELD or meeting.ends_at <= now
     status = "has ended" if is_over else "has already started"

@@ -32,7 +32,8 @@ def require_open(meeting: Meeting) -> None:
     if meeting.minutes_status is MinutesStatus.APPROVED:
         raise InvalidTransitionError(
             f"The minutes of {meeting.ref} have been approved and can't be changed. "
-            "To raise this at the next meeting, use /meeting agenda."
+            "To raise this at the next meeting, use /meeting agenda.",
+            next_step="/meeting agenda",
         )
 
 
@@ -82,5 +83,6 @@ def status_after_approval(meeting: Meeting) -> MinutesStatus:
         return MinutesStatus.APPROVED
     raise InvalidTransitionError(
         f"The minutes of {meeting.ref} haven't been circulated yet. Open them with "
-        f"/meeting minutes {meeting.ref} and select Circulate first."
+        f"/meeting minutes {meeting.ref} and select Circulate first.",
+        next_step=f"/meeting minutes {meeting.ref}",
     )

@@ -20,6 +20,7 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime
 from typing import Annotated
 
+from bot.domain.common.errors import ErrorMessage
 from bot.domain.common.records import FormOptions, LabelledEnum
 from bot.domain.common.zones import ClockShift, resolve
 from bot.domain.group.successions import Lineage
@@ -139,9 +140,10 @@ class Poll:
     @property
     def conflict_message(self) -> str:
         """The error message for a conflicting edit."""
-        return (
+        return ErrorMessage(
             f"Someone else has just changed {self.ref}. Check it with /meeting poll "
-            f"{self.number} and try again."
+            f"{self.number} and try again.",
+            next_step=f"/meeting poll {self.number}",
         )
 
     def at(self, now: datetime) -> "Poll":

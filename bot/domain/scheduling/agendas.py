@@ -128,7 +128,8 @@ def with_state(item: AgendaItem, state: AgendaState) -> AgendaItem:
     if state not in _TRANSITIONS[item.state]:
         raise InvalidTransitionError(
             f"“{item.title}” is {item.state.word}, so it can't be {state.word}. Use "
-            "/meeting agenda to see the latest version."
+            "/meeting agenda to see the latest version.",
+            next_step="/meeting agenda",
         )
     return replace(item, state=state)
 
@@ -154,7 +155,8 @@ def require_open(meeting: Meeting, *, now: datetime) -> None:
     if meeting.status is MeetingStatus.CANCELLED:
         raise InvalidTransitionError(
             f"{meeting.ref} has been cancelled. Use /meeting list to find another "
-            "meeting for your item."
+            "meeting for your item.",
+            next_step="/meeting list",
         )
     if not is_open(meeting, now=now):
         raise InvalidTransitionError(

@@ -20,6 +20,7 @@ from typing import Annotated
 
 from bot.domain.common import names
 from bot.domain.common.errors import (
+    ErrorMessage,
     InvalidInputError,
     InvalidTransitionError,
     NotFoundError,
@@ -38,6 +39,7 @@ REASON_LIMIT = 200
 TITLE_LIMIT = 150
 CONTAINS_MARKER = "One line looks like a section marker (<!-- sig:…). Please change it."
 _UNSTORABLE = "The text contains a character that can't be saved. Please remove it."
+_OUTLINE = "/whitepaper outline"
 _REMOVED = "has been removed from the paper. {} with /whitepaper outline."
 _LOCKED = "is locked, so nothing was changed. {} with /whitepaper outline."
 _GENERATED = (
@@ -199,7 +201,7 @@ def require_writable(section: Section, *, is_leader: bool = False) -> None:
             "change" if is_leader else "ask the chair to change"
         )
     if problem is not None:
-        raise InvalidTransitionError(f"{section.title} {problem}")
+        raise InvalidTransitionError(f"{section.title} {problem}", next_step=_OUTLINE)
 
 
 def require_storable(body: str) -> None:
@@ -224,7 +226,10 @@ def find_section(name: str, sections: Sequence[StoredSection]) -> StoredSection:
     """
     query = " ".join(name[:TITLE_LIMIT].split())
     if not query:
-        message = "Which section? Add its title or number from /whitepaper outline."
+        message = ErrorMessage(
+            "Which section? Add its title or number from /whitepaper outline.",
+            next_step=_OUTLINE,
+        )
         raise InvalidInputError({"section": message})
     keys = {stored.section.key: stored for stored in sections}
     positions = {
@@ -238,18 +243,18 @@ def find_section(name: str, sections: Sequence[StoredSection]) -> StoredSection:
     ]
     matches = names.matches(query, candidates)
     if len(matches) > 1:
-        message = f"That matches several sections: {_join_titles(matches)}."
-        raise InvalidInputError({"section": message})
+        several = f"That matches several sections: {_join_titles(matches)}."
+        raise InvalidInputError({"section": several})
     if matches:
         return matches[0]
     by_name = dict(candidates)
     close = [*dict.fromkeys(by_name[name] for name in names.similar(query, by_name))]
-    hint = (
-        f"Did you mean {_join_titles(close)}?"
-        if close
-        else "See /whitepaper outline for the full list."
+    missing = f"There's no section called “{query}”."
+    if close:
+        raise NotFoundError(f"{missing} Did you mean {_join_titles(close)}?")
+    raise NotFoundError(
+        f"{missing} See /whitepaper outline for the full list.", next_step=_OUTLINE
     )
-    raise NotFoundError(f"There's no section called “{query}”. {hint}")
 
 
 def _join_titles(sections: Sequence[StoredSection]) -> str:

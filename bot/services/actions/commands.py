@@ -389,7 +389,8 @@ def _resolve_link(work: UserUnitOfWork, text: str) -> tuple[str, int | str]:
         if meeting is None or not work.caller.actor.may_attend(target):
             name = label(RecordKind.MEETING, target)
             raise NotFoundError(
-                f"There's no meeting {name}. Use /meeting list to see them all."
+                f"There's no meeting {name}. Use /meeting list to see them all.",
+                next_step="/meeting list",
             )
     else:
         practice = practice_rows.get(session, sig_id, target)

@@ -9,7 +9,7 @@ from bot.domain.actions import ActionItem, ActionView, collapse_copies
 from bot.domain.actions.keys import ActionChangeKey
 from bot.domain.actions.rules import ActionChange
 from bot.domain.common.dates import today_in
-from bot.domain.common.errors import NotAllowedError, StaleVersionError
+from bot.domain.common.errors import ErrorMessage, NotAllowedError, StaleVersionError
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import REPRESENTATIVE_ROLES, Permission, Role
 from bot.domain.common.references import RecordKind, parse
@@ -30,10 +30,11 @@ from storage.group import members as member_rows
 from storage.group.directory import Directory, directory
 
 _EXPIRES_AFTER = timedelta(days=7)
-_UNOWNED = (
+_UNOWNED = ErrorMessage(
     "{ref} has no owner yet. To take it on, open it with /action show {ref} and select "
     "“Assign to me”. Otherwise only the chair, the secretariat and editors can change "
-    "it."
+    "it.",
+    next_step="/action show {ref}",
 )
 
 
@@ -52,7 +53,8 @@ def get_visible(work: UserUnitOfWork, reference: str | int) -> ActionView:
     if not is_visible(work, view):
         raise NotAllowedError(
             f"{view.action.ref} isn't one of your actions. Use /action mine to see "
-            "yours."
+            "yours.",
+            next_step="/action mine",
         )
     return view
 

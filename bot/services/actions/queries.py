@@ -165,7 +165,8 @@ def _filter_actions(work: UserUnitOfWork, filters: ActionFilter) -> ActionList:
     if number is not None and meeting_rows.find(work.session, sig_id, number) is None:
         name = label(RecordKind.MEETING, number)
         raise NotFoundError(
-            f"There's no meeting {name}. Use /meeting list to see them all."
+            f"There's no meeting {name}. Use /meeting list to see them all.",
+            next_step="/meeting list",
         )
     if filters.is_mine:
         actions = [view for view in actions if action_common.is_callers(work, view)]

@@ -328,7 +328,8 @@ def propose(work: UserUnitOfWork, *, need_id: int, offer_id: int) -> OfferMatch:
     if pair is None:
         raise InvalidTransitionError(
             "These no longer match, because one has been changed or closed. Use /sig "
-            "match to see the current matches."
+            "match to see the current matches.",
+            next_step="/sig match",
         )
     people = {
         side: _require_contact(work, side, successors)
@@ -398,7 +399,8 @@ def _require_contact(
         raise NotFoundError(
             f"There's no one to ask at {offer.cluster_name}, because the contact no "
             "longer represents it. A colleague can take over by opening it in /sig "
-            "offer list and saving it."
+            "offer list and saving it.",
+            next_step="/sig offer list",
         )
     return person
 

@@ -220,7 +220,8 @@ def _cluster_of(caller: Caller) -> int:
     if caller.actor.cluster_id is None:
         raise NotAllowedError(
             "Offers and requests belong to a cluster, and I don't know which one you "
-            "represent. Please ask the chair or secretariat to set it in /sig members."
+            "represent. Please ask the chair or secretariat to set it in /sig members.",
+            next_step="/sig members",
         )
     return caller.actor.cluster_id
 

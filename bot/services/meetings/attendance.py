@@ -2,7 +2,7 @@
 
 from dataclasses import replace
 
-from bot.domain.common.errors import InvalidTransitionError, NotFoundError
+from bot.domain.common.errors import ErrorMessage, InvalidTransitionError, NotFoundError
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.permissions import Permission, Role
 from bot.domain.group.cluster_profiles import sort_clusters
@@ -25,9 +25,10 @@ from storage.meetings import attendance as attendance_rows
 from storage.meetings import records as meeting_rows
 from storage.meetings import rsvps as rsvp_rows
 
-_NONE_STARTED = (
+_NONE_STARTED = ErrorMessage(
     "No meeting has started yet, so there's no attendance to record. Use /meeting list "
-    "to see what's planned."
+    "to see what's planned.",
+    next_step="/meeting list",
 )
 
 

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from typing import TypeVar
 
 from bot.domain import meetings
-from bot.domain.common.errors import NotAllowedError, NotFoundError
+from bot.domain.common.errors import ErrorMessage, NotAllowedError, NotFoundError
 from bot.domain.common.outbox import OutboxMessage
 from bot.domain.common.references import RecordKind, label, parse
 from bot.domain.group.clusters import Cluster, OrganisationStatus
@@ -30,9 +30,10 @@ from storage.meetings import series as series_rows
 T = TypeVar("T")
 COMING = meetings.UPCOMING
 _NEXT = {"", "next"}
-_NO_CLUSTER = (
+_NO_CLUSTER = ErrorMessage(
     "You don't represent a cluster, so you can't vote. The chair can add you to one "
-    "with /sig members."
+    "with /sig members.",
+    next_step="/sig members",
 )
 
 
@@ -180,7 +181,8 @@ def _current_or_next(work: UserUnitOfWork) -> Meeting:
     candidates = running or ahead
     if not candidates:
         raise NotFoundError(
-            "No meeting is scheduled. The chair can add one with /meeting schedule."
+            "No meeting is scheduled. The chair can add one with /meeting schedule.",
+            next_step="/meeting schedule",
         )
     return min(candidates, key=lambda m: (m.starts_at, m.number))
 
@@ -191,6 +193,7 @@ def _require_invited(
     if meeting is None or not work.caller.actor.may_attend(number):
         raise NotFoundError(
             f"I can't find a meeting {label(RecordKind.MEETING, number)} that you're "
-            "invited to. Use /meeting list to see your meetings."
+            "invited to. Use /meeting list to see your meetings.",
+            next_step="/meeting list",
         )
     return meeting

@@ -3,6 +3,7 @@
 from dataclasses import replace
 from datetime import timedelta
 
+from bot.domain.common.errors import ErrorMessage
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import REPRESENTATIVE_ROLES, Permission
 from bot.domain.group.members import Member, reachable_representatives
@@ -46,8 +47,9 @@ SHOWN_IN = (
 # Replies within this interval are batched into one message update.
 _AT_MOST_EVERY = timedelta(seconds=20)
 _EXPIRES_AFTER = timedelta(hours=1)
-_NOT_FOUND = (
-    "That meeting doesn't exist in this group. Use /meeting list to see your meetings."
+_NOT_FOUND = ErrorMessage(
+    "That meeting doesn't exist in this group. Use /meeting list to see your meetings.",
+    next_step="/meeting list",
 )
 
 

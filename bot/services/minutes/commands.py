@@ -135,7 +135,8 @@ def circulate(
             return load_record(work, meeting)
         raise StaleVersionError(
             f"Someone else has just edited the minutes of {meeting.ref}. Check them "
-            f"with /meeting minutes {meeting.ref} before circulating them."
+            f"with /meeting minutes {meeting.ref} before circulating them.",
+            next_step=f"/meeting minutes {meeting.ref}",
         )
     if latest is None or latest.body != tidied:
         reason = "As circulated"
@@ -364,13 +365,15 @@ def _require_approvable(record: MinutesSource, revision: int) -> None:
     if latest is None or latest.revision != revision:
         raise StaleVersionError(
             f"Someone else has just edited the minutes of {ref}. Check them with "
-            f"/meeting minutes {ref} before approving them."
+            f"/meeting minutes {ref} before approving them.",
+            next_step=f"/meeting minutes {ref}",
         )
     if record.corrections:
         raise InvalidTransitionError(
             f"The minutes of {ref} have unresolved corrections "
             f"({len(record.corrections)}). Open them with /meeting minutes {ref} and "
-            "mark each correction as resolved first."
+            "mark each correction as resolved first.",
+            next_step=f"/meeting minutes {ref}",
         )
     if record.takes_in.exceeds(latest.takes_in):
         raise InvalidTransitionError(

@@ -89,7 +89,8 @@ def end(work: UserUnitOfWork, *, text: str = "") -> Meeting:
     if meeting.status is MeetingStatus.HELD and not meeting.is_assumed_held:
         raise InvalidTransitionError(
             f"{meeting.ref} has already ended. To see its minutes, use /meeting "
-            f"minutes {meeting.ref}."
+            f"minutes {meeting.ref}.",
+            next_step=f"/meeting minutes {meeting.ref}",
         )
     ended = close(work, meeting, ended_at=work.now)
     key = f"meeting:{ended.id}:ended"
@@ -308,7 +309,8 @@ def _running_or_latest(work: UserUnitOfWork, text: str) -> Meeting:
     if meeting is None:
         raise NotFoundError(
             "No meeting has taken place yet. Use /meeting list to see upcoming "
-            "meetings."
+            "meetings.",
+            next_step="/meeting list",
         )
     return meeting
 
@@ -319,28 +321,34 @@ def _require_open_meeting(work: UserUnitOfWork) -> Meeting:
         raise InvalidTransitionError(
             "There's no meeting to add this to: none is in progress or has minutes "
             "awaiting approval. To propose it for the next meeting, use /meeting "
-            "agenda."
+            "agenda.",
+            next_step="/meeting agenda",
         )
     return meeting
 
 
 def _require_startable(work: UnitOfWork, meeting: Meeting) -> None:
     ref = meeting.ref
-    problem = {
-        MeetingStatus.IN_PROGRESS: "is in progress. To end it, use /meeting end.",
-        MeetingStatus.HELD: f"has ended. For its minutes, use /meeting minutes {ref}.",
-        MeetingStatus.CANCELLED: (
-            "was cancelled. If it's going ahead after all, restore it first with "
-            f"/meeting reopen {ref}."
-        ),
-    }.get(meeting.status)
-    if problem is None and meeting.starts_at > work.now + _HALF_A_DAY:
-        problem = (
-            f"is scheduled for {meeting.starts_local:%-d %B %Y}. If it's taking place "
-            f"today, reschedule it first with /meeting move {ref}."
+    if meeting.status is MeetingStatus.IN_PROGRESS:
+        raise InvalidTransitionError(
+            f"{ref} is in progress. To end it, use /meeting end."
         )
-    if problem is not None:
-        raise InvalidTransitionError(f"{ref} {problem}")
+    if meeting.status is MeetingStatus.HELD:
+        raise InvalidTransitionError(
+            f"{ref} has ended. For its minutes, use /meeting minutes {ref}.",
+            next_step=f"/meeting minutes {ref}",
+        )
+    if meeting.status is MeetingStatus.CANCELLED:
+        raise InvalidTransitionError(
+            f"{ref} was cancelled. If it's going ahead after all, restore it first "
+            f"with /meeting reopen {ref}."
+        )
+    if meeting.starts_at > work.now + _HALF_A_DAY:
+        raise InvalidTransitionError(
+            f"{ref} is scheduled for {meeting.starts_local:%-d %B %Y}. If it's taking "
+            f"place today, reschedule it first with /meeting move {ref}.",
+            next_step=f"/meeting move {ref}",
+        )
     for other in meeting_rows.all_meetings(work.session, work.sig.id):
         is_running = other.status is MeetingStatus.IN_PROGRESS
         if is_running and work.now < (other.began_at or work.now) + _HALF_A_DAY:

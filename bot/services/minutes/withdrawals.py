@@ -55,7 +55,8 @@ def undo(
     if latest is None or latest.revision != revision:
         raise StaleVersionError(
             f"The minutes of {meeting.ref} have been changed since, so this can't be "
-            f"undone. To edit or withdraw them, use /meeting minutes {meeting.ref}."
+            f"undone. To edit or withdraw them, use /meeting minutes {meeting.ref}.",
+            next_step=f"/meeting minutes {meeting.ref}",
         )
     if keep_draft:
         reason = f"Draft again after version {revision} was withdrawn"

@@ -5,6 +5,7 @@ from collections.abc import Mapping
 from dataclasses import replace
 
 from bot.domain.common.errors import (
+    ErrorMessage,
     InvalidInputError,
     InvalidTransitionError,
     NotAllowedError,
@@ -39,18 +40,32 @@ from storage.meetings import rsvps as rsvp_rows
 from storage.meetings.rsvps import StoredRsvp
 
 _NUMBER = re.compile(r"(?:poll\s*)?#?0*([1-9]\d{0,8})", re.ASCII | re.IGNORECASE)
-_WHICH = "Which poll? Enter its number, for example /meeting poll 3."
-_PAST = (
-    "That time has passed. Select a later one, or start a new poll with /meeting poll."
+_WHICH = ErrorMessage(
+    "Which poll? Enter its number, for example /meeting poll 3.",
+    next_step="/meeting poll list",
+)
+_PAST = ErrorMessage(
+    "That time has passed. Select a later one, or start a new poll with /meeting poll.",
+    next_step="/meeting poll",
 )
 _NOTHING = "Please answer for at least one of the times."
 _NOT_OPEN_MESSAGES: Mapping[PollState, str] = {
     PollState.CLOSED: (
-        "{ref} has closed and the chair will now select a time. To see the votes, use "
-        "/meeting poll {number}."
+        ErrorMessage(
+            "{ref} has closed and the chair will now select a time. To see the votes, "
+            "use "
+            "/meeting poll {number}.",
+            next_step="/meeting poll {number}",
+        )
     ),
     PollState.DECIDED: (
-        "{ref} has already been decided. To see the result, use /meeting poll {number}."
+        ErrorMessage(
+            (
+                "{ref} has already been decided. To see the result, use /meeting poll "
+                "{number}."
+            ),
+            next_step="/meeting poll {number}",
+        )
     ),
     PollState.CANCELLED: "{ref} has been cancelled, so there's no need to vote.",
 }
@@ -325,8 +340,12 @@ def _save(work: UnitOfWork, poll: Poll, verb: str, **links: int | None) -> Poll:
 def _require_not_ended(poll: Poll) -> Poll:
     """Check that a poll is neither decided nor cancelled."""
     if poll.is_ended:
-        message = (
-            f"{poll.ref} has ended. To see the result, use /meeting poll {poll.number}."
+        message = ErrorMessage(
+            (
+                f"{poll.ref} has ended. To see the result, use /meeting poll "
+                f"{poll.number}."
+            ),
+            next_step=f"/meeting poll {poll.number}",
         )
         raise InvalidTransitionError(message)
     return poll
@@ -370,6 +389,7 @@ def _cluster_of(work: UserUnitOfWork) -> int:
     if work.caller.actor.cluster_id is None:
         raise NotAllowedError(
             "Polls count one vote per cluster, and I don't know which cluster you "
-            "represent. Please ask the chair or secretariat to set it in /sig members."
+            "represent. Please ask the chair or secretariat to set it in /sig members.",
+            next_step="/sig members",
         )
     return work.caller.actor.cluster_id

@@ -3,7 +3,7 @@
 from dataclasses import replace
 from datetime import timedelta
 
-from bot.domain.common.errors import NotAllowedError, NotFoundError
+from bot.domain.common.errors import ErrorMessage, NotAllowedError, NotFoundError
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
@@ -125,9 +125,10 @@ _NOT_YOURS = (
     "Only the chair and secretariat can change the agenda. You can edit your own "
     "proposals until they're accepted."
 )
-_NO_SUGGESTION = (
+_NO_SUGGESTION = ErrorMessage(
     "Either a presentation is already on the agenda or there's no practice left to "
-    "present. Use /meeting agenda to see the latest version."
+    "present. Use /meeting agenda to see the latest version.",
+    next_step="/meeting agenda",
 )
 _EXPIRES_AFTER = timedelta(days=7)
 _NOT_IN_GROUP = (
@@ -400,8 +401,12 @@ def _check_practice(work: UserUnitOfWork, form: FormReader, number: int) -> None
     except NotFoundError:
         practice = None
     if practice is None or not may_read(work.clock, work.caller, practice):
-        message = f"I can't find a practice P-{number} that you have access to."
-        form.add_error("practice", f"{message} Use /practice list to see them all.")
+        message = ErrorMessage(
+            f"I can't find a practice P-{number} that you have access to. "
+            "Use /practice list to see them all.",
+            next_step="/practice list",
+        )
+        form.add_error("practice", message)
     elif practice.status in _NOT_OFFERED:
         form.add_error("practice", f"{practice.ref} is no longer available.")
 

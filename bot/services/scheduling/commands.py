@@ -5,7 +5,11 @@ from datetime import datetime
 from zoneinfo import ZoneInfo
 
 from bot.domain.common import zones
-from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
+from bot.domain.common.errors import (
+    ErrorMessage,
+    InvalidInputError,
+    InvalidTransitionError,
+)
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
@@ -28,7 +32,10 @@ from storage.meetings import records as meeting_rows
 from storage.meetings import series as series_rows
 
 NOT_HELD = "It did not take place."
-_WHICH = "Which meeting? Use /meeting list cancelled to see the cancelled ones."
+_WHICH = ErrorMessage(
+    "Which meeting? Use /meeting list cancelled to see the cancelled ones.",
+    next_step="/meeting list cancelled",
+)
 
 
 def create(work: UnitOfWork, meeting: Meeting) -> Meeting:
@@ -186,7 +193,8 @@ def reopen(work: UserUnitOfWork, *, text: str) -> MeetingChange:
     if stored.starts_at <= work.now and not is_undone:
         raise InvalidTransitionError(
             f"{stored.ref} is in the past, so it can't be restored. Use /meeting "
-            "schedule to add a new meeting."
+            "schedule to add a new meeting.",
+            next_step="/meeting schedule",
         )
     restored = replace(stored, status=MeetingStatus.SCHEDULED, cancelled_reason="")
     saved = save_change(

@@ -5,7 +5,11 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from bot.domain.common.clock import Clock
-from bot.domain.common.errors import InvalidTransitionError, StaleVersionError
+from bot.domain.common.errors import (
+    ErrorMessage,
+    InvalidTransitionError,
+    StaleVersionError,
+)
 from bot.domain.common.form_input import FormReader
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
@@ -47,7 +51,10 @@ from storage.whitepaper import papers as paper_rows
 from storage.whitepaper import sections as section_rows
 
 REASON_LIMIT = 500
-_BLOCKED = "The paper can't be published yet. See /whitepaper status for what's needed."
+_BLOCKED = ErrorMessage(
+    "The paper can't be published yet. See /whitepaper status for what's needed.",
+    next_step="/whitepaper status",
+)
 _CHANGED = (
     "A practice was edited or withdrawn while I was preparing the paper. Nothing has "
     "been published. Please try again."

@@ -5,7 +5,7 @@ of a column can resolve an ambiguous date.
 """
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from datetime import date, timedelta
 
 from bot.domain.common.dates.days import InvalidDate, day_of
@@ -34,6 +34,14 @@ _EXAMPLES = "Enter a date such as 2021, 2021-03 or 2021-03-15."
 _CENTURY = 2000
 _SHORT_YEAR_PIVOT = 2030  # the spreadsheet convention: 29 is 2029, 30 is 1930
 _MAX_QUOTED = 40
+
+
+class AmbiguousDateError(ValueError):
+    """A date that must be confirmed; ``readings`` are its possible stored forms."""
+
+    def __init__(self, message: str, readings: Sequence[str] = ()) -> None:
+        super().__init__(message)
+        self.readings = readings
 
 
 def first_day(stored: str) -> date | None:
@@ -85,7 +93,9 @@ def parse_partial(text: str) -> str:
         raise ValueError(f"{quoted} {days[0].reason}. {_EXAMPLES}")
     if len(readings) > 1 or (is_short and not _UNAMBIGUOUS_MONTH.search(kinds)):
         problem = "is ambiguous" if len(readings) > 1 else "needs a four-digit year"
-        raise ValueError(f"{quoted} {problem}. Enter {' or '.join(readings)}.")
+        raise AmbiguousDateError(
+            f"{quoted} {problem}. Enter {' or '.join(readings)}.", readings
+        )
     return readings[0]
 
 

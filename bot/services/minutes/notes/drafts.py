@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import date, timedelta
 
 from bot.domain.actions import ALL_CLUSTERS
-from bot.domain.common.errors import NotFoundError
+from bot.domain.common.errors import ErrorMessage, NotFoundError
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
@@ -37,9 +37,10 @@ from storage.meetings import records as meeting_rows
 from storage.minutes import drafts as draft_rows
 from storage.minutes import records as minutes_rows
 
-_GONE = (
+_GONE = ErrorMessage(
     "This preview is no longer available. It was saved, discarded or replaced, or is "
-    "more than 30 days old. Use /meeting minutes to see the minutes."
+    "more than 30 days old. Use /meeting minutes to see the minutes.",
+    next_step="/meeting minutes",
 )
 _FORWARD_LIFETIME = timedelta(days=14)
 
