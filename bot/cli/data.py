@@ -44,11 +44,9 @@ def import_command(
     *,
     sponsor: Annotated[
         str | None,
-        typer.Option(help="For forms: the sponsoring cluster."),
+        typer.Option(help="For forms and spreadsheets: the sponsoring cluster."),
     ] = None,
-    yes: Annotated[
-        bool, typer.Option("--yes", help="For forms: skip the confirmation.")
-    ] = False,
+    yes: Annotated[bool, typer.Option("--yes", help="Skip the confirmation.")] = False,
     kind: Annotated[
         TableKind | None,
         typer.Option("--as", help="For spreadsheets: what the rows are."),

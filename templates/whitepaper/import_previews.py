@@ -40,7 +40,7 @@ _EDIT_COMMANDS = {
     "r": "`/whitepaper recommend {ref}`",
     "d": "`/decision show {ref}`",
     "m": "`/meeting minutes {ref}`",
-    PURPOSE: "`/sig settings`",
+    PURPOSE: "`/sig setup`",
     "cluster": "`/sig clusters`",
     "theme": "`/sig themes`",
     "overview": "`/sig themes`",

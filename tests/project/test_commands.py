@@ -9,15 +9,18 @@ from bot.domain.common.permissions import Role
 from bot.features.registry import DECLARED_COMMANDS, HELP
 
 from support.paths import ROOT
-from who_may.checker import use_cases
 from who_may.table import TABLE
 
-each_command = pytest.mark.parametrize(
+SOURCES = [
+    path
+    for package in ("bot", "handlers", "storage", "templates")
+    for path in (ROOT / package).rglob("*.py")
+]
+
+
+@pytest.mark.parametrize(
     "command", DECLARED_COMMANDS, ids=lambda command: command.help_line.example
 )
-
-
-@each_command
 def test_help_names_no_roles_of_its_own(command):
     assert not re.search(r"\((?:chair|secretariat|editors|reviewers)", command.help)
 
@@ -28,20 +31,23 @@ def test_help_names_every_role_that_may_use_a_command():
     assert line.does.endswith("(chair, secretariat, editors)")
 
 
-def test_permissions_agree_with_the_permission_table():
-    names = {function: name for name, function in use_cases().items()}
-    derived = [c for c in DECLARED_COMMANDS if c.permission and not c.needs]
-    disagreeing = [
-        command.words
-        for command in derived
-        if not any(
-            command.permission in case.rule.permissions
-            for case in TABLE[names[command.use_case]]
-        )
-    ]
+def table_key(use_case):
+    return f"{use_case.__module__}.{use_case.__name__}".removeprefix("bot.services.")
 
-    assert derived
-    assert disagreeing == []
+
+@pytest.mark.parametrize(
+    "command",
+    [c for c in DECLARED_COMMANDS if c.permission and not c.needs],
+    ids=lambda command: command.help_line.example,
+)
+def test_command_is_offered_to_everyone_whom_the_permission_table_allows(command):
+    allowed = set()
+    for case in TABLE[table_key(command.use_case)]:
+        for permission in case.rule.permissions:
+            allowed |= permission.roles
+
+    assert allowed
+    assert allowed <= command.permission.roles
 
 
 def next_steps_in(path):
@@ -56,12 +62,34 @@ def next_steps_in(path):
 
 @pytest.mark.slow
 def test_every_next_step_has_a_button():
-    paths = [
-        path
-        for package in ("bot", "handlers", "storage")
-        for path in (ROOT / package).rglob("*.py")
-    ]
-    steps = {step for path in paths for step in next_steps_in(path)}
+    steps = {step for path in SOURCES for step in next_steps_in(path)}
 
     assert "/meeting list" in steps
     assert [step for step in steps if not HELP.button_label(step, Role.CHAIR)] == []
+
+
+def quoted_commands(path):
+    """Yield each command with a subcommand that a file's strings mention."""
+    for node in ast.walk(ast.parse(path.read_text("utf-8"))):
+        if isinstance(node, ast.Constant) and isinstance(node.value, str):
+            yield from re.findall(r"(?<![\w/])(/[a-z]+) ([a-z-]+)", node.value)
+
+
+@pytest.mark.slow
+def test_messages_recommend_only_commands_that_exist():
+    """The other commands take any text, so a sentence may go on after them."""
+    strict = {"/sig", "/meeting", "/whitepaper"}
+    declared = {
+        (command.slash_command, word)
+        for command in DECLARED_COMMANDS
+        for word in (command.subcommand, *command.aliases, "help")
+    }
+    unknown = {
+        f"{name} {word}"
+        for path in SOURCES
+        for name, word in quoted_commands(path)
+        if name in strict and (name, word) not in declared
+    }
+
+    # "in" continues a sentence, and "/meeting reply" is the name of an intent.
+    assert unknown <= {"/sig in", "/meeting in", "/meeting reply"}
