@@ -198,11 +198,11 @@ def _is_likely(
     """Whether the best intent is probable enough, with any that would do as well."""
     best, *others = predictions
     intent = intents.get(best.intent)
-    probability = best.probability + sum(
-        other.probability
-        for other in others[:1]
-        if any({best.intent, other.intent} <= group for group in INTERCHANGEABLE)
-    )
+    probability = best.probability
+    if others:
+        pair = {best.intent, others[0].intent}
+        if any(pair <= group for group in INTERCHANGEABLE):
+            probability += others[0].probability
     return probability > _ACT_THRESHOLD[intent.effect if intent else Effect.READS]
 
 

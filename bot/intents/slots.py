@@ -234,11 +234,15 @@ def find_dates(english: str) -> list[re.Match[str]]:
 def find_time(english: str) -> str:
     """Return the time of day in such a text, with its end and zone if it has them."""
     match = _TIME.search(english)
-    if match is None or match["clock"]:
-        return re.sub(r"^(\d\d?) ?(h|uhr)$", r"\1:00", match["clock"]) if match else ""
-    hour, _, minute = (match["with_unit"] or match["bare"]).partition(".")
-    # No one meets at three in the morning.
-    return f"{int(hour) + 12 * (int(hour) < 7)}:{minute or '00'}"  # noqa: PLR2004
+    if match is None:
+        return ""
+    if match["clock"]:
+        return re.sub(r"^(\d\d?) ?(h|uhr)$", r"\1:00", match["clock"])
+    digits, _, minute = (match["with_unit"] or match["bare"]).partition(".")
+    hour = int(digits)
+    if hour < 7:  # noqa: PLR2004 - no one meets at three in the morning
+        hour += 12
+    return f"{hour}:{minute or '00'}"
 
 
 def find_duration(english: str) -> relativedelta | None:
@@ -315,7 +319,9 @@ def find_day(text: str, today: date, *, is_past: bool = False) -> date | None:
     if phrases := find_dates(english):
         return resolve(phrases[-1][0], today, is_past=is_past)
     duration = find_duration(english)
-    return today + duration * (-1 if is_past else 1) if duration else None
+    if not duration:
+        return None
+    return today - duration if is_past else today + duration
 
 
 def describes(phrase: str, day: date, today: date) -> bool:

@@ -65,7 +65,9 @@ def bind(on: Router) -> None:
 
 def minutes_command(request: Request, text: str) -> None:
     """Show the named meeting's minutes, or parse the notes pasted after the command."""
-    first, rest = (*text.split(maxsplit=1), "", "")[:2]
+    parts = iter(text.split(maxsplit=1))
+    first = next(parts, "")
+    rest = next(parts, "")
     has_ref = is_reference(first, RecordKind.MEETING)
     # A few words, such as "of M-4", are a request for minutes rather than notes.
     if "\n" not in text and ":" not in text and len(text.split()) < _MIN_NOTES_WORDS:
@@ -73,14 +75,15 @@ def minutes_command(request: Request, text: str) -> None:
         _show(request, next(refs, text))
         return
     # Use the raw text: decoding a mention loses its user id.
-    raw = str(request.args.body.get("text") or "").split(maxsplit=1 + has_ref)[-1]
-    pasted = (
-        plain_text(raw, slack_names(request))
-        if "<@" in raw
-        else rest
-        if has_ref
-        else text
-    )
+    typed = str(request.args.body.get("text") or "")
+    leading_words = 2 if has_ref else 1  # the sub-command, and the reference
+    raw = typed.split(maxsplit=leading_words)[-1]
+    if "<@" in raw:
+        pasted = plain_text(raw, slack_names(request))
+    elif has_ref:
+        pasted = rest
+    else:
+        pasted = text
     notes.receive(
         request, pasted, held=parse(first, RecordKind.MEETING) if has_ref else None
     )
