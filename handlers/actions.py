@@ -48,6 +48,7 @@ from templates.actions import (
 from templates.actions import (
     formatting as action_formatting,
 )
+from templates.actions.formatting import ActionButton
 from templates.common.messages import Post
 from templates.meetings import cards as meeting_cards
 
@@ -393,8 +394,8 @@ def _submit(request: Request) -> Post:
 
 def _button_target(request: Request) -> tuple[Request, int]:
     """Return the request scoped to the action's group, and the action's number."""
-    sig_id, number = request.numbers
-    return request.for_group(sig_id), number
+    button = request.value_as(ActionButton)
+    return request.for_group(button.sig_id), button.number
 
 
 def check_action(request: Request, word: str, name: str) -> None:

@@ -27,7 +27,7 @@ def bind(on: Router) -> None:
     on.action(meeting_cards.DECISION, handler=_open)
     on.action(
         decision_views.SHOW,
-        handler=lambda request: request.reply(_card(request, int(request.value))),
+        handler=lambda request: request.reply(_card(request, request.number)),
     )
     on.action(decision_views.ENTER, handler=_open_votes)
     on.action(*_ENDS, handler=_end)
@@ -118,7 +118,7 @@ def _submit_new(request: Request) -> Post:
 
 
 def _vote(request: Request) -> None:
-    number = int(request.value)
+    number = request.number
     choice = _VOTES[request.action_id]
     request.reply(
         decision_views.voted(request.save(decisions.vote, number=number, choice=choice))
@@ -126,7 +126,7 @@ def _vote(request: Request) -> None:
 
 
 def _open_votes(request: Request) -> None:
-    number = int(request.value)
+    number = request.number
     view, clusters = request.read(decisions.votes_form, number=number)
     request.open_modal(
         decision_views.votes_form(request.new_modal_state(number), view, clusters)
@@ -142,14 +142,12 @@ def _submit_votes(request: Request) -> Post:
 
 
 def _end(request: Request) -> None:
-    ended = request.save(_ENDS[request.action_id], number=int(request.value))
+    ended = request.save(_ENDS[request.action_id], number=request.number)
     request.reply(decision_views.card(ended), instead=request.is_private)
 
 
 def _reword(request: Request) -> None:
-    decision = request.read(
-        decisions.get_rewordable, number=int(request.value)
-    ).decision
+    decision = request.read(decisions.get_rewordable, number=request.number).decision
     request.open_modal(
         decision_views.wording_form(
             request.new_modal_state(decision.number, decision.version), decision

@@ -22,7 +22,7 @@ def mail_command(request: Request, _: str) -> None:
 
 
 def _open(request: Request) -> None:
-    request = request.for_group(int(request.value))
+    request = request.for_group(request.number)
     request.read(subscription_service.list_subscriptions)
     _require_mail(request)
     if request.action_id == subscription_views.OWN:
@@ -44,9 +44,9 @@ def _submit(request: Request) -> Post:
 
 
 def _stop(request: Request) -> None:
-    sig_id, person_id = request.numbers
-    request = request.for_group(sig_id)
-    request.save(subscription_service.unsubscribe, person_id=person_id)
+    button = request.value_as(subscription_views.SubscriberButton)
+    request = request.for_group(button.sig_id)
+    request.save(subscription_service.unsubscribe, person_id=button.person_id)
     request.reply(
         subscription_views.subscription_list(
             request.read(subscription_service.list_subscriptions)

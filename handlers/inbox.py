@@ -18,14 +18,14 @@ def bind(on: Router) -> None:
 
 
 def _accept_all(request: Request) -> None:
-    sig_id, revisions = inbox_views.read_revisions(request.value)
-    request = request.for_group(sig_id)
+    button = request.value_as(inbox_views.RevisionsButton)
+    request = request.for_group(button.sig_id)
     with_draft = request.action_id == inbox_views.ACCEPT_AND_DRAFT
-    refused = request.save(practices.accept_all, revisions=revisions)
+    refused = request.save(practices.accept_all, revisions=button.revisions)
     post = inbox_views.accepted(
-        len(revisions),
+        len(button.revisions),
         refused,
-        draft_of=None if with_draft else sig_id,
+        draft_of=None if with_draft else button.sig_id,
         undo=request.value,
     )
     request.reply(post, instead=with_draft and request.is_private)
@@ -35,10 +35,10 @@ def _accept_all(request: Request) -> None:
 
 
 def _undo_all(request: Request) -> None:
-    sig_id, revisions = inbox_views.read_revisions(request.value)
-    request = request.for_group(sig_id)
-    refused = request.save(practices.reopen_all, revisions=revisions)
-    post = inbox_views.reopened(len(revisions), refused, sig_id=sig_id)
+    button = request.value_as(inbox_views.RevisionsButton)
+    request = request.for_group(button.sig_id)
+    refused = request.save(practices.reopen_all, revisions=button.revisions)
+    post = inbox_views.reopened(len(button.revisions), refused, sig_id=button.sig_id)
     request.reply(post, instead=request.is_private)
 
 

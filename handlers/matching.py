@@ -68,7 +68,7 @@ def _open(request: Request, kind: OfferKind | None = None, text: str = "") -> No
 
 def _edit(request: Request) -> None:
     offer = request.read(
-        matching.get_editable, offer_id=offers.read_row(request.value)[0]
+        matching.get_editable, offer_id=request.value_as(offers.OfferButton).offer_id
     )
     state = OfferModalState(
         sig_id=request.caller.sig.id, offer_id=offer.id, version=offer.version
@@ -128,19 +128,22 @@ def _list(request: Request, position: OfferListPosition, *, notice: str = "") ->
 
 
 def _change_page(request: Request) -> None:
-    request.reply(_list(request, offers.read_position(request.value)), instead=True)
+    button = request.value_as(offers.OfferPageButton)
+    request.reply(_list(request, button.position), instead=True)
 
 
 def _close(request: Request) -> None:
-    offer_id, position = offers.read_row(request.value)
-    confirmation = offers.closed(request.save(matching.close, offer_id=offer_id))
-    request.reply(_list(request, position, notice=confirmation), instead=True)
+    button = request.value_as(offers.OfferButton)
+    offer = request.save(matching.close, offer_id=button.offer_id)
+    confirmation = offers.closed(offer)
+    request.reply(_list(request, button.position, notice=confirmation), instead=True)
 
 
 def _reopen(request: Request) -> None:
-    offer_id, position = offers.read_row(request.value)
-    confirmation = offers.reopened(request.save(matching.reopen, offer_id=offer_id))
-    request.reply(_list(request, position, notice=confirmation), instead=True)
+    button = request.value_as(offers.OfferButton)
+    offer = request.save(matching.reopen, offer_id=button.offer_id)
+    confirmation = offers.reopened(offer)
+    request.reply(_list(request, button.position, notice=confirmation), instead=True)
 
 
 def _matches(request: Request) -> None:
@@ -148,19 +151,21 @@ def _matches(request: Request) -> None:
 
 
 def _introduce(request: Request) -> None:
-    need_id, offer_id, offset = request.numbers
-    match = request.save(matching.propose, need_id=need_id, offer_id=offer_id)
+    button = request.value_as(offers.MatchButton)
+    match = request.save(
+        matching.propose, need_id=button.need_id, offer_id=button.offer_id
+    )
     matches = request.read(matching.list_matches)
     confirmation = offers.introduction_requested(match)
     request.reply(
-        offers.matches(matches, offset=offset, notice=confirmation), instead=True
+        offers.matches(matches, offset=button.offset, notice=confirmation), instead=True
     )
 
 
 def _answer(request: Request) -> None:
-    introduction_id, sig_id = request.numbers
+    button = request.value_as(matching_messages.IntroductionButton)
     yes = request.action_id == matching_messages.YES
-    result = request.for_group(sig_id).save(
-        matching.answer, introduction_id=introduction_id, yes=yes
+    result = request.for_group(button.sig_id).save(
+        matching.answer, introduction_id=button.introduction_id, yes=yes
     )
     request.reply(matching_messages.introduction_request(result), instead=True)

@@ -66,14 +66,16 @@ def _expanded_form(request: Request) -> View:
 
 
 def _undo(request: Request) -> None:
-    sig_id, succession_id = request.numbers
-    undone = request.for_group(sig_id).save(mergers.undo, succession_id=succession_id)
+    button = request.value_as(merger_messages.MergerButton)
+    undone = request.for_group(button.sig_id).save(
+        mergers.undo, succession_id=button.succession_id
+    )
     request.reply(merger_messages.undone(undone), instead=True)
 
 
 def _change_page(request: Request) -> None:
-    sig_id, offset = request.numbers
-    request.reply(_list(request.for_group(sig_id), offset), instead=True)
+    button = request.value_as(merger_messages.MergerPageButton)
+    request.reply(_list(request.for_group(button.sig_id), button.offset), instead=True)
 
 
 def _list(request: Request, offset: int = 0) -> Post:

@@ -97,7 +97,7 @@ def _default_draft(request: Request, first_day: str) -> PollDraft:
 
 def _turn_page(request: Request) -> None:
     all_polls = request.read(poll_commands.list_polls)
-    offset = int(request.value)
+    offset = request.number
     request.reply(
         poll_messages.listing(all_polls, sig_id=request.caller.sig.id, offset=offset),
         instead=True,
@@ -132,11 +132,13 @@ def _submit_new(request: Request) -> Post:
 
 
 def _open_ballot(request: Request) -> None:
-    poll_id, sig_id, _ = request.numbers
-    ballot = request.for_group(sig_id).read(
-        poll_commands.voter_answers, poll_id=poll_id
+    button = request.value_as(poll_messages.PollButton)
+    ballot = request.for_group(button.sig_id).read(
+        poll_commands.voter_answers, poll_id=button.poll_id
     )
-    request.open_modal(poll_modals.ballot(_form_state(sig_id, ballot.poll), ballot))
+    request.open_modal(
+        poll_modals.ballot(_form_state(button.sig_id, ballot.poll), ballot)
+    )
 
 
 def _submit_ballot(request: Request) -> Post | View:
@@ -151,42 +153,48 @@ def _submit_ballot(request: Request) -> Post | View:
 
 
 def _show(request: Request) -> None:
-    poll_id, sig_id, _ = request.numbers
+    button = request.value_as(poll_messages.PollButton)
     request.reply(
         poll_messages.card(
-            request.for_group(sig_id).read(poll_commands.get_poll, poll_id=poll_id)
+            request.for_group(button.sig_id).read(
+                poll_commands.get_poll, poll_id=button.poll_id
+            )
         )
     )
 
 
 def _close_or_cancel(request: Request) -> None:
-    poll_id, sig_id, _ = request.numbers
-    view = request.for_group(sig_id).save(
-        _CHAIR_ACTIONS[request.action_id], poll_id=poll_id
+    button = request.value_as(poll_messages.PollButton)
+    view = request.for_group(button.sig_id).save(
+        _CHAIR_ACTIONS[request.action_id], poll_id=button.poll_id
     )
     request.reply(poll_messages.card(view), instead=request.is_private)
 
 
 def _decide(request: Request) -> None:
-    poll_id, sig_id, slot_id = request.numbers
-    view = request.for_group(sig_id).save(
-        poll_commands.decide, poll_id=poll_id, slot_id=slot_id
+    button = request.value_as(poll_messages.PollButton)
+    view = request.for_group(button.sig_id).save(
+        poll_commands.decide, poll_id=button.poll_id, slot_id=button.slot_id
     )
     request.reply(poll_messages.card(view), instead=request.is_private)
 
 
 def _set_meeting(request: Request) -> None:
-    poll_id, sig_id, meeting = request.value.split(":")
-    view = request.for_group(int(sig_id)).save(
-        poll_commands.set_meeting, poll_id=int(poll_id), meeting=meeting
+    button = request.value_as(poll_messages.PollPurposeOption)
+    view = request.for_group(button.sig_id).save(
+        poll_commands.set_meeting, poll_id=button.poll_id, meeting=button.meeting
     )
     request.reply(poll_messages.card(view), instead=request.is_private)
 
 
 def _open_change(request: Request) -> None:
-    poll_id, sig_id, _ = request.numbers
-    poll = request.for_group(sig_id).read(poll_commands.get_editable, poll_id=poll_id)
-    request.open_modal(_FORMS[request.action_id](_form_state(sig_id, poll), poll))
+    button = request.value_as(poll_messages.PollButton)
+    poll = request.for_group(button.sig_id).read(
+        poll_commands.get_editable, poll_id=button.poll_id
+    )
+    request.open_modal(
+        _FORMS[request.action_id](_form_state(button.sig_id, poll), poll)
+    )
 
 
 def _submit_change(request: Request) -> Post:

@@ -64,10 +64,14 @@ def _send(request: Request) -> Post:
 
 
 def _open_answer(request: Request) -> None:
-    survey_id, sig_id = request.numbers
-    survey = request.for_group(sig_id).read(surveys.get_answerable, survey_id=survey_id)
+    button = request.value_as(survey_messages.SurveyButton)
+    survey = request.for_group(button.sig_id).read(
+        surveys.get_answerable, survey_id=button.survey_id
+    )
     request.open_modal(
-        survey_modals.answer(SurveyModalState(sig_id=sig_id, call_id=survey_id), survey)
+        survey_modals.answer(
+            SurveyModalState(sig_id=button.sig_id, call_id=button.survey_id), survey
+        )
     )
 
 
@@ -79,35 +83,37 @@ def _submit_answer(request: Request) -> Post:
 
 
 def _answer_nothing(request: Request) -> None:
-    survey_id, sig_id = request.numbers
-    survey = request.for_group(sig_id).save(
-        surveys.answer, survey_id=survey_id, values={}
+    button = request.value_as(survey_messages.SurveyButton)
+    survey = request.for_group(button.sig_id).save(
+        surveys.answer, survey_id=button.survey_id, values={}
     )
     request.reply(survey_messages.answer_saved(survey), instead=request.is_private)
 
 
 def _show(request: Request) -> None:
-    survey_id, sig_id = request.numbers
+    button = request.value_as(survey_messages.SurveyButton)
     request.reply(
         survey_messages.card(
-            request.for_group(sig_id).read(surveys.get_survey, survey_id=survey_id)
+            request.for_group(button.sig_id).read(
+                surveys.get_survey, survey_id=button.survey_id
+            )
         )
     )
 
 
 def _handle_chair_action(request: Request) -> None:
-    survey_id, sig_id = request.numbers
-    survey = request.for_group(sig_id).save(
-        _CHAIR_ACTIONS[request.action_id], survey_id=survey_id
+    button = request.value_as(survey_messages.SurveyButton)
+    survey = request.for_group(button.sig_id).save(
+        _CHAIR_ACTIONS[request.action_id], survey_id=button.survey_id
     )
     request.reply(survey_messages.card(survey), instead=request.is_private)
 
 
 def _open_deadline(request: Request) -> None:
-    survey_id, sig_id = request.numbers
-    request = request.for_group(sig_id)
-    survey = request.read(surveys.get_survey, survey_id=survey_id)
-    state = SurveyModalState(sig_id=sig_id, call_id=survey_id)
+    button = request.value_as(survey_messages.SurveyButton)
+    request = request.for_group(button.sig_id)
+    survey = request.read(surveys.get_survey, survey_id=button.survey_id)
+    state = SurveyModalState(sig_id=button.sig_id, call_id=button.survey_id)
     day = today(request.deps.clock, request.caller.sig)
     request.open_modal(survey_modals.extend_deadline(state, survey, day))
 
@@ -120,7 +126,7 @@ def _submit_deadline(request: Request) -> Post:
 
 
 def _share_practice(request: Request) -> None:
-    survey_id, sig_id = request.numbers
-    request = request.for_group(sig_id)
-    request.read(surveys.get_answerable, survey_id=survey_id)
-    open_new(request, PracticeContent(), call_id=survey_id)
+    button = request.value_as(survey_messages.SurveyButton)
+    request = request.for_group(button.sig_id)
+    request.read(surveys.get_answerable, survey_id=button.survey_id)
+    open_new(request, PracticeContent(), call_id=button.survey_id)

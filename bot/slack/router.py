@@ -33,12 +33,14 @@ from bot.slack.replies import (
     update_view,
 )
 from templates.common import expandable, forms, pagination
+from templates.common.button_values import MalformedValueError, Parsable, read_number
 from templates.common.files import DeliveryMessages, FileBatch, OutgoingFile
 from templates.common.forms import RecordModalState
 from templates.common.messages import Post, paragraph
 
 P = ParamSpec("P")
 T = TypeVar("T")
+V = TypeVar("V", bound=Parsable)
 AfterAck = Callable[[], None]
 
 
@@ -77,10 +79,22 @@ class Request:
         action = self.args.body["actions"][0]
         return str((action.get("selected_option") or action).get("value") or "")
 
+    def value_as(self, kind: type[V]) -> V:
+        """Read the button's value, or raise ``MalformedValueError``."""
+        return kind.parse(self.value)
+
+    @property
+    def number(self) -> int:
+        """The button's value, which must be a single id, number or offset."""
+        return read_number(self.value)
+
     @property
     def numbers(self) -> tuple[int, ...]:
-        """The button's value, read as colon-separated integers."""
-        return tuple(map(int, self.value.split(":")))
+        """The button's value as colon-separated integers; prefer ``value_as``."""
+        try:
+            return tuple(map(int, self.value.split(":")))
+        except ValueError:
+            raise MalformedValueError("not a list of numbers") from None
 
     @property
     def action_id(self) -> str:
@@ -281,9 +295,8 @@ class Router:
         """Register a list's pagination buttons, whose value is the ``offset``."""
 
         def show_page(request: Request) -> None:
-            request.reply(
-                view(request.read(query), offset=int(request.value)), instead=True
-            )
+            offset = request.number
+            request.reply(view(request.read(query), offset=offset), instead=True)
 
         self.action(*pagination.paging_action_ids(feature), handler=show_page)
 

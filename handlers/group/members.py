@@ -1,7 +1,6 @@
 """`/sig members`, `/sig handover` and `/sig leave`: members, roles and guests."""
 
 from dataclasses import replace
-from datetime import date
 
 from slack_sdk.models.views import View
 
@@ -44,7 +43,7 @@ def bind(on: Router) -> None:
     on.action(member_views.INVITE, handler=_open_invitation)
     on.action(
         member_views.INVITATION,
-        handler=lambda request: _open_invitation(request, person_id=int(request.value)),
+        handler=lambda request: _open_invitation(request, person_id=request.number),
     )
     on.form(
         member_modals.INVITE, on_submit=_submit_invitation, expand=_expanded_invitation
@@ -110,17 +109,17 @@ def _list(request: Request, only: str, offset: int = 0) -> Post:
 
 
 def _change_page(request: Request) -> None:
-    offset, only = member_views.read_page(request.value)
-    request.reply(_list(request, only, offset), instead=True)
+    button = request.value_as(member_views.MemberPageButton)
+    request.reply(_list(request, button.only, button.offset), instead=True)
 
 
 def _remove(request: Request) -> None:
-    member = request.save(members.remove, person_id=int(request.value))
+    member = request.save(members.remove, person_id=request.number)
     request.reply(member_views.removed(member), instead=True)
 
 
 def _restore(request: Request) -> None:
-    entry = request.save(members.restore, person_id=int(request.value))
+    entry = request.save(members.restore, person_id=request.number)
     request.reply(member_views.changed(entry), instead=True)
 
 
@@ -152,7 +151,7 @@ def _ask_to_leave(request: Request) -> None:
 
 
 def _leave(request: Request) -> None:
-    group_request = request.for_group(int(request.value))
+    group_request = request.for_group(request.number)
     group_request.save(members.leave)
     request.reply(member_views.left(group_request.caller.sig), instead=True)
 
@@ -231,22 +230,23 @@ def _submit_invitation(request: Request) -> Post:
 
 
 def _extend(request: Request) -> None:
-    sig_id, person_id, seen = member_views.read_ids(request.value)
-    last_day = date.fromisoformat(seen)
-    entry = request.for_group(sig_id).save(
-        members.extend, person_id=person_id, seen=last_day
+    button = request.value_as(member_views.GuestAccessButton)
+    entry = request.for_group(button.sig_id).save(
+        members.extend, person_id=button.person_id, seen=button.last_day
     )
     request.reply(member_views.access_extended(entry, is_extended=True), instead=True)
 
 
 def _let_expire(request: Request) -> None:
-    sig_id, person_id, _ = member_views.read_ids(request.value)
-    entry = request.for_group(sig_id).save(members.let_expire, person_id=person_id)
+    button = request.value_as(member_views.GuestAccessButton)
+    entry = request.for_group(button.sig_id).save(
+        members.let_expire, person_id=button.person_id
+    )
     request.reply(member_views.access_extended(entry, is_extended=False), instead=True)
 
 
 def _run_practice_command(request: Request, text: str) -> None:
-    sig = request.for_group(int(request.value)).caller.sig
+    sig = request.for_group(request.number).caller.sig
     request.redispatch({"command": PRACTICE, "text": text}, channel=sig.channel_id)
 
 

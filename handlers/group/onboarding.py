@@ -36,7 +36,7 @@ def bind(on: Router) -> None:
 
 
 def _choose_cluster(request: Request) -> None:
-    caller = request.for_group(int(request.value)).caller
+    caller = request.for_group(request.number).caller
     origin = replace(request.origin, sig_id=caller.sig.id)
     error = NewcomerError(replace(origin, user_team_id=caller.person.team_id))
     _welcome(request, error, None)
@@ -121,11 +121,11 @@ def _resume(request: Request, result: members.JoinResult) -> None:
 
 def _decide(request: Request) -> None:
     """Confirm a new cluster's vote, or decline the cluster."""
-    sig_id, proposal_id, version = request.numbers
+    button = request.value_as(member_views.ProposalButton)
     is_added = request.action_id == member_views.ADD_CLUSTER
     decide = members.accept_cluster if is_added else members.decline_cluster
-    notice = request.for_group(sig_id).save(
-        decide, proposal_id=proposal_id, version=version
+    notice = request.for_group(button.sig_id).save(
+        decide, proposal_id=button.proposal_id, version=button.version
     )
     request.reply(member_views.decided_for_actor(notice))
 

@@ -59,7 +59,7 @@ class RegisterHandlers(Generic[C]):
         self.on.action(
             action_id,
             handler=lambda request: does(
-                request, request.read(self.read, record_id=int(request.value))
+                request, request.read(self.read, record_id=request.number)
             ),
         )
 
@@ -197,7 +197,7 @@ def bind_plain(
 
     def remove(request: Request) -> None:
         removed = request.save(
-            registers.remove, register=register, record_id=int(request.value)
+            registers.remove, register=register, record_id=request.number
         )
         request.reply(sentence(f"{removed.name} has been removed."), instead=True)
 

@@ -158,7 +158,7 @@ def _move(request: Request) -> None:
     sig = setup.move(
         *request.deps.db_and_clock,
         founder=_founder(request),
-        sig_id=int(request.value),
+        sig_id=request.number,
         channel_id=_channel(request),
         is_shared=bool(status.is_shared),
     )
@@ -212,7 +212,7 @@ def _go_back(request: Request) -> None:
 
 def _edit_settings(request: Request) -> None:
     sig = request.read(setup.read).sig
-    step = int(request.value)
+    step = request.value_as(group_messages.SettingsStepButton).step
     state = SettingsModalState(
         channel=_channel(request), typed=form_values(sig), version=sig.version
     )

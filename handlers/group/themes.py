@@ -59,12 +59,12 @@ def _merge(request: Request) -> Post:
 
 
 def _undo(request: Request) -> None:
-    card = request.save(themes.undo_merge, record_id=int(request.value))
+    card = request.save(themes.undo_merge, record_id=request.number)
     request.reply(
         theme_views.card(card, prefix="The merge has been undone. "), instead=True
     )
 
 
 def _remove(request: Request) -> None:
-    theme = request.save(themes.remove, record_id=int(request.value))
+    theme = request.save(themes.remove, record_id=request.number)
     request.reply(theme_views.removed(theme), instead=True)

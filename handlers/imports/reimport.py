@@ -19,7 +19,7 @@ from bot.slack.files import SharedFile
 from bot.slack.router import Request, Router
 from handlers.group.names import slack_names
 from templates.actions import files as action_files
-from templates.common.messages import Post, read_value
+from templates.common.messages import Post
 from templates.imports import reimport as reimport_views
 from templates.practices import exports as practice_exports
 
@@ -39,20 +39,16 @@ def _on_file_shared(request: Request, file: SharedFile, _: str) -> None:
 def _preview(request: Request, file: SharedFile, file_id: str) -> Post:
     """Return a preview of a spreadsheet's changes, with its errors and warnings."""
     reimport = _read(request, file)
-    issues = [
-        issue
-        for change in reimport.changes
-        if not reimport.problems
-        for issue in _validate(request, change)
-    ]
-    reimport = replace(
-        reimport,
-        problems=[
-            *reimport.problems,
-            *(i for i in issues if isinstance(i, FileProblem)),
-        ],
-        notes=[*reimport.notes, *(issue for issue in issues if isinstance(issue, str))],
-    )
+    problems = list(reimport.problems)
+    notes = list(reimport.notes)
+    if not problems:
+        for change in reimport.changes:
+            for issue in _validate(request, change):
+                if isinstance(issue, FileProblem):
+                    problems.append(issue)
+                else:
+                    notes.append(issue)
+    reimport = replace(reimport, problems=problems, notes=notes)
     return reimport_views.preview(
         file.name, reimport, file_id=file_id, sig_id=request.caller.sig.id
     )
@@ -60,15 +56,13 @@ def _preview(request: Request, file: SharedFile, file_id: str) -> Post:
 
 def _apply(request: Request) -> None:
     """Save the spreadsheet's changes, each record separately as if edited in Slack."""
-    payload = read_value(request.value)
-    caller = request.for_group(int(payload["g"])).caller  # authorise before downloading
+    button = request.value_as(reimport_views.ReimportButton)
+    caller = request.for_group(button.sig_id).caller  # authorise before downloading
     request = replace(request, known_caller=caller)
-    file = slack_files.fetch(
-        request.args.client, str(payload["f"]), require=require_size
-    )
+    file = slack_files.fetch(request.args.client, button.file_id, require=require_size)
     reimport = _read(request, file)
     if reimport.problems or not reimport.changes:
-        request.reply(_preview(request, file, str(payload["f"])), instead=True)
+        request.reply(_preview(request, file, button.file_id), instead=True)
         return
     results = []
     for change in reimport.changes:

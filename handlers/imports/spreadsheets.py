@@ -22,11 +22,10 @@ from bot.slack.files import SharedFile
 from bot.slack.router import Request, Router
 from bot.uploads import spreadsheets
 from handlers.group.names import slack_names
-from templates.common.messages import read_value, sentence
+from templates.common.messages import sentence
 from templates.imports import spreadsheets as spreadsheet_views
 
-# Button payload keys: f = file, g = group, k = record kind, m = column mapping, p =
-# plan id.
+# See ``spreadsheet_views.read_button`` for the keys.
 ButtonPayload = Mapping[str, Any]
 _PASTED_PREFIX = "table:"
 _SLOW_ROW_COUNT = 40  # rows; saving this many takes a few seconds
@@ -55,10 +54,9 @@ def _handle_table(request: Request, file: SharedFile, _: str) -> None:
 
 
 def _read_button(request: Request) -> tuple[Request, ButtonPayload]:
-    payload = read_value(request.value)
-    return replace(
-        request, known_caller=request.for_group(int(payload["g"])).caller
-    ), payload
+    payload = spreadsheet_views.read_button(request.value)
+    caller = request.for_group(payload["g"]).caller
+    return replace(request, known_caller=caller), payload
 
 
 def _read_as(request: Request) -> None:

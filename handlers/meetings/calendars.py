@@ -34,7 +34,7 @@ def calendar_command(request: Request, text: str) -> None:
 
 
 def _send_file(request: Request) -> None:
-    meeting_id = int(request.value)
+    meeting_id = request.number
     request = request.for_group(calendars.group_of(request.deps.db, meeting_id))
     request.reply(
         calendar_views.file_requested(
@@ -44,16 +44,18 @@ def _send_file(request: Request) -> None:
 
 
 def _renew(request: Request) -> None:
-    sig_id, fingerprint = calendar_views.read_feed(request.value)
-    feed = request.for_group(sig_id).save(feeds.renew, fingerprint=fingerprint)
+    button = request.value_as(calendar_views.FeedButton)
+    feed = request.for_group(button.sig_id).save(
+        feeds.renew, fingerprint=button.fingerprint
+    )
     _show(request, feed, instead=request.is_private)
 
 
 def _switch_off(request: Request) -> None:
-    sig_id, _ = calendar_views.read_feed(request.value)
+    button = request.value_as(calendar_views.FeedButton)
     _show(
         request,
-        request.for_group(sig_id).save(feeds.switch_off),
+        request.for_group(button.sig_id).save(feeds.switch_off),
         instead=request.is_private,
     )
 
@@ -73,7 +75,7 @@ def guests_command(request: Request, _: str) -> None:
 
 
 def _invite(request: Request) -> None:
-    request = request.for_group(int(request.value))
+    request = request.for_group(request.number)
     modal = _invitation(request)
     if request.deps.has_mail:
         request.open_modal(modal)
@@ -92,6 +94,8 @@ def _submit_invitation(request: Request) -> Post:
 
 
 def _end_invitation(request: Request) -> None:
-    sig_id, person_id = request.numbers
-    guest = request.for_group(sig_id).save(guests.end, person_id=person_id)
+    button = request.value_as(guest_views.GuestButton)
+    guest = request.for_group(button.sig_id).save(
+        guests.end, person_id=button.person_id
+    )
     request.reply(guest_views.ended(guest), instead=request.is_private)

@@ -6,6 +6,7 @@ from bot.services.meetings import rsvps
 from bot.slack.router import Request, Router
 from templates.common import pagination
 from templates.common.messages import Post
+from templates.common.pagination import RecordPageButton
 from templates.meetings import rsvps as rsvp_views
 
 _REPLIES = {**{rsvp.value: rsvp for rsvp in Rsvp}, "substitute": Rsvp.REPRESENTED}
@@ -40,7 +41,7 @@ def remind_command(request: Request, text: str) -> None:
 
 
 def _answer(request: Request) -> None:
-    _reply(request, rsvp_views.ANSWERS[request.action_id], int(request.value))
+    _reply(request, rsvp_views.ANSWERS[request.action_id], request.number)
 
 
 def _reply(request: Request, reply: Rsvp, meeting_id: int) -> None:
@@ -71,7 +72,7 @@ def _submit_substitute(request: Request) -> Post:
 
 
 def _show_attendees(request: Request) -> None:
-    meeting_id, offset = pagination.read_page(request.value)
-    attendees = request.read(rsvps.list_replies, meeting_id=meeting_id)
-    post = rsvp_views.reply_list(attendees, offset=offset)
+    button = request.value_as(RecordPageButton)
+    attendees = request.read(rsvps.list_replies, meeting_id=button.record_id)
+    post = rsvp_views.reply_list(attendees, offset=button.offset)
     request.reply(post, instead=request.action_id != rsvp_views.PEOPLE)

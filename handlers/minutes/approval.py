@@ -24,9 +24,11 @@ from handlers.group.names import plain_text, slack_names
 from handlers.minutes import notes
 from templates.common import forms
 from templates.common.messages import Post
+from templates.meetings.cards import MeetingButton
 from templates.minutes import document, requests
 from templates.minutes import messages as minutes_messages
 from templates.minutes import modals as minutes_modals
+from templates.minutes.buttons import MinutesButton, OpenMinutesButton, ResolveButton
 from templates.minutes.live import MINUTES
 
 _MIN_NOTES_WORDS = 6
@@ -120,37 +122,38 @@ def _show(request: Request, name: str) -> None:
 
 def _open(request: Request) -> None:
     """Show the minutes. In a direct message, the button also carries the group id."""
-    number, *group = request.numbers
-    _show(request.for_group(group[0]) if group else request, str(number))
+    button = request.value_as(OpenMinutesButton)
+    if button.sig_id is not None:
+        request = request.for_group(button.sig_id)
+    _show(request, str(button.number))
 
 
 def _answer_request(request: Request) -> None:
     """Handle the "no minutes", "not held" and undo buttons of a minutes request."""
-    sig_id, number = request.numbers
-    request = request.for_group(sig_id)
+    button = request.value_as(MeetingButton)
+    request = request.for_group(button.sig_id)
     if request.action_id == requests.WAIVE:
-        post = requests.waived(
-            sig_id, request.save(minutes_commands.waive, number=number)
-        )
+        meeting = request.save(minutes_commands.waive, number=button.number)
+        post = requests.waived(button.sig_id, meeting)
     elif request.action_id == requests.NOT_HELD:
-        post = requests.not_held(
-            sig_id, request.save(scheduling_commands.mark_not_held, number=number)
-        )
+        meeting = request.save(scheduling_commands.mark_not_held, number=button.number)
+        post = requests.not_held(button.sig_id, meeting)
     else:
-        post = requests.was_held(
-            sig_id, request.save(scheduling_commands.reopen, text=str(number)).meeting
-        )
+        reopened = request.save(scheduling_commands.reopen, text=str(button.number))
+        post = requests.was_held(button.sig_id, reopened.meeting)
     request.reply(post, instead=True)
 
 
 def _load_record(request: Request) -> MinutesSource:
     """Return the record of the meeting that the clicked button refers to."""
-    return request.read(live.get_record, text=str(request.numbers[0]))
+    button = request.value_as(MinutesButton)
+    return request.read(live.get_record, text=str(button.number))
 
 
 def _load_for_edit(request: Request) -> tuple[minutes_modals.EditBase, str]:
     """Return the base revision and the text of the minutes, to edit or circulate."""
-    record = request.read(minutes_commands.get_for_edit, number=request.numbers[0])
+    button = request.value_as(MinutesButton)
+    record = request.read(minutes_commands.get_for_edit, number=button.number)
     base = minutes_modals.EditBase(
         record.meeting.number, record.revision, record.takes_in
     )
@@ -218,15 +221,17 @@ def _save_upload(request: Request, file_id: str) -> None:
 
 
 def _circulate(request: Request) -> None:
-    number, revision = _button_value(request)
-    if notes.read_thread(request, number):  # replies that no one has reviewed yet
-        notes.receive(request, "", held=number)
+    button = request.value_as(MinutesButton)
+    if notes.read_thread(
+        request, button.number
+    ):  # replies that no one has reviewed yet
+        notes.receive(request, "", held=button.number)
         return
     base, body = _load_for_edit(request)
     record = request.save(
         minutes_commands.circulate,
-        number=number,
-        revision=revision,
+        number=button.number,
+        revision=button.revision,
         body=body,
         takes_in=base.takes_in,
     )
@@ -234,26 +239,25 @@ def _circulate(request: Request) -> None:
 
 
 def _approve(request: Request) -> None:
-    number, revision = _button_value(request)
+    button = request.value_as(MinutesButton)
     request.reply(
         minutes_messages.approved(
-            request.save(minutes_commands.approve, number=number, revision=revision)
+            request.save(
+                minutes_commands.approve, number=button.number, revision=button.revision
+            )
         )
     )
 
 
 def _confirm(request: Request) -> None:
-    request.reply(
-        minutes_messages.feedback_received(
-            request.save(minutes_commands.confirm, number=request.numbers[0])
-        )
-    )
+    button = request.value_as(MinutesButton)
+    feedback = request.save(minutes_commands.confirm, number=button.number)
+    request.reply(minutes_messages.feedback_received(feedback))
 
 
 def _open_correction(request: Request) -> None:
-    meeting = request.read(
-        minutes_commands.get_for_correction, number=request.numbers[0]
-    )
+    button = request.value_as(MinutesButton)
+    meeting = request.read(minutes_commands.get_for_correction, number=button.number)
     request.open_modal(
         minutes_modals.correction_form(request.new_modal_state(meeting.number), meeting)
     )
@@ -271,13 +275,16 @@ def _submit_correction(request: Request) -> Post:
 
 
 def _resolve_correction(request: Request) -> None:
-    request.save(minutes_commands.resolve_correction, answer_id=request.numbers[0])
+    button = request.value_as(ResolveButton)
+    request.save(minutes_commands.resolve_correction, answer_id=button.answer_id)
     request.reply(minutes_messages.RESOLVED)
 
 
 def _restore(request: Request) -> None:
-    number, revision = _button_value(request)
-    request.save(minutes_commands.restore, number=number, revision=revision)
+    button = request.value_as(MinutesButton)
+    request.save(
+        minutes_commands.restore, number=button.number, revision=button.revision
+    )
     request.reply(minutes_messages.restored(_load_record(request)))
 
 
@@ -305,8 +312,3 @@ def _make_canvas(request: Request) -> None:
         return
     request.reply(minutes_messages.NO_CANVAS)
     _send_files(request, record)
-
-
-def _button_value(request: Request) -> tuple[int, ...]:
-    """Return the meeting number and revision that a button carries."""
-    return (*request.numbers, 0)[:2]

@@ -75,7 +75,7 @@ def _submit_note(request: Request) -> Post:
 
 
 def _open_edit(request: Request) -> None:
-    editable = request.read(live.get_note_for_edit, note_id=int(request.value))
+    editable = request.read(live.get_note_for_edit, note_id=request.number)
     request.open_modal(
         live_views.note_form(
             request.new_modal_state().of(editable.note), editable.meeting, editable.note

@@ -31,6 +31,7 @@ from bot.slack.replies import reply_directly
 from bot.slack.router import AfterAck, Request, Router
 from handlers.group.names import plain_text, slack_names
 from templates.common import forms
+from templates.meetings.cards import MeetingButton
 from templates.minutes import document, notes, preview, requests
 from templates.minutes.notes import NotesState
 from templates.minutes.preview import DraftItemRef
@@ -162,10 +163,10 @@ def _receive_file(request: Request, file: SharedFile, text: str) -> None:
 
 
 def _add(request: Request) -> None:
-    sig_id, number = request.numbers
-    request = request.for_group(sig_id)
+    button = request.value_as(MeetingButton)
+    request = request.for_group(button.sig_id)
     request.require(Permission.WRITE_MINUTES)
-    open_form(request, request.read(live.get_record, text=str(number)).meeting)
+    open_form(request, request.read(live.get_record, text=str(button.number)).meeting)
 
 
 def _submit_notes(request: Request) -> AfterAck:
@@ -247,7 +248,7 @@ def _edit_item(request: Request) -> None:
     request, ref = _draft_target(request)
     current = _sync_checkboxes(request, ref)
     if request.action_id == preview.CORRECT:
-        ref = ref._replace(item=int(request.value))
+        ref = ref._replace(item=request.number)
     owners = request.read(drafts.owner_choices, names=slack_names(request))
     request.open_modal(notes.item_form(_state(request, ref), current, owners))
 

@@ -6,6 +6,7 @@ from bot.slack.router import Request, Router
 from templates.common.messages import Post
 from templates.minutes import preview
 from templates.minutes import withdrawals as withdrawal_views
+from templates.minutes.buttons import MinutesButton, UndoMinutesButton
 
 
 def bind(on: Router) -> None:
@@ -17,12 +18,12 @@ def bind(on: Router) -> None:
 
 
 def _undo(request: Request) -> None:
-    sig_id, number, revision = request.numbers
-    request = request.for_group(sig_id)
+    button = request.value_as(UndoMinutesButton)
+    request = request.for_group(button.sig_id)
     withdrawal, notes = request.save(
         withdrawals.undo,
-        number=number,
-        revision=revision,
+        number=button.number,
+        revision=button.revision,
         keep_draft=request.action_id == withdrawal_views.UNDO_CIRCULATE,
     )
     confirmation = withdrawal_views.confirmation(
@@ -34,7 +35,8 @@ def _undo(request: Request) -> None:
 
 
 def _open_form(request: Request) -> None:
-    record = request.read(minutes_commands.get_for_edit, number=request.numbers[0])
+    button = request.value_as(MinutesButton)
+    record = request.read(minutes_commands.get_for_edit, number=button.number)
     state = request.new_modal_state(record.meeting.number)
     request.open_modal(withdrawal_views.form(state, record))
 

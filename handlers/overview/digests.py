@@ -22,7 +22,7 @@ def reminders_command(request: Request, _: str) -> None:
 
 
 def _pause(request: Request) -> None:
-    request = request.for_group(int(request.value))
+    request = request.for_group(request.number)
     resumes_on = today(request.deps.clock, request.caller.sig) + PAUSE
     last_day = resumes_on - timedelta(days=1)
     _show(
@@ -32,7 +32,7 @@ def _pause(request: Request) -> None:
 
 
 def _turn_on_or_off(request: Request) -> None:
-    request = request.for_group(int(request.value))
+    request = request.for_group(request.number)
     enabled = request.action_id == digest_views.RESUME
     _show(request, request.save(settings.set_digest, enabled=enabled))
 

@@ -8,6 +8,7 @@ from bot.services.group import members
 from bot.services.group.callers import Caller
 from bot.slack.router import Request, Router
 from templates.common import buttons
+from templates.common.button_values import MalformedValueError
 from templates.common.help import ALL as ALL_COMMANDS
 from templates.overview import help as help_views
 
@@ -43,7 +44,9 @@ def _show_topic(request: Request) -> None:
 
 
 def _show_all_commands(request: Request) -> None:
-    command = request.listeners.commands[request.value]
+    command = request.listeners.commands.get(request.value)
+    if command is None:
+        raise MalformedValueError("not a command")
     request.reply(command.help.show(command.name, command.permissions_of(request.args)))
 
 

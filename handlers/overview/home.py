@@ -11,6 +11,7 @@ from bot.slack.replies import reply_directly
 from bot.slack.router import Request, Router
 from bot.slack.shortcuts import NOT_A_MEMBER
 from templates.common import buttons
+from templates.common.button_values import MalformedValueError
 from templates.common.messages import paragraph
 from templates.overview import conversation
 from templates.overview.home import page, summary
@@ -51,15 +52,18 @@ def _select_group(request: Request) -> None:
     if not home.select_group(
         *request.deps.db_and_clock,
         origin=request.origin,
-        sig_id=int(request.value or 0),
+        sig_id=request.number if request.value else 0,
     ):
         raise NotAllowedError(NOT_A_MEMBER)
 
 
 def _turn_page(request: Request) -> None:
-    part, offset = page.read_page(request.value)
+    button = request.value_as(page.HomePageButton)
     if not home.turn_page(
-        *request.deps.db_and_clock, origin=request.origin, part=part, offset=offset
+        *request.deps.db_and_clock,
+        origin=request.origin,
+        part=button.part,
+        offset=button.offset,
     ):
         raise NotAllowedError(NOT_A_MEMBER)
 
@@ -82,11 +86,13 @@ def _show_shortcuts(request: Request) -> None:
 
 
 def _run_command(request: Request) -> None:
-    (caller, argument) = _caller_and_argument(request)
+    caller, argument = _caller_and_argument(request)
     body = request.args.body
-    command, *words = (
-        f"{buttons.COMMANDS.get(request.action_id, '')} {argument}".split()
-    )
+    start = buttons.COMMANDS.get(request.action_id, "")
+    line = f"{start} {argument}"
+    if not line.strip():
+        raise MalformedValueError("no command")
+    command, *words = line.split()
     payload = {name: body[name] for name in _REPLY_KEYS if name in body}
     payload |= {"command": command, "text": " ".join(words)}
     request.redispatch(payload, channel=caller.sig.channel_id)

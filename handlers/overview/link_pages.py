@@ -109,9 +109,11 @@ def _poll(request: LinkRequest) -> WebPage:
     ballot = request.run(poll_commands.voter_answers, poll_id=request.link.record_id)
     if not request["do"]:
         return link_pages.poll(ballot)
-    answers = {
-        s.id: word for s in ballot.poll.slots if (word := request[f"slot_{s.id}"])
-    }
+    answers = {}
+    for slot in ballot.poll.slots:
+        word = request[f"slot_{slot.id}"]
+        if word:
+            answers[slot.id] = word
     result = request.run(
         poll_commands.answer,
         poll_id=ballot.poll.id,
@@ -146,7 +148,8 @@ def _share(request: LinkRequest, form: WebPage) -> WebPage:
     nonce = digest(repr((request.link.person_id, request.link.record_id, idea)))
     warnings = request.run(practices.idea_warnings, idea=idea).contacts
     if warnings and request["seen"] != nonce:
-        excerpts = ", ".join(sorted({m for ms in warnings.values() for m in ms}))
+        contacts = set().union(*warnings.values())
+        excerpts = ", ".join(sorted(contacts))
         problem = _CONTACT_WARNING.format(excerpts)
         return replace(
             form, typed=request.values, hidden={"seen": nonce}, problem=problem

@@ -15,7 +15,7 @@ from bot.slack.durable_jobs.job import Job
 from bot.slack.lookups import profile_names
 from bot.slack.router import Request, Router
 from handlers.group.names import slack_names
-from templates.common.messages import Post, as_view, read_value, sentence
+from templates.common.messages import Post, as_view, sentence
 from templates.group import privacy_notice
 from templates.overview import privacy as privacy_views
 from templates.overview import privacy_reviews as privacy_review_views
@@ -25,14 +25,15 @@ from templates.overview import privacy_texts
 def bind(on: Router) -> None:
 
     def pressed(handler: Callable[[Request], None], request: Request) -> None:
-        is_erasing = request.action_id == privacy_views.ERASE
-        request = request.for_group(
-            int(read_value(request.value)["g"] if is_erasing else request.value)
-        )
+        if request.action_id == privacy_views.ERASE:
+            sig_id = request.value_as(privacy_views.EraseButton).sig_id
+        else:
+            sig_id = request.number
+        request = request.for_group(sig_id)
         is_open = request.action_id in {privacy_notice.READ, privacy_views.MINE}
-        handler(
-            request if is_open else replace(request, known_caller=_subject(request))
-        )
+        if not is_open:
+            request = replace(request, known_caller=_subject(request))
+        handler(request)
 
     for action_id, handler in {
         privacy_notice.READ: _notice,
@@ -127,11 +128,11 @@ def _open_other(request: Request) -> None:
 def _submit_other(request: Request) -> None:
     account = request.inputs.get("account")
     person_id = request.inputs.get("person")
-    matches = [
-        person
-        for person in request.read(privacy.people)
-        if (account and person.user_id == account) or str(person.id) == person_id
-    ]
+    matches = []
+    for person in request.read(privacy.people):
+        has_account = account and person.user_id == account
+        if has_account or str(person.id) == person_id:
+            matches.append(person)
     if len(matches) != 1:
         message = "Please select one person whose data is stored by this group."
         raise InvalidInputError({"account": message})
@@ -150,15 +151,13 @@ def _preview(request: Request, person: Person, names: Sequence[str] = ()) -> Non
 
 
 def _erase(request: Request) -> None:
-    payload = read_value(request.value)
-    person_id = int(payload["p"])
-    names = [*map(str, payload["n"])]
+    button = request.value_as(privacy_views.EraseButton)
 
     def run(_: Job) -> None:
         doubtful = request.save(
             privacy.erase,
-            person_id=person_id,
-            names=names,
+            person_id=button.person_id,
+            names=button.names,
             member_names=_member_names(request),
         )
         request.reply(sentence(privacy_texts.deleted(doubtful)), instead=True)
@@ -174,15 +173,14 @@ def _member_names(request: Request) -> SlackNames:
 
 
 def _settle_places(request: Request) -> None:
-    sig_id, token, *numbers = request.value.split(":")
-    request = request.for_group(int(sig_id))
-    places = [int(number) for number in numbers]
+    button = request.value_as(privacy_review_views.PlacesButton)
+    request = request.for_group(button.sig_id)
     is_removal = request.action_id == privacy_review_views.REMOVE
     review = request.save(
         privacy_reviews.settle,
-        token=token,
-        remove=places if is_removal else (),
-        keep=() if is_removal else places,
+        token=button.token,
+        remove=button.places if is_removal else (),
+        keep=() if is_removal else button.places,
         member_names=slack_names(request) if is_removal else None,
     )
     request.reply(privacy_review_views.review(review), instead=True)

@@ -152,8 +152,8 @@ def _reopen_button(request: Request) -> None:
 
 
 def _undo(request: Request) -> None:
-    practice_id, version, sig_id = request.numbers
-    post = _reopen(request.for_group(sig_id), practice_id, version)
+    button = request.value_as(practice_buttons.UndoButton)
+    post = _reopen(request.for_group(button.sig_id), button.practice_id, button.version)
     request.reply(post, instead=request.is_private)
 
 

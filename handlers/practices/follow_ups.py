@@ -17,15 +17,15 @@ def bind(on: Router) -> None:
 
 
 def _open(request: Request) -> None:
-    practice_id, sig_id, name = follow_ups.read_value(request.value)
-    request = request.for_group(sig_id)
-    practice = request.read(practices.read, practice_id=practice_id)
+    button = request.value_as(follow_ups.QuestionButton)
+    request = request.for_group(button.sig_id)
+    practice = request.read(practices.read, practice_id=button.practice_id)
     state = PracticeModalState(
-        sig_id=sig_id, practice_id=practice.id, number=practice.number
+        sig_id=button.sig_id, practice_id=practice.id, number=practice.number
     )
     context = with_options(request, base_context(request, practice, state))
     request.open_modal(
-        follow_ups.question_modal(state, name, practice.content, context)
+        follow_ups.question_modal(state, button.field, practice.content, context)
     )
 
 
@@ -41,15 +41,15 @@ def _submit_answer(request: Request) -> Post:
 
 
 def _postpone(request: Request) -> None:
-    _, sig_id, _ = follow_ups.read_value(request.value)
-    request.for_group(sig_id).require(Permission.SUBMIT_PRACTICE)
+    button = request.value_as(follow_ups.QuestionButton)
+    request.for_group(button.sig_id).require(Permission.SUBMIT_PRACTICE)
     request.reply(follow_ups.postponed(), instead=True)
 
 
 def _skip(request: Request) -> None:
-    practice_id, sig_id, name = follow_ups.read_value(request.value)
-    request = request.for_group(sig_id)
+    button = request.value_as(follow_ups.QuestionButton)
+    request = request.for_group(button.sig_id)
     question = request.save(
-        practices.skip_question, practice_id=practice_id, field=name
+        practices.skip_question, practice_id=button.practice_id, field=button.field
     )
     request.reply(follow_ups.answered(question), instead=True)

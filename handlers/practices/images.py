@@ -62,5 +62,5 @@ def _submit(request: Request) -> None:
 
 
 def _remove(request: Request) -> None:
-    request.save(image_service.remove, number=int(request.value))
+    request.save(image_service.remove, number=request.number)
     request.update_modal(image_views.form(request.modal_state, None))

@@ -196,7 +196,7 @@ def _resume(request: Request) -> None:
     state, answers = read_submission(request)
     defaults = request.read(practices.form_options).defaults
     content = validation.tidy(answers.apply_to(defaults))
-    draft = request.read(practices.read, practice_id=int(request.value))
+    draft = request.read(practices.read, practice_id=request.number)
     if content != validation.tidy(defaults) and draft.nonce != state.nonce:
         save_step(request, state, answers)
     state = replace(state, nonce=draft.nonce or "", turn=state.turn + 1)

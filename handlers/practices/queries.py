@@ -113,7 +113,7 @@ def _change_comparison_page(request: Request) -> None:
         _comparison_view(
             request,
             *comparison_views.read_comparison(request.view),
-            offset=int(request.value),
+            offset=request.number,
         )
     )
 

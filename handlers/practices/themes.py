@@ -24,10 +24,10 @@ def with_suggestions(request: Request, post: Post, practice: Practice) -> Post:
 
 
 def _add(request: Request) -> None:
-    sig_id, practice_id, slug = theme_views.read_suggestion(request.value)
-    request = request.for_group(sig_id)
+    button = request.value_as(theme_views.SuggestionButton)
+    request = request.for_group(button.sig_id)
     practice, label = request.save(
-        theme_service.add, practice_id=practice_id, slug=slug
+        theme_service.add, practice_id=button.practice_id, slug=button.slug
     )
     request.reply(theme_views.added(practice, label))
 

@@ -26,16 +26,8 @@ def bind(on: Router) -> None:
     on.action(
         agenda_views.ACCEPT, agenda_views.FINISH, *agenda_views.MOVES, handler=_change
     )
-    on.action(
-        AGENDA,
-        handler=lambda request: request.reply(
-            agenda_views.listing(_load_agenda(request))
-        ),
-    )
-    on.action(
-        *pagination.paging_action_ids(agenda_views.FEATURE),
-        handler=lambda request: _redraw(request, _load_agenda(request)),
-    )
+    on.action(AGENDA, handler=_show)
+    on.action(*pagination.paging_action_ids(agenda_views.FEATURE), handler=_turn_page)
 
 
 def agenda_command(request: Request, text: str) -> None:
@@ -51,7 +43,7 @@ def agenda_command(request: Request, text: str) -> None:
 
 
 def _propose(request: Request) -> None:
-    number = str(request.numbers[0])
+    number = str(request.value_as(agenda_views.AgendaButton).number)
     suggested = request.action_id == agenda_views.SUGGESTED
     _open_new(
         request,
@@ -88,7 +80,8 @@ def _submit_new(request: Request) -> Post:
 
 
 def _open_edit(request: Request) -> None:
-    options = request.read(agendas.editable, item_id=request.numbers[0])
+    button = request.value_as(agenda_views.AgendaItemButton)
+    options = request.read(agendas.editable, item_id=button.item_id)
     state = replace(
         request.new_modal_state().of(options.item), nonce=options.meeting.ref
     )
@@ -118,32 +111,36 @@ def _submit_edit(request: Request) -> Post | View:
 
 def _change(request: Request) -> None:
     """Accept, complete or move an agenda item, depending on the button."""
-    item_id, version, _ = _button_value(request)
+    button = request.value_as(agenda_views.AgendaItemButton)
     if request.action_id in agenda_views.MOVES:
         to = agenda_views.MOVES[request.action_id]
-        agenda = request.save(agendas.move, item_id=item_id, version=version, to=to)
+        agenda = request.save(
+            agendas.move, item_id=button.item_id, version=button.version, to=to
+        )
     else:
         use_case = (
             agendas.accept
             if request.action_id == agenda_views.ACCEPT
             else agendas.finish
         )
-        agenda = request.save(use_case, item_id=item_id, version=version)
-    _redraw(request, agenda)
+        agenda = request.save(use_case, item_id=button.item_id, version=button.version)
+    _redraw(request, agenda, button.offset)
 
 
-def _load_agenda(request: Request) -> Agenda:
-    return request.read(agendas.get_agenda, text=str(request.numbers[0]))
+def _show(request: Request) -> None:
+    button = request.value_as(agenda_views.AgendaButton)
+    agenda = request.read(agendas.get_agenda, text=str(button.number))
+    request.reply(agenda_views.listing(agenda))
 
 
-def _redraw(request: Request, agenda: Agenda) -> None:
+def _turn_page(request: Request) -> None:
+    button = request.value_as(agenda_views.AgendaButton)
+    agenda = request.read(agendas.get_agenda, text=str(button.number))
+    _redraw(request, agenda, button.offset)
+
+
+def _redraw(request: Request, agenda: Agenda, offset: int) -> None:
     """Redraw the agenda on the page that held the clicked button."""
-    *_, offset = _button_value(request)
     request.reply(
         agenda_views.listing(agenda, offset=offset), instead=request.is_private
     )
-
-
-def _button_value(request: Request) -> tuple[int, ...]:
-    """Return the button's agenda item id, expected version and page offset."""
-    return (*request.numbers, 1, 0)[:3]

@@ -64,12 +64,7 @@ def bind(on: Router) -> None:
     on.action(meeting_cards.CANCEL, handler=_for_named_meeting(cancel_command))
     on.form(scheduling_modals.CANCEL, on_submit=_submit_cancel)
     on.action(meeting_cards.REOPEN, handler=_for_named_meeting(reopen_command))
-    on.action(
-        meeting_cards.LINK,
-        handler=lambda request: link_command(
-            request.for_group(request.numbers[0]), str(request.numbers[1])
-        ),
-    )
+    on.action(meeting_cards.LINK, handler=_open_link_form)
     on.form(scheduling_modals.LINK, on_submit=_submit_link)
     on.action(*meeting_messages.HOLIDAY_CHOICES, handler=_decide_on_holiday)
 
@@ -99,8 +94,8 @@ def list_command(request: Request, rest: str) -> None:
 
 
 def _turn_page(request: Request) -> None:
-    period, offset = meeting_cards.read_page(request.value)
-    request.reply(_listing(request, period, offset=offset), instead=True)
+    button = request.value_as(meeting_cards.MeetingPageButton)
+    request.reply(_listing(request, button.period, offset=button.offset), instead=True)
 
 
 def _listing(request: Request, period: MeetingFilter, *, offset: int = 0) -> Post:
@@ -276,11 +271,16 @@ def reopen_command(request: Request, text: str) -> None:
     )
 
 
+def _open_link_form(request: Request) -> None:
+    button = request.value_as(meeting_cards.MeetingButton)
+    link_command(request.for_group(button.sig_id), str(button.number))
+
+
 def _decide_on_holiday(request: Request) -> None:
-    sig_id, number = request.numbers
+    button = request.value_as(meeting_cards.MeetingButton)
     choice = meeting_messages.HOLIDAY_CHOICES[request.action_id]
-    decided = request.for_group(sig_id).save(
-        scheduling_commands.resolve_holiday, number=number, choice=choice
+    decided = request.for_group(button.sig_id).save(
+        scheduling_commands.resolve_holiday, number=button.number, choice=choice
     )
     request.reply(meeting_messages.holiday_resolved(decided.meeting), instead=True)
 

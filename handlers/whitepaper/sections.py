@@ -22,6 +22,7 @@ from handlers.whitepaper.building import remember_automatic_text
 from templates.actions.cards import with_actions
 from templates.common import pagination
 from templates.common.messages import Post
+from templates.common.pagination import RecordPageButton
 from templates.common.text import utf16_length
 from templates.whitepaper import comments, outline
 from templates.whitepaper import sections as section_views
@@ -64,7 +65,7 @@ def outline_command(request: Request, _: str) -> None:
 
 
 def _with_section_id(handler: Callable[[Request, int], None], request: Request) -> None:
-    handler(request, int(request.value))
+    handler(request, request.number)
 
 
 # --- The outline ---
@@ -75,7 +76,7 @@ def _bind_outline(on: Router) -> None:
     on.pagination(outline.FEATURE, outline_service.outline, outline.outline_list)
     on.action(
         outline.SHOW,
-        handler=lambda request: request.reply(_card(request, int(request.value))),
+        handler=lambda request: request.reply(_card(request, request.number)),
     )
     on.action(outline.REMOVED, handler=_show_removed)
     for template, action_id in outline.USE_TEMPLATE.items():
@@ -139,7 +140,7 @@ def _submit_new(request: Request) -> Post:
 
 
 def _open_settings(request: Request) -> None:
-    settings = request.read(outline_service.settings, section_id=int(request.value))
+    settings = request.read(outline_service.settings, section_id=request.number)
     request.open_modal(
         outline.settings_modal(request.new_modal_state().of(settings.stored), settings)
     )
@@ -158,29 +159,32 @@ def _submit_settings(request: Request) -> Post:
 
 
 def _move(request: Request) -> None:
-    section_id, place = request.numbers
+    button = request.value_as(outline.MoveButton)
     step = -1 if request.action_id == outline.UP else 1
-    request.save(outline_service.move, section_id=section_id, position=place, step=step)
-    request.reply(_card(request, section_id), instead=True)
+    request.save(
+        outline_service.move,
+        section_id=button.section_id,
+        position=button.position,
+        step=step,
+    )
+    request.reply(_card(request, button.section_id), instead=True)
 
 
 def _lock(request: Request) -> None:
     locked = request.action_id == outline.LOCK
     stored = request.save(
-        outline_service.lock, section_id=int(request.value), locked=locked
+        outline_service.lock, section_id=request.number, locked=locked
     )
     request.reply(_card(request, stored.id), instead=True)
 
 
 def _remove(request: Request) -> None:
-    stored = request.save(outline_service.remove, section_id=int(request.value))
+    stored = request.save(outline_service.remove, section_id=request.number)
     request.reply(outline.section_removed(stored), instead=True)
 
 
 def _restore_section(request: Request) -> None:
-    stored = request.save(
-        outline_service.restore_section, section_id=int(request.value)
-    )
+    stored = request.save(outline_service.restore_section, section_id=request.number)
     request.reply(
         _card(
             request, stored.id, notice="The section and its text have been restored."
@@ -190,14 +194,14 @@ def _restore_section(request: Request) -> None:
 
 
 def _change_state(state: SectionState, request: Request) -> None:
-    section_id, revision = request.numbers
+    button = request.value_as(outline.RevisionButton)
     request.save(
         outline_service.change_state,
-        section_id=section_id,
-        revision=revision,
+        section_id=button.section_id,
+        revision=button.revision,
         state=state,
     )
-    request.reply(_card(request, section_id), instead=True)
+    request.reply(_card(request, button.section_id), instead=True)
 
 
 # --- The text of a section ---
@@ -263,34 +267,36 @@ def section_command(request: Request, name: str | int) -> None:
 
 
 def _page_revisions(request: Request) -> None:
-    section_id, offset = pagination.read_page(request.value)
-    history = request.read(section_service.history, name=section_id)
-    request.reply(section_views.history(history, offset=offset), instead=True)
+    button = request.value_as(RecordPageButton)
+    history = request.read(section_service.history, name=button.record_id)
+    request.reply(section_views.history(history, offset=button.offset), instead=True)
 
 
 def _show_diff(request: Request) -> None:
-    section_id, number = request.numbers
+    button = request.value_as(outline.RevisionButton)
     diff = request.read(
-        section_service.revision_diff, section_id=section_id, number=number
+        section_service.revision_diff,
+        section_id=button.section_id,
+        number=button.revision,
     )
     request.reply(section_views.revision_diff(diff))
 
 
 def _restore(request: Request) -> None:
-    section_id, number, base = request.numbers
+    button = request.value_as(section_views.RestoreButton)
     saved = request.save(
         section_service.restore,
-        section_id=section_id,
-        number=number,
-        base_revision=base,
+        section_id=button.section_id,
+        number=button.revision,
+        base_revision=button.newest,
     )
-    request.reply(section_views.restored(saved, number))
+    request.reply(section_views.restored(saved, button.revision))
 
 
 def _discard(request: Request) -> None:
     request.reply(
         section_views.discarded(
-            request.save(section_service.discard, section_id=int(request.value))
+            request.save(section_service.discard, section_id=request.number)
         )
     )
 
@@ -298,7 +304,7 @@ def _discard(request: Request) -> None:
 def _send_file(request: Request) -> None:
     _send(
         request,
-        request.read(section_service.get_section, section_id=int(request.value)),
+        request.read(section_service.get_section, section_id=request.number),
     )
 
 
@@ -323,9 +329,9 @@ def comments_command(request: Request, name: str | int) -> None:
 
 
 def _page_comments(request: Request) -> None:
-    section_id, offset = pagination.read_page(request.value)
-    view = request.read(comment_service.section_comments, name=section_id)
-    request.reply(comments.section_comments(view, offset=offset), instead=True)
+    button = request.value_as(RecordPageButton)
+    view = request.read(comment_service.section_comments, name=button.record_id)
+    request.reply(comments.section_comments(view, offset=button.offset), instead=True)
 
 
 def comment_command(request: Request, name: str | int) -> None:
@@ -380,7 +386,7 @@ def _submit_position(request: Request) -> Post | View:
 
 def _open_reply(request: Request) -> None:
     stored, entry = request.read(
-        comment_service.reply_form_data, comment_id=int(request.value)
+        comment_service.reply_form_data, comment_id=request.number
     )
     request.open_modal(
         comments.reply_modal(request.new_modal_state().of(entry.comment), stored, entry)
@@ -419,6 +425,6 @@ def _submit_period(request: Request) -> Post:
 def _end_period(request: Request) -> None:
     request.reply(
         comments.period_ended(
-            request.save(comment_service.end_period, period_id=int(request.value))
+            request.save(comment_service.end_period, period_id=request.number)
         )
     )

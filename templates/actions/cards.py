@@ -17,6 +17,7 @@ from bot.domain.actions.rules import ActionDetails, RelatedRecords
 from bot.domain.common.references import RecordKind, label
 from templates.actions import formatting as action_formatting
 from templates.common import buttons, forms, pagination
+from templates.common.button_values import read_number, read_text
 from templates.common.messages import (
     SECTION_LIMIT,
     Post,
@@ -244,10 +245,13 @@ def read_page(value: str) -> ActionListPage:
     """Parse the value of a paging button.
 
     Raises:
-        ValueError: The value is malformed.
+        MalformedValueError: The value is malformed.
     """
     payload = read_value(value)
-    filters = parse_filter(str(payload.get("f", "")), is_mine=bool(payload.get("m")))
+    text = read_text(payload.get("f", ""))
+    filters = parse_filter(text, is_mine=bool(payload.get("m")))
     return ActionListPage(
-        sig_id=int(payload["g"]), filters=filters, offset=int(payload.get("o", 0))
+        sig_id=read_number(payload.get("g")),
+        filters=filters,
+        offset=read_number(payload.get("o", 0)),
     )

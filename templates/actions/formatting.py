@@ -10,6 +10,7 @@ from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.actions import ActionItem, ActionStatus, ActionView
 from templates.common import messages
+from templates.common.button_values import ButtonValue
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import long_date
 
@@ -19,6 +20,13 @@ _TIMES = {1: "once", 2: "twice"}
 NEEDS_OWNER = ":warning: needs an owner"
 NEEDS_DATE = ":warning: needs a due date"
 STATES = {status: status.replace("_", " ") for status in ActionStatus}
+
+
+class ActionButton(ButtonValue, template="{sig_id}:{number}"):
+    """The action item that a button refers to."""
+
+    sig_id: int
+    number: int
 
 
 def line(view: ActionView, today: date, *, with_owner: bool = True) -> str:
@@ -139,7 +147,8 @@ SECONDARY_BUTTONS = {
 def button(action_id: str, view: ActionView, *, text: str = "") -> ButtonElement:
     """Return a button whose value is the action item's group id and number."""
     label = text or _BUTTON_LABELS[action_id]
-    return messages.button(label, action_id, view.sig_id, view.action.number)
+    value = ActionButton(sig_id=view.sig_id, number=view.action.number)
+    return messages.button(label, action_id, value)
 
 
 def row(view: ActionView, *action_ids: str) -> list[Block]:

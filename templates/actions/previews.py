@@ -24,8 +24,8 @@ from bot.domain.group.models import Sig
 from bot.domain.group.owners import OwnerMatch
 from templates.actions import cards
 from templates.actions.create_modal import PendingAction
-from templates.actions.edit_modals import read_day
 from templates.common import forms
+from templates.common.button_values import read_date, read_number, read_text, read_texts
 from templates.common.messages import Post, info_modal, paragraph, read_value, row
 from templates.common.messages import button as make_button
 from templates.common.text import mrkdwn, truncate, utf16_length
@@ -102,22 +102,22 @@ def parse_button_value(value: str) -> PendingAction:
     """Parse the value of a preview button.
 
     Raises:
-        ValueError: The value is malformed.
+        MalformedValueError: The value is malformed.
     """
     payload = read_value(value)
     draft = ActionDraft(
-        title=str(payload["t"]),
-        owner=str(payload.get("o") or ""),
-        co_owners=tuple(str(user_id) for user_id in payload.get("c") or ()),
-        cluster=str(payload["k"]) if payload.get("k") else None,
-        due_on=read_day(payload.get("u")),
-        meeting=int(payload["m"]) if payload.get("m") else None,
+        title=read_text(payload.get("t")),
+        owner=read_text(payload.get("o") or ""),
+        co_owners=tuple(read_texts(payload.get("c") or [])),
+        cluster=read_text(payload["k"]) if payload.get("k") else None,
+        due_on=read_date(payload["u"]) if payload.get("u") else None,
+        meeting=read_number(payload["m"]) if payload.get("m") else None,
     )
     return PendingAction(
         draft=draft,
-        source=str(payload["n"]),
-        group=int(payload["g"]),
-        words=str(payload.get("w") or ""),
+        source=read_text(payload.get("n")),
+        group=read_number(payload.get("g")),
+        words=read_text(payload.get("w") or ""),
     )
 
 

@@ -17,6 +17,7 @@ from slack_sdk.models.blocks import (
 )
 from slack_sdk.models.views import View
 
+from templates.common.button_values import MalformedValueError
 from templates.common.text import mrkdwn, truncate, truncate_bytes, utf16_length
 
 SECTION_LIMIT = 3000
@@ -112,7 +113,10 @@ def button(
     confirm: Confirm | None = None,
     style: str | None = None,
 ) -> ButtonElement:
-    """Return a button whose value is ``parts`` joined with colons."""
+    """Return a button; its value is a number, text or ``ButtonValue``.
+
+    Several ``parts`` are joined with colons.
+    """
     dialog = None
     value = ":".join(map(str, parts)) or None
     if confirm is not None:
@@ -202,14 +206,17 @@ def sentence(text: str) -> Post:
 
 
 def read_value(value: str) -> dict[str, Any]:
-    """Parse a button's JSON value.
+    """Parse a button's JSON value; check its fields with ``button_values``.
 
     Raises:
-        ValueError: The value is not a JSON object.
+        MalformedValueError: The value is not a JSON object.
     """
-    payload = json.loads(value)
+    try:
+        payload = json.loads(value)
+    except (ValueError, RecursionError):
+        raise MalformedValueError("not JSON") from None
     if not isinstance(payload, dict):
-        raise ValueError("not a JSON object")  # noqa: TRY004 - wrong content, not a wrong type
+        raise MalformedValueError("not a JSON object")
     return payload
 
 

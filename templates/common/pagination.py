@@ -5,13 +5,26 @@ from typing import Generic, TypeVar
 
 from slack_sdk.models.blocks import ButtonElement, SectionBlock
 
+from templates.common.button_values import ButtonValue
 from templates.common.messages import button, section
 
 T = TypeVar("T")
 PAGE_SIZE = 10
 _BUTTON_LABELS = ("Previous", "Next")
 # Builds a button's value from the offset that it leads to.
-PageValue = Callable[[int], str]
+PageValue = Callable[[int], str | ButtonValue]
+
+
+class RecordPageButton(ButtonValue, template="{record_id}[:{offset}]"):
+    """A page of a list that belongs to a record, such as a section's comments."""
+
+    record_id: int
+    offset: int = 0
+
+    @classmethod
+    def of(cls, record_id: int) -> PageValue:
+        """Return the function that makes the values of a record's paging buttons."""
+        return lambda offset: cls(record_id=record_id, offset=offset)
 
 
 class ListPage(Generic[T]):
@@ -70,16 +83,6 @@ def paging_buttons(
 def paging_action_ids(feature: str) -> tuple[str, str]:
     """Return the action ids of a feature's previous and next buttons."""
     return f"{feature}_page_before", f"{feature}_page_after"
-
-
-def read_page(value: str) -> tuple[int, int]:
-    """Parse a paging button's value into a record id and an offset.
-
-    Raises:
-        ValueError: The value is malformed.
-    """
-    record_id, _, offset = value.partition(":")
-    return int(record_id), max(0, int(offset or 0))
 
 
 def row(text: str, action_id: str, record_id: int) -> SectionBlock:

@@ -9,6 +9,7 @@ from bot.domain.group.clusters import Cluster
 from bot.domain.group.mailboxes import Mailbox, Subscriptions
 from bot.domain.meetings.calendars import EMAIL_LIMIT, NAME_LIMIT
 from templates.common import forms
+from templates.common.button_values import ButtonValue
 from templates.common.forms import RecordModalState
 from templates.common.messages import Confirm, Post, button, paragraph, section
 from templates.common.text import mrkdwn
@@ -35,6 +36,13 @@ _CONFIRM_REMOVE = Confirm(
 )
 
 
+class SubscriberButton(ButtonValue, template="{sig_id}:{person_id}"):
+    """The person whose emails a button stops."""
+
+    sig_id: int
+    person_id: int
+
+
 def subscription_list(data: Subscriptions) -> Post:
     """List the email subscribers, with buttons to manage them."""
     group = data.sig_id
@@ -45,8 +53,7 @@ def subscription_list(data: Subscriptions) -> Post:
         stop = button(
             "Stop emails",
             STOP,
-            group,
-            person.id,
+            SubscriberButton(sig_id=group, person_id=person.id),
             confirm=None if is_own else _CONFIRM_REMOVE,
         )
         rows.append(

@@ -8,8 +8,9 @@ from slack_sdk.models.blocks import ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.group.models import Sig
-from bot.domain.group.settings import FIELDS, SettingsValues, form_values
+from bot.domain.group.settings import FIELDS, STEPS, SettingsValues, form_values
 from templates.common import buttons
+from templates.common.button_values import ButtonValue
 from templates.common.messages import Post, button, info_modal, paragraph, row, section
 from templates.common.text import mrkdwn
 from templates.group.modals import SHARED, summary
@@ -38,6 +39,15 @@ ARCHIVED = "That channel is archived. Please select another one, or leave this b
 SAVED = ":white_check_mark: Saved."
 
 
+class SettingsStepButton(ButtonValue, template="{step}"):
+    """The part of the settings that a button opens, counting from 1."""
+
+    step: int
+
+    def is_valid(self) -> bool:
+        return 1 <= self.step <= len(STEPS)
+
+
 def overview(
     sig: Sig,
     *,
@@ -47,10 +57,10 @@ def overview(
 ) -> View:
     """Return the settings overview, with an Edit button for each section."""
     texts = summary(form_values(sig), objectives_since=objectives_since)
-    parts = [
-        section(text, button("Edit", CHANGE, step), block_id=f"part_{step}")
-        for step, text in enumerate(texts, start=1)
-    ]
+    parts = []
+    for step, text in enumerate(texts, start=1):
+        edit = button("Edit", CHANGE, SettingsStepButton(step=step))
+        parts.append(section(text, edit, block_id=f"part_{step}"))
     blocks = note, parts if can_change else texts, SHARED if sig.is_shared else ""
     return info_modal("Settings", blocks, meta=json.dumps({"c": sig.channel_id}))
 

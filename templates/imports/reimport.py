@@ -2,9 +2,11 @@
 
 import json
 from collections.abc import Iterator, Sequence
+from typing import NamedTuple, Self
 
 from bot.domain.common.reimport import RecordChange, TableReimport
-from templates.common.messages import Post, button, paragraph, truncate_list
+from templates.common.button_values import read_number, read_text
+from templates.common.messages import Post, button, paragraph, read_value, truncate_list
 from templates.common.text import mrkdwn, truncate
 
 SAVE = "table_take"
@@ -14,14 +16,29 @@ _MAX_TEXT = 2900
 NO_CHANGES = "This spreadsheet has no changes to import."
 
 
+class ReimportButton(NamedTuple):
+    """The spreadsheet that a Save button refers to, and its group."""
+
+    file_id: str
+    sig_id: int
+
+    @classmethod
+    def parse(cls, text: str) -> Self:
+        """Read a value, or raise ``MalformedValueError``."""
+        payload = read_value(text)
+        return cls(read_text(payload.get("f")), read_number(payload.get("g")))
+
+    def __str__(self) -> str:
+        return json.dumps({"f": self.file_id, "g": self.sig_id}, separators=(",", ":"))
+
+
 def preview(name: str, reimport: TableReimport, *, file_id: str, sig_id: int) -> Post:
     """Show a spreadsheet's changes, with a Save button if there are no errors."""
     lines = [mrkdwn(line) for line in _lines(reimport)]
     text = truncate("\n".join([f"*{mrkdwn(name)}*", *lines]), _MAX_TEXT)
     if reimport.problems or not reimport.changes:
         return paragraph(text)
-    value = json.dumps({"f": file_id, "g": sig_id}, separators=(",", ":"))
-    save = button("Save", SAVE, value, style="primary")
+    save = button("Save", SAVE, ReimportButton(file_id, sig_id), style="primary")
     return paragraph(text, save)
 
 

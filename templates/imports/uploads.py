@@ -7,6 +7,7 @@ from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.common.content import ContentKind, ContentSource
 from bot.domain.group.models import Sig
+from templates.common.button_values import read_number, split
 from templates.common.messages import Post, button, paragraph
 from templates.common.text import mrkdwn, plain
 
@@ -85,11 +86,11 @@ def read_value(value: str) -> tuple[int, ContentSource]:
     """Decode the group and the source from a button value.
 
     Raises:
-        ValueError: The value is malformed.
+        MalformedValueError: The value is malformed.
     """
-    sig_id, file_id, channel, ts, thread_ts = value.split(":")
+    sig_id, file_id, channel, ts, thread_ts = split(value, 5)
     source = ContentSource(file_id=file_id, channel=channel, ts=ts, thread_ts=thread_ts)
-    return int(sig_id), source
+    return read_number(sig_id), source
 
 
 def _group_buttons(

@@ -14,6 +14,7 @@ from bot.domain.matching import (
     Offer,
     OfferKind,
 )
+from templates.common.button_values import ButtonValue
 from templates.common.messages import Post, button, truncate_list
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import long_date
@@ -64,6 +65,13 @@ _STATUS_TEXTS: Mapping[IntroductionStatus, str] = {
         "or can't be reached. Ask in the group's channel who has taken over."
     ),
 }
+
+
+class IntroductionButton(ButtonValue, template="{introduction_id}:{sig_id}"):
+    """The introduction that a contact agrees to or declines."""
+
+    introduction_id: int
+    sig_id: int
 
 
 def cluster_name(offer: Offer) -> str:
@@ -163,7 +171,9 @@ def direct_introduction(intro: DirectIntroduction) -> Post:
 
 
 def _buttons(request: IntroductionRequest) -> list[ButtonElement]:
-    value = f"{request.introduction.id}:{request.introduction.sig_id}"
+    value = IntroductionButton(
+        introduction_id=request.introduction.id, sig_id=request.introduction.sig_id
+    )
     yes = button("Yes, introduce us", YES, value, style="primary")
     no = button("No, thanks", NO, value)
     by_status = {

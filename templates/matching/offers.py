@@ -21,6 +21,7 @@ from bot.domain.matching import (
 )
 from bot.domain.practices import Practice
 from templates.common import forms, pagination
+from templates.common.button_values import ButtonValue
 from templates.common.expandable import ExpandableModal
 from templates.common.forms import ModalState, StateKey
 from templates.common.messages import (
@@ -223,6 +224,39 @@ class OfferListPosition:
     offset: int = 0
 
 
+class OfferPageButton(ButtonValue, template="{filter}:{offset}"):
+    """A page of the list of offers and requests."""
+
+    filter: OfferFilter
+    offset: int = 0
+
+    @property
+    def position(self) -> OfferListPosition:
+        """The page to show."""
+        return OfferListPosition(filter=self.filter, offset=self.offset)
+
+
+class OfferButton(ButtonValue, template="{offer_id}:{filter}:{offset}"):
+    """An offer or request, and the page that lists it."""
+
+    offer_id: int
+    filter: OfferFilter
+    offset: int
+
+    @property
+    def position(self) -> OfferListPosition:
+        """The page to show."""
+        return OfferListPosition(filter=self.filter, offset=self.offset)
+
+
+class MatchButton(ButtonValue, template="{need_id}:{offer_id}:{offset}"):
+    """A request, the offer that matches it, and the page that lists them."""
+
+    need_id: int
+    offer_id: int
+    offset: int
+
+
 def listing(
     entries: Sequence[OfferListEntry], position: OfferListPosition, *, notice: str = ""
 ) -> Post:
@@ -233,7 +267,11 @@ def listing(
     if not entries:
         head += " Select *New* to add one."
     rows = [_row(entry, current) for entry in page.entries]
-    paging = row(*page.buttons("offer", lambda offset: f"{current.filter}:{offset}"))
+    paging = row(
+        *page.buttons(
+            "offer", lambda at: OfferPageButton(filter=current.filter, offset=at)
+        )
+    )
     body = _filters(position.filter), rows, paging
     return Post.of(notice, head, body, text=f"{notice} {head}".strip())
 
@@ -255,7 +293,11 @@ def saved(offer: Offer) -> Post:
         matching_messages.offer_text(offer),
         button("Edit", EDIT, value),
         button("Close", CLOSE, value),
-        button("View our list", SHOW[OfferFilter.OURS], OfferFilter.OURS, 0),
+        button(
+            "View our list",
+            SHOW[OfferFilter.OURS],
+            OfferPageButton(filter=OfferFilter.OURS),
+        ),
     )
 
 
@@ -299,20 +341,10 @@ def introduction_requested(match: OfferMatch) -> str:
     )
 
 
-def read_position(value: str) -> OfferListPosition:
-    """Decode the list's filter and offset from a button value."""
-    offer_filter, _, offset = value.partition(":")
-    return OfferListPosition(filter=OfferFilter(offer_filter), offset=int(offset))
-
-
-def read_row(value: str) -> tuple[int, OfferListPosition]:
-    """Decode the offer's id and the list position from a button value."""
-    offer_id, _, position = value.partition(":")
-    return int(offer_id), read_position(position)
-
-
-def _value(offer_id: int, position: OfferListPosition) -> str:
-    return f"{offer_id}:{position.filter}:{position.offset}"
+def _value(offer_id: int, position: OfferListPosition) -> OfferButton:
+    return OfferButton(
+        offer_id=offer_id, filter=position.filter, offset=position.offset
+    )
 
 
 def _page_range(page: pagination.ListPage[Any]) -> str:
@@ -326,8 +358,7 @@ def _filters(offer_filter: OfferFilter) -> list[Block]:
         button(
             name,
             SHOW[choice],
-            choice,
-            0,
+            OfferPageButton(filter=choice),
             style="primary" if choice is offer_filter else None,
         )
         for choice, name in _FILTER_LABELS.items()
@@ -364,7 +395,7 @@ def _pair(match: OfferMatch, offset: int) -> list[Block]:
         f"{matching_messages.offer_text(need)}\n{matching_messages.offer_text(offer)}"
     )
     if match.can_ask:
-        value = f"{need.id}:{offer.id}:{offset}"
+        value = MatchButton(need_id=need.id, offer_id=offer.id, offset=offset)
         return blocks_of(text, button("Introduce them", INTRODUCE, value))
     # A refusal is shown as pending, so that it stays private.
     is_done = match.introduction is not None and match.introduction.is_agreed

@@ -4,6 +4,7 @@ from slack_sdk.models.blocks import ActionsBlock
 
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.calendars import CalendarFeed, CalendarFileRequest
+from templates.common.button_values import ButtonValue
 from templates.common.messages import Confirm, Post, button, paragraph
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import reader_time
@@ -33,6 +34,13 @@ NO_PUBLIC_URL = paragraph(
     "turn them on with the CONVENOR_URL setting. In the meantime, select *Add to my "
     "calendar* under any meeting."
 )
+
+
+class FeedButton(ButtonValue, template="{sig_id}[:{fingerprint}]"):
+    """The group's calendar feed, as the user saw it."""
+
+    sig_id: int
+    fingerprint: str = ""
 
 
 def block(meeting: Meeting) -> ActionsBlock:
@@ -75,7 +83,9 @@ def note(meeting: Meeting) -> Post:
 def feed(calendar_feed: CalendarFeed, public_url: str) -> Post:
     """Show a newly created feed link, or the status of the existing feed."""
     group = mrkdwn(calendar_feed.sig.name)
-    value = f"{calendar_feed.sig.id}:{calendar_feed.fingerprint}"
+    value = FeedButton(
+        sig_id=calendar_feed.sig.id, fingerprint=calendar_feed.fingerprint
+    )
     if not calendar_feed.fingerprint:
         return paragraph(
             f"Your calendar link for *{group}* has been turned off for good. Type "
@@ -100,12 +110,6 @@ def feed(calendar_feed: CalendarFeed, public_url: str) -> Post:
         off,
         text=f"Your calendar link for {group}",
     )
-
-
-def read_feed(value: str) -> tuple[int, str]:
-    """Parse a feed button's value into the group id and the feed's marker."""
-    sig_id, _, fingerprint = value.partition(":")
-    return int(sig_id), fingerprint
 
 
 def _name(meeting: Meeting) -> str:

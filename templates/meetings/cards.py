@@ -10,6 +10,7 @@ from bot.domain.meetings.agendas import accepted_items
 from bot.domain.meetings.reminders import lacks_link
 from bot.domain.meetings.views import MeetingFilter, MeetingList, MeetingView
 from templates.common import pagination
+from templates.common.button_values import ButtonValue
 from templates.common.buttons import INTENT_ACTIONS
 from templates.common.buttons import button as run_button
 from templates.common.forms import note
@@ -39,6 +40,20 @@ _HEADINGS = {
 }
 _TITLE = 300
 _TEXT = 3000
+
+
+class MeetingButton(ButtonValue, template="{sig_id}:{number}[:...]"):
+    """A meeting and its group, for a button in a direct message."""
+
+    sig_id: int
+    number: int
+
+
+class MeetingPageButton(ButtonValue, template="{period}[:{offset}]"):
+    """A page of the list of meetings."""
+
+    period: MeetingFilter
+    offset: int = 0
 
 
 def card(view: MeetingView, *, lead: str = "", reader: str | None = None) -> Post:
@@ -75,7 +90,8 @@ def _poll_button(sig_id: int, meeting: Meeting) -> ButtonElement:
 
 def link_button(sig_id: int, meeting: Meeting) -> ButtonElement:
     """Return the button that asks for a meeting's join link."""
-    return button("Add join link", LINK, sig_id, meeting.number, style="primary")
+    value = MeetingButton(sig_id=sig_id, number=meeting.number)
+    return button("Add join link", LINK, value, style="primary")
 
 
 def summary(meeting: Meeting, *, reader: str | None = None) -> str:
@@ -103,9 +119,13 @@ def listing(
             for meeting in page.entries
         ],
         "" if page.total else _empty_text(meetings_list),
-        page.buttons("meeting", lambda at: f"{period}:{at}", ("Back", "More")),
+        page.buttons(
+            "meeting",
+            lambda at: MeetingPageButton(period=period, offset=at),
+            ("Back", "More"),
+        ),
         [
-            button(other.word, FILTERS[other], other, 0)
+            button(other.word, FILTERS[other], MeetingPageButton(period=other))
             for other in MeetingFilter
             if other is not period
         ],
@@ -113,12 +133,6 @@ def listing(
         if meetings_list.may_schedule
         else None,
     )
-
-
-def read_page(value: str) -> tuple[MeetingFilter, int]:
-    """Parse a list button's value into its filter and offset."""
-    period, _, offset = value.partition(":")
-    return MeetingFilter(period), int(offset or 0)
 
 
 def _lines(view: MeetingView, reader: str | None) -> Iterable[str]:

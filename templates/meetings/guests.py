@@ -17,6 +17,7 @@ from bot.domain.meetings.calendars import (
     EmailGuestList,
 )
 from templates.common import forms
+from templates.common.button_values import ButtonValue
 from templates.common.expandable import ExpandableModal
 from templates.common.forms import RecordModalState
 from templates.common.messages import Confirm, Content, Post, button, paragraph, row
@@ -48,6 +49,13 @@ _INTRO = (
 )
 
 
+class GuestButton(ButtonValue, template="{sig_id}:{person_id}"):
+    """The guest whose invitation a button ends."""
+
+    sig_id: int
+    person_id: int
+
+
 def listing(guest_list: EmailGuestList) -> Post:
     """List the guests that the reader has invited by email."""
     group = mrkdwn(guest_list.sig.name)
@@ -58,9 +66,8 @@ def listing(guest_list: EmailGuestList) -> Post:
         text = f"No one has been invited to {group} by email yet."
     rows: list[Content] = []
     for guest in guest_list.guests[:_MAX_ROWS]:
-        end = button(
-            "Remove guest", END, guest_list.sig.id, guest.person_id, confirm=_END
-        )
+        value = GuestButton(sig_id=guest_list.sig.id, person_id=guest.person_id)
+        end = button("Remove guest", END, value, confirm=_END)
         rows += _line(guest), row(end, block_id=f"guest_{guest.person_id}")
     more = f"_{total - _MAX_ROWS} more not shown._" if total > _MAX_ROWS else ""
     invite = button("Invite by email", INVITE, guest_list.sig.id, style="primary")

@@ -16,6 +16,7 @@ from bot.domain.meetings.rsvps import (
 from templates.common import forms, pagination
 from templates.common.forms import RecordModalState
 from templates.common.messages import Content, Post, button, fallback_text, paragraph
+from templates.common.pagination import RecordPageButton
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count
 
@@ -154,7 +155,7 @@ def reply_list(replies: RsvpView, *, offset: int = 0) -> Post:
     page = pagination.ListPage(guests, offset)
     head = title + page.range_text
     lines = "\n".join(map(_line, page.entries))
-    paging = page.buttons(FEATURE, lambda at: f"{meeting.id}:{at}")
+    paging = page.buttons(FEATURE, RecordPageButton.of(meeting.id))
     return Post.of(head, lines, paging, text=fallback_text(head, lines))
 
 
@@ -171,7 +172,9 @@ def _status_post(text: str, replies: RsvpView) -> Post:
         parts.append(f"Plus {replies.others} not representing a cluster.")
     rest: list[Content] = [buttons(meeting)] if replies.is_open else []
     if replies.may_see_people and replies.guests:
-        rest.append(button("View replies", PEOPLE, meeting.id, 0))
+        rest.append(
+            button("View replies", PEOPLE, RecordPageButton(record_id=meeting.id))
+        )
     return Post.of("\n".join(parts), rest, text=fallback_text(*parts))
 
 

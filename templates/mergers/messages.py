@@ -12,6 +12,7 @@ from bot.domain.group.successions import (
 )
 from bot.domain.mergers import SuccessionPreview
 from templates.common import pagination
+from templates.common.button_values import ButtonValue
 from templates.common.messages import (
     Confirm,
     Post,
@@ -65,6 +66,20 @@ _VOTES = {
     ),
 }
 _MAX_NOTE = 400
+
+
+class MergerButton(ButtonValue, template="{sig_id}:{succession_id}"):
+    """The merger that a button undoes."""
+
+    sig_id: int
+    succession_id: int
+
+
+class MergerPageButton(ButtonValue, template="{sig_id}:{offset}"):
+    """A page of a group's mergers."""
+
+    sig_id: int
+    offset: int
 
 
 def headline(preview: SuccessionPreview) -> str:
@@ -218,7 +233,7 @@ def listing(page: SuccessionPage, *, sig_id: int) -> Post:
         (PREVIOUS, NEXT),
         page.offset,
         page.total,
-        value=lambda at: f"{sig_id}:{at}",
+        value=lambda at: MergerPageButton(sig_id=sig_id, offset=at),
         size=PAGE_SIZE,
         names=("Newer", "Older"),
     )
@@ -248,7 +263,8 @@ def _undo_button(succession: Succession, sig_id: int) -> ButtonElement:
         yes="Undo",
         no="Cancel",
     )
-    return button("Undo", UNDO, sig_id, succession.id, confirm=confirm)
+    value = MergerButton(sig_id=sig_id, succession_id=succession.id)
+    return button("Undo", UNDO, value, confirm=confirm)
 
 
 def _are(succession: Succession) -> str:

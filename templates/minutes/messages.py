@@ -23,6 +23,12 @@ from templates.common.messages import (
 )
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date
+from templates.minutes.buttons import (
+    MinutesButton,
+    OpenMinutesButton,
+    ResolveButton,
+    UndoMinutesButton,
+)
 from templates.minutes.document import split_mrkdwn
 from templates.minutes.live import MINUTES, name_of
 from templates.minutes.requests import add_button
@@ -92,7 +98,8 @@ def card(
     for item in record.corrections[:5] if may_write else ():
         excerpt = truncate(mrkdwn(item.text), _MAX_EXCERPT)
         content.append(f":pencil: *Suggested correction:* {excerpt}")
-        content += row(button("Mark as resolved", RESOLVE, item.id))
+        value = ResolveButton(answer_id=item.id)
+        content += row(button("Mark as resolved", RESOLVE, value))
     buttons = [*_buttons(record, may_write=may_write, may_approve=may_approve)]
     if may_write and record.meeting.minutes_status is not MinutesStatus.APPROVED:
         buttons.insert(0, add_button(sig_id, record.meeting))
@@ -149,16 +156,17 @@ def _feedback_buttons(record: MinutesSource) -> Iterator[ButtonElement]:
     yield button("Suggest a correction", CORRECT, _value(record))
 
 
-def _value(record: MinutesSource) -> str:
-    """Return a button value: the meeting number and the revision shown."""
-    return f"{record.meeting.number}:{record.revision}"
+def _value(record: MinutesSource) -> MinutesButton:
+    return MinutesButton(number=record.meeting.number, revision=record.revision)
 
 
 def channel_post(loaded: tuple[MinutesSource, int]) -> Post:
     """Render circulated minutes for the channel, or their approval."""
     record, revision = loaded
     title = f"*Minutes of {name_of(record.meeting)}*"
-    read = button("Read minutes", MINUTES, record.meeting.number)
+    read = button(
+        "Read minutes", MINUTES, OpenMinutesButton(number=record.meeting.number)
+    )
     if any(v.revision == revision and v.is_withdrawn for v in record.versions):
         text = f"{title}\nThese minutes have been withdrawn."
         return paragraph(text, read) if record.newest else paragraph(text)
@@ -177,7 +185,8 @@ def correction(feedback: MinutesFeedback) -> Post:
     """Notify the minute-takers of a suggested correction."""
     text = f"Someone has suggested a correction to the minutes of M-{feedback.meeting}:"
     suggestion = mrkdwn(feedback.text)
-    read = button("Open minutes", MINUTES, feedback.meeting, feedback.sig_id)
+    value = OpenMinutesButton(number=feedback.meeting, sig_id=feedback.sig_id)
+    read = button("Open minutes", MINUTES, value)
     return Post.of(
         text, suggestion, read, text=f"{text} {truncate(suggestion, _MAX_EXCERPT)}"
     )
@@ -197,7 +206,8 @@ def versions(record: MinutesSource) -> Post:
             line += f": {mrkdwn(v.withdrawn_reason)}" if v.withdrawn_reason else ""
         content.append(line)
         if record.approval is None and v.revision != record.revision:
-            content += [button("Restore", RESTORE, meeting.number, v.revision)]
+            value = MinutesButton(number=meeting.number, revision=v.revision)
+            content += [button("Restore", RESTORE, value)]
     return Post.of(f"*Versions of the minutes of {meeting.ref}*", content)
 
 
@@ -207,7 +217,9 @@ def saved(record: MinutesSource) -> Post:
     text = f"Saved as version {record.revision} of the minutes of {ref}."
     if record.meeting.minutes_status is MinutesStatus.DRAFT:
         text += " You can circulate them when they're ready."
-    read = button("Open minutes", MINUTES, record.meeting.number)
+    read = button(
+        "Open minutes", MINUTES, OpenMinutesButton(number=record.meeting.number)
+    )
     return paragraph(text, read)
 
 
@@ -226,10 +238,12 @@ def circulated(record: MinutesSource, sig_id: int = 0) -> Post:
         f"The minutes of {record.meeting.ref} have been circulated. I'll send you any "
         "corrections, and the minutes can be approved at the next meeting."
     )
-    undo = button(
-        "Undo", UNDO_CIRCULATE, sig_id, record.meeting.number, record.revision
+    if not sig_id:
+        return paragraph(text)
+    value = UndoMinutesButton(
+        sig_id=sig_id, number=record.meeting.number, revision=record.revision
     )
-    return paragraph(text, undo) if sig_id else paragraph(text)
+    return paragraph(text, button("Undo", UNDO_CIRCULATE, value))
 
 
 def approved(record: MinutesSource) -> Post:
@@ -257,7 +271,9 @@ def restored(record: MinutesSource) -> Post:
     return paragraph(
         f"The earlier text has been restored as version {record.revision}. Anything "
         "recorded since then appears at the end.",
-        button("Open minutes", MINUTES, record.meeting.number),
+        button(
+            "Open minutes", MINUTES, OpenMinutesButton(number=record.meeting.number)
+        ),
     )
 
 

@@ -15,7 +15,7 @@ from bot.domain.minutes.drafts import (
     NotesItemKind,
     NotesPreview,
 )
-from templates.actions.formatting import ASSIGN
+from templates.actions.formatting import ASSIGN, ActionButton
 from templates.common import forms
 from templates.common.forms import ModalState, StateKey
 from templates.common.messages import Post, button, paragraph, section
@@ -23,7 +23,9 @@ from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, series
 from templates.meetings.formatting import bold_title
 from templates.minutes import requests
+from templates.minutes.buttons import OpenMinutesButton, UndoMinutesButton
 from templates.minutes.live import MINUTES
+from templates.minutes.preview import DraftItemRef
 from templates.minutes.withdrawals import UNDO_NOTES
 
 FORM = "notes_form"
@@ -146,9 +148,12 @@ def meeting_form(state: NotesState, preview: NotesPreview) -> View:
 def saved(result: ImportedNotes) -> Post:
     """Say what was saved, and offer the next step."""
     meeting = result.record.meeting
-    read = button("Open minutes", MINUTES, meeting.number, result.sig_id)
-    version = result.sig_id, meeting.number, result.record.revision
-    undo = [button("Undo", UNDO_NOTES, *version)] if result.is_posted else []
+    minutes = OpenMinutesButton(number=meeting.number, sig_id=result.sig_id)
+    read = button("Open minutes", MINUTES, minutes)
+    version = UndoMinutesButton(
+        sig_id=result.sig_id, number=meeting.number, revision=result.record.revision
+    )
+    undo = [button("Undo", UNDO_NOTES, version)] if result.is_posted else []
     if result.is_attendance_only:
         present = count(len(meeting.attendance.present), "cluster")
         text = f"Attendance at {bold_title(meeting)} has been saved: {present} present."
@@ -175,7 +180,9 @@ def saved(result: ImportedNotes) -> Post:
     rows = (
         section(
             f"*{a.ref}* {truncate(mrkdwn(a.title), _MAX_TITLE)} has no owner yet.",
-            button("Assign", ASSIGN, result.sig_id, a.number),
+            button(
+                "Assign", ASSIGN, ActionButton(sig_id=result.sig_id, number=a.number)
+            ),
         )
         for a in unowned[:_MAX_UNOWNED]
     )
@@ -194,8 +201,8 @@ def offer_forwarding(preview: NotesPreview) -> Post:
         "These look like meeting notes. Only the chair, the secretariat and editors "
         "can post minutes. Shall I forward your notes to them?"
     )
-    ref = preview.sig_id, preview.draft.token, 0
-    return paragraph(text, button("Forward notes", FORWARD, *ref, style="primary"))
+    ref = DraftItemRef(preview.sig_id, preview.draft.token)
+    return paragraph(text, button("Forward notes", FORWARD, ref, style="primary"))
 
 
 def forward_confirmed(user_ids: Iterable[str]) -> Post:
@@ -211,6 +218,6 @@ def forwarded(loaded: tuple[str, NotesPreview]) -> Post:
     origin = (
         f" from {bold_title(preview.meeting)}" if preview.meeting else " from a meeting"
     )
-    ref = preview.sig_id, preview.draft.token, 0
-    review = button("Review notes", REVIEW, *ref, style="primary")
+    ref = DraftItemRef(preview.sig_id, preview.draft.token)
+    review = button("Review notes", REVIEW, ref, style="primary")
     return paragraph(f":memo: {name} has sent you notes{origin}.", review)

@@ -15,6 +15,7 @@ from bot.domain.meetings import MinutesStatus
 from bot.domain.minutes.drafts import NotesItem, NotesItemKind, NotesPreview
 from bot.domain.minutes.imports import ItemValues
 from bot.domain.minutes.notes import TextKind
+from templates.common.button_values import read_number, split
 from templates.common.forms import note
 from templates.common.messages import Confirm, Content, Post, button, section
 from templates.common.options import option
@@ -73,8 +74,11 @@ class DraftItemRef(NamedTuple):
     @classmethod
     def read(cls, value: str) -> "DraftItemRef":
         """Parse a button value or block id."""
-        sig_id, token, item, *_ = value.split(":")
-        return cls(int(sig_id), token, int(item))
+        sig_id, token, item = split(value, 3, ignore_rest=True)
+        return cls(read_number(sig_id), token, read_number(item))
+
+    def __str__(self) -> str:
+        return f"{self.sig_id}:{self.token}:{self.item}"
 
 
 def preview(view: NotesPreview, *, at: int = 0) -> Post:
@@ -84,7 +88,7 @@ def preview(view: NotesPreview, *, at: int = 0) -> Post:
     start = max(0, min(at, len(draft.items) - 1)) // size * size
     subject = "attendance" if draft.is_attendance_only else "minutes"
     head = f"*Check the {subject}.* Nothing has been saved yet."
-    change = button("Change", MEETING, *_item_ref(view, start))
+    change = button("Change", MEETING, _item_ref(view, start))
     return Post.of(
         head,
         section("\n".join(_meeting(view)), change),
@@ -121,7 +125,7 @@ def _item_ref(view: NotesPreview, index: int) -> DraftItemRef:
 
 def _block_id(view: NotesPreview, index: int, role: str) -> str:
     """Return a block id that changes with each edit, as Slack caches state by id."""
-    return ":".join(map(str, (*_item_ref(view, index), view.draft.revision, role)))
+    return f"{_item_ref(view, index)}:{view.draft.revision}:{role}"
 
 
 def _meeting(view: NotesPreview) -> Iterator[str]:
@@ -321,7 +325,7 @@ def _corrections(view: NotesPreview, start: int) -> Content:
         for index, item in _page(view, start)
         if item.kind in {NotesItemKind.DECISION, NotesItemKind.ACTION}
     }
-    add = button("Add an item", NEW_ITEM, *_item_ref(view, len(view.draft.items)))
+    add = button("Add an item", NEW_ITEM, _item_ref(view, len(view.draft.items)))
     menus = [_menu(CORRECT, "Edit an item", choices)] if choices else []
     return ActionsBlock(
         block_id=_block_id(view, start, "correct"), elements=[*menus, add]
@@ -341,10 +345,10 @@ def _buttons(view: NotesPreview, start: int) -> Iterator[ButtonElement]:
         label = (
             "Save attendance" if draft.is_attendance_only else "Save and post minutes"
         )
-        yield button(label, SAVE, *_item_ref(view, start), style="primary")
+        yield button(label, SAVE, _item_ref(view, start), style="primary")
     size = _page_size(view)
     if start:
-        yield button("Previous", PAGES[0], *_item_ref(view, start - size))
+        yield button("Previous", PAGES[0], _item_ref(view, start - size))
     if start + size < len(draft.items):
-        yield button("Next", PAGES[1], *_item_ref(view, start + size))
-    yield button("Discard", DISCARD, *_item_ref(view, start), confirm=_DISCARD)
+        yield button("Next", PAGES[1], _item_ref(view, start + size))
+    yield button("Discard", DISCARD, _item_ref(view, start), confirm=_DISCARD)

@@ -7,7 +7,9 @@ from bot.domain.meetings.reminders import MissingMinutes
 from templates.common.messages import Post, button, paragraph
 from templates.common.text import mrkdwn
 from templates.common.words import long_date
+from templates.meetings.cards import MeetingButton
 from templates.meetings.formatting import bold_title
+from templates.minutes.buttons import OpenMinutesButton
 from templates.minutes.live import MINUTES
 
 ADD = "notes_add"
@@ -18,7 +20,12 @@ WAS_HELD = "meeting_was_held"
 
 def add_button(sig_id: int, meeting: Meeting) -> ButtonElement:
     """Return the button that opens the form for notes."""
-    return button("Add notes", ADD, sig_id, meeting.number, style="primary")
+    return button(
+        "Add notes",
+        ADD,
+        MeetingButton(sig_id=sig_id, number=meeting.number),
+        style="primary",
+    )
 
 
 def minutes_request(missing: MissingMinutes) -> Post:
@@ -37,10 +44,12 @@ def minutes_request(missing: MissingMinutes) -> Post:
         text += " This is my last reminder."
     buttons = [add_button(sig.id, meeting)]
     if meeting.minutes_status is MinutesStatus.DRAFT:
-        buttons.append(button("Open draft", MINUTES, meeting.number, sig.id))
-    buttons.append(button("No minutes needed", WAIVE, sig.id, meeting.number))
+        draft = OpenMinutesButton(number=meeting.number, sig_id=sig.id)
+        buttons.append(button("Open draft", MINUTES, draft))
+    value = MeetingButton(sig_id=sig.id, number=meeting.number)
+    buttons.append(button("No minutes needed", WAIVE, value))
     if meeting.is_upcoming or meeting.is_assumed_held:
-        buttons.append(button("It didn't take place", NOT_HELD, sig.id, meeting.number))
+        buttons.append(button("It didn't take place", NOT_HELD, value))
     return paragraph(text, *buttons)
 
 
@@ -58,7 +67,10 @@ def not_held(sig_id: int, meeting: Meeting) -> Post:
         f"{bold_title(meeting)} has been marked as cancelled. Its agenda items will "
         "move to the next meeting."
     )
-    return paragraph(text, button("Undo", WAS_HELD, sig_id, meeting.number))
+    return paragraph(
+        text,
+        button("Undo", WAS_HELD, MeetingButton(sig_id=sig_id, number=meeting.number)),
+    )
 
 
 def was_held(sig_id: int, meeting: Meeting) -> Post:

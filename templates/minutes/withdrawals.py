@@ -13,6 +13,7 @@ from templates.common.forms import RecordModalState
 from templates.common.messages import Post, button, pack_lines, truncate_list
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, series
+from templates.minutes.buttons import OpenMinutesButton
 from templates.minutes.live import MINUTES, name_of
 from templates.minutes.requests import add_button
 
@@ -68,9 +69,8 @@ def confirmation(withdrawal: Withdrawal, *, has_preview: bool = False) -> Post:
         sentences.append("You can correct the preview below and save it again.")
     buttons = []
     if not (has_preview or meeting.is_cancelled):
-        buttons.append(
-            button("Open minutes", MINUTES, meeting.number, withdrawal.sig_id)
-        )
+        value = OpenMinutesButton(number=meeting.number, sig_id=withdrawal.sig_id)
+        buttons.append(button("Open minutes", MINUTES, value))
         if meeting.minutes_status is not MinutesStatus.DRAFT:
             buttons.append(add_button(withdrawal.sig_id, meeting))
     return Post.of(" ".join(sentences), buttons)

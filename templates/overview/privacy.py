@@ -2,7 +2,7 @@
 
 import json
 from collections.abc import Mapping, Sequence
-from typing import Any
+from typing import Any, NamedTuple, Self
 
 from slack_sdk.models.blocks import ButtonElement
 from slack_sdk.models.views import View
@@ -10,6 +10,7 @@ from slack_sdk.models.views import View
 from bot.domain.common.privacy import NAME_LIMIT, Consent, PersonalData, PrivacyChoices
 from bot.domain.group.models import Person
 from templates.common import forms
+from templates.common.button_values import read_number, read_texts
 from templates.common.files import DeliveryMessages, OutgoingFile
 from templates.common.forms import RecordModalState
 from templates.common.messages import (
@@ -18,6 +19,7 @@ from templates.common.messages import (
     blocks_of,
     button,
     paragraph,
+    read_value,
 )
 from templates.common.text import mrkdwn
 from templates.common.words import count
@@ -145,11 +147,33 @@ def other_form(state: RecordModalState, people: Sequence[Person]) -> View:
     )
 
 
+class EraseButton(NamedTuple):
+    """The person whose data a button deletes, and the spellings of their name."""
+
+    sig_id: int
+    person_id: int
+    names: Sequence[str]
+
+    @classmethod
+    def parse(cls, text: str) -> Self:
+        """Read a value, or raise ``MalformedValueError``."""
+        payload = read_value(text)
+        return cls(
+            sig_id=read_number(payload.get("g")),
+            person_id=read_number(payload.get("p")),
+            names=read_texts(payload.get("n")),
+        )
+
+    def __str__(self) -> str:
+        payload = {"g": self.sig_id, "p": self.person_id, "n": self.names}
+        return json.dumps(payload, ensure_ascii=False)
+
+
 def preview(
     parts: TextByHeading, sig_id: int, person: Person, names: Sequence[str]
 ) -> Post:
     """Return the erasure preview with the Delete button."""
-    value = json.dumps({"g": sig_id, "p": person.id, "n": names}, ensure_ascii=False)
+    value = EraseButton(sig_id, person.id, names)
     name = f"<@{person.user_id}>" if person.user_id else mrkdwn(person.display_name)
     erase = button("Delete", ERASE, value, confirm=_CONFIRM_DELETE, style="danger")
     return _post(parts, erase, last=f"Delete all data about {name}?")

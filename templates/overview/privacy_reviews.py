@@ -5,6 +5,7 @@ from collections.abc import Iterator
 from itertools import islice
 
 from bot.domain.common.privacy import DoubtfulPlace, ErasureReview
+from templates.common.button_values import ButtonValue
 from templates.common.messages import Confirm, Content, Post, button, paragraph, section
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, series
@@ -25,6 +26,14 @@ _CONFIRM = Confirm(
 )
 
 
+class PlacesButton(ButtonValue, template="{sig_id}:{token}[:{places}]"):
+    """The places in an erasure review where a name is to be kept or removed."""
+
+    sig_id: int
+    token: str
+    places: tuple[int, ...] = ()
+
+
 def review(loaded: ErasureReview) -> Post:
     """List the places, each with a button that removes the name there."""
     if not loaded.places:
@@ -37,7 +46,8 @@ def review(loaded: ErasureReview) -> Post:
     )
     has_more = len(loaded.places) > len(shown)
     label = "Keep these and show more" if has_more else "Keep the rest"
-    keep = button(label, KEEP, loaded.sig_id, loaded.token, *shown)
+    value = PlacesButton(sig_id=loaded.sig_id, token=loaded.token, places=tuple(shown))
+    keep = button(label, KEEP, value)
     return Post.of(head, _places(loaded, shown), keep)
 
 
@@ -54,8 +64,8 @@ def _places(
             f"{label}: {truncate(words, _MAX_WORDS)}\n"
             f"{truncate(_plain(place.excerpt), _MAX_EXCERPT)}"
         )
-        value = loaded.sig_id, loaded.token, number
-        yield section(text, button("Remove", REMOVE, *value, confirm=_CONFIRM))
+        value = PlacesButton(sig_id=loaded.sig_id, token=loaded.token, places=(number,))
+        yield section(text, button("Remove", REMOVE, value, confirm=_CONFIRM))
 
 
 def _plain(markdown: str) -> str:

@@ -23,6 +23,7 @@ from bot.domain.overview.search import (
     SearchRecord,
 )
 from templates.common import buttons, pagination
+from templates.common.button_values import read_number, read_text
 from templates.common.messages import Post, button, fallback_text, read_value, section
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date
@@ -70,7 +71,7 @@ def field(sig_id: int) -> InputBlock:
 
 def group_of_field(block_id: str) -> int:
     """Return the id of the group that a search field belongs to."""
-    return int(block_id.removeprefix(f"{_FIELD_BLOCK}:"))
+    return read_number(block_id.removeprefix(f"{_FIELD_BLOCK}:"))
 
 
 def results(page: Results) -> Post:
@@ -106,8 +107,8 @@ def results(page: Results) -> Post:
 def read_button(value: str) -> tuple[int | None, str, int]:
     """Return the group, search text and offset; older buttons name no group."""
     fields = read_value(value)
-    sig_id = int(fields["g"]) if "g" in fields else None
-    return sig_id, str(fields.get("q", "")), int(fields.get("o", 0))
+    sig_id = read_number(fields["g"]) if "g" in fields else None
+    return sig_id, read_text(fields.get("q", "")), read_number(fields.get("o", 0))
 
 
 def _value(sig_id: int, text: str, offset: int) -> str:
@@ -154,7 +155,8 @@ def _open_button(record: SearchRecord) -> ButtonElement:
     if record.practice:
         return practice_buttons.open_button(record.practice)
     if record.kind is RecordKind.SURVEY:
-        return button("Open", survey_messages.SHOW, record.id, record.sig_id)
+        value = survey_messages.SurveyButton(survey_id=record.id, sig_id=record.sig_id)
+        return button("Open", survey_messages.SHOW, value)
     is_blank = record.kind is RecordKind.MINUTES and record.status
     command = "/meeting show" if is_blank else _COMMANDS[record.kind]
     line = f"{command} {record.key or record.ref}"

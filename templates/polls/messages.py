@@ -12,6 +12,7 @@ from bot.domain.polls.drafts import NEW_MEETING
 from bot.domain.polls.suggestions import outside_hours as find_outside_hours
 from templates.common import forms, pagination
 from templates.common import words as wording
+from templates.common.button_values import ButtonValue
 from templates.common.buttons import INTENT_ACTIONS
 from templates.common.buttons import button as run_button
 from templates.common.messages import (
@@ -53,9 +54,25 @@ _TITLE = 600
 _NAMES = 500
 
 
+class PollButton(ButtonValue, template="{poll_id}:{sig_id}:{slot_id}"):
+    """The poll that a button refers to; ``slot_id`` is 0 unless it selects a time."""
+
+    poll_id: int
+    sig_id: int
+    slot_id: int
+
+
+class PollPurposeOption(ButtonValue, template="{poll_id}:{sig_id}:{meeting}"):
+    """The meeting that a poll is for: a reference such as M-4, or a new one."""
+
+    poll_id: int
+    sig_id: int
+    meeting: str
+
+
 def value(poll: Poll, sig_id: int, slot_id: int = 0) -> str:
     """Return a button value: the poll, group and slot ids."""
-    return f"{poll.id}:{sig_id}:{slot_id}"
+    return str(PollButton(poll_id=poll.id, sig_id=sig_id, slot_id=slot_id))
 
 
 def bold_title(poll: Poll) -> str:
@@ -198,10 +215,12 @@ def _purpose_menu(view: PollView) -> StaticSelectElement | None:
     """Let the chair say, before selecting a time, that it is for another meeting."""
     if not (view.movable or view.meeting_ref):
         return None
-    options = {
-        choice: option(f"{view.poll.id}:{view.sig_id}:{choice}", label)
-        for choice, label in purposes(view.movable, view.meeting_ref).items()
-    }
+    options = {}
+    for choice, label in purposes(view.movable, view.meeting_ref).items():
+        purpose = PollPurposeOption(
+            poll_id=view.poll.id, sig_id=view.sig_id, meeting=choice
+        )
+        options[choice] = option(str(purpose), label)
     return StaticSelectElement(
         action_id=SET_MEETING,
         options=list(options.values()),

@@ -14,6 +14,7 @@ from bot.domain.practices.corrections import (
 )
 from bot.domain.practices.texts import readable_text
 from templates.common import forms
+from templates.common.button_values import read_number, split
 from templates.common.forms import RecordModalState, note
 from templates.common.messages import Content, Post, button, paragraph, section
 from templates.common.text import mrkdwn, truncate
@@ -37,11 +38,14 @@ class CorrectionTarget(NamedTuple):
     id: int
     sig_id: int
 
+    def __str__(self) -> str:
+        return f"{self.id}:{self.sig_id}"
+
 
 def read_target(value: str) -> CorrectionTarget:
     """Decode a button's value."""
-    correction_id, sig_id = value.split(":")
-    return CorrectionTarget(int(correction_id), int(sig_id))
+    correction_id, sig_id = split(value, 2)
+    return CorrectionTarget(read_number(correction_id), read_number(sig_id))
 
 
 def author_message(views: Sequence[CorrectionView]) -> Post:
@@ -167,10 +171,12 @@ def _name(practice: Practice) -> str:
 def _compare_button(view: CorrectionView) -> ButtonElement:
     practice = view.practice
     earlier = view.correction.revision - 1
-    return button(
-        "Show changes", practice_buttons.COMPARE, practice.id, earlier, practice.sig_id
+    target = practice_buttons.PracticeTarget(
+        practice_id=practice.id, revision=earlier, sig_id=practice.sig_id
     )
+    return button("Show changes", practice_buttons.COMPARE, target)
 
 
 def _button(text: str, action_id: str, view: CorrectionView) -> ButtonElement:
-    return button(text, action_id, view.correction.id, view.correction.sig_id)
+    target = CorrectionTarget(view.correction.id, view.correction.sig_id)
+    return button(text, action_id, target)

@@ -4,8 +4,9 @@ from slack_sdk.models.blocks import ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.practices import PracticeContent, PracticeStatus
-from bot.domain.practices.content import FIELDS
+from bot.domain.practices.content import FIELDS, FOLLOW_UP_FIELDS
 from bot.domain.practices.follow_ups import FollowUpQuestion
+from templates.common.button_values import ButtonValue
 from templates.common.messages import Post, button, paragraph
 from templates.practices import buttons as practice_buttons
 from templates.practices import fields
@@ -17,6 +18,17 @@ from templates.practices.short_form import permission_button, permission_text
 ANSWER = "practice_question_answer"
 LATER = "practice_question_later"
 UNKNOWN = "practice_question_unknown"
+
+
+class QuestionButton(ButtonValue, template="{practice_id}:{sig_id}:{field}"):
+    """The practice, and the field that a question asks about."""
+
+    practice_id: int
+    sig_id: int
+    field: str
+
+    def is_valid(self) -> bool:
+        return self.field in FOLLOW_UP_FIELDS
 
 
 def weekly_question(question: FollowUpQuestion) -> Post:
@@ -70,16 +82,6 @@ def question_modal(
     return modal(QUESTION, state, inputs, title="One question", submit="Save")
 
 
-def read_value(value: str) -> tuple[int, int, str]:
-    """Decode the practice's id, the group's id and the field from a button value.
-
-    Raises:
-        ValueError: The value is malformed.
-    """
-    practice_id, sig_id, name = value.split(":")
-    return int(practice_id), int(sig_id), name
-
-
 def _question(question: FollowUpQuestion, head: str) -> Post:
     label = FIELDS[question.name or ""].label
     text = f"{head}\n*{label.asks or label.text}*\n{label.hint or ''}".strip()
@@ -106,5 +108,7 @@ def _button(
     text: str, action_id: str, question: FollowUpQuestion, *, style: str | None = None
 ) -> ButtonElement:
     practice = question.practice
-    value = f"{practice.id}:{practice.sig_id}:{question.name or ''}"
+    value = QuestionButton(
+        practice_id=practice.id, sig_id=practice.sig_id, field=question.name or ""
+    )
     return button(text, action_id, value, style=style)

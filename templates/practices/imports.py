@@ -13,6 +13,7 @@ from bot.domain.practices import Practice, PracticeContent
 from bot.domain.practices.offline_form import ParsedForm, ParsedPractice
 from bot.domain.practices.texts import with_document
 from templates.common import forms
+from templates.common.button_values import read_number, read_text
 from templates.common.files import DeliveryMessages
 from templates.common.messages import (
     Post,
@@ -133,7 +134,9 @@ def read_file(value: str) -> ImportTarget:
     """Decode the value of an import button."""
     payload = read_value(value)
     return ImportTarget(
-        str(payload.get("f", "")), int(payload.get("g", 0)), payload.get("e")
+        file_id=read_text(payload.get("f", "")),
+        sig_id=read_number(payload.get("g", 0)),
+        page=read_text(payload["e"]) if payload.get("e") else None,
     )
 
 

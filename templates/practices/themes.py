@@ -11,6 +11,7 @@ from bot.domain.practices import Practice
 from bot.domain.practices.theme_suggestions import MAX_SUGGESTIONS
 from bot.domain.practices.validation import MAX_THEMES
 from templates.common import buttons, forms
+from templates.common.button_values import ButtonValue
 from templates.common.forms import RecordModalState
 from templates.common.messages import Post, blocks_of, button, paragraph
 from templates.common.text import mrkdwn
@@ -28,6 +29,14 @@ _EXPLANATION = (
 )
 
 
+class SuggestionButton(ButtonValue, template="{sig_id}:{practice_id}:{slug}"):
+    """A theme that is suggested for a practice."""
+
+    sig_id: int
+    practice_id: int
+    slug: str
+
+
 def themes_button(sig_id: int, ref: str = "") -> ButtonElement:
     """Return a button that opens the form for one practice, or for all of them."""
     command = f"/practice themes {ref}".strip()
@@ -39,18 +48,14 @@ def with_suggestions(post: Post, practice: Practice, themes: Sequence[Theme]) ->
     """Follow a message with a button for each suggested theme."""
     if not themes:
         return post
-    choices = [
-        button(theme.label, action_id, practice.sig_id, practice.id, theme.slug)
-        for action_id, theme in zip(ADD, themes, strict=False)
-    ]
+    choices = []
+    for action_id, theme in zip(ADD, themes, strict=False):
+        value = SuggestionButton(
+            sig_id=practice.sig_id, practice_id=practice.id, slug=theme.slug
+        )
+        choices.append(button(theme.label, action_id, value))
     prompt = "Suggested themes. Select any that fit:"
     return Post(text=post.text, blocks=blocks_of(post.blocks, prompt, choices))
-
-
-def read_suggestion(value: str) -> tuple[int, int, str]:
-    """Return the group, practice id and theme of a suggestion's button."""
-    sig_id, practice_id, slug = value.split(":", 2)
-    return int(sig_id), int(practice_id), slug
 
 
 def added(practice: Practice, label: str) -> Post:

@@ -13,6 +13,7 @@ from bot.domain.recommendations.rounds import (
     fingerprint,
 )
 from templates.common import pagination
+from templates.common.button_values import read_number, read_text
 from templates.common.forms import pack_metadata
 from templates.common.messages import (
     Confirm,
@@ -302,9 +303,9 @@ def read_button(value: str) -> tuple[int, int, str]:
     """Return a button's recommendation number, group id and content fingerprint."""
     payload = read_value(value)
     return (
-        int(payload.get("r", 0)),
-        int(payload.get("g", 0)),
-        str(payload.get("w") or ""),
+        read_number(payload.get("r", 0)),
+        read_number(payload.get("g", 0)),
+        read_text(payload.get("w") or ""),
     )
 
 

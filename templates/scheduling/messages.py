@@ -31,7 +31,7 @@ from templates.meetings import calendars as calendar_views
 from templates.meetings import cards as meeting_cards
 from templates.meetings import formatting as meeting_formatting
 from templates.meetings import rsvps as rsvp_views
-from templates.meetings.cards import AGENDA
+from templates.meetings.cards import AGENDA, MeetingButton
 
 HOLIDAY_CHOICES = {f"meeting_holiday_{choice}": choice for choice in HolidayChoice}
 NO_LINK = "There's no join link yet."
@@ -114,7 +114,7 @@ def holiday_question(question: HolidayQuestion) -> Post:
         f"({meeting_formatting.local_start(meeting)}) falls on a public holiday: "
         f"{meeting_formatting.holidays(question.holidays)}. What would you like to do?"
     )
-    value = f"{question.sig_id}:{meeting.number}"
+    value = MeetingButton(sig_id=question.sig_id, number=meeting.number)
     buttons = [
         button(choice.word, action, value) for action, choice in HOLIDAY_CHOICES.items()
     ]

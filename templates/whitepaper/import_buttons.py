@@ -8,6 +8,7 @@ from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.recommendations.amendments import ChangeKind
 from templates.common import forms
+from templates.common.button_values import read_choice, read_number, read_text
 from templates.common.messages import (
     button,
     read_value,
@@ -42,15 +43,15 @@ def read_target(value: str) -> ImportTarget:
     """Decode a button's value."""
     payload = read_value(value)
     return ImportTarget(
-        id=int(payload.get("i", 0)),
-        sig_id=int(payload.get("g", 0)),
-        kind=PreviewKind(payload.get("k", "")),
-        untracked_id=int(payload.get("u", 0)),
-        page=int(payload.get("p", 0)),
+        id=read_number(payload.get("i", 0)),
+        sig_id=read_number(payload.get("g", 0)),
+        kind=read_choice(PreviewKind, payload.get("k", "")),
+        untracked_id=read_number(payload.get("u", 0)),
+        page=read_number(payload.get("p", 0)),
         answers={
             anchor: kind
             for kind in ChangeKind
-            for anchor in str(payload.get(kind.value, "")).split()
+            for anchor in read_text(payload.get(kind.value, "")).split()
         },
     )
 

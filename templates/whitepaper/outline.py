@@ -15,6 +15,7 @@ from bot.domain.whitepaper.outline import (
 )
 from bot.domain.whitepaper.sections import TITLE_LIMIT, StoredSection, next_states
 from templates.common import forms, pagination
+from templates.common.button_values import ButtonValue
 from templates.common.forms import RecordModalState
 from templates.common.messages import (
     Confirm,
@@ -85,6 +86,20 @@ _OWNER_LEFT = (
     ":warning: This section's owner has left the group. Please choose a new one."
 )
 _MAX_ROWS = 40
+
+
+class RevisionButton(ButtonValue, template="{section_id}:{revision}"):
+    """A section, and the revision of its text that the user saw."""
+
+    section_id: int
+    revision: int
+
+
+class MoveButton(ButtonValue, template="{section_id}:{position}"):
+    """A section, and where the user saw it in the outline."""
+
+    section_id: int
+    position: int
 
 
 def outline_list(view: OutlineView, *, offset: int = 0) -> Post:
@@ -196,11 +211,14 @@ def _management_buttons(
             else _STATE_BUTTON_LABELS[state]
         )
         if is_leader or state is not SectionState.AGREED:
-            yield button(word, SET_STATE[state], value, part.revision)
+            seen = RevisionButton(section_id=card.stored.id, revision=part.revision)
+            yield button(word, SET_STATE[state], seen)
     if is_leader:
         yield button("Settings", SETTINGS, value)
-        yield button("Move up", UP, value, position)
-        yield button("Move down", DOWN, value, position)
+        if position is not None:
+            place = MoveButton(section_id=card.stored.id, position=position)
+            yield button("Move up", UP, place)
+            yield button("Move down", DOWN, place)
         yield button(*(("Unlock", UNLOCK) if part.locked else ("Lock", LOCK)), value)
         yield button("Remove", REMOVE, value)
 

@@ -9,6 +9,7 @@ from bot.domain.whitepaper import Edition, EditionState
 from bot.domain.whitepaper.changes import compare_editions
 from bot.domain.whitepaper.editions import SNAPSHOT_DIGITS, ExportFormat
 from templates.common import forms, messages
+from templates.common.button_values import read_number, read_text
 from templates.common.files import UploadOutcome
 from templates.common.messages import Post, paragraph
 from templates.common.text import mrkdwn
@@ -57,9 +58,9 @@ class PublishButton:
         """Parse a button's value."""
         fields = messages.read_value(value)
         return cls(
-            sig_id=int(fields.get("g", 0)),
-            checksum=str(fields.get("c", "")),
-            snapshot=str(fields.get("s", "")),
+            sig_id=read_number(fields.get("g", 0)),
+            checksum=read_text(fields.get("c", "")),
+            snapshot=read_text(fields.get("s", "")),
         )
 
     @property

@@ -27,6 +27,7 @@ from bot.domain.whitepaper.sections import (
     UnsavedText,
 )
 from templates.common import forms, pagination
+from templates.common.button_values import ButtonValue
 from templates.common.files import DeliveryMessages, OutgoingFile
 from templates.common.forms import RecordModalState
 from templates.common.messages import (
@@ -39,10 +40,18 @@ from templates.common.messages import (
     row,
     section,
 )
+from templates.common.pagination import RecordPageButton
 from templates.common.text import mrkdwn, split_for_sections, truncate, utf16_length
 from templates.common.words import reader_time
 from templates.whitepaper.documents.drafts import describe_gaps
-from templates.whitepaper.outline import COMMENTS, STATES, WRITE, state_of, title_of
+from templates.whitepaper.outline import (
+    COMMENTS,
+    STATES,
+    WRITE,
+    RevisionButton,
+    state_of,
+    title_of,
+)
 
 EDIT = "section_edit"
 DIFF = "section_diff"
@@ -79,6 +88,14 @@ _UNSAVED_NOTICE = (
     ":memo: This is your unsaved text from last time. Select *Save* to use it, or "
     "close the form."
 )
+
+
+class RestoreButton(ButtonValue, template="{section_id}:{revision}:{newest}"):
+    """The revision of a section to restore, and the newest one that the user saw."""
+
+    section_id: int
+    revision: int
+    newest: int
 
 
 def edit_modal(
@@ -177,7 +194,7 @@ def saved(result: SectionSaveResult) -> Post:
     lines += [
         f":warning: {mrkdwn(warning)}" for warning in describe_gaps(result.warnings)
     ]
-    value = f"{result.stored.id}:{part.revision}"
+    value = RevisionButton(section_id=result.stored.id, revision=part.revision)
     return paragraph(
         "\n".join(lines),
         button("Edit text", WRITE, result.stored.id),
@@ -192,7 +209,7 @@ def history(section_history: SectionHistory, *, offset: int = 0) -> Post:
     head = f"*{mrkdwn(part.title)}*\n{' · '.join(filter(None, facts))}"
     page = pagination.ListPage(section_history.revisions, offset)
     rows = [_revision(section_history, revision) for revision in page.entries]
-    paging = row(*page.buttons(FEATURE, lambda at: f"{section_history.stored.id}:{at}"))
+    paging = row(*page.buttons(FEATURE, RecordPageButton.of(section_history.stored.id)))
     return Post.of(
         head,
         _body(section_history),
@@ -240,10 +257,13 @@ def _revision(history: SectionHistory, revision: Revision) -> list[Block]:
         mrkdwn(author),
     ]
     lines = [" · ".join(filter(None, facts)), mrkdwn(revision.reason)]
-    value = f"{history.stored.id}:{revision.number}"
+    value = RevisionButton(section_id=history.stored.id, revision=revision.number)
     buttons = [button("Show changes", DIFF, value)]
     if history.may_write and revision.number != newest:
-        buttons.append(button("Restore", RESTORE, value, newest))
+        restore = RestoreButton(
+            section_id=history.stored.id, revision=revision.number, newest=newest
+        )
+        buttons.append(button("Restore", RESTORE, restore))
     return [section("\n".join(filter(None, lines))), *row(*buttons)]
 
 

@@ -1,4 +1,4 @@
-"""Typed outbox keys, whose format and parser both follow from one template.
+"""Typed outbox keys and button values, formatted and parsed from one template.
 
 A key that is only ever written can be a plain string. Keys are stored, and rows written
 by earlier releases may still be pending, so a template must never change.
@@ -14,6 +14,7 @@ from typing import Any, ClassVar, Self, dataclass_transform, get_args
 
 # Splitting a template with this gives literal text and field names in turn.
 _FIELD = re.compile(r"\{(\w+)\}")
+_ANY_NUMBERS = ":..."
 
 
 @dataclass_transform(kw_only_default=True, frozen_default=True)
@@ -21,21 +22,25 @@ class TypedKey:
     """An immutable key: ``str(key)`` formats it, and ``parse`` reads it back.
 
     A subclass annotates its fields, like a dataclass, and gives a template such as
-    ``"poll:{poll_id}:closed[:{person_id}]"``. The ending in brackets is left out if its
-    field is None. A field is an ``int``, ``str``, ``StrEnum``, ``date``, ``datetime``
-    (stored in UTC, to the minute) or ``frozenset[int]``. Text may contain separators,
-    and ends as soon as the rest of the template fits.
+    ``"poll:{poll_id}:closed[:{person_id}]"``. An ending in brackets is left out if its
+    field is None or (), and a key without it is read with the field's default. The
+    ending ``[:...]`` accepts further numbers and ignores them.
+
+    A field is an ``int``, ``str``, ``StrEnum``, ``date``, ``datetime`` (stored in UTC,
+    to the minute), ``frozenset[int]`` (joined with commas) or ``tuple[int, ...]`` (with
+    colons). Text may contain separators, and ends as soon as the rest of the template
+    fits.
 
     These are not real dataclasses, because creating those slows down start-up.
     """
 
     _template: ClassVar[str]
-    _ending: ClassVar[str]
+    _endings: ClassVar[list[str]]
     _types: ClassVar[dict[str, Any]]
 
     def __init_subclass__(cls, *, template: str) -> None:
         """Check that the template and the annotations name the same fields."""
-        cls._template, _, cls._ending = template.removesuffix("]").partition("[")
+        cls._template, *cls._endings = template.replace("]", "").split("[")
         cls._types = inspect.get_annotations(cls)
         if sorted(_FIELD.findall(template)) != sorted(cls._types):
             raise TypeError(f"The template of {cls.__name__} must name each field once")
@@ -62,13 +67,15 @@ class TypedKey:
         found = cls._pattern().fullmatch(text)
         if found is None:
             return None
-        try:
-            values = {
-                name: _read(found[name], annotation)
-                for name, annotation in cls._types.items()
-            }
-        except ValueError:
-            return None
+        values = {}
+        for name, annotation in cls._types.items():
+            if not found[name] and name in vars(cls):
+                values[name] = vars(cls)[name]
+                continue
+            try:
+                values[name] = _read(found[name], annotation)
+            except ValueError:
+                return None
         return cls(**values)
 
     @classmethod
@@ -80,22 +87,30 @@ class TypedKey:
     @classmethod
     def suffix(cls, **last: object) -> str:
         """Return how all keys with these values in their last fields end."""
-        pieces = _FIELD.split(cls._template + cls._ending)
+        pieces = _FIELD.split(cls._template + "".join(cls._endings))
         return _fill_exactly(pieces[-2 * len(last) - 1 :], last)
 
     @classmethod
     @cache
     def _pattern(cls) -> re.Pattern[str]:
-        required = _regex_of(cls._template, cls._types)
-        ending = _regex_of(cls._ending, cls._types)
-        return re.compile(f"{required}(?:{ending})?")
+        regex = _regex_of(cls._template, cls._types, number=r"\d+")
+        for ending in cls._endings:
+            if ending == _ANY_NUMBERS:
+                regex += r"(?::\d+)*"
+            else:
+                optional = _regex_of(ending, cls._types, number=r"\d*")
+                regex += f"(?:{optional})?"
+        return re.compile(regex)
 
     def __str__(self) -> str:
         texts = {name: _write(getattr(self, name)) for name in self._types}
-        ending = _FIELD.search(self._ending)
-        if ending is None or getattr(self, ending[1]) is None:
-            return self._template.format_map(texts)
-        return (self._template + self._ending).format_map(texts)
+        template = self._template
+        for ending in self._endings:
+            field = _FIELD.search(ending)
+            if field is None or getattr(self, field[1]) in {None, ()}:
+                break
+            template += ending
+        return template.format_map(texts)
 
     def __repr__(self) -> str:
         return f"{type(self).__name__}.parse({str(self)!r})"
@@ -110,10 +125,10 @@ class TypedKey:
         raise AttributeError(f"{type(self).__name__} is immutable")
 
 
-def _regex_of(template: str, types: Mapping[str, Any]) -> str:
+def _regex_of(template: str, types: Mapping[str, Any], *, number: str) -> str:
     regex, *pieces = map(re.escape, _FIELD.split(template))
     for name, literal in zip(pieces[::2], pieces[1::2], strict=True):
-        value = r"\d+" if types[name] is int else ".*?"
+        value = number if types[name] is int else ".*?"
         regex += f"(?P<{name}>{value}){literal}"
     return regex
 
@@ -136,6 +151,8 @@ def _write(value: object) -> str:
         return f"{value.astimezone(UTC):%FT%RZ}"
     if isinstance(value, frozenset):
         return ",".join(map(str, sorted(value)))
+    if isinstance(value, tuple):
+        return ":".join(map(str, value))
     return str(value)
 
 
@@ -147,4 +164,6 @@ def _read(text: str, annotation: Any) -> object:
         return annotation.fromisoformat(text)
     if annotation == frozenset[int]:
         return frozenset(int(number) for number in text.split(",") if number)
+    if annotation == tuple[int, ...]:
+        return tuple(int(number) for number in text.split(":"))
     return annotation(text)

@@ -19,8 +19,9 @@ from bot.domain.group.members import NOT_IN_A_GROUP
 from bot.domain.group.models import Sig
 from bot.domain.overview.home import Home, HomeList, HomePage, HomeScreen, OwnSection
 from bot.domain.whitepaper import SectionState
-from templates.actions.formatting import DONE, SHOW, SNOOZE
+from templates.actions.formatting import DONE, SHOW, SNOOZE, ActionButton
 from templates.common import buttons, forms, options
+from templates.common.button_values import ButtonValue
 from templates.common.buttons import start_hint
 from templates.common.forms import note
 from templates.common.messages import Content, blocks_of, button, row, section
@@ -48,6 +49,13 @@ _STATES = {
 }
 
 
+class HomePageButton(ButtonValue, template="{part}:{offset}"):
+    """A page of one of the lists on the Home tab."""
+
+    part: HomeList
+    offset: int
+
+
 def view(screen: HomeScreen, *, notice: str = "") -> View:
     """Return the Home view; ``notice`` is the last click's result, already escaped."""
     sig = screen.sig
@@ -72,11 +80,13 @@ def _blocks(screen: HomeScreen, sig: Sig) -> Iterator[Content]:
         yield _NEWCOMER.format(start_hint(asks_cluster=screen.asks_cluster))
         yield from row(buttons.start(sig.id))
     elif screen.home.is_expanded:
-        less = button("Less", buttons.BEFORE, HomeList.REST, 0)
+        value = HomePageButton(part=HomeList.REST, offset=0)
+        less = button("Less", buttons.BEFORE, value)
         yield from (*summary.lines(screen.home, less), search_views.field(sig.id))
         yield from _expanded(screen.home)
     else:
-        more = button("More", buttons.AFTER, HomeList.REST, 1)
+        value = HomePageButton(part=HomeList.REST, offset=1)
+        more = button("More", buttons.AFTER, value)
         yield from (*summary.lines(screen.home, more), search_views.field(sig.id))
 
 
@@ -139,7 +149,7 @@ def _actions(home: Home) -> Iterator[Content]:
     """Show the user's open actions, each with its buttons."""
     labels = {DONE: "Done", SNOOZE: "Snooze", SHOW: "View"}
     for action in home.actions.items:
-        value = f"{home.sig.id}:{action.number}"
+        value = ActionButton(sig_id=home.sig.id, number=action.number)
         elements = (button(text, key, value) for key, text in labels.items())
         yield summary.action(home, action)
         yield from row(*elements, block_id=f"home_action_{action.number}")
@@ -182,18 +192,8 @@ def _pager(page: HomePage[Any]) -> list[Block]:
         (buttons.AFTER, more, page.next_offset),
     )
     page_buttons = (
-        button(text, action_id, page.part, offset)
+        button(text, action_id, HomePageButton(part=page.part, offset=offset))
         for action_id, text, offset in directions
         if offset is not None
     )
     return row(*page_buttons, block_id=f"home_pages_{page.part}")
-
-
-def read_page(value: str) -> tuple[HomeList, int]:
-    """Return the list and the offset in a paging button's value.
-
-    Raises:
-        ValueError: The value is malformed.
-    """
-    part, _, offset = value.partition(":")
-    return HomeList(part), int(offset)
