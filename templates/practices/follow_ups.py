@@ -4,7 +4,7 @@ from slack_sdk.models.blocks import ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.practices import PracticeContent, PracticeStatus
-from bot.domain.practices.content import FIELDS, FOLLOW_UP_FIELDS
+from bot.domain.practices.content import FIELDS
 from bot.domain.practices.follow_ups import FollowUpQuestion
 from templates.common.button_values import ButtonValue
 from templates.common.messages import Post, button, paragraph
@@ -28,7 +28,7 @@ class QuestionButton(ButtonValue, template="{practice_id}:{sig_id}:{field}"):
     field: str
 
     def is_valid(self) -> bool:
-        return self.field in FOLLOW_UP_FIELDS
+        return self.field in FIELDS
 
 
 def weekly_question(question: FollowUpQuestion) -> Post:

@@ -2,7 +2,8 @@
 
 from collections.abc import Mapping
 
-from bot.domain.meetings.lists import MeetingFilter
+from bot.domain.meetings.views import MeetingFilter
+from bot.domain.overview.home import HomeList
 from templates.common.pagination import RecordPageButton
 from templates.group.members import MemberPageButton
 from templates.inbox import RevisionsButton
