@@ -11,6 +11,7 @@ from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.rounds import RecommendationRecord, Stance
 from templates.actions import formatting as action_formatting
 from templates.common import buttons
+from templates.common.button_values import ButtonValue
 from templates.common.messages import (
     Post,
     blocks_of,
@@ -35,6 +36,21 @@ HEADING = "Needs your decision"
 _PREVIEW_ITEMS = 5
 _MAX_ITEMS = 18
 _MAX_TITLE = 150
+
+
+class RevisionsButton(ButtonValue, template="{sig_id}[:{pairs}]"):
+    """The practices that were listed: each one's id, followed by its revision."""
+
+    sig_id: int
+    pairs: tuple[int, ...] = ()
+
+    @property
+    def revisions(self) -> Mapping[int, int]:
+        """The revision of each practice, by id."""
+        return dict(zip(self.pairs[::2], self.pairs[1::2], strict=True))
+
+    def is_valid(self) -> bool:
+        return len(self.pairs) % 2 == 0
 
 
 def blocks(inbox: Inbox, *, limit: int = _PREVIEW_ITEMS) -> list[Block]:
@@ -127,21 +143,13 @@ def reminded(practice: Practice) -> Post:
     )
 
 
-def read_revisions(value: str) -> tuple[int, Mapping[int, int]]:
-    """Decode the group's id and each practice's revision from a button value.
-
-    Raises:
-        ValueError: The value is malformed.
-    """
-    sig_id, *numbers = map(int, value.split(":"))
-    return sig_id, dict(zip(numbers[::2], numbers[1::2], strict=True))
-
-
 def _accept_all(text: str, action_id: str, inbox: Inbox) -> ButtonElement:
     """Return a button that accepts only the revisions that were listed."""
-    practices = inbox.acceptable[:_MAX_ITEMS]
-    numbers = (number for p in practices for number in (p.id, p.revision))
-    return button(text, action_id, inbox.sig_id, *numbers, style="primary")
+    pairs: list[int] = []
+    for practice in inbox.acceptable[:_MAX_ITEMS]:
+        pairs += [practice.id, practice.revision]
+    value = RevisionsButton(sig_id=inbox.sig_id, pairs=tuple(pairs))
+    return button(text, action_id, value, style="primary")
 
 
 def _items(inbox: Inbox) -> Iterator[list[Block]]:

@@ -7,6 +7,7 @@ from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.common.permissions import Role
 from templates.common import messages
+from templates.common.button_values import read_number, read_text
 from templates.common.help import Help
 
 GROUP = "home_group"
@@ -88,12 +89,10 @@ def read(value: str) -> tuple[int, str]:
     """Return the group id and the argument in a button's value.
 
     Raises:
-        ValueError: The value was not written by ``button``.
+        MalformedValueError: The value was not written by ``button``.
     """
     fields = messages.read_value(value)
-    if not isinstance(fields.get("g"), int):
-        raise ValueError("no group")  # noqa: TRY004 - wrong content, not a wrong type
-    return fields["g"], str(fields.get("a") or "")
+    return read_number(fields.get("g")), read_text(fields.get("a") or "")
 
 
 def start_hint(*, asks_cluster: bool) -> str:

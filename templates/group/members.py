@@ -18,6 +18,7 @@ from bot.domain.group.members import (
 )
 from bot.domain.group.models import Membership, ProposalState, Sig
 from templates.common import pagination
+from templates.common.button_values import ButtonValue
 from templates.common.messages import Confirm, Post, button, fallback_text, paragraph
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, country, inside, long_date, look_up
@@ -40,6 +41,29 @@ _CONFIRM_DECLINE = Confirm(
     "Decline",
     "Cancel",
 )
+
+
+class ProposalButton(ButtonValue, template="{sig_id}:{proposal_id}:{version}"):
+    """The version of a proposed cluster that a button adds or declines."""
+
+    sig_id: int
+    proposal_id: int
+    version: int
+
+
+class GuestAccessButton(ButtonValue, template="{sig_id}:{person_id}:{last_day}"):
+    """A guest, and the last day of their access as the user saw it."""
+
+    sig_id: int
+    person_id: int
+    last_day: date
+
+
+class MemberPageButton(ButtonValue, template="{offset}[:{only}]"):
+    """A page of the list of members, and its filter."""
+
+    offset: int
+    only: str = ""
 
 
 def proposed(notice: ProposalNotice) -> Post:
@@ -68,8 +92,12 @@ def confirm_button(proposal: ClusterProposal) -> ButtonElement:
     )
 
 
-def _proposal_value(proposal: ClusterProposal) -> str:
-    return f"{proposal.sig_id}:{proposal.id}:{proposal.requested_version}"
+def _proposal_value(proposal: ClusterProposal) -> ProposalButton:
+    return ProposalButton(
+        sig_id=proposal.sig_id,
+        proposal_id=proposal.id,
+        version=proposal.requested_version,
+    )
 
 
 def decided(notice: ProposalNotice) -> Post:
@@ -128,7 +156,9 @@ def access_expiring(notice: GuestNotice) -> Post:
         f"{long_date(last_day)}. They were invited by {_sponsor(entry)} for: "
         f"{mrkdwn(membership.purpose)}"
     )
-    value = f"{sig.id}:{membership.person_id}:{last_day.isoformat()}"
+    value = GuestAccessButton(
+        sig_id=sig.id, person_id=membership.person_id, last_day=last_day
+    )
     extend = button("Extend by 6 months", EXTEND, value)
     expire = button("Let it expire", LET_EXPIRE, value)
     return paragraph(text, extend, expire)
@@ -160,12 +190,6 @@ def chair_deactivated(vacancy: ChairVacancy) -> Post:
     else:
         text += f"Please ask a workspace admin to type `/sig setup` in {channel}."
     return paragraph(text)
-
-
-def read_ids(value: str) -> tuple[int, int, str]:
-    """Parse a button value into group id, object id, and version or end date."""
-    sig_id, object_id, rest = value.split(":", 2)
-    return int(sig_id), int(object_id), rest
 
 
 def meetings_of(membership: Membership, default: str) -> str:
@@ -252,7 +276,9 @@ def listing(roster: Roster, sig: Sig, *, offset: int = 0, only: str = "") -> Pos
         for start in range(0, len(lines), _LINES_PER_BLOCK):
             chunk = lines[start : start + _LINES_PER_BLOCK]
             parts.append("\n".join(chunk))
-    buttons = page.buttons("members", lambda start: f"{start}:{only}")
+    buttons = page.buttons(
+        "members", lambda start: MemberPageButton(offset=start, only=only)
+    )
     if roster.may_manage:
         buttons.append(button("Change role or cluster", CHANGE, 0))
     if roster.may_invite:
@@ -396,12 +422,6 @@ def _terms(entry: MemberEntry, kind: str = "") -> list[str]:
         f"Meetings: {meetings_of(membership, 'all') or 'none'}",
         f"Can share practices: {'yes' if membership.may_submit else 'no'}",
     ]
-
-
-def read_page(value: str) -> tuple[int, str]:
-    """Parse a paging button's value into offset and filter."""
-    offset, _, only = value.partition(":")
-    return int(offset), only
 
 
 def _remove_button(entry: MemberEntry) -> ButtonElement:

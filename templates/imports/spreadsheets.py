@@ -14,8 +14,22 @@ from bot.domain.imports.spreadsheets.columns import (
 )
 from bot.domain.imports.spreadsheets.plans import ImportPlan, PlannedRow, PlannedTable
 from templates.common import forms
+from templates.common.button_values import (
+    MalformedValueError,
+    read_choice,
+    read_number,
+    read_text,
+    read_texts,
+)
 from templates.common.files import DeliveryMessages, OutgoingFile
-from templates.common.messages import Post, blocks_of, button, paragraph, truncate_list
+from templates.common.messages import (
+    Post,
+    blocks_of,
+    button,
+    paragraph,
+    read_value,
+    truncate_list,
+)
 from templates.common.text import mrkdwn, plain, truncate, utf16_length
 from templates.common.words import count
 
@@ -86,6 +100,26 @@ def preview(
         hint += " To change a table's columns, send it on its own."
     blocks = blocks_of(texts, forms.note(hint), buttons)
     return Post(text="\n".join(texts), blocks=blocks)
+
+
+def read_button(value: str) -> dict[str, Any]:
+    """Read the value of a preview's button.
+
+    Its keys are f (file), g (group) and, optionally, k (kind of record), m (each
+    column's field) and p (plan id).
+
+    Raises:
+        MalformedValueError: The value is malformed.
+    """
+    payload = read_value(value)
+    payload["f"] = read_text(payload.get("f"))
+    payload["g"] = read_number(payload.get("g"))
+    if "k" in payload:
+        kind = read_choice(TableKind, payload["k"])
+        known = {"", EXTRA_PREFIX, *FIELDS[kind]}
+        if not known.issuperset(read_texts(payload.get("m", []))):
+            raise MalformedValueError("not a field of this kind of table")
+    return payload
 
 
 def plain_text(plan: ImportPlan) -> str:

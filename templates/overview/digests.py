@@ -23,6 +23,7 @@ from templates.common.messages import (
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, reader_time
 from templates.meetings import rsvps as rsvp_views
+from templates.minutes.buttons import OpenMinutesButton
 from templates.minutes.live import MINUTES
 from templates.overview.home import summary
 from templates.polls import messages as poll_messages
@@ -114,7 +115,8 @@ def _missed(data: Digest) -> Iterator[Content]:
             f"Your cluster missed *{meeting.ref}* on {day}. {lead}",
             *truncate_list(decisions, _MAX_DECISIONS, "… and {} more."),
         )
-        read = button("Read minutes", MINUTES, meeting.number, data.sig.id)
+        value = OpenMinutesButton(number=meeting.number, sig_id=data.sig.id)
+        read = button("Read minutes", MINUTES, value)
         yield section("\n".join(lines), read)
 
 

@@ -6,6 +6,7 @@ from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.practices import Practice
 from templates.common import messages
+from templates.common.button_values import ButtonValue, read_number
 
 READ = "practice_read"
 REVIEW = "practice_review"
@@ -25,6 +26,14 @@ SUPERSEDE = "practice_supersede"
 COMPARE = "practice_compare"
 
 
+class UndoButton(ButtonValue, template="{practice_id}:{version}:{sig_id}"):
+    """A practice, and its version just after the decision to undo."""
+
+    practice_id: int
+    version: int
+    sig_id: int
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PracticeTarget:
     """The practice, revision and group that a button refers to.
@@ -37,10 +46,14 @@ class PracticeTarget:
     revision: int | None = None
     sig_id: int | None = None
 
+    def __str__(self) -> str:
+        numbers = (self.practice_id, self.revision, self.sig_id)
+        return ":".join("" if number is None else str(number) for number in numbers)
+
 
 def read_target(value: str) -> PracticeTarget:
     """Decode a button value; older buttons hold only the practice's id."""
-    numbers = [int(part) if part else None for part in value.split(":")]
+    numbers = [read_number(part) if part else None for part in value.split(":")]
     fields = iter(numbers)
     practice_id = next(fields)
     revision = next(fields, None)
@@ -52,7 +65,10 @@ def read_target(value: str) -> PracticeTarget:
 
 def value_of(practice: Practice) -> str:
     """Encode the practice, its revision and its group as a button value."""
-    return f"{practice.id}:{practice.revision}:{practice.sig_id}"
+    target = PracticeTarget(
+        practice_id=practice.id, revision=practice.revision, sig_id=practice.sig_id
+    )
+    return str(target)
 
 
 def button(
@@ -83,11 +99,15 @@ def approval(practice: Practice) -> list[ButtonElement]:
 
 def undo(practice: Practice) -> ButtonElement:
     """Return a button that undoes the decision that has just been made."""
-    return messages.button("Undo", UNDO, practice.id, practice.version, practice.sig_id)
+    value = UndoButton(
+        practice_id=practice.id, version=practice.version, sig_id=practice.sig_id
+    )
+    return messages.button("Undo", UNDO, value)
 
 
 def compare(practice: Practice) -> ButtonElement:
-    return messages.button("Show changes", COMPARE, practice.id, "", practice.sig_id)
+    target = PracticeTarget(practice_id=practice.id, sig_id=practice.sig_id)
+    return messages.button("Show changes", COMPARE, target)
 
 
 def withdraw(practice: Practice) -> ButtonElement:

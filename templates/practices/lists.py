@@ -14,6 +14,7 @@ from bot.domain.common.words import is_query
 from bot.domain.practices import LIMITS, Practice, PracticeContent
 from bot.domain.practices.filters import PracticeFilters
 from templates.common import pagination
+from templates.common.button_values import read_number, read_text
 from templates.common.messages import (
     Post,
     button,
@@ -81,9 +82,9 @@ def share_button() -> ButtonElement:
 def read_position(value: str) -> tuple[str, int]:
     """Decode the filters and the offset from a paging button's value."""
     if value.isdecimal():  # a button from a release without filters
-        return "", int(value)
-    payload = json.loads(value)
-    return str(payload["f"]), int(payload["o"])
+        return "", read_number(value)
+    payload = read_value(value)
+    return read_text(payload.get("f")), read_number(payload.get("o"))
 
 
 def suggestion(practice: Practice | None, *, waiting: int) -> Post:
@@ -151,7 +152,7 @@ def read_initial_content(value: str) -> PracticeContent:
 
     A text too long for a title also goes into the description in full.
     """
-    text = str(read_value(value).get("q", ""))
+    text = read_text(read_value(value).get("q", ""))
     title = normalise_line(text)
     limit = LIMITS["title"]
     if len(title) <= limit:

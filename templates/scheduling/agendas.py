@@ -21,6 +21,7 @@ from bot.domain.scheduling.agendas import (
 )
 from templates.actions.formatting import carried, distinct
 from templates.common import forms, pagination
+from templates.common.button_values import ButtonValue
 from templates.common.expandable import ExpandableModal
 from templates.common.forms import RecordModalState
 from templates.common.messages import (
@@ -72,6 +73,22 @@ _STATE_PREFIXES = {
 }
 
 
+class AgendaButton(ButtonValue, template="{number}[:{unused}][:{offset}][:...]"):
+    """A meeting's agenda. Only paging buttons have more than the meeting's number."""
+
+    number: int
+    unused: int = 1
+    offset: int = 0
+
+
+class AgendaItemButton(ButtonValue, template="{item_id}[:{version}][:{offset}][:...]"):
+    """An agenda item, the version that the user saw, and the page that lists it."""
+
+    item_id: int
+    version: int = 1
+    offset: int = 0
+
+
 def listing(agenda: Agenda, *, offset: int = 0, notice: str = "") -> Post:
     """Show one page of an agenda. ``notice`` is escaped mrkdwn shown on top."""
     page = pagination.ListPage(_all_items(agenda), offset)
@@ -81,12 +98,17 @@ def listing(agenda: Agenda, *, offset: int = 0, notice: str = "") -> Post:
     content: list[Content] = [*lines]
     for item in page.entries:
         lines.append(_STATE_PREFIXES.get(item.state, "") + _item_line(agenda, item))
-        buttons = _buttons(agenda, item, f"{item.id}:{item.version}:{page.first}")
+        value = AgendaItemButton(
+            item_id=item.id, version=item.version, offset=page.first
+        )
+        buttons = _buttons(agenda, item, value)
         content += [lines[-1], row(*buttons, block_id=f"agenda_{item.id}")]
     if not page.total:
         invitation = "No agenda items yet. Be the first to propose one."
         content.append(invitation if agenda.is_open else "No agenda items.")
-    content += row(*page.buttons(FEATURE, lambda at: f"{number}:1:{at}"))
+    content += row(
+        *page.buttons(FEATURE, lambda at: AgendaButton(number=number, offset=at))
+    )
     if agenda.is_open and (practice := agenda.suggestion):
         name = f"*{practice.ref}* {_short(practice.content.title)}"
         present = button(f"Add {practice.ref} to agenda", SUGGESTED, number)
@@ -114,8 +136,10 @@ def _all_items(agenda: Agenda) -> list[AgendaItem]:
     return [*agenda.accepted, *agenda.proposed, *deferred]
 
 
-def _buttons(agenda: Agenda, item: AgendaItem, value: str) -> Iterator[ButtonElement]:
-    """Yield the reader's buttons. ``value`` holds the item's id, version and page."""
+def _buttons(
+    agenda: Agenda, item: AgendaItem, value: AgendaItemButton
+) -> Iterator[ButtonElement]:
+    """Yield the buttons that the reader may use on an item."""
     is_deferred = item.state is AgendaState.DEFERRED
     if agenda.may_order and is_deferred and agenda.is_correctable:
         yield button("Mark as covered", FINISH, value)

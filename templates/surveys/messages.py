@@ -6,6 +6,7 @@ from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.surveys import AnswerGroup, SurveyView
 from templates.common import pagination
+from templates.common.button_values import ButtonValue
 from templates.common.messages import (
     Confirm,
     Content,
@@ -46,9 +47,16 @@ _CONFIRM_WITHDRAW = Confirm(
 )
 
 
+class SurveyButton(ButtonValue, template="{survey_id}:{sig_id}"):
+    """The survey that a button refers to, and its group."""
+
+    survey_id: int
+    sig_id: int
+
+
 def button_value(view: SurveyView) -> str:
     """Return a button value that identifies the survey and its group."""
-    return f"{view.survey.id}:{view.sig_id}"
+    return str(SurveyButton(survey_id=view.survey.id, sig_id=view.sig_id))
 
 
 def question(view: SurveyView) -> Post:

@@ -36,6 +36,7 @@ from templates.common.messages import (
     paragraph,
     row,
 )
+from templates.common.pagination import RecordPageButton
 from templates.common.text import mrkdwn, plain, truncate
 from templates.common.words import count, long_date, reader_time
 from templates.practices import buttons as practice_buttons
@@ -145,7 +146,7 @@ def section_comments(comments: SectionComments, *, offset: int = 0) -> Post:
         blocks.append(_comment(entry))
         if comments.may_answer:
             blocks += row(button("Reply", ANSWER, entry.comment.id))
-    blocks += row(*page.buttons(FEATURE, lambda at: f"{comments.stored.id}:{at}"))
+    blocks += row(*page.buttons(FEATURE, RecordPageButton.of(comments.stored.id)))
     if comments.may_comment:
         position_button = button("Our cluster's position", POSITION, part.id)
         blocks += (

@@ -1,48 +1,72 @@
-"""Buttons with unparseable values get a polite reply and are logged."""
+"""A malformed button value gets a polite reply; any other error is reported as a bug."""
+
+import json
+import logging
+from dataclasses import replace
 
 import pytest
 
-from support.forms import share_practice
-from support.interactions import ButtonPress, InteractionHarness, bare_view
+from storage.common.database import open_database
+
+from support import every_button, every_message
+from who_may.scene import Scene, clock
+from who_may.seed import seed_scene
 
 pytestmark = pytest.mark.slow
 
-CHANNEL = "CSIG"
-VALUES = ("x", "9" * 30)
-FORM = bare_view("forged")
-# A value that cannot be read raises one of these.
-UNREADABLE = (ValueError, OverflowError, IndexError)
+TOO_LARGE = 2**31  # for PostgreSQL; SQLite's limit is higher
+BAD_PARTS = ("", "x\0", "-1", str(TOO_LARGE), "9" * 30)
+BAD_FIELDS = (None, "x\0\ud800", -1, TOO_LARGE, [[]])
+
+
+def malformed(value):
+    """Yield values that differ from a well-formed one in one way each."""
+    if value.startswith("{"):
+        yield from ("", "[]", "[" * 2000)
+        yield from _malformed_json(json.loads(value))
+        return
+    parts = value.split(":")
+    yield f"{value}:x"
+    for index in range(len(parts)):
+        if index > 0:
+            yield ":".join(parts[:index])
+        for bad in BAD_PARTS:
+            yield ":".join([*parts[:index], bad, *parts[index + 1 :]])
+
+
+def _malformed_json(payload):
+    for name in payload:
+        yield json.dumps({key: payload[key] for key in payload if key != name})
+        for bad in BAD_FIELDS:
+            yield json.dumps(payload | {name: bad})
 
 
 @pytest.fixture
-def harness(slack, convenor):
-    share_practice(slack, slack.person("UMEMBER"), channel=CHANNEL)
-    slack.wait_until(lambda: slack.person("UCHAIR").messages(CHANNEL))
-    return InteractionHarness(slack, convenor, scene=None)
+def database_url(request):
+    return request.getfixturevalue(f"{request.param}_url")
 
 
-@pytest.mark.parametrize("value", VALUES)
-def test_malformed_button_value_raises_no_parse_error(harness, convenor, caplog, value):
-    chair = harness.slack.person("UCHAIR")
-    for action_id in sorted(harness.listeners.actions):
-        harness.forge_press(chair, action_id, ButtonPress(value, FORM))
-
-    convenor.close()
-
-    errors = [record for record in caplog.records if record.name == "bot.slack.replies"]
-    failed = [
-        record.exc_info[1]
-        for record in errors
-        if record.levelname == "ERROR" and record.exc_info
-    ]
-    assert [error for error in failed if isinstance(error, UNREADABLE)] == []
+@pytest.fixture
+def harness(database_url):
+    database = open_database(database_url, clock=clock)
+    scene = seed_scene(Scene(database), "Group")
+    posts = [post for _, post in every_message.posts(scene)]
+    every_message.mark_all_sent(scene)
+    with every_button.running(scene, database_url, posts) as harness:
+        yield harness
+    database.close()
 
 
-def test_malformed_button_says_it_no_longer_works(harness):
-    chair = harness.slack.person("UCHAIR")
+@pytest.mark.parametrize("database_url", ["sqlite", "postgresql"], indirect=True)
+def test_no_malformed_value_is_reported_as_a_bug(harness, caplog):
+    chair = harness.slack.person(harness.scene.account("chair"))
+    for action_id, (pressed, *_) in every_button.presses(harness).items():
+        for value in malformed(pressed.value):
+            harness.forge_press(chair, action_id, replace(pressed, value=value))
+        harness.slack.rate_limits.reset()
 
-    (reply, *_) = harness.replies_to(
-        chair, lambda: harness.forge_press(chair, "practice_compare", ButtonPress("x"))
-    )
+    harness.convenor.close()  # waits for the handlers
 
-    assert "This button no longer works" in reply
+    assert "has a malformed value" in caplog.text
+    errors = [record for record in caplog.records if record.levelno >= logging.ERROR]
+    assert [record.exc_info or record.getMessage() for record in errors] == []
