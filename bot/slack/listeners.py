@@ -163,7 +163,7 @@ class Listeners:
         command = self._with_onboarding(dispatch(self.commands))
         command = guarded(self._with_setup_offer(command))
         app.command(ANYTHING, _matcher(self.commands))(ack=_acknowledge, lazy=[command])
-        press = guard_button_value(self._with_onboarding(dispatch(self.actions)))
+        press = self._with_onboarding(dispatch(self.actions))
         press = self._with_home_refresh(guarded(press))
         app.action(ANYTHING, _matcher(self.actions))(ack=_acknowledge, lazy=[press])
         start = guarded(self._with_onboarding(dispatch(self.shortcuts)))
@@ -205,7 +205,7 @@ class Listeners:
 
     def action(self, action_id: str, *, handler: BoltHandler) -> None:
         """Register a button or another element."""
-        self.actions[action_id] = handler
+        self.actions[action_id] = guard_button_value(handler)
 
     def view(
         self,

@@ -24,6 +24,7 @@ from bot.memory import when_queued
 from bot.slack import errors, modals, payloads
 from bot.slack.payloads import channel_of, group_of, is_from_home, is_on_home, user_of
 from templates.common import buttons, messages
+from templates.common.button_values import MalformedValueError
 from templates.common.text import mrkdwn, truncate
 
 logger = logging.getLogger(__name__)
@@ -115,13 +116,13 @@ def guard_button_value(handler: BoltHandler) -> BoltHandler:
     """Wrap a button handler so that a malformed value gets a reply.
 
     Slack signs its requests, so such a value comes from an older release or from
-    tampering. It is still logged, because it may be our bug.
+    tampering. It is still logged, because it may be our bug. Other errors pass through.
     """
 
     def run(args: Args) -> None:
         try:
             handler(args)
-        except (ValueError, OverflowError, IndexError) as error:
+        except MalformedValueError as error:
             actions = args.body.get("actions") or [{}]
             name = actions[0].get("action_id")
             logger.warning("Button %s has a malformed value.", name, exc_info=error)

@@ -1,6 +1,7 @@
 """Interactions in a thread get a private reply in that thread."""
 
 from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 
 import pytest
 from slack_sdk import WebClient
@@ -14,6 +15,7 @@ from bot.slack.listeners import Listeners
 from bot.slack.replies import open_view, reply, update_view
 from bot.slack.socket_mode import SocketConnection
 from bot.slack.workspaces import SingleWorkspace
+from templates.common.button_values import read_number
 from templates.common.forms import RecordModalState, modal
 from templates.common.messages import Post, section, sentence
 
@@ -21,6 +23,7 @@ from playground.helpers import client_of
 
 CHANNEL = "CSIG"
 PRIVATE = "CPRIVATE"
+BUGS = (ValueError, IndexError, OverflowError)
 
 
 def make_form(args, title="First"):
@@ -29,12 +32,19 @@ def make_form(args, title="First"):
     return modal("form", state, [section("A form")], title=title, submit="Send")
 
 
+def fail(error, _args):
+    raise error
+
+
 def register(app):
     on = Listeners(app, permissions_of=lambda _: None)
     on.action("say", handler=lambda args: reply(args, sentence("Answered.")))
     on.action("turn", handler=lambda args: reply(args, sentence("Next."), instead=True))
     on.action("open", handler=lambda args: open_view(args, make_form(args)))
     on.action("again", handler=lambda args: update_view(args, make_form(args, "Again")))
+    on.action("malformed", handler=lambda _: read_number("x"))
+    for error in BUGS:
+        on.action(error.__name__, handler=partial(fail, error))
 
     def on_submit(args):
         if args.body["view"]["title"]["text"] == "Second":
@@ -203,3 +213,36 @@ def test_reply_falls_back_when_thread_post_fails(slack, client, error):
     slack.person("U1").press(message, "say")
 
     assert wait_for_reply(slack, "Answered.").thread_ts is None
+
+
+def reply_to_button(slack, client, action_id):
+    """Post a button, press it, and return the text of the reply."""
+    button = ButtonElement(text="Press", action_id=action_id)
+    post = Post(text="Press", blocks=[ActionsBlock(elements=[button])])
+    client.chat_postMessage(channel=CHANNEL, **post.arguments())
+    person = slack.person("U2")
+    before = person.messages(CHANNEL)
+
+    person.press(before[-1], action_id)
+
+    (response,) = slack.wait_until(lambda: person.messages(CHANNEL)[len(before) :])
+    return response.text
+
+
+def test_malformed_value_is_blamed_on_an_old_message(slack, client, caplog):
+    text = reply_to_button(slack, client, "malformed")
+
+    assert text.startswith("This button no longer works")
+    (record,) = [r for r in caplog.records if r.name == "bot.slack.replies"]
+    assert record.levelname == "WARNING"
+
+
+@pytest.mark.parametrize("error", BUGS)
+def test_bug_in_button_handler_is_logged_with_a_code(slack, client, caplog, error):
+    text = reply_to_button(slack, client, error.__name__)
+
+    assert text.startswith("Sorry, something went wrong")
+    (record,) = [r for r in caplog.records if r.name == "bot.slack.replies"]
+    assert record.levelname == "ERROR"
+    assert record.exc_info[0] is error
+    assert record.args[0] in text

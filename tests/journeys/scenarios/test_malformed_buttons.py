@@ -1,4 +1,4 @@
-"""A malformed button value gets a polite reply; any other error is reported as a bug."""
+"""Every registered action is used with malformed values, and none of them fails."""
 
 import json
 import logging
