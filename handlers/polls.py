@@ -136,9 +136,8 @@ def _open_ballot(request: Request) -> None:
     ballot = request.for_group(button.sig_id).read(
         poll_commands.voter_answers, poll_id=button.poll_id
     )
-    request.open_modal(
-        poll_modals.ballot(_form_state(button.sig_id, ballot.poll), ballot)
-    )
+    state = _form_state(button.sig_id, ballot.poll)
+    request.open_modal(poll_modals.ballot(state, ballot))
 
 
 def _submit_ballot(request: Request) -> Post | View:
@@ -154,13 +153,10 @@ def _submit_ballot(request: Request) -> Post | View:
 
 def _show(request: Request) -> None:
     button = request.value_as(poll_messages.PollButton)
-    request.reply(
-        poll_messages.card(
-            request.for_group(button.sig_id).read(
-                poll_commands.get_poll, poll_id=button.poll_id
-            )
-        )
+    view = request.for_group(button.sig_id).read(
+        poll_commands.get_poll, poll_id=button.poll_id
     )
+    request.reply(poll_messages.card(view))
 
 
 def _close_or_cancel(request: Request) -> None:
@@ -192,9 +188,8 @@ def _open_change(request: Request) -> None:
     poll = request.for_group(button.sig_id).read(
         poll_commands.get_editable, poll_id=button.poll_id
     )
-    request.open_modal(
-        _FORMS[request.action_id](_form_state(button.sig_id, poll), poll)
-    )
+    form = _FORMS[request.action_id]
+    request.open_modal(form(_form_state(button.sig_id, poll), poll))
 
 
 def _submit_change(request: Request) -> Post:

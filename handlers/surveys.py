@@ -68,11 +68,8 @@ def _open_answer(request: Request) -> None:
     survey = request.for_group(button.sig_id).read(
         surveys.get_answerable, survey_id=button.survey_id
     )
-    request.open_modal(
-        survey_modals.answer(
-            SurveyModalState(sig_id=button.sig_id, call_id=button.survey_id), survey
-        )
-    )
+    state = SurveyModalState(sig_id=button.sig_id, call_id=button.survey_id)
+    request.open_modal(survey_modals.answer(state, survey))
 
 
 def _submit_answer(request: Request) -> Post:
@@ -92,13 +89,10 @@ def _answer_nothing(request: Request) -> None:
 
 def _show(request: Request) -> None:
     button = request.value_as(survey_messages.SurveyButton)
-    request.reply(
-        survey_messages.card(
-            request.for_group(button.sig_id).read(
-                surveys.get_survey, survey_id=button.survey_id
-            )
-        )
+    survey = request.for_group(button.sig_id).read(
+        surveys.get_survey, survey_id=button.survey_id
     )
+    request.reply(survey_messages.card(survey))
 
 
 def _handle_chair_action(request: Request) -> None:

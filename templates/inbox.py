@@ -38,11 +38,11 @@ _MAX_ITEMS = 18
 _MAX_TITLE = 150
 
 
-class RevisionsButton(ButtonValue, template="{sig_id}[:{pairs}]"):
+class RevisionsButton(ButtonValue, template="{sig_id}:{pairs}"):
     """The practices that were listed: each one's id, followed by its revision."""
 
     sig_id: int
-    pairs: tuple[int, ...] = ()
+    pairs: tuple[int, ...]
 
     @property
     def revisions(self) -> Mapping[int, int]:

@@ -222,9 +222,8 @@ def _save_upload(request: Request, file_id: str) -> None:
 
 def _circulate(request: Request) -> None:
     button = request.value_as(MinutesButton)
-    if notes.read_thread(
-        request, button.number
-    ):  # replies that no one has reviewed yet
+    unreviewed_replies = notes.read_thread(request, button.number)
+    if unreviewed_replies:
         notes.receive(request, "", held=button.number)
         return
     base, body = _load_for_edit(request)
@@ -240,13 +239,10 @@ def _circulate(request: Request) -> None:
 
 def _approve(request: Request) -> None:
     button = request.value_as(MinutesButton)
-    request.reply(
-        minutes_messages.approved(
-            request.save(
-                minutes_commands.approve, number=button.number, revision=button.revision
-            )
-        )
+    record = request.save(
+        minutes_commands.approve, number=button.number, revision=button.revision
     )
+    request.reply(minutes_messages.approved(record))
 
 
 def _confirm(request: Request) -> None:

@@ -146,7 +146,7 @@ _RECOMMENDATION_ACTIONS = (
 
 def _unseen_buttons(sig_id):
     """Return payloads for buttons that a small group never shows, such as paging."""
-    form = bare_view("forged", g=sig_id)
+    form = bare_view("forged", g=sig_id, i=1, f=1)  # a record and one of its versions
     values = {
         "sig_setup_move": str(sig_id),
         "digest_resume": str(sig_id),

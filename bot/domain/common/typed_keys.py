@@ -100,7 +100,7 @@ class TypedKey:
             else:
                 optional = _regex_of(ending, cls._types, number=r"\d*")
                 regex += f"(?:{optional})?"
-        return re.compile(regex)
+        return re.compile(regex, re.DOTALL)
 
     def __str__(self) -> str:
         texts = {name: _write(getattr(self, name)) for name in self._types}

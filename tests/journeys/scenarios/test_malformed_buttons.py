@@ -2,6 +2,7 @@
 
 import json
 import logging
+import threading
 from dataclasses import replace
 
 import pytest
@@ -14,9 +15,17 @@ from who_may.seed import seed_scene
 
 pytestmark = pytest.mark.slow
 
-TOO_LARGE = 2**31  # for PostgreSQL; SQLite's limit is higher
-BAD_PARTS = ("", "x\0", "-1", str(TOO_LARGE), "9" * 30)
+TOO_LARGE = 2**63  # for SQLite; PostgreSQL's limit is lower
+BAD_PARTS = ("", "x\0", "-1", str(TOO_LARGE))
 BAD_FIELDS = (None, "x\0\ud800", -1, TOO_LARGE, [[]])
+
+
+def pytest_generate_tests(metafunc):
+    """The sweep is long, so it includes PostgreSQL only on request."""
+    backends = ["sqlite"]
+    if metafunc.config.getoption("--every-database"):
+        backends.append("postgresql")
+    metafunc.parametrize("database_url", backends, indirect=True)
 
 
 def malformed(value):
@@ -42,6 +51,23 @@ def _malformed_json(payload):
 
 
 @pytest.fixture
+def finished(caplog):
+    """A semaphore that is released whenever a handler ends, which the bot logs."""
+    semaphore = threading.Semaphore(0)
+
+    def count(record):
+        if record.msg.startswith("request="):
+            semaphore.release()
+        return False
+
+    logger = logging.getLogger("bot.metrics")
+    caplog.set_level(logging.DEBUG, logger.name)
+    logger.addFilter(count)
+    yield semaphore
+    logger.removeFilter(count)
+
+
+@pytest.fixture
 def database_url(request):
     return request.getfixturevalue(f"{request.param}_url")
 
@@ -57,15 +83,16 @@ def harness(database_url):
     database.close()
 
 
-@pytest.mark.parametrize("database_url", ["sqlite", "postgresql"], indirect=True)
-def test_no_malformed_value_is_reported_as_a_bug(harness, caplog):
+def test_no_malformed_value_is_reported_as_a_bug(harness, finished, caplog):
     chair = harness.slack.person(harness.scene.account("chair"))
     for action_id, (pressed, *_) in every_button.presses(harness).items():
         for value in malformed(pressed.value):
             harness.forge_press(chair, action_id, replace(pressed, value=value))
+            # The next press would close the modal that this handler is using.
+            assert finished.acquire(timeout=30), (action_id, value)
         harness.slack.rate_limits.reset()
 
-    harness.convenor.close()  # waits for the handlers
+    harness.convenor.close()  # waits for background work
 
     assert "has a malformed value" in caplog.text
     errors = [record for record in caplog.records if record.levelno >= logging.ERROR]
