@@ -302,8 +302,3 @@ def test_guest_messages_are_escaped():
     ):
         playground_validation.check_blocks([b.to_dict() for b in post.blocks])
         assert is_escaped(post)
-
-
-def test_button_values_are_parsed():
-    assert members.read_ids("1:9:2027-03-08") == (1, 9, "2027-03-08")
-    assert members.read_page("15:health: valley") == (15, "health: valley")

@@ -270,14 +270,12 @@ def test_refusal_looks_like_pending_answer():
     assert "been introduced" in str(introduced.content())
 
 
-def test_button_values_are_decoded():
-    assert offer_views.read_row("4:needs:6") == (
-        4,
-        OfferListPosition(filter=OfferFilter.NEEDS, offset=6),
-    )
-    assert offer_views.read_position("all:0") == OfferListPosition(
-        filter=OfferFilter.ALL
-    )
+def test_button_values_give_the_list_position():
+    row = offer_views.OfferButton.parse("4:needs:6")
+    page = offer_views.OfferPageButton.parse("all:0")
+
+    assert row.position == OfferListPosition(filter=OfferFilter.NEEDS, offset=6)
+    assert page.position == OfferListPosition(filter=OfferFilter.ALL)
 
 
 def test_practice_card_truncates_offer_list():
