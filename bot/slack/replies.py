@@ -287,10 +287,11 @@ def _error_post(args: Args, message: str, next_steps: Sequence[str]) -> messages
     Home shows errors as a line of text at the top, so it gets no buttons.
     """
     actor = args.context.get("actor")
-    if actor is None or is_from_home(args.body):
+    help_lines = args.context.get("help")
+    if actor is None or help_lines is None or is_from_home(args.body):
         return messages.sentence(message)
     steps = buttons.for_next_steps(
-        next_steps, args.context["help"], sig_id=actor.sig_id, role=actor.role
+        next_steps, help_lines, sig_id=actor.sig_id, role=actor.role
     )
     return messages.paragraph(mrkdwn(message), *steps)
 
