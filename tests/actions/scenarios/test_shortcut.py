@@ -50,7 +50,7 @@ def test_message_is_saved_once_across_users(slack, convenor, people):
     assert row.owner_person_id == row.said_by_id
     assert "send the figures to Riga" in str(second)
     other.close_view()
-    card = run_command(slack, member, "/action", "show A-1", "Created from")
+    card = run_command(slack, member, "/action", "show A-1", "A-1 (")
     assert "this message> from <@UOTHER>" in str(card.blocks)
     assert slack.complaints == []
 
