@@ -267,10 +267,15 @@ def test_claim_uses_partial_index(database, sig):
         if statement.startswith("UPDATE outbox"):
             seen.append((statement, parameters))
 
-    enqueue(database, make_message(sig))
+    history = [make_message(sig, f"sent{number}") for number in range(500)]
     with database.begin() as session:
         connection = session.connection()
+        outbox.enqueue(session, *history)
+        connection.exec_driver_sql("UPDATE outbox SET state = 'sent'")
+        outbox.enqueue(session, make_message(sig))
         if not database.is_sqlite:
+            # Otherwise the plan depends on statistics that earlier tests left behind.
+            connection.exec_driver_sql("ANALYZE outbox")
             connection.exec_driver_sql("SET LOCAL enable_seqscan = off")
         sa.event.listen(connection, "before_cursor_execute", note)
         outbox.claim(session, NOW, LEASE, "w1")
