@@ -13,6 +13,7 @@ from typing import Any
 from slack_bolt import App, BoltRequest, BoltResponse
 from slack_bolt.adapter.socket_mode import SocketModeHandler
 from slack_sdk import WebClient
+from slack_sdk.errors import SlackClientNotConnectedError
 from slack_sdk.socket_mode.builtin import SocketModeClient
 from slack_sdk.socket_mode.request import SocketModeRequest
 
@@ -37,9 +38,13 @@ class _Handler(SocketModeHandler):
     """Dispatches a request and acknowledges it; until then it counts as in flight."""
 
     in_flight: InFlight
+    is_accepting = True
 
     def handle(self, client: SocketModeClient, req: SocketModeRequest) -> None:  # type: ignore[override]
         with self.in_flight.track():
+            if not self.is_accepting:
+                # Slack retries an event, and tells a user that their action failed.
+                return
             request = BoltRequest(mode="socket_mode", body=req.payload)
             response = self.app.dispatch(request)
             if response.status != HTTPStatus.OK:
@@ -48,7 +53,13 @@ class _Handler(SocketModeHandler):
             ack = acknowledgements.fit(
                 req.envelope_id, _payload_of(response), request.body
             )
-            client.send_message(ack.frame)
+            try:
+                client.send_message(ack.frame)
+            except SlackClientNotConnectedError:
+                logger.warning(
+                    "The connection closed before a request was acknowledged."
+                )
+                return
             if ack.deferred is not None:
                 pool = self.app.listener_runner.listener_executor
                 pool.submit(ack.deferred.show, request.context.client)
@@ -113,7 +124,11 @@ class SocketConnection:
         if handler is None:
             return
         # The SDK would close the socket first and lose the acknowledgements.
-        if not self._in_flight.wait_until_idle(drain_seconds):
+        deadline = time.monotonic() + drain_seconds
+        self._in_flight.wait_until_idle(drain_seconds)
+        handler.is_accepting = False
+        # Another request may have started just before that.
+        if not self._in_flight.wait_until_idle(deadline - time.monotonic()):
             logger.warning("Some requests were still running when the socket closed.")
         _close(handler)
 
