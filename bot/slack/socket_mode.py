@@ -123,12 +123,11 @@ class SocketConnection:
         self._handler = None
         if handler is None:
             return
-        # The SDK would close the socket first and lose the acknowledgements.
-        deadline = time.monotonic() + drain_seconds
-        self._in_flight.wait_until_idle(drain_seconds)
+        # The SDK would close the socket first and lose the acknowledgements. Slack
+        # keeps sending until then, so wait for a gap, then for what has started.
+        self._in_flight.wait_until_idle(drain_seconds / 2)
         handler.is_accepting = False
-        # Another request may have started just before that.
-        if not self._in_flight.wait_until_idle(deadline - time.monotonic()):
+        if not self._in_flight.wait_until_idle(drain_seconds / 2):
             logger.warning("Some requests were still running when the socket closed.")
         _close(handler)
 
