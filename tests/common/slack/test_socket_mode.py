@@ -78,6 +78,12 @@ def pool(mentions):
         mentions.release.set()
 
 
+@pytest.fixture
+def one_worker(monkeypatch):
+    """Make a second request wait, after it has arrived, for the first to end."""
+    monkeypatch.setattr(socket_mode, "_CONCURRENCY", 1)
+
+
 def send(slack, text):
     return slack.event("app_mention", user="U1", channel=CHANNEL, text=text)
 
@@ -104,11 +110,10 @@ def test_request_that_outlasts_the_connection_logs_no_traceback(
     )
 
 
+@pytest.mark.usefixtures("one_worker")
 def test_request_is_not_started_after_the_connection_has_closed(
-    slack, mentions, connect, pool, monkeypatch, caplog
+    slack, mentions, connect, pool, caplog
 ):
-    # With one worker, the second request has arrived but cannot start.
-    monkeypatch.setattr(socket_mode, "_CONCURRENCY", 1)
     caplog.set_level(logging.DEBUG, "slack_bolt.App")
     connection = connect()
     send(slack, "wait")
