@@ -9,6 +9,8 @@ from bot.domain.common.errors import NotFoundError
 
 T = TypeVar("T")
 _MAX_MATCHES_SHOWN = 5
+# A register's subcommand is the plural of its noun, except for these.
+_SUBCOMMANDS = {"scheme": "funding"}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -44,6 +46,12 @@ class EditResult(Generic[T]):
         return self.stored if self.unsaved is None else self.unsaved
 
 
+def list_command(noun: str) -> str:
+    """Return the command that lists a register, as the help names it."""
+    subcommand = _SUBCOMMANDS.get(noun, f"{noun}s")
+    return f"/sig {subcommand}"
+
+
 def ask_for_full_name(kind: str) -> str:
     """Return the error for a caller who may not be shown the possible matches."""
     return f"I can't tell which {kind} you mean. Please enter the full name."
@@ -72,8 +80,8 @@ def find(
         return records[matches[0]]
     if not may_list:
         raise NotFoundError(ask_for_full_name(kind))
-    list_command = f"/sig {kind}s"
-    see_list = f"See the full list with {list_command}."
+    command = list_command(kind)
+    see_list = f"See the full list with {command}."
     if matches:
         options = "; ".join(titles[key] for key in matches[:_MAX_MATCHES_SHOWN])
         raise NotFoundError(
@@ -83,11 +91,11 @@ def find(
     if not text:
         raise NotFoundError(
             f"Which {kind}? Add its name to the command. {see_list}",
-            next_step=list_command,
+            next_step=command,
         )
     similar = names.similar(text, {title for _, title, _ in candidates})
     hint = f"Did you mean {' or '.join(similar)}? " if similar else ""
     raise NotFoundError(
         f"I can't find a {kind} called “{text}”. {hint}{see_list}",
-        next_step=list_command,
+        next_step=command,
     )

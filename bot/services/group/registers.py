@@ -9,7 +9,12 @@ from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.form_input import FormReader, FormValues, read_form
 from bot.domain.common.permissions import Permission
 from bot.domain.group.clusters import Cluster, RegisterRecord, Theme
-from bot.domain.group.registers import EditResult, RecordCard, RecordList
+from bot.domain.group.registers import (
+    EditResult,
+    RecordCard,
+    RecordList,
+    list_command,
+)
 from bot.domain.group.registers import find as find_by_name
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from storage.common.database import lock_globally
@@ -21,8 +26,7 @@ R = TypeVar("R", bound=RegisterRecord | Theme)
 ExtraReader = Callable[[UserUnitOfWork, FormReader, R], R]
 _SLUG_LIMIT = 40
 _ALREADY_SUBMITTED = (
-    "This form has already been submitted; see /sig {}s. To add another, open a new "
-    "form."
+    "This form has already been submitted; see {}. To add another, open a new form."
 )
 
 
@@ -56,7 +60,7 @@ class RegisterSpec(Generic[R]):
         existing = self.rows.all(work.session, work.sig.id)
         others = [(other.name, other) for other in existing if other.id != new.id]
         if duplicate := names.same_as(new.name, others):
-            hint = f"See /sig {self.rows.noun}s show {duplicate.slug}."
+            hint = f"See {list_command(self.rows.noun)} show {duplicate.slug}."
             form.add_error(
                 "name", f"This name is already used by {duplicate.name}. {hint}"
             )
@@ -164,5 +168,5 @@ def find_already_added(
     """Return the record created by an earlier submission of the same form."""
     record = names.same_as(name, [(record.name, record) for record in existing])
     if record is None:
-        raise InvalidInputError({field: _ALREADY_SUBMITTED.format(noun)})
+        raise InvalidInputError({field: _ALREADY_SUBMITTED.format(list_command(noun))})
     return record

@@ -482,3 +482,21 @@ def test_outsiders_button_presses_change_nothing(slack, group):
     assert refusals > 0
     run_command(slack, chair, "themes", "*14 themes*")
     run_command(slack, chair, "clusters", "*2 clusters*")
+
+
+@pytest.mark.parametrize(
+    ("word", "label"),
+    [
+        ("clusters", "List clusters"),
+        ("networks", "List networks"),
+        ("themes", "List themes"),
+        ("funding", "List funding schemes"),
+    ],
+)
+def test_unknown_name_offers_the_list(slack, group, word, label):
+    chair = slack.person("UCHAIR")
+
+    reply = run_command(slack, chair, f"{word} show Zyxwv", "I can't find")
+
+    assert f"/sig {word}" in reply.text
+    assert chair.press(reply, label).ok
