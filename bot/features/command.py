@@ -7,7 +7,7 @@ from bot.domain.common.permissions import Permission
 from bot.intents.catalogue import Intent, IntentSpec
 from bot.services.group.unit_of_work import permission_of
 from bot.slack.router import AvailabilityCheck, CommandHandler, Router
-from templates.common.help import UNRANKED, HelpLine, with_roles
+from templates.common.help import UNRANKED, HelpLine, subcommand_of, with_roles
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,9 +57,7 @@ class Command:
 
     @property
     def subcommand(self) -> str:
-        """The second word; empty for the bare command."""
-        words = self.words.split()
-        return words[1] if len(words) > 1 else ""
+        return subcommand_of(self.words)
 
     @property
     def permission(self) -> Permission | None:

@@ -135,9 +135,14 @@ class Help:
         ]
 
 
-def _subcommand(line: HelpLine) -> str:
-    words = line.example.split()
+def subcommand_of(command_line: str) -> str:
+    """Return the second word; empty for a bare command."""
+    words = command_line.split()
     return words[1] if len(words) > 1 else ""
+
+
+def _subcommand(line: HelpLine) -> str:
+    return subcommand_of(line.example)
 
 
 def _without_numbers(command_line: str) -> list[str]:
