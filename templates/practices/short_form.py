@@ -14,11 +14,12 @@ from slack_sdk.models.views import View
 from bot.domain.common.rich_text import to_slack
 from bot.domain.group.clusters import Cluster
 from bot.domain.practices import LIMITS, Practice, PracticeContent, ShortFormAnswers
-from bot.domain.practices.short_form import is_ready_to_print
+from bot.domain.practices.short_form import is_ready_to_print, missing_answers
 from bot.domain.practices.texts import plain_document
 from templates.common import forms
 from templates.common.messages import Post, button, paragraph, row
 from templates.common.text import mrkdwn, prefilled, truncate
+from templates.common.words import series
 from templates.group import labels as group_labels
 from templates.group import member_modals, privacy_notice
 from templates.group import members as member_views
@@ -44,6 +45,12 @@ _DETAILS = (
     *("organisation", "start", "end", "funding", "links"),
     *("problem", "resources", "difficulties", "transfer"),
 )
+_ANSWERS = {
+    "title": "a title",
+    "what": "a description",
+    "where": "a location",
+    "result": "a result",
+}
 _DECLARATION = (
     "I have the right to share this, and no patient can be identified from it."
 )
@@ -129,11 +136,10 @@ def shared_as_idea(practice: Practice, licence: str) -> Post:
 
 def permission_text(practice: Practice, licence: str) -> str:
     """Explain what an idea needs to be published, and what its author agrees to."""
-    if not is_ready_to_print(practice.content):
-        return (
-            "To go in the white paper, it needs a title, a location, a result and "
-            "your permission."
-        )
+    if missing := missing_answers(practice.content):
+        needed = [_ANSWERS[name] for name in missing]
+        needed.append("your permission")
+        return f"To go in the white paper, it needs {series(needed)}."
     return (
         "It only needs your permission to go in the white paper. By selecting *Allow "
         "publication*, you confirm that it may be published under "

@@ -63,7 +63,7 @@ def question(view: SurveyView) -> Post:
     """Return the direct message that asks someone to answer for their cluster."""
     if view.survey.is_for_practices:
         effort = (
-            "There are three short questions: what you do, where, and with what result."
+            "It takes four short answers: a title, what you do, where, and the result."
         )
     else:
         effort = "One sentence is enough."

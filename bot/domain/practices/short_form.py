@@ -130,9 +130,16 @@ def needs_title(content: PracticeContent) -> bool:
     return not title or title.endswith("…") or len(title.split()) > _HEADING_WORDS
 
 
+def missing_answers(content: PracticeContent) -> list[str]:
+    """Return the short form's inputs that must be filled in before publication."""
+    names = ["title"] if needs_title(content) else []
+    names += [_INPUTS[name] for name in missing_fields(content) if name != "title"]
+    return names
+
+
 def is_ready_to_print(content: PracticeContent) -> bool:
     """Return whether only the author's permission is missing."""
-    return not missing_fields(content) and not needs_title(content)
+    return not missing_answers(content)
 
 
 def place_of(content: PracticeContent) -> str:

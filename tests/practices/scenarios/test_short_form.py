@@ -281,3 +281,24 @@ def test_author_consents_after_editor_completes_idea(slack, convenor, member):
     assert load_practice(convenor).status is PracticeStatus.SUBMITTED
     assert load_practice(convenor).consent.publish
     assert slack.complaints == []
+
+
+@pytest.mark.parametrize(
+    ("answers", "needed"),
+    [
+        ({"title": "Calls", "where": "Tartu", "result": ""}, "a result and"),
+        (
+            {"what": "We call each of them on day one at home", "where": "Tartu"},
+            "a title and",
+        ),
+        ({"title": "Calls", "where": "", "result": ""}, "a location, a result and"),
+    ],
+)
+def test_idea_is_told_only_what_it_lacks(slack, convenor, answers, needed):
+    # Without a cluster, whose country would count as the location.
+    author = slack.person("UCHAIR")
+    open_short_form(slack, author, channel=CHANNEL)
+
+    reply = share_idea(slack, author, **answers)
+
+    assert f"it needs {needed} your permission." in reply.text
