@@ -23,6 +23,8 @@ from bot.metrics import InFlight
 from bot.slack import acknowledgements, errors
 
 logger = logging.getLogger(__name__)
+_quiet_logger = logger.getChild("closed")
+_quiet_logger.setLevel(logging.CRITICAL)
 
 PING_SECONDS = 3.0
 # The SDK treats a connection as stale after four pings; the watchdog acts just after.
@@ -201,9 +203,12 @@ def _close(handler: SocketModeHandler) -> None:
     client = handler.client
     client.auto_reconnect_enabled = False
     session = client.current_session
-    if session is not None and session.sock is not None:
+    if session is not None and (sock := session.sock) is not None:
+        # Whatever Slack still sends resets the socket, which is no error by now.
+        session.logger = _quiet_logger
+        session.on_error_listener = None
         with suppress(OSError):
-            session.sock.shutdown(socket.SHUT_RDWR)
+            sock.shutdown(socket.SHUT_RDWR)
 
     def close() -> None:
         # The SDK's threads may already have released what its close method uses.
