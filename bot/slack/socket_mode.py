@@ -23,6 +23,7 @@ from bot.metrics import InFlight
 from bot.slack import acknowledgements, errors
 
 logger = logging.getLogger(__name__)
+_sdk_logger = logging.getLogger("slack_sdk.socket_mode")
 _quiet_logger = logger.getChild("closed")
 _quiet_logger.setLevel(logging.CRITICAL)
 
@@ -34,6 +35,17 @@ _FIRST_RETRY_SECONDS = 1.0
 _LAST_RETRY_SECONDS = 30.0
 _CLOSING_SECONDS = 10.0
 _CONCURRENCY = 32
+_UNREADABLE_FRAME = "Received an unsupported data frame"
+
+
+def _redact_frame(record: logging.LogRecord) -> bool:
+    """Cut the content, which may be people's text, from the SDK's warning."""
+    if record.getMessage().startswith(_UNREADABLE_FRAME):
+        record.msg = _UNREADABLE_FRAME
+    return True
+
+
+_sdk_logger.addFilter(_redact_frame)
 
 
 class _Handler(SocketModeHandler):
@@ -167,6 +179,7 @@ class SocketConnection:
             handler = _Handler(
                 self._app,
                 self._app_token,
+                logger=_sdk_logger,
                 web_client=self._web_client,
                 ping_interval=self._ping_seconds,
                 concurrency=_CONCURRENCY,

@@ -1,4 +1,4 @@
-"""Requests that are running or arriving when the Socket Mode connection ends."""
+"""Socket Mode: requests at the end of a connection, and what the SDK logs."""
 
 import logging
 import threading
@@ -114,7 +114,7 @@ def test_request_that_outlasts_the_connection_logs_no_traceback(
 def test_request_is_not_started_after_the_connection_has_closed(
     slack, mentions, connect, pool, caplog
 ):
-    caplog.set_level(logging.DEBUG, "slack_bolt.App")
+    caplog.set_level(logging.DEBUG, "slack_sdk.socket_mode")
     connection = connect()
     send(slack, "wait")
     assert mentions.is_waiting.wait(Playground.patience)
@@ -141,3 +141,15 @@ def test_requests_are_answered_while_draining(slack, mentions, connect, pool):
     stopped.result()
 
     assert first.wait()
+
+
+def test_unreadable_frame_is_logged_without_its_content(slack, connect, caplog):
+    connection = connect()
+    (websocket,) = slack.sockets.connections
+
+    slack._server.run(websocket.send_bytes(b"What a member wrote"))
+    assert send(slack, "next").wait()
+    connection.stop(drain_seconds=Playground.patience)
+
+    assert "Received an unsupported data frame" in caplog.text
+    assert "What a member wrote" not in caplog.text
