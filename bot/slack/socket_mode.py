@@ -35,6 +35,9 @@ _FIRST_RETRY_SECONDS = 1.0
 _LAST_RETRY_SECONDS = 30.0
 _CLOSING_SECONDS = 10.0
 _CONCURRENCY = 32
+# The SDK recurses on each read until one ends with a frame. At its default of 1 kB, a
+# megabyte of waiting requests exceeds the recursion limit, and they are lost.
+_READ_BYTES = 65_536
 _UNREADABLE_FRAME = "Received an unsupported data frame"
 
 
@@ -185,6 +188,7 @@ class SocketConnection:
                 concurrency=_CONCURRENCY,
             )
             handler.in_flight = self._in_flight
+            handler.client.receive_buffer_size = _READ_BYTES
             self._handler = handler
             handler.connect()  # type: ignore[no-untyped-call]
         except (*errors.CALL_ERRORS, ConvenorError) as error:

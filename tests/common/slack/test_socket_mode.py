@@ -1,4 +1,4 @@
-"""Socket Mode: requests at the end of a connection, and what the SDK logs."""
+"""Socket Mode: requests at the end of a connection, and frames that strain the SDK."""
 
 import logging
 import threading
@@ -153,3 +153,14 @@ def test_unreadable_frame_is_logged_without_its_content(slack, connect, caplog):
 
     assert "Received an unsupported data frame" in caplog.text
     assert "What a member wrote" not in caplog.text
+
+
+def test_two_megabytes_without_a_gap_are_read(slack, mentions, connect):
+    connection = connect()
+    text = "x" * 2_000_000
+
+    is_acknowledged = send(slack, text).wait()
+    connection.stop(drain_seconds=Playground.patience)
+
+    assert is_acknowledged
+    assert mentions.received == [text]
