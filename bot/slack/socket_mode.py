@@ -231,6 +231,9 @@ def _close(handler: SocketModeHandler) -> None:
         # The SDK's threads may already have released what its close method uses.
         with suppress(AttributeError, OSError):
             handler.close()  # type: ignore[no-untyped-call]
+        # A reconnection that was under way has opened another socket by now.
+        with suppress(AttributeError, OSError):
+            client.disconnect()
 
     closing = threading.Thread(target=close, daemon=True)
     closing.start()

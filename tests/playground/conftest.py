@@ -18,6 +18,7 @@ from playground.helpers import (
     EXTRA_SCOPES,
     bolt_app,
     client_of,
+    close_handler,
     connected,
     open_modal,
     seed_workspace,
@@ -40,14 +41,6 @@ def client(slack):
 @pytest.fixture
 def app(client):
     return bolt_app(client)
-
-
-def close_handler(handler: SocketModeHandler) -> None:
-    # The SDK's threads notice a shutdown only on input: the reader needs a message or a
-    # closed socket, which the fixture provides.
-    handler.client.closed = True
-    handler.client.message_queue.put("{}")
-    handler.close()
 
 
 @pytest.fixture

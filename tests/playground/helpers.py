@@ -147,11 +147,17 @@ def connected(slack: Playground, app: App) -> Iterator[None]:
     handler.connect()
     slack.wait_for_bot()
     yield
-    # The SDK's threads notice a shutdown only on input: the reader needs a message or a
-    # closed socket, which is provided here.
     handler.client.auto_reconnect_enabled = False
     slack.sockets.drop()
     slack.wait_until(lambda: not handler.client.is_connected())
+    close_handler(handler)
+
+
+def close_handler(handler: SocketModeHandler) -> None:
+    # The SDK's threads notice a shutdown only on input: the reader needs a message or a
+    # closed socket, which the caller provides.
     handler.client.closed = True
     handler.client.message_queue.put("{}")
     handler.close()
+    # A reconnection that was under way has opened another socket by now.
+    handler.client.disconnect()

@@ -14,6 +14,7 @@ def test_ticket_is_single_use(slack, connect):
     handler = connect()
     used_url = handler.client.wss_uri
     handler.client.auto_reconnect_enabled = False
+    handler.client.default_auto_reconnect_enabled = False  # restored by connect()
     slack.sockets.drop()
     slack.wait_until(lambda: not slack.sockets.connections)
     slack.wait_until(lambda: not handler.client.is_connected())

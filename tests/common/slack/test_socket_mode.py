@@ -164,3 +164,17 @@ def test_two_megabytes_without_a_gap_are_read(slack, mentions, connect):
 
     assert is_acknowledged
     assert mentions.received == [text]
+
+
+def test_stopping_during_a_reconnection_leaves_no_connection(slack, connect, caplog):
+    caplog.set_level(logging.INFO, "slack_sdk.socket_mode")
+    connection = connect()
+    slack.faults.latency(0.5, method="apps.connections.open")
+    slack.sockets.drop()
+    slack.wait_until(lambda: "Connecting to a new endpoint" in caplog.text)
+
+    connection.stop(drain_seconds=0)
+
+    slack.wait_until(lambda: "Connected to a new endpoint" in caplog.text)
+    slack.wait_until(lambda: not slack.sockets.connections)
+    assert tracebacks(caplog) == []
