@@ -57,6 +57,9 @@ class NewGroup:
 @pytest.fixture
 def group(new_demo_folder):
     clock = SimulatedClock(system_clock)
+    # The coming noon, because quiet hours would hold back the direct messages.
+    soon = clock.now() + timedelta(hours=11)
+    clock.advance_to(soon.replace(hour=12, minute=0))
     with demo.running_empty(new_demo_folder(), clock=clock) as stage:
         yield NewGroup(stage)
         assert stage.slack.complaints == []

@@ -1,5 +1,6 @@
 """The `convenor report` command."""
 
+import re
 import shutil
 
 import pytest
@@ -48,9 +49,9 @@ def test_empty_year_writes_no_files(run, sample, tmp_path):
 def test_errors_are_printed_as_sentences(run, sample_sqlite, tmp_path):
     assert "There is no group yet." in run("report").output
     shutil.copy(sample_sqlite, tmp_path / "convenor.db")
-    assert (
-        "Please enter a four-digit year, for example /sig report 2026."
-        in run("report", "--year", "21").output
+    assert re.search(
+        r"Please enter a four-digit year, for example /sig report \d{4}\.",
+        run("report", "--year", "21").output,
     )
     (tmp_path / "file").write_text("")
 

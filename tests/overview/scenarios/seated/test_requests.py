@@ -1,6 +1,7 @@
 """Requests in plain words, from the message to the answer or the pre-filled form."""
 
 from datetime import date, timedelta
+from zoneinfo import ZoneInfo
 
 import pytest
 
@@ -132,7 +133,8 @@ def test_survey_request_keeps_question_and_deadline(convenor, chair):
     form = chair.form("ask everyone to send their logo until end of next month")
 
     assert "send their logo" in form.values()
-    month = convenor.deps.clock().replace(day=1) + timedelta(days=63)
+    now = convenor.deps.clock().astimezone(ZoneInfo("Europe/Brussels"))
+    month = now.replace(day=1) + timedelta(days=63)
     assert form["until"] == f"{month.replace(day=1) - timedelta(days=1):%Y-%m-%d}"
 
 

@@ -5,6 +5,8 @@ import pytest
 from bot.services.group import members
 from bot.services.group.members import Origin
 
+from support.clocks import Clock
+from support.factories import NOW
 from support.forms import messages_with
 from support.groups import TEAM
 from support.home_group import add_workload
@@ -59,6 +61,7 @@ def test_bare_command_shows_summary_with_buttons(
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("clock", [Clock(NOW)])  # the workload is due in that month
 def test_pending_action_is_completed_with_one_click(slack, convenor, sig):
     member = slack.person("UMEMBER")
     origin = Origin(team_id=TEAM, user_id="UMEMBER", channel_id=CHANNEL)
