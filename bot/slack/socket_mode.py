@@ -24,8 +24,8 @@ from bot.slack import acknowledgements, errors
 
 logger = logging.getLogger(__name__)
 _sdk_logger = logging.getLogger("slack_sdk.socket_mode")
-_quiet_logger = logger.getChild("closed")
-_quiet_logger.setLevel(logging.CRITICAL)
+_closed_socket_logger = logger.getChild("closed")
+_closed_socket_logger.setLevel(logging.CRITICAL)
 
 PING_SECONDS = 3.0
 # The SDK treats a connection as stale after four pings; the watchdog acts just after.
@@ -222,7 +222,7 @@ def _close(handler: SocketModeHandler) -> None:
     session = client.current_session
     if session is not None and (sock := session.sock) is not None:
         # Whatever Slack still sends resets the socket, which is no error by now.
-        session.logger = _quiet_logger
+        session.logger = _closed_socket_logger
         session.on_error_listener = None
         with suppress(OSError):
             sock.shutdown(socket.SHUT_RDWR)

@@ -249,7 +249,7 @@ def _clusters(status: GroupStatus) -> _Part:
     if status.without_contributions:
         names = _names(cluster.name for cluster in status.without_contributions)
         yield f"No practices yet from {names}."
-        yield f"{_ADVICE_PREFIX} Ask them to share one. It only takes four answers."
+        yield f"{_ADVICE_PREFIX} Ask them to share one. There are only four questions."
         if status.leaders is not None:
             action_id = buttons.ASK_FOR_PRACTICES
             yield buttons.button("Ask for practices", action_id, sig.id)

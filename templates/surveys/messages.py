@@ -63,7 +63,8 @@ def question(view: SurveyView) -> Post:
     """Return the direct message that asks someone to answer for their cluster."""
     if view.survey.is_for_practices:
         effort = (
-            "It takes four short answers: a title, what you do, where, and the result."
+            "The form is short. It asks for a title, what you do, where you do it "
+            "and what the result was."
         )
     else:
         effort = "One sentence is enough."

@@ -1,12 +1,13 @@
 """The `convenor report` command."""
 
-import re
 import shutil
+from zoneinfo import ZoneInfo
 
 import pytest
 from typer.testing import CliRunner
 
 from bot.cli.application import app
+from bot.domain.common.clock import system_clock
 
 
 @pytest.fixture
@@ -49,9 +50,10 @@ def test_empty_year_writes_no_files(run, sample, tmp_path):
 def test_errors_are_printed_as_sentences(run, sample_sqlite, tmp_path):
     assert "There is no group yet." in run("report").output
     shutil.copy(sample_sqlite, tmp_path / "convenor.db")
-    assert re.search(
-        r"Please enter a four-digit year, for example /sig report \d{4}\.",
-        run("report", "--year", "21").output,
+    year = system_clock().astimezone(ZoneInfo("Europe/Brussels")).year
+    assert (
+        f"Please enter a four-digit year, for example /sig report {year}."
+        in run("report", "--year", "21").output
     )
     (tmp_path / "file").write_text("")
 
