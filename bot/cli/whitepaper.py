@@ -210,7 +210,7 @@ def import_paper(database: Database, sig: Sig, file: Path, *, yes: bool) -> None
 
 def _pictures(file: Path, data: bytes) -> dict[str, bytes]:
     """Return the images that a Markdown file links to, within its own folder tree."""
-    from templates.whitepaper.documents.manuscript import image_paths  # noqa: PLC0415 - late
+    from bot.paper_import.manuscript import image_paths  # noqa: PLC0415 - late
 
     folder = file.resolve().parent
     images = dict[str, bytes]()

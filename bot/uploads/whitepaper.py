@@ -9,7 +9,6 @@ from bot import sandbox
 from bot.documents import open_file
 from bot.documents.archive import is_office_file
 from bot.domain.common.errors import NotSavedError
-from bot.domain.whitepaper import unmarked
 from bot.domain.whitepaper.conflicts import as_note
 from bot.domain.whitepaper.markers import (
     Region,
@@ -21,6 +20,7 @@ from bot.domain.whitepaper.markers import (
 )
 from bot.domain.whitepaper.reimport import GeneratedEdit
 from bot.domain.whitepaper.tracking import KnownNames
+from bot.paper_import import recognition
 from bot.services.practices import images as image_service
 from bot.services.whitepaper import import_bases, import_records
 from storage.common.database import Database
@@ -98,7 +98,7 @@ def read_upload(
         ImportRejectedError: It is another group's draft, or cannot be read.
         LimitExceededError: Parsing takes too much time or memory.
     """
-    from templates.whitepaper.documents import manuscript  # noqa: PLC0415 - not at the start
+    from bot.paper_import import manuscript  # noqa: PLC0415 - not at the start
 
     is_word = is_office_file(data)
     if is_word:
@@ -116,14 +116,14 @@ def read_upload(
             manuscript.from_markdown, decode_draft(data), sidecar_files or {}
         )
     draft = sandbox.run(
-        unmarked.find_source_draft,
+        recognition.find_source_draft,
         source.markdown,
         import_bases.recent_drafts(db, sig_id),
     )
     if draft and is_word:
         return _read_word_draft(db, sig_id, data, draft, name=name, names=names())
     if draft:
-        marked = sandbox.run(unmarked.restore_markers, decode_draft(data), draft)
+        marked = sandbox.run(recognition.restore_markers, decode_draft(data), draft)
         return PaperUpload(plain=FileVersion(name=name, data=marked.encode()))
     parsed, losses = sandbox.run(manuscript.split_chapters, source, PurePath(name).stem)
     image_service.save_all(db, sig_id, source.pictures)
@@ -134,15 +134,14 @@ def read_upload(
 def _read_word_draft(
     db: Database, sig_id: int, data: bytes, draft: str, *, name: str, names: KnownNames
 ) -> PaperUpload:
-    from templates.whitepaper.documents import word_reimport, word_tracking  # noqa: PLC0415 - not at the start
+    from bot.paper_import.word import drafts as word_drafts  # noqa: PLC0415 - not at the start
+    from bot.paper_import.word import tracking  # noqa: PLC0415 - as above
 
     with db.read() as session:
         purposes = import_records.purposes(session, sig_id)
     # Two sandbox calls, so that each step of a very long paper has its own time limit.
-    base = sandbox.run(word_reimport.parse_original, draft)
-    versions = sandbox.run(
-        word_tracking.read_versions, data, draft, base, purposes, names
-    )
+    base = sandbox.run(word_drafts.parse_original, draft)
+    versions = sandbox.run(tracking.read_versions, data, draft, base, purposes, names)
     untracked = versions.untracked
     image_service.save_all(db, sig_id, untracked.pictures)
     losses = [*map(as_note, untracked.losses)]

@@ -5,8 +5,9 @@ from collections.abc import Iterator, Sequence
 from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
+from bot.domain.common import diff
 from bot.domain.common.permissions import Permission, who_may
-from bot.domain.whitepaper import Edition, EditionState, diff
+from bot.domain.whitepaper import Edition, EditionState
 from bot.domain.whitepaper.changes import EditionDiff, PartChange
 from bot.domain.whitepaper.coverage import Readiness
 from bot.domain.whitepaper.sections import StoredSection

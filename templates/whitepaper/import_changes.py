@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 
-from bot.domain.whitepaper.diff import pair_paragraphs
+from bot.domain.common.diff import pair_paragraphs
 from bot.domain.whitepaper.reimport import BodyEdit, PaperImportPlan, RecordEdit
 from templates.common.messages import Content
 from templates.common.text import mrkdwn, truncate

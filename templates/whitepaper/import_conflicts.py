@@ -5,6 +5,7 @@ from typing import Any
 
 from slack_sdk.models.views import View
 
+from bot.domain.common.diff import changed_ranges
 from bot.domain.recommendations.amendments import KIND_FIELD, ChangeKind
 from bot.domain.whitepaper.conflicts import (
     Conflict,
@@ -12,8 +13,7 @@ from bot.domain.whitepaper.conflicts import (
     ConflictSide,
     ConflictView,
 )
-from bot.domain.whitepaper.corrections.fields import RATIONALE, RECOMMENDATION
-from bot.domain.whitepaper.diff import changed_ranges
+from bot.domain.whitepaper.record_fields import RATIONALE, RECOMMENDATION
 from bot.domain.whitepaper.reimport import MergeOutcome
 from bot.domain.whitepaper.sections import FORM_LIMIT
 from templates.common import forms

@@ -2,17 +2,17 @@
 
 from collections.abc import Iterator, Mapping, Sequence
 
+from bot.domain.common.diff import pair_paragraphs
 from bot.domain.practices.images import PASTED
 from bot.domain.recommendations.amendments import ChangeKind
 from bot.domain.whitepaper.conflicts import MAX_IMPORTED_COMMENTS
-from bot.domain.whitepaper.corrections.fields import (
+from bot.domain.whitepaper.record_fields import (
     PRACTICE,
+    PURPOSE,
     RECOMMENDATION,
     FieldKey,
     RecordKey,
 )
-from bot.domain.whitepaper.corrections.passages import PURPOSE
-from bot.domain.whitepaper.diff import pair_paragraphs
 from bot.domain.whitepaper.reimport import (
     BodyEdit,
     GeneratedEdit,

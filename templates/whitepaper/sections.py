@@ -11,7 +11,7 @@ from slack_sdk.models.blocks import (
 )
 from slack_sdk.models.views import View
 
-from bot.domain.whitepaper.diff import DiffKind, DiffSegment
+from bot.domain.common.diff import DiffKind, DiffSegment
 from bot.domain.whitepaper.markers import with_section_markers
 from bot.domain.whitepaper.models import SUMMARY
 from bot.domain.whitepaper.sections import (

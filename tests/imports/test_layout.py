@@ -14,9 +14,9 @@ from bot.documents import open_file, read_document, read_text
 from bot.documents.pdf.hyphens import LineJoiner
 from bot.domain.common.content import ContentKind
 from bot.domain.common.errors import InvalidInputError
+from bot.paper_import.word.reader import read_word
 from bot.uploads import workbooks
 from bot.uploads.classification import classify
-from templates.whitepaper.documents.word_reader import read_word
 
 from support import word_builder
 from support.costly_files import word_with

@@ -17,11 +17,11 @@ from bot.domain.common.rich_text.blocks import from_slack, to_plain_text
 from bot.domain.common.rich_text.markdown import from_markdown
 from bot.domain.minutes.notes import parse_notes
 from bot.domain.practices.extraction import extract_practice
+from bot.paper_import.word.reader import read_word
 from bot.uploads import workbooks
 from templates.minutes.document import to_mrkdwn
 from templates.minutes.markdown import notes_to_markdown
 from templates.whitepaper.documents.handwritten import markdown_parser
-from templates.whitepaper.documents.word_reader import read_word
 
 from support.sample_tables import bytes_of, to_file
 

@@ -31,15 +31,15 @@ from bot.domain.minutes.notes import parse_notes
 from bot.domain.practices import offline_form
 from bot.domain.practices.extraction import extract_practice
 from bot.domain.whitepaper import markers
-from bot.uploads import workbooks
-from bot.uploads.classification import classify
-from templates.actions import files as action_files
-from templates.whitepaper.documents import manuscript
-from templates.whitepaper.documents.word import render_docx
-from templates.whitepaper.documents.word_reimport import (
+from bot.paper_import import manuscript
+from bot.paper_import.word.drafts import (
     apply_word_edits,
     parse_original,
 )
+from bot.uploads import workbooks
+from bot.uploads.classification import classify
+from templates.actions import files as action_files
+from templates.whitepaper.documents.word import render_docx
 
 from support import filled_forms
 from support import word_builder as w

@@ -11,8 +11,7 @@ from bot.domain.common.records import DbColumn, NestedRecords
 from bot.domain.common.text import digest, normalise
 from bot.domain.recommendations.amendments import ChangeKind
 from bot.domain.whitepaper.comments import COMMENT_LIMIT
-from bot.domain.whitepaper.corrections.fields import FieldKey
-from bot.domain.whitepaper.corrections.planning import StoredRecord
+from bot.domain.whitepaper.record_fields import FieldKey, StoredRecord
 from bot.domain.whitepaper.reimport import (
     GeneratedEdit,
     Loss,

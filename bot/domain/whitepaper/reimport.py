@@ -11,9 +11,9 @@ from enum import StrEnum
 from itertools import groupby
 from typing import NamedTuple, Self
 
+from bot.domain.common.diff import changed_ranges, equal_ranges, merge
 from bot.domain.recommendations.amendments import ChangeKind
 from bot.domain.whitepaper.corrections.passages import DraftBlock, edited_passages
-from bot.domain.whitepaper.diff import changed_ranges, equal_ranges, merge
 from bot.domain.whitepaper.markers import (
     EditedDraft,
     OutsideText,

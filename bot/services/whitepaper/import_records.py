@@ -21,23 +21,23 @@ from bot.domain.whitepaper.conflicts import (
     ConflictSide,
     ConflictView,
 )
-from bot.domain.whitepaper.corrections import planning
-from bot.domain.whitepaper.corrections.fields import (
+from bot.domain.whitepaper.record_fields import (
     FIELDS,
     PRACTICE,
+    PURPOSE,
     RECOMMENDATION,
     RecordKey,
+    StoredRecord,
     corrected_content,
     practice_documents,
 )
-from bot.domain.whitepaper.corrections.passages import PURPOSE
-from bot.domain.whitepaper.corrections.planning import StoredRecord
 from bot.domain.whitepaper.reimport import (
     BodyEdit,
     MergeOutcome,
     PaperImportPlan,
     RecordEdit,
 )
+from bot.paper_import.records import planning
 from bot.services.group.setup.settings import change_objectives
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
 from bot.services.practices import corrections

@@ -29,13 +29,12 @@ from bot.domain.whitepaper.conflicts import (
     plan_hash,
     split_notes,
 )
-from bot.domain.whitepaper.corrections.fields import FieldKey
-from bot.domain.whitepaper.corrections.passages import PURPOSE
 from bot.domain.whitepaper.manuscripts import Manuscript, plan_chapters
 from bot.domain.whitepaper.markers import decode_draft, parse_draft
 from bot.domain.whitepaper.models import THEME_PREFIX, TITLE_PAGE
 from bot.domain.whitepaper.numbering import Numbering
 from bot.domain.whitepaper.outline import has_default_title, initial_paper
+from bot.domain.whitepaper.record_fields import PURPOSE, FieldKey
 from bot.domain.whitepaper.reimport import (
     UNPLACED,
     GeneratedEdit,

@@ -7,6 +7,7 @@ from typing import Any
 from sqlmodel import Session
 
 from bot.domain.common.clock import Clock
+from bot.domain.common.diff import diff_texts
 from bot.domain.common.errors import (
     InvalidInputError,
     InvalidTransitionError,
@@ -19,7 +20,6 @@ from bot.domain.group.models import Sig
 from bot.domain.whitepaper import Section, SectionMode, SectionState
 from bot.domain.whitepaper import outline as outlines
 from bot.domain.whitepaper.coverage import structure_warnings
-from bot.domain.whitepaper.diff import diff_texts
 from bot.domain.whitepaper.models import opening_key
 from bot.domain.whitepaper.outline import (
     DEFAULT_SECTIONS,

@@ -4,9 +4,9 @@ from collections.abc import Sequence
 from html import escape
 from string import Template
 
+from bot.domain.common.diff import WORD, DiffSegment, diff_tokens
 from bot.domain.common.text import normalise_line
 from bot.domain.whitepaper.changes import EditionDiff, PartChange
-from bot.domain.whitepaper.diff import WORD, DiffSegment, diff_tokens
 
 # Longer parts are shown as two whole texts, since a word diff would take seconds.
 _MAX_TOKENS = 20_000

@@ -5,16 +5,16 @@ from hypothesis import strategies as st
 
 from bot.domain.practices import PracticeContent
 from bot.domain.practices.texts import plain_document
-from bot.domain.whitepaper.corrections.fields import (
+from bot.domain.whitepaper.record_fields import (
     FIELDS,
     PRACTICE,
     RecordKey,
     practice_documents,
 )
-from bot.domain.whitepaper.corrections.lines import lines_of, merge_lines
-from bot.domain.whitepaper.corrections.planning import StoredRecord, with_record_edits
 from bot.domain.whitepaper.reimport import GeneratedEdit, PaperImportPlan
 from bot.domain.whitepaper.tracking import KnownNames
+from bot.paper_import.records.lines import lines_of, merge_lines
+from bot.paper_import.records.planning import StoredRecord, with_record_edits
 
 KEY = RecordKey(PRACTICE, 1)
 CONTENT = PracticeContent(

@@ -3,7 +3,7 @@
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.whitepaper.diff import changed_ranges, equal_ranges, merge
+from bot.domain.common.diff import changed_ranges, equal_ranges, merge
 
 short_lists = st.lists(st.integers(0, 3), max_size=30)
 # Long enough to be split at unique items.

@@ -10,6 +10,7 @@ import pytest
 
 from bot.domain.practices.images import LOGO, Picture
 from bot.domain.whitepaper import colours
+from bot.paper_import.word.drafts import apply_word_edits
 from bot.services.practices import images
 from bot.services.whitepaper import editions as whitepaper
 from bot.services.whitepaper import publishing
@@ -19,7 +20,6 @@ from templates.whitepaper.documents import figures
 from templates.whitepaper.documents.pages import parse_html, render_html
 from templates.whitepaper.documents.pdf import render_pdf
 from templates.whitepaper.documents.word import render_docx
-from templates.whitepaper.documents.word_reimport import apply_word_edits
 
 from support.corrected_paper import NIGHT_LINE, seed_records
 from support.factories_paper import AS_OF, make_practice, make_snapshot

@@ -6,6 +6,7 @@ from datetime import UTC, datetime
 
 import pytest
 
+from bot.domain.common.diff import diff_texts
 from bot.domain.group.clusters import Cluster
 from bot.domain.whitepaper import Section, SectionMode, SectionState
 from bot.domain.whitepaper.comments import (
@@ -20,7 +21,6 @@ from bot.domain.whitepaper.comments import (
     PositionView,
     SectionComments,
 )
-from bot.domain.whitepaper.diff import diff_texts
 from bot.domain.whitepaper.outline import (
     DEFAULT_SECTIONS,
     NewSectionOptions,

@@ -10,11 +10,11 @@ from itertools import count
 import pytest
 
 from bot.domain.whitepaper.markers import Region, split_regions
-from templates.whitepaper.documents.manuscript import from_word, split_chapters
+from bot.paper_import.manuscript import from_word, split_chapters
+from bot.paper_import.word.drafts import apply_word_edits
 from templates.whitepaper.documents.pages import parse_html
 from templates.whitepaper.documents.sanitised_html import render_handwritten
 from templates.whitepaper.documents.word import render_docx
-from templates.whitepaper.documents.word_reimport import apply_word_edits
 
 from support import word_builder as w
 from support.printed_paper import paper

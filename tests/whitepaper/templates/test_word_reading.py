@@ -9,9 +9,9 @@ import pytest
 
 from bot.domain.whitepaper.markers import Region, split_regions
 from bot.domain.whitepaper.reimport import LossKind
-from templates.whitepaper.documents.manuscript import from_word
+from bot.paper_import.manuscript import from_word
+from bot.paper_import.word.drafts import apply_word_edits
 from templates.whitepaper.documents.word import render_docx
-from templates.whitepaper.documents.word_reimport import apply_word_edits
 
 from support import word_builder as w
 from support.paths import DATA

@@ -12,9 +12,9 @@ import pytest
 
 from bot.domain.common.errors import ImportRejectedError
 from bot.domain.whitepaper.editions import COVERAGE
+from bot.paper_import.word.drafts import apply_word_edits
+from bot.paper_import.word.reader import read_word
 from templates.whitepaper.documents.word import render_docx, snapshot_of
-from templates.whitepaper.documents.word_reader import read_word
-from templates.whitepaper.documents.word_reimport import apply_word_edits
 
 from support.paths import DATA
 from support.printed_paper import ANALYSIS, SQUARE, paper, photo

@@ -6,11 +6,9 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 
-from bot.domain.whitepaper.diff import DiffRange, pair_paragraphs
+from bot.domain.common.diff import DiffRange, pair_paragraphs
+from bot.domain.whitepaper.record_fields import PURPOSE, RECORD_ANCHOR
 
-RECORD_ANCHOR = re.compile(r"(?P<kind>[pr])-(?P<number>[0-9]{1,9})")
-# The anchor that stands for the group's purpose, which has no heading of its own.
-PURPOSE = "purpose"
 _REFERENCE = re.compile(r"\b(?:[PR]-|Practice |Recommendation )[0-9]+\b")
 _NOT_A_LETTER = re.compile(r"\{#[\w-]+\}|[\W_]+")
 _MAX_LABEL_LETTERS = 60

@@ -7,14 +7,16 @@ from dataclasses import dataclass, field
 from functools import cache
 from typing import NamedTuple
 
-from bot.domain.whitepaper.corrections.lines import Line, as_first
-from bot.domain.whitepaper.corrections.placement import TITLE, Slot, similarity
-from bot.domain.whitepaper.diff import (
+from bot.domain.common.diff import (
     DiffRange,
     changed_ranges,
     equal_ranges,
     pair_paragraphs,
+    similarity,
 )
+from bot.domain.whitepaper.record_fields import TITLE
+from bot.paper_import.records.lines import Line, as_first
+from bot.paper_import.records.placement import Slot
 
 _TOKEN = re.compile(r"\w+|[^\w\s]")
 _NUMBER = re.compile(r"[0-9]+")

@@ -2,40 +2,24 @@
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import replace
 
-from bot.domain.common.rich_text import RichDocument
+from bot.domain.common.diff import changed_ranges, similarity
 from bot.domain.recommendations.amendments import Wording, needs_kind, with_wording
-from bot.domain.recommendations.rounds import RecommendationRecord
-from bot.domain.recommendations.rules import title_from
-from bot.domain.whitepaper.corrections import placement
-from bot.domain.whitepaper.corrections.attribution import (
-    FieldChanges,
-    Leftover,
-    PassageLayout,
-    attribute,
-)
-from bot.domain.whitepaper.corrections.fields import (
+from bot.domain.whitepaper.prose import is_answer
+from bot.domain.whitepaper.record_fields import (
     FIELDS,
     PRACTICE,
+    PURPOSE,
     RATIONALE,
     RECOMMENDATION,
     STATEMENT,
+    TITLE,
     FieldKey,
     RecordKey,
+    StoredRecord,
+    Texts,
 )
-from bot.domain.whitepaper.corrections.lines import (
-    Line,
-    document_from,
-    lines_of,
-    merge_lines,
-    printed_lines,
-)
-from bot.domain.whitepaper.corrections.passages import PURPOSE
-from bot.domain.whitepaper.corrections.placement import TITLE, Slot
-from bot.domain.whitepaper.corrections.substance import suggested_kind
-from bot.domain.whitepaper.diff import changed_ranges
-from bot.domain.whitepaper.prose import is_answer
 from bot.domain.whitepaper.reimport import (
     BodyEdit,
     GeneratedEdit,
@@ -43,6 +27,22 @@ from bot.domain.whitepaper.reimport import (
     PaperImportPlan,
     RecordEdit,
 )
+from bot.paper_import.records import placement
+from bot.paper_import.records.attribution import (
+    FieldChanges,
+    Leftover,
+    PassageLayout,
+    attribute,
+)
+from bot.paper_import.records.lines import (
+    Line,
+    document_from,
+    lines_of,
+    merge_lines,
+    printed_lines,
+)
+from bot.paper_import.records.placement import Slot
+from bot.paper_import.records.substance import suggested_kind
 
 _PASSAGE = re.compile(
     r"^#+ [^\n]*\{#(?P<anchor>[pr]-[0-9]+)\}\n.*?(?=^#+ [^\n]*\{#|^<!--|\Z)",
@@ -53,34 +53,6 @@ _IMAGE = re.compile(r"!\[[^\]\n]*\]\([^()\n]*\)")
 _MAX_EXAMPLES = 40
 # The field that takes a paragraph which was added in no particular place.
 _DEFAULT_FIELDS = {PRACTICE: "description", RECOMMENDATION: RATIONALE, PURPOSE: PURPOSE}
-Texts = Mapping[str, RichDocument]
-
-
-@dataclass(frozen=True, slots=True, kw_only=True)
-class StoredRecord:
-    """A record's texts by field: the current ones, then any earlier ``versions``.
-
-    ``revision`` changes whenever a text does. A record that ``is_locked`` cannot be
-    changed at the moment.
-    """
-
-    key: RecordKey
-    title: str
-    revision: int
-    versions: Sequence[Texts]
-    is_locked: bool = False
-    recommendation: RecommendationRecord | None = None
-
-    def text(self, name: str) -> str:
-        """Return a field's current text."""
-        return FIELDS[self.key.kind][name].text_of(self.versions[0][name])
-
-    @property
-    def has_derived_title(self) -> bool:
-        """Whether it is a recommendation whose heading is its whole statement."""
-        if self.recommendation is None:
-            return False
-        return title_from(self.text(TITLE)) == title_from(self.text(STATEMENT))
 
 
 def example_passages(markdown: str) -> dict[RecordKey, str]:
@@ -220,7 +192,7 @@ def _layout(
 
 def _is_moved_down(heading: Line, after: Sequence[Line]) -> bool:
     """Whether a heading's sentence now stands below a new heading."""
-    scores = [placement.similarity(heading.text, line.text) for line in after[:2]]
+    scores = [similarity(heading.text, line.text) for line in after[:2]]
     return scores[-1] > scores[0]
 
 

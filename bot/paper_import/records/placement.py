@@ -5,9 +5,10 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
-from bot.domain.whitepaper.corrections.lines import Line
+from bot.domain.common.diff import similarity
+from bot.domain.whitepaper.record_fields import TITLE
+from bot.paper_import.records.lines import Line
 
-TITLE = "title"
 # A shorter text may be part of a name, so it must stand between punctuation marks.
 _UNMISTAKABLE_LENGTH = 30
 _MIN_SIMILARITY = 60  # per cent
@@ -28,13 +29,6 @@ class Slot(NamedTuple):
     line: int
     start: int
     end: int
-
-
-def similarity(one: str, other: str) -> float:
-    """Return how alike two texts are, in per cent."""
-    from rapidfuzz.fuzz import ratio  # noqa: PLC0415 - not at the start
-
-    return ratio(one, other)
 
 
 def exact_slots(

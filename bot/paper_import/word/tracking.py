@@ -6,19 +6,19 @@ from dataclasses import dataclass
 from bot.domain.common.text import normalise_line, shorten
 from bot.domain.whitepaper.reimport import GeneratedEdit
 from bot.domain.whitepaper.tracking import KnownNames
-from templates.whitepaper.documents.word_blocks import WordBlock
-from templates.whitepaper.documents.word_reader import (
-    ImageCollector,
-    WordFile,
-    read_word,
-)
-from templates.whitepaper.documents.word_reimport import (
+from bot.paper_import.word.blocks import WordBlock
+from bot.paper_import.word.drafts import (
     UNKNOWN_AUTHOR,
     OriginalEdition,
     WordReimport,
     block_spans,
     draft_with_edits,
     reimport_of,
+)
+from bot.paper_import.word.reader import (
+    ImageCollector,
+    WordFile,
+    read_word,
 )
 
 # Each one means reading the file again and a preview of its own.

@@ -47,6 +47,13 @@ def changed_ranges(old: Items, new: Items) -> Iterator[DiffRange]:
         new_at = same.new_end
 
 
+def similarity(one: str, other: str) -> float:
+    """Return how alike two texts are, in per cent."""
+    from rapidfuzz.fuzz import ratio  # noqa: PLC0415 - not at the start
+
+    return ratio(one, other)
+
+
 def pair_paragraphs(
     old: Sequence[str],
     new: Sequence[str],
@@ -71,13 +78,11 @@ def pair_paragraphs(
 def _match_by_similarity(
     old: Sequence[str], new: Sequence[str], span: DiffRange
 ) -> Iterator[DiffRange]:
-    from rapidfuzz.fuzz import ratio  # noqa: PLC0415 - not at the start
-
     at = span.new_start
     for index in range(span.start, span.end):
         last = min(span.new_end, at + _MAX_COMPARISONS // (span.end - span.start) + 1)
         scores = {
-            new_index: ratio(old[index], new[new_index])
+            new_index: similarity(old[index], new[new_index])
             for new_index in range(at, last)
         }
         best = max(scores, key=scores.__getitem__, default=at)

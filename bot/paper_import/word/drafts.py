@@ -10,10 +10,10 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
 
+from bot.domain.common.diff import DiffRange, pair_paragraphs
 from bot.domain.common.text import shorten
 from bot.domain.practices.images import Picture
 from bot.domain.whitepaper.corrections.passages import DraftBlock, edited_passages
-from bot.domain.whitepaper.diff import DiffRange, pair_paragraphs
 from bot.domain.whitepaper.markers import Region, split_regions, with_bodies
 from bot.domain.whitepaper.reimport import (
     UNPLACED_MARK,
@@ -23,23 +23,23 @@ from bot.domain.whitepaper.reimport import (
     is_prompt,
     without_prompt,
 )
-from templates.whitepaper.documents.word import render_docx
-from templates.whitepaper.documents.word_blocks import (
+from bot.paper_import.word.blocks import (
     INLINE_FOOTNOTE,
     WordBlock,
     WordText,
     letters,
 )
-from templates.whitepaper.documents.word_reader import (
+from bot.paper_import.word.reader import (
     ImageCollector,
     WordFile,
     read_word,
 )
-from templates.whitepaper.documents.word_sections import (
+from bot.paper_import.word.rewriting import (
     BlockEdits,
     apply_edits,
     label_footnotes,
 )
+from templates.whitepaper.documents.word import render_docx
 
 _HEADING = re.compile(r"^#+ (?P<words>.+?) \{#(?P<anchor>[\w-]+)\}$", re.MULTILINE)
 # A raised number is taken for a footnote mark, so it is not among the letters.

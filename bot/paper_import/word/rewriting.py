@@ -7,16 +7,16 @@ from itertools import count
 
 from markdown_it.token import Token
 
-from bot.domain.whitepaper.diff import DiffRange
+from bot.domain.common.diff import DiffRange
 from bot.domain.whitepaper.pasted_text import as_markdown
-from templates.whitepaper.documents.handwritten import (
-    FOOTNOTE_DEFINITION,
-    markdown_parser,
-)
-from templates.whitepaper.documents.word_blocks import (
+from bot.paper_import.word.blocks import (
     INLINE_FOOTNOTE,
     WordBlock,
     letters,
+)
+from templates.whitepaper.documents.handwritten import (
+    FOOTNOTE_DEFINITION,
+    markdown_parser,
 )
 
 _FOOTNOTE_REFERENCE = re.compile(r"\[\^(?P<label>[^\]\s]+)\](?!:)")

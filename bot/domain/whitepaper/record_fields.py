@@ -1,10 +1,11 @@
 """The texts of a record that a draft can correct, in one form for every kind."""
 
 import re
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, NamedTuple, Self
 
+from bot.domain.common.diff import similarity
 from bot.domain.common.records import LongText
 from bot.domain.common.rich_text import (
     RichDocument,
@@ -26,11 +27,15 @@ from bot.domain.practices.texts import (
 )
 from bot.domain.practices.validation import LIMITS, REQUIRED, tidy
 from bot.domain.recommendations import FIELDS as RECOMMENDATION_FIELDS
+from bot.domain.recommendations.rounds import RecommendationRecord
+from bot.domain.recommendations.rules import title_from
 from bot.domain.whitepaper import prose
-from bot.domain.whitepaper.corrections.passages import PURPOSE, RECORD_ANCHOR
-from bot.domain.whitepaper.corrections.placement import TITLE, similarity
 from bot.domain.whitepaper.document import CaseBox
 
+RECORD_ANCHOR = re.compile(r"(?P<kind>[pr])-(?P<number>[0-9]{1,9})")
+# The anchor that stands for the group's purpose, which has no heading of its own.
+PURPOSE = "purpose"
+TITLE = "title"
 PRACTICE = "p"
 RECOMMENDATION = "r"
 STATEMENT = "statement"
@@ -165,6 +170,36 @@ class FieldKey(NamedTuple):
         """The name to show, such as ``P-7 (Description)``."""
         label = self.field.label
         return f"{self.record.ref} ({label})" if self.record.ref else label
+
+
+Texts = Mapping[str, RichDocument]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class StoredRecord:
+    """A record's texts by field: the current ones, then any earlier ``versions``.
+
+    ``revision`` changes whenever a text does. A record that ``is_locked`` cannot be
+    changed at the moment.
+    """
+
+    key: RecordKey
+    title: str
+    revision: int
+    versions: Sequence[Texts]
+    is_locked: bool = False
+    recommendation: RecommendationRecord | None = None
+
+    def text(self, name: str) -> str:
+        """Return a field's current text."""
+        return FIELDS[self.key.kind][name].text_of(self.versions[0][name])
+
+    @property
+    def has_derived_title(self) -> bool:
+        """Whether it is a recommendation whose heading is its whole statement."""
+        if self.recommendation is None:
+            return False
+        return title_from(self.text(TITLE)) == title_from(self.text(STATEMENT))
 
 
 def practice_documents(content: PracticeContent) -> dict[str, RichDocument]:

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple, Self
 
+from bot.domain.common.diff import Items, changed_ranges
 from bot.domain.common.rich_text import (
     BlockKind,
     RichBlock,
@@ -13,7 +14,6 @@ from bot.domain.common.rich_text import (
     from_markdown,
     tidy,
 )
-from bot.domain.whitepaper.diff import Items, changed_ranges
 
 _HEADING_ID = re.compile(r" *\{#[\w-]+\}$", re.MULTILINE)
 _INTERNAL_LINK = re.compile(r"\[([^\[\]\n]*)\]\(#[\w-]*\)")

@@ -2,9 +2,9 @@
 
 import re
 
+from bot.domain.common.diff import similarity
 from bot.domain.recommendations import Recommendation
 from bot.domain.recommendations.amendments import ChangeKind
-from bot.domain.whitepaper.corrections.placement import similarity
 
 _WORD = re.compile(r"[0-9]+|[^\W\d_]+")
 # Adding or removing one of these does not change what is asked of whom.

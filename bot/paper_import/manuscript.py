@@ -18,16 +18,16 @@ from bot.domain.whitepaper.manuscripts import Chapter, Manuscript
 from bot.domain.whitepaper.markers import FRONT_MATTER, import_error
 from bot.domain.whitepaper.reimport import GeneratedEdit, Loss, LossKind
 from bot.domain.whitepaper.sections import TITLE_LIMIT
+from bot.paper_import.word.blocks import INLINE_FOOTNOTE, WordBlock
+from bot.paper_import.word.drafts import suggestions
+from bot.paper_import.word.reader import ImageCollector, read_word
+from bot.paper_import.word.rewriting import label_footnotes
 from templates.common.text import markdown_inline
 from templates.whitepaper.documents.handwritten import (
     FOOTNOTE_DEFINITION,
     markdown_parser,
 )
 from templates.whitepaper.documents.pages import read_front_matter
-from templates.whitepaper.documents.word_blocks import INLINE_FOOTNOTE, WordBlock
-from templates.whitepaper.documents.word_reader import ImageCollector, read_word
-from templates.whitepaper.documents.word_reimport import suggestions
-from templates.whitepaper.documents.word_sections import label_footnotes
 
 MAX_CHAPTERS = 60
 _TOO_MANY_CHAPTERS = (

@@ -15,13 +15,13 @@ from bot.domain.practices.images import PASTED, PLACED, Picture, pasted_name
 from bot.domain.whitepaper.editions import CHART_FILES
 from bot.domain.whitepaper.markers import import_error
 from bot.domain.whitepaper.reimport import Loss, LossKind
-from templates.practices.image_files import shrink_image
-from templates.whitepaper.documents.word_blocks import (
+from bot.paper_import.word.blocks import (
     WordComment,
     WordHtmlReader,
     WordText,
     letters,
 )
+from templates.practices.image_files import shrink_image
 
 _NOT_WORD = (
     "This isn't a Word (.docx) file. Open it, save it as .docx and upload it again."

@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
-from bot.domain.whitepaper.diff import pair_paragraphs
+from bot.domain.common.diff import pair_paragraphs
 from bot.domain.whitepaper.markers import FRONT_MATTER, Region, split_regions
 
 _BLANK = re.compile(r"\n(?:[ \t]*\n)+|\n(?=#{1,6} )")

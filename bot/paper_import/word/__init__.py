@@ -1,0 +1,1 @@
+"""Converts a Word file to Markdown, from the structure that ``bot.documents`` reads."""
