@@ -20,6 +20,7 @@ NAMESPACES = " ".join(
         "wp": f"{_SCHEMAS}/drawingml/2006/wordprocessingDrawing",
         "mc": f"{_SCHEMAS}/markup-compatibility/2006",
         "w14": "http://schemas.microsoft.com/office/word/2010/wordml",
+        "w15": "http://schemas.microsoft.com/office/word/2012/wordml",
         "v": "urn:schemas-microsoft-com:vml",
     }.items()
 )
@@ -102,6 +103,17 @@ def tracked(kind, text, author="An editor"):
     inside = run(text)
     inside = re.sub(r"w:t\b", "w:delText", inside) if kind == "del" else inside
     return f'<w:{kind} w:id="1" w:author="{author}">{inside}</w:{kind}>'
+
+
+def control(*content, properties=""):
+    """Return a content control around runs, paragraphs or cells."""
+    inside = f"<w:sdtContent>{_markup(content)}</w:sdtContent>"
+    return f"<w:sdt><w:sdtPr>{properties}</w:sdtPr>{inside}</w:sdt>"
+
+
+def bookmark(name, content=""):
+    start = f'<w:bookmarkStart w:id="{name}" w:name="{name}"/>'
+    return f'{start}{content}<w:bookmarkEnd w:id="{name}"/>'
 
 
 def math(text):

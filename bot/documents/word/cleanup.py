@@ -4,7 +4,7 @@ Anything without a plain equivalent is reported as a loss in the import preview.
 """
 
 import re
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from copy import deepcopy
 from itertools import groupby
 
@@ -32,6 +32,8 @@ _PICTURE = f"{_DRAWING}picture}}pic"
 _FRAME = f"{_DRAWING}wordprocessingDrawing}}"
 _CHARTS = ("{*}chart", f"{_DRAWING}diagram}}relIds")
 _CONTENT = (f"{W}txbxContent", _PICTURE, *_CHARTS)
+_BLOCKS = (f"{W}p", f"{W}tbl")
+_CONTROLS = (f"{W}sdt", f"{W}sdtContent", f"{W}customXml")
 _FIELD_WORD = re.compile(r'"([^"]*)"?|(\S+)')
 # These fields store no result: Word draws them from their instruction.
 _SHOWS_INSTRUCTION = re.compile(r"\s*(?:EQ|SYMBOL|MACROBUTTON|GOTOBUTTON)\s")
@@ -55,6 +57,7 @@ def simplify(
     losses = list[Loss]()
     for story in package.stories:
         _choose_alternatives(story)
+        _remove_prompts(story)  # before a join can move real text in beside one
         _resolve_changes(story, is_accepted)
         losses += _remove_hidden(story, package)
         losses += _flatten_drawings(story, package)
@@ -74,6 +77,18 @@ def _choose_alternatives(story: Xml) -> None:
         has_content = new is not None and next(new.iter(*_CONTENT), None) is not None
         chosen = new if has_content or old is None else old
         replace_element(element, *(() if chosen is None else chosen))
+
+
+def _remove_prompts(story: Xml) -> None:
+    """Remove what a content control shows until it is filled in."""
+    for flag in filter(is_on, [*story.iter(f"{W}showingPlcHdr")]):
+        control = next(flag.iterancestors(f"{W}sdt"), None)
+        if control is None:
+            continue
+        for node in [*control.iter(f"{W}t", f"{W}drawing")]:
+            # A control inside it may have been filled in.
+            if next(node.iterancestors(f"{W}sdt"), None) is control:
+                replace_element(node)
 
 
 def _resolve_changes(story: Xml, is_accepted: Callable[[Xml], bool]) -> None:
@@ -103,14 +118,29 @@ def _resolve_changes(story: Xml, is_accepted: Callable[[Xml], bool]) -> None:
 
 def _join_next(paragraph: Xml) -> None:
     """Move a paragraph's content to the start of the paragraph after it."""
-    blocks = paragraph.itersiblings(f"{W}p", f"{W}tbl", f"{W}sdt")
-    following = next(blocks, None)
+    following = next(_following_blocks(paragraph), None)
     if following is not None and following.tag == f"{W}p":
         at = 0 if child(following, "pPr") is None else 1  # the properties stay first
         following[at:at] = [
             element for element in paragraph if element.tag != f"{W}pPr"
         ]
         replace_element(paragraph)
+
+
+def _following_blocks(element: Xml) -> Iterator[Xml]:
+    """Yield the later paragraphs and tables of a cell or story, across controls."""
+    yield from _blocks_in(element.itersiblings())
+    parent = element.getparent()
+    if parent is not None and parent.tag in _CONTROLS:
+        yield from _following_blocks(parent)
+
+
+def _blocks_in(elements: Iterable[Xml]) -> Iterator[Xml]:
+    for element in elements:
+        if element.tag in _BLOCKS:
+            yield element
+        elif element.tag in _CONTROLS:
+            yield from _blocks_in(element)
 
 
 def _property(
@@ -338,7 +368,7 @@ def _unwrapped_children(parent: Xml, name: str) -> list[Xml]:
     for element in parent:
         if element.tag == W + name:
             children.append(element)
-        elif element.tag in {f"{W}sdt", f"{W}sdtContent", f"{W}customXml"}:
+        elif element.tag in _CONTROLS:
             children += _unwrapped_children(element, name)
     return children
 

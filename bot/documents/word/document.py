@@ -1,17 +1,18 @@
 """Reads a Word file: its text, tracked changes and comments, and what is left out."""
 
-import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
-from typing import NamedTuple
 
-from bot.documents.archive import TOO_LONG, OfficeArchive, W, Xml
+from bot.documents.archive import TOO_LONG, OfficeArchive, W
 from bot.documents.blocks import IMAGES_LEFT_OUT, left_out, unreadable_file
 from bot.documents.word import outline, tables
 from bot.documents.word.body import PARAGRAPHS, BodyReader, WordBody, replace_reserved
 from bot.documents.word.cleanup import DELETED, INSERTED, simplify
+from bot.documents.word.comments import Remark, all_comments, open_threads
+from bot.documents.word.contents import remove_contents
+from bot.documents.word.notes import resolve_note_references
 from bot.documents.word.numbering import write_labels
-from bot.documents.word.package import WordPackage, replace_element, text_of, value
+from bot.documents.word.package import WordPackage, text_of
 from bot.domain.common.documents import Document, TextBlock
 from bot.domain.common.text import shorten
 from bot.domain.imports.spreadsheets.detection import SheetGrid
@@ -22,7 +23,7 @@ from bot.sandbox import isolated
 _MAX_PARAGRAPHS = 60_000
 _MAX_CHARACTERS = 4_000_000
 _MAX_PROSE_LENGTH = 250
-_CONTENTS = re.compile(r"toc|contents (?:\d|heading)|table of figures")
+_COMMENTS_LEFT_OUT = "I left out the comments."
 # The losses that concern plain text; the others only change how the paper looks.
 _LEFT_OUT = {
     LossKind.UNREAD: "what I couldn't read",
@@ -33,18 +34,12 @@ _LEFT_OUT = {
 }
 
 
-class Remark(NamedTuple):
-    """A comment or a tracked change, and who made it."""
-
-    author: str
-    text: str
-
-
 @dataclass(frozen=True, kw_only=True)
 class WordDocument(Document):
     """A Word file, with its tracked changes accepted and rejected.
 
-    ``blocks`` has them accepted. ``comments`` are by id.
+    ``blocks`` has them accepted. ``comments`` has the open threads, by the id of their
+    first comment.
     """
 
     accepted: WordBody
@@ -70,7 +65,7 @@ class WordDocument(Document):
             notes.append(f"Text outside the tables was skipped: “{excerpt}”")
         if self.accepted.images:
             notes.append("Images were skipped.")
-        if self.comments:
+        if _COMMENTS_LEFT_OUT in self.omissions:
             notes.append("Comments were skipped.")
         if _has_hidden_text(self.accepted):
             notes.append("Hidden text was skipped.")
@@ -91,11 +86,8 @@ def read_word_document(archive: OfficeArchive) -> WordDocument:
     )
     if paragraphs > _MAX_PARAGRAPHS or sum(map(len, texts)) > _MAX_CHARACTERS:
         raise unreadable_file(TOO_LONG)
-    comments = {
-        comment.get(f"{W}id", ""): _comment(comment)
-        for part in package.parts("comments")
-        for comment in part
-    }
+    comments = open_threads(package)
+    has_comments = bool(all_comments(package))
     changes = [
         Remark(change.get(f"{W}author", ""), text_of(change))
         for story in package.stories
@@ -109,7 +101,7 @@ def read_word_document(archive: OfficeArchive) -> WordDocument:
     rejected = _body(WordPackage(archive), accept=False) if changes else accepted
     return WordDocument(
         blocks=outline.blocks_of(accepted.root),
-        omissions=tuple(_omissions(accepted, has_comments=bool(comments))),
+        omissions=tuple(_omissions(accepted, has_comments=has_comments)),
         accepted=accepted,
         rejected=rejected,
         changes=changes,
@@ -124,30 +116,21 @@ def with_changes_by(data: bytes, authors: Collection[str]) -> WordBody:
     return _body(WordPackage(data), accept=True, authors=authors)
 
 
-def _comment(comment: Xml) -> Remark:
-    lines = filter(None, map(text_of, comment.iter(f"{W}p")))
-    return Remark(comment.get(f"{W}author", ""), "\n".join(lines))
-
-
 def _body(
     package: WordPackage, *, accept: bool, authors: Collection[str] | None = None
 ) -> WordBody:
     losses = simplify(package, accept=accept, authors=authors)
-    losses += _remove_toc_and_margins(package)
+    losses += remove_contents(package)
+    losses += _margins(package)
+    resolve_note_references(package.document)
     replace_reserved(package)
     losses += write_labels(package)
     body = BodyReader(package).read()
     return replace(body, losses=(*losses, *body.losses))
 
 
-def _remove_toc_and_margins(package: WordPackage) -> Iterator[Loss]:
-    """Remove the table of contents, and report it and any headers and footers."""
-    for style in [*package.document.iter(f"{W}pStyle")]:
-        if _CONTENTS.match(package.style_name(value(style))):
-            paragraph = style.getparent().getparent()
-            yield Loss(LossKind.CONTENTS, text_of(paragraph))
-            for node in [*paragraph.iter(f"{W}t")]:
-                replace_element(node)
+def _margins(package: WordPackage) -> Iterator[Loss]:
+    """Report any headers and footers."""
     for part in (*package.parts("header"), *package.parts("footer")):
         yield Loss(LossKind.MARGIN, text_of(part))
 
@@ -166,6 +149,6 @@ def _omissions(body: WordBody, *, has_comments: bool) -> Iterator[str]:
     if _has_hidden_text(body):
         yield "I left out the hidden text."
     if has_comments:
-        yield "I left out the comments."
+        yield _COMMENTS_LEFT_OUT
     if body.images or any(loss.kind == LossKind.PICTURE for loss in body.losses):
         yield IMAGES_LEFT_OUT

@@ -37,9 +37,11 @@ from templates.whitepaper.documents.word_markup import (
     BOX_FACTS,
     BOX_SHAPE,
     BULLETS,
+    FIELD_END,
     NAMESPACES,
     WordWriter,
     escape_xml,
+    field_start,
 )
 
 # Word stores dates in UTC, and zip files cannot hold one before 1980.
@@ -58,13 +60,8 @@ _SUPERSCRIPT = '<w:vertAlign w:val="superscript"/>'
 _BULLETS_ID = 900
 _NUMBERS_ID = 901
 _BULLET_CHARS = "•◦▪"
-# A field that Word fills in: its start, with the instruction, and its end.
-_FIELD = (
-    '<w:r><w:fldChar w:fldCharType="begin"{}/></w:r>'
-    '<w:r><w:instrText xml:space="preserve"> {} </w:instrText></w:r>'
-    '<w:r><w:fldChar w:fldCharType="separate"/></w:r>'
-)
-_FIELD_END = '<w:r><w:fldChar w:fldCharType="end"/></w:r>'
+# Word 2013 and later; with a lower number, Word opens the file in Compatibility Mode.
+_COMPATIBILITY_MODE = "15"
 _PAGE_BREAK = '<w:p><w:r><w:br w:type="page"/></w:r></w:p>'
 _NOTES = (
     '<?xml version="1.0" encoding="UTF-8" standalone="yes"?>'
@@ -121,6 +118,7 @@ class WordDocumentBuilder:
             keep_ending_together(self.document)
         self._add_header_and_footer()
         self._set_properties()
+        _set_compatibility_mode(self.document)
 
     def to_bytes(self) -> bytes:
         """Return the file's bytes, without timestamps so that they are reproducible."""
@@ -176,9 +174,9 @@ class WordDocumentBuilder:
         section.different_first_page_header_footer = True
         section.header.paragraphs[0].text = self.front_matter.title or UNTITLED
         line = section.footer.paragraphs[0]
-        page = _FIELD.format("", "PAGE")
+        page = field_start("PAGE")
         for element in _element(
-            f"<w:p {{}}>{page}<w:r><w:t>1</w:t></w:r>{_FIELD_END}</w:p>"
+            f"<w:p {{}}>{page}<w:r><w:t>1</w:t></w:r>{FIELD_END}</w:p>"
         ):
             line._p.append(element)  # noqa: SLF001 - fields have no other way in
         line.add_run(
@@ -205,8 +203,12 @@ def _styled(style: str, words: str) -> str:
 
 
 def _contents(headings: Sequence[tuple[int, str, str]], depth: int) -> str:
-    """Return a pre-filled table of contents field; Word adds the page numbers."""
-    begin = _FIELD.format(' w:dirty="true"', rf'TOC \o "1-{depth}" \h \z \u')
+    """Return a table of contents field, filled with links to the headings.
+
+    Word adds page numbers when someone updates it. Requesting that update would make
+    Word ask about fields whenever the file is opened.
+    """
+    begin = field_start(rf'TOC \o "1-{depth}" \h \z \u')
     entries = [
         f'<w:hyperlink w:anchor="{name}" w:history="1">'
         f'<w:r><w:t xml:space="preserve">{escape_xml(text)}</w:t></w:r></w:hyperlink>'
@@ -215,7 +217,7 @@ def _contents(headings: Sequence[tuple[int, str, str]], depth: int) -> str:
     ] or [""]
     levels = [level for level, _, _ in headings if level <= depth] or [1]
     entries[0] = begin + entries[0]
-    entries[-1] += _FIELD_END
+    entries[-1] += FIELD_END
     lines = [
         _styled(f"TOC{level}", entry)
         for level, entry in zip(levels, entries, strict=True)
@@ -242,6 +244,12 @@ def _apply_layout(document: Any, language: str, accent: str) -> None:
         section.top_margin = section.bottom_margin = Mm(25)
         section.header_distance = section.footer_distance = Mm(12.7)
         section.gutter = 0
+
+
+def _set_compatibility_mode(document: Any) -> None:
+    for setting in document.settings.element.iter(qn("w:compatSetting")):
+        if setting.get(qn("w:name")) == "compatibilityMode":
+            setting.set(qn("w:val"), _COMPATIBILITY_MODE)
 
 
 def _number_lists(document: Any, starts: list[int]) -> None:

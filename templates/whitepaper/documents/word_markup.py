@@ -19,6 +19,7 @@ NAMESPACES = (
 BULLETS = 1
 BOX = "Box"
 BOX_FACTS = "BoxFacts"
+FIELD_END = '<w:r><w:fldChar w:fldCharType="end"/></w:r>'
 _CASE = "Case"
 _ADVICE = "Advice"
 _SECTION_END = "<w:p><w:pPr><w:sectPr>{}</w:sectPr></w:pPr></w:p>"
@@ -149,12 +150,12 @@ class WordWriter:
         name = f"{boundary}_{self.snapshot}_{number}" if boundary else f"place{number}"
         return self.names.setdefault(anchor, name)
 
-    def bookmark(self, anchor: str) -> str:
-        """Return a bookmark that links can point to."""
+    def bookmark(self, anchor: str, inside: str = "") -> str:
+        """Return a bookmark that links and cross-references can point to."""
         name = self.bookmark_name(anchor)
         number = _NUMBER.sub("", name)
         return (
-            f'<w:bookmarkStart w:id="{number}" w:name="{name}"/>'
+            f'<w:bookmarkStart w:id="{number}" w:name="{name}"/>{inside}'
             f'<w:bookmarkEnd w:id="{number}"/>'
         )
 
@@ -298,15 +299,18 @@ class WordWriter:
         # The footnote number goes at the start of the first paragraph.
         body = body.replace("</w:pPr>", f"</w:pPr>{_NOTE_NUMBER}", 1)
         self.notes.append(f'<w:footnote w:id="{note_id}">{body}</w:footnote>')
-        return (
-            f"<w:r>{_NOTE_STYLE}"
-            f'<w:footnoteReference w:id="{note_id}"/></w:r>{self.bookmark(anchor)}'
-        )
+        mark = f'<w:r>{_NOTE_STYLE}<w:footnoteReference w:id="{note_id}"/></w:r>'
+        return self.bookmark(anchor, mark)
 
     def _repeated_note(self, _: Marks, anchor: str) -> str:
+        """Render a cross-reference, which follows its footnote when renumbered."""
         number = self.note_numbers.get(anchor)
+        if not number:
+            return ""
+        begin = field_start(rf"NOTEREF {self.bookmark_name(anchor)} \f \h")
         superscript = _run(str(number), frozenset({"sup"}))
-        return self._ref(superscript, anchor) if number else ""
+        # The link identifies the number in programs that drop the field.
+        return begin + self._ref(superscript, anchor) + FIELD_END
 
 
 _TABLE = (
@@ -330,6 +334,15 @@ _NOTE_NUMBER = (
 def escape_xml(text: str) -> str:
     """Escape text for XML, dropping characters that it forbids."""
     return escape(_FORBIDDEN.sub("", text))
+
+
+def field_start(instruction: str) -> str:
+    """Return the start of a field; its current text and ``FIELD_END`` follow."""
+    return (
+        '<w:r><w:fldChar w:fldCharType="begin"/></w:r>'
+        f'<w:r><w:instrText xml:space="preserve"> {instruction} </w:instrText></w:r>'
+        '<w:r><w:fldChar w:fldCharType="separate"/></w:r>'
+    )
 
 
 def _run(text: str, marks: Marks) -> str:
