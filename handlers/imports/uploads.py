@@ -15,6 +15,7 @@ from bot.domain.common.content import ContentKind, ContentSource, require_size
 from bot.domain.common.errors import NotAllowedError
 from bot.domain.common.permissions import Permission
 from bot.domain.group.models import Sig
+from bot.memory import when_queued
 from bot.services import practices
 from bot.services.group import callers, members
 from bot.slack import files as slack_files
@@ -25,10 +26,10 @@ from bot.slack.files import SharedFile
 from bot.slack.router import Request, Router
 from bot.slack.shortcuts import in_loading_view
 from bot.uploads.classification import classify, read_as
+from bot.uploads.drafts import has_draft_suffix, is_draft
 from handlers.group.names import plain_text, slack_names
 from templates.group import picker
 from templates.imports import uploads as upload_views
-from templates.whitepaper.documents.export import is_edition_file
 
 logger = logging.getLogger(__name__)
 # The key in the request body that holds a pasted message with its formatting.
@@ -85,46 +86,56 @@ def source_of(request: Request) -> ContentSource:
 
 
 def _file_shared(request: Request) -> None:
-    """Process a file sent to the bot; in a channel, only an edited draft.
-
-    In channels only file names are checked, since a draft is returned under the name
-    that the bot gave it.
-    """
+    """Process a file sent to the bot; in a channel, only a draft of the paper."""
     event = request.args.body["event"]
     file_id, channel_id = (
         str(event.get(key) or "") for key in ("file_id", "channel_id")
     )
-    is_direct = channel_id.startswith("D")
     if not file_id or event["user_id"] == request.args.context.bot_user_id:
         return
-    if not is_direct and not is_edition_file(
-        slack_files.name_of(request.args.client, file_id)
-    ):
-        return
     body = {"user_id": event["user_id"], "file_id": file_id}
-    if not is_direct:
-        body["channel_id"] = channel_id
-    scoped = request.with_payload(body)
-    scoped.run_guarded(partial(_receive_once, scoped, is_direct=is_direct))
-
-
-def _receive_once(request: Request, *, is_direct: bool) -> None:
-    """Ignore a repeated event; recording the first one fails on a full disk."""
-    file_id = request.args.body["file_id"]
-    if not practices.claim_file_event(*request.deps.db_and_clock, file_id=file_id):
-        return
-    if is_direct:
-        receive(request)
+    if channel_id.startswith("D"):
+        scoped = request.with_payload(body)
+        scoped.run_guarded(partial(_receive_once, scoped))
     else:
-        request.run_in_background(partial(_import_draft, request), _log_ignored)
+        scoped = request.with_payload(body | {"channel_id": channel_id})
+        scoped.run_guarded(partial(_check_name, scoped), _log_ignored)
 
 
-def _import_draft(request: Request) -> None:
+def _is_first_event(request: Request) -> bool:
+    """Whether the event is not a repeat; recording it fails on a full disk."""
+    file_id = request.args.body["file_id"]
+    return practices.claim_file_event(*request.deps.db_and_clock, file_id=file_id)
+
+
+def _receive_once(request: Request) -> None:
+    if _is_first_event(request):
+        receive(request)
+
+
+def _check_name(request: Request) -> None:
+    """Go on only with a file that could be a draft, in a group's own channel."""
+    groups = callers.groups_for(request.deps.db, request.origin)
+    if not any(sig.channel_id == request.channel for sig in groups):
+        return
+    name = slack_files.name_of(request.args.client, request.args.body["file_id"])
+    if has_draft_suffix(name):
+        request.run_in_background(partial(_check_content, request), _log_ignored)
+
+
+def _check_content(request: Request) -> None:
+    """Say and store nothing, not even an error, until the file proves to be a draft."""
     request.require(Permission.WRITE_SECTION)  # also admits the secretariat
-    file = _fetch(request)
-    classification = classify(file.name, file.data)
-    if classification.kind is ContentKind.PAPER:
-        _dispatch(request, classification.kind, file, classification.text)
+    with when_queued(lambda: None):
+        file = _fetch(request)
+        is_ours = is_draft(request.deps.db, request.caller.sig.id, file.data)
+    if is_ours:
+        request.run_guarded(partial(_preview_once, request, file))
+
+
+def _preview_once(request: Request, file: SharedFile) -> None:
+    if _is_first_event(request):
+        _dispatch(request, ContentKind.PAPER, file, "")
 
 
 def _log_ignored(reason: str) -> None:

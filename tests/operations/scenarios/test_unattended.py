@@ -68,11 +68,10 @@ def test_files_and_messages_get_a_reply_on_a_full_disk(slack, sqlite_url, tmp_pa
         resource.prlimit(bot.pid, resource.RLIMIT_FSIZE, (0, resource.RLIM_INFINITY))
 
         chair.upload(None, "flyer.txt", b"Shorter waits")
-        chair.upload(CHANNEL, "white-paper-0.1.md", b"# Our paper")
         chair.say(None, "When is the next meeting?")
         chair.say(CHANNEL, "@convenor When is the next meeting?")
 
-        slack.wait_until(lambda: len(slack.said("the disk is full")) == 4)
+        slack.wait_until(lambda: len(slack.said("the disk is full")) == 3)
 
 
 @on_linux

@@ -199,7 +199,6 @@ def test_edited_draft_in_channel_is_previewed_for_its_sender(slack, paper):
     edited = paper.replace("Our thanks.", "Thanks.").encode()
 
     member.upload(CHANNEL, "white-paper-0.1.md", edited)
-    member.upload(CHANNEL, "holiday.md", edited)
     chair.upload(CHANNEL, "white-paper-0.1 (0).md", paper.encode())
     chair.upload(CHANNEL, "white-paper-0.1 (1).md", edited)
 

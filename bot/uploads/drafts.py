@@ -1,0 +1,56 @@
+"""Tells a group's own drafts from the other files that people share in its channel."""
+
+from bot import sandbox
+from bot.documents.archive import is_office_file
+from bot.domain.common.errors import ImportRejectedError
+from bot.domain.whitepaper.markers import decode_draft, looks_like_a_draft, parse_draft
+from bot.paper_import import recognition
+from bot.services.whitepaper import import_bases
+from storage.common.database import Database
+from templates.whitepaper.documents.word import snapshot_of
+
+_SUFFIXES = (".docx", ".md", ".markdown")
+
+
+def has_draft_suffix(name: str) -> bool:
+    """Whether a file's name shows a format in which drafts come back."""
+    return name.lower().endswith(_SUFFIXES)
+
+
+def is_draft(db: Database, sig_id: int, data: bytes) -> bool:
+    """Whether a file derives from a draft of this group's paper; nothing is stored.
+
+    Raises:
+        LimitExceededError: Parsing takes too much time or memory.
+    """
+    try:
+        if snapshot := snapshot_of(data):
+            return bool(import_bases.exported_draft(db, sig_id, snapshot))
+        if not is_office_file(data) and looks_like_a_draft(decode_draft(data).encode()):
+            return _has_base(db, sig_id, data)
+        return _resembles_recent_draft(db, sig_id, data)
+    except ImportRejectedError:  # it is unreadable, or another group's
+        return False
+
+
+def _has_base(db: Database, sig_id: int, data: bytes) -> bool:
+    """Whether the base of a Markdown draft is stored, or can be rebuilt."""
+    incoming = sandbox.run(parse_draft, data)
+    if rebuilt := import_bases.rebuild_data(db, sig_id, incoming):
+        _, bodies = rebuilt
+        return any(bodies.values())  # empty sections are the same in every group
+    with db.read() as session:
+        return bool(import_bases.find_base(session, sig_id, incoming))
+
+
+def _resembles_recent_draft(db: Database, sig_id: int, data: bytes) -> bool:
+    from bot.paper_import import manuscript  # noqa: PLC0415 - not at the start
+
+    drafts = import_bases.recent_drafts(db, sig_id)
+    if not drafts:
+        return False
+    if is_office_file(data):
+        source = sandbox.run(manuscript.from_word, data)
+    else:
+        source = sandbox.run(manuscript.from_markdown, decode_draft(data), {})
+    return bool(sandbox.run(recognition.find_source_draft, source.markdown, drafts))
