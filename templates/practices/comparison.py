@@ -12,11 +12,11 @@ from slack_sdk.models.blocks import (
 )
 from slack_sdk.models.views import View
 
+from bot.domain.common.diff import DiffKind, DiffSegment, diff_texts
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.text import shorten
 from bot.domain.practices import Practice, PracticeContent
 from bot.domain.practices.corrections import TEXT_FIELDS
-from bot.domain.practices.texts import DiffKind, DiffPiece, word_diff
 from templates.common import forms, pagination
 from templates.common.forms import note
 from templates.common.messages import Content, info_modal, row
@@ -108,9 +108,9 @@ def read_comparison(view: Mapping[str, Any]) -> tuple[int, int]:
 
 def diff_block(name: str, old: str, new: str) -> Block:
     """Return the differences between two texts, under the heading ``name``."""
-    pieces = word_diff(old, new)
+    pieces = diff_texts(old, new)
     if len(pieces) > _MAX_PIECES:  # almost everything changed: show old, then new
-        pieces = (DiffPiece(DiffKind.REMOVED, old), DiffPiece(DiffKind.ADDED, new))
+        pieces = (DiffSegment(DiffKind.REMOVED, old), DiffSegment(DiffKind.ADDED, new))
     heading = RichTextElementParts.Text(
         text=f"{name}\n", style=RichTextElementParts.TextStyle(italic=True)
     )
@@ -118,16 +118,16 @@ def diff_block(name: str, old: str, new: str) -> Block:
     return RichTextBlock(elements=[RichTextSectionElement(elements=elements)])
 
 
-def _texts(pieces: Sequence[DiffPiece]) -> list[RichTextElementParts.Text]:
+def _texts(pieces: Sequence[DiffSegment]) -> list[RichTextElementParts.Text]:
     texts: list[RichTextElementParts.Text] = []
     for index, piece in enumerate(pieces):
         text = piece.text
-        if piece.kind is DiffKind.SAME:
+        if piece.change is DiffKind.SAME:
             text = _elide(text, is_first=index == 0, is_last=index + 1 == len(pieces))
-        if piece.kind is DiffKind.REMOVED and not text.endswith((" ", "\n")):
+        if piece.change is DiffKind.REMOVED and not text.endswith((" ", "\n")):
             text += " "  # separate it from the added word
         texts += [
-            RichTextElementParts.Text(text=part, style=_STYLES[piece.kind])
+            RichTextElementParts.Text(text=part, style=_STYLES[piece.change])
             for part in (
                 text[start : start + _PIECE_LIMIT]
                 for start in range(0, len(text), _PIECE_LIMIT)

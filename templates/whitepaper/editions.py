@@ -20,7 +20,7 @@ from templates.common.messages import Confirm, Post, button, pack_lines, paragra
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, inside, long_date
 from templates.whitepaper import checks
-from templates.whitepaper.documents.diff import render_differences, word_diff
+from templates.whitepaper.documents.diff import render_differences
 from templates.whitepaper.outline import STATES
 from templates.whitepaper.proofs import PublishButton
 
@@ -206,7 +206,7 @@ def _inline_diff(change: PartChange) -> str:
     """Show the first differences in context, struck through and bold."""
     pieces: list[str] = []
     length = 0
-    for kind, words in word_diff(change.before, change.after):
+    for kind, words in diff.diff_texts(change.before, change.after):
         text = " ".join(words.split())
         if kind is diff.DiffKind.SAME:
             text = _shorten_context(text, is_first=not pieces)

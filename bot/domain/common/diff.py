@@ -207,9 +207,11 @@ def _lines(text: str) -> list[str]:
     return text.replace("\n", "\n\0").split("\0")
 
 
-WORD = re.compile(r"\s+|\w+|[^\w\s]")
-# Longer texts are compared by line, since a word diff would take minutes.
-_MAX_WORDS = 6000
+# A word with its trailing whitespace, so that spaces alone never count as a match.
+_WORD = re.compile(r"\S+\s*|\s+")
+_SENTENCE = re.compile(r"[^\n.!?]*[\n.!?]+\s*|[^\n.!?]+")
+# For both texts together. Longer ones are compared by sentence, or else as a whole.
+_MAX_TOKENS = 10_000
 
 
 class DiffKind(StrEnum):
@@ -228,17 +230,25 @@ class DiffSegment(NamedTuple):
 
 
 def diff_texts(before: str, after: str) -> tuple[DiffSegment, ...]:
-    """Return the diff of two texts.
+    """Return the diff of two texts by whole words, with removals before additions.
 
     The segments that are not added reproduce ``before``, and those not removed
     reproduce ``after``, byte for byte.
     """
-    old = WORD.findall(before)
-    new = WORD.findall(after)
-    if len(old) + len(new) > _MAX_WORDS:
-        old = before.splitlines(keepends=True)
-        new = after.splitlines(keepends=True)
-    return diff_tokens(old, new)
+    for pattern in (_WORD, _SENTENCE):
+        old = pattern.findall(before)
+        new = pattern.findall(after)
+        if _is_quick_to_compare(old, new):
+            return diff_tokens(old, new)
+    return diff_tokens([before], [after])
+
+
+def _is_quick_to_compare(old: Sequence[str], new: Sequence[str]) -> bool:
+    """Limit the pairs of equal tokens too: a word repeated often takes seconds."""
+    if len(old) + len(new) > _MAX_TOKENS:
+        return False
+    counts = Counter(new)
+    return sum(counts[token] for token in old) <= _MAX_PAIRS
 
 
 def diff_tokens(old: Sequence[str], new: Sequence[str]) -> tuple[DiffSegment, ...]:
@@ -251,5 +261,5 @@ def diff_tokens(old: Sequence[str], new: Sequence[str]) -> tuple[DiffSegment, ..
         at = end
     segments.append((DiffKind.SAME, old[at:]))
     return tuple(
-        DiffSegment(change, "".join(words)) for change, words in segments if words
+        DiffSegment(change, "".join(words)) for change, words in segments if any(words)
     )

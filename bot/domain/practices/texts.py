@@ -1,15 +1,10 @@
-"""Plain and formatted text fields of a practice, and word-level diffs.
+"""Plain and formatted text fields of a practice.
 
 Formatted text is stored as Markdown and listed in ``PracticeContent.formatted``. Plain
 text is stored as entered, so characters such as ``*`` stay literal.
 """
 
-import re
-from collections import Counter
-from collections.abc import Sequence
-from dataclasses import dataclass, replace
-from difflib import SequenceMatcher
-from enum import StrEnum
+from dataclasses import replace
 from functools import lru_cache
 
 from bot.domain.common.documents import table_of
@@ -105,55 +100,3 @@ def _has_no_style(document: RichDocument) -> bool:
 
 def _text(document: RichDocument) -> str:
     return "\n\n".join(block.text for block in document)
-
-
-# A word with its trailing whitespace, so that both texts can be reassembled.
-_WORD = re.compile(r"\S+\s*|\s+")
-_SENTENCE = re.compile(r"[^\n.!?]*[\n.!?]+\s*|[^\n.!?]+")
-# Limit on pairs of equal words: one word repeated many times would take minutes.
-_MAX_PAIRS = 100_000
-
-
-class DiffKind(StrEnum):
-    """Whether a part of a diff is unchanged, removed or added."""
-
-    SAME = "same"
-    REMOVED = "removed"
-    ADDED = "added"
-
-
-@dataclass(frozen=True, slots=True)
-class DiffPiece:
-    """A run of unchanged, removed or added words."""
-
-    kind: DiffKind
-    text: str
-
-
-def word_diff(before: str, after: str) -> tuple[DiffPiece, ...]:
-    """Return the diff in reading order, with removals before additions.
-
-    The unchanged and removed pieces make up ``before``; the unchanged and added ones
-    make up ``after``.
-    """
-    old, new = _tokenise(before, after)
-    matcher = SequenceMatcher(None, old, new, autojunk=False)
-    pieces = []
-    for tag, i1, i2, j1, j2 in matcher.get_opcodes():
-        if tag == "equal":
-            pieces.append(DiffPiece(DiffKind.SAME, "".join(old[i1:i2])))
-            continue
-        pieces.append(DiffPiece(DiffKind.REMOVED, "".join(old[i1:i2])))
-        pieces.append(DiffPiece(DiffKind.ADDED, "".join(new[j1:j2])))
-    return tuple(piece for piece in pieces if piece.text)
-
-
-def _tokenise(before: str, after: str) -> tuple[Sequence[str], Sequence[str]]:
-    """Split both texts into words, or more coarsely if that would be too slow."""
-    for pattern in (_WORD, _SENTENCE):
-        old = pattern.findall(before)
-        new = pattern.findall(after)
-        counts = Counter(new)
-        if sum(counts[part] for part in old) <= _MAX_PAIRS:
-            return old, new
-    return [before], [after]

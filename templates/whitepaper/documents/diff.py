@@ -1,15 +1,12 @@
 """Renders the changes between two editions as a self-contained HTML page."""
 
-from collections.abc import Sequence
 from html import escape
 from string import Template
 
-from bot.domain.common.diff import WORD, DiffSegment, diff_tokens
+from bot.domain.common.diff import diff_texts
 from bot.domain.common.text import normalise_line
 from bot.domain.whitepaper.changes import EditionDiff, PartChange
 
-# Longer parts are shown as two whole texts, since a word diff would take seconds.
-_MAX_TOKENS = 20_000
 _STYLE = """
 body { font: 1rem/1.6 system-ui, sans-serif; max-width: 46rem; margin: 2rem auto;
   padding: 0 1rem; color: #1a1a1a; background: #fff; }
@@ -54,19 +51,9 @@ def render_differences(changes: EditionDiff, *, title: str) -> bytes:
     return page.encode()
 
 
-def word_diff(before: str, after: str) -> Sequence[DiffSegment]:
-    """Return the word-level diff of two texts."""
-    old = WORD.findall(before)
-    new = WORD.findall(after)
-    if len(old) + len(new) > _MAX_TOKENS:
-        old = [before]
-        new = [after]
-    return diff_tokens(old, new)
-
-
 def _part(change: PartChange) -> str:
     tags = {"same": "{}", "removed": "<del>{}</del>", "added": "<ins>{}</ins>"}
-    diff = word_diff(change.before, change.after)
+    diff = diff_texts(change.before, change.after)
     text = "".join(tags[kind].format(escape(words)) for kind, words in diff if words)
     title = escape(normalise_line(change.part.title))
     return f'<h2>{title}</h2>\n<div class="text">{text}</div>'

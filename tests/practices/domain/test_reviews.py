@@ -31,7 +31,6 @@ from bot.domain.practices.reviews import (
     review_outcome,
     tidy_opinion,
 )
-from bot.domain.practices.texts import DiffKind, word_diff
 
 from support.factories import NOW, make_practice
 
@@ -243,45 +242,6 @@ def test_tidy_opinion_drops_fields_unused_by_verdict():
 
     assert (accepting.label, accepting.remarks) == (PracticeLabel.GOOD, {})
     assert (asking.label, asking.remarks) == (None, {"title": "Shorter."})
-
-
-@given(st.text(max_size=300), st.text(max_size=300))
-def test_diff_reassembles_both_texts(before, later):
-    pieces = word_diff(before, later)
-
-    def joined(*kinds):
-        return "".join(piece.text for piece in pieces if piece.kind in kinds)
-
-    assert joined(DiffKind.SAME, DiffKind.REMOVED) == before
-    assert joined(DiffKind.SAME, DiffKind.ADDED) == later
-
-
-def test_diff_marks_only_changed_words():
-    pieces = word_diff("97 % of them in 2019.", "98 % of them in 2020.")
-
-    assert [(piece.kind.value, piece.text) for piece in pieces] == [
-        ("removed", "97 "),
-        ("added", "98 "),
-        ("same", "% of them in "),
-        ("removed", "2019."),
-        ("added", "2020."),
-    ]
-
-
-@pytest.mark.parametrize(
-    ("before", "after"),
-    [
-        pytest.param("a b " * 3000, "b a a " * 2000, id="two words"),
-        pytest.param("a. b! " * 1500, "b! a. a. " * 900, id="short sentences"),
-        pytest.param("\n" * 6000, "\n.\n" * 2000, id="line breaks"),
-        pytest.param("\u0301" * 3000, "\u0301 " * 3000, id="accents alone"),
-    ],
-)
-def test_diff_of_repetitive_texts_completes(before, after):
-    pieces = word_diff(before, after)
-
-    removed = (piece.text for piece in pieces if piece.kind is not DiffKind.ADDED)
-    assert "".join(removed) == before
 
 
 @pytest.mark.parametrize(

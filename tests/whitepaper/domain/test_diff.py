@@ -1,9 +1,16 @@
 """Diffing long lists and merging concurrent edits."""
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.common.diff import changed_ranges, equal_ranges, merge
+from bot.domain.common.diff import (
+    DiffKind,
+    changed_ranges,
+    diff_texts,
+    equal_ranges,
+    merge,
+)
 
 short_lists = st.lists(st.integers(0, 3), max_size=30)
 # Long enough to be split at unique items.
@@ -124,3 +131,41 @@ def test_merge_keeps_all_added_lines(base, ours, theirs):
         merged_lines = set(merged.split("\n"))
         added = {*ours.split("\n"), *theirs.split("\n")} - {*base.split("\n")}
         assert added <= merged_lines
+
+
+def test_diff_marks_only_changed_words():
+    pieces = diff_texts("97 % of them in 2019.", "98 % of them in 2020.")
+
+    assert [(piece.change.value, piece.text) for piece in pieces] == [
+        ("removed", "97 "),
+        ("added", "98 "),
+        ("same", "% of them in "),
+        ("removed", "2019."),
+        ("added", "2020."),
+    ]
+
+
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [
+        pytest.param("a b " * 3000, "b a a " * 2000, id="two words"),
+        pytest.param("a. b! " * 1500, "b! a. a. " * 900, id="short sentences"),
+        pytest.param("\n" * 6000, "\n.\n" * 2000, id="line breaks"),
+        pytest.param("\u0301" * 3000, "\u0301 " * 3000, id="accents alone"),
+    ],
+)
+def test_diff_of_repetitive_texts_completes(before, after):
+    pieces = diff_texts(before, after)
+
+    removed = (piece.text for piece in pieces if piece.change is not DiffKind.ADDED)
+    assert "".join(removed) == before
+
+
+def test_repetitive_passages_between_unique_words_are_not_compared_by_word():
+    before = "".join(f"x {'a ' * 200}mark{at} " for at in range(14))
+    after = "".join(f"{'a b ' * 240}mark{at} " for at in range(14))
+
+    assert diff_texts(before, after) == (
+        (DiffKind.REMOVED, before),
+        (DiffKind.ADDED, after),
+    )
