@@ -65,6 +65,8 @@ def test_other_files_get_no_answer_and_are_not_stored(slack, convenor, paper):
     chair = slack.person("UCHAIR")
     chapters = (heading("Aims"), para("Text. " * 99), heading("Outlook"), para("More."))
     foreign = other_paper()
+    # The last message about the draft must not be counted as an answer.
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Editor's check"))
     before = len(chair.messages(CHANNEL))
 
     ignored = [
