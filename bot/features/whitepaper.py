@@ -7,7 +7,12 @@ from bot.features.command import Command
 from bot.intents.catalogue import Effect, IntentSpec
 from bot.services.practices import images as image_service
 from bot.services.whitepaper import comments as comment_service
-from bot.services.whitepaper import credit, import_suggestions, publishing
+from bot.services.whitepaper import (
+    credit,
+    import_suggestions,
+    publishing,
+    selection_notices,
+)
 from bot.services.whitepaper import editions as edition_service
 from bot.services.whitepaper import imports as paper_imports
 from bot.services.whitepaper import outline as outline_service
@@ -20,6 +25,7 @@ from handlers.whitepaper import sections as section_handlers
 from handlers.whitepaper.imports import suggestions_message
 from templates.whitepaper import comments, editions
 from templates.whitepaper.import_conflicts import purpose_suggested
+from templates.whitepaper.selection_notices import selection_changed
 
 _COMMANDS = (
     Command(
@@ -263,6 +269,9 @@ FEATURE = Feature(
         ),
         MessageKind.PAPER_SUGGESTIONS: renderer(
             import_suggestions.load_suggestions, suggestions_message
+        ),
+        MessageKind.PAPER_SELECTION: renderer(
+            selection_notices.load_notice, selection_changed
         ),
         MessageKind.PURPOSE_SUGGESTED: renderer(
             paper_imports.load_open_conflict, purpose_suggested

@@ -4,7 +4,7 @@ A cluster's position is a comment that anyone in the cluster may edit.
 """
 
 from datetime import date, datetime
-from typing import Annotated
+from typing import Annotated, Any
 
 import sqlalchemy as sa
 from sqlmodel import Field
@@ -34,6 +34,12 @@ from storage.tables.personal import (
 )
 
 
+def _references() -> Any:
+    """Return a list field with a default for rows that the previous release inserts."""
+    default = {"server_default": sa.text("'[]'")}
+    return Field(default_factory=list, sa_type=sa.JSON, sa_column_kwargs=default)
+
+
 class WhitePaperRow(Table, WithId, Versioned, table=True):
     """The white paper's title and metadata; one row per group."""
 
@@ -50,6 +56,8 @@ class WhitePaperRow(Table, WithId, Versioned, table=True):
     status: SystemText[str]
     label: SystemText[str]
     automatic_text: SystemText[str | None] = None
+    record_order: SystemText[list[str]] = _references()
+    left_out: SystemText[list[str]] = _references()
     extra: UserText[Json | None] = json_field()
 
 
@@ -200,7 +208,8 @@ class PaperImportRow(Table, WithId, table=True):
 
     ``preview`` identifies the changes that its sender was shown; only those are
     applied. It also marks a draft that was exported without becoming an edition, which
-    is the merge base for later uploads.
+    is the merge base for later uploads. ``journal`` lists what an import changed, so
+    that it can be undone.
     """
 
     __kept__ = RetentionPolicy(DataPurpose.PAPER, "work on the paper")
@@ -213,6 +222,7 @@ class PaperImportRow(Table, WithId, table=True):
     preview: SystemText[str]
     notes: UserText[list[Json]] = json_field(default=[])
     state: ImportState = choice(ImportState, "state")
+    journal: UserText[list[Json] | None] = json_field()
 
 
 class SectionConflictRow(Table, WithId, Versioned, table=True):

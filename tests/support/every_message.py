@@ -22,7 +22,9 @@ from bot.domain.meetings.reminders import (
 )
 from bot.domain.recommendations.rounds import RoundReply, Stance
 from bot.features.registry import RENDERERS
+from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.recommendations import rounds
+from bot.services.whitepaper import arrangement
 from storage.actions import records as actions
 from storage.actions import reminders
 from storage.common import heartbeat, outbox
@@ -228,6 +230,16 @@ def _unrepresented_cluster_id(scene: Scene) -> int:
     return ensure_cluster(scene.database, scene.sig.id, "MT")
 
 
+def _left_out(scene: Scene) -> OutboxMessage:
+    ref = f"P-{scene.ids.number_of[scene.ids.accepted]}"
+    with scene.database.begin() as session:
+        work = UnitOfWork(session=session, sig=scene.sig, now=NOW)
+        arrangement.set_left_out(work, [ref], is_left_out=True, batch="example")
+        return outbox.MESSAGES.first(
+            session, sig_id=scene.sig.id, kind=K.PAPER_SELECTION
+        )
+
+
 K = MessageKind
 _MESSAGES: dict[MessageKind, MessageFactory] = {
     K.PRACTICE_SUBMITTED: _message(K.PRACTICE_SUBMITTED, "waiting", to="channel"),
@@ -409,6 +421,7 @@ _MESSAGES: dict[MessageKind, MessageFactory] = {
     K.CORRECTION_OBJECTED: _message(K.CORRECTION_OBJECTED, "correction", to="chair"),
     K.CORRECTION_DECIDED: _message(K.CORRECTION_DECIDED, "correction"),
     K.PAPER_SUGGESTIONS: _message(K.PAPER_SUGGESTIONS, "previewed_import", to="editor"),
+    K.PAPER_SELECTION: _left_out,
     K.PURPOSE_SUGGESTED: _message(K.PURPOSE_SUGGESTED, "conflict", to="chair"),
     K.PRACTICE_PROPOSAL: lambda scene: _message(
         K.PRACTICE_PROPOSAL,

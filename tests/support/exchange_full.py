@@ -503,6 +503,8 @@ def full_group():
     group["white_paper"]["contact"] = "office@example.org"
     group["white_paper"]["accent"] = "#00666b"
     group["white_paper"]["automatic_text"] = "0123456789ab"
+    group["white_paper"]["order"] = ["P-2", "P-1", "R-2", "R-1"]
+    group["white_paper"]["left_out"] = ["P-3", "R-2"]
     group["white_paper"]["editions"] = [EDITION]
     group["white_paper"]["comment_windows"] = WINDOWS
     group["white_paper"]["comments"] = COMMENTS

@@ -56,6 +56,7 @@ EXPORTED: Mapping[str, Mapping[str, str]] = {
         "text": "what it changed is in the texts, what not in the conflicts",
         "preview": "only a draft that waits for a yes needs it",
         "notes": "only a draft that waits for a yes needs them",
+        "journal": "an import can be undone only where it was made",
     },
     "person": _VERSIONED
     | {

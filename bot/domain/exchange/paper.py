@@ -1,6 +1,6 @@
 """Exchange records for the paper: sections, editions, comments and edited drafts."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Annotated
@@ -24,6 +24,7 @@ from bot.domain.common.records import (
     Timestamp,
     Verbatim,
 )
+from bot.domain.common.references import RecordKind, is_reference, label, parse
 from bot.domain.common.schema import (
     Json,
     customise_export,
@@ -69,6 +70,7 @@ from bot.domain.whitepaper.sections import (
 # Comments generated from an edited draft have the prefix "edit:". No other colon is
 # allowed: the keys of cluster positions contain database ids, which are not portable.
 _COMMENT_KEY = PatternText(rf"(edit:)?{KEY.pattern}", KEY.error)
+_PRINTED = (RecordKind.PRACTICE, RecordKind.RECOMMENDATION)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -183,7 +185,7 @@ class PaperRecord(Paper):
 field_order(
     Paper,
     "id? title subtitle contact? accent? language licence status version "
-    "automatic_text? sections",
+    "automatic_text? order? left_out? sections",
 )
 field_order(
     Section,
@@ -248,12 +250,40 @@ def _serialise_section(section: Section, data: Json) -> Json:
 
 
 @validate_record.register
-def _validate_paper(paper: PaperRecord, _reader: ObjectReader) -> PaperRecord:
+def _validate_paper(paper: PaperRecord, reader: ObjectReader) -> PaperRecord:
     numbered = enumerate(paper.sections, start=1)
     sections = tuple(
         replace(section, position=position) for position, section in numbered
     )
-    return replace(paper, sections=sections)
+    return replace(
+        paper,
+        sections=sections,
+        order=_known_records(reader, "order", paper.order),
+        left_out=_known_records(reader, "left_out", paper.left_out),
+    )
+
+
+def _known_records(
+    reader: ObjectReader, name: str, texts: Iterable[str]
+) -> tuple[str, ...]:
+    """Return the references to records in the file or the group, once each.
+
+    Any other would apply to the record that gets its number later.
+    """
+    refs = []
+    for text in texts:
+        kind = next((kind for kind in _PRINTED if is_reference(text, kind)), None)
+        if kind is None:
+            reader.add_errors({name: "Use references such as P-3 and R-2."})
+            continue
+        number = parse(text, kind)
+        ref = label(kind, number)
+        if number in reader.context.known[kind].values():
+            refs.append(ref)
+        else:
+            warning = f"White paper: there's no {ref}, so it was ignored in {name}."
+            reader.context.warnings.append(warning)
+    return tuple(dict.fromkeys(refs))
 
 
 @merge_record.register
@@ -281,6 +311,8 @@ def _merge_paper(new: PaperRecord, old: PaperRecord) -> PaperRecord:
         id=old.id,
         contact=new.contact or old.contact,
         accent=new.accent or old.accent,
+        order=new.order or old.order,
+        left_out=new.left_out or old.left_out,
         automatic_text=old.automatic_text or new.automatic_text,
         sections=(*imported.values(), *remaining),
         editions=merge_parts(new.editions, old.editions, "version"),

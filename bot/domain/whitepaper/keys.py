@@ -10,3 +10,20 @@ class ForwardedCommentKey(
 
     practice_id: int
     comment_id: int
+
+
+class SelectionKey(
+    TypedKey,
+    template="paper:{sig_id}:selection:{after}:{left_out}:{put_back}:{batch}",
+):
+    """Tells an author which records were left out of the paper or put back.
+
+    Both lists are references joined with commas. ``after`` is the id of the author's
+    previous message of this kind, so that the same change can be reported again.
+    """
+
+    sig_id: int
+    after: int
+    left_out: str
+    put_back: str
+    batch: str

@@ -20,6 +20,7 @@ from bot.domain.common.records import (
     JsonKey,
     NestedRecords,
     ShortText,
+    TextList,
     Timestamp,
     Verbatim,
 )
@@ -157,7 +158,9 @@ class Paper:
 
     ``automatic_text`` holds checksums, separated by spaces, of the automatic summaries
     that editors have been shown (see ``live_text.py``). ``accent`` is a colour's name
-    or code, as typed.
+    or code, as typed. ``order`` and ``left_out`` hold references such as ``P-3`` and
+    ``R-2``: the order in which records are printed, and those that are not printed
+    although they could be.
     """
 
     id: int = 0
@@ -172,6 +175,8 @@ class Paper:
     version: Annotated[str, ShortText(20), DbColumn("label")] = "0.1"
     automatic_text: Annotated[str | None, Verbatim(None)] = None
     sections: Annotated[tuple[Section, ...], NestedRecords(Section)] = ()
+    order: Annotated[tuple[str, ...], TextList(20), DbColumn("record_order")] = ()
+    left_out: Annotated[tuple[str, ...], TextList(20)] = ()
 
     @property
     def is_published(self) -> bool:
