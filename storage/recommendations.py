@@ -36,6 +36,7 @@ from storage.tables import (
     RecommendationRow,
     RecommendationThemeRow,
     ThemeRow,
+    WhitePaperRow,
 )
 
 _ROWS = TableQuery(
@@ -156,6 +157,12 @@ list_records = _RECORDS.all
 first = _RECORDS.first
 find = _RECORDS.get
 lock = _RECORDS.lock
+
+
+def is_left_out(session: Session, record: RecommendationRecord) -> bool:
+    """Whether an editor has left the recommendation out of the paper."""
+    lists = column(session, WhitePaperRow.left_out, sig_id=record.sig_id)
+    return any(record.ref in refs for refs in lists)
 
 
 def by_source(

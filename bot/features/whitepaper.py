@@ -18,6 +18,7 @@ from bot.services.whitepaper import imports as paper_imports
 from bot.services.whitepaper import outline as outline_service
 from bot.services.whitepaper import sections as section_service
 from handlers.practices import images as images_handlers
+from handlers.whitepaper import contents as contents_handlers
 from handlers.whitepaper import editions as edition_handlers
 from handlers.whitepaper import imports as paper_import_handlers
 from handlers.whitepaper import publishing as publishing_handlers
@@ -76,7 +77,7 @@ _COMMANDS = (
         "/whitepaper outline",
         handler=section_handlers.outline_command,
         use_case=outline_service.outline,
-        help="list the sections with their owners, status and due dates",
+        help="list the sections; reorder or leave out practices and recommendations",
         rank=4,
         button="View outline",
         intents=(IntentSpec(Effect.READS, "Show the white paper's outline"),),
@@ -262,6 +263,7 @@ FEATURE = Feature(
         publishing_handlers.bind,
         paper_import_handlers.bind,
         section_handlers.bind,
+        contents_handlers.bind,
     ),
     renderers={
         MessageKind.PRACTICE_PROPOSAL: renderer(

@@ -123,6 +123,16 @@ def _load(
     return tuple(map(_practice, rows))
 
 
+def _is_left_out() -> sa.Exists:
+    """Whether the paper's list has the practice, without a statement of its own."""
+    paper = tables.WhitePaperRow
+    # The two databases share no JSON operator, so look for the quoted reference.
+    quoted = '"P-' + sa.cast(col(PracticeRow.number), sa.Text) + '"'
+    is_listed = sa.cast(col(paper.left_out), sa.Text).contains(quoted)
+    is_own = col(paper.sig_id) == PracticeRow.sig_id
+    return sa.exists().where(is_own, is_listed).correlate(PracticeRow)
+
+
 @cache
 def _statement(shape: FilterShape, revisions: _Revisions, *, by_form: bool) -> Any:
     # Building the statement takes longer than running it, and the write lock may be
@@ -158,7 +168,7 @@ def _statement(shape: FilterShape, revisions: _Revisions, *, by_form: bool) -> A
         (getattr(consent, name) for name in _CONSENT),
         (revision, own.revision, own.status),
         (organisation.key, organisation.name),
-        (PersonRow.display_name, PersonRow.user_id),
+        (PersonRow.display_name, PersonRow.user_id, _is_left_out()),
     )
     return (
         sa.select(*columns)
@@ -200,7 +210,7 @@ def _practice(row: Sequence[Any]) -> Practice:
             read(content[name], kind) if content[name] else FIELDS[name].default
         )
     consent = dict(zip(_CONSENT, row[_CONSENT_AT:_REST_AT], strict=True))
-    revision, newest, status, key, cluster, author, user_id = row[_REST_AT:]
+    revision, newest, status, key, cluster, author, user_id, left_out = row[_REST_AT:]
     return Practice(
         **record | {"unknown": tuple(record["unknown"])},
         # An earlier revision is only loaded because it is the accepted one.
@@ -211,5 +221,6 @@ def _practice(row: Sequence[Any]) -> Practice:
         cluster_name=cluster,
         author_name=author or None,
         author_user_id=user_id,
+        is_left_out=left_out,
         consent=PublicationConsent(**consent) if consent["given_on"] else None,
     )

@@ -83,7 +83,7 @@ def snapshot(session: Session, sig_id: int, *, with_pictures: bool = True) -> Sn
     image_names += (
         image_name(practice.number)
         for practice in snapshot.practices
-        if practice.is_printable and practice.number
+        if practice.is_printable and practice.number and not practice.is_left_out
     )
     images = image_rows.get_by_names(session, sig_id, image_names)
     return replace(snapshot, pictures=images)

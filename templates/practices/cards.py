@@ -228,6 +228,8 @@ def _status(practice: Practice) -> str:
         status += "; the accepted version is used in the meantime"
     if practice.status is PracticeStatus.SUPERSEDED and practice.superseded_by:
         status += f": {label(RecordKind.PRACTICE, practice.superseded_by)}"
+    if practice.is_left_out and practice.status not in REMOVED:
+        status += "; left out of the white paper"
     return status
 
 

@@ -22,6 +22,8 @@ from templates.practices.themes import themes_button
 
 _REMARKS_LIMIT = 2600
 
+_LEFT_OUT = "The practice is left out of the white paper until an editor puts it back."
+
 
 def submitted_for_author(
     practice: Practice, *, is_reviewed: bool = False, may_accept: bool = False
@@ -45,7 +47,9 @@ def submitted_for_author(
 def edited_for_author(practice: Practice) -> Post:
     """Confirm a new version to the person who saved it."""
     text = f"Your changes to {quoted_title(practice)} have been saved."
-    if practice.has_pending_revision:
+    if practice.is_left_out:
+        text += f" {_LEFT_OUT}"
+    elif practice.has_pending_revision:
         text += " The white paper will use the earlier version until they're accepted."
     elif practice.status is PracticeStatus.ACCEPTED:
         text += " They'll be in the next draft."
@@ -108,7 +112,7 @@ def changes_reminder(practice: Practice) -> Post:
 def edited(practice: Practice) -> Post:
     """Tell the author that an editor saved a new version."""
     text = f"An editor has updated {quoted_title(practice)}."
-    if practice.status is PracticeStatus.ACCEPTED:
+    if practice.status is PracticeStatus.ACCEPTED and not practice.is_left_out:
         text += " The next draft of the white paper will use the new text."
     text += " Your version is still in the history."
     return paragraph(
@@ -125,6 +129,8 @@ def accepted(practice: Practice) -> Post:
         if replace(practice, status=PracticeStatus.ACCEPTED).is_printable
         else "Only members of the group can read it."
     )
+    if practice.is_left_out:
+        publication = _LEFT_OUT
     kind = f" as *{practice.label.word}*" if practice.label else ""
     return paragraph(
         f"{quoted_title(practice)} has been accepted{kind}. Thank you! {publication}"
@@ -218,6 +224,8 @@ def accepted_for_actor(
     steps = [practice_buttons.undo(practice)]
     if not practice.content.themes:
         steps.insert(0, themes_button(practice.sig_id, practice.ref))
+    if practice.is_left_out:
+        return paragraph(f"{text} {_LEFT_OUT}", *steps)
     if not practice.is_printable:
         return paragraph(text, *steps)
     draft = buttons.button("Create draft", buttons.DRAFT, practice.sig_id)

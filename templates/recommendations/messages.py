@@ -196,6 +196,8 @@ def reopened(result: RecommendationResult) -> Post:
     head = f"{record.ref} is undecided and in the chair's inbox."
     if record.has_open_round:
         head = f"{record.ref} hasn't been decided yet, so there's nothing to undo."
+    elif result.view.is_left_out:
+        head = f"{record.ref} is adopted again."
     elif not record.is_open:
         head = f"{record.ref} is adopted again and will be in the next draft."
     return Post.of(f"{head} Published editions won't change.", card(result.view).blocks)
@@ -252,7 +254,9 @@ def reply_confirmation(result: RecommendationResult) -> Post:
 def saved_confirmation(view: RecommendationView) -> Post:
     """Confirm a new or edited recommendation, and explain the next step."""
     head = f"Saved as *{view.record.ref}*."
-    if not view.record.is_open:
+    if view.is_left_out:
+        next_step = "The paper will use it once it's put back."
+    elif not view.record.is_open:
         next_step = "The next draft will use it."
     elif view.may_decide:
         next_step = "It will be in the paper once it's adopted."
@@ -324,6 +328,8 @@ def _detail_lines(view: RecommendationView) -> Iterator[str]:
     record = view.record
     value = view.record.recommendation
     yield from summary_lines(record)
+    if view.is_left_out:
+        yield "*Left out of the white paper.* An editor can put it back."
     if value.horizon:
         horizon = recommendation_labels.HORIZONS.get(value.horizon, value.horizon)
         yield f"*Time frame:* {mrkdwn(horizon)}"
@@ -339,8 +345,9 @@ def _detail_lines(view: RecommendationView) -> Iterator[str]:
     if record.reason:
         yield f"*Chair's reason:* {mrkdwn(truncate(record.reason, MAX_TEXT))}"
     if value.dissent and not record.has_outdated_replies:
+        included = "" if view.is_left_out else " (included in the paper)"
         yield (
-            "*Dissenting opinion (included in the paper):* "
+            f"*Dissenting opinion{included}:* "
             f"{mrkdwn(truncate(value.dissent, MAX_TEXT))}"
         )
     if view.author:

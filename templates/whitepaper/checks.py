@@ -79,7 +79,10 @@ _TEXTS: Mapping[PaperProblem, tuple[str, str]] = {
     ),
     PaperProblem.NO_THEME: ("No theme has been set for {records}.", "Set themes"),
     PaperProblem.WRONG_COUNT: ("{name} says {detail}.", "Edit"),
-    PaperProblem.NO_EVIDENCE: ("{name} has no supporting practices.", "Add evidence"),
+    PaperProblem.NO_EVIDENCE: (
+        "{name} has no supporting practices in the paper.",
+        "Add evidence",
+    ),
     PaperProblem.NO_SUMMARY: (
         (
             "No one has written the summary yet, so I've drafted one from the "

@@ -18,10 +18,14 @@ _MAX_ITEMS = 8
 
 def draft_started(snapshot: Snapshot) -> Post:
     """Report that work has started."""
-    printable = sum(practice.is_printable for practice in snapshot.practices)
+    left_out = snapshot.paper.left_out
+    printable = sum(
+        practice.is_printable and practice.ref not in left_out
+        for practice in snapshot.practices
+    )
     return paragraph(
         f"Creating a draft of the white paper with {count(printable, 'practice')} and "
-        f"{count(len(snapshot.adopted), 'recommendation')}…"
+        f"{count(len(snapshot.printed_recommendations), 'recommendation')}…"
     )
 
 

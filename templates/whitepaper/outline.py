@@ -28,6 +28,7 @@ from templates.common.messages import (
 )
 from templates.common.text import mrkdwn
 from templates.common.words import count, long_date
+from templates.whitepaper.contents import open_button
 
 FEATURE = "outline"
 SHOW = "outline_show"
@@ -113,7 +114,7 @@ def outline_list(view: OutlineView, *, offset: int = 0) -> Post:
     return Post.of(
         head,
         [pagination.row(line, SHOW, card.stored.id) for line, card in pairs],
-        row(*page.buttons(FEATURE)),
+        row(*page.buttons(FEATURE), open_button(view.sig_id)),
         [_outline_buttons(view), forms.note(_TEMPLATES_HELP)]
         if view.may_change
         else None,

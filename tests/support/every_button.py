@@ -235,6 +235,14 @@ def _unseen_buttons(sig_id):
             f"recommendation_{name}": f'{{"r": 1, "g": {sig_id}}}'
             for name in _RECOMMENDATION_ACTIONS
         },
+        **{
+            f"contents_{name}": f"{sig_id}:0"
+            for name in ("go_to", "page_before", "page_after")
+        },
+        **{
+            f"contents_{name}": f"{sig_id}:0:P-1:P-2"
+            for name in ("up", "down", "group_up", "move_to", "leave_out", "put_back")
+        },
         "meeting_page_before": "coming:0",
         "meeting_page_after": "coming:10",
     }

@@ -231,7 +231,7 @@ def _unrepresented_cluster_id(scene: Scene) -> int:
 
 
 def _left_out(scene: Scene) -> OutboxMessage:
-    ref = f"P-{scene.ids.number_of[scene.ids.accepted]}"
+    ref = f"P-{scene.ids.number_of[scene.ids.newer]}"
     with scene.database.begin() as session:
         work = UnitOfWork(session=session, sig=scene.sig, now=NOW)
         arrangement.set_left_out(work, [ref], is_left_out=True, batch="example")

@@ -221,7 +221,9 @@ def _add_import_comment(scene, import_id):
         said=scene.mark("Is this so?"),
     )
     with scene.database.begin() as session:
-        session.get_one(PaperImportRow, import_id).notes = [asdict(edit)]
+        row = session.get_one(PaperImportRow, import_id)
+        row.notes = [asdict(edit)]
+        row.journal = [{"before": scene.mark("An earlier text")}]
 
 
 def _publish_edition(scene):

@@ -3,6 +3,7 @@
 from bot.domain.common.permissions import Permission
 from bot.domain.whitepaper import Edition, SectionState
 from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
+from bot.domain.whitepaper.contents import RecordMove
 from bot.domain.whitepaper.outline import OutlineTemplate
 from bot.services.whitepaper.publishing import PublishRequest
 
@@ -12,12 +13,14 @@ from who_may.scene import TODAY
 READ = Permission.READ_WHITEPAPER
 WRITE = Permission.WRITE_SECTION
 OUTLINE = Permission.OUTLINE_WHITEPAPER
+DRAFT = Permission.DRAFT_WHITEPAPER
 ANSWER = Permission.ANSWER_COMMENTS
 COMMENT = Permission.COMMENT_WHITEPAPER
 CREDIT = Permission.CREDIT_CONTRIBUTORS
 PUBLISH = Permission.PUBLISH_WHITEPAPER
 IMPORT = Permission.IMPORT_WHITEPAPER
 COUNT_ONLY = "it returns only a count, which is zero for an unknown section"
+BY_NUMBER = "a number always refers to a record of the caller's own group"
 OWN_PRACTICE = "a correction to their own practice"
 OWN_UPLOAD = "a draft that they have uploaded"
 PERIOD_ARGS = {"nonce": "new", "values": {"until": "2030-01-01"}}
@@ -54,6 +57,15 @@ def own_upload(scene, caller):
 def section(key, **extra):
     """Return arguments that identify a section."""
     return lambda scene, _: {"section_id": getattr(scene.ids, key)} | extra
+
+
+def printed(**extra):
+    """Return arguments that identify a printed practice."""
+
+    def arguments(scene, _):
+        return {"ref": f"P-{scene.ids.number_of[scene.ids.newer]}"} | extra
+
+    return arguments
 
 
 def own_section(**extra):
@@ -145,6 +157,16 @@ RULES: Table = {
         requires(Permission.READ_WHITEPAPER, arguments=given(version="")),
     ),
     "whitepaper.outline.outline": (requires(READ),),
+    "whitepaper.contents.list_contents": (requires(READ),),
+    "whitepaper.contents.move_options": (
+        requires(DRAFT, arguments=printed(), shared=BY_NUMBER),
+    ),
+    "whitepaper.contents.move_record": (
+        requires(DRAFT, arguments=printed(move=RecordMove.FIRST), shared=BY_NUMBER),
+    ),
+    "whitepaper.contents.leave_out": (
+        requires(DRAFT, arguments=printed(is_left_out=True), shared=BY_NUMBER),
+    ),
     "whitepaper.outline.card": (requires(READ, arguments=section("section_free")),),
     "whitepaper.outline.apply_template": (
         requires(OUTLINE, arguments=given(template=OutlineTemplate.SHORT)),

@@ -289,7 +289,8 @@ class Practice:
     created it. ``label`` and ``is_ruling`` (accepted by one person, without reviews)
     describe the acceptance, ``reason`` a rejection or a request for changes.
     ``superseded_by`` is another practice's number. ``unknown`` names the fields that
-    the author was asked about and could not answer.
+    the author was asked about and could not answer. ``is_left_out`` is stored with the
+    paper, from which an editor has left it out.
     """
 
     id: int = 0
@@ -321,6 +322,7 @@ class Practice:
     reason: Annotated[str, LongText(500)] = ""
     superseded_by: Annotated[int | None, IntegerField(1, 999_999_999)] = None
     unknown: Annotated[tuple[str, ...], MultiChoiceField(FOLLOW_UP_FIELDS)] = ()
+    is_left_out: bool = field(default=False, compare=False)
 
     @property
     def ref(self) -> str:

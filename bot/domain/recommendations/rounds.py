@@ -198,6 +198,7 @@ class RecommendationView:
     may_decide: bool = False
     may_answer: bool = False
     may_object_late: bool = False
+    is_left_out: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -9,6 +9,7 @@ from itertools import chain
 from operator import attrgetter
 
 from bot.domain.common.permissions import Role
+from bot.domain.common.references import RecordKind
 from bot.domain.group.clusters import Cluster, FactSource, OrganisationStatus
 from bot.domain.matching import Offer, OfferKind
 from bot.domain.meetings import Decision, MeetingStatus
@@ -17,6 +18,7 @@ from bot.domain.practices import Practice, Provenance, is_slack_message
 from bot.domain.recommendations import ADDRESSEES, Recommendation
 from bot.domain.recommendations.rounds import OPEN
 from bot.domain.whitepaper import outline as outlines
+from bot.domain.whitepaper.arrangement import RecordOrder, has_kind
 from bot.domain.whitepaper.coverage import find_gaps
 from bot.domain.whitepaper.credit import PRACTICE_AUTHOR_ROLES, CreditRole, sort_roles
 from bot.domain.whitepaper.document import (
@@ -72,10 +74,13 @@ def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
     """Return the paper's content as of the date printed on it."""
     paper = snapshot.paper
     snapshot = _as_of(snapshot, as_of)
-    printed = printable(snapshot.practices, paper.licence)
+    printed = printable(snapshot.practices, paper.licence, left_out=paper.left_out)
     attributed = [*as_printed(snapshot, printed)]
     numbers = {practice.number or 0 for practice in printed}
-    printed_numbers = {"P": numbers, "R": {item.number for item in snapshot.adopted}}
+    printed_numbers = {
+        "P": numbers,
+        "R": {item.number for item in snapshot.printed_recommendations},
+    }
     numbering = ReferenceNumbering({source.key: source for source in snapshot.sources})
     groups = theme_groups(snapshot, attributed, numbering)
     decisions = decision_log(snapshot, printed_numbers)
@@ -118,9 +123,32 @@ def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
         has_default_title=is_default,
         automatic_text=known_checksums(paper, snapshot.editions),
     )
-    if paper.is_published:
-        document = _numbered_consecutively(document, snapshot)
-    return replace(document, missing=find_gaps(document, snapshot.adopted))
+    return _with_gaps(_in_reading_order(document, snapshot), snapshot)
+
+
+def _in_reading_order(document: Document, snapshot: Snapshot) -> Document:
+    """Let the register, and so the publications made from it, follow the paper."""
+    boxes = tuple(box for group in document.themes for box in group.boxes)
+    refs = {record.ref for record in boxes}
+    refs |= {item.ref for item in snapshot.printed_recommendations}
+    order = tuple(ref for ref in snapshot.paper.order if ref in refs)
+    document = replace(document, order=order)
+    if snapshot.paper.is_published:
+        return _numbered_consecutively(document, snapshot)
+    if has_kind(order, RecordKind.PRACTICE):
+        return replace(document, register=boxes)
+    return document
+
+
+def _with_gaps(document: Document, snapshot: Snapshot) -> Document:
+    gaps = find_gaps(
+        document, snapshot.printed_recommendations, left_out=_left_out(snapshot)
+    )
+    return replace(document, missing=gaps)
+
+
+def _left_out(snapshot: Snapshot) -> list[Recommendation]:
+    return [item for item in snapshot.adopted if item.ref in snapshot.paper.left_out]
 
 
 def _numbered_consecutively(document: Document, snapshot: Snapshot) -> Document:
@@ -169,6 +197,10 @@ def _counts(
     submitted = [practice for practice in snapshot.practices if practice.number]
     dates = [meeting.starts_local.date() for meeting in snapshot.held]
     in_meetings = sum(len(meeting.decisions) for meeting in snapshot.meetings)
+    allowed = {
+        practice.ref for practice in printable(submitted, snapshot.paper.licence)
+    }
+    left_out = allowed.intersection(snapshot.paper.left_out)
     return PaperCounts(
         clusters=len(snapshot.current),
         cluster_countries=len(
@@ -182,8 +214,8 @@ def _counts(
         practices=len(printed),
         practices_submitted=len(submitted),
         practices_accepted=sum(map(is_accepted, submitted)),
-        withheld=count_excluded(submitted, printed),
-        recommendations=len(snapshot.adopted),
+        withheld=count_excluded(submitted, printed, left_out=left_out),
+        recommendations=len(snapshot.printed_recommendations),
         recommendations_open=sum(
             item.status in OPEN for item in snapshot.recommendations
         ),
@@ -192,6 +224,7 @@ def _counts(
         themes=len(snapshot.themes),
         themes_empty=sum(group.is_gap for group in groups),
         networks=len(snapshot.networks),
+        recommendations_left_out=len(_left_out(snapshot)),
     )
 
 
@@ -247,10 +280,11 @@ def theme_groups(
     names = {network.slug: network.name for network in snapshot.networks}
     citing = defaultdict(list)
     by_theme = defaultdict(list)
-    for item in snapshot.adopted:
+    for item in snapshot.printed_recommendations:
         for number in set(item.evidence):
             citing[number].append(item)
-    for practice in printed:
+    order = RecordOrder(snapshot.paper.order)
+    for practice in sorted(printed, key=lambda practice: order.position(practice.ref)):
         slugs = (slug for slug in practice.content.themes if slug in themes)
         by_theme[next(slugs, "")].append(practice)
     led = {entry.number for entry in snapshot.practices if entry.content.organisation}
@@ -322,18 +356,13 @@ def addressee_groups(
     numbering: ReferenceNumbering,
 ) -> tuple[AddresseeGroup, ...]:
     """Group recommendations under their first addressee; others cross-refer."""
-    items = [(item, item.addressees or (_NO_ADDRESSEE,)) for item in snapshot.adopted]
-    addressees = {slug for _, slugs in items for slug in slugs}
-    order = [slug for slug in ADDRESSEES if slug in addressees] + sorted(
-        addressees - set(ADDRESSEES)
-    )
+    listed_first = _by_first_addressee(snapshot)
     meetings = {entry.decision.number: entry.meeting for entry in decisions}
     names = {cluster.key: cluster.name for cluster in snapshot.clusters}
-    by_number: dict[int, PrintedRecommendation] = {}
 
     def advice(item: Recommendation) -> PrintedRecommendation:
         reason = item.rationale if is_answer(item.rationale) else ""
-        by_number[item.number] = PrintedRecommendation(
+        return PrintedRecommendation(
             recommendation=replace(item, rationale=reason),
             evidence=tuple(sorted(printed.intersection(item.evidence))),
             decision=item.decision if item.decision in meetings else None,
@@ -343,21 +372,42 @@ def addressee_groups(
                 sorted(names[key] for key in item.endorsed_by if key in names)
             ),
         )
-        return by_number[item.number]
+
+    entries = {item.number: advice(item) for item in chain(*listed_first.values())}
 
     def addressed(slug: str) -> AddresseeGroup:
-        addressed_to = [item for item, slugs in items if slug in slugs]
-        listed_earlier = tuple(
-            by_number[item.number] for item in addressed_to if item.number in by_number
+        own = [item.number for item in listed_first[slug]]
+        elsewhere = tuple(
+            entries[item.number]
+            for item in snapshot.printed_recommendations
+            if slug in item.addressees and item.number not in own
         )
-        first_listed = tuple(
-            advice(item) for item in addressed_to if item.number not in by_number
-        )
-        return AddresseeGroup(
-            addressee=slug, advice=first_listed, elsewhere=listed_earlier
-        )
+        first_listed = tuple(entries[number] for number in own)
+        return AddresseeGroup(addressee=slug, advice=first_listed, elsewhere=elsewhere)
 
-    return tuple(map(addressed, order))
+    return tuple(map(addressed, listed_first))
+
+
+def _by_first_addressee(snapshot: Snapshot) -> dict[str, list[Recommendation]]:
+    """Return every addressee with the recommendations printed there, all in order.
+
+    The stored order never changes where a recommendation is printed, only the sequence.
+    Addressees without a listed recommendation come last, in their usual order.
+    """
+    items = snapshot.printed_recommendations
+    slugs = {item.ref: item.addressees or (_NO_ADDRESSEE,) for item in items}
+    addressees = set(chain(*slugs.values()))
+    usual = [slug for slug in ADDRESSEES if slug in addressees]
+    usual += sorted(addressees.difference(ADDRESSEES))
+    order = RecordOrder(snapshot.paper.order)
+    groups: dict[str, list[Recommendation]] = {slug: [] for slug in usual}
+    for item in sorted(items, key=lambda item: order.key(item.ref)):
+        groups[min(slugs[item.ref], key=usual.index)].append(item)
+
+    def position(slug: str) -> int:
+        return order.position(groups[slug][0].ref if groups[slug] else "")
+
+    return {slug: groups[slug] for slug in sorted(usual, key=position)}
 
 
 def offer_entries(
@@ -591,7 +641,7 @@ def contributions(
         for meeting in snapshot.held
     )
     attended = Counter(key for keys in present for key in keys)
-    evidence = [frozenset(item.evidence) for item in snapshot.adopted]
+    evidence = [frozenset(item.evidence) for item in snapshot.printed_recommendations]
     return tuple(
         Contribution(
             name=profile.cluster.name,

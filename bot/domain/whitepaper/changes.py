@@ -101,6 +101,7 @@ class EditionDiff:
     old: str
     new: str
     changes: tuple[PartChange, ...] = ()
+    is_reordered: bool = False
 
     def of_kind(self, *kinds: PartKind) -> tuple[PartChange, ...]:
         """Return the changes of parts of these kinds."""
@@ -129,6 +130,8 @@ class EditionDiff:
         ]
         if sentences:
             return " ".join(sentences)
+        if self.is_reordered:
+            return "The order of practices or recommendations changed."
         if self.changes:
             return "Only lists and figures changed."
         return "No changes."
@@ -147,7 +150,24 @@ def compare_editions(
         )
         if part.id not in _STAMPED and _comparable(old_text) != _comparable(new_text):
             changes.append(PartChange(part=part, before=old_text, after=new_text))
-    return EditionDiff(old=names[0], new=names[1], changes=tuple(changes))
+    return EditionDiff(
+        old=names[0],
+        new=names[1],
+        changes=tuple(changes),
+        is_reordered=_is_reordered(before, after),
+    )
+
+
+def _is_reordered(
+    before: Mapping[str, EditionPart], after: Mapping[str, EditionPart]
+) -> bool:
+    """Whether the records that both editions print are in another order."""
+    for kind in (PartKind.PRACTICE, PartKind.RECOMMENDATION):
+        old = [key for key in before if key in after and before[key].kind is kind]
+        new = [key for key in after if key in before and after[key].kind is kind]
+        if old != new:
+            return True
+    return False
 
 
 def _comparable(text: str) -> str:

@@ -140,7 +140,8 @@ def _check_paper(paper: Document) -> Iterator[EditorFinding]:
     elif not paper.contact and paper.has("about"):
         yield EditorFinding(PaperProblem.NO_CONTACT)
     counts = paper.counts
-    if counts.practices and not (counts.recommendations or counts.recommendations_open):
+    adopted = counts.recommendations + counts.recommendations_left_out
+    if counts.practices and not (adopted or counts.recommendations_open):
         yield EditorFinding(PaperProblem.NO_RECOMMENDATION)
     if not paper.has("about") and any(map(paper.has, INTERNAL)):
         yield EditorFinding(PaperProblem.INTERNAL_SECTIONS)

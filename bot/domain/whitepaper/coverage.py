@@ -95,24 +95,36 @@ MAX_AGE_YEARS = 2
 _REQUIRED_SECTIONS = ("practices", "recommendations")
 
 
-def find_gaps(paper: Document, adopted: Sequence[Recommendation]) -> tuple[Gap, ...]:
+def find_gaps(
+    paper: Document,
+    adopted: Sequence[Recommendation],
+    *,
+    left_out: Sequence[Recommendation] = (),
+) -> tuple[Gap, ...]:
     """Return all gaps, most urgent first.
 
-    Items with the same problem are combined into one gap.
+    Items with the same problem are combined into one gap. ``adopted`` are the printed
+    recommendations, and ``left_out`` the other adopted ones.
     """
     empty = (
         group.theme.label for group in paper.themes if group.theme and group.is_gap
     )
     limit = paper.as_of - relativedelta(years=MAX_AGE_YEARS)
     old = (box.ref for box in paper.register if _is_old(box, limit))
+    cited = {number for item in left_out for number in item.evidence}
     # Without any recommendations, this would list every practice.
-    uncited = (box.ref for box in paper.register if adopted and not box.carries)
+    uncited = (
+        box.ref
+        for box in paper.register
+        if adopted and not box.carries and box.number not in cited
+    )
     gaps = [
         *_section_gaps(paper),
         *_combined_gap(GapKind.THEME_EMPTY, empty),
         *_recommendation_gaps(adopted, {box.number: box for box in paper.register}),
         *_combined_gap(GapKind.OLD_FACTS, old, count=MAX_AGE_YEARS),
         *_combined_gap(GapKind.NEVER_CITED, uncited),
+        *_combined_gap(GapKind.LEFT_OUT, (item.ref for item in left_out)),
     ]
     for reason, number in paper.counts.withheld:
         gaps.append(Gap(kind=GapKind.WITHHELD, detail=reason, count=number))
@@ -270,6 +282,7 @@ def _contradictions(title: str, body: str, counts: PaperCounts) -> Iterator[Gap]
     alternatives = {
         "countries": counts.cluster_countries,
         "practices": counts.practices_accepted,
+        "recommendations": counts.recommendations + counts.recommendations_left_out,
     }
     for match in re.finditer(_CLAIMED_COUNT, body, re.IGNORECASE):
         word = match["number"].lower().replace(" ", "-")

@@ -19,6 +19,7 @@ from bot.domain.practices import PracticeContent, PracticeLabel
 from bot.domain.practices.images import Picture
 from bot.domain.practices.repeats import is_result_repeated
 from bot.domain.recommendations import Recommendation
+from bot.domain.whitepaper.arrangement import RecordOrder
 from bot.domain.whitepaper.credit import CreditRole
 from bot.domain.whitepaper.live_text import written_part
 from bot.domain.whitepaper.models import SUMMARY, Section, SectionMode
@@ -37,6 +38,7 @@ class ExclusionReason(LabelledEnum):
     SUPERSEDED = "superseded", "superseded"
     GROUP_ONLY = "group_only", "internal to the group"
     NO_CONSENT = "no_consent", "not cleared for publication"
+    LEFT_OUT = "left_out", "left out by the editors"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -44,8 +46,8 @@ class PaperCounts:
     """The paper's statistics; ``withheld`` holds a count for each reason.
 
     ``practices`` and ``countries`` refer to printed practices, ``recommendations`` to
-    adopted ones. ``decisions_unprinted`` were not adopted or mention something that is
-    not printed.
+    adopted ones that are not left out. ``decisions_unprinted`` were not adopted or
+    mention something that is not printed.
     """
 
     clusters: int
@@ -66,6 +68,12 @@ class PaperCounts:
     themes: int
     themes_empty: int
     networks: int
+    recommendations_left_out: int = 0
+
+    @property
+    def practices_left_out(self) -> int:
+        """The number of practices that the editors have left out."""
+        return dict(self.withheld).get(ExclusionReason.LEFT_OUT, 0)
 
     @property
     def practices_withheld(self) -> int:
@@ -204,7 +212,7 @@ class PrintedRecommendation:
 class AddresseeGroup:
     """Recommendations (``advice``) to one addressee.
 
-    Those in ``elsewhere`` are printed under an earlier addressee.
+    Those in ``elsewhere`` are printed under another addressee.
     """
 
     addressee: str
@@ -312,6 +320,7 @@ class GapKind(StrEnum):
     OLD_FACTS = "old_facts"
     NEVER_CITED = "never_cited"
     WITHHELD = "withheld"
+    LEFT_OUT = "left_out"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -339,7 +348,8 @@ class Document:
     ``accent`` is the colour that the group chose, and ``pictures`` are its uploaded
     images by file name.
     ``automatic_text`` holds the checksums of the automatic summaries. ``numbering`` is
-    empty unless the paper is published.
+    empty unless the paper is published. ``order`` is the stored order of the printed
+    records, which need not list them all.
     """
 
     title: str
@@ -375,6 +385,7 @@ class Document:
     has_default_title: bool = False
     automatic_text: frozenset[str] = frozenset()
     numbering: Numbering = field(default_factory=Numbering)
+    order: tuple[str, ...] = ()
 
     @property
     def groups_recommendations(self) -> bool:
@@ -387,7 +398,8 @@ class Document:
         items = [item for group in self.addressees for item in group.advice]
         if self.groups_recommendations:
             return items
-        return sorted(items, key=lambda item: item.recommendation.number)
+        order = RecordOrder(self.order)
+        return sorted(items, key=lambda item: order.key(item.ref))
 
     def written_text(self, section: Section) -> str:
         """Return a section's text without the lines that are kept up to date."""

@@ -8,7 +8,9 @@ from datetime import date
 
 from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.common.records import LabelledEnum
+from bot.domain.common.references import RecordKind
 from bot.domain.common.text import normalise_line
+from bot.domain.whitepaper.arrangement import has_kind
 from bot.domain.whitepaper.document import CaseBox, Document, PrintedRecommendation
 from bot.domain.whitepaper.models import Edition, EditionState, Section
 
@@ -205,8 +207,8 @@ def key_message_sections(paper: Document) -> Sequence[Section]:
 
 
 def sorted_recommendations(paper: Document) -> Sequence[PrintedRecommendation]:
-    """Return the recommendations by the number that they are printed with."""
-    if paper.numbering.order:
+    """Return the recommendations in the editors' order, or by printed number."""
+    if paper.numbering.order or has_kind(paper.order, RecordKind.RECOMMENDATION):
         return paper.recommendations
     items = (item for group in paper.addressees for item in group.advice)
     return sorted(items, key=lambda item: item.recommendation.number)

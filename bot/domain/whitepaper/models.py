@@ -283,6 +283,11 @@ class Snapshot:
             item for item in by_number if item.status is RecommendationStatus.ADOPTED
         ]
 
+    @cached_property
+    def printed_recommendations(self) -> Sequence[Recommendation]:
+        """The adopted recommendations that are not left out, by number."""
+        return [item for item in self.adopted if item.ref not in self.paper.left_out]
+
     @property
     def newest(self) -> Edition | None:
         """The latest edition."""

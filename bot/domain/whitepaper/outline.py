@@ -251,6 +251,7 @@ class OutlineView:
     cards: tuple[SectionCard, ...]
     removed: tuple[StoredSection, ...]
     may_change: bool
+    sig_id: int = 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -35,7 +35,9 @@ def is_accepted(practice: Practice) -> bool:
     return practice.status in DECIDED
 
 
-def printable(practices: Iterable[Practice], licence: str) -> tuple[Practice, ...]:
+def printable(
+    practices: Iterable[Practice], licence: str, *, left_out: Collection[str] = ()
+) -> tuple[Practice, ...]:
     """Return the practices that may be printed under this licence, by number.
 
     Consent applies to one licence only; any other would need new consent.
@@ -46,25 +48,37 @@ def printable(practices: Iterable[Practice], licence: str) -> tuple[Practice, ..
     chosen = (
         practice
         for practice in allowed
-        if practice.consent and practice.consent.licence == licence
+        if practice.consent
+        and practice.consent.licence == licence
+        and practice.ref not in left_out
     )
     return tuple(sorted(chosen, key=lambda practice: practice.number or 0))
 
 
 def count_excluded(
-    practices: Iterable[Practice], printed: Collection[Practice]
+    practices: Iterable[Practice],
+    printed: Collection[Practice],
+    *,
+    left_out: Collection[str] = (),
 ) -> tuple[tuple[ExclusionReason, int], ...]:
-    """Count the unprinted practices by reason, without identifying them."""
+    """Count the unprinted practices by reason, without identifying them.
+
+    ``left_out`` are those that would be printed if an editor had not left them out.
+    """
     printed_numbers = {item.number for item in printed}
     numbers = Counter(
-        _reason(item) for item in practices if item.number not in printed_numbers
+        _reason(item, left_out)
+        for item in practices
+        if item.number not in printed_numbers
     )
     return tuple(
         (reason, numbers[reason]) for reason in ExclusionReason if numbers[reason]
     )
 
 
-def _reason(practice: Practice) -> ExclusionReason:
+def _reason(practice: Practice, left_out: Collection[str]) -> ExclusionReason:
+    if practice.ref in left_out:
+        return ExclusionReason.LEFT_OUT
     if not is_accepted(practice):
         return _REASONS.get(practice.status, ExclusionReason.IN_REVIEW)
     if practice.content.visibility is Visibility.SIG_ONLY:

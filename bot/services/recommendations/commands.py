@@ -53,11 +53,14 @@ def view_of(work: UnitOfWork, record: RecommendationRecord) -> RecommendationVie
     # Once its substance has been changed, it is no longer what that cluster proposed.
     if record.author_cluster_id and not record.has_outdated_replies:
         tally = replace(tally, proposer=seats.voting_key_of(record.author_cluster_id))
+    is_adopted = record.status is RecommendationStatus.ADOPTED
     view = RecommendationView(
         record=record,
         tally=tally,
         names=seats.names,
         meeting=decision.meeting if decision else None,
+        is_left_out=is_adopted
+        and recommendation_rows.is_left_out(work.session, record),
     )
     if not isinstance(work, UserUnitOfWork):
         return view

@@ -13,6 +13,7 @@ from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from storage.common.queries import first_or_raise
 from storage.group import members as member_rows
 from storage.practices.summaries import list_summaries
+from storage.whitepaper import arrangement as arrangement_rows
 from storage.whitepaper import credit as credit_rows
 
 _UNKNOWN_PERSON = (
@@ -73,9 +74,10 @@ def _load_roles(work: UserUnitOfWork, person_id: int) -> ContributorRoles:
         _UNKNOWN_PERSON,
     )
     practices = (entry.practice for entry in list_summaries(work.session, work.sig.id))
+    left_out = arrangement_rows.left_out(work.session, work.sig.id)
     attributed = {
         practice.number or 0
-        for practice in printable(practices, work.sig.licence)
+        for practice in printable(practices, work.sig.licence, left_out=left_out)
         if practice.cluster_id and attribution(practice) is not Attribution.ANONYMOUS
     }
     return ContributorRoles(

@@ -57,6 +57,7 @@ def _outline(work: UserUnitOfWork) -> OutlineView:
         cards=tuple(_card(work, stored, labels) for stored in present),
         removed=list_sections(work, is_removed=True),
         may_change=work.may(Permission.OUTLINE_WHITEPAPER),
+        sig_id=work.sig.id,
     )
 
 

@@ -56,8 +56,8 @@ _BLOCKED = ErrorMessage(
     next_step="/whitepaper status",
 )
 _CHANGED = (
-    "A practice was edited or withdrawn while I was preparing the paper. Nothing has "
-    "been published. Please try again."
+    "A practice was edited, withdrawn, left out or put back while I was preparing the "
+    "paper. Nothing has been published. Please try again."
 )
 
 
@@ -106,7 +106,9 @@ def publish(work: UserUnitOfWork, *, publication: PublishRequest) -> Edition:
     for existing in edition_rows.all_editions(session, sig.id):
         if existing.is_published and existing.sha256 == edition.sha256:
             return existing
-    printed = printable(practice_rows.list_numbered(session, sig.id), sig.licence)
+    numbered = practice_rows.list_numbered(session, sig.id)
+    left_out = {practice.ref for practice in numbered if practice.is_left_out}
+    printed = printable(numbered, sig.licence, left_out=left_out)
     if (
         not printed
         or edition_rows.conflicts(session, sig.id)

@@ -193,6 +193,7 @@ _SENTENCES = {
     GapKind.OLD_FACTS: "Information more than {count} years old: {names}.",
     GapKind.NEVER_CITED: "Not cited by any recommendation: {names}.",
     GapKind.WITHHELD: "{practices} {reason}.",
+    GapKind.LEFT_OUT: "Adopted, but left out by the editors: {names}.",
 }
 
 

@@ -321,7 +321,7 @@ def _practice_slide(paper: Document, number: int, pictures: Collection[str]) -> 
     if box is None:
         reason = (
             "Slides can only show practices that have been accepted and whose authors "
-            "have agreed to publication."
+            "have agreed to publication, unless an editor has left them out."
         )
         raise NotFoundError(f"P-{number} isn't in the paper. {reason}")
     content = box.content

@@ -41,6 +41,7 @@ from templates.practices.follow_ups import QuestionButton
 from templates.practices.themes import SuggestionButton
 from templates.scheduling.agendas import AgendaButton, AgendaItemButton
 from templates.surveys.messages import SurveyButton
+from templates.whitepaper.contents import ContentsButton, ContentsPageButton
 from templates.whitepaper.outline import MoveButton, RevisionButton
 from templates.whitepaper.sections import RestoreButton
 
@@ -93,6 +94,9 @@ WRITTEN = [
     ("4:1:10", AgendaButton(number=4, offset=10)),
     ("6:3:10", AgendaItemButton(item_id=6, version=3, offset=10)),
     ("5:2", SurveyButton(survey_id=5, sig_id=2)),
+    ("2:40", ContentsPageButton(sig_id=2, offset=40)),
+    ("2:40:P-3", ContentsButton(sig_id=2, offset=40, ref="P-3")),
+    ("2:0:R-3:R-1", ContentsButton(sig_id=2, offset=0, ref="R-3", other="R-1")),
     ("6:2", MoveButton(section_id=6, position=2)),
     ("6:3", RevisionButton(section_id=6, revision=3)),
     ("6:3:5", RestoreButton(section_id=6, revision=3, newest=5)),

@@ -61,6 +61,8 @@ CODES = {
     "sig.holiday_countries",
     "succession.moved",
     "theme.moved",
+    "white_paper.left_out",
+    "white_paper.record_order",
 }
 
 

@@ -1,19 +1,26 @@
 """Storing the order and what is left out, and what authors are told about it."""
 
+from dataclasses import replace
+
 import pytest
 
+from bot.domain.common.errors import StaleVersionError
 from bot.domain.common.outbox import MessageKind, MessageState
 from bot.domain.practices import PracticeStatus
 from bot.features.registry import RENDERERS
 from bot.services import practices
 from bot.services.group.unit_of_work import UnitOfWork
-from bot.services.whitepaper import arrangement, outline
+from bot.services.recommendations import commands as recommendations
+from bot.services.whitepaper import arrangement, outline, publishing
 from storage.common import outbox
 from storage.common.statements import update_rows
 from storage.tables import OutboxRow
 from storage.whitepaper import papers
+from templates.practices import cards, notifications
+from templates.recommendations import messages
+from templates.whitepaper.documents.drafts import build_draft
 
-from support.corrected_paper import seed_records
+from support.corrected_paper import PANEL, seed_records
 from support.exchange_files import export_json, import_json
 
 KIND = MessageKind.PAPER_SELECTION
@@ -152,6 +159,36 @@ def test_nothing_is_said_about_a_withdrawn_practice(paper):
     paper.do(practices.withdraw, paper.author, practice_id=paper.practice(1).id)
 
     assert deliver(paper) == []
+
+
+def test_cards_and_confirmations_say_that_it_is_left_out(paper):
+    for number in range(3, 12):
+        paper.add(replace(PANEL, title=f"Panel {number}"))
+    leave_out(paper, "P-11", "R-2")
+    first, second = paper.do(recommendations.list_recommendations)
+
+    assert "left out" in cards.card(paper.practice(11)).text
+    assert "left out" not in cards.card(paper.practice(1)).text
+    assert "next draft" not in notifications.edited_for_author(paper.practice(11)).text
+    assert "Left out" in str(messages.card(second).content())
+    assert "Left out" not in str(messages.card(first).content())
+
+
+def test_publishing_skips_a_left_out_practice(paper):
+    def request():
+        snapshot, as_of, _ = paper.do(publishing.prepare_publication, paper.chair)
+        draft = build_draft(snapshot, as_of=as_of)
+        printed = {box.number for box in draft.document.register}
+        return publishing.PublishRequest(edition=draft.edition, practices=printed)
+
+    outdated = request()
+    leave_out(paper, "P-1")
+    with pytest.raises(StaleVersionError):
+        paper.do(publishing.publish, paper.chair, publication=outdated)
+    paper.do(publishing.publish, paper.chair, publication=request())
+
+    assert paper.practice(1).status is PracticeStatus.ACCEPTED
+    assert paper.practice(2).status is PracticeStatus.PUBLISHED
 
 
 @pytest.mark.slow
