@@ -247,6 +247,9 @@ def pytest_addoption(parser):
     parser.addoption(
         "--refused-scenes", type=int, default=12, help="scenes in which Slack refuses"
     )
+    parser.addoption(
+        "--returned-drafts", type=int, default=33, help="randomly edited drafts"
+    )
 
 
 def pytest_collection_finish():
