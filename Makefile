@@ -82,14 +82,16 @@ format: $(TOOLS)
 	$(BIN)/ruff format .
 	$(BIN)/ruff check --fix .
 
-bench: $(TOOLS)  ## measured speed, beside a bare Bolt app in the same run
-	PYTHONPATH=.:tests $(BIN)/python tests/tools/bench.py $(ARGS)
-
-# The commit that the rolling update test upgrades from.
+# The commit that the rolling update test upgrades from, and the preview is timed beside.
 BEFORE ?= HEAD
+UNPACK_BEFORE = rm -rf .venv/before && git archive --prefix=before/ $(BEFORE) | tar -x -C .venv
+
+bench: $(TOOLS)  ## measured speed, beside a bare Bolt app in the same run
+	$(UNPACK_BEFORE)
+	PYTHONPATH=.:tests $(BIN)/python tests/tools/bench.py --before .venv/before $(ARGS)
 
 crash: $(TOOLS)  ## kills, a full disk, a rolling update; nothing duplicated or lost
-	rm -rf .venv/before && git archive --prefix=before/ $(BEFORE) | tar -x -C .venv
+	$(UNPACK_BEFORE)
 	$(BIN)/pytest tests/crash -v -s --kills 50 --before="$(CURDIR)/.venv/before"
 
 fuzz: $(TOOLS)  ## corrupted and enlarged input for our parsers; ARGS="--only notes --cases 500"

@@ -12,6 +12,7 @@ import tempfile
 import time
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 
 from bot.domain.common.clock import system_clock
@@ -39,6 +40,7 @@ from support.paths import DATA
 from tools import (
     bench_meaning,
     bench_papers,
+    bench_preview,
     bench_records,
     bench_requests,
     bench_uploads,
@@ -76,10 +78,12 @@ def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--rounds", type=int, default=100)
     parser.add_argument("--only", choices=PARTS, nargs="+", default=tuple(PARTS))
+    parser.add_argument("--before", help="an earlier checkout, for the preview")
     arguments = parser.parse_args()
+    parts = PARTS | {"preview": partial(PARTS["preview"], before=arguments.before)}
     with tempfile.TemporaryDirectory() as name:
         for part in arguments.only:
-            PARTS[part](Path(name), arguments.rounds)
+            parts[part](Path(name), arguments.rounds)
 
 
 def bench_search(folder: Path, rounds: int) -> None:
@@ -205,6 +209,7 @@ PARTS = {
     "starting": bench_requests.bench_startup,
     "files": bench_requests.bench_file_parsing,
     "returned": bench_uploads.bench_returned_draft,
+    "preview": bench_preview.bench_preview,
     "memory": bench_uploads.bench_memory,
     "paper": bench_papers.bench_formats,
     "growth": bench_papers.bench_scaling,
