@@ -11,15 +11,24 @@ from bot.services.whitepaper import imports as paper_imports
 from bot.uploads.whitepaper import FileVersion, PaperUpload
 from storage.common.database import Database
 from templates.whitepaper import import_previews
+from templates.whitepaper.documents.template_sources import (
+    NO_CUSTOM_TEMPLATES,
+    CustomTemplates,
+)
 
 _NOT_STORED = (
-    "This command doesn't save comments or suggestions. To save them, send the file to "
+    "This command doesn't save suggestions. To save them, send the file to "
     "Convenor in Slack and select “Save as comments”."
 )
 
 
 def import_upload(
-    database: Database, sig: Sig, upload: PaperUpload, *, yes: bool
+    database: Database,
+    sig: Sig,
+    upload: PaperUpload,
+    *,
+    yes: bool,
+    custom: CustomTemplates = NO_CUSTOM_TEMPLATES,
 ) -> None:
     """Preview and import a file's edits, then the tracked changes of each other author.
 
@@ -31,20 +40,30 @@ def import_upload(
         if yes or typer.confirm(question, default=True):
             main = upload.tracked
     for version in (main, *upload.suggested):
-        _import_version(database, sig, version, yes=yes)
+        _import_version(database, sig, version, yes=yes, custom=custom)
 
 
 def _import_version(
-    database: Database, sig: Sig, version: FileVersion, *, yes: bool
+    database: Database,
+    sig: Sig,
+    version: FileVersion,
+    *,
+    yes: bool,
+    custom: CustomTemplates,
 ) -> None:
     preview = paper_imports.preview_import_as(
-        database, sig, file_name=version.name, data=version.data, notes=version.notes
+        database,
+        sig,
+        file_name=version.name,
+        data=version.data,
+        notes=version.notes,
+        custom=custom,
     )
     plan = preview.plan
     typer.echo(import_previews.plain_text(preview.name, plan))
-    if len(plan.generated) > len(plan.unmapped):
+    if plan.has_suggestions:
         typer.echo(_NOT_STORED)
-    if plan.changes_nothing and not plan.unmapped:
+    if plan.changes_nothing and not plan.comments:
         typer.echo("There is nothing to import.")
         return
     kinds = {} if yes else _ask_kinds(plan)

@@ -32,13 +32,13 @@ from bot.domain.whitepaper.markers import MAX_BYTES, decode_draft
 from bot.sandbox import run
 from bot.services.group.members import today
 from bot.services.practices import images as image_service
-from bot.services.whitepaper import automatic_text, publishing
+from bot.services.whitepaper import automatic_text, import_undo, publishing
 from bot.services.whitepaper import editions as edition_service
 from bot.settings import load_templates_folder
 from bot.uploads import whitepaper as paper_uploads
 from storage.common.database import Database
 from templates.practices.image_files import shrink_image
-from templates.whitepaper import checks
+from templates.whitepaper import checks, import_previews
 from templates.whitepaper.documents import (
     custom_templates,
     figures,
@@ -186,11 +186,20 @@ def import_draft(
     """Import an edited draft or your own paper (.docx, .md), after a preview.
 
     Corrections to practices and recommendations are saved in those records. Chapters
-    become sections. If a text has also changed in Slack, both versions are saved and
-    you can choose between them there. --yes also applies all tracked changes.
+    become sections. If the same words have changed since the draft, both versions are
+    saved and you can choose between them in Slack. --yes also applies all tracked
+    changes.
     """
     with open_group(database_url, sig) as (database, group):
         import_paper(database, group, file, yes=yes)
+
+
+@commands.command()
+def undo(*, database_url: DatabaseUrl = None, sig: GroupOption = None) -> None:
+    """Undo the latest import; edits that were made since are kept."""
+    with open_group(database_url, sig) as (database, group):
+        undone = import_undo.undo_latest_as(database, system_clock, group)
+    typer.echo(import_previews.undone_text(undone))
 
 
 def import_paper(database: Database, sig: Sig, file: Path, *, yes: bool) -> None:
@@ -205,7 +214,7 @@ def import_paper(database: Database, sig: Sig, file: Path, *, yes: bool) -> None
         name=file.name,
         sidecar_files=_pictures(file, data),
     )
-    import_upload(database, sig, upload, yes=yes)
+    import_upload(database, sig, upload, yes=yes, custom=custom)
 
 
 def _pictures(file: Path, data: bytes) -> dict[str, bytes]:

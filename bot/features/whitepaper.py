@@ -10,6 +10,7 @@ from bot.services.whitepaper import comments as comment_service
 from bot.services.whitepaper import (
     credit,
     import_suggestions,
+    import_undo,
     publishing,
     selection_notices,
 )
@@ -153,6 +154,12 @@ _COMMANDS = (
         needs=Permission.WRITE_SECTION,
         help="upload a draft that you've edited in Word or another editor",
         intents=(IntentSpec(Effect.CHANGES, "Import an edited draft"),),
+    ),
+    Command(
+        "/whitepaper undo",
+        handler=paper_import_handlers.undo_command,
+        use_case=import_undo.recent_imports,
+        help="undo an import",
     ),
     Command(
         "/whitepaper conflicts",

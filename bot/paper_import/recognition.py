@@ -1,15 +1,22 @@
-"""Recognises a draft by its headings after its bookmarks or markers were removed."""
+"""Recognises a file's draft if its bookmarks are lost, or are those of several."""
 
+import html
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from itertools import pairwise
 
 from bot.domain.common.diff import pair_paragraphs
-from bot.domain.whitepaper.markers import FRONT_MATTER, Region, split_regions
+from bot.domain.common.text import digest
+from bot.domain.whitepaper.editions import SNAPSHOT_DIGITS
+from bot.domain.whitepaper.markers import FRONT_MATTER, Region, short_sha, split_regions
+from bot.paper_import.outline import Part, markdown_blocks, outline_of
 
 _BLANK = re.compile(r"\n(?:[ \t]*\n)+|\n(?=#{1,6} )")
 # Markup that differs between programs for the same text.
 _MARKUP = re.compile(r"\]\([^()\n]*\)|\{#[^{}\n]*\}|\[\^[^\[\]\s]*\]|[\W_]")
+_WORD = re.compile(r"[^\W_]+")
+_SNAPSHOT_LINE = re.compile(r'^snapshot: "\w*"$', re.MULTILINE)
 _MIN_SENTENCE_LENGTH = 20  # letters
 _MIN_HEADING_SHARE = 0.5
 _MIN_GENERATED_SHARE = 0.25
@@ -47,46 +54,75 @@ def find_source_draft(text: str, drafts: Iterable[str]) -> str | None:
     return best
 
 
-def restore_markers(text: str, draft: str) -> str:
-    """Restore the markers of ``draft`` in an edited copy that has lost them."""
-    parts = split_regions(draft)
-    new = _blocks(text)
-    old = [*_blocks_by_part(parts)]
-    keys = [_key(block) for _, block in old], [*map(_key, new)]
-    blocks_by_part = [list[str]() for _ in parts]
-    at = 0
-    new_at = 0
-    for span in (*pair_paragraphs(*keys), None):
-        same = range(at, span.start if span else len(old))
-        for (part, original), edited in zip(
-            old[same.start : same.stop], new[new_at:], strict=False
-        ):
-            blocks_by_part[part].append(
-                edited if isinstance(parts[part], Region) else original
-            )
-        if span:
-            part = old[span.start][0] if span.start < len(old) else len(parts) - 1
-            if span.start == span.end and span.start:
-                # An addition belongs to the adjacent hand-written region.
-                touched = range(old[span.start - 1][0], part + 1)
-                regions = (
-                    index for index in touched if isinstance(parts[index], Region)
-                )
-                part = next(regions, part)
-            blocks_by_part[part] += new[span.new_start : span.new_end]
-            at = span.end
-            new_at = span.new_end
+def with_front_matter(text: str, draft: str) -> str:
+    """Return a text that has lost its markers as an edited copy of ``draft``.
+
+    Another program has written it, so automatic text counts as unchanged if its letters
+    are, and people's text if its words are.
+    """
+    old = [block for part in outline_of(draft).parts for block in part.all_blocks]
+    fixed = {(b.level, b.letters): b.text for b in old if b.letters and not b.region}
+    written = {tuple(block.text.split()): block.text for block in old if block.region}
+    texts = []
+    for block in markdown_blocks(text):
+        original = written.get(tuple(block.text.split()))
+        texts.append(original or fixed.get((block.level, block.letters), block.text))
     front = FRONT_MATTER.match(draft)
-    texts = map(_render_part, parts, blocks_by_part)
     return "\n\n".join([front[0].rstrip() if front else "", *texts]) + "\n"
 
 
-def _render_part(part: str | Region, blocks: Sequence[str]) -> str:
-    text = "\n\n".join(blocks)
-    if isinstance(part, str):
-        return text
-    is_same = text.split() == part.body.split()
-    return (part if is_same else replace(part, body=text)).with_markers
+def common_ancestor(text: str, drafts: Sequence[str]) -> str:
+    """Return the draft that a text was edited from, if it has pieces of several.
+
+    It is the closest one, with each paragraph as in the draft that it came from. So
+    pasted text neither counts as an edit nor takes back a colleague's.
+    """
+    pairs = _word_pairs(text)
+    closest = max(drafts, key=lambda draft: _closeness(_word_pairs(draft), pairs))
+    ancestor = closest
+    for other in (outline_of(draft) for draft in drafts if draft is not closest):
+        for part in outline_of(ancestor).parts:
+            if counterpart := other.by_anchor.get(part.anchor):
+                ancestor = _with_closer_blocks(ancestor, part, counterpart, pairs)
+    if ancestor == closest:
+        return closest
+    snapshot = f'snapshot: "{digest(ancestor)[:SNAPSHOT_DIGITS]}"'
+    return _SNAPSHOT_LINE.sub(snapshot, ancestor, 1)
+
+
+def _with_closer_blocks(
+    draft: str, part: Part, other: Part, pairs: set[tuple[str, str]]
+) -> str:
+    old, new = (
+        [block.text for block in each.all_blocks if block.region or each.is_record]
+        for each in (part, other)
+    )
+    chosen = [*old]
+    for span in reversed([*pair_paragraphs(old, new)]):
+        ours = _word_pairs(" ".join(old[span.start : span.end]))
+        theirs = _word_pairs(" ".join(new[span.new_start : span.new_end]))
+        if _agreement(theirs - ours, pairs) > _agreement(ours - theirs, pairs):
+            chosen[span.start : span.end] = new[span.new_start : span.new_end]
+    if chosen == old:
+        return draft
+    body = "\n\n".join(chosen)
+    if part.region is None:
+        return draft.replace(part.markdown, body)
+    region = replace(part.region, body=body, sha=short_sha(body))
+    return draft.replace(part.region.with_markers, region.with_markers)
+
+
+def _word_pairs(text: str) -> set[tuple[str, str]]:
+    return set(pairwise(_WORD.findall(html.unescape(text))))
+
+
+def _agreement(own: set[tuple[str, str]], pairs: set[tuple[str, str]]) -> int:
+    """Count the word pairs that the file has, less those that it lacks."""
+    return len(own & pairs) - len(own - pairs)
+
+
+def _closeness(own: set[tuple[str, str]], pairs: set[tuple[str, str]]) -> float:
+    return len(own & pairs) / max(len(own | pairs), 1)
 
 
 def _blocks_by_part(parts: Sequence[str | Region]) -> Iterator[tuple[int, str]]:

@@ -13,12 +13,12 @@ from bot.domain.minutes.notes import looks_like_notes
 from bot.domain.practices import offline_form
 from bot.domain.whitepaper.manuscripts import looks_like_a_paper
 from bot.domain.whitepaper.markers import MAX_BYTES, looks_like_a_draft
+from bot.paper_import.word.bookmarks import snapshot_of
 from bot.sandbox import isolated
 from bot.uploads import workbooks
 from templates.actions import files as action_files
 from templates.practices import exports as practice_exports
 from templates.practices import offline_form as offline_form_views
-from templates.whitepaper.documents.word import snapshot_of
 
 # Only attendance reports and transcripts score this much, and they can be tables too.
 _CERTAINLY_NOTES = 1.0

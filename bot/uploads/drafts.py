@@ -5,9 +5,9 @@ from bot.documents.archive import is_office_file
 from bot.domain.common.errors import ImportRejectedError
 from bot.domain.whitepaper.markers import decode_draft, looks_like_a_draft, parse_draft
 from bot.paper_import import recognition
+from bot.paper_import.word.bookmarks import snapshots_of
 from bot.services.whitepaper import import_bases
 from storage.common.database import Database
-from templates.whitepaper.documents.word import snapshot_of
 
 _SUFFIXES = (".docx", ".md", ".markdown")
 
@@ -24,8 +24,8 @@ def is_draft(db: Database, sig_id: int, data: bytes) -> bool:
         LimitExceededError: Parsing takes too much time or memory.
     """
     try:
-        if snapshot := snapshot_of(data):
-            return bool(import_bases.exported_draft(db, sig_id, snapshot))
+        if snapshots := snapshots_of(data):
+            return bool(import_bases.exported_drafts(db, sig_id, snapshots))
         if not is_office_file(data) and looks_like_a_draft(decode_draft(data).encode()):
             return _has_base(db, sig_id, data)
         return _resembles_recent_draft(db, sig_id, data)

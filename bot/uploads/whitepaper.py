@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from pathlib import PurePath
 
 from bot import sandbox
-from bot.documents import open_file
+from bot.documents import open_file, read_document
 from bot.documents.archive import is_office_file
 from bot.domain.common.errors import NotSavedError
 from bot.domain.whitepaper.conflicts import as_note
@@ -21,16 +21,17 @@ from bot.domain.whitepaper.markers import (
 from bot.domain.whitepaper.reimport import GeneratedEdit
 from bot.domain.whitepaper.tracking import KnownNames
 from bot.paper_import import recognition
+from bot.paper_import.word.bookmarks import snapshots_of
 from bot.services.practices import images as image_service
-from bot.services.whitepaper import import_bases, import_records
+from bot.services.whitepaper import import_bases
 from storage.common.database import Database
+from templates.practices.image_files import look_of
 from templates.whitepaper.documents import drafts as paper_drafts
 from templates.whitepaper.documents.pages import read_front_matter
 from templates.whitepaper.documents.template_sources import (
     NO_CUSTOM_TEMPLATES,
     CustomTemplates,
 )
-from templates.whitepaper.documents.word import snapshot_of
 
 # The text to import, and the file's suggestions and losses.
 ParsedUpload = tuple[bytes, Sequence[GeneratedEdit]]
@@ -103,8 +104,8 @@ def read_upload(
     is_word = is_office_file(data)
     if is_word:
         data = open_file(name, data)
-    if is_word and (snapshot := snapshot_of(data)):
-        exported = import_bases.exported_draft(db, sig_id, snapshot)
+    if is_word and (snapshots := snapshots_of(data)):
+        exported = _ancestor(db, sig_id, data, snapshots)
         return _read_word_draft(db, sig_id, data, exported, name=name, names=names())
     if not is_word and looks_like_a_draft(text := decode_draft(data).encode()):
         rebuild_base(db, sig_id, text, custom)
@@ -123,12 +124,23 @@ def read_upload(
     if draft and is_word:
         return _read_word_draft(db, sig_id, data, draft, name=name, names=names())
     if draft:
-        marked = sandbox.run(recognition.restore_markers, decode_draft(data), draft)
+        marked = sandbox.run(recognition.with_front_matter, decode_draft(data), draft)
         return PaperUpload(plain=FileVersion(name=name, data=marked.encode()))
     parsed, losses = sandbox.run(manuscript.split_chapters, source, PurePath(name).stem)
     image_service.save_all(db, sig_id, source.pictures)
     notes = [*source.notes, *map(as_note, losses)]
     return PaperUpload(plain=FileVersion(name=name, data=parsed.to_json(), notes=notes))
+
+
+def _ancestor(db: Database, sig_id: int, data: bytes, snapshots: Sequence[str]) -> str:
+    """Return the draft that a Word file was made from, storing it if it is a mix."""
+    drafts = import_bases.exported_drafts(db, sig_id, snapshots)
+    if len(drafts) == 1:
+        return drafts[0]
+    text = read_document("", data).text
+    ancestor = sandbox.run(recognition.common_ancestor, text, drafts)
+    import_bases.save_base(db, sig_id, ancestor, draft=parse_draft(ancestor.encode()))
+    return ancestor
 
 
 def _read_word_draft(
@@ -137,11 +149,13 @@ def _read_word_draft(
     from bot.paper_import.word import drafts as word_drafts  # noqa: PLC0415 - not at the start
     from bot.paper_import.word import tracking  # noqa: PLC0415 - as above
 
-    with db.read() as session:
-        purposes = import_records.purposes(session, sig_id)
+    pictures = import_bases.practice_pictures(db, sig_id, draft)
+    looks = {picture.name: look_of(picture.content) for picture in pictures}
     # Two sandbox calls, so that each step of a very long paper has its own time limit.
     base = sandbox.run(word_drafts.parse_original, draft)
-    versions = sandbox.run(tracking.read_versions, data, draft, base, purposes, names)
+    versions = sandbox.run(
+        tracking.read_versions, data, draft, base, (), names, looks=looks
+    )
     untracked = versions.untracked
     image_service.save_all(db, sig_id, untracked.pictures)
     losses = [*map(as_note, untracked.losses)]
@@ -155,7 +169,7 @@ def _read_word_draft(
         tracked = FileVersion(
             name=name,
             data=own.markdown.encode(),
-            notes=[*own.notes, *comments, *losses],
+            notes=[*comments, *losses],
             authors=own.by,
         )
     return PaperUpload(
@@ -167,7 +181,6 @@ def _read_word_draft(
             FileVersion(
                 name=f"{name}, tracked changes by {other.by}",
                 data=other.markdown.encode(),
-                notes=other.notes,
                 authors=other.by,
             )
             for other in versions.suggested

@@ -16,11 +16,11 @@ from bot.domain.imports.spreadsheets.detection import MAX_COLUMNS, SheetGrid
 from bot.domain.practices.offline_form import markdown
 from bot.domain.practices.offline_form.answers import find_question, index_questions
 from bot.domain.whitepaper.markers import MAX_BYTES
+from bot.paper_import.word.bookmarks import snapshot_of
 from bot.sandbox import isolated
 from templates.actions import files as action_files
 from templates.practices import exports as practice_exports
 from templates.practices import offline_form as offline_form_views
-from templates.whitepaper.documents.word import snapshot_of
 
 _MAX_TEXT_BYTES = 2_000_000
 _HEAD = 200_000

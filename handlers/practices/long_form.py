@@ -53,7 +53,10 @@ def bind(on: Router) -> None:
 
 
 def edit_command(request: Request, name: str) -> None:
-    open_long_form(request, find_practice(request, name))
+    reference = name.removesuffix(" details")
+    open_long_form(
+        request, find_practice(request, reference), details=reference != name
+    )
 
 
 class SavedForm(NamedTuple):
@@ -169,8 +172,10 @@ def _edit_button(request: Request) -> None:
     )
 
 
-def open_long_form(request: Request, practice: Practice) -> None:
-    """Open a draft, or the caller's working copy of a shared practice."""
+def open_long_form(
+    request: Request, practice: Practice, *, details: bool = False
+) -> None:
+    """Open a draft, or a shared practice's working copy, perhaps at its details."""
     state = PracticeModalState(
         nonce=request.new_modal_state().nonce, sig_id=request.caller.sig.id
     )
@@ -181,6 +186,9 @@ def open_long_form(request: Request, practice: Practice) -> None:
     result = request.save(practices.resume_edit, practice_id=practice.id)
     state = replace(state, practice_id=practice.id, number=practice.number)
     saved = _edit_form(request, state, result)
+    if details:
+        request.open_modal(form.details_view(saved.state, saved.content))
+        return
     request.open_modal(
         form.initial_step(
             saved.state, saved.content, with_options(request, saved.context)

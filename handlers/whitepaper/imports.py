@@ -9,7 +9,7 @@ from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.permissions import Permission
 from bot.domain.whitepaper.markers import require_size
 from bot.domain.whitepaper.tracking import KnownNames
-from bot.services.whitepaper import import_suggestions
+from bot.services.whitepaper import import_suggestions, import_undo
 from bot.services.whitepaper import imports as paper_imports
 from bot.services.whitepaper.imports import PaperImportPreview
 from bot.slack import files as slack_files
@@ -40,6 +40,7 @@ def bind(on: Router) -> None:
         handler=_show_again,
     )
     on.action(paper_import_views.SEND, handler=_send_suggestions)
+    on.action(paper_import_views.UNDO, handler=_undo)
     on.action(paper_import_views.DISCARD, handler=_discard)
     on.action(paper_import_views.SAVE_AS_COMMENTS, handler=_save_as_comments)
     on.action(import_conflicts.RESOLVE, handler=_open_conflict)
@@ -140,7 +141,11 @@ def _store_preview(request: Request, version: FileVersion) -> PaperImportPreview
         else import_suggestions.preview_suggestions
     )
     return request.read(
-        use_case, file_name=version.name, data=version.data, notes=version.notes
+        use_case,
+        file_name=version.name,
+        data=version.data,
+        notes=version.notes,
+        custom=request.deps.custom,
     )
 
 
@@ -185,17 +190,33 @@ def _apply_import(request: Request) -> None:
         import_id=target.id,
         kinds=target.answers,
         needed=request.deps.reviews,
+        custom=request.deps.custom,
     )
     if result.is_applied:
         conflicts = request.read(paper_imports.list_conflicts)
         request.reply(
-            paper_import_views.import_result(result.plan, conflicts, target),
+            paper_import_views.import_result(
+                result.plan, conflicts, target, is_repeated=result.is_repeated
+            ),
             instead=True,
         )
     else:
         request.reply(
             _preview_message(request, result, target, is_refreshed=True), instead=True
         )
+
+
+def undo_command(request: Request, _: str) -> None:
+    journals = request.read(import_undo.recent_imports)
+    request.reply(paper_import_views.recent_imports(journals, request.caller.sig.id))
+
+
+def _undo(request: Request) -> None:
+    request, target = _button_target(request)
+    undone = request.save(
+        import_undo.undo_import, import_id=target.id, needed=request.deps.reviews
+    )
+    request.reply(paper_import_views.import_undone(undone, target), instead=True)
 
 
 def _discard(request: Request) -> None:

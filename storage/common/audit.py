@@ -27,16 +27,25 @@ def record(
 
 
 def last_actor(
-    session: Session, sig_id: int, *, verb: str, object_kind: str, object_id: int
+    session: Session,
+    sig_id: int,
+    *,
+    verb: str,
+    object_kind: str,
+    object_id: int,
+    skip: int = 0,
 ) -> int | None:
-    """Return the id of the person who last did this to a record, if it is known."""
+    """Return the id of the person who last did this to a record, if it is known.
+
+    ``skip`` is the number of later occasions to ignore.
+    """
     event = {"verb": verb, "object_kind": object_kind, "object_id": object_id}
     statement = (
         select(AuditEventRow.actor_id)
         .filter_by(sig_id=sig_id, **event)
         .order_by(col(AuditEventRow.id).desc())
     )
-    return session.exec(statement).first()
+    return session.exec(statement.offset(skip or None)).first()
 
 
 def claim_idempotency_key(session: Session, key: str, now: datetime) -> bool:

@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import datetime
 from hashlib import sha256
 
+import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
 from bot.domain.common.errors import ErrorMessage, StaleVersionError
@@ -13,14 +14,16 @@ from bot.domain.whitepaper import Edition, Picture
 from bot.domain.whitepaper.conflicts import (
     Conflict,
     ConflictState,
+    ImportJournal,
     ImportState,
     PaperImport,
 )
 from bot.domain.whitepaper.markers import EditedDraft
+from bot.domain.whitepaper.outline_changes import Aspect, OutlineChange
 from bot.domain.whitepaper.reimport import BodyEdit
-from storage.common.conditions import Before, Not
+from storage.common.conditions import After, Before, Not
 from storage.common.mapping import record_of, values_of
-from storage.common.queries import Repository, TableQuery
+from storage.common.queries import Repository, TableQuery, column
 from storage.common.statements import (
     delete_rows,
     insert_once,
@@ -34,6 +37,7 @@ from storage.tables import (
     PaperImportRow,
     SectionConflictRow,
 )
+from storage.tables.columns import Json
 
 _NEWEST = TableQuery(Edition, EditionRow, "-id")
 _PICTURES = TableQuery(Picture, EditionPictureRow, "position")
@@ -118,6 +122,7 @@ def update_state(session: Session, before: Edition, after: Edition) -> None:
 _EXACT = "went out"
 _SIMILAR = "went out, similar"
 _EXPIRED = "This upload has expired. Upload the file again with /whitepaper import."
+_MAX_JOURNALS = 10
 _NO_CONFLICT = "This conflict no longer exists."
 _IMPORTS = Repository(
     PaperImportRow, TableQuery(PaperImport, PaperImportRow).all, _EXPIRED
@@ -149,9 +154,78 @@ def bases(session: Session, sig_id: int) -> list[str]:
     return [*session.exec(query.order_by(col(PaperImportRow.id)))]
 
 
-def update_import(session: Session, paper_import: PaperImport, **values: str) -> None:
-    """Update an import's state or preview hash."""
+def update_import(
+    session: Session, paper_import: PaperImport, **values: object
+) -> None:
+    """Update an import's state, notes or preview hash."""
     update_rows(session, PaperImportRow, values, id=paper_import.id)
+
+
+def save_check(session: Session, paper_import: PaperImport) -> None:
+    """Store an import's new findings and preview hash."""
+    notes = values_of(paper_import, PaperImportRow)["notes"]
+    update_import(session, paper_import, notes=notes, preview=paper_import.preview)
+
+
+def save_journal(
+    session: Session, paper_import: PaperImport, changes: Sequence[OutlineChange]
+) -> None:
+    """Store what an import has changed."""
+    entries = [
+        {"aspect": c.aspect.value, "key": c.key, "before": c.before, "after": c.after}
+        for c in changes
+    ]
+    update_rows(session, PaperImportRow, {"journal": entries}, id=paper_import.id)
+
+
+def journal(session: Session, import_id: int) -> tuple[OutlineChange, ...] | None:
+    """Return what an import changed; None if it was not applied, or not recorded."""
+    (entries,) = column(session, PaperImportRow.journal, id=import_id)
+    return None if entries is None else _changes(entries)
+
+
+def journals(session: Session, sig_id: int) -> tuple[ImportJournal, ...]:
+    """Return the journals of the latest imports that stand, newest first."""
+    row = PaperImportRow
+    query = (
+        sa.select(
+            *map(col, (row.id, row.name, row.person_id, row.created_at, row.journal))
+        )
+        .where(col(row.sig_id) == sig_id, col(row.state) == ImportState.TAKEN)
+        .order_by(col(row.updated_at).desc(), col(row.id).desc())
+        .limit(_MAX_JOURNALS)
+    )
+    return tuple(
+        ImportJournal(
+            import_id=import_id,
+            file_name=name,
+            person_id=person_id,
+            uploaded_at=created_at,
+            changes=_changes(entries),
+        )
+        for import_id, name, person_id, created_at, entries in session.execute(query)
+        if entries
+    )
+
+
+def _changes(entries: Sequence[Json]) -> tuple[OutlineChange, ...]:
+    return tuple(
+        OutlineChange(**entry | {"aspect": Aspect(entry["aspect"])})
+        for entry in entries
+    )
+
+
+def discard_copies(session: Session, sig_id: int, paper_import: PaperImport) -> None:
+    """Discard the later uploads of the same text that are still pending."""
+    update_rows(
+        session,
+        PaperImportRow,
+        {"state": ImportState.DISCARDED},
+        sig_id=sig_id,
+        sha256=digest(paper_import.text),
+        state=ImportState.PENDING,
+        id=After(paper_import.id),
+    )
 
 
 def purge_imports_before(session: Session, moment: datetime) -> int:
@@ -179,13 +253,13 @@ def add_conflict(
     )
 
 
-def conflicts(session: Session, sig_id: int) -> tuple[Conflict, ...]:
+def conflicts(session: Session, sig_id: int, **where: int) -> tuple[Conflict, ...]:
     """Return the unresolved conflicts, oldest first."""
-    return _CONFLICTS.all(session, sig_id=sig_id, state=ConflictState.OPEN)
+    return _CONFLICTS.all(session, sig_id=sig_id, state=ConflictState.OPEN, **where)
 
 
 def resolve_conflict(
-    session: Session, current: Conflict, *, state: ConflictState, person_id: int
+    session: Session, current: Conflict, *, state: ConflictState, person_id: int | None
 ) -> None:
     """Record a conflict's resolution.
 

@@ -1,13 +1,9 @@
-"""Render rich text (lists, bold, links) as Markdown or Slack blocks."""
+"""Render rich text (lists, bold, links) as Markdown."""
 
 import re
 from collections.abc import Iterator
 from dataclasses import replace
-from typing import Any
 
-from slack_sdk.models.blocks import RichTextBlock
-
-from bot.domain.common import rich_text
 from bot.domain.common.documents import table_of
 from bot.domain.common.rich_text import (
     BlockKind,
@@ -19,8 +15,6 @@ from bot.domain.common.rich_text import (
 from templates.common.text import HARD_BREAK, Markdown, markdown_inline, safe_url
 
 _INDENT = 4
-# Characters per block; Slack documents no limit for rich text.
-_BLOCK_LIMIT = 2900
 # Markdown parsers agree on emphasis markers only at word boundaries.
 _OPENS = re.compile(r"(?:^|[\s(])$")
 _CLOSES = re.compile(r"^(?:$|[\s).,;:!?])")
@@ -46,34 +40,6 @@ def _stands_alone(block: RichBlock) -> bool:
     if block.kind in {BlockKind.ITEM, BlockKind.QUOTE}:
         return True
     return bool(table_of(block.text)) or all(span.bold for span in block.spans)
-
-
-def rich_blocks(text: str) -> list[RichTextBlock]:
-    """Render rich text as Slack blocks.
-
-    Slack does not parse these, so anything that looks like a mention stays text.
-    """
-    blocks: list[RichTextBlock] = []
-    elements: list[dict[str, Any]] = []
-    remaining = _BLOCK_LIMIT
-    for element in rich_text.to_slack(from_markdown(text))["elements"]:
-        length = sum(len(piece) for piece in _texts(element))
-        if elements and length > remaining:
-            blocks.append(RichTextBlock(elements=elements))
-            elements = []
-            remaining = _BLOCK_LIMIT
-        elements.append(element)
-        remaining -= length
-    return [*blocks, RichTextBlock(elements=elements)] if elements else blocks
-
-
-def _texts(element: Any) -> Iterator[str]:
-    if isinstance(element, dict):
-        yield str(element.get("text") or "")
-        yield from _texts(element.get("elements"))
-    elif isinstance(element, list):
-        for child in element:
-            yield from _texts(child)
 
 
 def _separators(document: RichDocument) -> Iterator[str]:

@@ -52,6 +52,11 @@ _REMEDIES = (
         ("Show practices", "/practice list"),
     ),
     (
+        {GapKind.LEFT_OUT},
+        "Editors can put them back in the outline.",
+        ("View outline", "/whitepaper outline"),
+    ),
+    (
         {GapKind.OLD_FACTS, GapKind.NEVER_CITED},
         (
             "Ask authors to update their practices, and cite more of them in "

@@ -6,9 +6,10 @@ from typing import NamedTuple
 from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
-from bot.domain.practices import Practice
+from bot.domain.practices import Practice, PracticeContent
 from bot.domain.practices.corrections import (
     OBJECTION_LIMIT,
+    TEXT_FIELDS,
     CorrectionState,
     CorrectionView,
 )
@@ -86,11 +87,17 @@ def _diffs(view: CorrectionView) -> list[Block]:
     return [
         diff_block(
             formatting.field(name),
-            readable_text(view.before, name),
-            readable_text(view.after, name),
+            _readable(view.before, name),
+            _readable(view.after, name),
         )
         for name in view.fields
     ]
+
+
+def _readable(content: PracticeContent, name: str) -> str:
+    if name in TEXT_FIELDS:
+        return readable_text(content, name)
+    return formatting.value(content, name, {})
 
 
 def objection_modal(view: CorrectionView, state: RecordModalState) -> View:

@@ -22,7 +22,7 @@ from bot.domain.practices.models import Practice, PracticeLabel
 from bot.domain.practices.texts import readable_text
 from bot.domain.practices.validation import LIMITS, RECOMMENDED_LENGTHS
 from templates.common.messages import section
-from templates.common.rich_text import rich_blocks
+from templates.common.rich_blocks import rich_blocks
 from templates.common.text import mrkdwn, split_for_sections, truncate
 from templates.common.words import look_up, plain_words
 from templates.practices import labels

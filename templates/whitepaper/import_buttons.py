@@ -10,6 +10,7 @@ from bot.domain.recommendations.amendments import ChangeKind
 from templates.common import forms
 from templates.common.button_values import read_choice, read_number, read_text
 from templates.common.messages import (
+    Confirm,
     button,
     read_value,
 )
@@ -57,7 +58,12 @@ def read_target(value: str) -> ImportTarget:
 
 
 def target_button(
-    text: str, action_id: str, target: ImportTarget, *, style: str | None = None
+    text: str,
+    action_id: str,
+    target: ImportTarget,
+    *,
+    style: str | None = None,
+    confirm: Confirm | None = None,
 ) -> ButtonElement:
     """Return a button that refers to an import or a conflict."""
     state = {"k": target.kind.value, "u": target.untracked_id, "p": target.page}
@@ -66,4 +72,4 @@ def target_button(
         state[kind.value] = " ".join(anchors)
     ids = {"i": target.id, "g": target.sig_id}
     value = forms.pack_metadata(ids | {key: v for key, v in state.items() if v})
-    return button(text, action_id, value, style=style)
+    return button(text, action_id, value, style=style, confirm=confirm)

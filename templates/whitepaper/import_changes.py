@@ -1,19 +1,26 @@
-"""Shows an import's changes before and after, by section and record, page by page."""
+"""Lays out an import's preview for Slack, page by page and without cutting anything."""
 
 from collections.abc import Callable, Iterator, Sequence
+from textwrap import wrap
 from typing import NamedTuple
 
-from bot.domain.common.diff import pair_paragraphs
-from bot.domain.whitepaper.reimport import BodyEdit, PaperImportPlan, RecordEdit
-from templates.common.messages import Content
+from bot.domain.common.diff import DiffKind, DiffSegment, diff_texts
+from bot.domain.whitepaper.reimport import ChangeAuthor, PaperImportPlan, RecordEdit
+from templates.common import buttons
+from templates.common.messages import Content, pack_lines, section
 from templates.common.text import mrkdwn, truncate
 from templates.practices.comparison import diff_block
-from templates.whitepaper import import_previews
+from templates.whitepaper import import_items, import_previews
+from templates.whitepaper.import_items import PreviewItem, TextChange
 
 # Slack allows 50 blocks in a message, and rejects one with much more text than this.
 _PAGE_BLOCKS = 24
 _PAGE_LENGTH = 7000
-_TEXT_LIMIT = 3000
+_TEXT_LIMIT = 2500
+_HEADING_LIMIT = 300
+_MAX_LOSSES = 8
+# Unchanged text on each side of a change; ``diff_block`` shows a little less.
+_CONTEXT = 80
 
 
 class _Entry(NamedTuple):
@@ -25,13 +32,23 @@ class _Entry(NamedTuple):
 
 
 def pages(
-    plan: PaperImportPlan, ask_kind: Callable[[RecordEdit], Content]
+    plan: PaperImportPlan,
+    ask_kind: Callable[[RecordEdit], Content],
+    *,
+    sig_id: int | None = None,
 ) -> list[list[Content]]:
-    """Return the changes in pages; ``ask_kind`` renders a recommendation's question."""
+    """Return the changes in pages; ``ask_kind`` renders a recommendation's question.
+
+    With the group's id, each edit that is not imported has a button to make it.
+    """
+    lines = map(mrkdwn, import_previews.lines(plan, limit=_MAX_LOSSES))
+    entries = [_Entry(text, length=len(text)) for text in pack_lines(lines)]
+    for item in import_items.items(plan):
+        entries += _kept_together([*_entries(item, ask_kind, sig_id)])
     result: list[list[Content]] = [[]]
     blocks = 0
     length = 0
-    for entry in _entries(plan, ask_kind):
+    for entry in entries:
         is_full = (
             blocks + entry.blocks > _PAGE_BLOCKS or length + entry.length > _PAGE_LENGTH
         )
@@ -45,26 +62,34 @@ def pages(
     return result
 
 
+def other_author(author: ChangeAuthor | None) -> str:
+    """Say in mrkdwn who made the change that a file conflicts with, if it is known."""
+    if author is None:
+        return ""
+    name = f"<@{author.user_id}>" if author.user_id else mrkdwn(author.label)
+    escaped = author._replace(file_name=mrkdwn(author.file_name))
+    return import_items.describe_author(escaped, name)
+
+
 def _entries(
-    plan: PaperImportPlan, ask_kind: Callable[[RecordEdit], Content]
+    item: PreviewItem, ask_kind: Callable[[RecordEdit], Content], sig_id: int | None
 ) -> Iterator[_Entry]:
-    # Those with a question come first, so that it is seen before the import.
-    for record in sorted(plan.records, key=lambda edit: edit.suggested_kind is None):
-        heading = f"*{mrkdwn(record.title)}*"
-        if remark := import_previews.record_remark(record):
-            heading += f"\n{mrkdwn(remark)}"
-        diffs = [diff for field in record.fields for diff in _diffs(field)]
-        parts = [_Entry(heading, length=len(heading)), *diffs]
-        if record.suggested_kind:
-            parts.append(_Entry(ask_kind(record), blocks=2))
-        yield from _kept_together(parts)
-    for edit in plan.bodies:
-        if not edit.chapter:
-            yield from _diffs(edit)
+    remark = f"{mrkdwn(item.remark)} {other_author(item.other)}".strip()
+    text = f"*{mrkdwn(truncate(item.heading, _HEADING_LIMIT))}*\n{remark}".strip()
+    if item.advice and sig_id is not None:
+        _, label, command = item.advice
+        fix = buttons.button(label, buttons.INTENT_ACTIONS[0], sig_id, argument=command)
+        yield _Entry(section(text, fix), length=len(text))
+    else:
+        yield _Entry(text, length=len(text))
+    for change in item.changes:
+        yield from _diffs(change)
+    if item.record:
+        yield _Entry(ask_kind(item.record), blocks=2)
 
 
 def _kept_together(parts: Sequence[_Entry]) -> Sequence[_Entry]:
-    """Join a record's entries into one, if they fit on a page."""
+    """Join an item's entries into one, if they fit on a page."""
     blocks = sum(part.blocks for part in parts)
     length = sum(part.length for part in parts)
     if blocks > _PAGE_BLOCKS or length > _PAGE_LENGTH:
@@ -72,19 +97,36 @@ def _kept_together(parts: Sequence[_Entry]) -> Sequence[_Entry]:
     return [_Entry([part.content for part in parts], blocks, length)]
 
 
-def _diffs(edit: BodyEdit) -> Iterator[_Entry]:
-    """Yield one diff for a text, or one for each changed paragraph of a long one."""
-    before, after = import_previews.readable_texts(edit)
-    label = import_previews.field_label(edit)
-    pairs = [(before, after)]
-    if max(len(before), len(after)) > _TEXT_LIMIT:
-        old = before.split("\n")
-        new = after.split("\n")
-        pairs = [
-            ("\n".join(old[start:end]), "\n".join(new[new_start:new_end]))
-            for start, end, new_start, new_end in pair_paragraphs(old, new)
-        ] or pairs
-    for pair in pairs:
-        old_text, new_text = (truncate(text, _TEXT_LIMIT) for text in pair)
-        block = diff_block(label, old_text, new_text)
-        yield _Entry(block, length=len(old_text) + len(new_text))
+def _diffs(change: TextChange) -> Iterator[_Entry]:
+    """Yield one diff for a text, or as many as it takes to show all its changes."""
+    label = truncate(change.label, _HEADING_LIMIT)
+    before = ""
+    after = ""
+    for kind, text in _pieces(change):
+        if len(before) + len(after) + len(text) > _TEXT_LIMIT and before != after:
+            yield _Entry(diff_block(label, before, after), length=len(before + after))
+            label = f"{truncate(change.label, _HEADING_LIMIT)} (continued)"
+            before = ""
+            after = ""
+        before += "" if kind is DiffKind.ADDED else text
+        after += "" if kind is DiffKind.REMOVED else text
+    if before != after or label == change.label:
+        yield _Entry(diff_block(label, before, after), length=len(before + after))
+
+
+def _pieces(change: TextChange) -> Iterator[DiffSegment]:
+    """Yield a diff in pieces that fit into a block, with little unchanged text."""
+    for kind, text in diff_texts(change.before, change.after):
+        if kind is DiffKind.SAME:
+            is_long = len(text) > 2 * _CONTEXT
+            short = f"{text[:_CONTEXT]} {text[-_CONTEXT:]}" if is_long else text
+            yield DiffSegment(kind, short)
+        else:
+            parts = wrap(
+                text,
+                _TEXT_LIMIT,
+                expand_tabs=False,
+                replace_whitespace=False,
+                drop_whitespace=False,
+            )
+            yield from (DiffSegment(kind, part) for part in parts)

@@ -27,8 +27,9 @@ from templates.common.text import mrkdwn, truncate
 from templates.common.words import count
 from templates.practices.comparison import diff_block
 from templates.recommendations.modals import KIND_DESCRIPTIONS
-from templates.whitepaper import import_previews
+from templates.whitepaper import import_items
 from templates.whitepaper.import_buttons import ImportTarget, target_button
+from templates.whitepaper.import_changes import other_author
 
 RESOLVE = "whitepaper_settle"
 RESOLVE_MODAL = "whitepaper_settle_form"
@@ -74,9 +75,10 @@ def conflict_modal(
     is_in_paper = view.is_in_paper
     fits = max(len(current), len(conflict.edited)) <= FORM_LIMIT
     blocks: list[Content] = ["" if own_text is None else _CHANGED]
-    blocks.append(_conflict_reason(conflict, is_in_paper=is_in_paper))
+    reason = _conflict_reason(conflict, is_in_paper=is_in_paper)
+    blocks.append(f"{reason} {other_author(view.other)}".strip())
     blocks.append(f"```{_difference(current, conflict.edited)}```")
-    options: dict[str, str] = {ConflictSide.STORED: "The version in Slack (-)"}
+    options: dict[str, str] = {ConflictSide.STORED: "The saved version (-)"}
     if is_in_paper:
         options[ConflictSide.FROM_FILE] = "The version in the file (+)"
     if is_in_paper and fits:
@@ -106,7 +108,7 @@ def conflict_modal(
                 {kind.value: kind.word for kind in ChangeKind},
                 None,
                 descriptions=KIND_DESCRIPTIONS,
-                hint="Not needed if you keep the version in Slack.",
+                hint="Not needed if you keep the saved version.",
             )
         )
     state = RecordModalState(
@@ -145,7 +147,7 @@ def _conflict_reason(conflict: Conflict, *, is_in_paper: bool) -> str:
     if conflict.field and not is_in_paper:
         return f"{title} is no longer in the paper, so it can't be changed."
     if conflict.field:
-        reason = import_previews.held_reason(
+        reason = import_items.held_reason(
             conflict.field, conflict.fate, conflict.edited
         )
         return f"The file's version of {title} hasn't been saved. {reason}"
@@ -162,8 +164,8 @@ def _conflict_reason(conflict: Conflict, *, is_in_paper: bool) -> str:
     if not conflict.base:
         return f"{title} already has text, and the file has a different version."
     return (
-        f"The same lines of {title} were edited in Slack and in the file. Nothing has "
-        "been overwritten. Choose one version or combine them."
+        f"The file edits words in {title} that have been changed since its draft. "
+        "Nothing has been overwritten. Choose one version or combine them."
     )
 
 
@@ -184,10 +186,10 @@ def conflict_rows(conflicts: Sequence[Conflict], sig_id: int) -> Iterator[Conten
     for conflict in conflicts[:_MAX_ITEMS]:
         title = f"*{mrkdwn(conflict.title)}*"
         if key := conflict.field:
-            reason = import_previews.held_reason(key, conflict.fate, conflict.edited)
+            reason = import_items.held_reason(key, conflict.fate, conflict.edited)
             yield f"{title}: {reason}"
         else:
-            yield f"{title} {import_previews.OUTCOME_LABELS[conflict.fate]}."
+            yield f"{title} {import_items.OUTCOME_LABELS[conflict.fate]}."
         yield target_button(
             "Resolve conflict", RESOLVE, ImportTarget(conflict.id, sig_id)
         )

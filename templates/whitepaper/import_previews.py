@@ -5,113 +5,54 @@ from collections.abc import Iterator, Mapping, Sequence
 from bot.domain.common.diff import pair_paragraphs
 from bot.domain.practices.images import PASTED
 from bot.domain.recommendations.amendments import ChangeKind
-from bot.domain.whitepaper.conflicts import MAX_IMPORTED_COMMENTS
+from bot.domain.whitepaper.conflicts import MAX_IMPORTED_COMMENTS, UndoneImport
+from bot.domain.whitepaper.outline_changes import Aspect
 from bot.domain.whitepaper.record_fields import (
     PRACTICE,
     PURPOSE,
     RECOMMENDATION,
-    FieldKey,
     RecordKey,
 )
 from bot.domain.whitepaper.reimport import (
     BodyEdit,
-    GeneratedEdit,
     Loss,
     LossKind,
     MergeOutcome,
     PaperImportPlan,
-    RecordEdit,
 )
 from templates.common.messages import truncate_list
 from templates.common.text import truncate
 from templates.common.words import count, series
+from templates.whitepaper import import_items
+from templates.whitepaper.import_items import OUTCOME_LABELS, PreviewItem
 
 _EXCERPT_LIMIT = 120
-OUTCOME_LABELS = {
-    MergeOutcome.CHANGED: "has changes",
-    MergeOutcome.MERGED: "has changes, merged with recent edits in Slack",
-    MergeOutcome.CONFLICT: "has been edited differently in Slack",
-    MergeOutcome.LOCKED: "is locked",
-    MergeOutcome.GONE: "is no longer in the paper",
-}
-# Where to edit generated text instead, by the prefix of its heading's id.
-_EDIT_COMMANDS = {
-    "p": "`/practice edit {ref}`",
-    "r": "`/whitepaper recommend {ref}`",
-    "d": "`/decision show {ref}`",
-    "m": "`/meeting minutes {ref}`",
-    PURPOSE: "`/sig setup`",
-    "cluster": "`/sig clusters`",
-    "theme": "`/sig themes`",
-    "overview": "`/sig themes`",
-}
-_SECTION_COMMANDS = {
-    "networks": "`/sig networks`",
-    "annex_contributors": "`/sig members`",
-}
-_DEFAULT_HINT = "the group's records, or `/whitepaper outline` for titles and order"
 
 
 def plain_text(name: str, plan: PaperImportPlan) -> str:
     """Return the full preview for the command line."""
-    changes = (line for record in plan.records for line in _record_lines(record))
-    return "\n  ".join([f"{name}{summary(plan)}", *changes, *lines(plan)])
+    details = (line for item in import_items.items(plan) for line in _item_lines(item))
+    return "\n  ".join([f"{name}{summary(plan)}", *lines(plan), *details])
 
 
-def _record_lines(record: RecordEdit) -> Iterator[str]:
-    yield f"• {record.title}"
-    if remark := record_remark(record):
+def _item_lines(item: PreviewItem) -> Iterator[str]:
+    yield f"• {item.heading}"
+    other = (
+        import_items.describe_author(item.other, item.other.label) if item.other else ""
+    )
+    if remark := f"{item.remark} {other}".strip():
         yield f"  {remark}"
-    for edit in record.fields:
-        yield f"  {field_label(edit)}"
-        old, new = (text.split("\n") for text in readable_texts(edit))
+    for change in item.changes:
+        yield f"  {change.label}"
+        old = change.before.split("\n")
+        new = change.after.split("\n")
         for start, end, new_start, new_end in pair_paragraphs(old, new):
             yield from (f"    - {line}" for line in old[start:end] if line)
             yield from (f"    + {line}" for line in new[new_start:new_end] if line)
-    if record.suggested_kind:
-        yield f"  Suggested kind of change: {record.suggested_kind.word}"
-
-
-def record_remark(record: RecordEdit) -> str:
-    """Say if a record's new text will not be printed straight away."""
-    if record.needs_approval and record.has_clean_edits:
-        return (
-            "These changes will need approval, because it's your cluster's practice or "
-            "an earlier edit is still waiting."
-        )
-    return ""
-
-
-def readable_texts(edit: BodyEdit) -> tuple[str, str]:
-    """Return a text as it was in the draft and as it is in the file."""
-    key = FieldKey.parse(edit.key)
-    if key is None:
-        return edit.base, edit.edited
-    return key.field.readable(edit.base), key.field.readable(edit.edited)
-
-
-def field_label(edit: BodyEdit) -> str:
-    """Name an edited text, and say so if it is not simply replaced."""
-    key = FieldKey.parse(edit.key)
-    if key is None:
-        return edit.title
-    label = key.field.label
-    before, after = readable_texts(edit)
-    if not edit.fate.is_clean:
-        reason = held_reason(key, edit.fate, edit.edited)
-        return f"{label} (needs a decision). {reason}"
-    if edit.fate is MergeOutcome.MERGED:
-        return f"{label} (merged with recent edits in Slack)"
-    return f"{label} (formatting only)" if before == after else label
-
-
-def held_reason(key: FieldKey, fate: MergeOutcome, edited: str) -> str:
-    """Explain why an edit to a record's text cannot be applied as it is."""
-    if fate is MergeOutcome.LOCKED and key.name == PURPOSE:
-        return "Only the chair or secretariat can change the group's purpose."
-    if fate is MergeOutcome.LOCKED:
-        return "The clusters were being consulted on it."
-    return key.field.problem(edited) or "It has also been edited in Slack."
+    if item.advice:
+        yield f"  In Slack: {item.advice.command}"
+    if item.record and item.record.suggested_kind:
+        yield f"  Suggested kind of change: {item.record.suggested_kind.word}"
 
 
 def outcome(plan: PaperImportPlan, kinds: Mapping[str, ChangeKind]) -> Iterator[str]:
@@ -134,11 +75,30 @@ def outcome(plan: PaperImportPlan, kinds: Mapping[str, ChangeKind]) -> Iterator[
         )
     if passed_to_chair(plan):
         yield "I've passed the new wording of the purpose on to the chair."
-    if kept := plan.unmapped[:MAX_IMPORTED_COMMENTS]:
-        edits = count(len(kept), "edit", "edits")
-        yield f"I've kept {edits} that I couldn't import in the paper's comments."
-    if more := len(plan.unmapped) - len(kept):
+    if any(change.is_held for change in plan.changes):
+        yield "I've passed the changes to the title or outline on to the chair."
+    left_out = (c for c in plan.changes if c.aspect is Aspect.LEFT_OUT and c.after)
+    if refs := [change.key for change in left_out]:
+        yield f"{series(refs)} will be left out, and can be put back in the outline."
+    kept = plan.comments[:MAX_IMPORTED_COMMENTS]
+    if threads := sum(bool(note.by) for note in kept):
+        yield f"I've saved {count(threads, 'comment')} from the file."
+    if edits := len(kept) - threads:
+        what = count(edits, "edit")
+        yield f"I've kept {what} that I couldn't import in the paper's comments."
+    if more := len(plan.comments) - len(kept):
         yield f"Another {more} are only in your file."
+
+
+def undone_text(undone: UndoneImport) -> str:
+    """Say that an import has been undone, and name what had to stay."""
+    text = f"The import of {undone.name} has been undone."
+    if undone.left:
+        text += (
+            " These have been changed again or locked since, so I left them as they "
+            f"are: {series([*undone.left])}."
+        )
+    return text
 
 
 def passed_to_chair(plan: PaperImportPlan) -> list[BodyEdit]:
@@ -162,10 +122,18 @@ def summary(plan: PaperImportPlan) -> str:
 def change_counts(plan: PaperImportPlan) -> str:
     """Count an import's changes by kind."""
     new = sum(edit.is_new for edit in plan.bodies)
-    suggested = sum(bool(edit.by) for edit in plan.generated)
+    threads = sum(edit.is_thread for edit in plan.generated)
+    suggested = sum(bool(edit.by) for edit in plan.generated) - threads
+    pictures = sum(change.aspect is Aspect.PICTURE for change in plan.changes)
+    saved = sum(edit.is_saved for edit in plan.bodies)
     counts = (
+        (
+            len(plan.changes) - pictures,
+            "change to the outline",
+            "changes to the outline",
+        ),
         (new, "new section", "new sections"),
-        (len(plan.clean_edits) - new, "changed section", "changed sections"),
+        (saved - new, "changed section", "changed sections"),
         (_count_of(plan, PRACTICE), "changed practice", "changed practices"),
         (
             _count_of(plan, RECOMMENDATION),
@@ -173,14 +141,12 @@ def change_counts(plan: PaperImportPlan) -> str:
             "changed recommendations",
         ),
         (_count_of(plan, PURPOSE), "change to the group's purpose", ""),
+        (pictures, "changed picture", "changed pictures"),
         (len(plan.conflicts), "conflict", "conflicts"),
         (bool(plan.title or plan.subtitle), "new title", ""),
         (bool(plan.unplaced), "piece of unplaced text", ""),
-        (
-            len(plan.generated) - suggested,
-            "edit to automatic text (not imported)",
-            "edits to automatic text (not imported)",
-        ),
+        (len(plan.unmapped), "edit not imported", "edits not imported"),
+        (threads, "comment", "comments"),
         (suggested, "suggestion", "suggestions"),
     )
     parts = [
@@ -188,20 +154,18 @@ def change_counts(plan: PaperImportPlan) -> str:
         for number, singular, plural in counts
         if number
     ]
-    return ", ".join(["no changed sections", *parts] if plan.changes_nothing else parts)
+    return ", ".join(["no changes", *parts] if plan.changes_nothing else parts)
 
 
 def lines(plan: PaperImportPlan, *, limit: int | None = None) -> Iterator[str]:
-    """Yield the changes and losses, at most ``limit`` of each kind."""
+    """Yield the changes to the outline, and at most ``limit`` losses of each kind."""
     for label, text in (("Title", plan.title), ("Subtitle", plan.subtitle)):
         yield from [f"• {label}: “{text}”"] if text else []
-    yield from (f"• {_section(edit)}" for edit in plan.bodies)
+    added = (edit for edit in plan.bodies if edit.chapter or edit.is_new)
+    yield from (f"• {_section(edit)}" for edit in added)
     if plan.order and sum(bool(edit.chapter) for edit in plan.clean_edits) > 1:
         yield "• These sections will be in the same order as in the file."
-    if plan.unplaced:
-        yield f"• Kept as unplaced text: {_quoted(plan.unplaced)}"
-    notes = [*map(_generated, plan.generated)]
-    yield from (f"• {note}" for note in truncate_list(notes, limit or len(notes)))
+    yield from (f"• {line}" for line in import_items.outline_lines(plan))
     if plan.losses:
         yield "Not imported exactly as in the file:"
     for kind in LossKind:
@@ -210,8 +174,6 @@ def lines(plan: PaperImportPlan, *, limit: int | None = None) -> Iterator[str]:
 
 
 def _section(edit: BodyEdit) -> str:
-    if not edit.chapter:
-        return f"{edit.title} {OUTCOME_LABELS[edit.fate]}: {_first_change(edit)}"
     if edit.is_new:
         return f"New section “{edit.title}” ({_size(edit.edited)})"
     if edit.fate.is_clean:
@@ -234,47 +196,6 @@ def _size(text: str) -> str:
         "picture": len(PASTED.findall(text)),
     }
     return ", ".join(count(n, noun) for noun, n in counts.items() if n) or "no text yet"
-
-
-def _first_change(edit: BodyEdit) -> str:
-    """Show the first changed line and count the others."""
-    old, new = (
-        [*map(str.strip, text.split("\n"))] for text in (edit.base, edit.edited)
-    )
-    before = {*old, ""}
-    after = {*new, ""}
-    added = [line for line in new if line not in before]
-    removed = [line for line in old if line not in after]
-    if not added:
-        return f"deleted {_quoted(removed[0])}" if removed else "lines were moved"
-    others = max(len(added), len(removed)) - 1
-    return _quoted(added[0]) + (f" and {count(others, 'more line')}" if others else "")
-
-
-def _generated(edit: GeneratedEdit) -> str:
-    change = _quoted(edit.after) if edit.after else f"deleting {_quoted(edit.before)}"
-    if edit.by:
-        context = f" about {_quoted(edit.before)}" if edit.before else ""
-        suggestion = _quoted(edit.said) + context if edit.said else change
-        section = edit.section.replace("_", " ")
-        return (
-            f"{truncate(edit.by, _EXCERPT_LIMIT)} suggests in {section}: {suggestion}"
-        )
-    if edit.reason:
-        return f"Not imported, because {edit.reason}: {change}."
-    where = f" in line {edit.line}" if edit.line else ""
-    return (
-        f"Not imported, because the text{where} is filled in automatically: {change}. "
-        f"To change it, use {_where_to_edit(edit.anchor)}."
-    )
-
-
-def _where_to_edit(anchor: str) -> str:
-    kind, _, name = anchor.partition("-")
-    if kind == "sec":
-        return _SECTION_COMMANDS.get(name, _DEFAULT_HINT)
-    command = _EDIT_COMMANDS.get(kind)
-    return command.format(ref=anchor.upper()) if command else _DEFAULT_HINT
 
 
 def _losses(losses: Sequence[Loss], limit: int) -> str:

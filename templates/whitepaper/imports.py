@@ -9,20 +9,26 @@ from slack_sdk.models.views import View
 from bot.domain.recommendations.amendments import ChangeKind
 from bot.domain.whitepaper.conflicts import (
     Conflict,
+    ImportJournal,
+    UndoneImport,
 )
 from bot.domain.whitepaper.markers import MAX_BYTES
+from bot.domain.whitepaper.outline_changes import Aspect
 from bot.domain.whitepaper.reimport import PaperImportPlan, RecordEdit
 from templates.common import buttons, forms
 from templates.common.messages import (
+    Confirm,
     Content,
     Post,
-    pack_lines,
     paragraph,
     row,
+    section,
 )
 from templates.common.text import mrkdwn, truncate
+from templates.common.words import long_date
 from templates.practices.comparison import DIFF_LEGEND
 from templates.recommendations.modals import KIND_DESCRIPTIONS
+from templates.whitepaper import contents as contents_views
 from templates.whitepaper import import_changes, import_previews
 from templates.whitepaper.import_buttons import ImportTarget, PreviewKind, target_button
 from templates.whitepaper.import_conflicts import conflict_rows
@@ -37,6 +43,7 @@ NEXT = "whitepaper_import_next"
 KIND_ACTIONS = {kind: f"whitepaper_import_{kind.value}" for kind in ChangeKind}
 DISCARD = "whitepaper_import_discard"
 SAVE_AS_COMMENTS = "whitepaper_import_remark"
+UNDO = "whitepaper_import_undo"
 FILE = "file"
 _MAX_ITEMS = 8
 _EXCERPT_LIMIT = 120
@@ -49,10 +56,13 @@ _UPLOAD_HELP = (
 )
 _AS_COMMENTS = "Save as comments"
 _NOT_IMPORTED = (
-    "The file's comments and suggestions haven't been imported. You can save them as "
-    "comments on their sections."
+    "The file's tracked changes haven't been imported. You can save them as comments "
+    "on their sections."
 )
-_MAX_SECTIONS = 20  # per message
+_UNDO_WARNING = (
+    "Everything that this file changed goes back to how it was. Later edits and the "
+    "comments are kept."
+)
 
 
 _APPLY_LABELS = {
@@ -94,28 +104,37 @@ def preview(
         head = f"<@{sender}> suggests changes to the white paper.\n{head}"
     if is_refreshed:
         head = f"The paper has changed in the meantime. Please check again.\n{head}"
-    lines = [mrkdwn(line) for line in import_previews.lines(plan, limit=_MAX_ITEMS)]
-    if plan.changes_nothing:
-        lines.append("There's nothing to import.")
-    if plan.conflicts and may_import:
-        lines.append(
-            "_Nothing will be overwritten. You can resolve conflicts after the import._"
-        )
-    if plan.unmapped and may_import and not plan.changes_nothing:
-        lines.append("_Edits that can't be imported will be kept as comments._")
-    titles = [f"• {mrkdwn(record.title)}" for record in plan.records]
-    text = truncate("\n".join([head, *lines, *titles]), _TEXT_LIMIT)
+    remarks = [*_remarks(plan, may_import=may_import)]
+    lines = map(mrkdwn, import_previews.lines(plan, limit=_MAX_ITEMS))
+    titles = [f"• {mrkdwn(edit.title)}" for edit in plan.bodies]
+    titles += [f"• {mrkdwn(record.title)}" for record in plan.records]
+    text = truncate("\n".join([head, *remarks, *lines, *titles]), _TEXT_LIMIT)
     ask = partial(_kind_question, target) if may_import else lambda _: None
-    pages = import_changes.pages(plan, ask)
+    pages = import_changes.pages(
+        plan, ask, sig_id=target.sig_id if may_import else None
+    )
     page = min(target.page, len(pages) - 1)
+    has_texts = plan.bodies or plan.records or plan.generated or plan.knock_on
     content = [
-        pack_lines(lines)[:_MAX_SECTIONS] if page == 0 else None,
-        forms.note(DIFF_LEGEND) if pages[page] else None,
+        "\n".join(remarks),
         pages[page],
+        forms.note(DIFF_LEGEND) if has_texts else None,
         _paging(target._replace(page=page), len(pages)),
     ]
     actions = _preview_buttons(plan, target) if may_import else _send(plan, target)
     return Post.of(head, content, row(*actions), text=text)
+
+
+def _remarks(plan: PaperImportPlan, *, may_import: bool) -> Iterator[str]:
+    if plan.changes_nothing:
+        yield "There's nothing to import."
+    if plan.conflicts and may_import:
+        yield (
+            "_Nothing will be overwritten. You can resolve conflicts after the import._"
+        )
+    is_kept = any(edit.is_comment for edit in plan.unmapped)
+    if is_kept and may_import and not plan.changes_nothing:
+        yield "_Edits that can't be imported will be kept as comments._"
 
 
 def _kind_question(target: ImportTarget, record: RecordEdit) -> Iterator[Content]:
@@ -159,8 +178,8 @@ def _preview_buttons(
     if target.untracked_id:
         untracked = ImportTarget(target.untracked_id, target.sig_id)
         yield target_button("Leave out tracked changes", UNTRACKED, untracked)
-    # Importing keeps the unmapped edits as comments anyway.
-    if len(plan.generated) > (0 if plan.changes_nothing else len(plan.unmapped)):
+    # Importing saves the comments anyway.
+    if plan.has_suggestions or (plan.changes_nothing and plan.comments):
         yield target_button(_AS_COMMENTS, SAVE_AS_COMMENTS, target)
     if not plan.changes_nothing:
         yield target_button("Discard", DISCARD, target)
@@ -179,10 +198,14 @@ def suggestions_sent(name: str) -> Post:
 
 
 def import_result(
-    plan: PaperImportPlan, conflicts: Sequence[Conflict], target: ImportTarget
+    plan: PaperImportPlan,
+    conflicts: Sequence[Conflict],
+    target: ImportTarget,
+    *,
+    is_repeated: bool = False,
 ) -> Post:
-    """Report what was imported, with buttons to resolve any conflicts."""
-    if plan.changes_nothing and not plan.generated:
+    """Report what was imported, with buttons to resolve any conflicts or undo it."""
+    if is_repeated or (plan.changes_nothing and not plan.generated):
         return Post.of(
             "This file has already been imported.",
             conflict_rows(conflicts, target.sig_id),
@@ -195,19 +218,54 @@ def import_result(
             "delete it before you publish."
         )
         steps.append(_command_button("Edit unplaced text", "edit unplaced", 1, target))
-    has_records = any(record.has_clean_edits for record in plan.records)
-    if plan.clean_edits or has_records or plan.unplaced or plan.title:
+    if any(change.aspect is Aspect.LEFT_OUT for change in plan.changes):
+        steps.append(contents_views.open_button(target.sig_id))
+    if plan.is_saved:
         text += " It will be in the next draft."
         steps.insert(0, _command_button("Create draft", "draft", 0, target))
+    if not plan.changes_nothing:
+        steps.append(_undo_button(ImportTarget(target.id, target.sig_id)))
     text = "\n• ".join([text, *import_previews.outcome(plan, target.answers)])
     passed_on = {edit.key for edit in import_previews.passed_to_chair(plan)}
     conflicts = [conflict for conflict in conflicts if conflict.key not in passed_on]
-    save_prompt = (
-        (_NOT_IMPORTED, target_button(_AS_COMMENTS, SAVE_AS_COMMENTS, target))
-        if len(plan.generated) > len(plan.unmapped)
-        else ()
+    save_prompt: Content = None
+    if plan.has_suggestions:
+        save_prompt = [
+            _NOT_IMPORTED,
+            target_button(_AS_COMMENTS, SAVE_AS_COMMENTS, target),
+        ]
+    return Post.of(
+        truncate(text, _TEXT_LIMIT),
+        steps,
+        save_prompt,
+        conflict_rows(conflicts, target.sig_id),
     )
-    return Post.of(text, steps, save_prompt, conflict_rows(conflicts, target.sig_id))
+
+
+def _undo_button(target: ImportTarget) -> ButtonElement:
+    confirm = Confirm("Undo this import?", _UNDO_WARNING, "Undo import", "Cancel")
+    return target_button("Undo import", UNDO, target, confirm=confirm)
+
+
+def recent_imports(journals: Sequence[ImportJournal], sig_id: int) -> Post:
+    """List the latest imports, each with a button to undo it."""
+    if not journals:
+        return paragraph("There's no import to undo.")
+    rows = (
+        section(
+            f"*{mrkdwn(truncate(journal.file_name, _NAME_LIMIT))}*, uploaded on "
+            f"{long_date(journal.uploaded_at.date())}",
+            _undo_button(ImportTarget(journal.import_id, sig_id)),
+        )
+        for journal in journals
+    )
+    return Post.of("*Recent imports*, newest first", rows)
+
+
+def import_undone(undone: UndoneImport, target: ImportTarget) -> Post:
+    """Confirm that an import has been undone, and name what had to stay."""
+    text = truncate(mrkdwn(import_previews.undone_text(undone)), _TEXT_LIMIT)
+    return paragraph(text, _command_button("Create draft", "draft", 0, target))
 
 
 def comments_saved(titles: Sequence[str], skipped: int) -> Post:

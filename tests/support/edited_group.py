@@ -1,5 +1,6 @@
 """A group whose paper has one of everything that an editor may move, cut or correct."""
 
+import re
 from copy import copy
 from dataclasses import replace
 from functools import partial
@@ -10,16 +11,19 @@ from bot.domain.practices import Funding, PracticeContent
 from bot.domain.whitepaper import Section, SectionMode
 from bot.services.group.setup.settings import change_objectives
 from bot.services.group.unit_of_work import UnitOfWork
-from bot.services.whitepaper import editions
+from bot.services.whitepaper import editions, imports
 from bot.services.whitepaper.sections import ensure_paper
+from bot.uploads.whitepaper import everyone, read_upload
 from storage import recommendations as recommendation_rows
 from storage.group import themes as theme_rows
 from storage.whitepaper import sections as section_rows
 from templates.whitepaper.documents.drafts import build_draft
+from templates.whitepaper.documents.word import render_docx
 
 from support.corrected_paper import add_practice
 from support.database_cache import populate_cached
 from support.factories_paper import make_recommendation
+from support.open_word import OpenWord
 from support.paper_group import seed_paper
 
 PURPOSE = "We compare how regions bring care closer to home."
@@ -87,6 +91,36 @@ def next_draft(paper):
     draft = build_draft(snapshot, as_of=as_of)
     paper.do(editions.save_edition, edition=draft.edition, pictures=draft.pictures)
     return draft.edition.markdown, draft.pictures
+
+
+def open_word(paper):
+    """Create an edition and open its Word file."""
+    markdown, pictures = next_draft(paper)
+    return OpenWord(render_docx(markdown, pictures=pictures).content)
+
+
+def preview_file(paper, name, data):
+    """Return the chair's preview of a file, with its tracked changes."""
+    group = paper.group
+    upload = read_upload(group.database, group.sig.id, data, name=name, names=everyone)
+    version = upload.tracked or upload.plain
+    return paper.do(
+        imports.preview_import,
+        paper.chair,
+        file_name=version.name,
+        data=version.data,
+        notes=version.notes,
+    )
+
+
+def part_of(markdown, anchor):
+    """Return a heading and its text, up to the next heading with an id."""
+    part = rf"^#[^\n]*\{{#{anchor}\}}.*?(?=^#[^\n]*\{{#)"
+    return re.search(part, markdown, flags=re.DOTALL | re.MULTILINE)[0]
+
+
+def without_part(markdown, anchor):
+    return markdown.replace(part_of(markdown, anchor), "")
 
 
 def _seed(database, recommendations):

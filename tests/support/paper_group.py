@@ -6,6 +6,7 @@ from bot.domain.common.permissions import Role
 from bot.services.whitepaper import editions as whitepaper
 from bot.services.whitepaper import imports as whitepaper_imports
 from bot.services.whitepaper.sections import ensure_paper
+from bot.uploads.whitepaper import everyone, read_upload
 from storage.whitepaper import sections
 from templates.whitepaper.documents import drafts as documents
 
@@ -84,6 +85,18 @@ class PaperFixture:
     def import_draft(self, markdown, caller=None):
         """Preview an edited draft and confirm the import."""
         return self.apply_import(self.preview_import(markdown, caller), caller)
+
+    def import_unplaced(self, text):
+        """Import a paper that has this text before its first chapter."""
+        paper = f"{text}\n\n## Outlook\n\n{OUTLOOK}\n## Introduction\n\n{INTRODUCTION}"
+        upload = read_upload(
+            self.group.database,
+            self.group.sig.id,
+            paper.encode(),
+            name="paper.md",
+            names=everyone,
+        )
+        return self.import_draft(upload.plain.data.decode())
 
 
 def seed_paper(database):

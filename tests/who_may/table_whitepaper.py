@@ -137,6 +137,10 @@ def previewed_import(scene, _):
     return {"import_id": scene.ids.previewed_import}
 
 
+def chairs_import(scene, _):
+    return {"import_id": scene.ids.applied_import}
+
+
 def conflict_args(scene, _):
     return {"conflict_id": scene.ids.conflict}
 
@@ -311,6 +315,10 @@ RULES: Table = {
     "whitepaper.imports.discard": (requires(IMPORT, arguments=previewed_import),),
     "whitepaper.imports.save_as_comments": (
         requires(IMPORT, arguments=previewed_import),
+    ),
+    "whitepaper.import_undo.recent_imports": (requires(IMPORT),),
+    "whitepaper.import_undo.undo_import": (
+        requires(Permission.OUTLINE_WHITEPAPER, arguments=chairs_import),
     ),
     "whitepaper.imports.list_conflicts": (requires(IMPORT),),
     "whitepaper.imports.get_conflict": (requires(IMPORT, arguments=conflict_args),),

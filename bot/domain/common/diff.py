@@ -1,4 +1,4 @@
-"""Fast diff and three-way merge of long texts.
+"""Fast diff of long texts.
 
 `difflib` is quadratic: a draft with thousands of edited practices took minutes. Long
 lists are therefore first split at items that occur exactly once in both (patience
@@ -173,38 +173,6 @@ def _longest_increasing(pairs: Sequence[tuple[int, int]]) -> list[tuple[int, int
         result.append(pairs[current])
         current = previous[current]
     return result[::-1]
-
-
-def merge(base: str, ours: str, theirs: str) -> str | None:
-    """Merge two sets of changes to a base text, or return None on a conflict.
-
-    Texts are compared line by line, as in version control. Changes to adjacent lines
-    also conflict, since only a person can tell whether they fit together. An identical
-    change on both sides is applied once.
-    """
-    if theirs in {ours, base}:
-        return ours
-    if ours == base:
-        return theirs
-    lines = _lines(base)
-    changes = {
-        (start, end, tuple(text[new_start:new_end]))
-        for text in (_lines(ours), _lines(theirs))
-        for start, end, new_start, new_end in changed_ranges(lines, text)
-    }
-    merged = list[str]()
-    done = -1
-    for start, end, new in sorted(changes):
-        if start <= done:
-            return None
-        merged += [*lines[max(done, 0) : start], *new]
-        done = end
-    return "".join(merged + lines[done:])
-
-
-def _lines(text: str) -> list[str]:
-    # Not splitlines(), which also splits at U+2028 and form feeds.
-    return text.replace("\n", "\n\0").split("\0")
 
 
 # A word with its trailing whitespace, so that spaces alone never count as a match.

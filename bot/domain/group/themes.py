@@ -3,12 +3,18 @@
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 
+from bot.domain.common import names
 from bot.domain.common.form_input import FormReader
+from bot.domain.common.records import declared_fields
 from bot.domain.group.clusters import Theme
 from bot.domain.group.registers import RecordCard
 
 BLANK = Theme(slug="", label="", position=0)
 FIRST = "first"
+LABEL_LIMIT = next(
+    spec.kind.limit for spec in declared_fields(Theme) if spec.attribute == "label"
+)
+_SLUG_LIMIT = 40
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -27,6 +33,12 @@ class ThemeCard(RecordCard[Theme]):
 
     use: ThemeUsage
     successor: Theme | None = None
+
+
+def new_slug(label: str, taken: Collection[str]) -> str:
+    """Return a unique, permanent key for a new theme."""
+    slug = names.slug(label, _SLUG_LIMIT, separator="_") or "theme"
+    return names.unique_slug(slug, taken, separator="_")
 
 
 def read_order(form: FormReader, themes: Sequence[Theme], slug: str) -> tuple[str, ...]:

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from typing import Any
 
+from bot.domain.common.merging import merge
 from bot.domain.practices.content import FORMATTABLE, PracticeContent
 from bot.domain.practices.models import Practice
 from bot.domain.practices.validation import LIMITS, changed_fields
@@ -52,7 +53,7 @@ class CorrectionView:
     @property
     def fields(self) -> tuple[str, ...]:
         """The fields that were corrected."""
-        return changed_fields(self.before, self.after)
+        return corrected_fields(self.before, self.after)
 
 
 def with_texts_of(
@@ -68,3 +69,33 @@ def with_texts_of(
         if name in (source if name in texts else content).formatted
     )
     return replace(content, formatted=formatted, **texts)
+
+
+def without_correction(
+    content: PracticeContent, *, before: PracticeContent, after: PracticeContent
+) -> tuple[PracticeContent, bool]:
+    """Take a correction back, and say if it all went; later edits are kept."""
+    restored = content
+    is_whole = True
+    for name in corrected_fields(before, after):
+        current = getattr(content, name)
+        if current in (getattr(after, name), getattr(before, name)):
+            restored = with_texts_of(restored, before, [name])
+            continue
+        merged = None
+        if name in LIMITS and name not in {*before.formatted} ^ {*content.formatted}:
+            texts = (getattr(each, name) or "" for each in (after, content, before))
+            merged = merge(*texts)
+        if merged is None:
+            is_whole = False
+        else:
+            changes: dict[str, Any] = {name: merged}
+            restored = replace(restored, **changes)
+    return restored, is_whole
+
+
+def corrected_fields(
+    before: PracticeContent, after: PracticeContent
+) -> tuple[str, ...]:
+    """Return the fields that a correction changed; themes are set without one."""
+    return tuple(name for name in changed_fields(before, after) if name != "themes")

@@ -36,11 +36,12 @@ class ChangeKind(LabelledEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Wording:
-    """New texts for a recommendation; None leaves a text as it is."""
+    """New texts and addressees for a recommendation; None leaves one as it is."""
 
     title: str | None = None
     statement: str | None = None
     rationale: str | None = None
+    addressees: tuple[str, ...] | None = None
 
 
 def with_wording(current: Recommendation, wording: Wording) -> Recommendation:
@@ -65,6 +66,8 @@ def with_wording(current: Recommendation, wording: Wording) -> Recommendation:
     edited = replace(
         current, title=title or "", statement=statement or "", rationale=rationale or ""
     )
+    if wording.addressees is not None:
+        edited = replace(edited, addressees=wording.addressees)
     return with_current_title(current, edited)
 
 

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass
+from datetime import datetime
 from enum import StrEnum
 from typing import Annotated
 
@@ -11,8 +12,10 @@ from bot.domain.common.records import DbColumn, NestedRecords
 from bot.domain.common.text import digest, normalise
 from bot.domain.recommendations.amendments import ChangeKind
 from bot.domain.whitepaper.comments import COMMENT_LIMIT
+from bot.domain.whitepaper.outline_changes import OutlineChange
 from bot.domain.whitepaper.record_fields import FieldKey, StoredRecord
 from bot.domain.whitepaper.reimport import (
+    ChangeAuthor,
     GeneratedEdit,
     Loss,
     MergeOutcome,
@@ -27,7 +30,7 @@ _WOULD_BE_LOST = (
 
 
 class ImportState(StrEnum):
-    """The status of an import."""
+    """The status of an import; one that was undone is discarded again."""
 
     PENDING = "pending"
     TAKEN = "taken"
@@ -46,8 +49,8 @@ class ConflictState(StrEnum):
 class PaperImport:
     """An uploaded draft, with a hash of the preview that its sender saw.
 
-    ``notes`` are a Word file's edits to generated text, tracked changes and comments.
-    Its losses are stored among them (``as_note``).
+    ``notes`` are a Word file's tracked changes and comments, and the findings of the
+    check. Its losses are stored among them (``as_note``).
     """
 
     id: int = 0
@@ -57,6 +60,25 @@ class PaperImport:
     preview: str
     state: ImportState = ImportState.PENDING
     notes: Annotated[tuple[GeneratedEdit, ...], NestedRecords(GeneratedEdit)] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ImportJournal:
+    """Every value that an import changed; ``person_id`` sent the file."""
+
+    import_id: int
+    file_name: str
+    person_id: int | None
+    uploaded_at: datetime
+    changes: tuple[OutlineChange, ...]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class UndoneImport:
+    """An import's file name, and what was ``left`` because it has changed again."""
+
+    name: str
+    left: tuple[str, ...] = ()
 
 
 def as_note(loss: Loss) -> GeneratedEdit:
@@ -92,6 +114,7 @@ class Conflict:
     revision: int
     state: ConflictState = ConflictState.OPEN
     version: int = 1
+    import_id: int = 0
 
     @property
     def field(self) -> FieldKey | None:
@@ -113,12 +136,16 @@ class Conflict:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ConflictView:
-    """A conflict and its section or record as it is now; None if that was removed."""
+    """A conflict and its section or record as it is now; None if that was removed.
+
+    ``other`` made the change that the file conflicts with.
+    """
 
     conflict: Conflict
     stored: StoredSection | None
     record: StoredRecord | None = None
     is_resolved: bool = False
+    other: ChangeAuthor | None = None
 
     @property
     def is_in_paper(self) -> bool:
@@ -188,6 +215,10 @@ def plan_hash(plan: PaperImportPlan) -> str:
     ]
     outline = [plan.title, plan.subtitle, *plan.order]
     outline += [edit.title for edit in plan.bodies if edit.chapter]
+    outline += [
+        f"{change.aspect} {change.key} {change.before} {change.after}"
+        for change in plan.changes
+    ]
     text = "\0".join([plan.version, *parts, plan.unplaced, *filter(None, outline)])
     return digest(text)
 
@@ -201,11 +232,12 @@ _TRUNCATION_NOTE = "\n… (see the file for the full text)"
 
 def comment_for_edit(edit: GeneratedEdit, *, file_name: str) -> tuple[str, str]:
     """Return the comment text and the suggested wording for an edit."""
-    if edit.said:
-        context = f"\nAbout: {edit.before}" if edit.before else ""
-        return _truncate(f"{edit.by} wrote in “{file_name}”:\n{edit.said}{context}"), ""
     name = edit.anchor.upper()
     context = f", {name}" if _RECORD.fullmatch(name) else ""
+    if edit.said:
+        head = f"{edit.by} wrote in “{file_name}”{context}:"
+        about = f"\nAbout: {edit.before}" if edit.before else ""
+        return _truncate(f"{head}\n{edit.said}{about}"), ""
     line = f", line {edit.line}" if edit.line else ""
     head = f"Edited in {file_name}{line}{context}."
     if edit.by:

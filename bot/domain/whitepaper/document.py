@@ -22,7 +22,7 @@ from bot.domain.recommendations import Recommendation
 from bot.domain.whitepaper.arrangement import RecordOrder
 from bot.domain.whitepaper.credit import CreditRole
 from bot.domain.whitepaper.live_text import written_part
-from bot.domain.whitepaper.models import SUMMARY, Section, SectionMode
+from bot.domain.whitepaper.models import SUMMARY, Section, SectionMode, opening_key
 from bot.domain.whitepaper.numbering import Numbering
 
 # A handful of recommendations reads best as one list.
@@ -407,6 +407,16 @@ class Document:
         if section.key == SUMMARY:
             return written_part(body, self.automatic_text)
         return body
+
+    @property
+    def printed_themes(self) -> list[ThemeGroup]:
+        """The themes that have practices, or an introduction that someone wrote."""
+        written = {section.key for section in self.sections if section.has_words}
+        return [
+            group
+            for group in self.themes
+            if group.boxes or (group.theme and opening_key(group.theme) in written)
+        ]
 
     def boxes(self, numbers: Iterable[int]) -> list[CaseBox]:
         """Return the printed practices that have these numbers."""

@@ -116,6 +116,7 @@ def region_of(begin: re.Match[str], body: str, line: int = 0) -> Region:
 # The sample paper of 21 practices is 70 kB, so about 2,000 practices fit.
 MAX_BYTES = 8_000_000
 _REJECTED = "I can't import this file into the paper. Nothing was changed."
+_NO_MARKERS = "It has no section markers (<!-- sig:begin ...). Is it the right file?"
 _MAX_PROBLEMS = 20
 # An editor may wrap a marker over two or three lines; anything longer is not a marker.
 _ANY_MARKER = re.compile(r"<!--\s*sig\s*:(?P<content>.{0,300}?)-->", re.DOTALL)
@@ -214,7 +215,11 @@ def parse_draft(data: bytes) -> EditedDraft:
     bodies = []
     at = 0
     line = 1
-    for begin, match, end in _pair_markers(_find_markers(text)):
+    markers = _find_markers(text)
+    # A piece of a draft may have no section, but its front matter identifies it.
+    if not markers and "snapshot" not in metadata:
+        raise import_error(_NO_MARKERS)
+    for begin, match, end in _pair_markers(markers):
         texts.append(OutsideText(line, text[at : begin.start]))
         # Exclude the line breaks next to the markers.
         stop = max(begin.after, text.rfind("\n", begin.after, end.start))
@@ -284,10 +289,6 @@ def _pair_markers(
     if open_marker:
         problem = f"the end marker (sig:end {open_marker[1]['key']}) is missing"
         problems.append(f"Line {open_marker[0].line}: {problem}.")
-    if not markers:
-        problems.append(
-            "It has no section markers (<!-- sig:begin ...). Is it the right file?"
-        )
     problems += _duplicates((content["key"], begin.line) for begin, content, _ in pairs)
     if problems:
         raise import_error(*problems)

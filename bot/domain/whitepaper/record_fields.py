@@ -40,6 +40,9 @@ PRACTICE = "p"
 RECOMMENDATION = "r"
 STATEMENT = "statement"
 RATIONALE = "rationale"
+PLACE = "place"
+FUNDING = "funding"
+ADDRESSED_TO = "addressees"
 _MIN_SIMILARITY = 50  # per cent
 # In the text that people edit, a line break needs no backslash before it.
 _BREAK = re.compile(r"(?<=[^\n])\n(?!\n|$| *(?:[-*]|\d+\.) )")
@@ -117,6 +120,12 @@ FIELDS: Mapping[str, Mapping[str, TextField]] = {
     },
     PURPOSE: {PURPOSE: TextField(label="Purpose", limit=OBJECTIVES_LIMIT)},
 }
+# What a draft prints from several fields, and reads back from that form.
+FACTS: Mapping[str, TextField] = {
+    PLACE: TextField(label="Place", limit=200, is_long=False, is_required=True),
+    FUNDING: TextField(label="Funding", limit=500, is_long=False),
+    ADDRESSED_TO: TextField(label="Addressed to", limit=500, is_long=False),
+}
 
 
 class RecordKey(NamedTuple):
@@ -154,7 +163,9 @@ class FieldKey(NamedTuple):
         """Return the field for a key such as ``p-7:title``; None for a section's."""
         anchor, _, name = key.partition(":")
         record = RecordKey.parse(anchor)
-        return cls(record, name) if record and name in FIELDS[record.kind] else None
+        if record and (name in FIELDS[record.kind] or name in FACTS):
+            return cls(record, name)
+        return None
 
     def __str__(self) -> str:
         """Return the key that is stored with a conflict."""
@@ -163,7 +174,7 @@ class FieldKey(NamedTuple):
     @property
     def field(self) -> TextField:
         """The field's label and rules."""
-        return FIELDS[self.record.kind][self.name]
+        return FACTS.get(self.name) or FIELDS[self.record.kind][self.name]
 
     @property
     def title(self) -> str:
@@ -180,7 +191,7 @@ class StoredRecord:
     """A record's texts by field: the current ones, then any earlier ``versions``.
 
     ``revision`` changes whenever a text does. A record that ``is_locked`` cannot be
-    changed at the moment.
+    changed at the moment. A practice has its ``content``.
     """
 
     key: RecordKey
@@ -189,10 +200,11 @@ class StoredRecord:
     versions: Sequence[Texts]
     is_locked: bool = False
     recommendation: RecommendationRecord | None = None
+    content: PracticeContent | None = None
 
     def text(self, name: str) -> str:
         """Return a field's current text."""
-        return FIELDS[self.key.kind][name].text_of(self.versions[0][name])
+        return FieldKey(self.key, name).field.text_of(self.versions[0][name])
 
     @property
     def has_derived_title(self) -> bool:

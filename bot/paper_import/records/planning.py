@@ -1,13 +1,16 @@
 """Plans the edits to records that the changed passages of a draft amount to."""
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from bot.domain.common.diff import changed_ranges, similarity
+from bot.domain.common.diff import similarity
+from bot.domain.common.merging import merge_texts
 from bot.domain.recommendations.amendments import Wording, needs_kind, with_wording
 from bot.domain.whitepaper.prose import is_answer
 from bot.domain.whitepaper.record_fields import (
+    ADDRESSED_TO,
+    FACTS,
     FIELDS,
     PRACTICE,
     PURPOSE,
@@ -22,7 +25,6 @@ from bot.domain.whitepaper.record_fields import (
 )
 from bot.domain.whitepaper.reimport import (
     BodyEdit,
-    GeneratedEdit,
     MergeOutcome,
     PaperImportPlan,
     RecordEdit,
@@ -30,15 +32,19 @@ from bot.domain.whitepaper.reimport import (
 from bot.paper_import.records import placement
 from bot.paper_import.records.attribution import (
     FieldChanges,
-    Leftover,
     PassageLayout,
     attribute,
+)
+from bot.paper_import.records.facts import (
+    FactEdit,
+    Passage,
+    read_addressees,
+    split_off_facts,
 )
 from bot.paper_import.records.lines import (
     Line,
     document_from,
     lines_of,
-    merge_lines,
     printed_lines,
 )
 from bot.paper_import.records.placement import Slot
@@ -75,59 +81,31 @@ def with_record_edits(
 ) -> PaperImportPlan:
     """Replace a plan's edited passages with edits to the records that they print.
 
-    Whatever belongs to no field of an editable record stays in ``generated``.
+    Whatever belongs to no field of an editable record is left for the check to find.
     """
     labels = _known_labels(records, examples)
     edits = list[RecordEdit]()
-    generated = list[GeneratedEdit]()
-    unplaced = [plan.unplaced]
-    for note in plan.generated:
+    for note in (note for note in plan.generated if note.is_passage):
         key = RecordKey.parse(note.anchor)
-        if not note.is_passage or key is None:
-            generated.append(note)
+        if key is None or key not in records:
             continue
-        images = [i for i in _IMAGE.findall(note.after) if i not in note.before]
-        unplaced += images
-        before = printed_lines(_IMAGE.sub("", note.before))
-        after = printed_lines(_IMAGE.sub("", note.after))
-        if key in records and (after or key.kind == PURPOSE):
-            layout = _layout(records[key], before, after, labels[key.kind])
-            changes = attribute(layout, after)
-            edits.append(_record_edit(records[key], changes))
-            leftovers = changes.leftovers
-        else:
-            leftovers = [*_differences(before, after)]
-        generated += (
-            replace(
-                note,
-                before=old,
-                after=new,
-                is_passage=False,
-                reason=_reason(key, records.get(key), old),
-            )
-            for old, new in leftovers
+        passage = Passage(
+            printed_lines(_IMAGE.sub("", note.before)),
+            printed_lines(_IMAGE.sub("", note.after)),
         )
+        if passage.after:
+            (before, after), facts = split_off_facts(records[key], passage)
+            layout = _layout(records[key], before, after, labels[key.kind])
+            edits.append(_record_edit(records[key], attribute(layout, after), facts))
     return replace(
         plan,
         records=tuple(edit for edit in edits if edit.fields),
-        generated=tuple(_without_new_titles(generated, edits, records)),
-        unplaced="\n\n".join(filter(None, unplaced)),
+        generated=tuple(note for note in plan.generated if not note.is_passage),
     )
 
 
-def _reason(key: RecordKey, record: StoredRecord | None, text: str) -> str:
-    """Say why a printed text cannot be changed, if a person wrote it."""
-    if record is None:
-        return f"{key.ref} is no longer in the paper"
-    dissent = record.recommendation and record.recommendation.recommendation.dissent
-    lines = (line.strip() for line in (dissent or "").split("\n"))
-    if any(line and line in text for line in lines):
-        return "a dissenting opinion is printed in its cluster's own words"
-    return ""
-
-
 def _lines(texts: Texts) -> dict[str, list[Line]]:
-    return {name: lines_of(document) for name, document in texts.items()}
+    return {name: lines_of(texts[name]) for name in texts if name not in FACTS}
 
 
 def _paragraph_fields(kind: str) -> list[str]:
@@ -196,10 +174,13 @@ def _is_moved_down(heading: Line, after: Sequence[Line]) -> bool:
     return scores[-1] > scores[0]
 
 
-def _record_edit(record: StoredRecord, changes: FieldChanges) -> RecordEdit:
+def _record_edit(
+    record: StoredRecord, changes: FieldChanges, facts: Sequence[FactEdit]
+) -> RecordEdit:
     fields = [_field_edit(record, name, changes) for name in changes.fields]
     if record.has_derived_title and STATEMENT not in changes.fields:
         fields = [_heading_as_statement(record, edit) for edit in fields]
+    fields += [_fact_edit(record, fact) for fact in facts]
     edit = RecordEdit(
         anchor=record.key.anchor,
         title=f"{record.key.ref} {record.title}".strip(),
@@ -212,7 +193,7 @@ def _record_edit(record: StoredRecord, changes: FieldChanges) -> RecordEdit:
     if record.recommendation is None:
         return edit
     current = record.recommendation.recommendation
-    edited = with_wording(current, Wording(**clean_texts(edit)))
+    edited = with_wording(current, wording_of(clean_texts(edit)))
     if not needs_kind(record.recommendation, edited):
         return edit
     return replace(edit, suggested_kind=suggested_kind(current, edited))
@@ -222,34 +203,68 @@ def clean_texts(edit: RecordEdit) -> dict[str, str]:
     """Return the texts that can be saved without anyone's decision, by field."""
     texts = {}
     for field in edit.fields:
-        if field.fate.is_clean and (key := FieldKey.parse(field.key)):
+        if field.is_saved and (key := FieldKey.parse(field.key)):
             texts[key.name] = field.result
     return texts
+
+
+def wording_of(texts: Mapping[str, str]) -> Wording:
+    """Return a recommendation's new texts, with its addressees read from theirs.
+
+    Raises:
+        InvalidInputError: The addressees cannot be read.
+    """
+    addressees = texts.get(ADDRESSED_TO)
+    return Wording(
+        title=texts.get(TITLE),
+        statement=texts.get(STATEMENT),
+        rationale=texts.get(RATIONALE),
+        addressees=None if addressees is None else read_addressees(addressees),
+    )
 
 
 def _field_edit(record: StoredRecord, name: str, changes: FieldChanges) -> BodyEdit:
     key = FieldKey(record.key, name)
     printed = changes.printed[name]
-    stored = lines_of(record.versions[0][name])
+    base = key.field.text_of(document_from(printed))
+    edited = key.field.text_of(document_from(changes.edited[name]))
     current = record.text(name)
+    stored = [line.key for line in lines_of(record.versions[0][name])]
     is_repeated = name == STATEMENT and record.has_derived_title
-    if not printed and (is_repeated or not is_answer(current)):
-        stored = []  # it was left out on purpose, so new text replaces it
-    merged = merge_lines(printed, stored, changes.edited[name])
-    if merged is None:
-        fate = MergeOutcome.CONFLICT
-    elif [line.key for line in printed] == [line.key for line in stored]:
+    # A text that was left out on purpose is replaced by the new one.
+    is_omitted = not printed and (is_repeated or not is_answer(current))
+    merged = merge_texts(base, base if is_omitted else current, edited)
+    fate = MergeOutcome.MERGED if merged.is_clean else MergeOutcome.CONFLICT
+    result = merged.ours
+    if is_omitted or stored == [line.key for line in printed]:
+        # Only printing has changed it, so that is no reason for a conflict.
         fate = MergeOutcome.CHANGED
-    else:
-        fate = MergeOutcome.MERGED
+        result = merged.theirs
     return BodyEdit(
         key=str(key),
         title=key.title,
         fate=fate,
-        base=key.field.text_of(document_from(printed)),
+        base=base,
         current=current,
-        edited=key.field.text_of(document_from(changes.edited[name])),
-        result=current if merged is None else key.field.text_of(document_from(merged)),
+        edited=edited if fate.is_clean else merged.theirs,
+        result=result,
+        revision=record.revision,
+    )
+
+
+def _fact_edit(record: StoredRecord, fact: FactEdit) -> BodyEdit:
+    """Return the edit of a fact, which is replaced as a whole and never merged."""
+    key = FieldKey(record.key, fact.name)
+    current = record.text(fact.name)
+    is_clean = current in {fact.printed, fact.result, ""}
+    return BodyEdit(
+        key=str(key),
+        title=key.title,
+        fate=MergeOutcome.CHANGED if is_clean else MergeOutcome.CONFLICT,
+        base=fact.printed,
+        current=current,
+        edited=fact.typed,
+        result=fact.result if is_clean else current,
         revision=record.revision,
     )
 
@@ -271,7 +286,7 @@ def _checked(record: StoredRecord, edit: BodyEdit) -> BodyEdit:
     key = FieldKey.parse(edit.key)
     if record.is_locked:
         return held_back(edit)
-    if key and edit.fate.is_clean and key.field.problem(edit.result):
+    if key and edit.is_saved and key.field.problem(edit.result):
         return replace(held_back(edit), fate=MergeOutcome.CONFLICT)
     return edit
 
@@ -280,41 +295,3 @@ def held_back(edit: BodyEdit) -> BodyEdit:
     """Return an edit that waits for a decision instead of being applied."""
     edited = edit.result if edit.fate.is_clean else edit.edited
     return replace(edit, fate=MergeOutcome.LOCKED, edited=edited, result=edit.current)
-
-
-def _differences(before: Sequence[Line], after: Sequence[Line]) -> Iterator[Leftover]:
-    old = [line.text for line in before]
-    new = [line.text for line in after]
-    for start, end, new_start, new_end in changed_ranges(old, new):
-        yield Leftover("\n".join(old[start:end]), "\n".join(new[new_start:new_end]))
-
-
-def _without_new_titles(
-    notes: Sequence[GeneratedEdit],
-    edits: Sequence[RecordEdit],
-    records: Mapping[RecordKey, StoredRecord],
-) -> Iterator[GeneratedEdit]:
-    """Omit the edits that only repeat a corrected title where it is cited."""
-    titles = []
-    for edit in edits:
-        for field in edit.fields:
-            key = FieldKey.parse(field.key)
-            if key is None:
-                continue
-            is_title = key.name == TITLE or records[key.record].has_derived_title
-            if is_title and field.base:
-                titles.append((field.base, field.edited))
-    for note in notes:
-        if note.by or _retitled(note.before, titles) != _retitled(note.after, titles):
-            yield note
-        elif _retitled(note.before, ()) == _retitled(note.after, ()):
-            yield note  # only its formatting has changed
-
-
-def _retitled(text: str, titles: Sequence[tuple[str, str]]) -> str:
-    """Return a text with both forms of each title replaced by the same placeholder."""
-    text = "\n".join(line.text for line in printed_lines(text))
-    for number, forms in enumerate(titles):
-        for form in sorted(filter(None, forms), key=len, reverse=True):
-            text = text.replace(form, f"\0{number}\0")
-    return text

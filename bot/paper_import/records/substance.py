@@ -24,6 +24,8 @@ def suggested_kind(before: Recommendation, after: Recommendation) -> ChangeKind:
     Clusters endorse the statement. A change to it counts as editorial only if it is
     limited to spelling, punctuation, word endings and words such as "the".
     """
+    if set(before.addressees) != set(after.addressees):
+        return ChangeKind.SUBSTANCE
     old = _words(before.statement)
     new = _words(after.statement)
     if len(old) == len(new) and all(map(_is_same_word, old, new)):

@@ -1,4 +1,4 @@
-"""Converts mammoth's HTML of a Word file into Markdown blocks.
+"""Converts the element tree of a Word file into Markdown blocks.
 
 A block is a paragraph, heading, list or table.
 """
@@ -30,7 +30,6 @@ _NOTE_MARK = re.compile(r"\d+|\[.*\]")
 _NO_LETTER = re.compile(r"[\W_]+")
 _SLASH = re.compile(r"/(?=>\))")
 _NOTE_LINK = re.compile(r"#((?:foot|end)note-\d+)")
-_BACKLINK = re.compile(r"#(?:foot|end)note-ref-\d+")
 _NUMBER = re.compile(r"([1-9][0-9]{0,5})[.)]?")
 # Private-use placeholders for what rich text has no span for. They are replaced once
 # the Markdown is written. The file reader removes them from a file's own text.
@@ -55,7 +54,7 @@ _MAX_HEADING_LEVEL = 6
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WordComment:
-    """A Word comment and its author."""
+    """A thread of Word comments, and the author of the first."""
 
     author: str
     text: str
@@ -67,7 +66,7 @@ class WordBlock:
 
     Footnotes are inlined in ``text`` where they are cited (``INLINE_FOOTNOTE``).
     ``level`` is the heading level. ``role`` is "title" or "subtitle" for paragraphs in
-    those styles.
+    those styles. ``words`` is the text without formatting.
     """
 
     text: str
@@ -75,6 +74,7 @@ class WordBlock:
     level: int = 0
     role: str = ""
     comments: tuple[WordComment, ...] = ()
+    words: str = ""
 
     @property
     def key(self) -> str:
@@ -110,7 +110,7 @@ class _ListItem(NamedTuple):
 
 @dataclass(slots=True)
 class WordHtmlReader:
-    """Converts a file's HTML to blocks; ``comments`` are by id."""
+    """Converts a file's tree to blocks; ``comments`` are by id."""
 
     root: HtmlElement
     comments: Mapping[str, WordComment]
@@ -158,9 +158,11 @@ class WordHtmlReader:
         text = INLINE_FOOTNOTE.sub(self._note, text).translate(_HTML)
         text = _IMAGE_INDEX.sub(lambda match: self.pictures[int(match[1])], text)
         names = [_comment_id(link) for link in _links(blocks)]
+        words = " ".join("".join(_words(block)) for block in blocks)
         return WordBlock(
+            words="".join((*words.split(), *INLINE_FOOTNOTE.findall(text))),
             text=_REFERENCE.sub(_record_link, text).translate(_STRIP_RECORD_MARKS),
-            letters=letters("".join(chain.from_iterable(map(_words, blocks)))),
+            letters=letters(words),
             level=level,
             role=first.kind,
             comments=tuple(
@@ -178,7 +180,7 @@ class WordHtmlReader:
                 yield RichBlock(kind=BlockKind.QUOTE, spans=tuple(self._spans(child)))
         elif block.tag == "pre":
             yield RichBlock(
-                kind=BlockKind.CODE, spans=(TextSpan(block.text().strip()),)
+                kind=BlockKind.CODE, spans=(TextSpan(_code(block).strip()),)
             )
         else:
             yield RichBlock(spans=tuple(self._spans(block)))
@@ -264,7 +266,7 @@ class WordHtmlReader:
                 yield TextSpan(self._picture(child), url=styles.get("url"))
             elif child.tag == "input":
                 yield TextSpan("☑" if "checked" in child.attributes else "☐")
-            elif not _is_added_by_mammoth(child):
+            elif not _comment_id(child):
                 yield from self._styled_spans(child, styles)
 
     def _cited_note(self, element: HtmlElement) -> str:
@@ -304,6 +306,14 @@ class WordHtmlReader:
         yield from (TextSpan(markers[:1]), *spans, TextSpan(markers[1:]))
 
 
+def _code(element: HtmlElement) -> str:
+    """Return the text of a listing, with its line breaks."""
+    if element.tag == "br":
+        return "\n"
+    children = element.children
+    return "".join(c if isinstance(c, str) else _code(c) for c in children)
+
+
 def _heading(level: int, spans: Iterable[TextSpan]) -> str:
     """Return a plain-text heading, followed by any footnotes and images it had."""
     line = _inline(_unbold(spans)).replace("\\\n", " ")
@@ -318,7 +328,7 @@ def _group_lists(root: HtmlElement) -> Iterator[list[HtmlElement]]:
     group = list[HtmlElement]()
     first = None
     for block in root.elements():
-        if block.tag in {"ol", "dl"}:  # footnotes and comments
+        if block.tag == "ol":  # the footnotes
             continue
         item = _item(block)
         is_same_list = item is not None and first is not None
@@ -383,12 +393,6 @@ def _comment_id(anchor: HtmlElement) -> str:
     return name if name.isdigit() else ""
 
 
-def _is_added_by_mammoth(element: HtmlElement) -> bool:
-    """Whether mammoth added the element: a comment mark or a footnote backlink."""
-    target = element.attributes.get("href", "")
-    return bool(_comment_id(element) or _BACKLINK.fullmatch(target))
-
-
 def _record_link(match: re.Match[str]) -> str:
     return f"[{match[1]}](#{match[1].lower()})"
 
@@ -420,5 +424,5 @@ def _words(element: HtmlElement) -> Iterator[str]:
             yield ITEM.sub("", child)
         elif child.tag == "sup" and _NOTE_MARK.fullmatch(child.text()):
             continue
-        elif not _is_added_by_mammoth(child):
+        elif not _comment_id(child):
             yield from _words(child)

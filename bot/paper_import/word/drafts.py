@@ -1,49 +1,25 @@
-"""Applies the edits in a Word file to the Markdown draft it was exported from.
+"""Turns an edited Word file into the Markdown draft with the same edits.
 
 The original edition is exported to Word and parsed in the same way as the edited file,
 so every difference is an edit. Untouched paragraphs keep their original Markdown.
 """
 
-import html
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from functools import lru_cache
 
-from bot.domain.common.diff import DiffRange, pair_paragraphs
 from bot.domain.common.text import shorten
 from bot.domain.practices.images import Picture
-from bot.domain.whitepaper.corrections.passages import DraftBlock, edited_passages
-from bot.domain.whitepaper.markers import Region, split_regions, with_bodies
-from bot.domain.whitepaper.reimport import (
-    UNPLACED_MARK,
-    GeneratedEdit,
-    Loss,
-    LossKind,
-    is_prompt,
-    without_prompt,
-)
-from bot.paper_import.word.blocks import (
-    INLINE_FOOTNOTE,
-    WordBlock,
-    WordText,
-    letters,
-)
-from bot.paper_import.word.reader import (
-    ImageCollector,
-    WordFile,
-    read_word,
-)
-from bot.paper_import.word.rewriting import (
-    BlockEdits,
-    apply_edits,
-    label_footnotes,
-)
+from bot.domain.whitepaper.reimport import GeneratedEdit, Loss, LossKind
+from bot.paper_import.word.blocks import WordBlock, WordText, letters
+from bot.paper_import.word.parts import WordDraft, block_spans, with_bracketed_notes
+from bot.paper_import.word.reader import ImageCollector, WordFile, read_word
+from templates.whitepaper.documents.plain_text import plain_line, plain_lines
 from templates.whitepaper.documents.word import render_docx
 
-_HEADING = re.compile(r"^#+ (?P<words>.+?) \{#(?P<anchor>[\w-]+)\}$", re.MULTILINE)
-# A raised number is taken for a footnote mark, so it is not among the letters.
-_SCRIPT_TAG = re.compile(r"<sup>\d+</sup>|</?su[bp]>|<br>")
+_STRUCK = re.compile(r"~~(.+?)~~")
+_EMPHASIS = re.compile(r"[*`]+")
 UNKNOWN_AUTHOR = "Someone"
 _DIGITS = re.compile(r"\d+")
 _EXCERPT_LIMIT = 60
@@ -55,7 +31,7 @@ OriginalEdition = tuple[WordText, Mapping[str, str]]
 class WordReimport:
     """The draft with the edits applied, plus suggestions, losses and new images.
 
-    ``notes`` has the edits outside the sections, the ``tracked`` changes and comments.
+    ``notes`` has the ``tracked`` changes and the comments.
     """
 
     markdown: str
@@ -77,115 +53,24 @@ def apply_word_edits(
     """
     base, charts = original or parse_original(markdown)
     images = ImageCollector(markdown, dict(charts))
-    return reimport_of(read_word(data, images), markdown, base, images)
+    file = read_word(data, images, struck=struck_words(base))
+    return read_edits(file, WordDraft(markdown, base), base, images)
 
 
-def reimport_of(
-    file: WordFile,
-    markdown: str,
-    base: WordText,
-    images: ImageCollector,
-    purposes: Collection[str] = (),
+def read_edits(
+    file: WordFile, draft: WordDraft, base: WordText, images: ImageCollector
 ) -> WordReimport:
     """Apply a file's untracked edits, and list its tracked changes as suggestions."""
-    blocks = file.rejected.blocks
-    text, notes = draft_with_edits(markdown, base, blocks, purposes)
-    spans = [*block_spans(base.blocks, blocks)]
-    locations = _locations(markdown, base)
-    new_locations = [
-        locations[_original_index(spans, at)] for at in range(len(blocks) + 1)
-    ]
-    tracked = tuple(_tracked_changes(file, new_locations))
+    blocks = draft.as_exported(file.rejected.blocks)
+    locations = _locations(draft, blocks) if file.tracked or file.comments else []
+    tracked = tuple(_tracked_changes(file, locations))
     return WordReimport(
-        markdown=text,
-        notes=(*notes, *tracked, *_comments(file, new_locations)),
+        markdown=draft.markdown_of(draft.parts_of(blocks)),
+        notes=(*tracked, *_comments(file, locations)),
         tracked=tracked,
         losses=tuple(_new_losses(file, base)),
         pictures=tuple(images.new.values()),
     )
-
-
-def draft_with_edits(
-    markdown: str,
-    base: WordText,
-    blocks: Sequence[WordBlock],
-    purposes: Collection[str] = (),
-) -> tuple[str, tuple[GeneratedEdit, ...]]:
-    """Return the draft with its sections as in ``blocks``, and all other edits."""
-    old = base.blocks
-    locations = _locations(markdown, base)
-    passages, blocks = _split_off_passages(markdown, base, blocks, purposes)
-    edits = BlockEdits()
-    for span in block_spans(old, blocks):
-        new = blocks[span.new_start : span.new_end]
-        if span.start == span.end:
-            edits.added.setdefault(span.start, []).extend(new)
-        else:
-            edits.changed[span.start] = new
-    bodies = {}
-    regions = [part for part in split_regions(markdown) if isinstance(part, Region)]
-    for region, (start, end) in zip(regions, base.regions, strict=True):
-        if start == end and start and is_prompt(prompt := old[start - 1].text):
-            answer = "\n\n".join(edits.pop_range(start - 1, end).texts(0, 1))
-            text = label_footnotes(without_prompt(answer, prompt))
-        else:
-            text = apply_edits(region.body, old[start:end], edits.pop_range(start, end))
-        bodies[region.key] = text if text or start < end else region.body
-    notes = [
-        replace(
-            locations[at],
-            before=_as_comment_text([old[at]]),
-            after=_as_comment_text(new),
-        )
-        for at, new in sorted(edits.changed.items())
-    ]
-    # Text added outside the editable regions is kept as unplaced text.
-    rest = [_as_comment_text(new) for _, new in sorted(edits.added.items())]
-    ends_with_section = not str(split_regions(markdown)[-1]).strip()
-    if rest and not ends_with_section:
-        rest.insert(0, UNPLACED_MARK)
-    text = "\n\n".join([with_bodies(markdown, bodies).rstrip(), *rest]) + "\n"
-    return text, (*passages, *notes)
-
-
-def _split_off_passages(
-    markdown: str,
-    base: WordText,
-    new: Sequence[WordBlock],
-    purposes: Collection[str],
-) -> tuple[list[GeneratedEdit], list[WordBlock]]:
-    """Return the edited passages of records, and the blocks with those edits undone."""
-    anchors = _anchors(markdown)
-    written = {at for start, end in base.regions for at in range(start, end)}
-    old_blocks = []
-    for at, block in enumerate(base.blocks):
-        is_written = at in written
-        is_generated_heading = block.level and not is_written
-        anchor = anchors.get(block.letters, "") if is_generated_heading else ""
-        old_blocks.append(
-            DraftBlock(
-                text=block.key, level=block.level, anchor=anchor, is_written=is_written
-            )
-        )
-    new_blocks = [DraftBlock(text=block.key, level=block.level) for block in new]
-    locations = _locations(markdown, base)
-    edits = []
-    rest = list[WordBlock]()
-    seen = 0
-    for anchor, span in edited_passages(old_blocks, new_blocks, purposes):
-        before = base.blocks[span.start : span.end]
-        edits.append(
-            replace(
-                locations[span.start],
-                anchor=anchor,
-                before=_as_comment_text(before),
-                after=_as_comment_text(new[span.new_start : span.new_end]),
-                is_passage=True,
-            )
-        )
-        rest += [*new[seen : span.new_start], *before]
-        seen = span.new_end
-    return edits, [*rest, *new[seen:]]
 
 
 @lru_cache(maxsize=1)
@@ -196,32 +81,28 @@ def parse_original(markdown: str) -> OriginalEdition:
     return read_word(exported.content, images).rejected, images.charts
 
 
-def _anchors(markdown: str) -> dict[str, str]:
-    """Return the id of each heading, by the heading's letters."""
-    return {
-        letters(html.unescape(_SCRIPT_TAG.sub("", match["words"]))): match["anchor"]
-        for match in _HEADING.finditer(markdown)
-    }
+def struck_words(base: WordText) -> set[str]:
+    """Return the letters of what the draft itself prints struck through."""
+    found = (words for block in base.blocks for words in _STRUCK.findall(block.text))
+    runs = (run for words in found for run in (words, *_EMPHASIS.split(words)))
+    return {letters(plain_line(run)) for run in runs} - {""}
 
 
-def _locations(markdown: str, base: WordText) -> list[GeneratedEdit]:
+def _locations(draft: WordDraft, blocks: Sequence[WordBlock]) -> list[GeneratedEdit]:
     """Return the location of each block, and of anything after the last one."""
-    anchors = _anchors(markdown)
     locations = []
     location = GeneratedEdit()
-    for block in base.blocks:
-        if block.level and block.letters in anchors:
-            location = location.past_headings([anchors[block.letters]])
-        locations.append(location)
-    regions = [part for part in split_regions(markdown) if isinstance(part, Region)]
-    for region, (start, end) in zip(regions, base.regions, strict=True):
-        locations[start:end] = [GeneratedEdit(section=region.key)] * (end - start)
+    for part in draft.match(blocks).parts:
+        original = draft.outline.by_anchor.get(part.anchor, part)
+        location = GeneratedEdit(
+            anchor=part.anchor, section=original.section_key, title=part.title
+        )
+        locations += [location] * len(part.all_blocks)
     return [*locations, location]
 
 
-def _as_comment_text(blocks: Iterable[WordBlock]) -> str:
-    """Return blocks as text for a comment, with footnotes in brackets."""
-    return "\n\n".join(INLINE_FOOTNOTE.sub(" (\\1)", block.text) for block in blocks)
+def _as_comment_text(blocks: Sequence[WordBlock]) -> str:
+    return "\n".join(plain_lines(with_bracketed_notes(blocks)))
 
 
 def suggestions(
@@ -294,14 +175,16 @@ def _comments(
         by = comment.author or UNKNOWN_AUTHOR
         if comment.text:
             yield replace(
-                locations[at], before=_as_comment_text(blocks), said=comment.text, by=by
+                locations[at],
+                before=_as_comment_text(blocks),
+                said=comment.text,
+                by=by,
+                is_thread=True,
             )
 
 
 def _excerpt(block: WordBlock) -> str:
-    return shorten(
-        " ".join(_as_comment_text([block]).lstrip("#").split()), _EXCERPT_LIMIT
-    )
+    return shorten(" ".join(_as_comment_text([block]).split()), _EXCERPT_LIMIT)
 
 
 def _new_losses(file: WordFile, base: WordText) -> Iterator[Loss]:
@@ -324,25 +207,3 @@ def _new_losses(file: WordFile, base: WordText) -> Iterator[Loss]:
             else loss not in base.losses
         ):
             yield loss
-
-
-def _original_index(spans: Sequence[DiffRange], at: int) -> int:
-    """Return the original index of a block in the edited file."""
-    shift = 0
-    for span in spans:
-        if at < span.new_start:
-            break
-        if at < span.new_end:
-            return span.start
-        shift = span.end - span.new_end
-    return at + shift
-
-
-def block_spans(
-    old: Sequence[WordBlock], new: Sequence[WordBlock]
-) -> Iterator[DiffRange]:
-    """Yield the smallest ranges of old blocks and the new ones that replace them."""
-    words = [block.letters for block in old], [block.letters for block in new]
-    return pair_paragraphs(
-        [block.key for block in old], [block.key for block in new], words
-    )

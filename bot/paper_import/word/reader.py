@@ -1,11 +1,13 @@
 """Converts an opened Word file to the paper's Markdown, and names its images."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from copy import deepcopy
 from dataclasses import dataclass, field, replace
 from itertools import islice
 
 from bot.documents import read_document
 from bot.documents.word.body import NOTE_MARK, PARAGRAPHS, WordBody
+from bot.documents.word.comments import Remark
 from bot.documents.word.document import WordDocument, with_changes_by
 from bot.documents.word.numbering import ITEM
 from bot.domain.common.errors import InvalidInputError
@@ -21,7 +23,7 @@ from bot.paper_import.word.blocks import (
     WordText,
     letters,
 )
-from templates.practices.image_files import shrink_image
+from templates.practices.image_files import looks_like, shrink_image
 
 _NOT_WORD = (
     "This isn't a Word (.docx) file. Open it, save it as .docx and upload it again."
@@ -58,7 +60,8 @@ class ImageCollector:
     """Names the images in a file that was exported from ``markdown``.
 
     Charts, the logo and the images of practices are recognised by their alt text, other
-    images by their content.
+    images by their content. Word keeps the alt text when a picture is exchanged, so
+    those of practices must also have the ``looks`` that they had.
     """
 
     markdown: str = ""
@@ -67,6 +70,7 @@ class ImageCollector:
     seen: dict[bytes, str] = field(default_factory=dict)
     losses: list[Loss] = field(default_factory=list)
     placed: set[str] = field(default_factory=lambda: set(CHART_FILES))
+    looks: Mapping[str, bytes] = field(default_factory=dict)
 
     def placeholders(self) -> Sequence[Picture]:
         """Return a placeholder for each of the edition's images, to re-export it."""
@@ -81,7 +85,11 @@ class ImageCollector:
     def name_of(self, data: bytes, alt: str) -> str:
         """Return an image's name, which is empty if it cannot be printed."""
         if data not in self.seen:
-            self.seen[data] = self.charts.get(letters(alt)) or self.add(data, alt)
+            name = self.charts.get(letters(alt), "")
+            if name in self.looks and not looks_like(data, self.looks[name]):
+                alt = ""  # it described the old picture
+                name = ""
+            self.seen[data] = name or self.add(data, alt)
         if self.seen[data] in self.placed:
             # Images with the same alt text get the same name in both files.
             return self.charts.setdefault(letters(alt), self.seen[data])
@@ -110,10 +118,12 @@ def read_word(
     images: ImageCollector | None = None,
     *,
     authors: Collection[str] | None = None,
+    struck: Collection[str] | None = None,
 ) -> WordFile:
     """Parse an edited Word file, collecting its ``images``.
 
-    With ``authors``, the accepted text has only their tracked changes.
+    With ``authors``, the accepted text has only their tracked changes. With ``struck``,
+    words that are struck through are deleted, except these, which the draft had so.
 
     Raises:
         ImportRejectedError: It cannot be opened, or is too large.
@@ -126,14 +136,14 @@ def read_word(
         raise import_error(_NOT_WORD)
     images = images or ImageCollector()
     comments = {
-        key: WordComment(author=comment.author, text=comment.text)
+        key: WordComment(author=comment.author, text=_thread_text(comment))
         for key, comment in document.comments.items()
     }
     body = document.accepted if authors is None else with_changes_by(data, authors)
-    accepted = _text(body, comments, images)
+    accepted = _text(body, comments, images, struck)
     rejected = accepted
     if document.changes:
-        rejected = _text(document.rejected, comments, images)
+        rejected = _text(document.rejected, comments, images, struck)
     return WordFile(
         rejected=rejected,
         accepted=accepted,
@@ -142,9 +152,39 @@ def read_word(
     )
 
 
+def _thread_text(comment: Remark) -> str:
+    replies = (
+        f"{reply.author or 'Someone'} replied: {reply.text}"
+        for reply in comment.replies
+    )
+    return "\n".join([comment.text, *replies])
+
+
+def _delete_struck(element: HtmlElement, kept: Collection[str]) -> None:
+    children = element.children
+    for at, child in enumerate(children):
+        if isinstance(child, str):
+            continue
+        if child.tag == "s" and letters(child.text()) not in kept:
+            # Whatever marks a comment or a section stays.
+            children[at] = HtmlElement("span", children=[*_marks(child)])
+        else:
+            _delete_struck(child, kept)
+
+
+def _marks(element: HtmlElement) -> Iterator[HtmlElement]:
+    return (link for link in element.find("a") if not link.children)
+
+
 def _text(
-    body: WordBody, comments: dict[str, WordComment], images: ImageCollector
+    body: WordBody,
+    comments: dict[str, WordComment],
+    images: ImageCollector,
+    struck: Collection[str] | None,
 ) -> WordText:
+    if struck is not None:
+        body = deepcopy(body) if any(body.root.find("s")) else body
+        _delete_struck(body.root, struck)
     for image, content in body.images:
         image.attributes["src"] = images.name_of(content, image.attributes["alt"])
     text = WordHtmlReader(body.root, comments).text()

@@ -1,4 +1,4 @@
-"""Applies the edits made in Word to the Markdown of one hand-written section."""
+"""Applies the edits made in Word to the Markdown that the blocks were exported from."""
 
 import re
 from collections.abc import Iterator, Sequence
@@ -8,6 +8,7 @@ from itertools import count
 from markdown_it.token import Token
 
 from bot.domain.common.diff import DiffRange
+from bot.domain.common.text import digest
 from bot.domain.whitepaper.pasted_text import as_markdown
 from bot.paper_import.word.blocks import (
     INLINE_FOOTNOTE,
@@ -24,6 +25,7 @@ _NON_TEXT = re.compile(r"\[\^[^\]\s]+\](?::.*)?|<!--.*?-->|\{[^{}]*\}", re.DOTAL
 _ALIGNMENT_ROW = re.compile(r"\|[ :|-]+\|")
 _PICTURE = re.compile(r"!\[[^\]]*\]\(([^)]+)\)")
 _NEW_NOTE = "note"
+_LABEL_DIGITS = 6
 _NOTE_MARKUP = re.compile(r"[\s\\*_<>/]+")
 
 
@@ -56,18 +58,22 @@ class BlockEdits:
         return [block.text for block in (*result, *self.added.get(end, ()))]
 
 
-def apply_edits(body: str, blocks: Sequence[WordBlock], edits: BlockEdits) -> str:
+def apply_edits(
+    body: str, blocks: Sequence[WordBlock], edits: BlockEdits, *, scope: str = ""
+) -> str:
     """Return the text with its edits applied; ``blocks`` are its original ones.
 
     Blocks are located in the Markdown by their letters. Unedited ones are kept
-    character for character, and edited ones are rewritten.
+    character for character, and edited ones are rewritten. ``scope`` is as for
+    ``label_footnotes``.
     """
     if not edits.changed and not edits.added:
         return body
     body = _without_pictures(body, [blocks[at] for at in edits.changed])
     spans = _locate_blocks(body, blocks)
     if spans is None:
-        return label_footnotes("\n\n".join(edits.texts(0, len(blocks), blocks)))
+        texts = edits.texts(0, len(blocks), blocks)
+        return label_footnotes("\n\n".join(texts), scope=scope)
     lines = body.split("\n")
     output = list[str]()
     at = 0
@@ -94,7 +100,7 @@ def apply_edits(body: str, blocks: Sequence[WordBlock], edits: BlockEdits) -> st
         seen = last
     for text in edits.texts(seen, len(blocks)):
         output += ["", text]
-    return label_footnotes("\n".join(output + lines[at:]), body, blocks)
+    return label_footnotes("\n".join(output + lines[at:]), body, blocks, scope=scope)
 
 
 def _without_pictures(body: str, changed: Sequence[WordBlock]) -> str:
@@ -179,10 +185,14 @@ def _token_texts(token: Token) -> Iterator[str]:
 # --- Footnotes: inline in Word, defined below the text in Markdown ---
 
 
-def label_footnotes(text: str, body: str = "", blocks: Sequence[WordBlock] = ()) -> str:
+def label_footnotes(
+    text: str, body: str = "", blocks: Sequence[WordBlock] = (), *, scope: str = ""
+) -> str:
     """Label inline footnotes, and drop those that are no longer cited.
 
     ``body`` is the text before editing, and ``blocks`` are its original Word blocks.
+    New notes are numbered, unless ``scope`` names the section. Their labels then derive
+    from it and their words, so that two sections or two editors never choose the same.
     """
     definitions = {
         match["label"]: match for match in FOOTNOTE_DEFINITION.finditer(body)
@@ -209,7 +219,8 @@ def label_footnotes(text: str, body: str = "", blocks: Sequence[WordBlock] = ())
 
     def to_reference(match: re.Match[str]) -> str:
         if match[1] not in labels:
-            labels[match[1]] = next(free)
+            checksum = digest(f"{scope} {match[1]}")[:_LABEL_DIGITS]
+            labels[match[1]] = f"{_NEW_NOTE}-{checksum}" if scope else next(free)
             new[labels[match[1]]] = match[1]
         return f"[^{labels[match[1]]}]"
 

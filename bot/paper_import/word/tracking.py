@@ -1,8 +1,9 @@
 """Reads a Word file's tracked changes as edits that can be applied, by author."""
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
+from bot.domain.common.merging import merge_order
 from bot.domain.common.text import normalise_line, shorten
 from bot.domain.whitepaper.reimport import GeneratedEdit
 from bot.domain.whitepaper.tracking import KnownNames
@@ -11,15 +12,11 @@ from bot.paper_import.word.drafts import (
     UNKNOWN_AUTHOR,
     OriginalEdition,
     WordReimport,
-    block_spans,
-    draft_with_edits,
-    reimport_of,
+    read_edits,
+    struck_words,
 )
-from bot.paper_import.word.reader import (
-    ImageCollector,
-    WordFile,
-    read_word,
-)
+from bot.paper_import.word.parts import WordDraft, WordPart, block_spans
+from bot.paper_import.word.reader import ImageCollector, read_word
 
 # Each one means reading the file again and a preview of its own.
 _MAX_SUGGESTERS = 5
@@ -52,40 +49,48 @@ def read_versions(
     data: bytes,
     markdown: str,
     original: OriginalEdition,
-    purposes: Collection[str],
+    purposes: Collection[str],  # noqa: ARG001 - released; the planner finds them now
     names: KnownNames,
+    *,
+    looks: Mapping[str, bytes] | None = None,
 ) -> WordVersions:
     """Compare a Word file with its edition, with and without its tracked changes.
+
+    ``looks`` are those of the practices' pictures, by name.
 
     Raises:
         ImportRejectedError: The file cannot be read.
     """
     base, charts = original
-    images = ImageCollector(markdown, dict(charts))
-    file = read_word(data, images)
+    images = ImageCollector(markdown, dict(charts), looks=looks or {})
+    struck = struck_words(base)
+    file = read_word(data, images, struck=struck)
+    draft = WordDraft(markdown, base)
     authors = [*dict.fromkeys(author for author, _ in file.tracked)]
 
-    def accepted(group: Sequence[str]) -> Sequence[WordBlock]:
+    def accepted(group: Sequence[str]) -> list[WordPart]:
         is_all = len(group) == len(authors)
-        text = file if is_all else read_word(data, images, authors=group)
-        return text.accepted.blocks
+        text = file if is_all else read_word(data, images, authors=group, struck=struck)
+        return draft.parts_of(draft.as_exported(text.accepted.blocks))
 
-    def draft(group: Sequence[str], blocks: Sequence[WordBlock]) -> TrackedDraft:
-        text, notes = draft_with_edits(markdown, base, blocks, purposes)
+    def version(group: Sequence[str], parts: Sequence[WordPart]) -> TrackedDraft:
         by = ", ".join(author or UNKNOWN_AUTHOR for author in group)
         return TrackedDraft(
-            by=shorten(normalise_line(by), _NAMES_LIMIT), markdown=text, notes=notes
+            by=shorten(normalise_line(by), _NAMES_LIMIT),
+            markdown=draft.markdown_of(parts),
+            notes=(),
         )
 
     editors = names.editors_among(authors)
     others = [author for author in authors if author not in editors]
+    rejected = draft.parts_of(draft.as_exported(file.rejected.blocks)) if others else []
     return WordVersions(
-        own=draft(editors, accepted(editors)) if editors else None,
+        own=version(editors, accepted(editors)) if editors else None,
         suggested=tuple(
-            draft(group, _only_tracked(base.blocks, file, accepted(group)))
+            version(group, _only_tracked(draft, rejected, accepted(group)))
             for group in _groups(others)
         ),
-        untracked=reimport_of(file, markdown, base, images, purposes),
+        untracked=read_edits(file, draft, base, images),
     )
 
 
@@ -97,13 +102,40 @@ def _groups(authors: Sequence[str]) -> Iterator[Sequence[str]]:
 
 
 def _only_tracked(
-    original: Sequence[WordBlock], file: WordFile, accepted: Sequence[WordBlock]
+    draft: WordDraft, rejected: Sequence[WordPart], accepted: Sequence[WordPart]
+) -> list[WordPart]:
+    """Return the accepted parts with the file's untracked edits undone."""
+    original, before, after = (
+        {_name(part): part for part in parts}
+        for parts in (draft.original_parts(), rejected, accepted)
+    )
+    kept = [name for name in original if name in after or name not in before]
+    parts = []
+    for name in merge_order([*before], kept, [*after]):
+        if name not in before or name not in original:
+            parts.append(after.get(name) or original[name])
+            continue
+        versions = (original[name], before[name], after[name])
+        is_renamed = before[name].heading != after[name].heading
+        heading = after[name].heading if is_renamed else original[name].heading
+        blocks = _tracked_blocks(*(part.blocks for part in versions))
+        parts.append(WordPart(after[name].anchor, heading, blocks))
+    return parts
+
+
+def _name(part: WordPart) -> str:
+    return part.anchor or (part.heading or part.blocks[0]).text
+
+
+def _tracked_blocks(
+    original: Sequence[WordBlock],
+    rejected: Sequence[WordBlock],
+    accepted: Sequence[WordBlock],
 ) -> list[WordBlock]:
     """Return the accepted text with its untracked edits undone.
 
     A paragraph that has both kinds of change keeps both.
     """
-    rejected = file.rejected.blocks
     # Ranges of the rejected text, and what replaces them.
     tracked = [
         (span.start, span.end, accepted[span.new_start : span.new_end])

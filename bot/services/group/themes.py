@@ -16,8 +16,6 @@ from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from storage.common.database import lock_globally
 from storage.group import themes as theme_rows
 
-_SLUG_LIMIT = 40
-
 
 @query(Permission.READ_GROUP)
 def list_themes(work: UserUnitOfWork) -> tuple[Theme, ...]:
@@ -37,8 +35,7 @@ def add(work: UserUnitOfWork, *, nonce: str, typed: FormValues) -> Theme:
     if not work.claim_idempotency_key("theme", nonce):
         return find_already_added("theme", new.label, existing, field="label")
     _check_name(form, new, existing)
-    slug = names.slug(new.label, _SLUG_LIMIT, separator="_") or "theme"
-    slug = names.unique_slug(slug, {t.slug for t in existing}, separator="_")
+    slug = theme_rules.new_slug(new.label, {t.slug for t in existing})
     active = [t for t in existing if t.merged_into is None]
     order = theme_rules.read_order(form, [*active, replace(new, slug=slug)], slug)
     form.raise_errors()

@@ -1,21 +1,26 @@
 """Finds the base of an edited file: an edition, an exported draft or sections."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 
 from sqlmodel import Session
 
+from bot.domain.practices.images import LOGO, PLACED, Picture
 from bot.domain.whitepaper import Edition, Section, SectionMode, Snapshot
 from bot.domain.whitepaper.editions import editions_before
 from bot.domain.whitepaper.markers import (
     EditedDraft,
     import_error,
+    parse_draft,
     short_sha,
+    split_regions,
     with_section_markers,
 )
 from bot.domain.whitepaper.models import opening_key
 from storage.common.database import Database
 from storage.group import themes as theme_rows
+from storage.practices import images as image_rows
 from storage.whitepaper import editions as edition_rows
 from storage.whitepaper import papers as paper_rows
 from storage.whitepaper import sections as section_rows
@@ -38,12 +43,63 @@ def find_base(
     version = incoming.version
     snapshot = incoming.snapshot
     if snapshot and (base := _stored_base(session, sig_id, snapshot, version)):
-        return base
+        edition, is_exact = base
+        return _with_pasted_sections(session, sig_id, edition, incoming), is_exact
     # Without its snapshot id, the edits in a whole draft cannot be determined.
     is_whole = snapshot or any(part.text.strip() for part in incoming.texts)
     if not is_whole and (exported := _exported_sections(session, sig_id, incoming)):
         return _edition("\n".join(map(with_section_markers, exported))), True
     raise import_error(_UNKNOWN_BASE)
+
+
+def _with_pasted_sections(
+    session: Session, sig_id: int, edition: Edition, incoming: EditedDraft
+) -> Edition:
+    """Give a section that was pasted from another draft the text that it had there."""
+    markdown = edition.markdown
+    marked = {body.key: body for body in incoming.bodies}
+    for region in split_regions(markdown):
+        if isinstance(region, str) or region.key not in marked:
+            continue
+        body = marked[region.key]
+        if body.sha == region.sha:
+            continue
+        alone = replace(incoming, bodies=(body,))
+        for section in _exported_sections(session, sig_id, alone) or ():
+            if section.has_words:
+                markdown = markdown.replace(
+                    region.with_markers, with_section_markers(section)
+                )
+    return replace(edition, markdown=markdown)
+
+
+def exported_drafts(db: Database, sig_id: int, snapshots: Sequence[str]) -> list[str]:
+    """Return the drafts that a Word file has bookmarks of.
+
+    Raises:
+        ImportRejectedError: The group has no draft with one of these snapshot ids.
+    """
+    with db.read() as session:
+        bases = [_stored_base(session, sig_id, snapshot) for snapshot in snapshots]
+    if drafts := [base[0].markdown for base in bases if base]:
+        return drafts
+    raise import_error(_UNKNOWN_BASE)
+
+
+def practice_pictures(db: Database, sig_id: int, draft: str) -> Sequence[Picture]:
+    """Return the pictures that a draft shows in its practices.
+
+    A draft that is no edition has kept none, so they are taken to be today's.
+    """
+    names = {name for name in PLACED.findall(draft) if name != LOGO}
+    if not names:
+        return ()
+    snapshot = parse_draft(draft.encode()).snapshot
+    with db.read() as session:
+        edition = edition_rows.of_snapshot(session, sig_id, snapshot=snapshot)
+        kept = edition_rows.pictures(session, edition.id) if edition else ()
+        pictures = kept or image_rows.get_by_names(session, sig_id, names)
+    return [picture for picture in pictures if picture.name in names]
 
 
 def exported_draft(db: Database, sig_id: int, snapshot: str) -> str:
@@ -52,26 +108,10 @@ def exported_draft(db: Database, sig_id: int, snapshot: str) -> str:
     Raises:
         ImportRejectedError: The group has no draft with this snapshot id.
     """
-    with db.read() as session:
-        if base := _stored_base(session, sig_id, snapshot):
-            return base[0].markdown
-    raise import_error(_UNKNOWN_BASE)
+    return exported_drafts(db, sig_id, [snapshot])[0]
 
 
-def writable_sections(session: Session, sig_id: int) -> list[Section]:
-    """Return the sections that an edited draft may contain text for.
-
-    These are the outline's, plus those that ``ensure_paper`` adds when they get text.
-    """
-    all_sections = _sections_by_key(session, sig_id).values()
-    return [
-        replace(section, is_removed=False)
-        for section in all_sections
-        if not section.is_removed or section.body is None
-    ]
-
-
-def _sections_by_key(session: Session, sig_id: int) -> dict[str, Section]:
+def sections_with_openings(session: Session, sig_id: int) -> dict[str, Section]:
     """Return all sections by key, including theme introductions without a row."""
     by_hand = SectionMode.HANDWRITTEN
     openings = (
@@ -164,7 +204,7 @@ def _exported_sections(
     session: Session, sig_id: int, incoming: EditedDraft
 ) -> list[Section] | None:
     """Return the file's sections with their text at export time, if they are ours."""
-    by_key = _sections_by_key(session, sig_id)
+    by_key = sections_with_openings(session, sig_id)
     result = []
     for body in incoming.bodies:
         if (part := by_key.get(body.key)) is None:

@@ -15,19 +15,22 @@ from bot.domain.practices import Practice, PracticeContent
 from bot.domain.practices.models import EDITABLE
 from bot.domain.practices.texts import plain_document
 from bot.domain.recommendations import RecommendationStatus
-from bot.domain.recommendations.amendments import ChangeKind, Wording
+from bot.domain.recommendations.amendments import ChangeKind
 from bot.domain.whitepaper.conflicts import (
     ConflictResolution,
     ConflictSide,
     ConflictView,
 )
 from bot.domain.whitepaper.record_fields import (
+    ADDRESSED_TO,
+    FACTS,
     FIELDS,
     PRACTICE,
     PURPOSE,
     RECOMMENDATION,
     RecordKey,
     StoredRecord,
+    Texts,
     corrected_content,
     practice_documents,
 )
@@ -37,7 +40,7 @@ from bot.domain.whitepaper.reimport import (
     PaperImportPlan,
     RecordEdit,
 )
-from bot.paper_import.records import planning
+from bot.paper_import.records import facts, planning
 from bot.services.group.setup.settings import change_objectives
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
 from bot.services.practices import corrections
@@ -87,8 +90,15 @@ def _practices(
                 key=RecordKey(PRACTICE, number),
                 title=newest.content.title,
                 revision=newest.revision,
-                versions=[practice_documents(p.content) for p in revisions],
+                versions=[_practice_texts(p.content) for p in revisions],
+                content=newest.content,
             )
+
+
+def _practice_texts(content: PracticeContent) -> Texts:
+    printed = facts.printed_facts(content)
+    documents = {name: plain_document(text) for name, text in printed.items()}
+    return practice_documents(content) | documents
 
 
 def _recommendations(session: Session, sig_id: int) -> Iterator[StoredRecord]:
@@ -99,6 +109,8 @@ def _recommendations(session: Session, sig_id: int) -> Iterator[StoredRecord]:
                 name: plain_document(getattr(item, name))
                 for name in FIELDS[RECOMMENDATION]
             }
+            addressees = facts.printed_addressees(item.addressees)
+            texts[ADDRESSED_TO] = plain_document(addressees)
             yield StoredRecord(
                 key=RecordKey(RECOMMENDATION, item.number),
                 title=item.title,
@@ -186,12 +198,18 @@ def save_records(
             stored = practice_rows.get(work.session, work.sig.id, key.number)
             practice = practice_rows.lock(work.session, stored.id)
             _require_unchanged(edit, practice.revision)
-            practices.append((practice, corrected_content(practice.content, texts)))
+            words = {name: texts[name] for name in texts if name not in FACTS}
+            content = corrected_content(
+                facts.with_facts(practice.content, texts), words
+            )
+            practices.append((practice, content))
         elif key.kind == RECOMMENDATION:
             record = recommendation_rows.lock(work.session, work.sig.id, key.number)
             _require_unchanged(edit, record.version)
             kind = kinds.get(edit.anchor, edit.suggested_kind)
-            amend(work, number=key.number, wording=Wording(**texts), kind=kind)
+            amend(
+                work, number=key.number, wording=planning.wording_of(texts), kind=kind
+            )
         else:
             _require_unchanged(edit, sig_rows.lock(work.session, work.sig.id).version)
             change_objectives(work, texts[PURPOSE])

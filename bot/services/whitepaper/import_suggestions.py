@@ -11,6 +11,7 @@ from bot.domain.whitepaper.conflicts import ImportState
 from bot.domain.whitepaper.manuscripts import Manuscript
 from bot.domain.whitepaper.reimport import GeneratedEdit
 from bot.domain.whitepaper.tracking import KnownNames
+from bot.paper_import.check import NO_CUSTOM_TEMPLATES, CustomTemplates
 from bot.services.group import owners
 from bot.services.group.callers import Caller, require_permission
 from bot.services.group.unit_of_work import (
@@ -21,6 +22,8 @@ from bot.services.group.unit_of_work import (
     query,
 )
 from bot.services.whitepaper import imports as paper_imports
+from bot.services.whitepaper.import_authors import with_authors
+from bot.services.whitepaper.import_plans import plan_file
 from bot.services.whitepaper.imports import PaperImportPreview
 from storage.common.database import Database
 from storage.group import members as member_rows
@@ -46,6 +49,7 @@ def preview_suggestions(
     file_name: str,
     data: bytes,
     notes: Sequence[GeneratedEdit] = (),
+    custom: CustomTemplates = NO_CUSTOM_TEMPLATES,
 ) -> PaperImportPreview:
     """Plan a member's edited draft, and store it until they send it.
 
@@ -57,7 +61,14 @@ def preview_suggestions(
     if Manuscript.from_json(data):
         require_permission(clock, caller, Permission.IMPORT_WHITEPAPER)
     return paper_imports.preview_import_as(
-        db, caller.sig, file_name=file_name, data=data, notes=notes, by=caller.person.id
+        db,
+        caller.sig,
+        file_name=file_name,
+        data=data,
+        notes=notes,
+        by=caller.person.id,
+        clock=clock,
+        custom=custom,
     )
 
 
@@ -89,10 +100,10 @@ def _require_sender(work: UserUnitOfWork, import_id: int) -> str:
 
 def _preview(work: UnitOfWork, import_id: int) -> PaperImportPreview:
     stored = edition_rows.get_import(work.session, work.sig.id, import_id)
-    plan = paper_imports.plan_file(
-        work.session, work.sig.id, stored.text.encode(), stored.notes
+    plan = plan_file(work.session, work.sig.id, stored.text.encode(), stored.notes)
+    return PaperImportPreview(
+        import_id=stored.id, name=stored.name, plan=with_authors(work, plan)
     )
-    return PaperImportPreview(import_id=stored.id, name=stored.name, plan=plan)
 
 
 @message_loader

@@ -3,18 +3,16 @@
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import timedelta
-from types import MappingProxyType
 
 from sqlmodel import Session
 
-from bot.domain.common.clock import Clock
+from bot.domain.common.clock import Clock, system_clock
 from bot.domain.common.errors import InvalidTransitionError, StaleVersionError
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
 from bot.domain.group.models import Sig
 from bot.domain.practices import DEFAULT_REVIEWS
 from bot.domain.recommendations.amendments import ChangeKind
-from bot.domain.whitepaper import Section, SectionMode
 from bot.domain.whitepaper.comments import Comment
 from bot.domain.whitepaper.conflicts import (
     MAX_IMPORTED_COMMENTS,
@@ -27,23 +25,19 @@ from bot.domain.whitepaper.conflicts import (
     comment_for_edit,
     comment_nonce,
     plan_hash,
-    split_notes,
 )
-from bot.domain.whitepaper.manuscripts import Manuscript, plan_chapters
-from bot.domain.whitepaper.markers import decode_draft, parse_draft
+from bot.domain.whitepaper.markers import decode_draft
 from bot.domain.whitepaper.models import THEME_PREFIX, TITLE_PAGE
-from bot.domain.whitepaper.numbering import Numbering
-from bot.domain.whitepaper.outline import has_default_title, initial_paper
 from bot.domain.whitepaper.record_fields import PURPOSE, FieldKey
 from bot.domain.whitepaper.reimport import (
-    UNPLACED,
     GeneratedEdit,
+    MergeOutcome,
     PaperImportPlan,
-    plan_import,
 )
-from bot.domain.whitepaper.sections import REASON_LIMIT, StoredSection
+from bot.paper_import.check import NO_CUSTOM_TEMPLATES, CustomTemplates
 from bot.services.group.callers import Caller, require_permission
 from bot.services.group.unit_of_work import (
+    T,
     UnitOfWork,
     UserUnitOfWork,
     command,
@@ -51,36 +45,42 @@ from bot.services.group.unit_of_work import (
     query,
 )
 from bot.services.whitepaper import comments as comment_service
-from bot.services.whitepaper import import_bases, import_records
+from bot.services.whitepaper import (
+    import_authors,
+    import_outline,
+    import_plans,
+    import_records,
+    import_saving,
+)
 from bot.services.whitepaper.comments import store_comment
+from bot.services.whitepaper.import_plans import plan_file
+from bot.services.whitepaper.import_saving import NO_KINDS
 from bot.services.whitepaper.sections import (
     ensure_paper,
     list_sections,
-    sections_by_key,
-    set_title,
     write_revision,
 )
 from storage.common.database import Database
 from storage.group import members as member_rows
-from storage.group import sigs as sig_rows
 from storage.whitepaper import editions as edition_rows
-from storage.whitepaper import papers as paper_rows
-from storage.whitepaper import sections as section_rows
 
 # The retention period for unconfirmed imports: long enough for a holiday.
 _RETENTION = timedelta(days=60)
-_NO_KINDS: Mapping[str, ChangeKind] = MappingProxyType({})
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaperImportPreview:
-    """An import and its plan; ``sender`` is the Slack id of a suggestion's author."""
+    """An import and its plan; ``sender`` is the Slack id of a suggestion's author.
+
+    ``is_repeated`` means that it had been applied before.
+    """
 
     import_id: int
     name: str
     plan: PaperImportPlan
     is_applied: bool = False
     sender: str = ""
+    is_repeated: bool = False
 
 
 def preview_import(
@@ -91,25 +91,31 @@ def preview_import(
     file_name: str,
     data: bytes,
     notes: Sequence[GeneratedEdit] = (),
+    custom: CustomTemplates = NO_CUSTOM_TEMPLATES,
 ) -> PaperImportPreview:
-    """Plan an import and store it until it is confirmed.
+    """Plan and check an import, and store it until it is confirmed.
 
-    ``notes`` are a Word file's suggestions and losses.
+    ``notes`` are a Word file's suggestions and losses. The check renders the next draft
+    with the group's ``custom`` templates.
 
     Raises:
         ImportRejectedError: It is not this group's draft, or its markers are broken.
         NotAllowedError: The caller lacks permission.
     """
     require_permission(clock, caller, Permission.IMPORT_WHITEPAPER)
-    by = caller.person.id
     preview = preview_import_as(
-        db, caller.sig, file_name=file_name, data=data, notes=notes, by=by
+        db,
+        caller.sig,
+        file_name=file_name,
+        data=data,
+        notes=notes,
+        by=caller.person.id,
+        clock=clock,
+        custom=custom,
     )
-    if not preview.plan.records:
-        return preview
     with db.read() as session:
         work = UserUnitOfWork.for_caller(caller, session, clock())
-        return replace(preview, plan=import_records.for_importer(work, preview.plan))
+        return replace(preview, plan=_for_importer(work, preview.plan))
 
 
 def preview_import_as(
@@ -120,27 +126,38 @@ def preview_import_as(
     data: bytes,
     notes: Sequence[GeneratedEdit] = (),
     by: int | None = None,
+    clock: Clock = system_clock,
+    custom: CustomTemplates = NO_CUSTOM_TEMPLATES,
 ) -> PaperImportPreview:
-    """Plan and store an import; without ``by`` it comes from the operator.
+    """Plan, check and store an import; without ``by`` it comes from the operator.
 
     Raises:
         ImportRejectedError: It is not this group's draft, or its markers are broken.
     """
     with db.begin() as session:
         ensure_paper(session, sig)  # the first draft may predate the stored outline
-    # Compare outside the write transaction, so that a large draft blocks no one.
-    with db.read() as session:
-        import_plan = plan_file(session, sig.id, data, notes)
-    new = PaperImport(
+    upload = PaperImport(
         person_id=by,
         name=file_name,
         text=decode_draft(data),
-        preview=plan_hash(import_plan),
+        preview="",
         notes=tuple(notes),
+    )
+    new, plan = _with_retry(
+        lambda: import_plans.checked(db, sig, upload, now=clock(), custom=custom)
     )
     with db.begin() as session:
         import_id = edition_rows.add_import(session, sig.id, new)
-    return PaperImportPreview(import_id=import_id, name=file_name, plan=import_plan)
+        work = UnitOfWork(session=session, sig=sig, now=clock())
+        plan = import_authors.with_authors(work, plan)
+    return PaperImportPreview(import_id=import_id, name=file_name, plan=plan)
+
+
+def _for_importer(work: UnitOfWork, plan: PaperImportPlan) -> PaperImportPlan:
+    """Mark what this person cannot change alone."""
+    return import_outline.with_held_changes(
+        work, import_records.for_importer(work, plan)
+    )
 
 
 @query(Permission.IMPORT_WHITEPAPER)
@@ -159,7 +176,7 @@ def _preview_for(
     return PaperImportPreview(
         import_id=stored.id,
         name=stored.name,
-        plan=import_records.for_importer(work, import_plan),
+        plan=_for_importer(work, import_authors.with_authors(work, import_plan)),
         sender=sender or "",
     )
 
@@ -170,8 +187,9 @@ def apply_import(
     caller: Caller,
     *,
     import_id: int,
-    kinds: Mapping[str, ChangeKind] = _NO_KINDS,
+    kinds: Mapping[str, ChangeKind] = NO_KINDS,
     needed: int = DEFAULT_REVIEWS,
+    custom: CustomTemplates = NO_CUSTOM_TEMPLATES,
 ) -> PaperImportPreview:
     """Apply a previewed import, atomically and idempotently.
 
@@ -186,12 +204,10 @@ def apply_import(
     """
     require_permission(clock, caller, Permission.IMPORT_WHITEPAPER)
 
-    def once() -> PaperImportPreview:
-        with db.begin() as session:
-            work = UserUnitOfWork.for_caller(caller, session, clock())
-            return _apply(work, import_id, kinds, needed)
+    def open_work(session: Session) -> UnitOfWork:
+        return UserUnitOfWork.for_caller(caller, session, clock())
 
-    return _with_retry(once)
+    return _apply_or_refresh(db, open_work, import_id, kinds, needed, custom=custom)
 
 
 def apply_import_as(
@@ -201,19 +217,48 @@ def apply_import_as(
     *,
     import_id: int,
     by: int | None = None,
-    kinds: Mapping[str, ChangeKind] = _NO_KINDS,
+    kinds: Mapping[str, ChangeKind] = NO_KINDS,
+    custom: CustomTemplates = NO_CUSTOM_TEMPLATES,
 ) -> PaperImportPreview:
     """Apply a previewed import with the secretariat's rights, for the operator."""
 
+    def open_work(session: Session) -> UnitOfWork:
+        return UnitOfWork(session=session, sig=sig, now=clock(), actor_id=by)
+
+    return _apply_or_refresh(
+        db, open_work, import_id, kinds, DEFAULT_REVIEWS, custom=custom
+    )
+
+
+def _apply_or_refresh(
+    db: Database,
+    open_work: Callable[[Session], UnitOfWork],
+    import_id: int,
+    kinds: Mapping[str, ChangeKind],
+    needed: int,
+    *,
+    custom: CustomTemplates,
+) -> PaperImportPreview:
+    """Apply an import, or check it again if its preview is out of date."""
+
     def once() -> PaperImportPreview:
         with db.begin() as session:
-            work = UnitOfWork(session=session, sig=sig, now=clock(), actor_id=by)
-            return _apply(work, import_id, kinds, DEFAULT_REVIEWS)
+            work = open_work(session)
+            result = _apply(work, import_id, kinds, needed)
+            if result.is_applied:
+                return result
+            stored = edition_rows.get_import(session, work.sig.id, import_id)
+        stored, plan = import_plans.checked(
+            db, work.sig, stored, now=work.now, custom=custom
+        )
+        with db.begin() as session:
+            edition_rows.save_check(session, stored)
+            return _preview_for(open_work(session), stored, plan)
 
     return _with_retry(once)
 
 
-def _with_retry(once: Callable[[], PaperImportPreview]) -> PaperImportPreview:
+def _with_retry(once: Callable[[], T]) -> T:
     try:
         return once()
     except StaleVersionError:
@@ -235,53 +280,6 @@ def purge_expired_imports(db: Database, clock: Clock) -> int:
     """Delete expired unconfirmed imports, and return how many."""
     with db.begin() as session:
         return edition_rows.purge_imports_before(session, clock() - _RETENTION)
-
-
-def plan_file(
-    session: Session, sig_id: int, data: bytes, notes: Sequence[GeneratedEdit] = ()
-) -> PaperImportPlan:
-    """Plan a file's import against the current paper.
-
-    Raises:
-        ImportRejectedError: It is not this group's draft, or its markers are broken.
-    """
-    notes, losses = split_notes(notes)
-    if manuscript := Manuscript.from_json(data):
-        sig = sig_rows.get(session, sig_id)
-        paper = paper_rows.paper(session, sig_id, with_removed=True) or initial_paper(
-            sig
-        )
-        has_title = not has_default_title(paper, sig.name)
-        import_plan = plan_chapters(manuscript, paper, notes, has_title=has_title)
-        return replace(import_plan, losses=(*losses, *import_plan.losses))
-    incoming = parse_draft(data)
-    edition, is_exact = import_bases.find_base(session, sig_id, incoming)
-    # A published edition says "Practice 4" where the records say P-5.
-    numbering = Numbering.of_edition(edition.markdown)
-    draft = numbering.restore(edition.markdown)
-    if draft != edition.markdown:
-        incoming = parse_draft(numbering.restore(decode_draft(data)).encode())
-        notes = [
-            replace(
-                note,
-                before=numbering.restore(note.before),
-                after=numbering.restore(note.after),
-            )
-            for note in notes
-        ]
-    import_plan = plan_import(
-        incoming,
-        replace(edition, markdown=draft),
-        import_bases.writable_sections(session, sig_id),
-        is_exact=is_exact,
-        purposes=import_records.purposes(session, sig_id),
-    )
-    import_plan = replace(
-        import_plan,
-        generated=(*import_plan.generated, *notes),
-        losses=(*losses, *import_plan.losses),
-    )
-    return import_records.plan_records(session, sig_id, import_plan, draft)
 
 
 def lock_import(
@@ -312,60 +310,64 @@ def _apply(
 ) -> PaperImportPreview:
     stored, import_plan = lock_import(work, import_id)
     result = _preview_for(work, stored, import_plan)
-    if stored.state is not ImportState.TAKEN:
-        if plan_hash(import_plan) != stored.preview:
-            edition_rows.update_import(
-                work.session, stored, preview=plan_hash(import_plan)
-            )
-            return result
-        _store(work, stored, result.plan)
-        import_records.save_records(
-            work, result.plan.records, kinds=kinds, batch=str(stored.id), needed=needed
-        )
-        unmapped = result.plan.unmapped[:MAX_IMPORTED_COMMENTS]
-        _store_comments(work, stored, unmapped, version=import_plan.version)
+    if stored.state is ImportState.TAKEN:
+        return replace(result, is_applied=True, is_repeated=True)
+    if plan_hash(import_plan) != stored.preview:
+        return result
+    plan = result.plan
+    journal = import_saving.save_with_journal(
+        work, plan, stored, kinds=kinds, needed=needed
+    )
+    edition_rows.save_journal(work.session, stored, journal)
+    _store_conflicts(work, stored, plan)
+    notes = plan.comments[:MAX_IMPORTED_COMMENTS]
+    saved = _store_comments(work, stored, notes, version=plan.version)
+    for note, (comment, _) in zip(notes, saved, strict=True):
+        if note.by:
+            comment_service.forward_to_author(work, comment, anchor=note.anchor)
+    edition_rows.update_import(work.session, stored, state=ImportState.TAKEN)
+    work.audit("imported", "paper_import", stored.id)
+    if any(change.is_held for change in plan.changes):
+        _pass_on_outline(work, stored)
     return replace(result, is_applied=True)
 
 
-def _store(
+def _store_conflicts(
     work: UnitOfWork, paper_import: PaperImport, import_plan: PaperImportPlan
 ) -> None:
-    edited = [edit.key for edit in import_plan.clean_edits if not edit.chapter]
-    paper_id = ensure_paper(work.session, work.sig, keys=edited)
-    _change_outline(work, paper_id, import_plan)
-    by_key = {stored.section.key: stored for stored in list_sections(work)}
-    source = (
-        f"Edited draft {import_plan.version}:"
-        if import_plan.version
-        else "Imported from"
-    )
-    reason = f"{source} {paper_import.name}"[:REASON_LIMIT]
-    for edit in import_plan.clean_edits:
-        write_revision(work, by_key[edit.key], edit.result, edit.revision, reason)
-    open_conflicts = (
-        edition_rows.conflicts(work.session, work.sig.id)
-        if import_plan.conflicts
-        else ()
-    )
+    """Store the plan's conflicts, and close those that its texts have settled."""
+    open_conflicts = edition_rows.conflicts(work.session, work.sig.id)
+    fields = (field for record in import_plan.records for field in record.fields)
+    saved = {(edit.key, edit.result) for edit in (*import_plan.bodies, *fields)}
+    for conflict in open_conflicts:
+        if (conflict.key, conflict.edited) in saved:
+            edition_rows.resolve_conflict(
+                work.session,
+                conflict,
+                state=ConflictState.TAKEN,
+                person_id=work.actor_id,
+            )
+    known = {(conflict.key, conflict.edited) for conflict in open_conflicts}
+    ids = {stored.section.key: stored.id for stored in list_sections(work)}
     for edit in import_plan.conflicts:
-        if any(
-            (conflict.key, conflict.edited) == (edit.key, edit.edited)
-            for conflict in open_conflicts
-        ):
+        if (edit.key, edit.edited) in known:
             continue  # the same file again
-        section_id = by_key[edit.key].id if edit.key in by_key else None
         conflict_id = edition_rows.add_conflict(
-            work.session, work.sig.id, paper_import.id, edit, section_id
+            work.session, work.sig.id, paper_import.id, edit, ids.get(edit.key)
         )
         field = FieldKey.parse(edit.key)
         if field and field.name == PURPOSE:
             _ask_leaders(work, conflict_id)
-    if import_plan.unplaced:
-        unplaced = by_key.get(UNPLACED) or _unplaced_section(work, paper_id)
-        text = "\n\n".join(filter(None, [unplaced.body, import_plan.unplaced]))
-        write_revision(work, unplaced, text, unplaced.section.revision, reason)
-    edition_rows.update_import(work.session, paper_import, state=ImportState.TAKEN)
-    work.audit("imported", "paper_import", paper_import.id)
+
+
+def _pass_on_outline(work: UnitOfWork, paper_import: PaperImport) -> None:
+    """Send the chair the same file, of which only the held changes are left."""
+    rest = plan_file(work.session, work.sig.id, paper_import.text.encode())
+    copy = replace(paper_import, id=0, notes=(), preview=plan_hash(rest))
+    copy_id = edition_rows.add_import(work.session, work.sig.id, copy)
+    for leader in work.people_with(Permission.OUTLINE_WHITEPAPER.roles):
+        key = f"paper_import:{copy_id}:suggested:{leader.id}"
+        work.notify_user(leader, MessageKind.PAPER_SUGGESTIONS, copy_id, key=key)
 
 
 def _ask_leaders(work: UnitOfWork, conflict_id: int) -> None:
@@ -386,45 +388,6 @@ def load_open_conflict(
     return (conflict, work.sig.id) if conflict.state is ConflictState.OPEN else None
 
 
-def _change_outline(
-    work: UnitOfWork, paper_id: int, import_plan: PaperImportPlan
-) -> None:
-    """Apply the title and outline changes from a paper written outside Convenor."""
-    if (import_plan.title or import_plan.subtitle) and (
-        paper := paper_rows.paper(work.session, work.sig.id)
-    ):
-        set_title(
-            work,
-            import_plan.title or paper.title,
-            import_plan.subtitle or paper.subtitle,
-        )
-    if not import_plan.sections:
-        return
-    by_key = sections_by_key(work.session, work.sig)
-    ids = {key: stored.id for key, stored in by_key.items()}
-    for new in import_plan.sections:
-        if (old := by_key.get(new.key)) is None:
-            ids[new.key] = section_rows.add(work.session, paper_id, new)
-        elif old.section.is_removed or old.section.mode is not new.mode:
-            values = {"title": new.title, "mode": new.mode, "removed_at": None}
-            section_rows.update(work.session, old, **values)
-    section_rows.reorder(work.session, [ids[key] for key in import_plan.order])
-
-
-def _unplaced_section(work: UnitOfWork, paper_id: int) -> StoredSection:
-    """Create or restore the section for unplaced text, at the end of the outline."""
-    for stored in list_sections(work, is_removed=True):
-        if stored.section.key == UNPLACED:
-            section_rows.update(work.session, stored, removed_at=None)
-            return stored
-    last = max((stored.section.position for stored in list_sections(work)), default=0)
-    by_hand = SectionMode.HANDWRITTEN
-    new = Section(key=UNPLACED, title="Unplaced text", position=last + 1, mode=by_hand)
-    return StoredSection(
-        section=replace(new, id=section_rows.add(work.session, paper_id, new))
-    )
-
-
 @query(Permission.IMPORT_WHITEPAPER)
 def list_conflicts(work: UserUnitOfWork) -> tuple[Conflict, ...]:
     """Return the unresolved conflicts."""
@@ -434,7 +397,14 @@ def list_conflicts(work: UserUnitOfWork) -> tuple[Conflict, ...]:
 @query(Permission.IMPORT_WHITEPAPER)
 def get_conflict(work: UserUnitOfWork, *, conflict_id: int) -> ConflictView:
     """Return an unresolved conflict, for its modal."""
-    return _conflict_view(work, conflict_id)
+    view = _conflict_view(work, conflict_id)
+    conflict = view.conflict
+    if conflict.fate is not MergeOutcome.CONFLICT or conflict.current == conflict.base:
+        return view
+    other = import_authors.last_author(
+        work, conflict.key, view.current, except_import=conflict.import_id
+    )
+    return replace(view, other=other)
 
 
 def _conflict_view(work: UserUnitOfWork, conflict_id: int) -> ConflictView:
@@ -502,13 +472,14 @@ def save_as_comments(
 ) -> ImportedComments:
     """Save the edits that an import does not apply as comments; idempotent."""
     stored, import_plan = lock_import(work, import_id)
-    edits = import_plan.generated[:limit]
+    notes = [note for note in import_plan.generated if note.by or note.is_comment]
+    edits = notes[:limit]
     saved = _store_comments(work, stored, edits, version=import_plan.version)
     for edit, (comment, _) in zip(edits, saved, strict=True):
         comment_service.forward_to_author(work, comment, anchor=edit.anchor)
     return ImportedComments(
         titles=tuple(dict.fromkeys(title for _, title in saved)),
-        skipped=len(import_plan.generated) - len(edits),
+        skipped=len(notes) - len(edits),
     )
 
 

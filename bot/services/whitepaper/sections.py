@@ -1,6 +1,6 @@
 """The paper's sections: creating and finding them, and editing their text."""
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -14,6 +14,7 @@ from bot.domain.common.errors import (
     NotAllowedError,
     NotFoundError,
 )
+from bot.domain.common.merging import merge_order
 from bot.domain.common.permissions import Permission
 from bot.domain.common.text import normalise_line
 from bot.domain.group.models import Sig
@@ -129,20 +130,31 @@ def _add_missing_sections(
             opening = Section(
                 key=key, title=theme.label, position=0, mode=SectionMode.HANDWRITTEN
             )
-            added.append(section_rows.add(session, paper_id, opening))
+            section_rows.add(session, paper_id, opening)
+            added.append(key)
     for stored in (by_key[key] for key in keys if key in by_key):
         if stored.section.is_removed and stored.section.body is None:
             section_rows.update(session, stored, removed_at=None)
-            added.append(stored.id)
+            added.append(stored.section.key)
     if added:
-        order = [section.id for section in present]
+        order = [section.key for section in present]
         positions = (
             position
             for position, section in enumerate(present, start=1)
             if section.key == "practices" or section.is_opening
         )
         position = max(positions, default=len(order))
-        section_rows.reorder(session, [*order[:position], *added, *order[position:]])
+        reorder_sections(session, sig, [*order[:position], *added, *order[position:]])
+
+
+def reorder_sections(session: Session, sig: Sig, keys: Sequence[str]) -> None:
+    """Put sections in this order. A removed one keeps its place among the others."""
+    by_key = sections_by_key(session, sig)
+    before = sorted(by_key, key=lambda key: by_key[key].section.position)
+    after = [key for key in keys if key in by_key]
+    placed = [key for key in before if key in after and by_key[key].section.position]
+    order = merge_order(placed, before, after)
+    section_rows.reorder(session, [by_key[key].id for key in order])
 
 
 def set_title(work: UnitOfWork, title: str, subtitle: str, **extra: str | None) -> None:
@@ -216,7 +228,7 @@ def owner_label(section: StoredSection, labels: Mapping[int, str]) -> str:
     return section.section.owner_name or "unassigned"
 
 
-def member_labels(work: UserUnitOfWork) -> Mapping[int, str]:
+def member_labels(work: UnitOfWork) -> Mapping[int, str]:
     """Return a label of cluster and role for each member, by person id."""
     names = {cluster.id: cluster.name for cluster in work.clusters()}
     labels = {}

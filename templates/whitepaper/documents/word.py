@@ -1,34 +1,15 @@
-"""Exports the paper to Word (DOCX), and recognises such a file on re-import.
+"""Exports the paper to Word (DOCX).
 
 Headings, contents, footnotes, links, table headers, alt text and language use Word's
 native features, so that its navigation pane and screen readers understand them.
 """
 
-import re
 from collections.abc import Sequence
 from importlib.util import find_spec
 
-from bot.documents import read_document
-from bot.documents.archive import is_office_file
-from bot.documents.word.document import WordDocument
-from bot.domain.common.errors import ConvenorError, NotInstalledError
+from bot.domain.common.errors import NotInstalledError
 from bot.domain.practices.images import Picture
-from templates.whitepaper.documents.nodes import REGION_START
 from templates.whitepaper.documents.pages import ExportedFile, render_content
-
-_SNAPSHOT_BOOKMARK = re.compile(rf"{REGION_START}_(?P<snapshot>[0-9a-f]+)_\d+")
-
-
-def snapshot_of(data: bytes) -> str:
-    """Return the id of the snapshot that a Word file was exported from, if any."""
-    try:
-        document = read_document("", data) if is_office_file(data) else None
-    except ConvenorError:
-        return ""  # the next step reports the error
-    for name in document.bookmarks if isinstance(document, WordDocument) else ():
-        if match := _SNAPSHOT_BOOKMARK.fullmatch(name):
-            return match["snapshot"]
-    return ""
 
 
 def is_available() -> bool:

@@ -9,8 +9,8 @@ from bot.domain.common.diff import (
     changed_ranges,
     diff_texts,
     equal_ranges,
-    merge,
 )
+from bot.domain.common.merging import merge, merge_order, merge_texts
 
 short_lists = st.lists(st.integers(0, 3), max_size=30)
 # Long enough to be split at unique items.
@@ -84,8 +84,36 @@ def test_edits_to_same_line_conflict():
     assert merge("One.", "One, mine.", "One, yours.") is None
 
 
-def test_edits_to_adjacent_lines_conflict():
-    assert merge("1\n2\n3", "one\n2\n3", "1\ntwo\n3") is None
+def test_edits_to_adjacent_lines_merge():
+    assert merge("1\n2\n3", "one\n2\n3", "1\ntwo\n3") == "one\ntwo\n3"
+
+
+def test_edits_to_different_words_of_a_paragraph_merge():
+    base = "Nurses was alone. They calls now."
+
+    merged = merge(base, base.replace("was", "were"), base.replace("calls", "call"))
+
+    assert merged == "Nurses were alone. They call now."
+
+
+def test_edits_to_neighbouring_words_conflict():
+    assert merge("A small ward.", "One small ward.", "A large ward.") is None
+
+
+def test_conflict_keeps_the_other_changes_on_both_sides():
+    merged = merge_texts(
+        "Red or old or cold", "Blue or new or cold", "Tan or old or hot"
+    )
+
+    assert merged == ("Blue or new or hot", "Tan or new or hot")
+
+
+def test_order_keeps_the_moves_of_both_sides():
+    assert merge_order("abcde", "bacde", "abced") == [*"baced"]
+
+
+def test_stripped_last_line_break_does_not_join_paragraphs():
+    assert merge("One.\n", "One!", "One.\n\nTwo.\n") == "One!\n\nTwo."
 
 
 def test_additions_at_same_position_conflict():
@@ -124,13 +152,12 @@ def test_merge_is_symmetric(base, ours, theirs):
 
 
 @given(texts, texts, texts)
-def test_merge_keeps_all_added_lines(base, ours, theirs):
+def test_merge_keeps_all_added_words(base, ours, theirs):
     merged = merge(base, ours, theirs)
 
     if merged is not None:
-        merged_lines = set(merged.split("\n"))
-        added = {*ours.split("\n"), *theirs.split("\n")} - {*base.split("\n")}
-        assert added <= merged_lines
+        added = {*ours.split(), *theirs.split()} - {*base.split()}
+        assert added <= {*merged.split()}
 
 
 def test_diff_marks_only_changed_words():

@@ -11,7 +11,8 @@ from hypothesis import strategies as st
 from bot.domain.common.errors import ImportRejectedError
 from bot.domain.whitepaper import Paper, contains_marker
 from bot.domain.whitepaper.markers import MAX_BYTES, looks_like_a_draft, parse_draft
-from bot.domain.whitepaper.reimport import UNPLACED, LossKind, MergeOutcome, plan_import
+from bot.domain.whitepaper.reimport import UNPLACED, MergeOutcome
+from bot.paper_import.planning import plan_draft
 from templates.whitepaper.documents import drafts as documents
 
 from support.factories_paper import (
@@ -46,7 +47,8 @@ DRAFT = EDITION.markdown
 
 
 def plan_for(markdown, sections=SECTIONS, edition=EDITION):
-    return plan_import(parse_draft(markdown.encode()), edition, sections)
+    snapshot = make_snapshot(paper=Paper(title="Paper", sections=sections))
+    return plan_draft(parse_draft(markdown.encode()), edition, snapshot).plan
 
 
 def sections_with(key, body, **changes):
@@ -187,13 +189,12 @@ def test_edited_default_text_is_imported():
     ]
 
 
-def test_deleted_default_text_is_reported_as_loss():
+def test_deleted_default_text_changes_nothing():
     edition, sections, text = draft_with_default_summary()
 
     result = plan_for(edition.markdown.replace(text, "", 1), sections, edition)
 
     assert result.changes_nothing
-    assert [loss.kind for loss in result.losses] == [LossKind.COMPOSED]
 
 
 def test_sample_regions_round_trip_exactly():
@@ -206,7 +207,7 @@ def test_sample_regions_round_trip_exactly():
     assert {body.key: body.body for body in regions} == {
         section.key: section.body or "" for section in sections if section.is_protected
     }
-    assert plan_import(incoming, edition, sections).changes_nothing
+    assert plan_draft(incoming, edition, corpus_snapshot()).plan.changes_nothing
 
 
 # --- Side effects of text editors ---
@@ -252,64 +253,40 @@ def test_stripped_trailing_spaces_are_restored():
 # --- Edits outside regions ---
 
 
-def test_generated_edit_is_reported_with_anchor_and_line():
+def test_edited_practice_is_a_passage_with_anchor_and_line():
     title = make_practice(7).content.title
     edited = DRAFT.replace(f"{title} (P-7) {{", "A better title (P-7) {")
 
-    result = plan_for(edited)
+    (edit,) = plan_for(edited).generated
 
-    (edit,) = result.generated
-    assert result.changes_nothing
-    assert edit.anchor == "p-7"
-    assert edit.line == line_of(edited, "A better title")
+    assert (edit.anchor, edit.line) == ("p-7", line_of(edited, "A better title"))
     assert "A better title" in edit.after
     assert title in edit.before
 
 
-def test_deleted_generated_text_is_reported():
-    begin = DRAFT.index(f"# {make_practice(7).content.title}")
+def test_paragraph_outside_regions_joins_its_chapter():
+    edited = DRAFT.replace("## Outlook", "A new thought.\n\n## Outlook")
 
-    (edit, *_) = plan_for(DRAFT[: DRAFT.rindex("\n", 0, begin)]).generated
+    (edit,) = plan_for(edited).bodies
 
-    assert edit.after == ""
-    assert edit.anchor == "p-7"
-    assert make_practice(7).content.description in edit.before
+    assert edit.result == f"{SUMMARY}\n\nA new thought."
 
 
-def test_paragraph_outside_regions_becomes_unplaced():
-    edited = DRAFT.replace("## Outlook", "A new thought.\n\nAnd another.\n\n## Outlook")
+def test_unknown_practice_becomes_unplaced_text_once():
+    added = "### Day line (P-99) {#p-99}\n\nA new thought."
+    edited = f"{DRAFT}\n{added}\n"
+    sections = (*SECTIONS, make_section(UNPLACED, body=added))
 
-    result = plan_for(edited)
-
-    assert result.unplaced == "A new thought.\n\nAnd another."
-    assert not result.generated
-
-
-def test_unplaced_text_is_not_added_twice():
-    edited = DRAFT.replace("## Outlook", "A new thought.\n\nAnd another.\n\n## Outlook")
-    sections = (*SECTIONS, make_section(UNPLACED, body="A new thought."))
-
-    assert plan_for(edited, sections).unplaced == "And another."
+    assert plan_for(edited).unplaced == added
+    assert not plan_for(edited, sections).unplaced
 
 
-@given(st.data())
-def test_any_edit_outside_regions_is_reported(data):
-    lines = DRAFT.split("\n")
-    inside = False
-    free = []
-    for index, line in enumerate(lines):
-        inside = (inside or "sig:begin" in line) and "sig:end" not in line
-        if not inside and "sig:end" not in line and index > len("---------"):
-            free.append(index)
-    index = data.draw(st.sampled_from(free))
-    word = data.draw(st.from_regex(r"[A-Za-z]{1,9}", fullmatch=True))
-    lines[index] = data.draw(st.sampled_from([f"{lines[index]} {word}", word]))
-    markdown = "\n".join(lines)
+def test_changed_values_in_a_marker_change_no_text():
+    edited = DRAFT.replace("begin outlook", "begin other")
+    edited = edited.replace("end outlook", "end other")
 
-    result = plan_for(markdown)
-
-    reported = " ".join([result.unplaced, *(edit.after for edit in result.generated)])
-    assert word in reported or markdown == DRAFT
+    assert plan_for(edited).changes_nothing
+    assert plan_for(re.sub("sha=........", "sha=00000000", DRAFT)).changes_nothing
 
 
 # --- Rejected files ---
@@ -337,19 +314,6 @@ def begin_of(key):
             "this marker has been changed: “begin outlook”",
         ),
         (
-            lambda text: text.replace("begin outlook", "begin other").replace(
-                "end outlook", "end other"
-            ),
-            "has no section other",
-        ),
-        (
-            lambda text: text.replace(
-                begin_of("outlook"),
-                re.sub("sha=........", "sha=00000000", begin_of("outlook")),
-            ),
-            "value in the marker for outlook has been changed",
-        ),
-        (
             lambda text: text + text[text.index(begin_of("outlook")) :],
             "the section outlook already appears on line",
         ),
@@ -374,28 +338,6 @@ def test_broken_markers_are_rejected_with_line_number(edit, message):
 
     assert any(message in problem for problem in problems)
     assert re.match(r"Line \d+: ", problems[0])
-
-
-def test_reordered_sections_are_rejected():
-    outlook = DRAFT[DRAFT.index("## Outlook") : DRAFT.index("## Practices")]
-    start = DRAFT.index("## Colophon")
-    rest = DRAFT.replace(outlook, "")
-
-    assert (
-        "The sections have been reordered."
-        in rejection_reasons(rest[:start] + outlook + rest[start:])[0]
-    )
-
-
-def test_missing_section_is_reported_with_position():
-    outlook = DRAFT[DRAFT.index("## Outlook") : DRAFT.index("## Practices")]
-
-    (problem,) = rejection_reasons(DRAFT.replace(outlook, ""))
-
-    assert problem == (
-        "The section outlook is missing. It should be after the section "
-        "executive_summary."
-    )
 
 
 @pytest.mark.parametrize(

@@ -148,3 +148,16 @@ def test_25_rewritten_practices_are_paged_and_imported_at_once(scene):
 
     scene.message(scene.author, "25 of your practices")
     assert all("Old" not in scene.content(n).description for n in range(3, 28))
+
+
+def test_unreadable_place_has_a_button_to_its_form(slack, scene):
+    chair = scene.chair
+    scene.send(
+        chair, scene.draft().replace("Hospital · Estonia", "Hospital · Atlantis")
+    )
+
+    chair.press(scene.message(chair, "Not imported"), "Edit region")
+
+    slack.wait_until(lambda: chair.view is not None)
+    chair.fill({"nuts": "Tartu"})
+    assert chair.submit().errors == {}

@@ -1,5 +1,8 @@
 """Importing an edited draft through Slack: preview, import and conflicts."""
 
+import itertools
+import re
+from functools import partial
 from io import BytesIO
 
 import docx
@@ -171,7 +174,9 @@ def test_word_file_imports_edits_suggestions_and_comments(slack, convenor, paper
     (preview,) = messages_with(chair, channel, "includes tracked changes")
     chair.press(preview, "Leave out tracked changes")
     slack.wait_until(
-        lambda: messages_with(chair, channel, "1 changed section, 2 suggestions")
+        lambda: messages_with(
+            chair, channel, "1 changed section, 1 comment, 1 suggestion"
+        )
     )
     preview = messages_with(chair, channel, "1 changed section")[0]
     chair.press(preview, "Save as comments")
@@ -241,7 +246,8 @@ def test_edits_to_generated_text_become_comments(slack, convenor, paper):
     )
 
     chair.command("/whitepaper", "comments colophon", channel=CHANNEL)
-    slack.wait_until(lambda: messages_with(chair, CHANNEL, after))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Comments on About"))
+    assert after in str(messages_with(chair, CHANNEL, "*Comments on About")[0].blocks)
 
 
 def test_member_cannot_import_a_paper_of_their_own(slack, convenor):
@@ -269,7 +275,8 @@ def test_new_group_imports_existing_paper_and_drafts_it(slack, convenor):
     slack.wait_until(lambda: messages_with(chair, channel, "New section “Barriers”"))
     (preview,) = messages_with(chair, channel, "New section “Barriers”")
     assert "Hidden text is left out: “Not for print.”" in str(preview.blocks)
-    assert "<!channel>" not in str(preview.blocks)
+    parsed = [block for block in preview.blocks if block["type"] != "rich_text"]
+    assert "<!channel>" not in f"{preview.text} {parsed}"
     chair.press(preview, "Import")
     slack.wait_until(lambda: messages_with(chair, channel, "*Imported:*"))
     (result,) = messages_with(chair, channel, "*Imported:*")
@@ -283,4 +290,43 @@ def test_new_group_imports_existing_paper_and_drafts_it(slack, convenor):
     assert "Not for print." not in markdown
     chair.press(result, "Edit unplaced text")
     slack.wait_until(lambda: "and others" in str(chair.view))
+    assert slack.complaints == []
+
+
+def test_import_is_undone_with_its_button(slack, convenor, paper):
+    chair = slack.person("UCHAIR")
+    upload_draft(slack, chair, paper.replace("Our method.", "Our way."))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "1 changed section"))
+    chair.press(messages_with(chair, CHANNEL, "1 changed section")[0], "Import")
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Imported:*"))
+
+    chair.command("/whitepaper", "undo", channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Recent imports"))
+    chair.press(messages_with(chair, CHANNEL, "Recent imports")[0], "Undo import")
+
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been undone"))
+    assert introduction(convenor).body == INTRODUCTION
+
+
+@pytest.mark.slow
+def test_long_addition_is_shown_in_full_over_several_pages(slack, paper):
+    chair = slack.person("UCHAIR")
+    words = [f"w{number}x" for number in range(4000)]
+    upload_draft(slack, chair, paper.replace("Our method.", " ".join(words)))
+
+    def showing(text):
+        return [m for m in chair.messages(CHANNEL) if text in str(m.blocks)]
+
+    shown = ""
+    for page in itertools.count(1):
+        slack.wait_until(partial(showing, f"Page {page} of"))
+        (preview,) = showing(f"Page {page} of")
+        diffs = (block for block in preview.blocks if block["type"] == "rich_text")
+        for diff in diffs:
+            shown += "".join(part["text"] for part in diff["elements"][0]["elements"])
+        if "Next page" not in str(preview.blocks):
+            break
+        chair.press(preview, "Next page")
+
+    assert re.findall(r"w\d+x", shown) == words
     assert slack.complaints == []

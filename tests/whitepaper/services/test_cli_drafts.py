@@ -1,5 +1,7 @@
 """Importing draft files that are not a stored edition of the group."""
 
+import re
+
 import pytest
 from typer.testing import CliRunner
 
@@ -101,7 +103,8 @@ def test_paragraph_outside_markers_is_kept(paper, old_draft, reimport):
 
     reimport(old_draft, ("## Outlook", "A thought.\n\n## Outlook"))
 
-    assert paper.body(UNPLACED) == "A thought."
+    assert "A thought.\n\n## Outlook" in re.sub("<!--.*-->\n", "", paper.draft())
+    assert UNPLACED not in paper.bodies()
 
 
 def test_removed_records_are_not_imported_as_text(paper, draft, reimport):
@@ -114,7 +117,7 @@ def test_removed_records_are_not_imported_as_text(paper, draft, reimport):
     output = reimport(file, ("Our method.", "Our way."))
 
     assert "Our way." in paper.body("introduction")
-    assert "is filled in automatically: “**Purpose.** To learn" in output
+    assert "+ Purpose. To learn" in output
     assert UNPLACED not in paper.bodies()
 
 

@@ -207,7 +207,10 @@ def test_translation_with_its_labels_reaches_the_fields(paper):
         evidence="28 % weniger Verlegungen.",
         transfer="Mit einer Station anfangen.",
     )
-    assert [edit.after for edit in plan.generated] == ["Ergebnisse.", "Lehren."]
+    assert {edit.after for edit in plan.knock_on} >= {
+        "Ergebnisse. 28 % weniger Verlegungen.",
+        "Lehren. Mit einer Station anfangen.",
+    }
 
 
 @pytest.mark.slow
@@ -220,7 +223,11 @@ def test_custom_layout_is_corrected(paper):
         ("did: Nurses was", "did: Nurses were"),
     )
 
-    plan = paper.import_draft(markdown).plan
+    data = markdown.encode()
+    preview = paper.do(
+        imports.preview_import, file_name="a.md", data=data, custom=custom
+    )
+    plan = paper.apply_import(preview).plan
 
     assert paper.practice(1).content == replace(
         NIGHT_LINE,
@@ -270,18 +277,13 @@ def test_unprinted_repetitions_follow_the_description(paper):
     assert "It save 20" not in markdown
 
 
-def test_unmapped_text_is_kept(paper):
-    plan = import_edits(
-        paper,
-        ("Hospital · Estonia", "Hospital · Northern Europe"),
-        ("** 44 products tested.", "** 44 products tested.\n\n## Ideas\n\nA new one."),
-    )
+def test_unreadable_place_is_kept_as_a_comment(paper):
+    plan = import_edits(paper, ("Hospital · Estonia", "Hospital · Northern Europe"))
 
     assert plan.records == ()
     assert [c.proposal for c in comments(paper)] == [
         "Lakeside Hospital · Northern Europe"
     ]
-    assert paper.body("unplaced") == "## Ideas\n\nA new one."
 
 
 def test_edit_to_a_withdrawn_practice_is_kept_as_a_comment(paper):
@@ -301,7 +303,7 @@ def test_deleted_heading_does_not_join_two_practices(paper):
     plan = paper.import_draft(markdown.replace(heading, "")).plan
 
     assert plan.records == ()
-    assert [edit.before for edit in plan.generated] == [heading]
+    assert [edit.before for edit in plan.generated] == ["Client panel (P-2)"]
 
 
 def test_title_replaced_where_it_is_cited_is_not_reported(paper):
@@ -431,7 +433,7 @@ def test_heading_that_is_the_statement_changes_both(paper):
 
 
 @pytest.mark.parametrize(
-    "in_slack", ["Something else entirely.", "Regions should agree a payer"]
+    "in_slack", ["Something else entirely.", "Regions should agree one payer"]
 )
 def test_recommendation_reworded_since_the_draft_conflicts(paper, in_slack):
     markdown = edited(paper.draft(), ("agree a", "agree on a"), ("s die", "s end"))

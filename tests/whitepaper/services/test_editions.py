@@ -178,7 +178,7 @@ def test_open_conflict_blocks_publishing(paper):
 
 def test_unplaced_text_blocks_publishing(paper):
     accept_practice(paper)
-    paper.import_draft(paper.draft().replace("## Outlook", "A thought.\n\n## Outlook"))
+    paper.import_unplaced("A thought.")
 
     assert paper.do(publishing.status).is_blocked
 

@@ -119,20 +119,18 @@ def test_stale_preview_is_refreshed_before_applying(paper):
 
 
 def test_unplaced_text_gets_own_section(paper):
-    base = paper.draft()
-    paper.import_draft(base.replace("## Outlook", "A thought.\n\n## Outlook"))
-    paper.import_draft(paper.draft().replace("## Outlook", "Another.\n\n## Outlook"))
+    paper.import_unplaced("A thought.")
+    paper.import_unplaced("Another.")
 
     assert paper.body(UNPLACED) == "A thought.\n\nAnother."
     assert "A thought.\n\nAnother." in paper.draft()
 
 
 def test_removed_unplaced_section_is_restored(paper):
-    paper.import_draft(paper.draft().replace("## Outlook", "A thought.\n\n## Outlook"))
-    base = paper.draft()
+    paper.import_unplaced("A thought.")
     paper.update_section(UNPLACED, removed_at=paper.group.clock())
 
-    paper.import_draft(base.replace("## Outlook", "Another.\n\n## Outlook"))
+    paper.import_unplaced("Another.")
 
     assert paper.body(UNPLACED) == "A thought.\n\nAnother."
 
@@ -372,9 +370,8 @@ def test_comment_on_removed_section_goes_to_title_page(paper):
 
 
 def test_comments_over_limit_are_counted(paper):
-    edited = (
-        paper.draft().replace("brings together", "unites").replace("## ", "## The ")
-    )
+    edited = paper.draft().replace("Digitalisation", "The network")
+    edited = edited.replace("Licence:", "Terms:").replace("CC BY", "CC0")
     preview = paper.preview_import(edited)
 
     result = paper.do(

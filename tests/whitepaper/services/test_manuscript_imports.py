@@ -392,7 +392,8 @@ def test_first_release_draft_imports_without_edition(new_paper):
         "introduction": introduction.replace("Our method.", "Our way."),
         "networks": "Two.",
     }
-    assert (plan.generated, plan.losses) == ((), ((LossKind.NO_BASE, ""),))
+    assert [edit.after for edit in plan.generated] == ["No network is recorded yet."]
+    assert plan.losses == ((LossKind.NO_BASE, ""),)
 
 
 @pytest.mark.parametrize(

@@ -15,15 +15,14 @@ from functools import lru_cache
 
 import pytest
 
-from bot.services.whitepaper import imports
-from bot.uploads.whitepaper import everyone, read_upload
+from bot.services.whitepaper import import_undo
 from templates.whitepaper.documents.word import render_docx
 from templates.whitepaper.import_previews import plain_text
 
 from support import random_edits
 from support.draft_differences import unlisted_differences
 from support.draft_lines import PICTURE, read_lines
-from support.edited_group import next_draft, open_group
+from support.edited_group import next_draft, open_group, preview_file
 from support.open_markdown import OpenMarkdown
 from support.open_tracked_word import OpenTrackedWord
 from support.open_word import OpenWord
@@ -32,7 +31,7 @@ FORMATS = ("markdown", "word", "tracked")
 QUICK_SEEDS = 3
 # Text that follows from the records, and so may change when they do.
 AUTOMATIC = re.compile(
-    r"How to cite:|Licence:|To be written|Digitalisation brings together"
+    r"How to cite:|Licence:|To be written|Digitalisation( brings together|$)"
     r"|For (European|national|regional) |.* address(es)? this theme"
 )
 REFERENCE = re.compile(r"\b[PR]-\d")
@@ -95,7 +94,7 @@ def check_sequence(database, seed, choices):
     is_regrouped = is_grouped and "correct_addressee" in names
 
     data = draft.save()
-    preview = send(paper, draft.name, data)
+    preview = preview_file(paper, draft.name, data)
     shown = plain_text(draft.name, preview.plan)
     print(shown)  # noqa: T201 - as above
     assert paper.apply_import(preview, paper.chair).is_applied
@@ -107,12 +106,12 @@ def check_sequence(database, seed, choices):
         "Did not arrive": missing_edits(sent, printed, is_regrouped=is_regrouped),
     }
     if "edit_automatic_text" not in names and not is_regrouped:
-        refused = preview.plan.generated
+        # A theme that has lost its practices is not printed.
+        refused = [edit for edit in preview.plan.generated if edit.anchor]
         problems["Not taken"] = [f"{e.before!r} to {e.after!r}" for e in refused]
     report(problems)
 
-    undo = pytest.importorskip("bot.services.whitepaper.import_undo")
-    paper.do(undo.undo_import, paper.chair, import_id=preview.import_id)
+    paper.do(import_undo.undo_import, paper.chair, import_id=preview.import_id)
     before, after = (
         read_lines(text.encode()) for text, _ in (first, next_draft(paper))
     )
@@ -130,19 +129,6 @@ def open_draft(form, draft):
     if form == "markdown":
         return OpenMarkdown(draft[0])
     return (OpenWord if form == "word" else OpenTrackedWord)(export("word", *draft))
-
-
-def send(paper, name, data):
-    group = paper.group
-    upload = read_upload(group.database, group.sig.id, data, name=name, names=everyone)
-    version = upload.tracked or upload.plain
-    return paper.do(
-        imports.preview_import,
-        paper.chair,
-        file_name=version.name,
-        data=version.data,
-        notes=version.notes,
-    )
 
 
 def missing_edits(sent, printed, *, is_regrouped):

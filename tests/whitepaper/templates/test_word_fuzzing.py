@@ -58,6 +58,7 @@ class RandomAuthor:
         self.shown = []
         self.unreadable = []
         self.hidden = []
+        self.struck = []
         self.suggested = []
         self.columns = {}
         self.labels = {}
@@ -68,10 +69,14 @@ class RandomAuthor:
         (self.shown if bucket is None else bucket).append(text)
         return f"{text} "
 
+    def formatted(self):
+        form = self.chance.choice(_FORMATS)
+        return run(self.new(self.struck if "strike" in form else None), form)
+
     def inline(self, *, has_notes=True):
         kinds = [
-            lambda: run(self.new(), self.chance.choice(_FORMATS)),
-            lambda: run(self.new(), self.chance.choice(_FORMATS)),
+            self.formatted,
+            self.formatted,
             lambda: run(self.new(self.hidden), "<w:vanish/>"),
             lambda: w.simple_field("SEQ Table", self.new()),
             lambda: w.field(r'HYPERLINK "https://example.org" \l "a"', self.new()),
@@ -140,6 +145,10 @@ class RandomAuthor:
         reported = " ".join(loss.text for loss in losses)
         suggested = " ".join(note.after for note in notes)
         assert [text for text in self.shown if printed.count(text) != 1] == []
+        live = printed
+        for element in (*page.find("s"), *page.find("del")):
+            live = live.replace(element.text(), "")
+        assert [text for text in self.struck if text in live] == []
         for words, report in (
             (self.hidden + self.unreadable, reported),
             (self.suggested, suggested),

@@ -68,7 +68,7 @@ SUPPORTED = {
         [para("5 ", run("m", '<w:rFonts w:ascii="Symbol"/>'), "g")],
         "5 μg",
     ),
-    "a double strike": ([para(run("wrong", "<w:dstrike/>"))], "~~wrong~~"),
+    "a double strike": ([para("Right", run(" wrong", "<w:dstrike/>"))], "Right"),
     "an interrupted list": (
         [item(w.NUMBERS, "Talk."), para("Wait."), item(w.NUMBERS, "Buy.")],
         "1. Talk.\n\nWait.\n\n2. Buy.",
@@ -109,7 +109,6 @@ SUPPORTED = {
     ),
     "a text box": ([para("Here.", w.text_box(para("Boxed.")))], "Here.\n\nBoxed."),
     "a table that is only a frame": ([table(row("Boxed."))], "Boxed."),
-    "a heading in a style of one's own": ([para("Aims", style="Kapitel")], "## Aims"),
     "hidden text that is switched off": (
         [para(run("Seen.", '<w:rStyle w:val="Aside"/><w:vanish w:val="0"/>'))],
         "Seen.",
@@ -165,8 +164,8 @@ LOSSY = {
     ),
     "an arrow": ([para("Up", w.drawing("", "Arrow"))], "Up", (LossKind.SHAPE, "Arrow")),
     "a numbered heading": (
-        [item(w.OUTLINE, "Aims", style="Heading1")],
-        "## Aims",
+        [item(w.OUTLINE, "Aims", style="Heading2")],
+        "### Aims",
         (LossKind.HEADING_NUMBER, "1. Aims"),
     ),
     "what nobody has thought of": (
@@ -217,6 +216,15 @@ def test_unsupported_feature_is_reported_as_loss(
     assert loss in result.losses
 
 
+def test_heading_in_a_style_of_ones_own_starts_a_chapter(word, markdown):
+    data = word.save(para("Aims", style="Kapitel"), after="The start.")
+
+    result = apply_word_edits(data, markdown)
+
+    assert body(result).strip() == "The start."
+    assert "\n## Aims\n\nThe end." in result.markdown
+
+
 def test_smartart_keeps_text():
     word = WordBuilder()
     points = "<a:p><a:t>Plan</a:t></a:p><a:p><a:t>Buy</a:t></a:p>"
@@ -235,8 +243,9 @@ def test_new_note_has_text_and_reference(word, markdown, kind):
     data = word.save(para(run("Costs fell", _BOLD), mark), after="The start.")
 
     result = apply_word_edits(data, markdown)
-    assert "**Costs fell**[^note1]\n" in body(result)
-    assert body(result).endswith("\n[^note1]: Page 12.\n")
+    label = body(result).partition("**Costs fell**")[2].partition("\n")[0]
+    assert label.startswith("[^note-")
+    assert body(result).endswith(f"\n{label}: Page 12.\n")
     assert result.notes == ()
 
 
@@ -257,7 +266,7 @@ def test_tracked_change_in_note_is_suggestion(word, markdown):
         word.save(para("Costs.", mark), after="The start."), markdown
     )
 
-    assert "[^note1]: Page 12" in body(result)
+    assert "]: Page 12\n" in body(result)
     assert [(note.by, note.after) for note in result.notes] == [
         ("An editor", "Costs. (Page 14)")
     ]

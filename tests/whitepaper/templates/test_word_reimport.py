@@ -12,9 +12,11 @@ import pytest
 
 from bot.domain.common.errors import ImportRejectedError
 from bot.domain.whitepaper.editions import COVERAGE
+from bot.domain.whitepaper.markers import parse_draft
+from bot.paper_import.word.bookmarks import snapshot_of
 from bot.paper_import.word.drafts import apply_word_edits
 from bot.paper_import.word.reader import read_word
-from templates.whitepaper.documents.word import render_docx, snapshot_of
+from templates.whitepaper.documents.word import render_docx
 
 from support.paths import DATA
 from support.printed_paper import ANALYSIS, SQUARE, paper, photo
@@ -120,15 +122,15 @@ def test_paragraphs_are_added_and_deleted(word, markdown):
     ]
 
 
-def test_edited_practice_is_returned_as_a_passage(word, markdown):
+def test_edited_practice_keeps_its_id(word, markdown):
     word.replace("Doctors on screens (P-2)", "Doctors on television (P-2)")
 
-    (note,) = apply_word_edits(word.save(), markdown).notes
+    result = apply_word_edits(word.save(), markdown)
 
-    assert note.is_passage
-    assert note.before.startswith("#### Doctors on screens (P-2)\n")
-    assert note.after == note.before.replace("screens", "television")
-    assert (note.anchor, note.section) == ("p-2", "practices")
+    assert changed_lines(markdown, result.markdown) == [
+        "- #### Doctors on screens (P-2) {#p-2}",
+        "+ #### Doctors on television (P-2) {#p-2}",
+    ]
 
 
 def test_tracked_changes_and_comments_keep_authors(word, markdown):
@@ -211,7 +213,7 @@ def test_deleted_heading_and_moved_paragraph_lose_no_text(word, markdown):
     result = apply_word_edits(word.save(), markdown)
 
     assert "The end. Moved." in result.markdown
-    assert any(last.text in note.before and not note.after for note in result.notes)
+    assert f"## {last.text}" not in result.markdown
 
 
 def test_libreoffice_file_is_imported():
@@ -227,7 +229,7 @@ def test_libreoffice_file_is_imported():
         "+ The end. Edited in LibreOffice.",
     ]
     assert [(note.by, note.after, note.said) for note in result.notes] == [
-        ("A reviewer", "> A quotation. Tracked.", ""),
+        ("A reviewer", "A quotation. Tracked.", ""),
         ("An editor", "", "Commented."),
     ]
 
@@ -248,7 +250,9 @@ def test_random_edits_lose_no_sentence(word, markdown, seed):
 
     output = "\n".join([result.markdown, *(note.after for note in result.notes)])
     assert [text for text in sentences if text not in output] == []
-    assert _markers(result.markdown) == _markers(markdown)
+    markers = _markers(result.markdown)
+    assert len(markers) == len({*markers} & {*_markers(markdown)})
+    assert parse_draft(result.markdown.encode())
 
 
 def _markers(markdown):

@@ -1,0 +1,182 @@
+"""Three-way merges: of texts by their words, and of the order of a list."""
+
+import re
+from collections.abc import Callable, Hashable, Iterator, Sequence
+from typing import NamedTuple, TypeVar
+
+from bot.domain.common.diff import changed_ranges, equal_ranges
+
+T = TypeVar("T", bound=Hashable)
+# A word with the spaces before it, so that appending one leaves the last unchanged.
+_WORD = re.compile(r"[^\S\n]*\S+|[^\S\n]+|\n")
+_LINE = re.compile(r"[^\n]+|\n")
+_SENTENCE_END = re.compile(r"(?:[.!?][\"'”\u2019)*_]*|\n)\Z")
+
+
+class Merged(NamedTuple):
+    """A text with both sides' changes. Where they conflict, each has its own."""
+
+    ours: str
+    theirs: str
+
+    @property
+    def is_clean(self) -> bool:
+        """Whether no changes conflict."""
+        return self.ours == self.theirs
+
+
+class _Change(NamedTuple):
+    start: int
+    end: int
+    text: str
+    is_ours: bool
+
+
+def merge_texts(base: str, ours: str, theirs: str) -> Merged:
+    """Merge two sets of changes to a text.
+
+    Changes conflict if they affect the same words, or neighbouring words of one
+    sentence, since only a person can tell whether those fit together. If one change
+    includes the other, it is applied once.
+    """
+    if theirs in {ours, base}:
+        return Merged(ours, ours)
+    if ours == base:
+        return Merged(theirs, theirs)
+    # A form strips the last line break, which must not count as joining two lines.
+    texts = (base.rstrip("\n"), ours.rstrip("\n"), theirs.rstrip("\n"))
+    ending = min(ours[len(texts[1]) :], theirs[len(texts[2]) :])
+    merged = _merge(_LINE, texts, _merge_words)
+    return Merged(merged.ours + ending, merged.theirs + ending)
+
+
+def merge(base: str, ours: str, theirs: str) -> str | None:
+    """Like ``merge_texts``, but return None on a conflict."""
+    merged = merge_texts(base, ours, theirs)
+    return merged.ours if merged.is_clean else None
+
+
+def _merge_words(base: str, ours: str, theirs: str) -> Merged:
+    return _merge(_WORD, (base, ours, theirs), _choose)
+
+
+def _choose(base: str, ours: str, theirs: str) -> Merged:
+    if _includes(base, theirs, ours):
+        return Merged(theirs, theirs)
+    if _includes(base, ours, theirs):
+        return Merged(ours, ours)
+    return Merged(ours, theirs)
+
+
+def _includes(base: str, larger: str, smaller: str) -> bool:
+    """Whether a shortest way from the base to ``larger`` leads through ``smaller``."""
+    from rapidfuzz.distance.Levenshtein import distance  # noqa: PLC0415 - not at the start
+
+    start = base.split()
+    middle = smaller.split()
+    end = larger.split()
+    return distance(start, middle) + distance(middle, end) == distance(start, end)
+
+
+def _merge(
+    token: re.Pattern[str],
+    texts: tuple[str, str, str],
+    resolve: Callable[[str, str, str], Merged],
+) -> Merged:
+    """Merge token by token, and call ``resolve`` where both sides made changes."""
+    base, ours, theirs = map(token.findall, texts)
+    changes = sorted(
+        [*_changes(base, ours, is_ours=True), *_changes(base, theirs, is_ours=False)]
+    )
+    pieces = list[Merged]()
+    done = 0
+    for cluster in _clusters(base, changes):
+        start = cluster[0].start
+        end = max(change.end for change in cluster)
+        same = "".join(base[done:start])
+        before = "".join(base[start:end])
+        our_text = _applied(base, [c for c in cluster if c.is_ours], start, end)
+        their_text = _applied(base, [c for c in cluster if not c.is_ours], start, end)
+        pieces.append(Merged(same, same))
+        if our_text == before:
+            pieces.append(Merged(their_text, their_text))
+        elif their_text == before:
+            pieces.append(Merged(our_text, our_text))
+        else:
+            pieces.append(resolve(before, our_text, their_text))
+        done = end
+    rest = "".join(base[done:])
+    return Merged(
+        "".join(piece.ours for piece in pieces) + rest,
+        "".join(piece.theirs for piece in pieces) + rest,
+    )
+
+
+def _changes(
+    base: Sequence[str], text: Sequence[str], *, is_ours: bool
+) -> Iterator[_Change]:
+    for start, end, new_start, new_end in changed_ranges(base, text):
+        yield _Change(start, end, "".join(text[new_start:new_end]), is_ours)
+
+
+def _clusters(base: Sequence[str], changes: Sequence[_Change]) -> list[list[_Change]]:
+    """Group the changes that overlap, or that touch within a sentence."""
+    clusters = list[list[_Change]]()
+    end = -1
+    for change in changes:
+        is_joined = change.start < end
+        if change.start == end:
+            is_same_gap = clusters[-1][-1].start == change.end
+            is_between_sentences = not end or _SENTENCE_END.search(base[end - 1])
+            is_joined = (
+                is_same_gap
+                or not is_between_sentences
+                or _joins_lines(base, clusters[-1][-1])
+            )
+        if is_joined:
+            clusters[-1].append(change)
+        else:
+            clusters.append([change])
+        end = max(end, change.end)
+    return clusters
+
+
+def _joins_lines(base: Sequence[str], change: _Change) -> bool:
+    """Whether a change ends by deleting a line break, so that words would run on."""
+    before = "".join(base[: change.start][-1:]) + change.text
+    return base[: change.end][-1:] == ["\n"] and before[-1:] not in {"", "\n"}
+
+
+def _applied(
+    base: Sequence[str], changes: Sequence[_Change], start: int, end: int
+) -> str:
+    pieces = list[str]()
+    for change in changes:
+        pieces += [*base[start : change.start], change.text]
+        start = change.end
+    return "".join([*pieces, *base[start:end]])
+
+
+def moved_items(before: Sequence[T], after: Sequence[T]) -> list[T]:
+    """Return the items of both lists that have changed places with the others."""
+    common = set(before) & set(after)
+    old = [item for item in before if item in common]
+    new = [item for item in after if item in common]
+    staying = {
+        item for same in equal_ranges(old, new) for item in old[same.start : same.end]
+    }
+    return [item for item in new if item not in staying]
+
+
+def merge_order(base: Sequence[T], ours: Sequence[T], theirs: Sequence[T]) -> list[T]:
+    """Return our list with the items that they moved or added placed as in theirs."""
+    moved = set(moved_items(base, theirs)) | (set(theirs) - set(base))
+    order = [item for item in ours if item not in moved]
+    placed = [item for item in theirs if item in moved or item in ours]
+    first_staying = next((item for item in placed if item not in moved), None)
+    at = len(order) if first_staying is None else order.index(first_staying)
+    for item in placed:
+        if item in moved:
+            order.insert(at, item)
+        at = order.index(item) + 1
+    return order

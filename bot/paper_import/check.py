@@ -1,0 +1,358 @@
+"""Compares a returned file with the draft that its import leads to.
+
+The planner has to guess, and this check does not rely on its guesses: every block of
+the file is in some part, so if all parts and their order agree, the two read the same.
+"""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date
+
+from bot.domain.common.diff import pair_paragraphs
+from bot.domain.common.merging import merge_order, merge_texts, moved_items
+from bot.domain.whitepaper import DRAFTING, Edition, Snapshot, Stamp, assemble
+from bot.domain.whitepaper.editions import editions_before
+from bot.domain.whitepaper.record_fields import FACTS, FieldKey, RecordKey
+from bot.domain.whitepaper.reimport import (
+    UNPLACED,
+    BodyEdit,
+    Finding,
+    GeneratedEdit,
+    PaperImportPlan,
+    RecordEdit,
+)
+from bot.paper_import.footnotes import footnotes_where_cited
+from bot.paper_import.outline import (
+    CHAPTER_PREFIX,
+    COVER,
+    Outline,
+    Part,
+    PartKind,
+    outline_of,
+)
+from bot.paper_import.sections import without_prompt
+from bot.paper_import.structure import Versions
+from templates.whitepaper.documents.pages import read_front_matter
+from templates.whitepaper.documents.plain_text import PICTURE, plain_lines
+from templates.whitepaper.documents.template_sources import (
+    NO_CUSTOM_TEMPLATES,
+    CustomTemplates,
+)
+
+__all__ = ["NO_CUSTOM_TEMPLATES", "CustomTemplates", "differences", "render"]
+_MAX_LABEL = 40  # letters
+_Lines = Sequence[str]
+_UNPLACED = f"{CHAPTER_PREFIX}{UNPLACED}"
+
+
+def render(
+    snapshot: Snapshot, base: Edition, *, today: date, custom: CustomTemplates
+) -> Outline:
+    """Return the draft of a snapshot, with the number and date that ``base`` has."""
+    from templates.whitepaper.documents import paper_markdown  # noqa: PLC0415 - not at the start
+
+    if snapshot.paper.is_published:
+        snapshot = replace(snapshot, paper=replace(snapshot.paper, status=DRAFTING))
+    front_matter, _ = read_front_matter(base.markdown)
+    stamp = Stamp(
+        version=base.version,
+        as_of=front_matter.as_of or today,
+        history=editions_before(snapshot.editions, base.version),
+    )
+    write = paper_markdown.markdown_writer(assemble(snapshot, as_of=today), custom)
+    return outline_of(write(stamp))
+
+
+def differences(
+    versions: Versions, plan: PaperImportPlan, *, current: Outline, following: Outline
+) -> list[GeneratedEdit]:
+    """Return where the ``following`` draft will differ from the file, and why.
+
+    ``current`` is the draft without the import. What the plan itself lists, such as a
+    conflict, is not repeated.
+    """
+    if not any(part.heading for part in versions.base.parts):
+        return []  # single sections, which are no draft
+    check = _Check(versions=versions, current=current, following=following)
+    found = [*check.text_differences(), *check.order_differences()]
+    return [*_without_listed(found, plan)]
+
+
+@dataclass(frozen=True, kw_only=True)
+class _Check:
+    versions: Versions
+    current: Outline
+    following: Outline
+
+    def text_differences(self) -> Iterator[GeneratedEdit]:
+        outlines = (
+            self.versions.base,
+            self.versions.file,
+            self.current,
+            self.following,
+        )
+        texts = [_markdown_by_anchor(outline) for outline in outlines]
+        base, file, current, following = texts
+        file = self._without_prompts(file)
+        if self.versions.is_excerpt:
+            file = base | file
+        for anchor in dict.fromkeys([*file, *following, *base]):
+            markdown = [
+                each.get(anchor, "") for each in (base, file, current, following)
+            ]
+            if markdown[1] != markdown[-1]:
+                yield from self._compare(anchor, *_lines_of(markdown))
+        for part in self.versions.file.parts:
+            is_copy = (
+                part.is_record and self.versions.file.by_anchor[part.anchor] is not part
+            )
+            if not part.anchor or is_copy:
+                yield replace(
+                    _location(part), after="\n".join(plain_lines(part.markdown))
+                )
+
+    def _without_prompts(self, texts: Mapping[str, str]) -> dict[str, str]:
+        """Remove the prompts that the editor has typed beside."""
+        result = dict(texts)
+        for part in self.versions.base.parts:
+            text = texts.get(part.anchor, "")
+            for block in part.blocks:
+                if block.is_prompt and block.text.strip("*") in text:
+                    result[part.anchor] = without_prompt(text, block.text)
+        return result
+
+    def _located(self, anchor: str) -> GeneratedEdit:
+        outlines = (
+            self.versions.base,
+            self.following,
+            self.versions.file,
+            self.current,
+        )
+        parts = [
+            each.by_anchor[anchor] for each in outlines if anchor in each.by_anchor
+        ]
+        in_file = self.versions.file.by_anchor.get(anchor)
+        line = in_file.all_blocks[0].position if in_file else 0
+        return replace(_location(parts[0]), line=line)
+
+    def _compare(
+        self,
+        anchor: str,
+        base: _Lines,
+        file: _Lines,
+        current: _Lines,
+        following: _Lines,
+    ) -> Iterator[GeneratedEdit]:
+        if file == following:
+            return
+        location = self._located(anchor)
+        if base and not current and not following and file != base:
+            name = anchor.upper() if RecordKey.parse(anchor) else "This part"
+            reason = f"{name} is no longer in the paper"
+            for before, after in _pairs(base, file):
+                yield replace(location, before=before, after=after, reason=reason)
+            return
+        expected = file
+        if current != base:
+            yield replace(location, finding=Finding.KEPT)
+            if _word_changes(base, file) == _word_changes(current, following):
+                return
+            merged = merge_texts(*("\n".join(text) for text in (base, current, file)))
+            expected = [*filter(None, merged.theirs.split("\n"))]
+        yield from _findings(location, current, expected, following)
+
+    def order_differences(self) -> Iterator[GeneratedEdit]:
+        """Yield the parts that will stand elsewhere than in the file."""
+        common = self.versions.file.by_anchor.keys() & self.following.by_anchor.keys()
+        base, file, current, following = (
+            [*dict.fromkeys(p.anchor for p in outline.parts if p.anchor in common)]
+            for outline in (
+                self.versions.base,
+                self.versions.file,
+                self.current,
+                self.following,
+            )
+        )
+        if file == following:
+            return
+        expected = file
+        if moved := moved_items(base, current):
+            expected = merge_order(base, current, file)
+            for anchor in moved:
+                yield replace(self._located(anchor), finding=Finding.KEPT)
+        is_rearranged = bool(moved_items(base, file))
+        for anchor in moved_items(expected, following):
+            yield replace(
+                self._located(anchor),
+                finding=Finding.NOT_TAKEN if is_rearranged else Finding.KNOCK_ON,
+                place=self._place_of(anchor),
+            )
+
+    def _place_of(self, anchor: str) -> str:
+        """Return the title of the part that another will follow."""
+        anchors = [part.anchor for part in self.following.parts]
+        at = anchors.index(anchor)
+        return _location(self.following.parts[max(at - 1, 0)]).title
+
+
+def _markdown_by_anchor(outline: Outline) -> dict[str, str]:
+    texts = defaultdict[str, list[str]](list)
+    for part in outline.parts:
+        if part.anchor and not (part.is_record and part.anchor in texts):
+            blocks = [block for block in part.all_blocks if not block.is_prompt]
+            if part.kind is PartKind.PRACTICE:  # its picture has a fixed place
+                blocks.sort(key=lambda block: block.text.startswith("!["))
+            texts[part.anchor] += [block.text for block in blocks]
+    joined = ["\n\n".join(blocks) for blocks in texts.values()]
+    return dict(zip(texts, footnotes_where_cited(joined), strict=True))
+
+
+def _lines_of(texts: Sequence[str]) -> list[list[str]]:
+    lines = {text: plain_lines(text) for text in set(texts)}
+    return [lines[text] for text in texts]
+
+
+def _location(part: Part) -> GeneratedEdit:
+    return GeneratedEdit(
+        anchor=part.anchor,
+        section=part.section_key,
+        title="Cover" if part.anchor == COVER else part.title,
+        finding=Finding.NOT_TAKEN,
+    )
+
+
+def _word_changes(before: _Lines, after: _Lines) -> Mapping[str, int]:
+    changes = Counter(word for line in after for word in line.split())
+    changes.subtract(word for line in before for word in line.split())
+    return {word: count for word, count in changes.items() if count}
+
+
+def _pairs(old: _Lines, new: _Lines) -> Iterator[tuple[str, str]]:
+    for start, end, new_start, new_end in pair_paragraphs(old, new):
+        yield "\n".join(old[start:end]), "\n".join(new[new_start:new_end])
+
+
+def _findings(
+    location: GeneratedEdit, current: _Lines, expected: _Lines, following: _Lines
+) -> Iterator[GeneratedEdit]:
+    """Yield each difference: an edit that did not arrive, or the effect of one."""
+    added = set(Counter(expected) - Counter(current))
+    deleted = set(Counter(current) - Counter(expected))
+    missing = Counter(expected) - Counter(following)
+    extra = Counter(following) - Counter(expected)
+    # Lists such as the key messages follow the order of the records.
+    moving = Finding.NOT_TAKEN if moved_items(current, expected) else Finding.KNOCK_ON
+    for printed, typed in _pairs(following, expected):
+        printed_lines = printed.split("\n") if printed else []
+        typed_lines = typed.split("\n") if typed else []
+        if moved := [line for line in typed_lines if line not in missing]:
+            text = "\n".join(moved)
+            yield replace(location, before=text, after=text, finding=moving)
+        before = [line for line in printed_lines if line in extra]
+        after = [line for line in typed_lines if line in missing]
+        is_edit = not (added.isdisjoint(after) and deleted.isdisjoint(before))
+        if before or after:
+            yield replace(
+                location,
+                before="\n".join(before),
+                after="\n".join(after),
+                finding=Finding.NOT_TAKEN if is_edit else Finding.KNOCK_ON,
+            )
+
+
+def _without_listed(
+    findings: Iterable[GeneratedEdit], plan: PaperImportPlan
+) -> Iterator[GeneratedEdit]:
+    """Omit what the plan lists itself, and mark what was saved in another form."""
+    fields = [field for record in plan.records for field in record.fields]
+    waiting = [f for r in plan.records if r.needs_approval for f in r.fields]
+    held = [_changed_lines(edit) for edit in (*plan.conflicts, *waiting)]
+    held_added = {line for added, _ in held for line in added}
+    held_deleted = {line for _, deleted in held for line in deleted}
+    saved = {r.anchor: _saved_lines(r) for r in plan.records if r.has_clean_edits}
+    unplaced = set(plain_lines(plan.unplaced))
+    # Edits that followed a paragraph into another section.
+    carried = {line for edit in plan.clean_edits for line in plain_lines(edit.result)}
+    merged = any(edit.current != edit.base for edit in plan.bodies)
+    for finding in dict.fromkeys(findings):
+        lines = finding.after.split("\n")
+        if finding.anchor == _UNPLACED and finding.finding is Finding.KNOCK_ON:
+            continue
+        if finding.finding is not Finding.NOT_TAKEN or finding.place:
+            yield finding
+        elif (finding.after and unplaced.issuperset(lines)) or (
+            merged and finding.after != finding.before and carried.issuperset(lines)
+        ):
+            continue
+        elif finding.reason and finding.anchor in saved:
+            yield replace(finding, finding=Finding.KEPT)
+        elif _is_restyled(finding, fields) or _is_relabelled(finding, saved):
+            yield replace(finding, finding=Finding.KNOCK_ON)
+        elif not (
+            _is_among(finding.after, held_added)
+            if finding.after
+            else _is_among(finding.before, held_deleted)
+        ):
+            yield finding
+
+
+def _changed_lines(edit: BodyEdit) -> tuple[set[str], set[str]]:
+    """Return the lines that only the file's version has, and only the stored one."""
+    key = FieldKey.parse(edit.key)
+    current, edited = (
+        {" ".join(line.split()) for line in key.field.readable(text).split("\n")}
+        if key
+        else set(plain_lines(text))
+        for text in (edit.current, edit.edited)
+    )
+    return edited - current - {""}, current - edited - {""}
+
+
+def _saved_lines(record: RecordEdit) -> set[str]:
+    """Return the letters of each line that a record's texts gain."""
+    lines = set[str]()
+    for edit in record.fields if not record.needs_approval else ():
+        key = FieldKey.parse(edit.key)
+        if edit.is_saved and key and key.name not in FACTS:
+            new = set(plain_lines(edit.result)) - set(plain_lines(edit.current))
+            lines.update(map(_letters, new))
+    return lines - {""}
+
+
+def _letters(text: str) -> str:
+    return "".join(filter(str.isalnum, text))
+
+
+def _is_relabelled(finding: GeneratedEdit, saved: Mapping[str, set[str]]) -> bool:
+    """Whether typed lines were saved, and only their label, number or place differs."""
+
+    def is_saved(typed: str) -> bool:
+        return any(
+            line in typed and len(typed) - len(line) <= _MAX_LABEL
+            for line in saved.get(finding.anchor, ())
+        )
+
+    if " · " in finding.before:  # the key facts, whose place may be unreadable
+        return False
+    is_bare_label = finding.after and finding.before.startswith(f"{finding.after} ")
+    text = finding.before if is_bare_label else finding.after
+    return all(is_saved(_letters(line)) for line in text.split("\n"))
+
+
+def _is_among(text: str, lines: set[str]) -> bool:
+    """Whether a text has only these lines, each perhaps with its label."""
+    return all(any(line in own for line in lines) for own in text.split("\n"))
+
+
+def _is_restyled(finding: GeneratedEdit, fields: Sequence[BodyEdit]) -> bool:
+    """Whether a fact or picture was saved, and is only printed in the paper's style."""
+    if finding.before.startswith(PICTURE) and finding.after == f"{PICTURE}]":
+        return True
+    typed = finding.after
+    for edit in fields:
+        key = FieldKey.parse(edit.key)
+        is_fact = key and key.record.anchor == finding.anchor and key.name in FACTS
+        if is_fact and edit.fate.is_clean and edit.edited:
+            typed = typed.replace(edit.edited, edit.result)
+    return typed != finding.after and typed.rstrip(".") == finding.before.rstrip(".")

@@ -1,0 +1,239 @@
+"""Compares the text of chapters and themes, and merges it with the stored sections."""
+
+import re
+from collections import Counter
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from typing import NamedTuple
+
+from bot.domain.common.diff import pair_paragraphs, similarity
+from bot.domain.common.merging import Merged, merge, merge_texts
+from bot.domain.whitepaper import Section
+from bot.domain.whitepaper.markers import Region, short_sha
+from bot.domain.whitepaper.numbering import restore_omitted
+from bot.domain.whitepaper.reimport import BodyEdit, MergeOutcome
+from bot.paper_import.footnotes import footnotes_where_cited
+from bot.paper_import.outline import Block, Part, markdown_blocks
+
+_ITALIC = re.compile(r"\*[^\s*].*\*", re.DOTALL)
+_EMPHASIS = re.compile(r"(?<![\\*])\*(?!\*)")
+_MAX_LABEL_LETTERS = 60
+_MIN_SIMILARITY = 50  # per cent; less means another paragraph
+# A shorter line, such as a heading or a table's rule, may occur twice by chance.
+_MIN_UNIQUE_LENGTH = 20
+
+
+class DividedText(NamedTuple):
+    """A part's blocks in the file: people's text, and the group's purpose."""
+
+    written: list[Block]
+    purpose: list[Block]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class SectionText:
+    """A section's text in the draft and in the file; ``section`` is None if removed."""
+
+    region: Region
+    edited: str
+    section: Section | None
+    is_new: bool = False
+
+    @property
+    def current(self) -> str:
+        """The text now. The draft may show more: a default text, or live lines."""
+        if self.section is None:
+            return self.region.body
+        stored = self.section.body or ""
+        is_default = self.region.has_default_text and not stored.strip()
+        is_same = is_default or short_sha(stored) == self.region.sha
+        return self.region.body if is_same else stored
+
+
+def purpose_blocks(parts: Sequence[Part], purposes: Collection[str]) -> list[Block]:
+    """Return the blocks that print the longest of the texts the purpose has had."""
+    for purpose in sorted(purposes, key=len, reverse=True):
+        paragraphs = [b.letters for b in markdown_blocks(purpose) if b.letters]
+        for part in parts if paragraphs else ():
+            fixed = [] if part.is_record else [b for b in part.blocks if not b.region]
+            for start, first in enumerate(fixed):
+                blocks = fixed[start : start + len(paragraphs)]
+                label_length = len(first.letters) - len(paragraphs[0])
+                is_start = paragraphs[0] in first.letters
+                printed = "".join(block.letters for block in blocks)
+                is_whole = "".join(paragraphs) in printed
+                if is_start and is_whole and label_length <= _MAX_LABEL_LETTERS:
+                    return blocks
+    return []
+
+
+def divide(
+    old: Sequence[Block], new: Sequence[Block], purpose: Sequence[Block] = ()
+) -> DividedText:
+    """Separate people's text from the automatic text, edited or not.
+
+    A paragraph that was added right below the ``purpose`` belongs to that.
+    """
+    if any(block.region for block in new):
+        old = [block for block in old if not block.region]
+    prompts = [block.text for block in old if block.is_prompt]
+    old = [block for block in old if not block.is_prompt]
+    outside = [block for block in new if not block.region]
+    originals = dict(_originals(old, outside))
+    divided = DividedText([], [])
+    follows_purpose = False
+    for block in new:
+        original = originals.get(id(block))
+        is_added = original is None and not block.region and not block.level
+        follows_purpose = original in purpose or (follows_purpose and is_added)
+        if follows_purpose:
+            divided.purpose.append(block)
+        elif original is None or original.region:
+            text = block.text
+            for prompt in prompts if not block.region else ():
+                text = without_prompt(text, prompt)
+            if text:
+                divided.written.append(replace(block, text=text))
+    return divided
+
+
+def _originals(
+    old: Sequence[Block], new: Sequence[Block]
+) -> Iterator[tuple[int, Block]]:
+    """Yield the id of each new block that is an old one, edited or not, with that."""
+    old_letters = [block.letters for block in old]
+    new_letters = [block.letters for block in new]
+    at = 0
+    new_at = 0
+    for span in pair_paragraphs(old_letters, new_letters):
+        yield from zip(map(id, new[new_at:]), old[at : span.start], strict=False)
+        if not span.is_empty:
+            before = old[span.start]
+            after = new[span.new_start]
+            if _is_picture(before) == _is_picture(after):
+                yield id(after), before
+        at = span.end
+        new_at = span.new_end
+    yield from zip(map(id, new[new_at:]), old[at:], strict=False)
+
+
+def _is_picture(block: Block) -> bool:
+    return block.text.startswith("![")
+
+
+def without_prompt(text: str, prompt: str) -> str:
+    """Return what was typed over or beside a prompt, without the prompt's italics."""
+    blocks = []
+    for block in text.replace(prompt, "").split("\n\n"):
+        is_italic = _ITALIC.fullmatch(block)
+        plain = _EMPHASIS.sub("", block) if is_italic else block
+        blocks.append(
+            plain.replace(prompt.strip("*"), "").strip() if is_italic else plain
+        )
+    return "\n\n".join(filter(str.strip, blocks)).strip()
+
+
+def with_own_footnotes(texts: Sequence[SectionText]) -> list[SectionText]:
+    """Move the definition of a footnote to the edited section that now cites it."""
+    unedited = {at for at, text in enumerate(texts) if text.edited == text.region.body}
+    moved = footnotes_where_cited([text.edited for text in texts], unedited)
+    return [replace(text, edited=new) for text, new in zip(texts, moved, strict=True)]
+
+
+def body_edits(texts: Sequence[SectionText]) -> Iterator[BodyEdit]:
+    """Merge each text with the stored one, and yield those that change something."""
+    texts = [*map(_with_references, texts)]
+    corrections = _corrections(texts)
+    for text in texts:
+        edited = text.edited
+        if edited == text.region.body and not corrections and not text.is_new:
+            continue
+        versions = (text.region.body, text.current, edited)
+        merged = merge_texts(*(_corrected(each, corrections) for each in versions))
+        if merged != (text.current, text.current) or text.is_new:
+            yield _body_edit(text, edited, merged)
+
+
+def _with_references(text: SectionText) -> SectionText:
+    """Restore the references to records that a published edition left out."""
+    printed = text.region.body
+    stored = (text.section.body or "") if text.section else printed
+    body, edited = (
+        restore_omitted(each, printed=printed, stored=stored)
+        for each in (printed, text.edited)
+    )
+    return replace(text, region=replace(text.region, body=body), edited=edited)
+
+
+def _corrections(texts: Sequence[SectionText]) -> dict[str, str]:
+    """Return the new wording of the lines that one side edited and the other kept.
+
+    Applied everywhere before merging, it follows a paragraph that was moved meanwhile.
+    """
+    if all(text.current == text.region.body for text in texts):
+        return {}
+    counts = Counter(line for text in texts for line in text.region.body.split("\n"))
+    ours = dict[str, str]()
+    theirs = dict[str, str]()
+    for text in texts:
+        ours |= _edited_lines(text.region.body, text.current)
+        if _held_reason(text.section) is None:
+            theirs |= _edited_lines(text.region.body, text.edited)
+    corrections = {}
+    for line in (*ours, *theirs):
+        if counts[line] == 1 and len(line) >= _MIN_UNIQUE_LENGTH:
+            merged = merge(line, ours.get(line, line), theirs.get(line, line))
+            if merged is not None and (line in ours) != (line in theirs):
+                corrections[line] = merged
+    return corrections
+
+
+def _edited_lines(before: str, after: str) -> dict[str, str]:
+    old = before.split("\n")
+    new = after.split("\n")
+    pairs = (
+        (old[span.start], new[span.new_start])
+        for span in pair_paragraphs(old, new)
+        if not span.is_empty
+    )
+    return {
+        line: edited
+        for line, edited in pairs
+        if line not in new
+        and edited not in old
+        and similarity(line, edited) >= _MIN_SIMILARITY
+    }
+
+
+def _corrected(text: str, corrections: Mapping[str, str]) -> str:
+    return "\n".join(corrections.get(line, line) for line in text.split("\n"))
+
+
+def _held_reason(section: Section | None) -> MergeOutcome | None:
+    if section is None or not section.is_protected:
+        return MergeOutcome.GONE
+    return MergeOutcome.LOCKED if section.locked else None
+
+
+def _body_edit(text: SectionText, edited: str, merged: Merged) -> BodyEdit:
+    section = text.section
+    current = text.current
+    held = _held_reason(section)
+    fate = MergeOutcome.CHANGED if current == text.region.body else MergeOutcome.MERGED
+    result = merged.ours
+    if held or not merged.is_clean:
+        fate = held or MergeOutcome.CONFLICT
+        # Whichever is chosen, the changes that do not conflict are kept.
+        edited = merged.theirs
+        result = current if held else merged.ours
+    return BodyEdit(
+        key=text.region.key,
+        title=section.title if section else text.region.key,
+        fate=fate,
+        base=text.region.body,
+        current=current,
+        edited=edited,
+        result=result,
+        revision=section.revision if section else 0,
+        is_new=text.is_new,
+    )

@@ -1,0 +1,125 @@
+"""Saves what a plan changes, and records it in a journal for undoing."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from types import MappingProxyType
+
+from bot.domain.practices import DEFAULT_REVIEWS
+from bot.domain.recommendations.amendments import ChangeKind
+from bot.domain.whitepaper import Section, SectionMode
+from bot.domain.whitepaper.conflicts import PaperImport
+from bot.domain.whitepaper.models import THEME_PREFIX
+from bot.domain.whitepaper.outline_changes import YES, Aspect, OutlineChange
+from bot.domain.whitepaper.record_fields import RecordKey
+from bot.domain.whitepaper.reimport import UNPLACED, PaperImportPlan
+from bot.domain.whitepaper.sections import REASON_LIMIT, StoredSection
+from bot.services.group.unit_of_work import UnitOfWork
+from bot.services.whitepaper import import_outline, import_records
+from bot.services.whitepaper.import_outline import PaperState
+from bot.services.whitepaper.sections import (
+    ensure_paper,
+    list_sections,
+    reorder_sections,
+    sections_by_key,
+    set_title,
+    write_revision,
+)
+from storage.whitepaper import papers as paper_rows
+from storage.whitepaper import sections as section_rows
+
+NO_KINDS: Mapping[str, ChangeKind] = MappingProxyType({})
+
+
+def save_with_journal(
+    work: UnitOfWork,
+    plan: PaperImportPlan,
+    upload: PaperImport,
+    *,
+    kinds: Mapping[str, ChangeKind],
+    needed: int,
+) -> tuple[OutlineChange, ...]:
+    """Save a plan's changes, and return every value that has changed."""
+    ensure_paper(work.session, work.sig)
+    anchors = [edit.anchor for edit in plan.records]
+    anchors += [change.key.lower() for change in plan.changes if change.key[:2] == "P-"]
+    keys = {*filter(None, map(RecordKey.parse, anchors))}
+    before = import_outline.read_state(work, keys)
+    save_changes(work, plan, upload, kinds=kinds, needed=needed)
+    return tuple(_differences(before, import_outline.read_state(work, keys)))
+
+
+def _differences(before: PaperState, after: PaperState) -> Iterator[OutlineChange]:
+    for aspect, key in dict.fromkeys([*after, *before]):
+        old = before.get((aspect, key))
+        new = after.get((aspect, key), "")
+        if old is None and aspect in {Aspect.CHAPTER_TITLE, Aspect.CHAPTER_MODE}:
+            continue
+        # A new chapter goes again. A theme's introduction only needs to be empty.
+        if old is None and aspect is Aspect.REMOVED:
+            old = "" if key.startswith(THEME_PREFIX) else YES
+        if (old or "") != new:
+            yield OutlineChange(aspect=aspect, key=key, before=old or "", after=new)
+
+
+def save_changes(
+    work: UnitOfWork,
+    plan: PaperImportPlan,
+    upload: PaperImport,
+    *,
+    kinds: Mapping[str, ChangeKind] = NO_KINDS,
+    needed: int = DEFAULT_REVIEWS,
+) -> None:
+    """Save all that changes the paper: its outline, its sections and the records.
+
+    Raises:
+        StaleVersionError: A text has changed since it was planned.
+    """
+    paper_id = ensure_paper(work.session, work.sig)
+    _add_sections(work, paper_id, plan)
+    import_outline.apply_changes(work, plan.changes, batch=f"import-{upload.id}")
+    edits = [edit for edit in plan.bodies if edit.is_saved]
+    ensure_paper(work.session, work.sig, [e.key for e in edits if not e.chapter])
+    by_key = {stored.section.key: stored for stored in list_sections(work)}
+    source = f"Edited draft {plan.version}:" if plan.version else "Imported from"
+    reason = f"{source} {upload.name}"[:REASON_LIMIT]
+    for edit in edits:
+        write_revision(work, by_key[edit.key], edit.result, edit.revision, reason)
+    if plan.unplaced:
+        unplaced = _unplaced_section(work, paper_id)
+        text = "\n\n".join(filter(None, [unplaced.body, plan.unplaced]))
+        write_revision(work, unplaced, text, unplaced.section.revision, reason)
+    import_records.save_records(
+        work, plan.records, kinds=kinds, batch=str(upload.id), needed=needed
+    )
+
+
+def _add_sections(work: UnitOfWork, paper_id: int, plan: PaperImportPlan) -> None:
+    """Add sections or make them writable, and set a title that a paper brings."""
+    if (plan.title or plan.subtitle) and (
+        paper := paper_rows.paper(work.session, work.sig.id)
+    ):
+        set_title(work, plan.title or paper.title, plan.subtitle or paper.subtitle)
+    if not plan.sections:
+        return
+    by_key = sections_by_key(work.session, work.sig)
+    for new in plan.sections:
+        if (old := by_key.get(new.key)) is None:
+            section_rows.add(work.session, paper_id, new)
+        elif old.section.is_removed or old.section.mode is not new.mode:
+            values = {"title": new.title, "mode": new.mode, "removed_at": None}
+            section_rows.update(work.session, old, **values)
+    reorder_sections(work.session, work.sig, plan.order)
+
+
+def _unplaced_section(work: UnitOfWork, paper_id: int) -> StoredSection:
+    """Return the section for unplaced text; a new one goes at the end."""
+    if stored := sections_by_key(work.session, work.sig).get(UNPLACED):
+        if stored.section.is_removed:
+            section_rows.update(work.session, stored, removed_at=None)
+        return stored
+    last = max((stored.section.position for stored in list_sections(work)), default=0)
+    by_hand = SectionMode.HANDWRITTEN
+    new = Section(key=UNPLACED, title="Unplaced text", position=last + 1, mode=by_hand)
+    return StoredSection(
+        section=replace(new, id=section_rows.add(work.session, paper_id, new))
+    )

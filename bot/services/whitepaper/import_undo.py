@@ -1,0 +1,271 @@
+"""Undoes an import as a whole, keeping whatever has been changed since."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from bot.domain.common.clock import Clock
+from bot.domain.common.errors import (
+    InvalidInputError,
+    InvalidTransitionError,
+    NotAllowedError,
+    NotFoundError,
+)
+from bot.domain.common.merging import merge, merge_order
+from bot.domain.common.permissions import Permission
+from bot.domain.group.models import Sig
+from bot.domain.practices import DEFAULT_REVIEWS
+from bot.domain.practices.corrections import without_correction
+from bot.domain.practices.models import EDITABLE
+from bot.domain.recommendations.amendments import ChangeKind, as_editorial
+from bot.domain.whitepaper.conflicts import (
+    ConflictState,
+    ImportJournal,
+    ImportState,
+    UndoneImport,
+)
+from bot.domain.whitepaper.outline_changes import YES, Aspect, OutlineChange
+from bot.domain.whitepaper.record_fields import PURPOSE, FieldKey, RecordKey
+from bot.domain.whitepaper.sections import REASON_LIMIT
+from bot.paper_import.records.planning import wording_of
+from bot.services.group.setup.settings import change_objectives
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
+from bot.services.practices import corrections
+from bot.services.recommendations.amendments import amend
+from bot.services.whitepaper import import_outline
+from bot.services.whitepaper.import_outline import PaperState
+from bot.services.whitepaper.sections import (
+    ensure_paper,
+    sections_by_key,
+    write_revision,
+)
+from storage import recommendations as recommendation_rows
+from storage.common import audit
+from storage.common.database import Database
+from storage.group import themes as theme_rows
+from storage.practices import records as practice_rows
+from storage.practices.queries import revision_content
+from storage.whitepaper import editions as edition_rows
+
+_ORDERS = {Aspect.CHAPTER_ORDER, Aspect.THEME_ORDER, Aspect.RECORD_ORDER}
+_NAMES = {
+    Aspect.TITLE: "the title",
+    Aspect.SUBTITLE: "the subtitle",
+    Aspect.RECORD_ORDER: "the order of practices and recommendations",
+}
+
+
+@query(Permission.IMPORT_WHITEPAPER)
+def recent_imports(work: UserUnitOfWork) -> tuple[ImportJournal, ...]:
+    """Return the latest imports that can be undone, newest first."""
+    return edition_rows.journals(work.session, work.sig.id)
+
+
+@command(Permission.IMPORT_WHITEPAPER)
+def undo_import(
+    work: UserUnitOfWork, *, import_id: int, needed: int = DEFAULT_REVIEWS
+) -> UndoneImport:
+    """Undo one's own import; the chair and secretariat can undo anyone's."""
+    importer = audit.last_actor(
+        work.session,
+        work.sig.id,
+        verb="imported",
+        object_kind="paper_import",
+        object_id=import_id,
+    )
+    edition_rows.get_import(work.session, work.sig.id, import_id)
+    if importer != work.actor_id and not work.may(Permission.OUTLINE_WHITEPAPER):
+        raise NotAllowedError(
+            "Only the person who imported a file, the chair or the secretariat can "
+            "undo the import."
+        )
+    return _undo(work, import_id, needed)
+
+
+def undo_latest_as(db: Database, clock: Clock, sig: Sig) -> UndoneImport:
+    """Undo the latest import with the secretariat's rights, for the operator.
+
+    Raises:
+        NotFoundError: There is none.
+    """
+    with db.begin() as session:
+        journals = edition_rows.journals(session, sig.id)
+        if not journals:
+            raise NotFoundError("There's no import to undo.")
+        work = UnitOfWork(session=session, sig=sig, now=clock())
+        return _undo(work, journals[0].import_id, DEFAULT_REVIEWS)
+
+
+def _undo(work: UnitOfWork, import_id: int, needed: int) -> UndoneImport:
+    stored = edition_rows.lock(work.session, work.sig.id, import_id)
+    ensure_paper(work.session, work.sig)
+    journal = edition_rows.journal(work.session, import_id)
+    if journal is None:
+        raise InvalidTransitionError(f"There's nothing to undo in {stored.name}.")
+    if stored.state is not ImportState.TAKEN:
+        raise InvalidTransitionError(
+            f"The import of {stored.name} has already been undone."
+        )
+    anchors = (change.key.lower().partition(":")[0] for change in journal)
+    state = import_outline.read_state(
+        work, {*filter(None, map(RecordKey.parse, anchors))}
+    )
+    undo = _Undo(work, state, batch=f"undo-{import_id}", needed=needed)
+    undo.run(journal, reason=f"Import undone: {stored.name}"[:REASON_LIMIT])
+    for conflict in edition_rows.conflicts(
+        work.session, work.sig.id, import_id=import_id
+    ):
+        edition_rows.resolve_conflict(
+            work.session, conflict, state=ConflictState.KEPT, person_id=work.actor_id
+        )
+    edition_rows.discard_copies(work.session, work.sig.id, stored)
+    edition_rows.update_import(work.session, stored, state=ImportState.DISCARDED)
+    work.audit("undid", "paper_import", import_id)
+    return UndoneImport(name=stored.name, left=tuple(dict.fromkeys(undo.left)))
+
+
+class _Undo:
+    """Reverses the entries of a journal; ``left`` names those that it could not."""
+
+    def __init__(
+        self, work: UnitOfWork, state: PaperState, *, batch: str, needed: int
+    ) -> None:
+        self._work = work
+        self._state = state
+        self._batch = batch
+        self._needed = needed
+        self.left = list[str]()
+
+    def run(self, journal: Sequence[OutlineChange], *, reason: str) -> None:
+        by_aspect = defaultdict[Aspect, list[OutlineChange]](list)
+        for change in journal:
+            if reversal := self._reversal(change):
+                by_aspect[change.aspect].append(reversal)
+        texts = by_aspect.pop(Aspect.TEXT, [])
+        for change in by_aspect.pop(Aspect.REVISION, []):
+            self._restore_practice(change)
+        outdated = {
+            change.key for change in journal if change.aspect is Aspect.OUTDATED
+        }
+        self._restore_records(texts, outdated)
+        self._restore_sections(texts, reason)
+        labels = by_aspect[Aspect.THEME_LABEL]
+        added = [change.key for change in labels if not change.after]
+        by_aspect[Aspect.THEME_LABEL] = [change for change in labels if change.after]
+        changes = [c for each in by_aspect.values() for c in each if self._is_safe(c)]
+        import_outline.apply_changes(self._work, changes, batch=self._batch)
+        self._remove_themes(added)
+
+    def _reversal(self, change: OutlineChange) -> OutlineChange | None:
+        """Return the change that takes one back, unless it cannot be or has been."""
+        current = self._state.get((change.aspect, change.key), "")
+        value: str | None = change.before
+        if change.aspect is Aspect.REVISION:
+            return change
+        if current != change.after and change.aspect is Aspect.TEXT:
+            value = merge(change.after, current, change.before)
+        elif change.aspect in _ORDERS and change.before:
+            orders = (change.after.split(), current.split(), change.before.split())
+            value = " ".join(merge_order(*orders))
+            if change.aspect is Aspect.RECORD_ORDER and current == change.after:
+                value = change.before
+        elif current not in {change.after, change.before}:
+            value = None
+        if value is None:
+            self.left.append(self._name(change))
+        if value is None or value == current:
+            return None
+        return replace(change, before=current, after=value)
+
+    def _name(self, change: OutlineChange) -> str:
+        if field := FieldKey.parse(change.key):
+            return field.title
+        is_theme = change.aspect is Aspect.THEME_LABEL
+        aspect = Aspect.THEME_LABEL if is_theme else Aspect.CHAPTER_TITLE
+        title = self._state.get((aspect, change.key), change.key)
+        return title or _NAMES[change.aspect]
+
+    def _is_safe(self, change: OutlineChange) -> bool:
+        """Whether a change hides no text that someone has written since."""
+        hides = change.aspect is Aspect.CHAPTER_MODE or (
+            change.aspect is Aspect.REMOVED and change.after == YES
+        )
+        if not hides:
+            return True
+        section = sections_by_key(self._work.session, self._work.sig)[
+            change.key
+        ].section
+        if section.has_words or section.locked:
+            self.left.append(section.title)
+        return not (section.has_words or section.locked)
+
+    def _restore_sections(self, texts: Sequence[OutlineChange], reason: str) -> None:
+        by_key = sections_by_key(self._work.session, self._work.sig)
+        for change in (change for change in texts if change.key in by_key):
+            stored = by_key[change.key]
+            section = stored.section
+            if section.locked or section.is_removed or not section.is_protected:
+                self.left.append(section.title)
+            else:
+                write_revision(
+                    self._work, stored, change.after, section.revision, reason
+                )
+
+    def _restore_practice(self, change: OutlineChange) -> None:
+        session = self._work.session
+        number = int(change.key.partition("-")[2])
+        found = practice_rows.get(session, self._work.sig.id, number)
+        practice = practice_rows.lock(session, found.id)
+        content, is_whole = without_correction(
+            practice.content,
+            before=revision_content(session, practice, int(change.before)),
+            after=revision_content(session, practice, int(change.after)),
+        )
+        if practice.status in EDITABLE:
+            corrections.correct(
+                self._work,
+                [(practice, content)],
+                batch=self._batch,
+                needed=self._needed,
+            )
+        if not is_whole or practice.status not in EDITABLE:
+            self.left.append(practice.ref)
+
+    def _restore_records(
+        self, texts: Sequence[OutlineChange], outdated: set[str]
+    ) -> None:
+        for key, fields in _by_record(texts):
+            if key.kind == PURPOSE:
+                change_objectives(self._work, fields[PURPOSE])
+                continue
+            # Clusters that have replied since did so to the wording that now goes.
+            is_substance = key.ref in outdated
+            kind = ChangeKind.SUBSTANCE if is_substance else ChangeKind.EDITORIAL
+            try:
+                record = amend(
+                    self._work, number=key.number, wording=wording_of(fields), kind=kind
+                )
+            except (InvalidInputError, InvalidTransitionError):
+                self.left.append(key.ref)
+                continue
+            is_whole = not any(name.startswith(f"{key.ref} ") for name in self.left)
+            if is_substance and is_whole and self._state[Aspect.OUTDATED, key.ref]:
+                recommendation_rows.update(self._work.session, as_editorial(record))
+
+    def _remove_themes(self, slugs: Sequence[str]) -> None:
+        """Remove the themes that the import added, unless something refers to them."""
+        session = self._work.session
+        usage = theme_rows.usage(session, self._work.sig.id) if slugs else {}
+        for theme in theme_rows.themes(session, self._work.sig.id):
+            if theme.slug in slugs and not usage[theme.id].is_used:
+                theme_rows.remove(session, theme)
+
+
+def _by_record(
+    texts: Sequence[OutlineChange],
+) -> Iterator[tuple[RecordKey, dict[str, str]]]:
+    fields = defaultdict[RecordKey, dict[str, str]](dict)
+    for change in texts:
+        if key := FieldKey.parse(change.key):
+            fields[key.record][key.name] = change.after
+    yield from fields.items()

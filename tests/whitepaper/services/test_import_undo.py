@@ -1,0 +1,122 @@
+"""Undoing an import as a whole."""
+
+import pytest
+
+from bot.domain.common.errors import InvalidTransitionError, NotAllowedError
+from bot.domain.recommendations.amendments import ChangeKind
+from bot.services.whitepaper import import_undo, imports
+
+from support.corrected_paper import STATEMENT, seed_records
+from support.edited_group import next_draft, open_group, without_part
+
+
+@pytest.fixture
+def paper(database):
+    return open_group(database, recommendations=4)
+
+
+def text(paper):
+    """Return the next draft without its markers, number and list of editions."""
+    return [
+        line
+        for line in next_draft(paper)[0].partition("## Summary")[2].split("\n")
+        if "<!--" not in line and "Version" not in line and "editions" not in line
+    ]
+
+
+def imported(paper, markdown, caller):
+    preview = paper.preview_import(markdown, caller)
+    paper.apply_import(preview, caller)
+    return preview.import_id
+
+
+def undo(paper, import_id, caller=None):
+    return paper.do(import_undo.undo_import, caller, import_id=import_id)
+
+
+def test_undo_restores_outline_sections_and_records(paper):
+    before = text(paper)
+    markdown = without_part(without_part(next_draft(paper)[0], "p-3"), "sec-barriers")
+    markdown = markdown.replace("in one district", "in two districts")
+    markdown = markdown.replace("### Staff skills", "### New theme\n\n### Skills")
+    import_id = imported(paper, markdown.replace("prevention", "housing"), paper.chair)
+    assert text(paper) != before
+
+    assert undo(paper, import_id, paper.chair).left == ()
+
+    assert text(paper) == before
+    assert paper.do(import_undo.recent_imports) == ()
+
+
+def test_undo_keeps_later_changes_to_other_words(paper):
+    markdown = next_draft(paper)[0].replace("prevention", "housing")
+    import_id = imported(paper, markdown, paper.editor)
+    paper.write("outlook", paper.body("outlook").replace("invite", "urge"))
+
+    assert undo(paper, import_id).left == ()
+
+    assert "look at prevention.\n\nWe urge" in paper.body("outlook")
+
+
+def test_undo_names_a_text_that_was_changed_again(paper):
+    markdown = next_draft(paper)[0].replace("prevention", "housing")
+    import_id = imported(paper, markdown, paper.editor)
+    paper.write("outlook", paper.body("outlook").replace("housing", "transport"))
+
+    assert undo(paper, import_id).left == ("Outlook",)
+
+    assert "transport" in paper.body("outlook")
+
+
+def test_undo_keeps_a_new_chapter_that_someone_has_written_in(paper):
+    markdown = next_draft(paper)[0].replace(
+        "## Outlook", "## Risks\n\nOne.\n\n## Outlook"
+    )
+    import_id = imported(paper, markdown, paper.chair)
+    paper.write("risks", "One.\n\nA colleague's paragraph.")
+
+    assert undo(paper, import_id, paper.chair).left == ("Risks",)
+
+    assert "A colleague's paragraph." in text(paper)
+
+
+def test_undo_closes_the_conflicts_of_its_import(paper):
+    markdown = next_draft(paper)[0]
+    imported(paper, markdown.replace("prevention", "housing"), paper.chair)
+    second = markdown.replace("prevention", "transport").replace("spring", "autumn")
+    import_id = imported(paper, second, paper.editor)
+
+    undo(paper, import_id)
+
+    assert not paper.do(imports.list_conflicts)
+
+
+def test_editor_cannot_undo_the_import_of_someone_else(paper):
+    markdown = next_draft(paper)[0].replace("prevention", "housing")
+    import_id = imported(paper, markdown, paper.chair)
+
+    with pytest.raises(NotAllowedError, match="who imported"):
+        undo(paper, import_id, paper.editor)
+
+
+def test_import_is_undone_only_once(paper):
+    markdown = next_draft(paper)[0].replace("prevention", "housing")
+    import_id = imported(paper, markdown, paper.editor)
+    undo(paper, import_id)
+
+    with pytest.raises(InvalidTransitionError, match="already been undone"):
+        undo(paper, import_id)
+
+
+def test_undo_brings_back_the_endorsements(sqlite_database):
+    paper = seed_records(sqlite_database)
+    markdown = "Nobody should pay.".join(paper.draft().rsplit(STATEMENT, 1))
+    preview = paper.preview_import(markdown)
+    kinds = {"r-1": ChangeKind.SUBSTANCE}
+    paper.do(imports.apply_import, import_id=preview.import_id, kinds=kinds)
+    assert paper.recommendation(1).has_outdated_replies
+
+    undo(paper, preview.import_id)
+
+    assert paper.recommendation(1).recommendation.statement == STATEMENT
+    assert not paper.recommendation(1).has_outdated_replies

@@ -1,0 +1,354 @@
+"""Returned drafts with moved, cut and merged parts, and what their preview says."""
+
+import random
+import re
+from dataclasses import replace
+
+import pytest
+
+from bot.domain.whitepaper import PUBLISHED
+from bot.domain.whitepaper.outline_changes import Aspect
+from bot.services.whitepaper import editions
+from templates.whitepaper.documents.drafts import build_draft
+from templates.whitepaper.documents.word import render_docx
+from templates.whitepaper.import_previews import plain_text
+
+from support.edited_group import (
+    PURPOSE,
+    next_draft,
+    open_group,
+    open_word,
+    part_of,
+    preview_file,
+    without_part,
+)
+from support.google_docs import through_google_docs
+from support.open_draft import Kind
+from support.printed_paper import photo
+
+EDITS = (
+    "{old} {new}",
+    "{old}\n\n{new}",
+    "{old}  \n{new}",
+    "{old}\n\n- {new}",
+    "{old}\n\n**{new}.** More.",
+    "{old}\n\n**Results.** {new}",
+    "{old}\n\n**Networks:** {new}",
+    "{old}\n\n| {new} | 2 |\n|---|---|",
+    "{new}",
+    "{new}. {old}",
+    "",
+)
+
+
+@pytest.fixture
+def paper(sqlite_database):
+    return open_group(sqlite_database, recommendations=4)
+
+
+def draft(paper):
+    return next_draft(paper)[0]
+
+
+def shown(paper, markdown):
+    return plain_text("draft.md", paper.preview_import(markdown, paper.chair).plan)
+
+
+def block_with(word, text):
+    return next(block for block in word.blocks if text in block.text)
+
+
+@pytest.mark.parametrize(
+    "seed", [0, *(pytest.param(n, marks=pytest.mark.slow) for n in range(1, 30))]
+)
+def test_every_word_typed_anywhere_is_in_the_preview(paper, seed):
+    rng = random.Random(seed)  # noqa: S311 - the same edits each time
+    blocks = draft(paper).split("\n\n")
+    free = [at for at, block in enumerate(blocks) if at and "<!--" not in block]
+    for letter in "abcdefghijkl":
+        at = rng.choice(free)
+        blocks[at] = rng.choice(EDITS).format(old=blocks[at], new=f"Word{letter}x")
+    edited = "\n\n".join(blocks)
+
+    preview = shown(paper, edited)
+
+    assert [word for word in re.findall("Word.x", edited) if word not in preview] == []
+
+
+def test_deleted_automatic_text_is_listed(paper):
+    markdown = draft(paper)
+    (line,) = re.findall(r"\*\*How to cite.*", markdown)
+
+    plan = paper.preview_import(markdown.replace(line, "")).plan
+
+    assert plan.changes_nothing
+    assert [edit.before[:12] for edit in plan.generated] == ["How to cite:"]
+
+
+def test_deleted_default_summary_is_listed(paper):
+    markdown = draft(paper)
+    region = re.compile(
+        r"(<!-- sig:begin executive_summary.*?\n).*?(?=<!--)", re.DOTALL
+    )
+
+    plan = paper.preview_import(region.sub(r"\1", markdown)).plan
+
+    assert plan.changes_nothing
+    assert {edit.section for edit in plan.generated} == {"executive_summary"}
+
+
+@pytest.mark.parametrize(
+    "typed", ["Lakeside Clinic · Tartu, Estonia", "Lakeside Hospital · Riga, Latvia"]
+)
+def test_corrected_byline_is_saved(paper, typed):
+    markdown = draft(paper).replace("Lakeside Hospital · Tartu, Estonia", typed)
+
+    assert paper.import_draft(markdown).plan.generated == ()
+    assert typed in draft(paper)
+
+
+def test_amount_in_another_style_is_saved_and_printed_in_ours(paper):
+    markdown = re.sub(r"EUR\s110\s000", "€125,000", draft(paper))
+
+    plan = paper.import_draft(markdown).plan
+
+    assert plan.generated == ()
+    assert re.search(r"EUR\s125\s000", draft(paper))
+
+
+def test_unreadable_amount_leads_to_its_form(paper):
+    markdown = re.sub(r"EUR\s110\s000", "a lot of money", draft(paper))
+
+    preview = shown(paper, markdown)
+
+    assert "+ Funding. a lot of money" in preview
+    assert "In Slack: /practice edit P-1 details" in preview
+
+
+def test_editors_of_different_sentences_both_keep_their_changes(paper):
+    paper.write("outlook", "We meets in May. Guests is welcome.")
+    markdown = draft(paper)
+
+    paper.import_draft(markdown.replace("We meets", "We meet"), paper.chair)
+    plan = paper.import_draft(markdown.replace("Guests is", "Guests are")).plan
+
+    assert not plan.conflicts
+    assert paper.body("outlook") == "We meet in May. Guests are welcome."
+
+
+@pytest.mark.parametrize("old", ["at prevention", "in one district"])
+def test_conflict_names_the_other_editor(paper, old):
+    markdown = draft(paper)
+    first = paper.preview_import(markdown.replace(old, "first", 1), name="edda.md")
+    paper.apply_import(first)
+
+    plan = paper.preview_import(markdown.replace(old, "second", 1), paper.chair).plan
+
+    (conflict,) = plan.conflicts
+    assert conflict.other.user_id == "UEDITOR"
+
+
+def test_correction_follows_a_paragraph_that_someone_else_moved(paper):
+    markdown = draft(paper)
+    line = "Small suppliers suffer most from long tenders."
+    moved = markdown.replace(f"{line}\n\n", "").replace(
+        "The next", f"{line}\n\nThe next"
+    )
+    paper.import_draft(moved)
+
+    paper.import_draft(markdown.replace("suffer most", "suffer badly"), paper.chair)
+
+    assert paper.body("outlook").startswith("Small suppliers suffer badly")
+    assert "Small suppliers" not in paper.body("barriers")
+
+
+def test_long_addition_is_shown_in_full(paper):
+    addition = " ".join(f"Sentence {number} is new." for number in range(900))
+
+    preview = shown(paper, draft(paper).replace("The next", f"{addition} The next"))
+
+    assert addition in preview
+
+
+def test_editor_passes_changes_to_the_outline_on_to_the_chair(paper):
+    markdown = without_part(draft(paper), "p-3").replace("## Outlook", "## Next steps")
+
+    plan = paper.import_draft(markdown, paper.editor).plan
+
+    held = {change.aspect: change.is_held for change in plan.changes}
+    assert held == {Aspect.CHAPTER_TITLE: True, Aspect.LEFT_OUT: False}
+    assert "## Outlook" in draft(paper)
+    assert "{#p-3}" not in draft(paper)
+
+
+def test_chapter_with_text_that_the_editor_never_saw_is_not_removed(paper):
+    markdown = without_part(draft(paper), "sec-outlook")
+    paper.write("outlook", "A colleague's new text.")
+
+    plan = paper.import_draft(markdown, paper.chair).plan
+
+    assert [edit.key for edit in plan.conflicts] == ["outlook"]
+    assert "A colleague's new text." in draft(paper)
+
+
+def test_theme_without_practices_keeps_its_introduction_in_place(paper):
+    heading = "### Staff skills {#theme-skills}"
+    paper.import_draft(draft(paper).replace(heading, f"{heading}\n\nSkills matter."))
+
+    plan = paper.import_draft(without_part(draft(paper), "p-5")).plan
+
+    after = draft(paper)
+    assert plan.generated == ()
+    assert after.index(heading) < after.index("Skills matter.") < after.index("{#p-7}")
+
+
+def test_new_theme_with_the_practices_of_a_deleted_one_is_no_rename(paper):
+    markdown = draft(paper)
+    moved = [part_of(markdown, anchor) for anchor in ("p-5", "p-7")]
+    for anchor in ("p-5", "p-7", "theme-skills"):
+        markdown = without_part(markdown, anchor)
+    first = "### Care at home"
+    markdown = markdown.replace(first, "".join(["### Open doors\n\n", *moved, first]))
+
+    plan = paper.preview_import(markdown).plan
+
+    labels = [c for c in plan.changes if c.aspect is Aspect.THEME_LABEL]
+    assert [(change.before, change.after) for change in labels] == [("", "Open doors")]
+
+
+def test_introduction_without_its_heading_is_not_added_to_a_practice(paper):
+    heading = "### Staff skills {#theme-skills}"
+    paper.import_draft(draft(paper).replace(heading, f"{heading}\n\nSkills matter."))
+
+    plan = paper.preview_import(draft(paper).replace(heading, "")).plan
+
+    assert (plan.records, plan.unplaced) == ((), "Skills matter.")
+
+
+@pytest.mark.parametrize(
+    "edit",
+    [
+        lambda text: f"{text}\n[^a1]: Since 2020.\n",
+        lambda text: text.replace("Volunteers", "[^a1]: Since 2020.\n\nVolunteers", 1),
+    ],
+    ids=["at the end", "below"],
+)
+def test_markdown_footnote_in_a_practice_becomes_text_in_brackets(paper, edit):
+    markdown = edit(draft(paper).replace("one district.", "one district[^a1].", 1))
+
+    plan = paper.import_draft(markdown).plan
+
+    assert (plan.generated, plan.bodies) == ((), ())
+    assert "one district (Since 2020.)." in draft(paper)
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        ("#### Night line (P-1)", "#### Evening line"),
+        ("fell by 21 %.\n", "fell by 21 %.\n\n**Results.** Staff agree.\n"),
+        ("**The approach.** The team", "**The approach.**\n\nFirst.\n\nThe team"),
+    ],
+)
+def test_saved_edit_is_not_listed_as_not_imported(paper, old, new):
+    markdown = draft(paper)
+    assert old in markdown
+
+    plan = paper.preview_import(markdown.replace(old, new, 1)).plan
+
+    assert plan.records
+    assert plan.generated == ()
+
+
+def test_edit_to_a_practice_that_was_left_out_since_is_saved(paper):
+    markdown = draft(paper)
+    paper.import_draft(without_part(markdown, "p-1"))
+
+    preview = shown(paper, markdown.replace("in one district", "in one town", 1))
+
+    assert "P-1 is no longer in the paper, so its changes are saved" in preview
+    assert "Not imported" not in preview
+
+
+def test_unedited_published_edition_changes_nothing(paper):
+    paper.write("outlook", "See P-1 for more.")
+    paper.import_draft(without_part(draft(paper), "p-1"))
+    snapshot, as_of = paper.do(editions.load_snapshot)
+    snapshot = replace(snapshot, paper=replace(snapshot.paper, status=PUBLISHED))
+    edition = build_draft(snapshot, as_of=as_of).edition
+    markdown = paper.do(editions.save_edition, edition=edition).markdown
+    assert "a practice not included" in markdown
+
+    plan = paper.preview_import(markdown).plan
+
+    assert (plan.bodies, plan.generated) == ((), ())
+
+
+@pytest.mark.slow
+def test_file_with_one_chapter_deletes_nothing(paper):
+    before = draft(paper)
+    word = open_word(paper)
+    kept = word.part(next(h for h in word.headings(1) if h.text == "Outlook"))
+    word.delete([block for block in word.blocks if block not in kept])
+    word.replace(block_with(word, "prevention"), "prevention", "housing")
+
+    preview = preview_file(paper, "outlook.docx", word.save())
+    paper.apply_import(preview, paper.chair)
+
+    assert preview.plan.is_excerpt
+    assert (preview.plan.changes, preview.plan.generated) == ((), ())
+    after = draft(paper)
+    assert "look at housing" in after
+    assert PURPOSE in after
+    assert re.findall(r"\{#.*\}", after) == re.findall(r"\{#.*\}", before)
+
+
+@pytest.mark.slow
+def test_unedited_draft_from_google_docs_changes_nothing(paper):
+    paper.write("outlook", "> A quotation.\n\n```\nfirst line\nsecond line\n```\n")
+    markdown, pictures = next_draft(paper)
+    data = through_google_docs(render_docx(markdown, pictures=pictures).content)
+
+    plan = preview_file(paper, "Copy of draft.docx", data).plan
+
+    assert plan.changes_nothing
+    assert (plan.version, plan.generated, plan.losses) == ("0.2", (), ())
+
+
+@pytest.mark.slow
+def test_text_pasted_from_a_newer_draft_reverts_nothing(paper):
+    old = open_word(paper)
+    paper.write("foreword", "A new foreword by a colleague.")
+    paper.write("outlook", "A new outlook by a colleague.")
+    new = open_word(paper)
+    pasted, replaced = (
+        word.part(next(h for h in word.headings(1) if h.text == "Foreword"))
+        for word in (new, old)
+    )
+    for block in pasted:
+        replaced[0].source.addprevious(block.source)
+    old.delete(replaced)
+
+    paper.apply_import(preview_file(paper, "mine.docx", old.save()), paper.chair)
+
+    assert paper.body("foreword") == "A new foreword by a colleague."
+    assert paper.body("outlook") == "A new outlook by a colleague."
+
+
+@pytest.mark.slow
+def test_picture_replaces_that_of_a_practice(paper):
+    printed = []
+    for width in (200, 300):
+        word = open_word(paper)
+        heading = next(h for h in word.headings(3) if "(P-1)" in h.text)
+        word.delete([block for block in word.part(heading) if block.kind is Kind.OTHER])
+        word.insert_picture(
+            photo((width, 150)), before=block_with(word, "in charge of phone")
+        )
+        preview = preview_file(paper, "draft.docx", word.save())
+        paper.apply_import(preview, paper.chair)
+        assert preview.plan.generated == ()
+        printed.append([picture.content for picture in next_draft(paper)[1]])
+
+    assert len(printed[0]) == len(printed[1]) == 1
+    assert printed[0] != printed[1]
