@@ -56,7 +56,7 @@ def _tell(work: UnitOfWork, author: Person, changes: _Changes, batch: str) -> No
         if not is_affected or message.state is not MessageState.PENDING:
             continue
         if outbox.cancel(work.session, message.key, reason="obsolete"):
-            # A change that is undone before the author hears of it is no news.
+            # The author needn't be told about a change that has been undone.
             for ref in undone:
                 del reported[ref]
                 news.pop(ref, None)
