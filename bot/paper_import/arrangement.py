@@ -1,17 +1,19 @@
 """Plans where practices and recommendations are printed: themes, order, leaving out."""
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from itertools import groupby
 
 from bot.domain.common import names
 from bot.domain.common.merging import merge_order, moved_items
+from bot.domain.common.references import RecordKind
 from bot.domain.group.clusters import Theme
 from bot.domain.group.themes import LABEL_LIMIT, new_slug
 from bot.domain.practices.images import PASTED
-from bot.domain.whitepaper import assemble
+from bot.domain.whitepaper import Snapshot, assemble
+from bot.domain.whitepaper.arrangement import has_kind
 from bot.domain.whitepaper.outline_changes import YES, Aspect, OutlineChange
 from bot.paper_import.outline import NO_THEME, Outline, Part, PartKind
 from bot.paper_import.structure import Versions, anchor_of, new_places
@@ -166,14 +168,16 @@ def _placed(versions: Versions, kind: PartKind) -> list[Part]:
 def record_changes(versions: Versions) -> Iterator[OutlineChange]:
     """Yield the records that were moved, deleted or pasted back in."""
     snapshot = versions.snapshot
-    yield from _record_order(versions)
-    for part in (part for part in versions.base.parts if part.is_record):
-        ref = part.anchor.upper()
-        is_printed = ref in versions.refs and ref not in snapshot.paper.left_out
-        if is_printed and versions.is_deleted(part.anchor):
-            yield OutlineChange(
-                aspect=Aspect.LEFT_OUT, key=ref, after=YES, subject=part.title
-            )
+    deleted = {
+        ref: part.title
+        for part in versions.base.parts
+        if part.is_record and versions.is_deleted(part.anchor)
+        if (ref := part.anchor.upper()) in versions.refs
+        and ref not in snapshot.paper.left_out
+    }
+    yield from _record_order(versions, deleted)
+    for ref, title in deleted.items():
+        yield OutlineChange(aspect=Aspect.LEFT_OUT, key=ref, after=YES, subject=title)
     for anchor, part in versions.file.by_anchor.items():
         ref = anchor.upper()
         if ref in snapshot.paper.left_out and anchor not in versions.base.by_anchor:
@@ -182,7 +186,9 @@ def record_changes(versions: Versions) -> Iterator[OutlineChange]:
             )
 
 
-def _record_order(versions: Versions) -> Iterator[OutlineChange]:
+def _record_order(
+    versions: Versions, deleted: Collection[str]
+) -> Iterator[OutlineChange]:
     """Yield the new order, which counts within a theme and among recommendations."""
     practices = _placed(versions, PartKind.PRACTICE)
     runs = [[*run] for _, run in groupby(practices, lambda part: part.group)]
@@ -208,6 +214,9 @@ def _record_order(versions: Versions) -> Iterator[OutlineChange]:
         if moved := moved_items(shown, [ref for ref in after if ref in titles]):
             order = after
             details += new_places(moved, in_file, titles)
+    if not order and _is_reordered_without(versions.snapshot, deleted):
+        order = _full_order(versions)
+        details.append("The remaining recommendations keep their order")
     if order:
         yield OutlineChange(
             aspect=Aspect.RECORD_ORDER,
@@ -215,6 +224,18 @@ def _record_order(versions: Versions) -> Iterator[OutlineChange]:
             after=" ".join(order),
             details=tuple(details),
         )
+
+
+def _is_reordered_without(snapshot: Snapshot, deleted: Collection[str]) -> bool:
+    """Whether leaving recommendations out would move the others, by regrouping them."""
+    if not has_kind(deleted, RecordKind.RECOMMENDATION):
+        return False
+    shortened = replace(snapshot.paper, left_out=(*snapshot.paper.left_out, *deleted))
+    before, after = (
+        [item.ref for item in assemble(each, as_of=date.max).recommendations]
+        for each in (snapshot, replace(snapshot, paper=shortened))
+    )
+    return bool(moved_items(before, after))
 
 
 def _full_order(versions: Versions) -> list[str]:

@@ -10,10 +10,11 @@ _FOOTNOTE = re.compile(r"\[\^(?P<label>[^\]\s]+)\](?!:)")
 
 
 def _definitions(text: str) -> Iterator[re.Match[str]]:
+    if "[^" not in text:
+        return
     from templates.whitepaper.documents.handwritten import FOOTNOTE_DEFINITION  # noqa: PLC0415 - not at the start
 
-    if "[^" in text:
-        yield from (m for m in FOOTNOTE_DEFINITION.finditer(text) if m["label"])
+    yield from (m for m in FOOTNOTE_DEFINITION.finditer(text) if m["label"])
 
 
 def footnotes_where_cited(

@@ -214,27 +214,23 @@ class _Matcher:
         below = range(at, next(ends, len(self._blocks)))
         groups = {self._starts[index].group for index in below if index in self._starts}
         ranks = {PartKind.CHAPTER, PartKind.THEME}
-        old = [part.anchor for part in self._base.parts if part.kind in ranks]
-        above = [
-            part.anchor
-            for start, part in sorted(self._starts.items())
-            if start < at and part.kind in ranks
-        ]
-        previous = old[: old.index(theme.anchor)]
-        return groups == {theme.anchor} or above[-1:] == previous[-1:]
+        return groups == {theme.anchor} or self._follows_same_part(theme, at, ranks)
 
     def _takes_place_of(self, chapter: Part, at: int) -> bool:
         """Whether a heading follows the same chapter, and the old text has gone."""
-        chapters = self._base.anchors(PartKind.CHAPTER)
-        previous = chapters[: chapters.index(chapter.anchor)][-1:]
-        above = [
-            part.anchor
-            for start, part in sorted(self._starts.items())
-            if start < at and part.kind is PartKind.CHAPTER
-        ]
         old = {block.letters for block in chapter.blocks}
         is_gone = old.isdisjoint(block.letters for block in self._blocks)
-        return above[-1:] == previous and is_gone
+        return is_gone and self._follows_same_part(chapter, at, {PartKind.CHAPTER})
+
+    def _follows_same_part(self, part: Part, at: int, kinds: set[PartKind]) -> bool:
+        """Whether a heading and a part have the same part of these kinds above them."""
+        old = [other.anchor for other in self._base.parts if other.kind in kinds]
+        above = [
+            other.anchor
+            for start, other in sorted(self._starts.items())
+            if start < at and other.kind in kinds
+        ]
+        return above[-1:] == old[: old.index(part.anchor)][-1:]
 
     def _match_headless(self) -> None:
         """Find the parts that have lost only their heading.

@@ -4,6 +4,7 @@ Each checkout runs this file as a script, with its own code, database and draft.
 script may therefore use only what both of them have.
 """
 
+import gc
 import json
 import os
 import statistics
@@ -96,6 +97,7 @@ def measure(folder):
     files = [(folder / f"{number}.docx").read_bytes() for number in range(FILES)]
     with closing(open_database(url_of(folder))) as database:
         chair = chair_of(database)
+        gc.freeze()  # as the bot does once it has started
         times = [timed(partial(preview, database, chair, data)) for data in files]
     print(json.dumps(times))
 

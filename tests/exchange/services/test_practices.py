@@ -135,6 +135,7 @@ def test_fixture_covers_every_field_and_status(group):
     assert not _default_fields(Practice, stored) - {
         *("key", "author_name"),  # set only by imports and profiles
         "previous_revision",  # files hold no earlier revisions
+        "is_left_out",  # stored and exported with the paper
     }
     assert not _default_fields(
         PublicationConsent, [p.consent for p in stored if p.consent]

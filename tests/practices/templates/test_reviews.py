@@ -168,9 +168,9 @@ def test_long_unchanged_text_is_elided():
     assert "…" in rendered
 
 
-@pytest.mark.slow
 def test_heavily_changed_text_shows_old_then_new():
-    view = comparison_of("a b " * 300, "c b " * 300)
+    old, new = ("".join(f"{word} {n} " for n in range(150)) for word in "ac")
+    view = comparison_of(old, new)
 
     assert len(texts_of(view)) == 3
 

@@ -191,6 +191,18 @@ def test_chapter_with_text_that_the_editor_never_saw_is_not_removed(paper):
     assert "A colleague's new text." in draft(paper)
 
 
+def test_recommendations_keep_their_order_when_too_few_are_left_to_group(
+    sqlite_database,
+):
+    paper = open_group(sqlite_database, recommendations=6)
+    edited = without_part(without_part(draft(paper), "r-4"), "r-5")
+
+    paper.apply_import(paper.preview_import(edited, paper.chair), paper.chair)
+
+    anchors = re.compile(r"\{#r-\d\}")
+    assert anchors.findall(draft(paper)) == anchors.findall(edited)
+
+
 def test_theme_without_practices_keeps_its_introduction_in_place(paper):
     heading = "### Staff skills {#theme-skills}"
     paper.import_draft(draft(paper).replace(heading, f"{heading}\n\nSkills matter."))
