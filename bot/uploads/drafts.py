@@ -3,7 +3,12 @@
 from bot import sandbox
 from bot.documents.archive import is_office_file
 from bot.domain.common.errors import ImportRejectedError
-from bot.domain.whitepaper.markers import decode_draft, looks_like_a_draft, parse_draft
+from bot.domain.whitepaper.markers import (
+    decode_draft,
+    looks_like_a_draft,
+    metadata_of,
+    parse_draft,
+)
 from bot.paper_import import recognition
 from bot.paper_import.word.bookmarks import snapshots_of
 from bot.services.whitepaper import import_bases
@@ -35,7 +40,11 @@ def is_draft(db: Database, sig_id: int, data: bytes) -> bool:
 
 def _has_base(db: Database, sig_id: int, data: bytes) -> bool:
     """Whether the base of a Markdown draft is stored, or can be rebuilt."""
-    incoming = sandbox.run(parse_draft, data)
+    try:
+        incoming = sandbox.run(parse_draft, data)
+    except ImportRejectedError:  # its sender should learn what is wrong with it
+        snapshot = metadata_of(decode_draft(data)).get("snapshot")
+        return bool(snapshot and import_bases.exported_drafts(db, sig_id, [snapshot]))
     if rebuilt := import_bases.rebuild_data(db, sig_id, incoming):
         _, bodies = rebuilt
         return any(bodies.values())  # empty sections are the same in every group

@@ -30,6 +30,7 @@ from bot.uploads.drafts import has_draft_suffix, is_draft
 from handlers.group.names import plain_text, slack_names
 from templates.group import picker
 from templates.imports import uploads as upload_views
+from templates.whitepaper.documents.export import is_edition_file
 
 logger = logging.getLogger(__name__)
 # The key in the request body that holds a pasted message with its formatting.
@@ -114,12 +115,11 @@ def _receive_once(request: Request) -> None:
 
 
 def _check_name(request: Request) -> None:
-    """Go on only with a file that could be a draft, in a group's own channel."""
+    """Go on if a file could be a draft; in other channels, its name must say so."""
     groups = callers.groups_for(request.deps.db, request.origin)
-    if not any(sig.channel_id == request.channel for sig in groups):
-        return
+    is_own_channel = any(sig.channel_id == request.channel for sig in groups)
     name = slack_files.name_of(request.args.client, request.args.body["file_id"])
-    if has_draft_suffix(name):
+    if is_edition_file(name) or (is_own_channel and has_draft_suffix(name)):
         request.run_in_background(partial(_check_content, request), _log_ignored)
 
 

@@ -34,9 +34,3 @@ def require_readable(file: zipfile.ZipFile) -> None:
 def to_page_coords(x: float, y: float, cm: Sequence[float]) -> tuple[float, float]:
     """Return a point after a PDF page's current transformation."""
     return x * cm[0] + y * cm[2] + cm[4], x * cm[1] + y * cm[3] + cm[5]
-
-
-def is_edition_file(name: str) -> bool:
-    """Whether a file name looks like that of an exported edition."""
-    name = name.lower()
-    return name.startswith("white-paper-") and name.endswith((".docx", ".md"))

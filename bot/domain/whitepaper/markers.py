@@ -209,8 +209,7 @@ def parse_draft(data: bytes) -> EditedDraft:
             reason names the line.
     """
     text = decode_draft(data)
-    front = FRONT_MATTER.match(text.lstrip("\n"))
-    metadata = dict(_METADATA_LINE.findall(front["yaml"])) if front else {}
+    metadata = metadata_of(text)
     texts = []
     bodies = []
     at = 0
@@ -232,6 +231,12 @@ def parse_draft(data: bytes) -> EditedDraft:
         texts=(*texts, OutsideText(line, text[at:])),
         bodies=tuple(bodies),
     )
+
+
+def metadata_of(text: str) -> dict[str, str]:
+    """Return the version and snapshot id in a draft's front matter, if it has them."""
+    front = FRONT_MATTER.match(text.lstrip("\n"))
+    return dict(_METADATA_LINE.findall(front["yaml"])) if front else {}
 
 
 def _find_markers(text: str) -> list[_SectionMarker]:

@@ -29,6 +29,13 @@ def file_name(version: str, form: str, name: str = _FILE_PREFIX) -> str:
     return f"{name}{safe_version}.{form}"
 
 
+def is_edition_file(name: str) -> bool:
+    """Whether a file name looks like that of an exported edition."""
+    return name.lower().startswith(_FILE_PREFIX) and name.lower().endswith(
+        (".docx", ".md")
+    )
+
+
 def export(
     edition: Edition, form: ExportFormat, *, pictures: Sequence[Picture] = ()
 ) -> ExportedFile:

@@ -88,6 +88,10 @@ def test_edits_to_adjacent_lines_merge():
     assert merge("1\n2\n3", "one\n2\n3", "1\ntwo\n3") == "one\ntwo\n3"
 
 
+def test_merging_never_runs_two_lines_together():
+    assert merge("One.\n\nOne.", "Two.\nOne.", "One.\nThree.") is None
+
+
 def test_edits_to_different_words_of_a_paragraph_merge():
     base = "Nurses was alone. They calls now."
 

@@ -61,6 +61,25 @@ def test_draft_under_any_name_is_previewed(slack, paper, name, edit):
 
 
 @pytest.mark.slow
+def test_draft_under_its_own_name_is_previewed_in_another_channel(slack, paper):
+    chair = slack.person("UCHAIR")
+
+    chair.upload("CELSE", "white-paper-0.1.md", edited_markdown(paper))
+
+    slack.wait_until(lambda: messages_with(chair, "CELSE", "based on edition"))
+
+
+@pytest.mark.slow
+def test_draft_with_a_broken_marker_gets_the_error(slack, paper):
+    chair = slack.person("UCHAIR")
+    broken = re.sub(r"<!-- sig:end[^>]*>", "", paper, count=1)
+
+    chair.upload(CHANNEL, "final.md", broken.encode())
+
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Line "))
+
+
+@pytest.mark.slow
 def test_other_files_get_no_answer_and_are_not_stored(slack, convenor, paper):
     chair = slack.person("UCHAIR")
     chapters = (heading("Aims"), para("Text. " * 99), heading("Outlook"), para("More."))
@@ -70,7 +89,7 @@ def test_other_files_get_no_answer_and_are_not_stored(slack, convenor, paper):
     before = len(chair.messages(CHANNEL))
 
     ignored = [
-        chair.upload("CELSE", "white-paper-0.1.md", edited_markdown(paper)),
+        chair.upload("CELSE", "final.md", edited_markdown(paper)),
         chair.upload(CHANNEL, "draft.txt", edited_markdown(paper)),
         chair.upload(CHANNEL, "white-paper-ideas.docx", WordBuilder().save(*chapters)),
         chair.upload(CHANNEL, "notes.md", b"# Notes\n\n## Aims\n\nText."),
