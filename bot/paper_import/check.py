@@ -34,7 +34,11 @@ from bot.paper_import.outline import (
 from bot.paper_import.sections import without_prompt
 from bot.paper_import.structure import Versions
 from templates.whitepaper.documents.pages import read_front_matter
-from templates.whitepaper.documents.plain_text import PICTURE, plain_lines
+from templates.whitepaper.documents.plain_text import (
+    PICTURE,
+    is_citation_line,
+    plain_lines,
+)
 from templates.whitepaper.documents.template_sources import (
     NO_CUSTOM_TEMPLATES,
     CustomTemplates,
@@ -155,7 +159,9 @@ class _Check:
             return
         expected = file
         if current != base:
-            yield replace(location, finding=Finding.KEPT)
+            # Renumbering shows in the list of references, which is named once.
+            if _without_citations(current) != _without_citations(base):
+                yield replace(location, finding=Finding.KEPT)
             if _word_changes(base, file) == _word_changes(current, following):
                 return
             merged = merge_texts(*("\n".join(text) for text in (base, current, file)))
@@ -220,6 +226,10 @@ def _location(part: Part) -> GeneratedEdit:
         title="Cover" if part.anchor == COVER else part.title,
         finding=Finding.NOT_TAKEN,
     )
+
+
+def _without_citations(lines: _Lines) -> list[str]:
+    return [line for line in lines if not is_citation_line(line)]
 
 
 def _word_changes(before: _Lines, after: _Lines) -> Mapping[str, int]:

@@ -143,6 +143,8 @@ class _Matcher:
 
     def _may_start(self, part: Part, at: int) -> bool:
         block = self._blocks[at]
+        if self._has_style_of_record(part, at):
+            return True
         is_demoted = part.kind is PartKind.CHAPTER and block.level > CHAPTER_LEVEL
         if is_demoted and _is_only_written(part, self._base):
             return False  # it has been joined with the chapter above
@@ -154,6 +156,20 @@ class _Matcher:
         is_same = part.heading and block.letters == part.heading.letters
         is_named = block.anchor == part.anchor or (is_same and part.is_record)
         return bool(is_named) or self._overlap(part, at) >= _MIN_OVERLAP
+
+    def _has_style_of_record(self, part: Part, at: int) -> bool:
+        """Whether a heading took the style of a record that was deleted above it."""
+        block = self._blocks[at]
+        is_same = part.heading and block.letters == part.heading.letters
+        if not is_same or self._is_subheading(block):
+            return False
+        index = self._old_index[id(part.heading)]
+        above = self._old[index - 1] if index else None
+        return any(
+            record.heading and record.heading.level == block.level
+            for record in self._base.parts
+            if record.is_record and record.all_blocks[-1] is above
+        )
 
     def _match_cover(self) -> None:
         cover = self._base.by_anchor.get(COVER)

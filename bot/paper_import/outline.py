@@ -27,7 +27,7 @@ _HEADING = re.compile(r"(?P<marks>#{1,6}) +(?P<words>\S.*)")
 _ANCHOR = re.compile(r" *\{#(?P<id>[\w-]+)\} *")
 _FENCE = re.compile(r" {0,3}(?P<marks>`{3,}(?!.*`)|~{3,})")
 # Markup that differs between programs for the same text.
-_MARKUP = re.compile(r"\]\([^()\n]*\)|\{#[^{}\n]*\}|\[\^[^\[\]\s]*\]|[\W_]+")
+_MARKUP = re.compile(r"\]\([^()\n]*\)|\{#[^{}\n]*\}|\[\^[^\[\]\s]*\]|[^\w\[\]{]+|[\W_]")
 
 
 class PartKind(Enum):
@@ -154,6 +154,11 @@ class Outline:
         return [*dict.fromkeys(anchors)]
 
 
+def letters_of(markdown: str) -> str:
+    """Return a text without markup, spaces and punctuation, in lower case."""
+    return _MARKUP.sub("", html.unescape(markdown)).casefold()
+
+
 def is_prompt(block: str) -> bool:
     """Whether a paragraph is the prompt that precedes an empty region."""
     return block.startswith("*To be written") and block.endswith("*")
@@ -263,7 +268,7 @@ def _blocks(text: str, first_line: int, *, region: str = "") -> Iterator[Block]:
         anchor = _ANCHOR.search(markdown) if heading else None
         yield Block(
             text=markdown,
-            letters=_MARKUP.sub("", html.unescape(markdown)).casefold(),
+            letters=letters_of(markdown),
             level=len(heading["marks"]) if heading else 0,
             anchor=anchor["id"] if anchor else "",
             region=region,

@@ -10,11 +10,9 @@ from bot.domain.common.diff import pair_paragraphs
 from bot.domain.common.text import digest
 from bot.domain.whitepaper.editions import SNAPSHOT_DIGITS
 from bot.domain.whitepaper.markers import FRONT_MATTER, Region, short_sha, split_regions
-from bot.paper_import.outline import Part, markdown_blocks, outline_of
+from bot.paper_import.outline import Part, letters_of, markdown_blocks, outline_of
 
 _BLANK = re.compile(r"\n(?:[ \t]*\n)+|\n(?=#{1,6} )")
-# Markup that differs between programs for the same text.
-_MARKUP = re.compile(r"\]\([^()\n]*\)|\{#[^{}\n]*\}|\[\^[^\[\]\s]*\]|[\W_]")
 _WORD = re.compile(r"[^\W_]+")
 _SNAPSHOT_LINE = re.compile(r'^snapshot: "\w*"$', re.MULTILINE)
 _MIN_SENTENCE_LENGTH = 20  # letters
@@ -28,7 +26,7 @@ def find_source_draft(text: str, drafts: Iterable[str]) -> str | None:
     The text must have most of the draft's headings, and enough of its generated text to
     rule out a different paper with the same chapters.
     """
-    text_keys = {*map(_key, _blocks(text))}
+    text_keys = {*map(letters_of, _blocks(text))}
     best = None
     highest = 0.0
     for draft in drafts:
@@ -38,11 +36,15 @@ def find_source_draft(text: str, drafts: Iterable[str]) -> str | None:
             if isinstance(part, str)
             for block in _blocks(part)
         ]
-        headings = {_key(block) for block in generated if block.startswith("## ")}
+        headings = {letters_of(block) for block in generated if block.startswith("## ")}
         assembled = {
-            key for key in map(_key, generated) if len(key) >= _MIN_SENTENCE_LENGTH
+            key
+            for key in map(letters_of, generated)
+            if len(key) >= _MIN_SENTENCE_LENGTH
         } - headings
-        draft_keys = {_key(block) for _, block in _blocks_by_part(split_regions(draft))}
+        draft_keys = {
+            letters_of(block) for _, block in _blocks_by_part(split_regions(draft))
+        }
         similarity = len(draft_keys & text_keys) / max(len(draft_keys | text_keys), 1)
         if (
             similarity > highest
@@ -135,7 +137,3 @@ def _blocks_by_part(parts: Sequence[str | Region]) -> Iterator[tuple[int, str]]:
 def _blocks(text: str) -> list[str]:
     blocks = _BLANK.split(FRONT_MATTER.sub("", text, count=1))
     return [block.strip("\n") for block in blocks if block.strip()]
-
-
-def _key(block: str) -> str:
-    return _MARKUP.sub("", block).casefold()

@@ -31,6 +31,8 @@ REASON = "reason"
 # Slack allows 50 blocks in a message, and rejects one with much more text than this.
 _MAX_BLOCKS = 46
 _MAX_DIFF_LENGTH = 9000
+# They follow from the region's name, which is shown.
+_REGION_CODES = {"nuts", "nuts_version"}
 
 
 class CorrectionTarget(NamedTuple):
@@ -84,13 +86,14 @@ def _author_rows(views: Sequence[CorrectionView]) -> Iterator[Content]:
 
 
 def _diffs(view: CorrectionView) -> list[Block]:
+    names = [name for name in view.fields if name not in _REGION_CODES]
     return [
         diff_block(
             formatting.field(name),
             _readable(view.before, name),
             _readable(view.after, name),
         )
-        for name in view.fields
+        for name in names or view.fields
     ]
 
 

@@ -1,6 +1,5 @@
 """The items of an import's preview: all that it saves, and all that it leaves."""
 
-import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple
@@ -16,7 +15,7 @@ from bot.domain.whitepaper.reimport import (
     PaperImportPlan,
     RecordEdit,
 )
-from templates.whitepaper.documents.plain_text import plain_lines
+from templates.whitepaper.documents.plain_text import is_citation_line, plain_lines
 from templates.whitepaper.import_findings import Advice, advice_for
 
 OUTCOME_LABELS = {
@@ -26,7 +25,6 @@ OUTCOME_LABELS = {
     MergeOutcome.LOCKED: "is locked",
     MergeOutcome.GONE: "is no longer in the paper",
 }
-_REFERENCES = re.compile(r"References?: [0-9, ]+")
 _NOT_TAKEN = "Printed text, compared with your file"
 
 
@@ -172,7 +170,7 @@ def _not_taken(edit: GeneratedEdit) -> PreviewItem:
 
 def _is_renumbered(edit: GeneratedEdit) -> bool:
     """Whether only the numbers in a practice's line of references differ."""
-    return all(_REFERENCES.fullmatch(text) for text in (edit.before, edit.after))
+    return is_citation_line(edit.before) and is_citation_line(edit.after)
 
 
 def _knock_on(edit: GeneratedEdit) -> TextChange:

@@ -126,7 +126,9 @@ def preview(
 
 
 def _remarks(plan: PaperImportPlan, *, may_import: bool) -> Iterator[str]:
-    if plan.changes_nothing:
+    if plan.changes_nothing and plan.unmapped:
+        yield "I can't import any of these changes."
+    elif plan.changes_nothing and not plan.generated:
         yield "There's nothing to import."
     if plan.conflicts and may_import:
         yield (

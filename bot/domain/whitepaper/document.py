@@ -419,9 +419,12 @@ class Document:
         ]
 
     def boxes(self, numbers: Iterable[int]) -> list[CaseBox]:
-        """Return the printed practices that have these numbers."""
+        """Return the practices with these numbers, by the numbers that are printed."""
         requested = set(numbers)
-        return [box for box in self.register if box.number in requested]
+        boxes = [box for box in self.register if box.number in requested]
+        if self.numbering.order:
+            return boxes
+        return sorted(boxes, key=lambda box: box.number)
 
     def has(self, key: str) -> bool:
         """Whether the outline has this section with its generated part."""

@@ -14,6 +14,12 @@ _HEADING_ID = re.compile(r" *\{#[\w-]+\} *$", re.MULTILINE)
 _NOTE = re.compile(r"\[\^(?P<label>[^\]\s]+)\]")
 _TAG = re.compile(r"</?su[bp]>")
 _BREAK = re.compile(r"<br\s*/?>")
+_CITATIONS = re.compile(r"References?: [0-9, ]+")
+
+
+def is_citation_line(line: str) -> bool:
+    """Whether a plain line has only the numbers of a practice's references."""
+    return _CITATIONS.fullmatch(line) is not None
 
 
 def plain_line(markdown: str) -> str:

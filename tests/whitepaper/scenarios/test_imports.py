@@ -238,8 +238,8 @@ def test_edits_to_generated_text_become_comments(slack, convenor, paper):
     after = "Citation"
 
     upload_draft(slack, chair, paper.replace(before, after, 1))
-    slack.wait_until(lambda: messages_with(chair, CHANNEL, "There's nothing to import"))
-    preview = messages_with(chair, CHANNEL, "There's nothing to import")[0]
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "I can't import any"))
+    preview = messages_with(chair, CHANNEL, "I can't import any")[0]
     chair.press(preview, "Save as comments")
     slack.wait_until(
         lambda: messages_with(chair, CHANNEL, "Saved as comments on About this paper")

@@ -203,6 +203,24 @@ def test_recommendations_keep_their_order_when_too_few_are_left_to_group(
     assert anchors.findall(draft(paper)) == anchors.findall(edited)
 
 
+@pytest.mark.parametrize("title", ["Buying together", "Cross-cutting analysis"])
+def test_heading_that_took_the_style_of_a_deleted_practice_is_still_found(paper, title):
+    """LibreOffice can do this when the deletion of a practice is tracked."""
+    paper.write("analysis", "We will meet again.")
+    restyled, count = re.subn(
+        rf"^#+ {title} \{{#.*", f"#### {title}", draft(paper), flags=re.MULTILINE
+    )
+
+    assert count == 1
+    assert shown(paper, restyled).endswith(": no changes")
+
+
+def test_markdown_without_the_ids_of_its_headings_changes_nothing(paper):
+    assert shown(paper, re.sub(r" \{#[\w-]+\}", "", draft(paper))).endswith(
+        "no changes"
+    )
+
+
 def test_theme_without_practices_keeps_its_introduction_in_place(paper):
     heading = "### Staff skills {#theme-skills}"
     paper.import_draft(draft(paper).replace(heading, f"{heading}\n\nSkills matter."))

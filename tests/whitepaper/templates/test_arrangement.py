@@ -68,6 +68,14 @@ def headings(markdown, kind):
     return " ".join(re.findall(rf"\{{#({kind}-\w+)\}}", markdown)).upper()
 
 
+def test_evidence_is_listed_by_the_numbers_that_readers_see():
+    def evidence(markdown):
+        return re.search(r"\*\*Evidence:\*\* (\w+) [^;\n]*; (\w+)", markdown).groups()
+
+    assert evidence(draft("P-3 P-1").markdown) == ("Alder", "Cedar")
+    assert evidence(draft("P-3 P-1", status=PUBLISHED).markdown) == ("Cedar", "Alder")
+
+
 def test_practices_follow_the_order_within_their_theme():
     assert headings(draft().markdown, "p") == "P-1 P-3 P-4 P-2"
     assert headings(draft("P-2 P-4").markdown, "p") == "P-4 P-1 P-3 P-2"
