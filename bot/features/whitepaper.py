@@ -9,6 +9,7 @@ from bot.services.practices import images as image_service
 from bot.services.whitepaper import comments as comment_service
 from bot.services.whitepaper import (
     credit,
+    import_decisions,
     import_suggestions,
     import_undo,
     publishing,
@@ -27,6 +28,7 @@ from handlers.whitepaper import sections as section_handlers
 from handlers.whitepaper.imports import suggestions_message
 from templates.whitepaper import comments, editions
 from templates.whitepaper.import_conflicts import purpose_suggested
+from templates.whitepaper.imports import decision_message
 from templates.whitepaper.selection_notices import selection_changed
 
 _COMMANDS = (
@@ -278,6 +280,9 @@ FEATURE = Feature(
         ),
         MessageKind.PAPER_SUGGESTIONS: renderer(
             import_suggestions.load_suggestions, suggestions_message
+        ),
+        MessageKind.PAPER_DECIDED: renderer(
+            import_decisions.load_decision, decision_message
         ),
         MessageKind.PAPER_SELECTION: renderer(
             selection_notices.load_notice, selection_changed

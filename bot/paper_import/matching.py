@@ -79,6 +79,13 @@ class _Matcher:
             for block in part.blocks
             if block.level
         }
+        # Earlier releases printed those of a theme's introduction one level higher.
+        self._subheadings |= {
+            (block.level - 1, block.letters)
+            for part in base.of_kind(PartKind.THEME)
+            for block in part.blocks
+            if block.level
+        }
         self._pairs = dict[tuple[bool, int], _WordPairs]()
         # The base's part that starts at each index, and the starts without a heading.
         self._starts = dict[int, Part]()

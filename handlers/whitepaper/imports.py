@@ -222,7 +222,7 @@ def _undo(request: Request) -> None:
 def _discard(request: Request) -> None:
     request, target = _button_target(request)
     name = request.save(paper_imports.discard, import_id=target.id)
-    request.reply(paper_import_views.discarded(name), instead=True)
+    request.reply(paper_import_views.discarded(name, target.kind), instead=True)
 
 
 def _save_as_comments(request: Request) -> None:
@@ -275,7 +275,9 @@ def _button_target(request: Request) -> tuple[Request, ImportTarget]:
 def suggestions_message(data: tuple[PaperImportPreview, int]) -> Post:
     """Show an editor the changes that a member suggests."""
     preview, sig_id = data
-    target = ImportTarget(preview.import_id, sig_id, PreviewKind.SUGGESTIONS)
+    is_outline = preview.plan.is_outline_only
+    kind = PreviewKind.OUTLINE if is_outline else PreviewKind.SUGGESTIONS
+    target = ImportTarget(preview.import_id, sig_id, kind)
     return paper_import_views.preview(
         preview.name, preview.plan, target, sender=preview.sender
     )

@@ -209,7 +209,8 @@ class PaperImportRow(Table, WithId, table=True):
     ``preview`` identifies the changes that its sender was shown; only those are
     applied. It also marks a draft that was exported without becoming an edition, which
     is the merge base for later uploads. ``journal`` lists what an import changed, so
-    that it can be undone.
+    that it can be undone. A pending one with a journal is limited to those changes,
+    which an editor's import has left to the chair.
     """
 
     __kept__ = RetentionPolicy(DataPurpose.PAPER, "work on the paper")

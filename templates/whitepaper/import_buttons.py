@@ -17,11 +17,15 @@ from templates.common.messages import (
 
 
 class PreviewKind(StrEnum):
-    """What a preview shows: a file's edits, also its tracked ones, or suggestions."""
+    """What a preview shows: a file's edits, also its tracked ones, or suggestions.
+
+    ``OUTLINE`` is what an editor's import has left to the chair.
+    """
 
     EDITS = ""
     TRACKED = "tracked"
     SUGGESTIONS = "suggestions"
+    OUTLINE = "outline"
 
 
 class ImportTarget(NamedTuple):

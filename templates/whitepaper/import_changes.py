@@ -76,8 +76,8 @@ def _entries(
 ) -> Iterator[_Entry]:
     remark = f"{mrkdwn(item.remark)} {other_author(item.other)}".strip()
     text = f"*{mrkdwn(truncate(item.heading, _HEADING_LIMIT))}*\n{remark}".strip()
-    if item.advice and sig_id is not None:
-        _, label, command = item.advice
+    if item.fix and sig_id is not None:
+        label, command, _ = item.fix
         fix = buttons.button(label, buttons.INTENT_ACTIONS[0], sig_id, argument=command)
         yield _Entry(section(text, fix), length=len(text))
     else:

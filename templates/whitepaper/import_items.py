@@ -16,7 +16,7 @@ from bot.domain.whitepaper.reimport import (
     RecordEdit,
 )
 from templates.whitepaper.documents.plain_text import is_citation_line, plain_lines
-from templates.whitepaper.import_findings import Advice, advice_for
+from templates.whitepaper.import_findings import Fix, advice_for
 
 OUTCOME_LABELS = {
     MergeOutcome.CHANGED: "has changes",
@@ -38,7 +38,7 @@ class TextChange(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PreviewItem:
-    """A heading with a remark and changed texts; ``advice`` leads to a fix.
+    """A heading with a remark and changed texts; ``fix`` is a way to make the edit.
 
     ``other`` made the change that it conflicts with, and ``record`` is a recommendation
     whose kind of change the editor has to confirm.
@@ -47,14 +47,15 @@ class PreviewItem:
     heading: str
     remark: str = ""
     changes: Sequence[TextChange] = ()
-    advice: Advice | None = None
+    fix: Fix | None = None
     other: ChangeAuthor | None = None
     record: RecordEdit | None = None
 
 
 def items(plan: PaperImportPlan) -> Iterator[PreviewItem]:
     """Yield what needs attention, then what is saved, then what follows from it."""
-    yield from map(_not_taken, plan.unmapped)
+    for edit in plan.unmapped:
+        yield _not_taken(edit, is_for_leader=plan.is_for_leader)
     yield from map(_conflict, plan.conflicts)
     # Those with a question come first, so that it is seen before the import.
     for record in sorted(plan.records, key=lambda edit: edit.suggested_kind is None):
@@ -65,9 +66,9 @@ def items(plan: PaperImportPlan) -> Iterator[PreviewItem]:
                 changes=[*map(_saved, saved)],
                 record=record if record.suggested_kind else None,
             )
-    for edit in plan.bodies:
-        if edit.is_saved and edit.result != edit.current:
-            yield PreviewItem(heading=edit.title, changes=[_saved(edit)])
+    for body in plan.bodies:
+        if body.is_saved and body.result != body.current:
+            yield PreviewItem(heading=body.title, changes=[_saved(body)])
     if plan.unplaced:
         yield PreviewItem(
             heading="Unplaced text",
@@ -151,9 +152,13 @@ def _where(edit: GeneratedEdit) -> str:
     return edit.title or edit.section.replace("_", " ").capitalize()
 
 
-def _not_taken(edit: GeneratedEdit) -> PreviewItem:
+def _not_taken(edit: GeneratedEdit, *, is_for_leader: bool) -> PreviewItem:
     advice = advice_for(edit)
     remark = advice.reason
+    fix = advice.fix
+    if fix and fix.needs_leader and not is_for_leader:
+        remark += " Only the chair or secretariat can change this."
+        fix = None
     changes = [TextChange(_NOT_TAKEN, edit.before, edit.after)]
     if edit.place:
         remark = f"It will be printed after “{edit.place}”. {remark}"
@@ -164,7 +169,7 @@ def _not_taken(edit: GeneratedEdit) -> PreviewItem:
         heading=f"Not imported: {_where(edit)}",
         remark=remark,
         changes=changes,
-        advice=advice,
+        fix=fix,
     )
 
 
@@ -199,7 +204,18 @@ def outline_lines(plan: PaperImportPlan) -> Iterator[str]:
     """Yield a sentence for each change to the outline, and for what stays."""
     for change in plan.changes:
         held = " (needs the chair's approval)" if change.is_held else ""
-        yield from (f"{line}{held}" for line in _describe(change))
+        if change.aspect is Aspect.REMOVED and change.is_held:
+            yield (
+                f"Removing the chapter “{change.subject}” needs the chair's approval. "
+                "What people wrote in it is deleted or left out straight away"
+            )
+        elif change.aspect is Aspect.REMOVED and plan.is_outline_only:
+            yield (
+                f"The chapter “{change.subject}” is removed. What people wrote in it "
+                "has already been deleted or left out"
+            )
+        else:
+            yield from (f"{line}{held}" for line in _describe(change))
     if plan.is_excerpt:
         yield "This file has only part of the paper, so I won't delete what it lacks."
     for reason in dict.fromkeys(edit.reason for edit in plan.kept if edit.reason):
@@ -215,6 +231,8 @@ def _describe(change: OutlineChange) -> Sequence[str]:
     renamed = f"“{change.before}” becomes “{change.after}”"
     detail = "".join(change.details)
     match change.aspect, bool(change.before), bool(change.after):
+        case Aspect.SUBTITLE, _, _ if change.before == change.after:
+            return [f"The subtitle “{change.after}” is kept"]
         case Aspect.TITLE | Aspect.SUBTITLE, True, True:
             return [f"The {change.aspect} {renamed}"]
         case Aspect.TITLE | Aspect.SUBTITLE, _, is_new:

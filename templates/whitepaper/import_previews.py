@@ -49,8 +49,8 @@ def _item_lines(item: PreviewItem) -> Iterator[str]:
         for start, end, new_start, new_end in pair_paragraphs(old, new):
             yield from (f"    - {line}" for line in old[start:end] if line)
             yield from (f"    + {line}" for line in new[new_start:new_end] if line)
-    if item.advice:
-        yield f"  In Slack: {item.advice.command}"
+    if item.fix:
+        yield f"  In Slack: {item.fix.command}"
     if item.record and item.record.suggested_kind:
         yield f"  Suggested kind of change: {item.record.suggested_kind.word}"
 

@@ -9,6 +9,7 @@ from slack_sdk.models.views import View
 from bot.domain.recommendations.amendments import ChangeKind
 from bot.domain.whitepaper.conflicts import (
     Conflict,
+    ImportDecision,
     ImportJournal,
     UndoneImport,
 )
@@ -69,6 +70,7 @@ _APPLY_LABELS = {
     PreviewKind.EDITS: "Import",
     PreviewKind.TRACKED: "Import with tracked changes",
     PreviewKind.SUGGESTIONS: "Apply suggestions",
+    PreviewKind.OUTLINE: "Approve",
 }
 
 
@@ -100,7 +102,9 @@ def preview(
     head = f"*{mrkdwn(truncate(name, _NAME_LIMIT))}*{import_previews.summary(plan)}."
     if target.kind is PreviewKind.TRACKED:
         head += " This includes tracked changes."
-    if sender:
+    if sender and plan.is_outline_only:
+        head = f"<@{sender}> has changed the title or outline of the paper.\n{head}"
+    elif sender:
         head = f"<@{sender}> suggests changes to the white paper.\n{head}"
     if is_refreshed:
         head = f"The paper has changed in the meantime. Please check again.\n{head}"
@@ -130,6 +134,8 @@ def _remarks(plan: PaperImportPlan, *, may_import: bool) -> Iterator[str]:
         yield "I can't import any of these changes."
     elif plan.changes_nothing and not plan.generated:
         yield "There's nothing to import."
+    elif plan.is_outline_only:
+        yield "_These changes need your approval. The rest of the file is imported._"
     if plan.conflicts and may_import:
         yield (
             "_Nothing will be overwritten. You can resolve conflicts after the import._"
@@ -184,7 +190,8 @@ def _preview_buttons(
     if plan.has_suggestions or (plan.changes_nothing and plan.comments):
         yield target_button(_AS_COMMENTS, SAVE_AS_COMMENTS, target)
     if not plan.changes_nothing:
-        yield target_button("Discard", DISCARD, target)
+        label = "Decline" if plan.is_outline_only else "Discard"
+        yield target_button(label, DISCARD, target)
 
 
 def _send(plan: PaperImportPlan, target: ImportTarget) -> Iterator[ButtonElement]:
@@ -255,13 +262,19 @@ def recent_imports(journals: Sequence[ImportJournal], sig_id: int) -> Post:
         return paragraph("There's no import to undo.")
     rows = (
         section(
-            f"*{mrkdwn(truncate(journal.file_name, _NAME_LIMIT))}*, uploaded on "
-            f"{long_date(journal.uploaded_at.date())}",
+            _journal_line(journal),
             _undo_button(ImportTarget(journal.import_id, sig_id)),
         )
         for journal in journals
     )
     return Post.of("*Recent imports*, newest first", rows)
+
+
+def _journal_line(journal: ImportJournal) -> str:
+    name = f"*{mrkdwn(truncate(journal.file_name, _NAME_LIMIT))}*"
+    if all(change.needs_leader for change in journal.changes):
+        name += " (title and outline)"
+    return f"{name}, uploaded on {long_date(journal.uploaded_at.date())}"
 
 
 def import_undone(undone: UndoneImport, target: ImportTarget) -> Post:
@@ -288,8 +301,22 @@ def comments_saved(titles: Sequence[str], skipped: int) -> Post:
     return paragraph(text)
 
 
-def discarded(name: str) -> Post:
+def decision_message(decision: ImportDecision) -> Post:
+    """Tell a file's sender whether their changes were applied."""
+    what = "changes to the title or outline" if decision.is_outline else "suggestions"
+    outcome = "accepted" if decision.is_applied else "declined"
+    name = mrkdwn(truncate(decision.name, _NAME_LIMIT))
+    return paragraph(f"Your {what} in *{name}* have been {outcome}.")
+
+
+def discarded(name: str, kind: PreviewKind = PreviewKind.EDITS) -> Post:
     """Confirm that an import was discarded."""
+    if kind is PreviewKind.OUTLINE:
+        return paragraph(
+            f"The title and outline stay as they are. The rest of *{mrkdwn(name)}* is "
+            "still imported, including any deletions. To take that back too, use "
+            "`/whitepaper undo`."
+        )
     return paragraph(f"*{mrkdwn(name)}* has been discarded. Nothing was changed.")
 
 

@@ -133,6 +133,7 @@ class MessageKind(StrEnum):
     CALL_RESULT = "call_result"
     CALL_FILES = "call_files"
     PAPER_SUGGESTIONS = "paper_suggestions"
+    PAPER_DECIDED = "paper_decided"
     PAPER_SELECTION = "paper_selection"
     PURPOSE_SUGGESTED = "purpose_suggested"
     COMMENTS_OPENED = "comments_opened"

@@ -74,6 +74,15 @@ class ImportJournal:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class ImportDecision:
+    """What became of a file's suggestions, or of its changes to the outline."""
+
+    name: str
+    is_applied: bool
+    is_outline: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class UndoneImport:
     """An import's file name, and what was ``left`` because it has changed again."""
 

@@ -207,7 +207,8 @@ class PaperImportPlan:
     written outside Convenor may set ``title`` and ``subtitle``; a draft has ``changes``
     to its outline instead. ``generated`` is what is not imported, ``knock_on`` is the
     automatic text that will change too, and ``kept`` are the parts that have changed
-    since the draft.
+    since the draft. A plan that ``is_outline_only`` has what an editor's import left to
+    the chair. Unless it ``is_for_leader``, its reader may not change the outline.
     """
 
     version: str
@@ -224,6 +225,16 @@ class PaperImportPlan:
     knock_on: tuple[GeneratedEdit, ...] = ()
     kept: tuple[GeneratedEdit, ...] = ()
     is_excerpt: bool = False
+    is_outline_only: bool = False
+    is_for_leader: bool = True
+
+    @property
+    def outline_only(self) -> "PaperImportPlan":
+        """The changes that only the chair or secretariat may make, and nothing else."""
+        changes = tuple(change for change in self.changes if change.needs_leader)
+        return PaperImportPlan(
+            version=self.version, changes=changes, is_outline_only=True
+        )
 
     @property
     def clean_edits(self) -> tuple[BodyEdit, ...]:

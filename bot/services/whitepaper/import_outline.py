@@ -40,14 +40,20 @@ PaperState = dict[tuple[Aspect, str], str]
 
 
 def with_held_changes(work: UnitOfWork, plan: PaperImportPlan) -> PaperImportPlan:
+    """Return a plan as it applies to the person who imports it."""
+    is_leader = not isinstance(work, UserUnitOfWork) or work.may(
+        Permission.OUTLINE_WHITEPAPER
+    )
+    return plan if is_leader else for_editor(work, plan)
+
+
+def for_editor(work: UnitOfWork, plan: PaperImportPlan) -> PaperImportPlan:
     """Hold back the changes that only the chair or secretariat may make.
 
     An editor may still empty a chapter, so that joined text is not printed twice.
     """
-    is_leader = not isinstance(work, UserUnitOfWork) or work.may(
-        Permission.OUTLINE_WHITEPAPER
-    )
-    if is_leader or not any(change.needs_leader for change in plan.changes):
+    plan = replace(plan, is_for_leader=False)
+    if not any(change.needs_leader for change in plan.changes):
         return plan
     stored = sections_by_key(work.session, work.sig)
     removed = [

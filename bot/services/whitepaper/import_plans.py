@@ -8,7 +8,12 @@ from sqlmodel import Session
 
 from bot.domain.group.models import Sig
 from bot.domain.whitepaper import Edition
-from bot.domain.whitepaper.conflicts import PaperImport, plan_hash, split_notes
+from bot.domain.whitepaper.conflicts import (
+    ImportState,
+    PaperImport,
+    plan_hash,
+    split_notes,
+)
 from bot.domain.whitepaper.manuscripts import Manuscript, plan_chapters
 from bot.domain.whitepaper.markers import decode_draft, parse_draft
 from bot.domain.whitepaper.numbering import Numbering
@@ -23,6 +28,7 @@ from bot.services.whitepaper import import_bases, import_records, import_saving
 from storage.common.database import Database
 from storage.group import sigs as sig_rows
 from storage.group import themes as theme_rows
+from storage.whitepaper import editions as edition_rows
 from storage.whitepaper import papers as paper_rows
 
 
@@ -46,6 +52,19 @@ def plan_file(
         ImportRejectedError: It is not this group's draft, or its markers are broken.
     """
     return _with_findings(_plan(session, sig_id, data, notes).plan, notes)
+
+
+def plan_stored(session: Session, sig_id: int, stored: PaperImport) -> PaperImportPlan:
+    """Plan a stored import against the current paper."""
+    plan = plan_file(session, sig_id, stored.text.encode(), stored.notes)
+    # The rest of such a file has been imported, and may have been corrected since.
+    return plan.outline_only if is_outline_request(session, stored) else plan
+
+
+def is_outline_request(session: Session, stored: PaperImport) -> bool:
+    """Whether an import waits for the chair to approve changes to the outline."""
+    is_pending = stored.state is ImportState.PENDING
+    return is_pending and edition_rows.journal(session, stored.id) is not None
 
 
 def checked(

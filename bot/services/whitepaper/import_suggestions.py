@@ -23,7 +23,8 @@ from bot.services.group.unit_of_work import (
 )
 from bot.services.whitepaper import imports as paper_imports
 from bot.services.whitepaper.import_authors import with_authors
-from bot.services.whitepaper.import_plans import plan_file
+from bot.services.whitepaper.import_outline import for_editor
+from bot.services.whitepaper.import_plans import plan_stored
 from bot.services.whitepaper.imports import PaperImportPreview
 from storage.common.database import Database
 from storage.group import members as member_rows
@@ -100,7 +101,7 @@ def _require_sender(work: UserUnitOfWork, import_id: int) -> str:
 
 def _preview(work: UnitOfWork, import_id: int) -> PaperImportPreview:
     stored = edition_rows.get_import(work.session, work.sig.id, import_id)
-    plan = plan_file(work.session, work.sig.id, stored.text.encode(), stored.notes)
+    plan = plan_stored(work.session, work.sig.id, stored)
     return PaperImportPreview(
         import_id=stored.id, name=stored.name, plan=with_authors(work, plan)
     )
@@ -116,4 +117,7 @@ def load_suggestions(
         return None
     sender = member_rows.person(work.session, stored.person_id or 0)
     preview = replace(_preview(work, stored.id), sender=sender.user_id or "")
+    leaders = work.people_with(Permission.OUTLINE_WHITEPAPER.roles)
+    if all(leader.user_id != message.recipient for leader in leaders):
+        preview = replace(preview, plan=for_editor(work, preview.plan))
     return preview, work.sig.id

@@ -47,13 +47,13 @@ from bot.services.group.unit_of_work import (
 from bot.services.whitepaper import comments as comment_service
 from bot.services.whitepaper import (
     import_authors,
+    import_decisions,
     import_outline,
     import_plans,
     import_records,
     import_saving,
 )
 from bot.services.whitepaper.comments import store_comment
-from bot.services.whitepaper.import_plans import plan_file
 from bot.services.whitepaper.import_saving import NO_KINDS
 from bot.services.whitepaper.sections import (
     ensure_paper,
@@ -248,6 +248,10 @@ def _apply_or_refresh(
             if result.is_applied:
                 return result
             stored = edition_rows.get_import(session, work.sig.id, import_id)
+            if result.plan.is_outline_only:
+                preview = plan_hash(result.plan)
+                edition_rows.update_import(session, stored, preview=preview)
+                return result
         stored, plan = import_plans.checked(
             db, work.sig, stored, now=work.now, custom=custom
         )
@@ -272,6 +276,11 @@ def discard(work: UserUnitOfWork, *, import_id: int) -> str:
     stored = edition_rows.lock(work.session, work.sig.id, import_id)
     if stored.state is ImportState.TAKEN:
         raise InvalidTransitionError(f"{stored.name} has already been imported.")
+    if stored.state is ImportState.PENDING:
+        is_outline = import_plans.is_outline_request(work.session, stored)
+        if is_outline and stored.person_id != work.actor_id:
+            work.require(Permission.OUTLINE_WHITEPAPER)
+        import_decisions.tell_sender(work, stored, is_outline=is_outline)
     edition_rows.update_import(work.session, stored, state=ImportState.DISCARDED)
     return stored.name
 
@@ -302,7 +311,7 @@ def _plan_stored(work: UnitOfWork, stored: PaperImport) -> PaperImportPlan:
             "import."
         )
         raise InvalidTransitionError(message)
-    return plan_file(work.session, work.sig.id, stored.text.encode(), stored.notes)
+    return import_plans.plan_stored(work.session, work.sig.id, stored)
 
 
 def _apply(
@@ -315,6 +324,8 @@ def _apply(
     if plan_hash(import_plan) != stored.preview:
         return result
     plan = result.plan
+    if plan.is_outline_only and isinstance(work, UserUnitOfWork):
+        work.require(Permission.OUTLINE_WHITEPAPER)
     journal = import_saving.save_with_journal(
         work, plan, stored, kinds=kinds, needed=needed
     )
@@ -328,7 +339,8 @@ def _apply(
     edition_rows.update_import(work.session, stored, state=ImportState.TAKEN)
     work.audit("imported", "paper_import", stored.id)
     if any(change.is_held for change in plan.changes):
-        _pass_on_outline(work, stored)
+        import_decisions.ask_for_outline(work, stored)
+    import_decisions.tell_sender(work, stored, is_outline=plan.is_outline_only)
     return replace(result, is_applied=True)
 
 
@@ -358,16 +370,6 @@ def _store_conflicts(
         field = FieldKey.parse(edit.key)
         if field and field.name == PURPOSE:
             _ask_leaders(work, conflict_id)
-
-
-def _pass_on_outline(work: UnitOfWork, paper_import: PaperImport) -> None:
-    """Send the chair the same file, of which only the held changes are left."""
-    rest = plan_file(work.session, work.sig.id, paper_import.text.encode())
-    copy = replace(paper_import, id=0, notes=(), preview=plan_hash(rest))
-    copy_id = edition_rows.add_import(work.session, work.sig.id, copy)
-    for leader in work.people_with(Permission.OUTLINE_WHITEPAPER.roles):
-        key = f"paper_import:{copy_id}:suggested:{leader.id}"
-        work.notify_user(leader, MessageKind.PAPER_SUGGESTIONS, copy_id, key=key)
 
 
 def _ask_leaders(work: UnitOfWork, conflict_id: int) -> None:

@@ -21,8 +21,7 @@ from templates.common.text import slug
 
 # Deeper nesting can only come from a faulty tool.
 _MAX_DEPTH = 60
-# A section's heading has level two.
-_TOP_SUBHEADING_LEVEL = 3
+_SECTION_LEVEL = 2
 _FENCE = (
     r"^[ \t]*(?P<fence>`{3,}(?![^\n]*`)|~{3,}).*?(?:^[ \t]*(?P=fence)[`~]*[ \t]*$|\Z)"
 )
@@ -67,8 +66,13 @@ class RenderedHtml(NamedTuple):
     headings: list[Heading]
 
 
-def render(text: str, prefix: str, pictures: Collection[str]) -> RenderedHtml | None:
-    """Render a text with ``prefix`` on all ids; return None if nested too deeply."""
+def render(
+    text: str, prefix: str, pictures: Collection[str], *, level: int = _SECTION_LEVEL
+) -> RenderedHtml | None:
+    """Render a text with ``prefix`` on all ids; return None if nested too deeply.
+
+    ``level`` is that of the heading above the text.
+    """
     notes: dict[str, str] = {}
 
     def extract_note(match: re.Match[str]) -> str:
@@ -77,7 +81,7 @@ def render(text: str, prefix: str, pictures: Collection[str]) -> RenderedHtml | 
         notes[match["label"]] = _INDENT.sub("", match["text"])
         return ""
 
-    section = _SectionRenderer(prefix, pictures, notes)
+    section = _SectionRenderer(prefix, pictures, notes, level)
     try:
         return section.render(
             FOOTNOTE_DEFINITION.sub(extract_note, _without_comments(text))
@@ -105,6 +109,7 @@ class _SectionRenderer:
     prefix: str
     pictures: Collection[str]
     notes: MutableMapping[str, str]
+    level: int
     parser: MarkdownIt = field(default_factory=markdown_parser)
     env: dict[str, Any] = field(default_factory=dict)
     anchors: set[str] = field(default_factory=set)
@@ -148,10 +153,10 @@ class _SectionRenderer:
     def _adjust_headings(self, tokens: Sequence[Token]) -> None:
         starts = [at for at, token in enumerate(tokens) if token.type == "heading_open"]
         top = min((int(tokens[at].tag[1]) for at in starts), default=7)
-        before = _TOP_SUBHEADING_LEVEL - 1
+        before = self.level
         for at in starts:
             # Never skip a level (WCAG 1.3.1).
-            level = int(tokens[at].tag[1]) + max(0, _TOP_SUBHEADING_LEVEL - top)
+            level = int(tokens[at].tag[1]) + max(0, self.level + 1 - top)
             before = min(level, before + 1, 6)
             tokens[at].tag = tokens[at + 2].tag = f"h{before}"
             anchor, words = self._anchor_and_text(tokens[at + 1])

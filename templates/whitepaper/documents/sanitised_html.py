@@ -20,6 +20,7 @@ from markdown.util import AtomicString
 
 from bot.domain.common.text import clean_with_tabs
 from bot.domain.whitepaper.markers import Region, split_regions
+from bot.domain.whitepaper.models import THEME_PREFIX
 from templates.common.text import markdown_block, slug
 from templates.whitepaper.documents import handwritten
 from templates.whitepaper.documents.box_parts import group_parts
@@ -192,7 +193,8 @@ def render_handwritten(
     because the page must not load anything. Excessively nested lists are shown as
     typed.
     """
-    rendered = handwritten.render(text, f"sec-{key}--", pictures)
+    level = 3 if key.startswith(THEME_PREFIX) else 2
+    rendered = handwritten.render(text, f"sec-{key}--", pictures, level=level)
     return rendered or RenderedHtml(_parser().convert(markdown_block(text)), [])
 
 

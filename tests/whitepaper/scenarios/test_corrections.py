@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from bot.domain.common.permissions import Role
 from bot.services.group import members
 from bot.services.group.members import Origin
 from bot.services.whitepaper import editions as whitepaper
@@ -13,7 +14,7 @@ from templates.whitepaper.documents import drafts as documents
 
 from support.corrected_paper import NIGHT_LINE, STATEMENT, add_practice, add_records
 from support.forms import messages_with
-from support.groups import TEAM
+from support.groups import TEAM, assign_role
 
 CHANNEL = "CSIG"
 pytestmark = pytest.mark.slow
@@ -133,6 +134,42 @@ def test_members_changes_are_applied_by_an_editor(scene):
 
     scene.message(scene.chair, "Imported:")
     assert "Nurses were" in scene.content(1).description
+    scene.message(other, "Your suggestions in *draft.md* have been accepted.")
+
+
+@pytest.fixture
+def editor(scene):
+    assign_role(scene.db, CHANNEL, "UOTHER", Role.EDITOR)
+    return scene.slack.person("UOTHER")
+
+
+def import_with_new_heading(scene, editor):
+    """Import an editor's file, and return the request that the chair gets."""
+    edited = scene.draft().replace("Nurses was", "Nurses were")
+    scene.send(editor, edited.replace("## Outlook", "## Next steps"))
+    editor.press(scene.message(editor, "needs the chair's approval"), "Import")
+    return scene.message(scene.chair, "These changes need your approval")
+
+
+def test_chair_approves_only_the_outline_of_an_editors_file(scene, editor):
+    request = import_with_new_heading(scene, editor)
+    scene.send(scene.chair, scene.draft().replace("Nurses were", "Nurses was"))
+    scene.chair.press(scene.message(scene.chair, "1 changed practice"), "Import")
+    scene.message(scene.chair, "Imported:* 1 changed practice")
+
+    scene.chair.press(request, "Approve")
+
+    scene.message(editor, "title or outline in *draft.md* have been accepted.")
+    assert "## Next steps" in scene.draft()
+    assert "Nurses was" in scene.content(1).description
+
+
+def test_declining_an_outline_says_that_the_rest_stays(scene, editor):
+    scene.chair.press(import_with_new_heading(scene, editor), "Decline")
+
+    scene.message(scene.chair, "is still imported")
+    scene.message(editor, "title or outline in *draft.md* have been declined.")
+    assert "## Outlook" in scene.draft()
 
 
 def test_25_rewritten_practices_are_paged_and_imported_at_once(scene):

@@ -3,14 +3,19 @@
 import random
 import re
 from dataclasses import replace
+from io import BytesIO
 
+import docx
 import pytest
 
+from bot.domain.common.errors import NotAllowedError
+from bot.domain.common.permissions import Role
 from bot.domain.whitepaper import PUBLISHED
 from bot.domain.whitepaper.outline_changes import Aspect
-from bot.services.whitepaper import editions
+from bot.services.whitepaper import editions, imports
 from templates.whitepaper.documents.drafts import build_draft
 from templates.whitepaper.documents.word import render_docx
+from templates.whitepaper.import_items import items
 from templates.whitepaper.import_previews import plain_text
 
 from support.edited_group import (
@@ -179,6 +184,57 @@ def test_editor_passes_changes_to_the_outline_on_to_the_chair(paper):
     assert held == {Aspect.CHAPTER_TITLE: True, Aspect.LEFT_OUT: False}
     assert "## Outlook" in draft(paper)
     assert "{#p-3}" not in draft(paper)
+
+
+@pytest.mark.parametrize("use_case", [imports.apply_import, imports.discard])
+def test_only_a_leader_decides_on_an_editors_outline(paper, use_case):
+    edited = draft(paper).replace("## Outlook", "## Next steps")
+    request_id = paper.import_draft(edited, paper.editor).import_id + 1
+    other_editor = paper.group.add(Role.EDITOR, "UEDITOR2")
+
+    with pytest.raises(NotAllowedError):
+        paper.do(use_case, other_editor, import_id=request_id)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "for_chair", "for_editor"),
+    [
+        ("**Licence:** ", "**Licence:** Not ", "/sig setup", None),
+        ("as reported by", "as told by", "/whitepaper outline", None),
+        (" · Version", " 12:00 · Version", None, None),
+        ("**Results.**", "**Outcome.**", None, None),
+        (
+            ", Estonia",
+            ", Estonia · €80,000",
+            "/practice edit P-1",
+            "/practice edit P-1",
+        ),
+    ],
+)
+def test_button_is_offered_only_to_those_who_can_make_the_fix(
+    paper, old, new, for_chair, for_editor
+):
+    edited = draft(paper).replace(old, new, 1)
+
+    for caller, command in ((paper.chair, for_chair), (paper.editor, for_editor)):
+        item = next(items(paper.preview_import(edited, caller).plan))
+        assert item.heading.startswith("Not imported")
+        assert (item.fix and item.fix.command) == command
+
+
+def test_heading_in_an_introduction_stays_below_its_theme(paper):
+    heading = "#### Night line (P-1)"
+    paper.import_draft(
+        draft(paper).replace(heading, f"#### Roofs\n\nSun.\n\n{heading}")
+    )
+
+    styles = {p.text: p.style.name for p in word_paragraphs(paper)}
+
+    assert styles["Roofs"] == styles["Night line (P-1)"]
+
+
+def word_paragraphs(paper):
+    return docx.Document(BytesIO(render_docx(draft(paper)).content)).paragraphs
 
 
 def test_chapter_with_text_that_the_editor_never_saw_is_not_removed(paper):

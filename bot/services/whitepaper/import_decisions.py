@@ -1,0 +1,49 @@
+"""Asks the chair about an editor's outline, and tells senders what was decided."""
+
+from dataclasses import replace
+
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.permissions import Permission
+from bot.domain.whitepaper.conflicts import (
+    ImportDecision,
+    ImportState,
+    PaperImport,
+    plan_hash,
+)
+from bot.services.group.unit_of_work import UnitOfWork, message_loader
+from bot.services.whitepaper.import_plans import plan_file
+from storage.whitepaper import editions as edition_rows
+
+_OUTLINE = ":outline"
+
+
+def ask_for_outline(work: UnitOfWork, imported: PaperImport) -> None:
+    """Send the chair the changes that an editor's import had to hold back."""
+    plan = plan_file(work.session, work.sig.id, imported.text.encode()).outline_only
+    request = replace(imported, id=0, notes=(), preview=plan_hash(plan))
+    request_id = edition_rows.add_import(work.session, work.sig.id, request)
+    edition_rows.save_journal(
+        work.session, replace(request, id=request_id), plan.changes
+    )
+    for leader in work.people_with(Permission.OUTLINE_WHITEPAPER.roles):
+        key = f"paper_import:{request_id}:suggested:{leader.id}"
+        work.notify_user(leader, MessageKind.PAPER_SUGGESTIONS, request_id, key=key)
+
+
+def tell_sender(work: UnitOfWork, stored: PaperImport, *, is_outline: bool) -> None:
+    """Tell a file's sender that someone else has applied or discarded it."""
+    key = f"paper_import:{stored.id}:decided{_OUTLINE if is_outline else ''}"
+    for person in work.people_with(Permission.COMMENT_WHITEPAPER.roles):
+        if person.id == stored.person_id != work.actor_id:
+            work.notify_user(person, MessageKind.PAPER_DECIDED, stored.id, key=key)
+
+
+@message_loader
+def load_decision(work: UnitOfWork, message: OutboxMessage) -> ImportDecision:
+    """Load what has become of a file."""
+    stored = edition_rows.get_import(work.session, work.sig.id, message.object_id)
+    return ImportDecision(
+        name=stored.name,
+        is_applied=stored.state is ImportState.TAKEN,
+        is_outline=message.key.endswith(_OUTLINE),
+    )
