@@ -223,7 +223,8 @@ def _add_import_comment(scene, import_id):
     with scene.database.begin() as session:
         row = session.get_one(PaperImportRow, import_id)
         row.notes = [asdict(edit)]
-        row.journal = [{"before": scene.mark("An earlier text")}]
+        earlier = {"aspect": "text", "key": "outlook", "before": scene.mark("Earlier")}
+        session.get_one(PaperImportRow, scene.ids.applied_import).journal = [earlier]
 
 
 def _publish_edition(scene):
