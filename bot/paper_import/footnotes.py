@@ -45,6 +45,15 @@ def footnotes_where_cited(
     return result
 
 
+def without_orphaned_notes(text: str, *, before: str) -> str:
+    """Delete the footnotes whose marks a text had ``before``, and has lost."""
+    orphans = set(_FOOTNOTE.findall(before)).difference(_FOOTNOTE.findall(text))
+    for match in [*_definitions(text)]:
+        if match["label"] in orphans:
+            text = text.replace(match[0], "").rstrip()
+    return text
+
+
 def with_notes_in_brackets(file: Outline) -> Outline:
     """Turn the footnotes that records cite into text, since records have none."""
 

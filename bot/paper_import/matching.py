@@ -41,14 +41,18 @@ def match_parts(base: Outline, blocks: Sequence[Block]) -> Outline:
 def is_excerpt(base: Outline, file: Outline) -> bool:
     """Whether a file is only a piece of its draft, so that what it lacks stays.
 
-    No editor cuts the cover, all practices or half of the chapters from a paper.
+    No editor cuts the cover, all practices or half of the chapters from a paper, or
+    everything from one practice on.
     """
     lacks_cover = COVER in base.by_anchor and COVER not in file.by_anchor
     homes = {part.chapter for part in base.of_kind(PartKind.PRACTICE)}
     has_practices = file.of_kind(PartKind.PRACTICE) or homes & file.by_anchor.keys()
     chapters = len(file.of_kind(PartKind.CHAPTER))
     is_short = 2 * chapters <= len(base.of_kind(PartKind.CHAPTER))
-    return lacks_cover or bool(homes and not has_practices) or is_short
+    practices = base.of_kind(PartKind.PRACTICE)
+    tail = base.parts[base.parts.index(practices[-1]) :] if practices else ()
+    is_cut_off = len(tail) > 1 and not any(p.anchor in file.by_anchor for p in tail)
+    return lacks_cover or bool(homes and not has_practices) or is_short or is_cut_off
 
 
 def _reference(heading: Block) -> str:

@@ -15,6 +15,8 @@ from bot.paper_import.outline import Part, letters_of, markdown_blocks, outline_
 _BLANK = re.compile(r"\n(?:[ \t]*\n)+|\n(?=#{1,6} )")
 _WORD = re.compile(r"[^\W_]+")
 _SNAPSHOT_LINE = re.compile(r'^snapshot: "\w*"$', re.MULTILINE)
+_RECORD_HEADING = re.compile(r"#+ .*\{#[pr]-[0-9]+\}")
+_MIN_PIECE_SHARE = 0.25
 _MIN_SENTENCE_LENGTH = 20  # letters
 _MIN_HEADING_SHARE = 0.5
 _MIN_GENERATED_SHARE = 0.25
@@ -24,7 +26,8 @@ def find_source_draft(text: str, drafts: Iterable[str]) -> str | None:
     """Return the draft that a text derives from, if any; ``drafts`` are oldest first.
 
     The text must have most of the draft's headings, and enough of its generated text to
-    rule out a different paper with the same chapters.
+    rule out a different paper with the same chapters. A single practice or
+    recommendation is recognised by its heading, which has its number.
     """
     text_keys = {*map(letters_of, _blocks(text))}
     best = None
@@ -46,11 +49,13 @@ def find_source_draft(text: str, drafts: Iterable[str]) -> str | None:
             letters_of(block) for _, block in _blocks_by_part(split_regions(draft))
         }
         similarity = len(draft_keys & text_keys) / max(len(draft_keys | text_keys), 1)
-        if (
-            similarity > highest
-            and len(headings & text_keys) >= _MIN_HEADING_SHARE * len(headings)
-            and len(assembled & text_keys) > _MIN_GENERATED_SHARE * len(assembled)
-        ):
+        has_chapters = len(headings & text_keys) >= _MIN_HEADING_SHARE * len(headings)
+        has_text = len(assembled & text_keys) > _MIN_GENERATED_SHARE * len(assembled)
+        records = {letters_of(b) for b in generated if _RECORD_HEADING.fullmatch(b)}
+        is_piece = not records.isdisjoint(text_keys) and (
+            len(draft_keys & text_keys) >= _MIN_PIECE_SHARE * len(text_keys)
+        )
+        if similarity > highest and (is_piece or (has_chapters and has_text)):
             best = draft
             highest = similarity
     return best

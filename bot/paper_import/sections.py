@@ -12,7 +12,7 @@ from bot.domain.whitepaper import Section
 from bot.domain.whitepaper.markers import Region, short_sha
 from bot.domain.whitepaper.numbering import restore_omitted
 from bot.domain.whitepaper.reimport import BodyEdit, MergeOutcome
-from bot.paper_import.footnotes import footnotes_where_cited
+from bot.paper_import.footnotes import footnotes_where_cited, without_orphaned_notes
 from bot.paper_import.outline import Block, Part, markdown_blocks
 
 _ITALIC = re.compile(r"\*[^\s*].*\*", re.DOTALL)
@@ -220,7 +220,7 @@ def _body_edit(text: SectionText, edited: str, merged: Merged) -> BodyEdit:
     current = text.current
     held = _held_reason(section)
     fate = MergeOutcome.CHANGED if current == text.region.body else MergeOutcome.MERGED
-    result = merged.ours
+    result = without_orphaned_notes(merged.ours, before=current)
     if held or not merged.is_clean:
         fate = held or MergeOutcome.CONFLICT
         # Whichever is chosen, the changes that do not conflict are kept.

@@ -215,6 +215,20 @@ def _changes(entries: Sequence[Json]) -> tuple[OutlineChange, ...]:
     )
 
 
+def applied_copies(
+    session: Session, sig_id: int, paper_import: PaperImport
+) -> Sequence[int]:
+    """Return the ids of the later uploads of the same text that were applied."""
+    return column(
+        session,
+        PaperImportRow.id,
+        sig_id=sig_id,
+        sha256=digest(paper_import.text),
+        state=ImportState.TAKEN,
+        id=After(paper_import.id),
+    )
+
+
 def discard_copies(session: Session, sig_id: int, paper_import: PaperImport) -> None:
     """Discard the later uploads of the same text that are still pending."""
     update_rows(

@@ -190,6 +190,12 @@ def _in_key_facts(edit: GeneratedEdit, key: RecordKey) -> Advice:
     if any(country_names.is_country(fact.rpartition(", ")[2]) for fact in changed):
         reason = "I can read a place with its country, such as Tartu, Estonia."
         return Advice(reason, Fix("Edit region", f"{form.command} details"))
+    if any(fact.startswith("Contributed by ") for fact in changed):
+        reason = (
+            "“Contributed by” names the author's cluster. To name a lead organisation "
+            "instead, enter it in the practice's form."
+        )
+        return Advice(reason, form)
     reason = (
         "In this line I can only correct the place and the lead organisation. "
         "Add or change anything else in the practice's form."

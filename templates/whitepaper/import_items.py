@@ -1,7 +1,7 @@
 """The items of an import's preview: all that it saves, and all that it leaves."""
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from bot.domain.whitepaper.conflicts import MAX_IMPORTED_COMMENTS
@@ -204,7 +204,9 @@ def outline_lines(plan: PaperImportPlan) -> Iterator[str]:
     """Yield a sentence for each change to the outline, and for what stays."""
     for change in plan.changes:
         held = " (needs the chair's approval)" if change.is_held else ""
-        if change.aspect is Aspect.REMOVED and change.is_held:
+        if change.is_kept:
+            yield f"The subtitle “{change.after}” is kept"
+        elif change.aspect is Aspect.REMOVED and change.is_held:
             yield (
                 f"Removing the chapter “{change.subject}” needs the chair's approval. "
                 "What people wrote in it is deleted or left out straight away"
@@ -216,6 +218,11 @@ def outline_lines(plan: PaperImportPlan) -> Iterator[str]:
             )
         else:
             yield from (f"{line}{held}" for line in _describe(change))
+    for change in plan.overtaken:
+        line = next(
+            iter(_describe(replace(change, subject=change.key))), "The new order"
+        )
+        yield f"{line}: no longer applies, as this has been changed since"
     if plan.is_excerpt:
         yield "This file has only part of the paper, so I won't delete what it lacks."
     for reason in dict.fromkeys(edit.reason for edit in plan.kept if edit.reason):
@@ -231,8 +238,6 @@ def _describe(change: OutlineChange) -> Sequence[str]:
     renamed = f"“{change.before}” becomes “{change.after}”"
     detail = "".join(change.details)
     match change.aspect, bool(change.before), bool(change.after):
-        case Aspect.SUBTITLE, _, _ if change.before == change.after:
-            return [f"The subtitle “{change.after}” is kept"]
         case Aspect.TITLE | Aspect.SUBTITLE, True, True:
             return [f"The {change.aspect} {renamed}"]
         case Aspect.TITLE | Aspect.SUBTITLE, _, is_new:

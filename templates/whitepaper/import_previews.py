@@ -126,12 +126,15 @@ def change_counts(plan: PaperImportPlan) -> str:
     suggested = sum(bool(edit.by) for edit in plan.generated) - threads
     pictures = sum(change.aspect is Aspect.PICTURE for change in plan.changes)
     saved = sum(edit.is_saved for edit in plan.bodies)
+    changes = [change for change in plan.changes if not change.is_kept]
+    held = sum(change.is_held for change in changes)
     counts = (
         (
-            len(plan.changes) - pictures,
+            len(changes) - pictures - held,
             "change to the outline",
             "changes to the outline",
         ),
+        (held, "change for the chair to approve", "changes for the chair to approve"),
         (new, "new section", "new sections"),
         (saved - new, "changed section", "changed sections"),
         (_count_of(plan, PRACTICE), "changed practice", "changed practices"),

@@ -103,7 +103,7 @@ def preview(
     if target.kind is PreviewKind.TRACKED:
         head += " This includes tracked changes."
     if sender and plan.is_outline_only:
-        head = f"<@{sender}> has changed the title or outline of the paper.\n{head}"
+        head = f"<@{sender}> suggests changes to the title or outline.\n{head}"
     elif sender:
         head = f"<@{sender}> suggests changes to the white paper.\n{head}"
     if is_refreshed:
@@ -306,7 +306,12 @@ def decision_message(decision: ImportDecision) -> Post:
     what = "changes to the title or outline" if decision.is_outline else "suggestions"
     outcome = "accepted" if decision.is_applied else "declined"
     name = mrkdwn(truncate(decision.name, _NAME_LIMIT))
-    return paragraph(f"Your {what} in *{name}* have been {outcome}.")
+    text = f"Your {what} in *{name}* have been {outcome}"
+    if decision.is_partial and decision.is_outline:
+        text += ", except where someone else had made a change in the meantime"
+    elif decision.is_partial:
+        text += ", except those to the title or outline, which the chair will decide"
+    return paragraph(f"{text}.")
 
 
 def discarded(name: str, kind: PreviewKind = PreviewKind.EDITS) -> Post:

@@ -10,6 +10,7 @@ T = TypeVar("T", bound=Hashable)
 # A word with the spaces before it, so that appending one leaves the last unchanged.
 _WORD = re.compile(r"[^\S\n]*\S+|[^\S\n]+|\n")
 _LINE = re.compile(r"[^\n]+|\n")
+_SENTENCE = re.compile(r"[^\n.!?]+")
 _SENTENCE_END = re.compile(r"(?:[.!?][\"'”\u2019)*_]*|\n)\Z")
 
 
@@ -47,7 +48,18 @@ def merge_texts(base: str, ours: str, theirs: str) -> Merged:
     texts = (base.rstrip("\n"), ours.rstrip("\n"), theirs.rstrip("\n"))
     ending = min(ours[len(texts[1]) :], theirs[len(texts[2]) :])
     merged = _merge(_LINE, texts, _merge_words)
-    return Merged(merged.ours + ending, merged.theirs + ending)
+    kept = _sentences(ours) & _sentences(theirs)
+    # Half of a move would delete a sentence that both sides have kept.
+    return Merged(
+        *(
+            text + ending if all(sentence in text for sentence in kept) else own
+            for text, own in zip(merged, (ours, theirs), strict=True)
+        )
+    )
+
+
+def _sentences(text: str) -> set[str]:
+    return {sentence.strip() for sentence in _SENTENCE.findall(text)}
 
 
 def merge(base: str, ours: str, theirs: str) -> str | None:

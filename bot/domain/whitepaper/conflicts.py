@@ -80,6 +80,7 @@ class ImportDecision:
     name: str
     is_applied: bool
     is_outline: bool
+    is_partial: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -65,3 +65,8 @@ class OutlineChange:
     def needs_leader(self) -> bool:
         """Whether only the chair or secretariat may make this change."""
         return self.aspect in _FOR_LEADERS
+
+    @property
+    def is_kept(self) -> bool:
+        """Whether it only stores the default subtitle, which a new title would drop."""
+        return self.aspect is Aspect.SUBTITLE and self.before == self.after

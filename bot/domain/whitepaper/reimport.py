@@ -208,7 +208,8 @@ class PaperImportPlan:
     to its outline instead. ``generated`` is what is not imported, ``knock_on`` is the
     automatic text that will change too, and ``kept`` are the parts that have changed
     since the draft. A plan that ``is_outline_only`` has what an editor's import left to
-    the chair. Unless it ``is_for_leader``, its reader may not change the outline.
+    the chair, less what was ``overtaken`` by later changes. Unless it
+    ``is_for_leader``, its reader may not change the outline.
     """
 
     version: str
@@ -227,6 +228,7 @@ class PaperImportPlan:
     is_excerpt: bool = False
     is_outline_only: bool = False
     is_for_leader: bool = True
+    overtaken: tuple[OutlineChange, ...] = ()
 
     @property
     def outline_only(self) -> "PaperImportPlan":

@@ -91,6 +91,7 @@ def apply_edits(
             text = "\n\n".join(
                 BlockEdits(edits.changed, added).texts(first, last, blocks)
             )
+            text = _with_pictures(text, "\n".join(lines[start:end]), blocks[first:last])
             if text:
                 output += _keep_alignment(lines[start:end], text)
             elif end < len(lines) and not lines[end]:
@@ -110,6 +111,17 @@ def _without_pictures(body: str, changed: Sequence[WordBlock]) -> str:
     ):
         body = re.sub(rf"!\[[^\]]*\]\({re.escape(name)}\)", "", body, count=1)
     return body
+
+
+def _with_pictures(text: str, source: str, blocks: Sequence[WordBlock]) -> str:
+    """Keep the pictures of a paragraph that are blocks of their own in Word."""
+    in_blocks = _PICTURE.findall("".join(block.text for block in blocks))
+    texts = [text]
+    for picture in _PICTURE.finditer(source):
+        if picture[1] not in in_blocks:
+            is_first = not _PICTURE.sub("", source[: picture.start()]).strip()
+            texts.insert(texts.index(text) if is_first else len(texts), picture[0])
+    return "\n\n".join(filter(None, texts))
 
 
 def _keep_alignment(before: Sequence[str], text: str) -> list[str]:

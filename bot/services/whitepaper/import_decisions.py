@@ -15,6 +15,7 @@ from bot.services.whitepaper.import_plans import plan_file
 from storage.whitepaper import editions as edition_rows
 
 _OUTLINE = ":outline"
+_PARTIAL = ":partial"
 
 
 def ask_for_outline(work: UnitOfWork, imported: PaperImport) -> None:
@@ -30,9 +31,13 @@ def ask_for_outline(work: UnitOfWork, imported: PaperImport) -> None:
         work.notify_user(leader, MessageKind.PAPER_SUGGESTIONS, request_id, key=key)
 
 
-def tell_sender(work: UnitOfWork, stored: PaperImport, *, is_outline: bool) -> None:
+def tell_sender(
+    work: UnitOfWork, stored: PaperImport, *, is_outline: bool, is_partial: bool = False
+) -> None:
     """Tell a file's sender that someone else has applied or discarded it."""
-    key = f"paper_import:{stored.id}:decided{_OUTLINE if is_outline else ''}"
+    key = f"paper_import:{stored.id}:decided"
+    key += _OUTLINE if is_outline else ""
+    key += _PARTIAL if is_partial else ""
     for person in work.people_with(Permission.COMMENT_WHITEPAPER.roles):
         if person.id == stored.person_id != work.actor_id:
             work.notify_user(person, MessageKind.PAPER_DECIDED, stored.id, key=key)
@@ -45,5 +50,6 @@ def load_decision(work: UnitOfWork, message: OutboxMessage) -> ImportDecision:
     return ImportDecision(
         name=stored.name,
         is_applied=stored.state is ImportState.TAKEN,
-        is_outline=message.key.endswith(_OUTLINE),
+        is_outline=_OUTLINE in message.key,
+        is_partial=_PARTIAL in message.key,
     )

@@ -18,6 +18,7 @@ from bot.domain.whitepaper.manuscripts import Manuscript, plan_chapters
 from bot.domain.whitepaper.markers import decode_draft, parse_draft
 from bot.domain.whitepaper.numbering import Numbering
 from bot.domain.whitepaper.outline import has_default_title, initial_paper
+from bot.domain.whitepaper.outline_changes import OutlineChange
 from bot.domain.whitepaper.reimport import Finding, GeneratedEdit, PaperImportPlan
 from bot.paper_import import check
 from bot.paper_import.check import CustomTemplates
@@ -57,14 +58,22 @@ def plan_file(
 def plan_stored(session: Session, sig_id: int, stored: PaperImport) -> PaperImportPlan:
     """Plan a stored import against the current paper."""
     plan = plan_file(session, sig_id, stored.text.encode(), stored.notes)
-    # The rest of such a file has been imported, and may have been corrected since.
-    return plan.outline_only if is_outline_request(session, stored) else plan
+    requested = requested_changes(session, stored)
+    if requested is None:
+        return plan
+    # The rest of the file has been imported, and may have been corrected since.
+    plan = plan.outline_only
+    left = {(change.aspect, change.key) for change in plan.changes}
+    overtaken = (c for c in requested if (c.aspect, c.key) not in left)
+    return replace(plan, overtaken=tuple(overtaken))
 
 
-def is_outline_request(session: Session, stored: PaperImport) -> bool:
-    """Whether an import waits for the chair to approve changes to the outline."""
+def requested_changes(
+    session: Session, stored: PaperImport
+) -> Sequence[OutlineChange] | None:
+    """Return the changes to the outline, if an import only asks the chair for those."""
     is_pending = stored.state is ImportState.PENDING
-    return is_pending and edition_rows.journal(session, stored.id) is not None
+    return edition_rows.journal(session, stored.id) if is_pending else None
 
 
 def checked(

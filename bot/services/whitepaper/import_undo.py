@@ -22,6 +22,7 @@ from bot.domain.whitepaper.conflicts import (
     ConflictState,
     ImportJournal,
     ImportState,
+    PaperImport,
     UndoneImport,
 )
 from bot.domain.whitepaper.outline_changes import YES, Aspect, OutlineChange
@@ -106,6 +107,9 @@ def _undo(work: UnitOfWork, import_id: int, needed: int) -> UndoneImport:
         raise InvalidTransitionError(
             f"The import of {stored.name} has already been undone."
         )
+    # The text of a chapter cannot come back while its removal stands.
+    approvals = (_undo(work, other, needed) for other in _approvals(work, stored))
+    left = [name for undone in approvals for name in undone.left]
     anchors = (change.key.lower().partition(":")[0] for change in journal)
     state = import_outline.read_state(
         work, {*filter(None, map(RecordKey.parse, anchors))}
@@ -121,7 +125,20 @@ def _undo(work: UnitOfWork, import_id: int, needed: int) -> UndoneImport:
     edition_rows.discard_copies(work.session, work.sig.id, stored)
     edition_rows.update_import(work.session, stored, state=ImportState.DISCARDED)
     work.audit("undid", "paper_import", import_id)
-    return UndoneImport(name=stored.name, left=tuple(dict.fromkeys(undo.left)))
+    return UndoneImport(
+        name=stored.name, left=tuple(dict.fromkeys([*left, *undo.left]))
+    )
+
+
+def _approvals(work: UnitOfWork, stored: PaperImport) -> list[int]:
+    """Return the imports by which the chair approved this one's outline."""
+    copies = edition_rows.applied_copies(work.session, work.sig.id, stored)
+    journals = {copy: edition_rows.journal(work.session, copy) for copy in copies}
+    return [
+        copy
+        for copy, journal in journals.items()
+        if journal and all(change.needs_leader for change in journal)
+    ]
 
 
 class _Undo:

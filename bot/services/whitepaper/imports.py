@@ -277,7 +277,7 @@ def discard(work: UserUnitOfWork, *, import_id: int) -> str:
     if stored.state is ImportState.TAKEN:
         raise InvalidTransitionError(f"{stored.name} has already been imported.")
     if stored.state is ImportState.PENDING:
-        is_outline = import_plans.is_outline_request(work.session, stored)
+        is_outline = import_plans.requested_changes(work.session, stored) is not None
         if is_outline and stored.person_id != work.actor_id:
             work.require(Permission.OUTLINE_WHITEPAPER)
         import_decisions.tell_sender(work, stored, is_outline=is_outline)
@@ -307,8 +307,8 @@ def lock_import(
 def _plan_stored(work: UnitOfWork, stored: PaperImport) -> PaperImportPlan:
     if stored.state is ImportState.DISCARDED:
         message = (
-            f"{stored.name} has been discarded. Upload it again with /whitepaper "
-            "import."
+            f"{stored.name} has been discarded, or its import has been undone. "
+            "You can upload it again with /whitepaper import."
         )
         raise InvalidTransitionError(message)
     return import_plans.plan_stored(work.session, work.sig.id, stored)
@@ -338,9 +338,15 @@ def _apply(
             comment_service.forward_to_author(work, comment, anchor=note.anchor)
     edition_rows.update_import(work.session, stored, state=ImportState.TAKEN)
     work.audit("imported", "paper_import", stored.id)
-    if any(change.is_held for change in plan.changes):
+    is_held = any(change.is_held for change in plan.changes)
+    if is_held:
         import_decisions.ask_for_outline(work, stored)
-    import_decisions.tell_sender(work, stored, is_outline=plan.is_outline_only)
+    import_decisions.tell_sender(
+        work,
+        stored,
+        is_outline=plan.is_outline_only,
+        is_partial=is_held or bool(plan.overtaken),
+    )
     return replace(result, is_applied=True)
 
 

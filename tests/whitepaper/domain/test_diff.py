@@ -88,6 +88,16 @@ def test_edits_to_adjacent_lines_merge():
     assert merge("1\n2\n3", "one\n2\n3", "1\ntwo\n3") == "one\ntwo\n3"
 
 
+def test_move_that_conflicts_is_held_as_a_whole():
+    base = "Cheap measures come first. Meters come later."
+    ours = base.replace("Cheap", "Low-cost")
+
+    merged = merge_texts(base, ours, "Meters come later. Cheap measures come first.")
+
+    assert not merged.is_clean
+    assert all(text.count("Meters come later.") == 1 for text in merged)
+
+
 def test_merging_never_runs_two_lines_together():
     assert merge("One.\n\nOne.", "Two.\nOne.", "One.\nThree.") is None
 

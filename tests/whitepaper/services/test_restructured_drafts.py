@@ -10,10 +10,13 @@ import pytest
 
 from bot.domain.common.errors import NotAllowedError
 from bot.domain.common.permissions import Role
+from bot.domain.practices.images import Picture, pasted_name
 from bot.domain.whitepaper import PUBLISHED
 from bot.domain.whitepaper.outline_changes import Aspect
-from bot.services.whitepaper import editions, imports
+from bot.services.practices import images
+from bot.services.whitepaper import editions, import_undo, imports
 from templates.whitepaper.documents.drafts import build_draft
+from templates.whitepaper.documents.plain_text import plain_lines
 from templates.whitepaper.documents.word import render_docx
 from templates.whitepaper.import_items import items
 from templates.whitepaper.import_previews import plain_text
@@ -30,6 +33,7 @@ from support.edited_group import (
 from support.google_docs import through_google_docs
 from support.open_draft import Kind
 from support.printed_paper import photo
+from support.word_editor import WordEditor
 
 EDITS = (
     "{old} {new}",
@@ -438,3 +442,89 @@ def test_picture_replaces_that_of_a_practice(paper):
 
     assert len(printed[0]) == len(printed[1]) == 1
     assert printed[0] != printed[1]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("layout", ["Money matters. {}", "{} Money matters."])
+def test_editing_the_words_beside_a_picture_keeps_it(paper, layout):
+    picture = Picture(name=pasted_name(photo()), alt="A ward", content=photo())
+    images.save_all(paper.group.database, paper.group.sig.id, [picture])
+    paper.write("outlook", layout.format(f"![A ward]({picture.name})"))
+    markdown, pictures = next_draft(paper)
+    editor = WordEditor(render_docx(markdown, pictures=pictures).content)
+    editor.replace("Money", "Time matters.")
+
+    paper.apply_import(preview_file(paper, "a.docx", editor.save()), paper.chair)
+
+    assert "Time matters." in draft(paper)
+    assert draft(paper).count(picture.name) == 1
+
+
+@pytest.mark.slow
+def test_word_file_with_one_practice_edits_that_practice(paper):
+    document = docx.Document(BytesIO(render_docx(draft(paper)).content))
+    texts = [p.text for p in document.paragraphs]
+    start, end = map(texts.index, ("Night line (P-1)", "Fall sensors (P-3)"))
+    kept = {p._p for p in document.paragraphs[start:end]}
+    body = document.element.body
+    body[:-1] = [element for element in body[:-1] if element in kept]
+    document.paragraphs[2].add_run(" It is free.")
+    file = BytesIO()
+    document.save(file)
+
+    plan = preview_file(paper, "one.docx", file.getvalue()).plan
+
+    assert ([edit.anchor for edit in plan.records], plan.bodies) == (["p-1"], ())
+    assert plan.changes == ()
+
+
+def test_first_half_of_a_draft_deletes_nothing(paper):
+    text = draft(paper)
+
+    assert not paper.preview_import(text[: text.index("### Staff")]).plan.changes
+
+
+def test_footnote_goes_when_an_older_file_deletes_its_mark(paper):
+    paper.write("outlook", "Most regions lack nurses.[^a]")
+    edited = draft(paper).replace("nurses.[^a]", "nurses.")
+    paper.write("outlook", "Most regions lack nurses.[^a]\n\n[^a]: Eurostat.")
+
+    paper.import_draft(edited)
+
+    assert "Eurostat" not in draft(paper)
+
+
+def test_chair_sees_which_requested_changes_no_longer_apply(paper):
+    text = draft(paper)
+    renamed = text.replace("## Outlook", "## Next steps").replace(
+        "## Barriers", "## Risks"
+    )
+    request_id = paper.import_draft(renamed, paper.editor).import_id + 1
+    paper.import_draft(text.replace("## Outlook", "## Plans"), paper.chair)
+
+    plan = paper.do(imports.get_preview, paper.chair, import_id=request_id).plan
+
+    assert [change.after for change in plan.changes] == ["Risks"]
+    assert "“Next steps”: no longer applies" in plain_text("draft.md", plan)
+
+
+def test_undoing_a_join_also_undoes_the_chairs_approval(paper):
+    before = part_of(draft(paper), "sec-barriers")
+    joined = re.sub(r"## Barriers.*|<!-- sig:\w+ barriers.*", "", draft(paper))
+    joined = joined.replace("<!-- sig:end introduction -->", "")
+    joined = re.sub(
+        r"(?=## Recommendations)", "<!-- sig:end introduction -->\n", joined
+    )
+    import_id = paper.import_draft(joined, paper.editor).import_id
+    assert paper.do(
+        imports.apply_import, paper.chair, import_id=import_id + 1
+    ).is_applied
+    assert "## Barriers" not in draft(paper)
+
+    undone = paper.do(import_undo.undo_import, paper.editor, import_id=import_id)
+
+    assert undone.left == ()
+    assert (
+        plain_lines(part_of(draft(paper), "sec-barriers"))[2:-1]
+        == plain_lines(before)[2:-1]
+    )
