@@ -25,6 +25,8 @@ OUTCOME_LABELS = {
     MergeOutcome.LOCKED: "is locked",
     MergeOutcome.GONE: "is no longer in the paper",
 }
+NOT_PRINTED = "An empty section is left out of the PDF."
+_EMPTIED = f"No text of your own is left here. {NOT_PRINTED}"
 _NOT_TAKEN = "Printed text, compared with your file"
 
 
@@ -68,7 +70,8 @@ def items(plan: PaperImportPlan) -> Iterator[PreviewItem]:
             )
     for body in plan.bodies:
         if body.is_saved and body.result != body.current:
-            yield PreviewItem(heading=body.title, changes=[_saved(body)])
+            remark = "" if body.result.strip() else _EMPTIED
+            yield PreviewItem(heading=body.title, remark=remark, changes=[_saved(body)])
     if plan.unplaced:
         yield PreviewItem(
             heading="Unplaced text",

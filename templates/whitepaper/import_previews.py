@@ -178,7 +178,8 @@ def lines(plan: PaperImportPlan, *, limit: int | None = None) -> Iterator[str]:
 
 def _section(edit: BodyEdit) -> str:
     if edit.is_new:
-        return f"New section “{edit.title}” ({_size(edit.edited)})"
+        line = f"New section “{edit.title}” ({_size(edit.edited)})"
+        return line if edit.edited.strip() else f"{line}. {import_items.NOT_PRINTED}"
     if edit.fate.is_clean:
         verb = "will be added to the end of" if edit.current.strip() else "will go into"
         return f"“{edit.chapter}” {verb} {edit.title} ({_size(edit.edited)})"

@@ -73,6 +73,8 @@ def _forms(line, others):
 def _is_quoted(line, said):
     if line.text == PICTURE:
         return bool(re.search(r"(?i)picture|image", said))
+    if line.text.startswith("To be written"):
+        return _words("An empty section is left out of the PDF") in said
     return _words(line.text) in said
 
 

@@ -10,10 +10,10 @@ import pytest
 
 from bot.domain.common.errors import NotAllowedError
 from bot.domain.common.permissions import Role
-from bot.domain.practices.images import Picture, pasted_name
 from bot.domain.whitepaper import PUBLISHED
 from bot.domain.whitepaper.outline_changes import Aspect
-from bot.services.practices import images
+from bot.paper_import.word.blocks import WordBlock
+from bot.paper_import.word.rewriting import BlockEdits, apply_edits
 from bot.services.whitepaper import editions, import_undo, imports
 from templates.whitepaper.documents.drafts import build_draft
 from templates.whitepaper.documents.plain_text import plain_lines
@@ -33,7 +33,6 @@ from support.edited_group import (
 from support.google_docs import through_google_docs
 from support.open_draft import Kind
 from support.printed_paper import photo
-from support.word_editor import WordEditor
 
 EDITS = (
     "{old} {new}",
@@ -444,20 +443,16 @@ def test_picture_replaces_that_of_a_practice(paper):
     assert printed[0] != printed[1]
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("layout", ["Money matters. {}", "{} Money matters."])
-def test_editing_the_words_beside_a_picture_keeps_it(paper, layout):
-    picture = Picture(name=pasted_name(photo()), alt="A ward", content=photo())
-    images.save_all(paper.group.database, paper.group.sig.id, [picture])
-    paper.write("outlook", layout.format(f"![A ward]({picture.name})"))
-    markdown, pictures = next_draft(paper)
-    editor = WordEditor(render_docx(markdown, pictures=pictures).content)
-    editor.replace("Money", "Time matters.")
+@pytest.mark.parametrize("is_first", [False, True])
+def test_editing_the_words_beside_a_picture_keeps_it(is_first):
+    picture = WordBlock(text="![Picture](picture-32c4c131d13a.jpg)", letters="")
+    old, new = (WordBlock(text=text, letters=text) for text in ("old", "new"))
+    blocks = [picture, old] if is_first else [old, picture]
+    body = "".join(block.text for block in blocks)
 
-    paper.apply_import(preview_file(paper, "a.docx", editor.save()), paper.chair)
+    edited = apply_edits(body, blocks, BlockEdits({blocks.index(old): [new]}))
 
-    assert "Time matters." in draft(paper)
-    assert draft(paper).count(picture.name) == 1
+    assert edited.split("\n\n") == [b.text.replace("old", "new") for b in blocks]
 
 
 @pytest.mark.slow

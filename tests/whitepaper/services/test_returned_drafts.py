@@ -155,9 +155,10 @@ def is_automatic(line):
 
 
 def without_empty_subheadings(lines):
-    """Drop the heading of a theme that has lost its practices, for example."""
+    """Drop the heading of an emptied foreword, or of a theme without practices."""
     for line, following in itertools.zip_longest(lines, lines[1:]):
-        if line.level != 2 or (following and following.level not in {1, 2}):
+        is_empty = not following or following.level in {1, line.level}
+        if not (is_empty and (line.level == 2 or line.text == "Foreword")):
             yield line
 
 
