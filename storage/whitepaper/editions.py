@@ -19,11 +19,15 @@ from bot.domain.whitepaper.conflicts import (
     PaperImport,
 )
 from bot.domain.whitepaper.markers import EditedDraft
-from bot.domain.whitepaper.outline_changes import Aspect, OutlineChange
+from bot.domain.whitepaper.outline_changes import (
+    OutlineChange,
+    from_journal,
+    to_journal,
+)
 from bot.domain.whitepaper.reimport import BodyEdit
 from storage.common.conditions import After, Before, Not
 from storage.common.mapping import record_of, values_of
-from storage.common.queries import Repository, TableQuery, column
+from storage.common.queries import Repository, TableQuery
 from storage.common.statements import (
     delete_rows,
     insert_once,
@@ -37,7 +41,6 @@ from storage.tables import (
     PaperImportRow,
     SectionConflictRow,
 )
-from storage.tables.columns import Json
 
 _NEWEST = TableQuery(Edition, EditionRow, "-id")
 _PICTURES = TableQuery(Picture, EditionPictureRow, "position")
@@ -171,17 +174,7 @@ def save_journal(
     session: Session, paper_import: PaperImport, changes: Sequence[OutlineChange]
 ) -> None:
     """Store what an import has changed."""
-    entries = [
-        {"aspect": c.aspect.value, "key": c.key, "before": c.before, "after": c.after}
-        for c in changes
-    ]
-    update_rows(session, PaperImportRow, {"journal": entries}, id=paper_import.id)
-
-
-def journal(session: Session, import_id: int) -> tuple[OutlineChange, ...] | None:
-    """Return what an import changed; None if it was not applied, or not recorded."""
-    (entries,) = column(session, PaperImportRow.journal, id=import_id)
-    return None if entries is None else _changes(entries)
+    update_import(session, paper_import, journal=to_journal(changes))
 
 
 def journals(session: Session, sig_id: int) -> tuple[ImportJournal, ...]:
@@ -201,28 +194,20 @@ def journals(session: Session, sig_id: int) -> tuple[ImportJournal, ...]:
             file_name=name,
             person_id=person_id,
             uploaded_at=created_at,
-            changes=_changes(entries),
+            changes=from_journal(entries),
         )
         for import_id, name, person_id, created_at, entries in session.execute(query)
         if entries
     )
 
 
-def _changes(entries: Sequence[Json]) -> tuple[OutlineChange, ...]:
-    return tuple(
-        OutlineChange(**entry | {"aspect": Aspect(entry["aspect"])})
-        for entry in entries
-    )
-
-
 def applied_copies(
     session: Session, sig_id: int, paper_import: PaperImport
-) -> Sequence[int]:
-    """Return the ids of the later uploads of the same text that were applied."""
-    return column(
+) -> tuple[PaperImport, ...]:
+    """Return the later uploads of the same text that were applied."""
+    return _IMPORTS.all(
         session,
-        PaperImportRow.id,
-        sig_id=sig_id,
+        sig_id,
         sha256=digest(paper_import.text),
         state=ImportState.TAKEN,
         id=After(paper_import.id),

@@ -72,12 +72,13 @@ def conflict_modal(
     """
     conflict = view.conflict
     current = view.current
+    from_file = view.from_file
     is_in_paper = view.is_in_paper
-    fits = max(len(current), len(conflict.edited)) <= FORM_LIMIT
+    fits = max(len(current), len(from_file)) <= FORM_LIMIT
     blocks: list[Content] = ["" if own_text is None else _CHANGED]
     reason = _conflict_reason(conflict, is_in_paper=is_in_paper)
     blocks.append(f"{reason} {other_author(view.other)}".strip())
-    blocks.append(f"```{_difference(current, conflict.edited)}```")
+    blocks.append(f"```{_difference(current, from_file)}```")
     options: dict[str, str] = {ConflictSide.STORED: "The saved version (-)"}
     if is_in_paper:
         options[ConflictSide.FROM_FILE] = "The version in the file (+)"
@@ -90,7 +91,7 @@ def conflict_modal(
         )
     )
     if ConflictSide.MINE in options:
-        text = conflict.edited if own_text is None else own_text
+        text = from_file if own_text is None else own_text
         hint = (
             "Used if you select “My own text”. It starts as a copy of the file's "
             "version."

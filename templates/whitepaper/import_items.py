@@ -212,11 +212,11 @@ def outline_lines(plan: PaperImportPlan) -> Iterator[str]:
         elif change.aspect is Aspect.REMOVED and change.is_held:
             yield (
                 f"Removing the chapter “{change.subject}” needs the chair's approval. "
-                "What people wrote in it is deleted or left out straight away"
+                "Anything written in it is deleted or left out straight away"
             )
         elif change.aspect is Aspect.REMOVED and plan.is_outline_only:
             yield (
-                f"The chapter “{change.subject}” is removed. What people wrote in it "
+                f"The chapter “{change.subject}” is removed. Anything written in it "
                 "has already been deleted or left out"
             )
         else:

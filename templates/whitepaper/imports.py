@@ -14,7 +14,7 @@ from bot.domain.whitepaper.conflicts import (
     UndoneImport,
 )
 from bot.domain.whitepaper.markers import MAX_BYTES
-from bot.domain.whitepaper.outline_changes import Aspect
+from bot.domain.whitepaper.outline_changes import Aspect, is_outline_only
 from bot.domain.whitepaper.reimport import PaperImportPlan, RecordEdit
 from templates.common import buttons, forms
 from templates.common.messages import (
@@ -135,7 +135,7 @@ def _remarks(plan: PaperImportPlan, *, may_import: bool) -> Iterator[str]:
     elif plan.changes_nothing and not plan.generated:
         yield "There's nothing to import."
     elif plan.is_outline_only:
-        yield "_These changes need your approval. The rest of the file is imported._"
+        yield "_These changes need your approval. The rest has already been imported._"
     if plan.conflicts and may_import:
         yield (
             "_Nothing will be overwritten. You can resolve conflicts after the import._"
@@ -272,7 +272,7 @@ def recent_imports(journals: Sequence[ImportJournal], sig_id: int) -> Post:
 
 def _journal_line(journal: ImportJournal) -> str:
     name = f"*{mrkdwn(truncate(journal.file_name, _NAME_LIMIT))}*"
-    if all(change.needs_leader for change in journal.changes):
+    if is_outline_only(journal.changes):
         name += " (title and outline)"
     return f"{name}, uploaded on {long_date(journal.uploaded_at.date())}"
 
@@ -318,8 +318,8 @@ def discarded(name: str, kind: PreviewKind = PreviewKind.EDITS) -> Post:
     """Confirm that an import was discarded."""
     if kind is PreviewKind.OUTLINE:
         return paragraph(
-            f"The title and outline stay as they are. The rest of *{mrkdwn(name)}* is "
-            "still imported, including any deletions. To take that back too, use "
+            f"The title and outline stay as they are. The rest of *{mrkdwn(name)}* "
+            "is still imported, including any deletions. To reverse that too, use "
             "`/whitepaper undo`."
         )
     return paragraph(f"*{mrkdwn(name)}* has been discarded. Nothing was changed.")

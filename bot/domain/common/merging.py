@@ -49,13 +49,12 @@ def merge_texts(base: str, ours: str, theirs: str) -> Merged:
     ending = min(ours[len(texts[1]) :], theirs[len(texts[2]) :])
     merged = _merge(_LINE, texts, _merge_words)
     kept = _sentences(ours) & _sentences(theirs)
-    # Half of a move would delete a sentence that both sides have kept.
-    return Merged(
-        *(
-            text + ending if all(sentence in text for sentence in kept) else own
-            for text, own in zip(merged, (ours, theirs), strict=True)
-        )
-    )
+
+    def whole(result: str, own: str) -> str:
+        # Half of a move would delete a sentence that both sides have kept.
+        return result + ending if all(sentence in result for sentence in kept) else own
+
+    return Merged(whole(merged.ours, ours), whole(merged.theirs, theirs))
 
 
 def _sentences(text: str) -> set[str]:

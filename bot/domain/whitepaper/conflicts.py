@@ -8,12 +8,13 @@ from enum import StrEnum
 from typing import Annotated
 
 from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
+from bot.domain.common.merging import merge_texts
 from bot.domain.common.records import DbColumn, NestedRecords
 from bot.domain.common.text import digest, normalise
 from bot.domain.recommendations.amendments import ChangeKind
 from bot.domain.whitepaper.comments import COMMENT_LIMIT
-from bot.domain.whitepaper.outline_changes import OutlineChange
-from bot.domain.whitepaper.record_fields import FieldKey, StoredRecord
+from bot.domain.whitepaper.outline_changes import OutlineChange, from_journal
+from bot.domain.whitepaper.record_fields import FACTS, FieldKey, StoredRecord
 from bot.domain.whitepaper.reimport import (
     ChangeAuthor,
     GeneratedEdit,
@@ -60,6 +61,17 @@ class PaperImport:
     preview: str
     state: ImportState = ImportState.PENDING
     notes: Annotated[tuple[GeneratedEdit, ...], NestedRecords(GeneratedEdit)] = ()
+    journal: list[dict[str, str]] | None = None
+
+    @property
+    def changes(self) -> tuple[OutlineChange, ...]:
+        """What it has changed or, while it is pending, asks the chair to change."""
+        return from_journal(self.journal or ())
+
+    @property
+    def is_outline_request(self) -> bool:
+        """Whether it holds only what an editor's import has left to the chair."""
+        return self.state is ImportState.PENDING and self.journal is not None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -176,6 +188,14 @@ class ConflictView:
             return self.record.text(self.conflict.field.name)
         return self.stored.body if self.stored else self.conflict.current
 
+    @property
+    def from_file(self) -> str:
+        """The file's version, with the edits that have been made elsewhere since."""
+        conflict = self.conflict
+        if conflict.field and conflict.field.name in FACTS:  # replaced as a whole
+            return conflict.edited
+        return merge_texts(conflict.current, self.current, conflict.edited).theirs
+
 
 class ConflictSide(StrEnum):
     """The version chosen to resolve a conflict."""
@@ -208,7 +228,7 @@ class ConflictResolution:
         """
         texts = {
             ConflictSide.STORED: view.current,
-            ConflictSide.FROM_FILE: view.conflict.edited,
+            ConflictSide.FROM_FILE: view.from_file,
         }
         is_own = self.body.strip() not in map(str.strip, ("", *texts.values()))
         if is_own and self.side in texts:

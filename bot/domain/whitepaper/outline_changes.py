@@ -1,7 +1,9 @@
 """Changes to what the paper contains and in which order, as opposed to its texts."""
 
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from enum import StrEnum
+from typing import Any
 
 # The value of ``REMOVED`` and ``LEFT_OUT`` when they apply; otherwise it is empty.
 YES = "yes"
@@ -70,3 +72,24 @@ class OutlineChange:
     def is_kept(self) -> bool:
         """Whether it only stores the default subtitle, which a new title would drop."""
         return self.aspect is Aspect.SUBTITLE and self.before == self.after
+
+
+def is_outline_only(changes: Sequence[OutlineChange]) -> bool:
+    """Whether there are changes, and only the chair or secretariat may make them."""
+    return bool(changes) and all(change.needs_leader for change in changes)
+
+
+def to_journal(changes: Iterable[OutlineChange]) -> list[dict[str, str]]:
+    """Return changes in the form in which an import stores them."""
+    return [
+        {"aspect": c.aspect.value, "key": c.key, "before": c.before, "after": c.after}
+        for c in changes
+    ]
+
+
+def from_journal(entries: Iterable[Mapping[str, Any]]) -> tuple[OutlineChange, ...]:
+    """Return the changes that an import has stored."""
+    return tuple(
+        OutlineChange(**{**entry, "aspect": Aspect(entry["aspect"])})
+        for entry in entries
+    )

@@ -10,6 +10,7 @@ from bot.domain.whitepaper.conflicts import (
     PaperImport,
     plan_hash,
 )
+from bot.domain.whitepaper.outline_changes import to_journal
 from bot.services.group.unit_of_work import UnitOfWork, message_loader
 from bot.services.whitepaper.import_plans import plan_file
 from storage.whitepaper import editions as edition_rows
@@ -21,11 +22,14 @@ _PARTIAL = ":partial"
 def ask_for_outline(work: UnitOfWork, imported: PaperImport) -> None:
     """Send the chair the changes that an editor's import had to hold back."""
     plan = plan_file(work.session, work.sig.id, imported.text.encode()).outline_only
-    request = replace(imported, id=0, notes=(), preview=plan_hash(plan))
-    request_id = edition_rows.add_import(work.session, work.sig.id, request)
-    edition_rows.save_journal(
-        work.session, replace(request, id=request_id), plan.changes
+    request = replace(
+        imported,
+        id=0,
+        notes=(),
+        preview=plan_hash(plan),
+        journal=to_journal(plan.changes),
     )
+    request_id = edition_rows.add_import(work.session, work.sig.id, request)
     for leader in work.people_with(Permission.OUTLINE_WHITEPAPER.roles):
         key = f"paper_import:{request_id}:suggested:{leader.id}"
         work.notify_user(leader, MessageKind.PAPER_SUGGESTIONS, request_id, key=key)
@@ -35,11 +39,13 @@ def tell_sender(
     work: UnitOfWork, stored: PaperImport, *, is_outline: bool, is_partial: bool = False
 ) -> None:
     """Tell a file's sender that someone else has applied or discarded it."""
+    if stored.person_id in {None, work.actor_id}:
+        return
     key = f"paper_import:{stored.id}:decided"
     key += _OUTLINE if is_outline else ""
     key += _PARTIAL if is_partial else ""
     for person in work.people_with(Permission.COMMENT_WHITEPAPER.roles):
-        if person.id == stored.person_id != work.actor_id:
+        if person.id == stored.person_id:
             work.notify_user(person, MessageKind.PAPER_DECIDED, stored.id, key=key)
 
 

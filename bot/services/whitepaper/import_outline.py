@@ -39,12 +39,16 @@ from storage.whitepaper import sections as section_rows
 PaperState = dict[tuple[Aspect, str], str]
 
 
-def with_held_changes(work: UnitOfWork, plan: PaperImportPlan) -> PaperImportPlan:
-    """Return a plan as it applies to the person who imports it."""
-    is_leader = not isinstance(work, UserUnitOfWork) or work.may(
+def is_leader(work: UnitOfWork) -> bool:
+    """Whether the person may change the title and outline; the operator may."""
+    return not isinstance(work, UserUnitOfWork) or work.may(
         Permission.OUTLINE_WHITEPAPER
     )
-    return plan if is_leader else for_editor(work, plan)
+
+
+def with_held_changes(work: UnitOfWork, plan: PaperImportPlan) -> PaperImportPlan:
+    """Return a plan as it applies to the person who imports it."""
+    return plan if is_leader(work) else for_editor(work, plan)
 
 
 def for_editor(work: UnitOfWork, plan: PaperImportPlan) -> PaperImportPlan:

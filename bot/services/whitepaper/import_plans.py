@@ -9,7 +9,6 @@ from sqlmodel import Session
 from bot.domain.group.models import Sig
 from bot.domain.whitepaper import Edition
 from bot.domain.whitepaper.conflicts import (
-    ImportState,
     PaperImport,
     plan_hash,
     split_notes,
@@ -18,7 +17,6 @@ from bot.domain.whitepaper.manuscripts import Manuscript, plan_chapters
 from bot.domain.whitepaper.markers import decode_draft, parse_draft
 from bot.domain.whitepaper.numbering import Numbering
 from bot.domain.whitepaper.outline import has_default_title, initial_paper
-from bot.domain.whitepaper.outline_changes import OutlineChange
 from bot.domain.whitepaper.reimport import Finding, GeneratedEdit, PaperImportPlan
 from bot.paper_import import check
 from bot.paper_import.check import CustomTemplates
@@ -29,7 +27,6 @@ from bot.services.whitepaper import import_bases, import_records, import_saving
 from storage.common.database import Database
 from storage.group import sigs as sig_rows
 from storage.group import themes as theme_rows
-from storage.whitepaper import editions as edition_rows
 from storage.whitepaper import papers as paper_rows
 
 
@@ -58,22 +55,13 @@ def plan_file(
 def plan_stored(session: Session, sig_id: int, stored: PaperImport) -> PaperImportPlan:
     """Plan a stored import against the current paper."""
     plan = plan_file(session, sig_id, stored.text.encode(), stored.notes)
-    requested = requested_changes(session, stored)
-    if requested is None:
+    if not stored.is_outline_request:
         return plan
     # The rest of the file has been imported, and may have been corrected since.
     plan = plan.outline_only
     left = {(change.aspect, change.key) for change in plan.changes}
-    overtaken = (c for c in requested if (c.aspect, c.key) not in left)
+    overtaken = (c for c in stored.changes if (c.aspect, c.key) not in left)
     return replace(plan, overtaken=tuple(overtaken))
-
-
-def requested_changes(
-    session: Session, stored: PaperImport
-) -> Sequence[OutlineChange] | None:
-    """Return the changes to the outline, if an import only asks the chair for those."""
-    is_pending = stored.state is ImportState.PENDING
-    return edition_rows.journal(session, stored.id) if is_pending else None
 
 
 def checked(

@@ -25,7 +25,12 @@ from bot.domain.whitepaper.conflicts import (
     PaperImport,
     UndoneImport,
 )
-from bot.domain.whitepaper.outline_changes import YES, Aspect, OutlineChange
+from bot.domain.whitepaper.outline_changes import (
+    YES,
+    Aspect,
+    OutlineChange,
+    is_outline_only,
+)
 from bot.domain.whitepaper.record_fields import PURPOSE, FieldKey, RecordKey
 from bot.domain.whitepaper.sections import REASON_LIMIT
 from bot.paper_import.records.planning import wording_of
@@ -74,13 +79,13 @@ def undo_import(
         object_kind="paper_import",
         object_id=import_id,
     )
-    edition_rows.get_import(work.session, work.sig.id, import_id)
+    stored = edition_rows.lock(work.session, work.sig.id, import_id)
     if importer != work.actor_id and not work.may(Permission.OUTLINE_WHITEPAPER):
         raise NotAllowedError(
             "Only the person who imported a file, the chair or the secretariat can "
             "undo the import."
         )
-    return _undo(work, import_id, needed)
+    return _undo(work, stored, needed)
 
 
 def undo_latest_as(db: Database, clock: Clock, sig: Sig) -> UndoneImport:
@@ -94,22 +99,21 @@ def undo_latest_as(db: Database, clock: Clock, sig: Sig) -> UndoneImport:
         if not journals:
             raise NotFoundError("There's no import to undo.")
         work = UnitOfWork(session=session, sig=sig, now=clock())
-        return _undo(work, journals[0].import_id, DEFAULT_REVIEWS)
+        stored = edition_rows.lock(session, sig.id, journals[0].import_id)
+        return _undo(work, stored, DEFAULT_REVIEWS)
 
 
-def _undo(work: UnitOfWork, import_id: int, needed: int) -> UndoneImport:
-    stored = edition_rows.lock(work.session, work.sig.id, import_id)
+def _undo(work: UnitOfWork, stored: PaperImport, needed: int) -> UndoneImport:
+    import_id = stored.id
     ensure_paper(work.session, work.sig)
-    journal = edition_rows.journal(work.session, import_id)
-    if journal is None:
+    if stored.journal is None:
         raise InvalidTransitionError(f"There's nothing to undo in {stored.name}.")
     if stored.state is not ImportState.TAKEN:
         raise InvalidTransitionError(
             f"The import of {stored.name} has already been undone."
         )
-    # The text of a chapter cannot come back while its removal stands.
-    approvals = (_undo(work, other, needed) for other in _approvals(work, stored))
-    left = [name for undone in approvals for name in undone.left]
+    left = _undo_approval(work, stored, needed)
+    journal = stored.changes
     anchors = (change.key.lower().partition(":")[0] for change in journal)
     state = import_outline.read_state(
         work, {*filter(None, map(RecordKey.parse, anchors))}
@@ -130,15 +134,19 @@ def _undo(work: UnitOfWork, import_id: int, needed: int) -> UndoneImport:
     )
 
 
-def _approvals(work: UnitOfWork, stored: PaperImport) -> list[int]:
-    """Return the imports by which the chair approved this one's outline."""
+def _undo_approval(work: UnitOfWork, stored: PaperImport, needed: int) -> list[str]:
+    """Undo what the chair approved of an import, and return what had to stay.
+
+    The text of a chapter cannot come back while its removal stands.
+    """
     copies = edition_rows.applied_copies(work.session, work.sig.id, stored)
-    journals = {copy: edition_rows.journal(work.session, copy) for copy in copies}
-    return [
-        copy
-        for copy, journal in journals.items()
-        if journal and all(change.needs_leader for change in journal)
-    ]
+    approvals = [copy for copy in copies if is_outline_only(copy.changes)]
+    if approvals and not import_outline.is_leader(work):
+        raise NotAllowedError(
+            "The chair has approved this file's changes to the title or outline, so "
+            "only the chair or secretariat can undo the import."
+        )
+    return [name for copy in approvals for name in _undo(work, copy, needed).left]
 
 
 class _Undo:

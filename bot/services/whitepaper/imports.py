@@ -277,7 +277,7 @@ def discard(work: UserUnitOfWork, *, import_id: int) -> str:
     if stored.state is ImportState.TAKEN:
         raise InvalidTransitionError(f"{stored.name} has already been imported.")
     if stored.state is ImportState.PENDING:
-        is_outline = import_plans.requested_changes(work.session, stored) is not None
+        is_outline = stored.is_outline_request
         if is_outline and stored.person_id != work.actor_id:
             work.require(Permission.OUTLINE_WHITEPAPER)
         import_decisions.tell_sender(work, stored, is_outline=is_outline)

@@ -11,6 +11,7 @@ import pytest
 from bot.domain.common.errors import NotAllowedError
 from bot.domain.common.permissions import Role
 from bot.domain.whitepaper import PUBLISHED
+from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
 from bot.domain.whitepaper.outline_changes import Aspect
 from bot.paper_import.word.blocks import WordBlock
 from bot.paper_import.word.rewriting import BlockEdits, apply_edits
@@ -516,10 +517,31 @@ def test_undoing_a_join_also_undoes_the_chairs_approval(paper):
     ).is_applied
     assert "## Barriers" not in draft(paper)
 
-    undone = paper.do(import_undo.undo_import, paper.editor, import_id=import_id)
+    with pytest.raises(NotAllowedError, match="has approved"):
+        paper.do(import_undo.undo_import, paper.editor, import_id=import_id)
+    undone = paper.do(import_undo.undo_import, paper.chair, import_id=import_id)
 
     assert undone.left == ()
     assert (
         plain_lines(part_of(draft(paper), "sec-barriers"))[2:-1]
         == plain_lines(before)[2:-1]
     )
+
+
+def test_resolving_a_conflict_late_keeps_the_edits_made_since(paper):
+    paper.write("outlook", "We mend many toasters.\n\nNine towns take part.")
+    text = draft(paper)
+    paper.import_draft(text.replace("many toasters", "900 toasters"))
+    paper.import_draft(text.replace("many toasters", "countless toasters"))
+    paper.import_draft(draft(paper).replace("Nine towns", "Eleven towns"))
+    (conflict,) = paper.do(imports.list_conflicts)
+    view = paper.do(imports.get_conflict, conflict_id=conflict.id)
+    resolution = ConflictResolution(
+        conflict_id=conflict.id,
+        side=ConflictSide.FROM_FILE,
+        base_revision=view.revision,
+    )
+
+    paper.do(imports.resolve_conflict, resolution=resolution)
+
+    assert "We mend countless toasters.\n\nEleven towns take part." in draft(paper)
