@@ -421,7 +421,12 @@ _MESSAGES: dict[MessageKind, MessageFactory] = {
     K.CORRECTION_OBJECTED: _message(K.CORRECTION_OBJECTED, "correction", to="chair"),
     K.CORRECTION_DECIDED: _message(K.CORRECTION_DECIDED, "correction"),
     K.PAPER_SUGGESTIONS: _message(K.PAPER_SUGGESTIONS, "previewed_import", to="editor"),
-    K.PAPER_DECIDED: _message(K.PAPER_DECIDED, "previewed_import", to="editor"),
+    K.PAPER_DECIDED: _message(
+        K.PAPER_DECIDED,
+        "previewed_import",
+        to="editor",
+        key="paper_import:1:decided:file:whole",
+    ),
     K.PAPER_SELECTION: _left_out,
     K.PURPOSE_SUGGESTED: _message(K.PURPOSE_SUGGESTED, "conflict", to="chair"),
     K.PRACTICE_PROPOSAL: lambda scene: _message(

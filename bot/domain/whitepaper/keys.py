@@ -27,3 +27,16 @@ class SelectionKey(
     left_out: str
     put_back: str
     batch: str
+
+
+class ImportDecisionKey(
+    TypedKey, template="paper_import:{import_id}:decided:{subject}:{extent}"
+):
+    """Tells a file's sender that it was applied or discarded.
+
+    ``subject`` is "outline" or "file", and ``extent`` is "partial" or "whole".
+    """
+
+    import_id: int
+    subject: str
+    extent: str

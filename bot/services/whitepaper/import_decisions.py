@@ -10,13 +10,14 @@ from bot.domain.whitepaper.conflicts import (
     PaperImport,
     plan_hash,
 )
+from bot.domain.whitepaper.keys import ImportDecisionKey
 from bot.domain.whitepaper.outline_changes import to_journal
 from bot.services.group.unit_of_work import UnitOfWork, message_loader
 from bot.services.whitepaper.import_plans import plan_file
 from storage.whitepaper import editions as edition_rows
 
-_OUTLINE = ":outline"
-_PARTIAL = ":partial"
+_OUTLINE = "outline"
+_PARTIAL = "partial"
 
 
 def ask_for_outline(work: UnitOfWork, imported: PaperImport) -> None:
@@ -41,21 +42,24 @@ def tell_sender(
     """Tell a file's sender that someone else has applied or discarded it."""
     if stored.person_id in {None, work.actor_id}:
         return
-    key = f"paper_import:{stored.id}:decided"
-    key += _OUTLINE if is_outline else ""
-    key += _PARTIAL if is_partial else ""
+    key = ImportDecisionKey(
+        import_id=stored.id,
+        subject=_OUTLINE if is_outline else "file",
+        extent=_PARTIAL if is_partial else "whole",
+    )
     for person in work.people_with(Permission.COMMENT_WHITEPAPER.roles):
         if person.id == stored.person_id:
-            work.notify_user(person, MessageKind.PAPER_DECIDED, stored.id, key=key)
+            work.notify_user(person, MessageKind.PAPER_DECIDED, stored.id, key=str(key))
 
 
 @message_loader
 def load_decision(work: UnitOfWork, message: OutboxMessage) -> ImportDecision:
     """Load what has become of a file."""
     stored = edition_rows.get_import(work.session, work.sig.id, message.object_id)
+    key = ImportDecisionKey.parse(message.key)
     return ImportDecision(
         name=stored.name,
         is_applied=stored.state is ImportState.TAKEN,
-        is_outline=_OUTLINE in message.key,
-        is_partial=_PARTIAL in message.key,
+        is_outline=key.subject == _OUTLINE,
+        is_partial=key.extent == _PARTIAL,
     )

@@ -32,7 +32,11 @@ from bot.domain.minutes.keys import CirculatedKey, ForwardedNotesKey, Withdrawal
 from bot.domain.overview.keys import DowntimeKey, ErasureReviewKey
 from bot.domain.practices.keys import RevisionNoticeKey
 from bot.domain.scheduling.keys import SupersededKey
-from bot.domain.whitepaper.keys import ForwardedCommentKey, SelectionKey
+from bot.domain.whitepaper.keys import (
+    ForwardedCommentKey,
+    ImportDecisionKey,
+    SelectionKey,
+)
 
 from support.paths import ROOT
 
@@ -116,6 +120,9 @@ KEYS = {
     "practice:26:proposal:3": ForwardedCommentKey(practice_id=26, comment_id=3),
     "paper:1:selection:40:P-3,R-2::import:7": SelectionKey(
         sig_id=1, after=40, left_out="P-3,R-2", put_back="", batch="import:7"
+    ),
+    "paper_import:7:decided:outline:whole": ImportDecisionKey(
+        import_id=7, subject="outline", extent="whole"
     ),
     "notes:6a77f6b0:9": ForwardedNotesKey(token="6a77f6b0", reader_id=9),
     "minutes:13:r2:circulated": CirculatedKey(meeting_id=13, revision=2),
