@@ -22,7 +22,7 @@ from bot.domain.whitepaper.reimport import (
     PaperImportPlan,
     RecordEdit,
 )
-from bot.paper_import.footnotes import footnotes_where_cited
+from bot.paper_import.footnotes import footnotes_where_cited, without_orphaned_notes
 from bot.paper_import.outline import (
     CHAPTER_PREFIX,
     COVER,
@@ -99,6 +99,8 @@ class _Check:
         texts = [_markdown_by_anchor(outline) for outline in outlines]
         base, file, current, following = texts
         file = self._without_prompts(file)
+        for anchor in file.keys() & base.keys():
+            file[anchor] = without_orphaned_notes(file[anchor], before=base[anchor])
         if self.versions.is_excerpt:
             file = base | file
         for anchor in dict.fromkeys([*file, *following, *base]):
@@ -164,9 +166,16 @@ class _Check:
                 yield replace(location, finding=Finding.KEPT)
             if _word_changes(base, file) == _word_changes(current, following):
                 return
+            if current == following and _has_edits(current, base=base, file=file):
+                return
             merged = merge_texts(*("\n".join(text) for text in (base, current, file)))
             expected = [*filter(None, merged.theirs.split("\n"))]
-        yield from _findings(location, current, expected, following)
+        for finding in _findings(location, current, expected, following):
+            is_overtaken = finding.before in current and finding.before not in base
+            if anchor == COVER and is_overtaken:
+                yield replace(finding, reason="This has been changed since the draft")
+            else:
+                yield finding
 
     def order_differences(self) -> Iterator[GeneratedEdit]:
         """Yield the parts that will stand elsewhere than in the file."""
@@ -189,11 +198,22 @@ class _Check:
                 yield replace(self._located(anchor), finding=Finding.KEPT)
         is_rearranged = bool(moved_items(base, file))
         for anchor in moved_items(expected, following):
+            is_refused = is_rearranged and not (moved and self._is_in_place(anchor))
             yield replace(
                 self._located(anchor),
-                finding=Finding.NOT_TAKEN if is_rearranged else Finding.KNOCK_ON,
+                finding=Finding.NOT_TAKEN if is_refused else Finding.KNOCK_ON,
                 place=self._place_of(anchor),
             )
+
+    def _is_in_place(self, anchor: str) -> bool:
+        """Whether the file leaves a record under its heading, or its move is taken."""
+        part = self.versions.file.by_anchor[anchor]
+        others = (
+            self.versions.base.by_anchor.get(anchor),
+            self.following.by_anchor[anchor],
+        )
+        places = {(other.chapter, other.group) for other in others if other}
+        return part.is_record and (part.chapter, part.group) in places
 
     def _place_of(self, anchor: str) -> str:
         """Return the title of the part that another will follow."""
@@ -236,6 +256,13 @@ def _word_changes(before: _Lines, after: _Lines) -> Mapping[str, int]:
     changes = Counter(word for line in after for word in line.split())
     changes.subtract(word for line in before for word in line.split())
     return {word: count for word, count in changes.items() if count}
+
+
+def _has_edits(lines: _Lines, *, base: _Lines, file: _Lines) -> bool:
+    """Whether a text has a file's new lines already, and none that it deleted."""
+    added = set(file) - set(base)
+    deleted = set(base) - set(file)
+    return bool(added) and added.issubset(lines) and deleted.isdisjoint(lines)
 
 
 def _pairs(old: _Lines, new: _Lines) -> Iterator[tuple[str, str]]:

@@ -38,6 +38,22 @@ def match_parts(base: Outline, blocks: Sequence[Block]) -> Outline:
     return Outline.of(_Matcher(base, blocks).parts())
 
 
+def without_remnants(base: Outline, file: Outline) -> Outline:
+    """Drop the recommendations of which only unedited, labelled lines are left.
+
+    Editors strike out the title and wording, and leave "Addressed to" and the like.
+    """
+
+    def is_remnant(part: Part) -> bool:
+        if part.kind is not PartKind.RECOMMENDATION or part.heading:
+            return False
+        printed = base.by_anchor[part.anchor].blocks
+        labelled = {block.letters for block in printed if block.text.startswith("**")}
+        return all(block.letters in labelled for block in part.blocks)
+
+    return Outline(tuple(part for part in file.parts if not is_remnant(part)))
+
+
 def is_excerpt(base: Outline, file: Outline) -> bool:
     """Whether a file is only a piece of its draft, so that what it lacks stays.
 

@@ -23,9 +23,10 @@ from bot.domain.whitepaper.reimport import (
 )
 from bot.paper_import import arrangement, structure
 from bot.paper_import import sections as section_texts
+from bot.paper_import.double_moves import without_doubles
 from bot.paper_import.footnotes import with_notes_in_brackets
 from bot.paper_import.markdown_files import MarkdownFile, read_markdown
-from bot.paper_import.matching import is_excerpt, match_parts
+from bot.paper_import.matching import is_excerpt, match_parts, without_remnants
 from bot.paper_import.outline import (
     COVER,
     Block,
@@ -71,7 +72,8 @@ def plan_draft(
     """
     base = outline_of(edition.markdown)
     file = read_markdown(incoming, base)
-    found = with_notes_in_brackets(match_parts(base, file.blocks))
+    found = without_remnants(base, match_parts(base, file.blocks))
+    found = with_notes_in_brackets(found)
     versions = Versions(
         base=base,
         file=found,
@@ -138,9 +140,12 @@ class _TextPlanner:
         texts = [t for t in texts if t.edited.strip() or not t.region.has_default_text]
         stored = sections[UNPLACED].body if UNPLACED in sections else ""
         unplaced = [*self._unplaced, self.file.unplaced]
+        bodies = section_texts.body_edits(texts)
         return PaperImportPlan(
             version="",
-            bodies=tuple(section_texts.body_edits(texts)),
+            bodies=without_doubles(
+                bodies, texts, sections.values(), self.versions.base
+            ),
             generated=tuple(self._passages),
             unplaced="\n\n".join(t for t in unplaced if t not in (stored or "")),
             losses=() if self.is_exact else (Loss(LossKind.NO_BASE),),
@@ -239,9 +244,12 @@ class _TextPlanner:
         ]
         if original and original.region:
             region = original.region
-            edited = self._body(region, written)
-            section = sections.get(region.key)
-            return SectionText(region=region, edited=edited, section=section)
+            return SectionText(
+                region=region,
+                edited=self._body(region, written),
+                section=sections.get(region.key),
+                printed_title=original.title,
+            )
         section = self._section_of(part, sections)
         is_new = section in self.chapters
         if section is None or not (written or is_new):

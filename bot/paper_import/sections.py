@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from typing import NamedTuple
 
 from bot.domain.common.diff import pair_paragraphs, similarity
-from bot.domain.common.merging import Merged, merge, merge_texts
+from bot.domain.common.merging import MIN_UNIQUE_LENGTH, Merged, merge, merge_texts
 from bot.domain.whitepaper import Section
 from bot.domain.whitepaper.markers import Region, short_sha
 from bot.domain.whitepaper.numbering import restore_omitted
@@ -19,8 +19,6 @@ _ITALIC = re.compile(r"\*[^\s*].*\*", re.DOTALL)
 _EMPHASIS = re.compile(r"(?<![\\*])\*(?!\*)")
 _MAX_LABEL_LETTERS = 60
 _MIN_SIMILARITY = 50  # per cent; less means another paragraph
-# A shorter line, such as a heading or a table's rule, may occur twice by chance.
-_MIN_UNIQUE_LENGTH = 20
 
 
 class DividedText(NamedTuple):
@@ -38,6 +36,7 @@ class SectionText:
     edited: str
     section: Section | None
     is_new: bool = False
+    printed_title: str = ""
 
     @property
     def current(self) -> str:
@@ -181,7 +180,7 @@ def _corrections(texts: Sequence[SectionText]) -> dict[str, str]:
             theirs |= _edited_lines(text.region.body, text.edited)
     corrections = {}
     for line in (*ours, *theirs):
-        if counts[line] == 1 and len(line) >= _MIN_UNIQUE_LENGTH:
+        if counts[line] == 1 and len(line) >= MIN_UNIQUE_LENGTH:
             merged = merge(line, ours.get(line, line), theirs.get(line, line))
             if merged is not None and (line in ours) != (line in theirs):
                 corrections[line] = merged
@@ -228,7 +227,7 @@ def _body_edit(text: SectionText, edited: str, merged: Merged) -> BodyEdit:
         result = current if held else merged.ours
     return BodyEdit(
         key=text.region.key,
-        title=section.title if section else text.region.key,
+        title=section.title if section else text.printed_title or text.region.key,
         fate=fate,
         base=text.region.body,
         current=current,

@@ -7,6 +7,7 @@ from slack_sdk.models.views import View
 from bot.domain.common.content import ContentKind
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.permissions import Permission
+from bot.domain.whitepaper.conflicts import ConflictView
 from bot.domain.whitepaper.markers import require_size
 from bot.domain.whitepaper.tracking import KnownNames
 from bot.services.whitepaper import import_suggestions, import_undo
@@ -44,6 +45,9 @@ def bind(on: Router) -> None:
     on.action(paper_import_views.DISCARD, handler=_discard)
     on.action(paper_import_views.SAVE_AS_COMMENTS, handler=_save_as_comments)
     on.action(import_conflicts.RESOLVE, handler=_open_conflict)
+    on.action(
+        import_conflicts.KEEP_SAVED, import_conflicts.USE_FILE, handler=_choose_side
+    )
     on.form(import_conflicts.RESOLVE_MODAL, on_submit=_resolve_conflict)
 
 
@@ -242,6 +246,26 @@ def conflicts_command(request: Request, _: str) -> None:
 def _open_conflict(request: Request) -> None:
     request, target = _button_target(request)
     view = request.read(paper_imports.get_conflict, conflict_id=target.id)
+    _show_conflict(request, view)
+
+
+def _choose_side(request: Request) -> None:
+    button = request.value_as(import_conflicts.SideButton)
+    request = request.for_group(button.sig_id)
+    view = request.read(paper_imports.get_conflict, conflict_id=button.conflict_id)
+    if resolution := button.resolution(view):
+        view = request.save(
+            paper_imports.resolve_conflict,
+            resolution=resolution,
+            needed=request.deps.reviews,
+        )
+    if view.is_resolved:
+        request.reply(import_conflicts.conflict_resolved(view.conflict.title))
+    else:
+        _show_conflict(request, view)
+
+
+def _show_conflict(request: Request, view: ConflictView) -> None:
     request.open_modal(
         import_conflicts.conflict_modal(
             view, channel=request.channel, sig_id=request.caller.sig.id

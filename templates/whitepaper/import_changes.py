@@ -62,6 +62,14 @@ def pages(
     return result
 
 
+def short_diff(change: TextChange, *, limit: int) -> Content:
+    """Return a change's whole diff, or None if it is longer than the limit."""
+    entries = [*_diffs(change)]
+    if sum(entry.length for entry in entries) > limit:
+        return None
+    return [entry.content for entry in entries]
+
+
 def other_author(author: ChangeAuthor | None) -> str:
     """Say in mrkdwn who made the change that a file conflicts with, if it is known."""
     if author is None:

@@ -1,11 +1,13 @@
 """Slack views for choosing between two versions of a text after an import."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from functools import partial
 from typing import Any
 
 from slack_sdk.models.views import View
 
 from bot.domain.common.diff import changed_ranges
+from bot.domain.common.text import digest
 from bot.domain.recommendations.amendments import KIND_FIELD, ChangeKind
 from bot.domain.whitepaper.conflicts import (
     Conflict,
@@ -14,14 +16,17 @@ from bot.domain.whitepaper.conflicts import (
     ConflictView,
 )
 from bot.domain.whitepaper.record_fields import RATIONALE, RECOMMENDATION
-from bot.domain.whitepaper.reimport import MergeOutcome
+from bot.domain.whitepaper.reimport import BodyEdit, MergeOutcome
 from bot.domain.whitepaper.sections import FORM_LIMIT
-from templates.common import forms
+from templates.common import buttons, forms
+from templates.common.button_values import ButtonValue
 from templates.common.forms import RecordModalState
 from templates.common.messages import (
     Content,
     Post,
+    button,
     paragraph,
+    row,
 )
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count
@@ -29,18 +34,48 @@ from templates.practices.comparison import diff_block
 from templates.recommendations.modals import KIND_DESCRIPTIONS
 from templates.whitepaper import import_items
 from templates.whitepaper.import_buttons import ImportTarget, target_button
-from templates.whitepaper.import_changes import other_author
+from templates.whitepaper.import_changes import other_author, short_diff
 
 RESOLVE = "whitepaper_settle"
 RESOLVE_MODAL = "whitepaper_settle_form"
+KEEP_SAVED = "whitepaper_settle_saved"
+USE_FILE = "whitepaper_settle_file"
 CHOICE = "choice"
 BODY = "body"
 _MAX_ITEMS = 8
 _TEXT_LIMIT = 2600
+# Eight diffs of this length fit into one message.
+_DIFF_LIMIT = 900
+_CHECKSUM_DIGITS = 12
 _CHANGED = (
     ":warning: Someone has just edited this section. The comparison below has been "
     "updated, and your text is still there."
 )
+
+
+class SideButton(ButtonValue, template="{sig_id}:{conflict_id}:{side}:{checksum}"):
+    """Chooses a version; ``checksum`` is that of the saved text that was shown."""
+
+    sig_id: int
+    conflict_id: int
+    side: ConflictSide
+    checksum: str
+
+    def is_valid(self) -> bool:
+        """Whether it chooses one of the two texts."""
+        return self.side is not ConflictSide.MINE
+
+    def resolution(self, view: ConflictView) -> ConflictResolution | None:
+        """Return the choice, unless the saved text has changed since it was shown."""
+        if not view.is_in_paper or _checksum(view.current) != self.checksum:
+            return None
+        return ConflictResolution(
+            conflict_id=self.conflict_id, side=self.side, base_revision=view.revision
+        )
+
+
+def _checksum(text: str) -> str:
+    return digest(text.strip())[:_CHECKSUM_DIGITS]
 
 
 def purpose_suggested(data: tuple[Conflict, int]) -> Post:
@@ -196,3 +231,47 @@ def conflict_rows(conflicts: Sequence[Conflict], sig_id: int) -> Iterator[Conten
         )
     if len(conflicts) > _MAX_ITEMS:
         yield f"and {len(conflicts) - _MAX_ITEMS} more (`/whitepaper conflicts`)"
+
+
+def new_conflict_rows(
+    edits: Sequence[BodyEdit], conflicts: Sequence[Conflict], sig_id: int
+) -> Iterator[Content]:
+    """Yield the conflicts that these edits have caused, and count the others."""
+    by_text = {(edit.key, edit.edited): edit for edit in edits}
+    shown = [c for c in conflicts if (c.key, c.edited) in by_text][:_MAX_ITEMS]
+    for conflict in shown:
+        yield _choice(conflict, by_text[conflict.key, conflict.edited], sig_id)
+    if others := len(conflicts) - len(shown):
+        yield f"The paper has {count(others, 'other open conflict')}."
+        yield buttons.button(
+            "View conflicts",
+            buttons.INTENT_ACTIONS[0],
+            sig_id,
+            argument="/whitepaper conflicts",
+        )
+
+
+def _choice(conflict: Conflict, edit: BodyEdit, sig_id: int) -> Content:
+    """Show both versions with a button for each, unless the choice needs the form."""
+    item = import_items.conflict_item(edit)
+    diff = short_diff(item.changes[0], limit=_DIFF_LIMIT)
+    is_invalid = conflict.field and conflict.field.field.problem(conflict.edited)
+    is_held = conflict.fate is not MergeOutcome.CONFLICT
+    if diff is None or is_invalid or is_held or _is_wording(conflict):
+        return conflict_rows([conflict], sig_id)
+    value = partial(
+        SideButton,
+        sig_id=sig_id,
+        conflict_id=conflict.id,
+        checksum=_checksum(edit.result),
+    )
+    return [
+        f"*{mrkdwn(item.heading)}*\nThe saved version is ~struck through~ and the "
+        f"file's is *bold*. {other_author(edit.other)}".strip(),
+        diff,
+        row(
+            button("Keep saved version", KEEP_SAVED, value(side=ConflictSide.STORED)),
+            button("Use file's version", USE_FILE, value(side=ConflictSide.FROM_FILE)),
+            target_button("Combine them", RESOLVE, ImportTarget(conflict.id, sig_id)),
+        ),
+    ]

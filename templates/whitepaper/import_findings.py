@@ -72,12 +72,20 @@ def advice_for(edit: GeneratedEdit) -> Advice:
     key = RecordKey.parse(edit.anchor)
     if edit.place:
         return _misplaced(edit, key)
+    if "<!--" in edit.after and "<!--" not in edit.before:
+        return Advice("Comments aren't printed.")
     if key and key.ref:
         return _in_record(edit, key)
+    return _in_section(edit)
+
+
+def _in_section(edit: GeneratedEdit) -> Advice:
     if edit.before and edit.before == edit.after:
         return Advice(
             "A section's own text is printed in one piece, next to the automatic text."
         )
+    if edit.reason and edit.section == TITLE_PAGE:
+        return Advice(f"{edit.reason}.", _TITLE)
     if edit.reason or (edit.finding and not edit.anchor):
         reason = edit.reason or "This part has no place in the outline, or repeats one"
         return Advice(f"{reason}.", _OUTLINE._replace(needs_leader=False))

@@ -27,6 +27,10 @@ OUTCOME_LABELS = {
 }
 NOT_PRINTED = "An empty section is left out of the PDF."
 _EMPTIED = f"No text of your own is left here. {NOT_PRINTED}"
+_UNPLACED = (
+    "This belongs to no section. Move or delete it before you publish. A new practice "
+    "has to be shared with /practice, and a recommendation with /whitepaper recommend."
+)
 _NOT_TAKEN = "Printed text, compared with your file"
 
 
@@ -58,7 +62,7 @@ def items(plan: PaperImportPlan) -> Iterator[PreviewItem]:
     """Yield what needs attention, then what is saved, then what follows from it."""
     for edit in plan.unmapped:
         yield _not_taken(edit, is_for_leader=plan.is_for_leader)
-    yield from map(_conflict, plan.conflicts)
+    yield from map(conflict_item, plan.conflicts)
     # Those with a question come first, so that it is seen before the import.
     for record in sorted(plan.records, key=lambda edit: edit.suggested_kind is None):
         if saved := [field for field in record.fields if field.is_saved]:
@@ -75,7 +79,7 @@ def items(plan: PaperImportPlan) -> Iterator[PreviewItem]:
     if plan.unplaced:
         yield PreviewItem(
             heading="Unplaced text",
-            remark="This belongs to no section. Move or delete it before you publish.",
+            remark=_UNPLACED,
             changes=[TextChange("Text", "", _plain(plan.unplaced))],
         )
     yield from map(_suggestion, (note for note in plan.generated if note.by))
@@ -109,7 +113,8 @@ def _saved(edit: BodyEdit) -> TextChange:
     return TextChange(label, before, after)
 
 
-def _conflict(edit: BodyEdit) -> PreviewItem:
+def conflict_item(edit: BodyEdit) -> PreviewItem:
+    """Return the two versions of a text that needs a decision."""
     key = FieldKey.parse(edit.key)
     remark = f"It {OUTCOME_LABELS[edit.fate]}."
     if key:

@@ -32,7 +32,7 @@ from templates.recommendations.modals import KIND_DESCRIPTIONS
 from templates.whitepaper import contents as contents_views
 from templates.whitepaper import import_changes, import_previews
 from templates.whitepaper.import_buttons import ImportTarget, PreviewKind, target_button
-from templates.whitepaper.import_conflicts import conflict_rows
+from templates.whitepaper.import_conflicts import conflict_rows, new_conflict_rows
 
 IMPORT = "whitepaper_import"
 APPLY = "whitepaper_import_take"
@@ -247,7 +247,7 @@ def import_result(
         truncate(text, _TEXT_LIMIT),
         steps,
         save_prompt,
-        conflict_rows(conflicts, target.sig_id),
+        new_conflict_rows(plan.conflicts, conflicts, target.sig_id),
     )
 
 
@@ -259,7 +259,7 @@ def _undo_button(target: ImportTarget) -> ButtonElement:
 def recent_imports(journals: Sequence[ImportJournal], sig_id: int) -> Post:
     """List the latest imports, each with a button to undo it."""
     if not journals:
-        return paragraph("There's no import to undo.")
+        return paragraph("There's no import that you can undo.")
     rows = (
         section(
             _journal_line(journal),

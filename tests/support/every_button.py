@@ -231,6 +231,8 @@ def _unseen_buttons(sig_id):
                 "untracked",
             )
         },
+        "whitepaper_settle_saved": f"{sig_id}:1:stored:0123",
+        "whitepaper_settle_file": f"{sig_id}:1:file:0123",
         "edition_publish": f'{{"g": {sig_id}}}',
         **{
             f"recommendation_{name}": f'{{"r": 1, "g": {sig_id}}}'

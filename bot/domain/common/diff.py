@@ -102,25 +102,28 @@ def equal_ranges(old: Items, new: Items) -> list[DiffRange]:
     matches = list[DiffRange]()
     pending = [DiffRange(0, len(old), 0, len(new))]
     while pending:
-        first, last, new_first, new_last = start, end, new_start, new_end = (
-            pending.pop()
-        )
-        while start < end and new_start < new_end and old[start] == new[new_start]:
-            start = start + 1
-            new_start = new_start + 1
-        while start < end and new_start < new_end and old[end - 1] == new[new_end - 1]:
-            end = end - 1
-            new_end = new_end - 1
+        whole = pending.pop()
+        span = _without_equal_ends(old, new, whole)
         matches += [
-            DiffRange(first, start, new_first, new_start),
-            DiffRange(end, last, new_end, new_last),
+            DiffRange(whole.start, span.start, whole.new_start, span.new_start),
+            DiffRange(span.end, whole.end, span.new_end, whole.new_end),
         ]
-        span = DiffRange(start, end, new_start, new_end)
-        if (end - start) * (new_end - new_start) > _MAX_PAIRS:
+        if (span.end - span.start) * (span.new_end - span.new_start) > _MAX_PAIRS:
             pending += _split_at_anchors(old, new, span)
         elif not span.is_empty:
             matches += _difflib_matches(old, new, span)
     return sorted(match for match in matches if not match.is_empty)
+
+
+def _without_equal_ends(old: Items, new: Items, span: DiffRange) -> DiffRange:
+    start, end, new_start, new_end = span
+    while start < end and new_start < new_end and old[start] == new[new_start]:
+        start += 1
+        new_start += 1
+    while start < end and new_start < new_end and old[end - 1] == new[new_end - 1]:
+        end -= 1
+        new_end -= 1
+    return DiffRange(start, end, new_start, new_end)
 
 
 def _difflib_matches(old: Items, new: Items, span: DiffRange) -> Iterator[DiffRange]:

@@ -1,6 +1,7 @@
 """Three-way merges: of texts by their words, and of the order of a list."""
 
 import re
+from collections import Counter
 from collections.abc import Callable, Hashable, Iterator, Sequence
 from typing import NamedTuple, TypeVar
 
@@ -9,9 +10,12 @@ from bot.domain.common.diff import changed_ranges, equal_ranges
 T = TypeVar("T", bound=Hashable)
 # A word with the spaces before it, so that appending one leaves the last unchanged.
 _WORD = re.compile(r"[^\S\n]*\S+|[^\S\n]+|\n")
-_LINE = re.compile(r"[^\n]+|\n")
+# Likewise a line. If line breaks matched on their own, they would pair the wrong lines.
+_LINE = re.compile(r"\n*[^\n]+")
 _SENTENCE = re.compile(r"[^\n.!?]+")
 _SENTENCE_END = re.compile(r"(?:[.!?][\"'”\u2019)*_]*|\n)\Z")
+# A shorter text, such as a heading, "e.g" or a table's rule, may occur twice by chance.
+MIN_UNIQUE_LENGTH = 20
 
 
 class Merged(NamedTuple):
@@ -48,17 +52,23 @@ def merge_texts(base: str, ours: str, theirs: str) -> Merged:
     texts = (base.rstrip("\n"), ours.rstrip("\n"), theirs.rstrip("\n"))
     ending = min(ours[len(texts[1]) :], theirs[len(texts[2]) :])
     merged = _merge(_LINE, texts, _merge_words)
-    kept = _sentences(ours) & _sentences(theirs)
+    our_sentences = _sentences(ours)
+    their_sentences = _sentences(theirs)
+    kept = our_sentences & their_sentences
+    most = our_sentences | their_sentences
 
     def whole(result: str, own: str) -> str:
-        # Half of a move would delete a sentence that both sides have kept.
-        return result + ending if all(sentence in result for sentence in kept) else own
+        # Half of a move would delete a sentence, and two moves would repeat it.
+        is_lost = any(sentence not in result for sentence in kept)
+        repeated = kept & (_sentences(result) - most)
+        is_doubled = any(len(sentence) >= MIN_UNIQUE_LENGTH for sentence in repeated)
+        return own if is_lost or is_doubled else result + ending
 
     return Merged(whole(merged.ours, ours), whole(merged.theirs, theirs))
 
 
-def _sentences(text: str) -> set[str]:
-    return {sentence.strip() for sentence in _SENTENCE.findall(text)}
+def _sentences(text: str) -> Counter[str]:
+    return Counter(sentence.strip() for sentence in _SENTENCE.findall(text))
 
 
 def merge(base: str, ours: str, theirs: str) -> str | None:
@@ -143,6 +153,7 @@ def _clusters(base: Sequence[str], changes: Sequence[_Change]) -> list[list[_Cha
                 is_same_gap
                 or not is_between_sentences
                 or _joins_lines(base, clusters[-1][-1])
+                or _share_a_sentence(clusters[-1][-1], change)
             )
         if is_joined:
             clusters[-1].append(change)
@@ -150,6 +161,10 @@ def _clusters(base: Sequence[str], changes: Sequence[_Change]) -> list[list[_Cha
             clusters.append([change])
         end = max(end, change.end)
     return clusters
+
+
+def _share_a_sentence(one: _Change, other: _Change) -> bool:
+    return any(_sentences(one.text) & _sentences(other.text))
 
 
 def _joins_lines(base: Sequence[str], change: _Change) -> bool:

@@ -55,7 +55,8 @@ _PASSAGE = re.compile(
     re.MULTILINE | re.DOTALL,
 )
 _LABEL = re.compile(r"^\*\*[^*\n]{1,60}[.:]\*\*", re.MULTILINE)
-_IMAGE = re.compile(r"!\[[^\]\n]*\]\([^()\n]*\)")
+# A record's texts hold neither pictures nor Markdown comments.
+_NOT_TEXT = re.compile(r"!\[[^\]\n]*\]\([^()\n]*\)| ?(?<!\\)<!--[^<]*?-->")
 _MAX_EXAMPLES = 40
 # The field that takes a paragraph which was added in no particular place.
 _DEFAULT_FIELDS = {PRACTICE: "description", RECOMMENDATION: RATIONALE, PURPOSE: PURPOSE}
@@ -90,8 +91,8 @@ def with_record_edits(
         if key is None or key not in records:
             continue
         passage = Passage(
-            printed_lines(_IMAGE.sub("", note.before)),
-            printed_lines(_IMAGE.sub("", note.after)),
+            printed_lines(_NOT_TEXT.sub("", note.before)),
+            printed_lines(_NOT_TEXT.sub("", note.after)),
         )
         if passage.after:
             (before, after), facts = split_off_facts(records[key], passage)

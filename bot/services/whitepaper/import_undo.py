@@ -63,15 +63,14 @@ _NAMES = {
 
 @query(Permission.IMPORT_WHITEPAPER)
 def recent_imports(work: UserUnitOfWork) -> tuple[ImportJournal, ...]:
-    """Return the latest imports that can be undone, newest first."""
-    return edition_rows.journals(work.session, work.sig.id)
+    """Return the latest imports that this person may undo, newest first."""
+    journals = edition_rows.journals(work.session, work.sig.id)
+    return tuple(entry for entry in journals if _may_undo(work, entry.import_id))
 
 
-@command(Permission.IMPORT_WHITEPAPER)
-def undo_import(
-    work: UserUnitOfWork, *, import_id: int, needed: int = DEFAULT_REVIEWS
-) -> UndoneImport:
-    """Undo one's own import; the chair and secretariat can undo anyone's."""
+def _may_undo(work: UserUnitOfWork, import_id: int) -> bool:
+    if import_outline.is_leader(work):
+        return True
     importer = audit.last_actor(
         work.session,
         work.sig.id,
@@ -79,8 +78,16 @@ def undo_import(
         object_kind="paper_import",
         object_id=import_id,
     )
+    return importer == work.actor_id
+
+
+@command(Permission.IMPORT_WHITEPAPER)
+def undo_import(
+    work: UserUnitOfWork, *, import_id: int, needed: int = DEFAULT_REVIEWS
+) -> UndoneImport:
+    """Undo one's own import; the chair and secretariat can undo anyone's."""
     stored = edition_rows.lock(work.session, work.sig.id, import_id)
-    if importer != work.actor_id and not work.may(Permission.OUTLINE_WHITEPAPER):
+    if not _may_undo(work, import_id):
         raise NotAllowedError(
             "Only the person who imported a file, the chair or the secretariat can "
             "undo the import."

@@ -8,6 +8,7 @@ import pytest
 from bot.domain.matching import OfferFilter
 from bot.domain.meetings.views import MeetingFilter
 from bot.domain.overview.home import HomeList
+from bot.domain.whitepaper.conflicts import ConflictSide
 from templates.actions.formatting import ActionButton
 from templates.common.button_values import ButtonValue, MalformedValueError, read_number
 from templates.common.messages import read_value
@@ -42,12 +43,19 @@ from templates.practices.themes import SuggestionButton
 from templates.scheduling.agendas import AgendaButton, AgendaItemButton
 from templates.surveys.messages import SurveyButton
 from templates.whitepaper.contents import ContentsButton, ContentsPageButton
+from templates.whitepaper.import_conflicts import SideButton
 from templates.whitepaper.outline import MoveButton, RevisionButton
 from templates.whitepaper.sections import RestoreButton
 
 from support.paths import ROOT
 
 WRITTEN = [
+    (
+        "2:5:file:0a1b",
+        SideButton(
+            sig_id=2, conflict_id=5, side=ConflictSide.FROM_FILE, checksum="0a1b"
+        ),
+    ),
     ("2:13", ActionButton(sig_id=2, number=13)),
     ("7:10", RecordPageButton(record_id=7, offset=10)),
     ("7:0", RecordPageButton(record_id=7)),

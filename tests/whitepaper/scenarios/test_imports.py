@@ -103,7 +103,7 @@ def test_conflict_is_resolved_in_modal(slack, convenor, paper):
     chair.press(messages_with(chair, CHANNEL, "1 conflict")[0], "Import")
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Imported:*"))
     assert "As Slack has it." in introduction(convenor).body
-    chair.press(messages_with(chair, CHANNEL, "*Imported:*")[0], "Resolve conflict")
+    chair.press(messages_with(chair, CHANNEL, "*Imported:*")[0], "Combine them")
     slack.wait_until(lambda: chair.view is not None)
     chair.fill({"choice": "mine", "body": "As both have it."})
     assert chair.submit().errors == {}
@@ -113,15 +113,46 @@ def test_conflict_is_resolved_in_modal(slack, convenor, paper):
     assert slack.complaints == []
 
 
-@pytest.mark.slow
-def test_conflict_modal_does_not_overwrite_newer_text(slack, convenor, paper):
+def import_with_conflict(slack, convenor, paper):
     chair = slack.person("UCHAIR")
     write(convenor, INTRODUCTION.replace("Our method.", "As Slack has it."))
     upload_draft(slack, chair, paper.replace("Our method.", "As the file has it."))
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "1 conflict"))
     chair.press(messages_with(chair, CHANNEL, "1 conflict")[0], "Import")
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Imported:*"))
-    chair.press(messages_with(chair, CHANNEL, "*Imported:*")[0], "Resolve conflict")
+    return messages_with(chair, CHANNEL, "*Imported:*")[0]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("label", "words"),
+    [("Keep saved version", "As Slack has"), ("Use file's version", "As the file has")],
+)
+def test_conflict_is_resolved_with_one_press(slack, convenor, paper, label, words):
+    chair = slack.person("UCHAIR")
+
+    chair.press(import_with_conflict(slack, convenor, paper), label)
+
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been resolved"))
+    assert words in introduction(convenor).body
+    assert slack.complaints == []
+
+
+def test_one_press_does_not_overwrite_newer_text(slack, convenor, paper):
+    chair = slack.person("UCHAIR")
+    result = import_with_conflict(slack, convenor, paper)
+    write(convenor, "Newer than both.")
+
+    chair.press(result, "Use file's version")
+
+    slack.wait_until(lambda: chair.view is not None)
+    assert introduction(convenor).body == "Newer than both."
+
+
+@pytest.mark.slow
+def test_conflict_modal_does_not_overwrite_newer_text(slack, convenor, paper):
+    chair = slack.person("UCHAIR")
+    chair.press(import_with_conflict(slack, convenor, paper), "Combine them")
     slack.wait_until(lambda: chair.view is not None)
     write(convenor, "Newer than both.")
 

@@ -97,6 +97,8 @@ def test_editor_cannot_undo_the_import_of_someone_else(paper):
 
     with pytest.raises(NotAllowedError, match="who imported"):
         undo(paper, import_id, paper.editor)
+    assert paper.do(import_undo.recent_imports, paper.editor) == ()
+    assert len(paper.do(import_undo.recent_imports, paper.chair)) == 1
 
 
 def test_import_is_undone_only_once(paper):

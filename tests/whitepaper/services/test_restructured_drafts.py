@@ -545,3 +545,35 @@ def test_resolving_a_conflict_late_keeps_the_edits_made_since(paper):
     paper.do(imports.resolve_conflict, resolution=resolution)
 
     assert "We mend countless toasters.\n\nEleven towns take part." in draft(paper)
+
+
+def test_recommendation_without_its_title_and_wording_is_left_out(paper):
+    text = draft(paper)
+    opening = part_of(text, "r-2").partition("**Addressed")[0]
+
+    plan = paper.import_draft(text.replace(opening, "")).plan
+
+    assert (plan.records, plan.generated) == ((), ())
+    assert [(c.aspect, c.key) for c in plan.changes] == [(Aspect.LEFT_OUT, "R-2")]
+
+
+def test_recommendation_that_lost_only_its_heading_stays(paper):
+    text = draft(paper).replace("### Shorter tenders (R-2) {#r-2}", "")
+
+    assert paper.preview_import(text).plan.changes == ()
+
+
+@pytest.mark.parametrize("gap", [" ", "\n\n"])
+def test_markdown_comment_in_a_practice_is_kept_but_not_printed(paper, gap):
+    text = draft(paper).replace("district.", f"district.{gap}<!-- Ask Bo -->", 1)
+
+    plan = paper.preview_import(text).plan
+
+    assert plan.changes_nothing
+    assert "Ask Bo" in plan.comments[0].after
+
+
+def test_footnote_without_its_mark_is_not_listed_as_not_imported(paper):
+    text = draft(paper).replace("region.[^visits]", "region.")
+
+    assert paper.preview_import(text).plan.generated == ()
