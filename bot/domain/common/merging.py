@@ -13,7 +13,8 @@ _WORD = re.compile(r"[^\S\n]*\S+|[^\S\n]+|\n")
 # Likewise a line. If line breaks matched on their own, they would pair the wrong lines.
 _LINE = re.compile(r"\n*[^\n]+")
 _SENTENCE = re.compile(r"[^\n.!?]+")
-_SENTENCE_END = re.compile(r"(?:[.!?][\"'”\u2019)*_]*|\n)\Z")
+# A word that ends a sentence, a line break or a whole line.
+_SENTENCE_END = re.compile(r"[.!?][\"'”\u2019)*_]*\Z|\A\n")
 # A shorter text, such as a heading, "e.g" or a table's rule, may occur twice by chance.
 MIN_UNIQUE_LENGTH = 20
 
@@ -48,9 +49,8 @@ def merge_texts(base: str, ours: str, theirs: str) -> Merged:
         return Merged(ours, ours)
     if ours == base:
         return Merged(theirs, theirs)
-    # A form strips the last line break, which must not count as joining two lines.
-    texts = (base.rstrip("\n"), ours.rstrip("\n"), theirs.rstrip("\n"))
-    ending = min(ours[len(texts[1]) :], theirs[len(texts[2]) :])
+    texts = (_as_lines(base), _as_lines(ours), _as_lines(theirs))
+    ending = min(text[len(text.rstrip("\n")) :] for text in (ours, theirs))
     merged = _merge(_LINE, texts, _merge_words)
     our_sentences = _sentences(ours)
     their_sentences = _sentences(theirs)
@@ -62,9 +62,17 @@ def merge_texts(base: str, ours: str, theirs: str) -> Merged:
         is_lost = any(sentence not in result for sentence in kept)
         repeated = kept & (_sentences(result) - most)
         is_doubled = any(len(sentence) >= MIN_UNIQUE_LENGTH for sentence in repeated)
-        return own if is_lost or is_doubled else result + ending
+        return own if is_lost or is_doubled else result.lstrip("\n") + ending
 
     return Merged(whole(merged.ours, ours), whole(merged.theirs, theirs))
+
+
+def _as_lines(text: str) -> str:
+    """Return a text whose first line follows a break, as the others do.
+
+    A form strips the last line break, which must not count as joining two lines.
+    """
+    return f"\n\n{text}".rstrip("\n")
 
 
 def _sentences(text: str) -> Counter[str]:

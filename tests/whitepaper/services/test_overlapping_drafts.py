@@ -1,5 +1,7 @@
 """Copies of one draft whose edits overlap: from two editors, or sent twice by one."""
 
+import itertools
+
 import pytest
 
 from bot.domain.common.merging import merge_texts
@@ -40,6 +42,23 @@ def test_sentence_that_both_sides_added_is_merged_once(gap, word):
     theirs = ours.replace(f"{word}.", "new.")
 
     assert merge_texts(base, ours, theirs) == (theirs, theirs)
+
+
+def test_edits_to_different_paragraphs_never_conflict():
+    lines = ["Care is moving out", "Budgets stay behind.", "Members have tried"]
+    edits = ("{0} again", "", "{0}\n\nAn addition, number {1}.")
+
+    def text(changes):
+        edited = (
+            changes.get(at, "{0}").format(old, at) for at, old in enumerate(lines)
+        )
+        return "\n\n".join(filter(None, edited))
+
+    for one, other in itertools.permutations(range(3), 2):
+        for ours, theirs in itertools.product(edits, repeat=2):
+            both = text({one: ours, other: theirs})
+            merged = merge_texts(text({}), text({one: ours}), text({other: theirs}))
+            assert merged == (both, both)
 
 
 def test_paragraph_moved_to_two_places_in_a_text_is_a_conflict():
