@@ -23,9 +23,9 @@ from bot.domain.whitepaper.tracking import KnownNames
 from bot.paper_import import recognition
 from bot.paper_import.word.bookmarks import snapshots_of
 from bot.services.practices import images as image_service
+from bot.services.whitepaper import editions as edition_service
 from bot.services.whitepaper import import_bases
 from storage.common.database import Database
-from templates.practices.image_files import look_of
 from templates.whitepaper.documents import drafts as paper_drafts
 from templates.whitepaper.documents.pages import read_front_matter
 from templates.whitepaper.documents.template_sources import (
@@ -149,8 +149,7 @@ def _read_word_draft(
     from bot.paper_import.word import drafts as word_drafts  # noqa: PLC0415 - not at the start
     from bot.paper_import.word import tracking  # noqa: PLC0415 - as above
 
-    pictures = import_bases.practice_pictures(db, sig_id, draft)
-    looks = {picture.name: look_of(picture.content) for picture in pictures}
+    looks = edition_service.picture_looks(db, sig_id, draft)
     # Two sandbox calls, so that each step of a very long paper has its own time limit.
     base = sandbox.run(word_drafts.parse_original, draft)
     versions = sandbox.run(

@@ -127,6 +127,8 @@ def _prepare_sqlite(lock_timeout_ms: int | None) -> Callable[..., None]:
         # submission is acknowledged to its author as soon as it is committed.
         run("PRAGMA synchronous = FULL")
         run("PRAGMA foreign_keys = ON")
+        # Not every build overwrites deleted data, such as a removed picture.
+        run("PRAGMA secure_delete = ON")
 
     return prepare
 

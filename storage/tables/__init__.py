@@ -9,6 +9,8 @@ from bot.domain.group.models import SigState
 from bot.domain.matching import OfferState
 from bot.domain.meetings import AgendaState, MeetingStatus
 from bot.domain.practices import PracticeStatus
+from bot.domain.whitepaper import EditionState
+from bot.domain.whitepaper.conflicts import ImportState
 from storage.tables.columns import Table
 from storage.tables.corrections import PracticeCorrectionRow
 from storage.tables.delivery import (
@@ -87,6 +89,7 @@ from storage.tables.whitepaper import (
     SectionDraftRow,
     SectionRevisionRow,
     SectionRow,
+    StoredPictureRow,
     WhitePaperRow,
 )
 from storage.tables.work import (

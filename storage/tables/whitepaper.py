@@ -127,7 +127,7 @@ class EditionRow(Table, OfGroup, table=True):
 
 
 class EditionPictureRow(Table, WithId, table=True):
-    """An immutable image in an edition."""
+    """An image in an edition; ``stored_picture`` has its bytes."""
 
     __kept__ = RetentionPolicy(DataPurpose.PAPER)
     __table_args__ = (sa.UniqueConstraint("edition_id", "name"),)
@@ -136,7 +136,7 @@ class EditionPictureRow(Table, WithId, table=True):
     position: int
     name: SystemText[str]
     alt: UserText[str]
-    content: SystemText[bytes]
+    content: SystemText[bytes]  # empty, unless the previous release wrote the row
     sha256: SystemText[str]
 
 
@@ -258,4 +258,16 @@ class PictureRow(Table, table=True):
     sig_id: int = parent_fk("sig.id", primary_key=True)
     name: SystemText[str] = Field(primary_key=True)
     alt: UserText[str]
-    content: SystemText[bytes]
+    content: SystemText[bytes]  # empty, unless the previous release wrote the row
+    sha256: SystemText[str | None] = None
+
+
+class StoredPictureRow(Table, table=True):
+    """An image's bytes, or only its ``look`` once they have been deleted."""
+
+    __kept__ = RetentionPolicy(DataPurpose.PAPER)
+
+    sig_id: int = parent_fk("sig.id", primary_key=True)
+    sha256: SystemText[str] = Field(primary_key=True)
+    look: SystemText[bytes | None] = None
+    content: SystemText[bytes | None] = None

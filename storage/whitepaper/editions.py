@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import datetime
-from hashlib import sha256
+from typing import Any
 
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
@@ -35,6 +35,8 @@ from storage.common.statements import (
     update_rows,
     update_versioned,
 )
+from storage.practices import image_contents
+from storage.practices import images as image_rows
 from storage.tables import (
     EditionPictureRow,
     EditionRow,
@@ -43,7 +45,6 @@ from storage.tables import (
 )
 
 _NEWEST = TableQuery(Edition, EditionRow, "-id")
-_PICTURES = TableQuery(Picture, EditionPictureRow, "position")
 
 
 def all_editions(session: Session, sig_id: int) -> tuple[Edition, ...]:
@@ -97,16 +98,52 @@ def add(
             "again."
         )
         raise StaleVersionError(message)
+    if pictures:
+        _add_pictures(session, sig_id, edition_id, pictures)
+    return replace(edition, id=edition_id)
+
+
+def _add_pictures(
+    session: Session, sig_id: int, edition_id: int, pictures: Sequence[Picture]
+) -> None:
+    checksums = image_contents.store(session, sig_id, pictures)
     for position, picture in enumerate(pictures):
         key = {"edition_id": edition_id, "position": position}
-        checksum = sha256(picture.content).hexdigest()
-        insert_record(session, EditionPictureRow, picture, sha256=checksum, **key)
-    return replace(edition, id=edition_id)
+        values = {"sha256": checksums[position], "content": b""}
+        insert_record(session, EditionPictureRow, picture, **key, **values)
+    # An image may have been removed while the draft was being built.
+    image_contents.delete_unused(session, sig_id)
 
 
 def pictures(session: Session, edition_id: int) -> tuple[Picture, ...]:
     """Return an edition's images in order."""
-    return _PICTURES.all(session, edition_id=edition_id)
+    return image_contents.pictures(session, _select_pictures(edition_id))
+
+
+def picture_looks(session: Session, sig_id: int, snapshot: str) -> dict[str, bytes]:
+    """Return the looks that a draft's images had, by name.
+
+    For a draft that is no edition, only those of the unchanged images are known.
+    """
+    edition = of_snapshot(session, sig_id, snapshot=snapshot)
+    if edition and (
+        looks := image_contents.looks(session, _select_pictures(edition.id))
+    ):
+        return looks
+    query = sa.select(sa.func.min(PaperImportRow.created_at)).where(
+        col(PaperImportRow.sig_id) == sig_id,
+        col(PaperImportRow.name).endswith(f" {snapshot}", autoescape=True),
+    )
+    return image_rows.looks_until(session, sig_id, session.scalar(query))
+
+
+def _select_pictures(edition_id: int) -> sa.Select[Any]:
+    group = sa.select(col(EditionRow.sig_id)).filter_by(id=edition_id)
+    return (
+        image_contents.select_from(EditionPictureRow, group.scalar_subquery())
+        .where(col(EditionPictureRow.edition_id) == edition_id)
+        .order_by(col(EditionPictureRow.position))
+    )
 
 
 def update_state(session: Session, before: Edition, after: Edition) -> None:
@@ -230,7 +267,12 @@ def discard_copies(session: Session, sig_id: int, paper_import: PaperImport) -> 
 def purge_imports_before(session: Session, moment: datetime) -> int:
     """Delete old imports that were never applied, and return how many."""
     unused = Not(ImportState.TAKEN)
-    return delete_rows(session, PaperImportRow, created_at=Before(moment), state=unused)
+    count = delete_rows(
+        session, PaperImportRow, created_at=Before(moment), state=unused
+    )
+    if count:
+        image_rows.purge_pasted_before(session, moment)
+    return count
 
 
 def add_conflict(

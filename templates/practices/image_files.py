@@ -4,17 +4,19 @@ import base64
 from io import BytesIO
 
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.practices.images import LOGO, PASTED, Picture, require_size
+from bot.domain.practices.images import (
+    FORMATS,
+    LOGO,
+    MAX_PIXELS,
+    PASTED,
+    Picture,
+    require_size,
+)
 from bot.sandbox import isolated
 
 EXTENSIONS = ("jpg", "jpeg", "png", "webp", "gif")
-_FORMATS = ("JPEG", "PNG", "WEBP", "GIF")
 _MAX_SIDE = 1200
 _PIXELS_PER_MM = 4
-_MAX_PIXELS = 25_000_000  # 100 MB when decoded
-_LOOK_SIZE = (16, 16)
-# Of 255. Compressing and halving a photo changes the grey of a sixteenth by under 10.
-_MAX_GREY_DIFFERENCE = 20
 _NOT_AN_IMAGE = "I can't open this image. Please save it as JPEG or PNG."
 _TOO_LARGE = "This image is larger than 25 megapixels. Please resize it."
 
@@ -32,9 +34,9 @@ def shrink_image(data: bytes) -> bytes:
     max_size = (_MAX_SIDE, _MAX_SIDE)
     output = BytesIO()
     try:
-        with Image.open(BytesIO(data), formats=_FORMATS) as image:
+        with Image.open(BytesIO(data), formats=FORMATS) as image:
             image.draft(None, max_size)
-            if image.width * image.height > _MAX_PIXELS:
+            if image.width * image.height > MAX_PIXELS:
                 raise InvalidInputError({"file": _TOO_LARGE})
             # In place and shrunk first: each copy of a large image takes 100 MB.
             ImageOps.exif_transpose(image, in_place=True)
@@ -49,27 +51,6 @@ def shrink_image(data: bytes) -> bytes:
     background.paste(upright, mask=upright)
     background.save(output, "JPEG", quality=82, optimize=True)
     return output.getvalue()
-
-
-def look_of(data: bytes) -> bytes:
-    """Return a tiny grey copy of an image, or nothing if it cannot be opened."""
-    from PIL import Image  # noqa: PLC0415 - the same
-
-    try:
-        with Image.open(BytesIO(data), formats=_FORMATS) as image:
-            if image.width * image.height > _MAX_PIXELS:
-                return b""
-            grey = image.convert("L").resize(_LOOK_SIZE, Image.Resampling.BOX)
-            return grey.tobytes()
-    except (OSError, ValueError, SyntaxError, Image.DecompressionBombError):
-        return b""
-
-
-def looks_like(data: bytes, look: bytes) -> bool:
-    """Whether an image has this look, even if a word processor has compressed it."""
-    own = look_of(data)
-    differences = (abs(one - other) for one, other in zip(own, look, strict=False))
-    return len(own) == len(look) and max(differences, default=0) <= _MAX_GREY_DIFFERENCE
 
 
 def size_of(picture: Picture) -> tuple[int, int]:

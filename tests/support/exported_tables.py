@@ -126,6 +126,7 @@ EXCLUDED: Mapping[str, str] = {
     "group_page": "a canvas in the workspace of this server",
     "mailbox": "an address is personal, and links are signed for this server",
     "picture": "no text, and larger than all the rest",
+    "stored_picture": "the bytes of pictures",
     "home_tab": "what App Home shows somebody; it is read anew",
     "inbound": "what Slack may send again to this server",
     "installation": "tokens of this server",

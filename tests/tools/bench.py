@@ -40,6 +40,7 @@ from support.paths import DATA
 from tools import (
     bench_meaning,
     bench_papers,
+    bench_pictures,
     bench_preview,
     bench_records,
     bench_requests,
@@ -211,6 +212,7 @@ PARTS = {
     "returned": bench_uploads.bench_returned_draft,
     "preview": bench_preview.bench_preview,
     "memory": bench_uploads.bench_memory,
+    "pictures": bench_pictures.bench_pictures,
     "paper": bench_papers.bench_formats,
     "growth": bench_papers.bench_scaling,
     "home": bench_home_tab,

@@ -72,7 +72,7 @@ def bench_memory(folder, _rounds):
 
 
 @contextmanager
-def running_group(folder, practices=0):
+def running_group(folder, practices=0, **settings):
     """Run the bot for the sample group, with more accepted practices if asked."""
     folder.mkdir()
     url = f"sqlite:///{folder}/bench.db"
@@ -88,7 +88,7 @@ def running_group(folder, practices=0):
             if practices:
                 exchange.import_file(database, system_clock, sample_of(practices, team))
         environment = environment_of(slack, url, channel=CHANNEL)
-        environment |= {"LOG_LEVEL": "ERROR", "PORT": "0"}
+        environment |= {"LOG_LEVEL": "ERROR", "PORT": "0", **settings}
         with run_process(["-m", "bot", "run"], environment, folder) as bot:
             slack.wait_for_bot()
             yield slack, bot

@@ -85,6 +85,7 @@ NO_CALLER = {
     "overview.heartbeat.beat": PERIODIC_JOB,
     "practices.images.save_all": CHECKED,
     "practices.images.for_publication": CHECKED,
+    "whitepaper.editions.picture_looks": CHECKED,
     "overview.privacy.subject": "any user, member or not, about their own data",
     "overview.privacy.erase_group": OPERATOR,
     "overview.privacy.count_expired": OPERATOR,

@@ -9,6 +9,8 @@ from bot.domain.common.errors import InvalidInputError
 LOGO = "logo.jpg"
 ALT_LIMIT = 200
 MAX_BYTES = 10_000_000
+MAX_PIXELS = 25_000_000  # 100 MB when decoded
+FORMATS = ("JPEG", "PNG", "WEBP", "GIF")
 # Images from Word files are named by content hash, which deduplicates them.
 PASTED = re.compile(r"picture-[0-9a-f]{12}\.jpg")
 # The logo and the images of practices, which templates place.

@@ -13,6 +13,7 @@ from bot.documents.word.numbering import ITEM
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.html_tree import HtmlElement
 from bot.domain.common.text import clean
+from bot.domain.practices.image_looks import looks_like
 from bot.domain.practices.images import PASTED, PLACED, Picture, pasted_name
 from bot.domain.whitepaper.editions import CHART_FILES
 from bot.domain.whitepaper.markers import import_error
@@ -23,7 +24,7 @@ from bot.paper_import.word.blocks import (
     WordText,
     letters,
 )
-from templates.practices.image_files import looks_like, shrink_image
+from templates.practices.image_files import shrink_image
 
 _NOT_WORD = (
     "This isn't a Word (.docx) file. Open it, save it as .docx and upload it again."
@@ -86,7 +87,7 @@ class ImageCollector:
         """Return an image's name, which is empty if it cannot be printed."""
         if data not in self.seen:
             name = self.charts.get(letters(alt), "")
-            if name in self.looks and not looks_like(data, self.looks[name]):
+            if name in self.looks and not looks_like(data, *self._looks_under(name)):
                 alt = ""  # it described the old picture
                 name = ""
             self.seen[data] = name or self.add(data, alt)
@@ -94,6 +95,11 @@ class ImageCollector:
             # Images with the same alt text get the same name in both files.
             return self.charts.setdefault(letters(alt), self.seen[data])
         return self.seen[data]
+
+    def _looks_under(self, name: str) -> list[bytes]:
+        """Return an image's look, and those of images that repeat an alt text."""
+        repeated = self.looks.keys() - self.charts.values()
+        return [self.looks[other] for other in (name, *repeated)]
 
     def add(self, data: bytes, alt: str) -> str:
         """Store an image and return its name, or an empty string if it is skipped."""

@@ -22,19 +22,23 @@ def get_image(work: UserUnitOfWork, *, number: int) -> Picture | None:
 def save(work: UserUnitOfWork, *, number: int, alt: str, content: bytes) -> None:
     """Store an image, replacing the current one."""
     picture = Picture(name=_name(work, number), alt=alt, content=content)
+    image_rows.remove_pasted_copy(work.session, work.sig.id, picture.name)
     image_rows.save(work.session, work.sig.id, picture)
 
 
 @command(None)
 def remove(work: UserUnitOfWork, *, number: int) -> None:
     """Remove an image, so that future documents leave it out."""
-    image_rows.remove(work.session, work.sig.id, _name(work, number))
+    name = _name(work, number)
+    image_rows.remove_pasted_copy(work.session, work.sig.id, name)
+    image_rows.remove(work.session, work.sig.id, name)
 
 
 def save_all(db: Database, sig_id: int, pictures: Iterable[Picture]) -> None:
     """Store images from the command line or from a Word file being previewed."""
     for picture in pictures:
         with db.begin() as session:
+            image_rows.remove_pasted_copy(session, sig_id, picture.name)
             image_rows.save(session, sig_id, picture)
 
 

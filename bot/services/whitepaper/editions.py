@@ -6,9 +6,10 @@ from datetime import date
 
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.permissions import Permission
+from bot.domain.practices.images import LOGO, PLACED
 from bot.domain.whitepaper import Document, Edition, Picture, Snapshot, assemble
 from bot.domain.whitepaper.changes import EditionDiff, compare_editions
-from bot.domain.whitepaper.markers import Region, split_regions
+from bot.domain.whitepaper.markers import Region, metadata_of, split_regions
 from bot.domain.whitepaper.models import THEME_PREFIX
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from bot.services.whitepaper.sections import ensure_paper
@@ -48,6 +49,17 @@ def latest_published(
             if released
             else None
         )
+
+
+def picture_looks(db: Database, sig_id: int, draft: str) -> dict[str, bytes]:
+    """Return the looks of the pictures that a draft shows in its practices, by name."""
+    names = set(PLACED.findall(draft)) - {LOGO}
+    if not names:
+        return {}
+    with db.read() as session:
+        snapshot = metadata_of(draft).get("snapshot", "")
+        looks = edition_rows.picture_looks(session, sig_id, snapshot)
+    return {name: look for name, look in looks.items() if name in names}
 
 
 @query(Permission.READ_WHITEPAPER)

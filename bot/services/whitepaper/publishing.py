@@ -44,6 +44,7 @@ from bot.services.whitepaper.sections import (
     outline_query,
 )
 from storage.common.database import Database
+from storage.practices import image_contents
 from storage.practices import records as practice_rows
 from storage.whitepaper import comments as comment_rows
 from storage.whitepaper import editions as edition_rows
@@ -152,6 +153,7 @@ def withdraw(work: UserUnitOfWork, *, version: str, reason: str) -> Edition:
         edition, state=state, said=explanation or "", settled_at=work.now
     )
     edition_rows.update_state(work.session, edition, withdrawn)
+    image_contents.delete_unused(work.session, work.sig.id)
     _set_status(work, DRAFTING)
     work.audit("withdrew", "edition", edition.id)
     key = f"edition:{edition.id}:withdrawn"

@@ -31,11 +31,16 @@ def unpack(schema, folder):
 
 
 def rows_of(backup):
+    """Return a backup's rows, with each picture's bytes in the rows that name it."""
     with ZipFile(backup) as archive:
         names = (name for name in archive.namelist() if name.endswith(".jsonl"))
-        return {
+        tables = {
             name: [*map(json.loads, archive.read(name).splitlines())] for name in names
         }
+    stored = {row["sha256"]: row for row in tables.get("stored_picture.jsonl", ())}
+    for row in (*tables.get("picture.jsonl", ()), *tables["edition_picture.jsonl"]):
+        row["content"] = row["content"] or stored[row["sha256"]]["content"]
+    return tables
 
 
 def test_current_schema_fixture_has_rows_in_every_table(tmp_path):
