@@ -361,7 +361,8 @@ def _run(
     if operation is _ASSIGN and not argument:
         request.open_modal(
             edit_modals.assign(
-                *request.read(action_commands.assign_form, number=number)
+                *request.read(action_commands.assign_form, number=number),
+                request.read(action_commands.email_owners),
             )
         )
     elif operation.form and not argument:

@@ -21,22 +21,19 @@ from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
-from email.message import EmailMessage
 
 from bot.delivery import NotSentError, UndeliverableError
+from bot.delivery.email_content import EmailComposer
 from bot.domain.common.clock import Clock
-from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.message_routes import EMAILED
+from bot.domain.common.outbox import OutboxMessage
 from bot.domain.common.text import normalise_line
 from bot.domain.email.replies import SmtpReply
 from bot.domain.email.server import MailServer
-from bot.services.email import notifications as email_notifications
-from bot.services.meetings import calendars
+from bot.slack.workspaces import Workspaces
 from storage.common.database import Database
 from templates.email.messages import (
     EmailHeaders,
-    EmailLinks,
-    invitation_email,
-    request_email,
 )
 
 logger = logging.getLogger(__name__)
@@ -69,6 +66,7 @@ _MICROSOFT_HINT = (
 )
 _REJECTED = "the mail server rejected this email ({})"
 _SENDER_REJECTED = "mail_sender_rejected"  # explained in templates.common.notices
+_NOT_CONFIGURED = "mail_not_configured"
 _MAX_REPLY_LENGTH = 500
 
 
@@ -82,7 +80,7 @@ class EmailSender:
 
     ``paused_until`` holds the time before which an unresponsive server is not retried,
     so that each email does not wait for its own timeout. ``url`` is the base URL for
-    links.
+    links, and ``workspaces`` provides the names of people in Slack.
     """
 
     db: Database
@@ -91,6 +89,7 @@ class EmailSender:
     mail_from: str | None
     url: str | None = None
     context: ssl.SSLContext | None = None
+    workspaces: Workspaces | None = None
     paused_until: list[datetime] = field(default_factory=list)
 
     def __call__(self, message: OutboxMessage) -> str | None:
@@ -100,6 +99,8 @@ class EmailSender:
             NotSentError: It was definitely not sent, and can be retried.
             UndeliverableError: It was permanently rejected, or the outcome is unknown.
         """
+        if message.kind in EMAILED and not (self.server and self.url):
+            raise UndeliverableError(_NOT_CONFIGURED)
         if self.server is None or self.mail_from is None:
             return None
         if message.is_uncertain:
@@ -110,7 +111,8 @@ class EmailSender:
         headers = EmailHeaders(
             to="", mail_from=self.mail_from, message_id=message_id, date=now
         )
-        email = self._compose(message, headers)
+        composer = EmailComposer(self.db, self.workspaces, message, headers)
+        email = composer.compose(self.url)
         if email is None:
             return None
         try:
@@ -119,29 +121,6 @@ class EmailSender:
             wait = _retry_delay(message, now=self.clock())
             raise NotSentError(str(error), wait=max(wait, error.wait)) from None
         return message_id
-
-    def _compose(
-        self, message: OutboxMessage, headers: EmailHeaders
-    ) -> EmailMessage | None:
-        mailbox = email_notifications.mailbox_of(self.db, message)
-        links = EmailLinks(self.url, mailbox) if self.url and mailbox else None
-        if message.kind is MessageKind.LETTER:
-            content = email_notifications.load_message(
-                self.db, message, now=headers["date"]
-            )
-            if content is None or links is None:
-                return None
-            return request_email(
-                content, links, **headers | {"to": links.mailbox.address}
-            )
-        invitation = calendars.load_email(self.db, message, now=headers["date"])
-        return (
-            invitation_email(
-                invitation[0], links=links, **headers | {"to": invitation[1]}
-            )
-            if invitation
-            else None
-        )
 
     def _send(
         self, server: MailServer, address: str, data: bytes, *, now: datetime

@@ -8,8 +8,7 @@ from bot.delivery.email import LEASE as MAIL_LEASE
 from bot.delivery.email import EmailSender
 from bot.delivery.files import FileUploader
 from bot.domain.common.clock import Clock
-from bot.domain.common.outbox import FILE
-from bot.services.meetings import calendars
+from bot.domain.common.outbox import FILE, MAIL
 from bot.settings import Settings
 from bot.slack.workspaces import Workspaces
 from storage.common.database import Database
@@ -37,6 +36,7 @@ def create_workers(
         server=settings.mail_server,
         mail_from=mail_from,
         url=settings.convenor_url,
+        workspaces=workspaces,
     )
     slack_worker = OutboxWorker(
         db=db,
@@ -45,7 +45,7 @@ def create_workers(
         worker=worker_name(),
         blocked={},
         lease=lease,
-        carriers={FILE: uploader, calendars.MAIL: email_sender},
+        carriers={FILE: uploader, MAIL: email_sender},
         by_mail=False,
     )
     return slack_worker, replace(

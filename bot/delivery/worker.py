@@ -91,12 +91,12 @@ class OutboxWorker:
         workspace = self.workspaces.of_message(message)
         if workspace is None:
             self._retry_at(message, self.clock() + _MAX_BACKOFF, is_attempt=False)
+        elif is_unwanted(self.db, message):
+            self._finish(message, MessageState.CANCELLED, "no reminders are wanted")
         elif address:
             self._send_by_carrier(message, scheme)
         elif message.kind in UPDATES:
             self._update(message, Poster(workspace.client))
-        elif is_unwanted(self.db, message):
-            self._finish(message, MessageState.CANCELLED, "no reminders are wanted")
         else:
             self._send(message, Poster(workspace.client))
 

@@ -236,6 +236,9 @@ FEATURE = Feature(
         MessageKind.RETENTION: lambda _, message: privacy_views.retention_report(
             message.object_id
         ),
+        MessageKind.NOT_REACHED: renderer(
+            delivery.load_not_reached, lambda data: notices.not_reached(*data)
+        ),
         MessageKind.DELIVERY_FAILED: renderer(
             delivery.failures, lambda e: notices.delivery_failed(*e[0], reason=e[1])
         ),

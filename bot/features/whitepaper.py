@@ -12,6 +12,7 @@ from bot.services.whitepaper import (
     import_decisions,
     import_suggestions,
     import_undo,
+    publication_notices,
     publishing,
     selection_notices,
 )
@@ -29,6 +30,7 @@ from handlers.whitepaper.imports import suggestions_message
 from templates.whitepaper import comments, editions
 from templates.whitepaper.import_conflicts import purpose_suggested
 from templates.whitepaper.imports import decision_message
+from templates.whitepaper.publication_notices import edition_published
 from templates.whitepaper.selection_notices import selection_changed
 
 _COMMANDS = (
@@ -298,6 +300,9 @@ FEATURE = Feature(
         ),
         MessageKind.COMMENT_ANSWERED: renderer(
             comment_service.load_reply_notice, comments.reply_notification
+        ),
+        MessageKind.EDITION_PUBLISHED: renderer(
+            publication_notices.load_notice, edition_published
         ),
         MessageKind.EDITION_WITHDRAWN: renderer(
             publishing.load_message, editions.withdrawal_announcement

@@ -46,6 +46,7 @@ from bot.services.group.unit_of_work import (
 from bot.services.meetings import threads
 from bot.services.meetings.lookup import quorum_count, seats_of, voting_cluster_of
 from storage.common import outbox
+from storage.common.conditions import After
 from storage.group.successions import lineage
 from storage.meetings import decisions as decision_rows
 from storage.meetings import records as meeting_rows
@@ -92,6 +93,24 @@ def decision_view(work: UnitOfWork, recorded: RecordedDecision) -> DecisionView:
         names={key: history.name(key) for key in tally.voters},
         count=quorum_count(work, (*present, *tally.voters)),
     )
+
+
+def awaiting_vote(work: UserUnitOfWork) -> list[Decision]:
+    """Return the written procedures in which the caller's cluster has yet to vote."""
+    proposed = decision_rows.all_decisions(
+        work.session,
+        work.sig.id,
+        status=DecisionStatus.PROPOSED,
+        due_at=After(work.now),
+    )
+    if not proposed or not work.may(Permission.VOTE):
+        return []
+    seats = seats_of(work)
+    own = seats.voting_key_of(work.caller.actor.cluster_id)
+    if own not in seats.voting:
+        return []
+    views = (decision_view(work, recorded) for recorded in proposed)
+    return [view.decision for view in views if own not in view.tally.voters]
 
 
 def meeting_of(work: UnitOfWork, recorded: RecordedDecision) -> Meeting | None:

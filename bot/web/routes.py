@@ -2,6 +2,7 @@
 
 import contextlib
 import hashlib
+import mimetypes
 from collections.abc import AsyncIterator, Callable, Mapping
 from functools import partial
 from typing import Protocol
@@ -137,15 +138,16 @@ async def _page(service: BotService, request: Request) -> Response:
         return PlainTextResponse(
             "Your text is too long. Please go back and shorten it.", 413
         )
-    fields = dict(parse_qsl(body.decode(errors="replace")))
+    fields = dict(parse_qsl(body.decode(errors="replace"), keep_blank_values=True))
     # A mail program's unsubscribe button may post its field as multipart (RFC 8058).
     if request.headers.get("content-type", "").startswith("multipart/form-data"):
         is_one_click = b"List-Unsubscribe" in body and b"One-Click" in body
         fields = {"List-Unsubscribe": "One-Click"} if is_one_click else {}
     page = await run_in_threadpool(service.page, request.path_params["token"], fields)
     if page.file:
-        attachment = {"Content-Disposition": 'attachment; filename="my-data.json"'}
-        return Response(page.file, media_type="application/json", headers=attachment)
+        attachment = {"Content-Disposition": f'attachment; filename="{page.file_name}"'}
+        media_type, _ = mimetypes.guess_type(page.file_name)
+        return Response(page.file, media_type=media_type, headers=attachment)
     return HTMLResponse(page.html, page.status)
 
 

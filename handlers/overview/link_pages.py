@@ -4,61 +4,34 @@ Opening a link never changes anything, because mail clients prefetch links.
 """
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from http import HTTPStatus
-from typing import ParamSpec, TypeVar
 
 from bot.domain.common.errors import ConvenorError, InvalidInputError, NotSavedError
 from bot.domain.common.file_positions import FilePosition, RawAnswer
 from bot.domain.common.text import digest
-from bot.domain.group.mailboxes import LinkPurpose, SignedLink
+from bot.domain.group.mailboxes import LinkPurpose
 from bot.domain.meetings import Rsvp
 from bot.domain.practices import FOLLOW_UP_FIELDS, ShortFormAnswers, offline_form
 from bot.domain.practices.offline_form.answers import parse_answers
 from bot.services import practices, surveys
 from bot.services.email import subscriptions as subscription_service
-from bot.services.group.callers import Caller
-from bot.services.group.unit_of_work import UseCase
 from bot.services.meetings import rsvps
 from bot.services.overview import privacy
 from bot.services.polls import commands as poll_commands
 from bot.services.practices import follow_ups
 from bot.slack.deps import Deps
+from handlers.overview import link_tasks
+from handlers.overview.link_requests import LinkRequest
 from templates.overview import link_pages, privacy_texts
 from templates.overview.link_pages import NOTHING, SEND, WebPage
 from templates.practices import offline_form as offline_form_views
 
-P = ParamSpec("P")
-T = TypeVar("T")
 _ZONE_CHANGED = (
     "The time zone has changed since you opened this page. Please check the times and "
     "save again."
 )
-_CONTACT_WARNING = (
-    "This looks like contact details or a personal ID number: {}. Remove it, or "
-    "select Send again to keep it."
-)
 _EMPTY = "Please enter an answer, or use the other button to skip this."
-
-
-@dataclass(frozen=True, slots=True)
-class LinkRequest:
-    """A request to a signed link, with the form data if it was submitted."""
-
-    deps: Deps
-    link: SignedLink
-    caller: Caller
-    values: Mapping[str, str]
-
-    def __getitem__(self, name: str) -> str:
-        return self.values.get(name, "")
-
-    def run(self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
-        """Run a use case as the link's owner; wake the outbox after a submission."""
-        result = use_case(self.deps.db, self.deps.clock, self.caller, *args, **kwargs)
-        if self.values:
-            self.deps.wake()
-        return result
 
 
 def page(deps: Deps, token: str, values: Mapping[str, str]) -> WebPage:
@@ -84,9 +57,12 @@ def _render(request: LinkRequest) -> WebPage:
         others = [
             message for name, message in error.fields.items() if name not in input_names
         ]
+        # The corrected answer must still refer to the version that they read.
+        seen = {"version": request["version"]} if request["version"] else {}
         return replace(
             form,
             typed=request.values,
+            hidden={**form.hidden, **seen},
             errors=error.fields,
             problem=" ".join(others),
             status=HTTPStatus.UNPROCESSABLE_ENTITY,
@@ -148,9 +124,7 @@ def _share(request: LinkRequest, form: WebPage) -> WebPage:
     nonce = digest(repr((request.link.person_id, request.link.record_id, idea)))
     warnings = request.run(practices.idea_warnings, idea=idea).contacts
     if warnings and request["seen"] != nonce:
-        contacts = set().union(*warnings.values())
-        excerpts = ", ".join(sorted(contacts))
-        problem = _CONTACT_WARNING.format(excerpts)
+        problem = link_pages.contact_warning(warnings)
         return replace(
             form, typed=request.values, hidden={"seen": nonce}, problem=problem
         )
@@ -241,7 +215,11 @@ def _settings(request: LinkRequest) -> WebPage:
     has_agreed = bool(subscription and subscription.agreed_at)
     if request.link.purpose is LinkPurpose.AGREE and not has_agreed:
         return link_pages.opt_in(privacy_texts.lines(notice))
-    return link_pages.settings(privacy_texts.lines(notice), has_agreed=has_agreed)
+    return link_pages.settings(
+        privacy_texts.lines(notice),
+        has_agreed=has_agreed,
+        is_in_slack=bool(request.caller.person.user_id),
+    )
 
 
 def _data(request: LinkRequest) -> WebPage:
@@ -278,6 +256,12 @@ _PAGES: Mapping[LinkPurpose, Callable[[LinkRequest], WebPage]] = {
     LinkPurpose.POLL: _poll,
     LinkPurpose.CALL: _survey,
     LinkPurpose.PRACTICE: _practice,
+    LinkPurpose.EDIT: link_tasks.edit,
+    LinkPurpose.OBJECTION: link_tasks.objection,
+    LinkPurpose.POSITION: link_tasks.position,
+    LinkPurpose.VOTE: link_tasks.vote,
+    LinkPurpose.ACTION: link_tasks.action,
+    LinkPurpose.PAPER: link_tasks.paper,
     LinkPurpose.AGREE: _settings,
     LinkPurpose.SETTINGS: _settings,
     LinkPurpose.DATA: _data,

@@ -13,16 +13,20 @@ from typing import Any
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
-from bot.domain.common.outbox import FILE, MessageKind, MessageState, OutboxMessage
+from bot.domain.common.outbox import (
+    FILE,
+    MAIL,
+    MessageKind,
+    MessageState,
+    OutboxMessage,
+)
 from storage.common.conditions import After, Not
 from storage.common.mapping import record_of
 from storage.common.queries import ONE, TableQuery, column
 from storage.common.statements import insert_all_new, update_rows
 from storage.tables import OutboxRow, SigRow, SigState
 
-_IS_MAIL = col(OutboxRow.kind).in_(
-    [MessageKind.MEETING_MAIL.value, MessageKind.LETTER.value]
-)
+_IS_MAIL = col(OutboxRow.recipient).startswith(f"{MAIL}:")
 _UNSENT = (MessageState.PENDING, MessageState.CLAIMED)
 _COPIED_FIELDS = (
     "key",

@@ -1,6 +1,6 @@
 """Maps between database ids and the keys of a group's people and clusters."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from sqlmodel import Session
 
@@ -17,13 +17,20 @@ class Directory:
     """The keys and printable names of a group's clusters and people.
 
     A person is printed by role title ("chair of the group"), because using their name
-    requires consent.
+    requires consent. Within the group, those who cannot be mentioned in Slack are
+    shown by the names in ``outside_slack``.
     """
 
     clusters: dict[int, str]
     people: dict[int, str]
     names: dict[str, str]
     roles: dict[str, int]
+    outside_slack: dict[str, str] = field(default_factory=dict)
+
+    @property
+    def labels(self) -> dict[str, str]:
+        """The names by key for the group's own lists, which are never published."""
+        return self.names | self.outside_slack
 
     def key_of(self, person_id: int | None, cluster_id: int | None) -> str | None:
         """Return the key of whichever of the two is given and still in the group."""
@@ -80,6 +87,8 @@ def directory(session: Session, sig_id: int) -> Directory:
         )
         result.roles.setdefault(membership.role.value, membership.person_id)
         result.names[key] = membership.title or membership.role.replace("_", " ")
+        if membership.person.display_name and not membership.person.user_id:
+            result.outside_slack[key] = membership.person.display_name
     return result
 
 

@@ -229,7 +229,8 @@ def _names(
 
 
 def _person_ref(row: Row) -> PersonRef:
-    description = row.title or row.role.replace("_", " ")
+    name = "" if row.user_id else row.person.display_name
+    description = name or row.title or row.role.replace("_", " ")
     return PersonRef(
         user_id=row.user_id, description=description, expires_on=row.expires_on
     )

@@ -133,6 +133,17 @@ def _is_left_out() -> sa.Exists:
     return sa.exists().where(is_own, is_listed).correlate(PracticeRow)
 
 
+def _sponsor() -> Any:
+    """Return a subquery of the cluster that invited the author, if they are a guest."""
+    member = tables.MembershipRow
+    return (
+        sa.select(col(member.sponsor_cluster_id))
+        .filter_by(sig_id=PracticeRow.sig_id, person_id=PracticeRow.author_id)
+        .correlate(PracticeRow)
+        .scalar_subquery()
+    )
+
+
 @cache
 def _statement(shape: FilterShape, revisions: _Revisions, *, by_form: bool) -> Any:
     # Building the statement takes longer than running it, and the write lock may be
@@ -169,6 +180,7 @@ def _statement(shape: FilterShape, revisions: _Revisions, *, by_form: bool) -> A
         (revision, own.revision, own.status),
         (organisation.key, organisation.name),
         (PersonRow.display_name, PersonRow.user_id, _is_left_out()),
+        (_sponsor(),),
     )
     return (
         sa.select(*columns)
@@ -210,7 +222,8 @@ def _practice(row: Sequence[Any]) -> Practice:
             read(content[name], kind) if content[name] else FIELDS[name].default
         )
     consent = dict(zip(_CONSENT, row[_CONSENT_AT:_REST_AT], strict=True))
-    revision, newest, status, key, cluster, author, user_id, left_out = row[_REST_AT:]
+    rest = row[_REST_AT:]
+    revision, newest, status, key, cluster, author, user_id, left_out, sponsor = rest
     return Practice(
         **record | {"unknown": tuple(record["unknown"])},
         # An earlier revision is only loaded because it is the accepted one.
@@ -222,5 +235,6 @@ def _practice(row: Sequence[Any]) -> Practice:
         author_name=author or None,
         author_user_id=user_id,
         is_left_out=left_out,
+        sponsor_cluster_id=sponsor,
         consent=PublicationConsent(**consent) if consent["given_on"] else None,
     )

@@ -108,7 +108,9 @@ def notice(notification: ActionNotification) -> Post:
     """Notify someone of a change to an action item that affects them."""
     view = notification.view
     action = notification.view.action
-    by = f"<@{notification.by_user_id}>" if notification.by_user_id else "The group"
+    by = mrkdwn(notification.by) or "The group"
+    if notification.by_user_id:
+        by = f"<@{notification.by_user_id}>"
     title = mrkdwn(truncate(action.title, _SHORT))
     reason = f": {mrkdwn(truncate(action.reason, _SHORT))}" if action.reason else "."
     owner = action_formatting.owner(view) or "no one"

@@ -87,7 +87,9 @@ def _inputs(options: ActionFormOptions) -> list[InputBlock]:
     return [
         forms.text("title", "Action", title, limit=MAX_TITLE, required=True),
         forms.user_select("owner", "Owner", draft.owner or None, hint=hint),
-        *cluster_menu(options.clusters, draft.cluster, offers_all=True),
+        *cluster_menu(
+            options.clusters, draft.cluster, offers_all=True, by_email=options.by_email
+        ),
         forms.field("co_owners", "Co-owners", co_owners),
         forms.date_picker("due_on", "Due date", draft.due_on),
         *_meeting(options.meetings, draft),

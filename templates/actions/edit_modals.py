@@ -141,11 +141,18 @@ def _reason(label: str, hint: str) -> InputBlock:
     )
 
 
-def assign(view: ActionView, clusters: Sequence[Cluster]) -> View:
+def assign(
+    view: ActionView,
+    clusters: Sequence[Cluster],
+    by_email: Mapping[str, str] | None = None,
+) -> View:
     """Ask for the new owner: a person or a cluster."""
     person = forms.user_select("owner", "Person", view.owner_user_id)
     others = cluster_menu(
-        clusters, view.action.owner, hint="Select either a person or a cluster."
+        clusters,
+        view.action.owner,
+        hint="Select either a person or a cluster.",
+        by_email=by_email,
     )
     return _modal(ASSIGN, view, person, *others, title="Assign action", submit="Assign")
 
@@ -156,13 +163,18 @@ def cluster_menu(
     *,
     hint: str | None = None,
     offers_all: bool = False,
+    by_email: Mapping[str, str] | None = None,
 ) -> list[InputBlock]:
-    """Return the menu of clusters that can own an action, if there are any."""
+    """Return the menu of clusters and email members that can own an action, if any."""
     names = {cluster.key: cluster.name for cluster in clusters}
     if names and offers_all:
         names = {ALL_CLUSTERS: "All clusters"} | names
+    label = "Or a cluster"
+    if by_email:
+        label += ", or someone without Slack"
+        names |= {person: f"{name} (by email)" for person, name in by_email.items()}
     selected = key if key in names else None
-    menu = partial(forms.menu, "cluster", "Or a cluster", hint=hint)
+    menu = partial(forms.menu, "cluster", label, hint=hint)
     return [menu(names, selected)] if names else []
 
 

@@ -3,10 +3,11 @@
 from collections import Counter
 from datetime import datetime
 
-from bot.domain.common.outbox import Downtime, OutboxMessage
+from bot.domain.common.message_routes import EMAILED
+from bot.domain.common.outbox import Downtime, MessageKind, OutboxMessage
 from templates.common.messages import Post, blocks_of, paragraph, sentence
 from templates.common.text import mrkdwn
-from templates.common.words import count, reader_time
+from templates.common.words import count, reader_time, series
 
 _INVITE = "Type /invite @Convenor in that channel."
 _OPERATOR = "Please ask your Convenor administrator to run: convenor doctor."
@@ -16,8 +17,10 @@ _SEE_LOG = (
 )
 _TAKE_OVER = "Check /sig members to see who it was; someone else may need to take over."
 _BY_HAND = "If it's important, please pass it on yourself."
-_GUESTS = "Check the address with /meeting guests, or contact them yourself."
-_BY_MAIL = "a guest by email"
+_GUESTS = (
+    "Check the address with /sig mail or /meeting guests, or contact them yourself."
+)
+_BY_MAIL = "someone by email"
 _NO_FILES = (
     "the workspace doesn't allow this type of file",
     "A workspace admin can allow it. You can also find the dates with /meeting.",
@@ -75,6 +78,7 @@ _REASONS = {
         "the mail server won't let me send it, although the address may be correct",
         _OPERATOR,
     ),
+    "mail_not_configured": ("email hasn't been set up", _OPERATOR),
     "missing_scope": ("a permission is missing", _OPERATOR),
     "msg_too_long": ("it's too long for Slack", _SEE_LOG),
     "msg_blocks_too_long": ("it's too long for Slack", _SEE_LOG),
@@ -110,6 +114,11 @@ _TOPICS = {
     "minutes": "about minutes",
     "decision": "about a decision",
     "action": "about an action item",
+    "actions": "about an action item",
+    "correction": "about a practice",
+    "edition": "about the white paper",
+    "paper": "about the white paper",
+    "role": "about their membership",
     "poll": "about a date poll",
 }
 _MAX_LINES = 5
@@ -135,6 +144,17 @@ def delivery_failed(message: OutboxMessage, *more: OutboxMessage, reason: str) -
         lines.append("and others; /sig status lists the most recent")
     summary = f"{len(more) + 1} messages couldn't be delivered: {cause}. {remedy}"
     return sentence("\n• ".join([summary, *lines]))
+
+
+def not_reached(kind: MessageKind, names: list[str]) -> Post:
+    """Tell a sender who did not get the message about their change."""
+    reason = "they aren't in Slack, and this can't be sent by email"
+    if kind in EMAILED:
+        reason = "they aren't in Slack and don't get the group's emails"
+    return sentence(
+        f"I couldn't send the {_describe_kind(kind)} to {series(names)}: {reason}. "
+        f"{_BY_HAND}"
+    )
 
 
 def outage(downtime: Downtime) -> Post:
@@ -176,9 +196,12 @@ def paper_upload_failed(reason: str) -> str:
 
 
 def _describe_message(message: OutboxMessage) -> str:
-    topic = _TOPICS.get(message.kind.partition("_")[0])
-    subject = f"message {topic}" if topic else "message"
-    return f"{subject} to {_describe_recipient(message.recipient)}"
+    return f"{_describe_kind(message.kind)} to {_describe_recipient(message.recipient)}"
+
+
+def _describe_kind(kind: MessageKind) -> str:
+    topic = _TOPICS.get(kind.partition("_")[0])
+    return f"message {topic}" if topic else "message"
 
 
 def _explain(reason: str, *, to: str = "") -> tuple[str, str]:

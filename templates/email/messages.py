@@ -4,11 +4,13 @@ The standard library builds headers from single-line values and rejects line bre
 user input cannot inject a header.
 """
 
+from collections.abc import Callable
 from datetime import datetime
 from email.headerregistry import Address
 from email.message import EmailMessage
 from email.policy import SMTP
 from email.utils import format_datetime
+from functools import partial
 from typing import NamedTuple, TypedDict, Unpack
 
 from bot.domain.common.text import normalise, normalise_line
@@ -31,12 +33,13 @@ _SUBJECTS = {
     LinkPurpose.POLL: "Which dates suit you?",
     LinkPurpose.CALL: "A question for your cluster:",
     LinkPurpose.PRACTICE: "More details needed for the white paper:",
+    LinkPurpose.POSITION: "Give your cluster's position on",
+    LinkPurpose.VOTE: "Cast your cluster's vote on",
     LinkPurpose.WEEK: "Your weekly digest",
     LinkPurpose.SETTINGS: "Your new links",
     LinkPurpose.DATA: "View, download or delete your data",
 }
 _TASKS = {
-    ItemKind.RECOMMENDATION: "Give your cluster's position on {ref} {title}",
     ItemKind.REVIEW: "Review {ref} {title}",
     ItemKind.SECTION: "Write the white paper section “{title}”",
     ItemKind.REVISION: "Make the requested changes to {ref} {title}",
@@ -62,16 +65,21 @@ class EmailLinks(NamedTuple):
         """Return the URL for a signed token."""
         return f"{self.url}/answer/{token}"
 
+    def lasting(self, purpose: LinkPurpose, record_id: int, now: datetime) -> str:
+        """Return the URL of a page that has no deadline."""
+        return self.url_for(self.mailbox.lasting_link(purpose, record_id, now))
+
 
 def invitation_email(
     invitation: Invitation,
     *,
     links: EmailLinks | None = None,
+    introduction: str = "",
     **head: Unpack[EmailHeaders],
 ) -> EmailMessage:
     """Return an invitation email; use one ``message_id`` per meeting revision."""
-    body = _invitation_body(invitation, links)
-    message = _build_email(invitation.sig, _subject(invitation), body, links, **head)
+    body = introduction + _invitation_body(invitation, links)
+    message = build_email(invitation.sig, _subject(invitation), body, links, **head)
     message.add_alternative(
         ics_file(invitation, mail_from=head["mail_from"]),
         maintype="text",
@@ -86,10 +94,14 @@ def invitation_email(
 
 
 def request_email(
-    content: EmailContent, links: EmailLinks, **head: Unpack[EmailHeaders]
+    content: EmailContent,
+    links: EmailLinks,
+    *,
+    introduction: str = "",
+    **head: Unpack[EmailHeaders],
 ) -> EmailMessage:
     """Return a request or digest email, with a link for each item."""
-    lines = [normalise_line(content.sig.name)]
+    lines = [introduction.strip() or normalise_line(content.sig.name)]
     zone = content.sig.zone_for(None)
     for request in content.requests:
         until = upcoming_views.format_time(request.until.astimezone(zone), zone.key)
@@ -100,9 +112,12 @@ def request_email(
             f"Please respond by {until}:",
             links.url_for(content.to.link(request)),
         ]
+    link = partial(links.lasting, now=head["date"])
     sections = {
-        **upcoming_views.sections(content.upcoming or Upcoming()),
-        **_tasks(content),
+        **upcoming_views.sections(
+            content.upcoming or Upcoming(), partial(link, LinkPurpose.ACTION)
+        ),
+        **_tasks(content, partial(link, LinkPurpose.EDIT)),
     }
     for heading, items in sections.items():
         lines += ["", heading, *(f"- {item}" for item in items)] if items else []
@@ -110,11 +125,13 @@ def request_email(
         lines += ["", "If you ignore this email, you won't receive any more."]
     topic = "" if content.upcoming else content.requests[0].title
     subject = normalise_line(f"{_SUBJECTS[content.purpose]} {topic}")
-    return _build_email(content.sig, subject, "\n".join(lines) + "\n", links, **head)
+    return build_email(content.sig, subject, "\n".join(lines) + "\n", links, **head)
 
 
-def _tasks(content: EmailContent) -> dict[str, list[str]]:
-    """Return the waiting items that cannot be dealt with by email, by heading."""
+def _tasks(
+    content: EmailContent, edit_link: Callable[[int], str]
+) -> dict[str, list[str]]:
+    """Return the waiting items that are not requests or actions, by heading."""
     waiting = content.waiting
     if waiting is None:
         return {}
@@ -123,23 +140,27 @@ def _tasks(content: EmailContent) -> dict[str, list[str]]:
         if item.kind in _TASKS:
             task = _TASKS[item.kind].format(ref=item.ref, title=item.title)
             due = f", due {long_date(item.due_on)}" if item.due_on else ""
-            tasks.append(normalise_line(task + due))
+            how = "This needs Slack or the chair's help."
+            if item.kind is ItemKind.REVISION:
+                how = edit_link(item.record_id)
+            tasks.append(f"{normalise_line(task + due)}\n  {how}")
     if waiting.inbox:
         tasks.append(f"Decide on {count(len(waiting.inbox), 'item')} in your inbox")
     overdue = [view.action.ref for view in waiting.in_question(content.today)]
     return {
-        "Long overdue: please tell the chair if done, postponed or dropped": overdue,
+        "Long overdue: please use its link to finish, postpone or drop it": overdue,
         "Also waiting for you": tasks,
     }
 
 
-def _build_email(
+def build_email(
     sig: Sig,
     subject: str,
     body: str,
     links: EmailLinks | None,
     **head: Unpack[EmailHeaders],
 ) -> EmailMessage:
+    """Return a plain-text email from a group, with the link to unsubscribe."""
     message = EmailMessage(policy=SMTP.clone(refold_source="none"))
     message["Subject"] = _escape_encoded_words(truncate(subject, _MAX_SUBJECT))
     local, _, domain = head["mail_from"].rpartition("@")
@@ -158,6 +179,8 @@ def _build_email(
         )
         unsubscribe_url = links.url_for(links.mailbox.unsubscribe_token(head["date"]))
         body += f"Unsubscribe or view your data:\n{unsubscribe_url}\n"
+        if not links.mailbox.member.person.user_id:
+            body += "If you unsubscribe, you also leave the group.\n"
         # One-click unsubscribe (RFC 8058). Set raw so that the long URL is not encoded.
         message.set_raw("List-Unsubscribe", f"<{unsubscribe_url}>")
         message["List-Unsubscribe-Post"] = "List-Unsubscribe=One-Click"

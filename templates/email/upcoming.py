@@ -1,6 +1,6 @@
 """Upcoming meetings and open work, for the group canvas and the email digest."""
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
 
 from bot.domain.actions import ActionView
@@ -29,9 +29,12 @@ _CANVAS_ERRORS = {
 }
 
 
-def sections(upcoming: Upcoming) -> Mapping[str, Sequence[str]]:
+def sections(
+    upcoming: Upcoming, action_link: Callable[[int], str] | None = None
+) -> Mapping[str, Sequence[str]]:
     """Return plain-text lines by heading, without naming people or flagging delays."""
-    actions = truncate_list([*map(_action, upcoming.actions)], _MAX_ACTIONS)
+    lines = [_action(view, action_link) for view in upcoming.actions]
+    actions = truncate_list(lines, _MAX_ACTIONS)
     paper = []
     if edition := upcoming.edition:
         state = "published" if edition.is_published else "draft"
@@ -76,8 +79,9 @@ def canvas_created(refusal: str = "") -> Post:
     )
 
 
-def _action(view: ActionView) -> str:
+def _action(view: ActionView, link: Callable[[int], str] | None) -> str:
     action = view.action
     cluster = f" ({view.owner})" if view.owner and not view.people else ""
     until = f", due {long_date(action.due_on)}" if action.due_on else ""
-    return f"{action.ref} {action.title}{cluster}{until}"
+    line = f"{action.ref} {action.title}{cluster}{until}"
+    return f"{line}\n  {link(action.number)}" if link else line

@@ -378,7 +378,8 @@ def _heading(entry: MemberEntry) -> str:
 
 
 def _line(entry: MemberEntry) -> str:
-    facts = [_role(entry)] if entry.member.person.user_id else []
+    person = entry.member.person
+    facts = [_role(entry)] if person.user_id or person.display_name else []
     if entry.member.membership.role is Role.EXTERNAL:
         facts += filter(None, _affiliation(entry))
     line = " — ".join(filter(None, (_name(entry.member), ", ".join(facts))))
@@ -437,6 +438,8 @@ def _remove_button(entry: MemberEntry) -> ButtonElement:
 def _name(member: Member) -> str:
     if member.person.user_id:
         return f"<@{member.person.user_id}>"
+    if name := member.person.display_name:
+        return f"{truncate(mrkdwn(name), _NAME_LIMIT)} (not in Slack)"
     return (
         f"{group_labels.ROLES[member.membership.role]} (not linked to a Slack account)"
     )

@@ -8,6 +8,7 @@ from bot.domain.common.privacy import PrivacyChoices
 from bot.domain.meetings.rsvps import RsvpView
 from bot.domain.polls import VoterAnswers
 from bot.domain.practices import offline_form
+from bot.domain.practices.corrections import TEXT_FIELDS
 from bot.domain.practices.follow_ups import FollowUpQuestion
 from bot.domain.surveys import SurveyView
 from templates.common.words import long_date
@@ -21,6 +22,11 @@ SEND = "send"
 NOTHING = "nothing"
 RSVP_LABELS = {"yes": "Yes", "maybe": "Maybe", "no": "No"}
 _AVAILABILITY_LABELS = {"yes": "Yes", "if_need_be": "If need be", "no": "No"}
+_TEXT_INPUTS = ("what", "where", "result", "text", "reason", *TEXT_FIELDS)
+_LEAVING = (
+    "You take part only by email, so if you unsubscribe you also leave the group. Your "
+    "contributions will be kept. To come back, you'll need a new invitation."
+)
 _CHANGE = "Your answer has been saved. To change it, open the link again."
 
 
@@ -37,7 +43,7 @@ class WebInput(NamedTuple):
 class WebPage:
     """A few lines and a form; the button pressed is submitted as ``do``.
 
-    If ``file`` is set, the response is a JSON download instead.
+    If ``file`` is set, the response is a download instead.
     """
 
     title: str
@@ -54,6 +60,7 @@ class WebPage:
     whose: str = ""
     status: int = 200
     file: bytes = b""
+    file_name: str = "my-data.json"
 
     @property
     def html(self) -> str:
@@ -68,30 +75,49 @@ def thanks(text: str = _CHANGE) -> WebPage:
 
 def error_page(message: str, values: Mapping[str, str], status: int) -> WebPage:
     """Return an error page that repeats the user's text so that it is not lost."""
-    texts = [values.get(name, "") for name in ("what", "where", "result", "text")]
+    texts = [values.get(name, "") for name in _TEXT_INPUTS]
     lines = [message, "You wrote:", *texts] if any(texts) else [message]
     return WebPage("Sorry, that didn't work", lines, status=status)
+
+
+def contact_warning(contacts: Mapping[str, Sequence[str]]) -> str:
+    """Warn about the possible contact details in each field."""
+    excerpts = ", ".join(sorted(set().union(*contacts.values())))
+    return (
+        f"This looks like contact details or a personal ID number: {excerpts}. Remove "
+        "it, or select Send again to keep it."
+    )
 
 
 def opt_in(notice: Sequence[str]) -> WebPage:
     """Return the email opt-in page."""
     text = (
-        "You'll receive invitations, polls, surveys for your cluster and a weekly "
-        "digest."
+        "You'll receive invitations, polls, surveys and votes for your cluster, news "
+        "about your contributions and a weekly digest."
     )
     buttons = {SEND: "Yes, subscribe", NOTHING: "No, delete my address"}
     return WebPage("Take part by email?", [text], buttons, below=notice)
 
 
-def settings(notice: Sequence[str], *, has_agreed: bool) -> WebPage:
+def settings(
+    notice: Sequence[str], *, has_agreed: bool, is_in_slack: bool = True
+) -> WebPage:
     """Return the page for unsubscribing, renewing links and requesting one's data."""
     buttons = {
         NOTHING: "Unsubscribe from all emails",
         "renew": "Replace my links with new ones",
         "data": "Send me a link to my data",
     }
-    more = {} if has_agreed else {SEND: "Send me the weekly digest too"}
-    return WebPage("Your emails and data", (), buttons | more, below=notice)
+    more = (
+        {}
+        if has_agreed
+        else {SEND: "Send me the weekly digest and the published paper too"}
+    )
+    lines = []
+    if not is_in_slack:
+        buttons[NOTHING] = "Unsubscribe and leave the group"
+        lines.append(_LEAVING)
+    return WebPage("Your emails and data", lines, buttons | more, below=notice)
 
 
 def data(choices: PrivacyChoices, stored: Sequence[str]) -> WebPage:

@@ -66,7 +66,7 @@ def _author_rows(views: Sequence[CorrectionView]) -> Iterator[Content]:
     spare_blocks = _MAX_BLOCKS - len(views)
     spare_length = _MAX_DIFF_LENGTH
     for view in views[:_MAX_BLOCKS]:
-        diffs = _diffs(view)
+        diffs = differences(view)
         length = sum(len(str(diff.to_dict())) for diff in diffs)
         fits = len(diffs) <= spare_blocks and length <= spare_length
         label = "Object" if fits else "See changes"
@@ -85,7 +85,8 @@ def _author_rows(views: Sequence[CorrectionView]) -> Iterator[Content]:
         )
 
 
-def _diffs(view: CorrectionView) -> list[Block]:
+def differences(view: CorrectionView) -> list[Block]:
+    """Return a block for each field that a correction changed."""
     names = [name for name in view.fields if name not in _REGION_CODES]
     return [
         diff_block(
@@ -117,7 +118,7 @@ def objection_modal(view: CorrectionView, state: RecordModalState) -> View:
         lines=True,
     )
     meta = state.meta() | {"g": view.correction.sig_id}
-    content: list[Content] = [intro, note(DIFF_LEGEND), _diffs(view), reason]
+    content: list[Content] = [intro, note(DIFF_LEGEND), differences(view), reason]
     return forms.modal(
         OBJECTION_MODAL, meta, content, title="Editors' changes", submit="Object"
     )

@@ -58,8 +58,7 @@ def _item_lines(item: PreviewItem) -> Iterator[str]:
 def outcome(plan: PaperImportPlan, kinds: Mapping[str, ChangeKind]) -> Iterator[str]:
     """Yield sentences on what an import has done, beyond changing texts."""
     saved = [record for record in plan.records if record.has_clean_edits]
-    if _count_of(plan, PRACTICE):
-        yield "I'll send the authors the changes to their practices."
+    yield from _who_is_told(plan)
     if waiting := [r.anchor.upper() for r in saved if r.needs_approval]:
         yield f"The changes to {series(waiting)} are waiting for approval."
     reworded = [
@@ -105,6 +104,16 @@ def passed_to_chair(plan: PaperImportPlan) -> list[BodyEdit]:
     """Return the edit of the purpose, if the importer may not make it."""
     fields = (f for r in plan.records if r.anchor == PURPOSE for f in r.fields)
     return [field for field in fields if field.fate is MergeOutcome.LOCKED]
+
+
+def _who_is_told(plan: PaperImportPlan) -> Iterator[str]:
+    saved = (record for record in plan.records if record.has_clean_edits)
+    unreached = [r.anchor.upper() for r in saved if not r.reaches_author]
+    if unreached:
+        yield f"I can't reach whoever wrote {series(unreached)} about the changes."
+    if _count_of(plan, PRACTICE) > len(unreached):
+        authors = "other authors" if unreached else "authors"
+        yield f"I'll send the {authors} the changes to their practices."
 
 
 def _count_of(plan: PaperImportPlan, kind: str) -> int:

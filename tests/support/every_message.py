@@ -378,6 +378,9 @@ _MESSAGES: dict[MessageKind, MessageFactory] = {
     K.CALL_REMINDER: _message(K.CALL_REMINDER, "call_open", to="member"),
     K.CALL_OVER: _message(K.CALL_OVER, "call_over", to="channel"),
     K.CALL_RESULT: _message(K.CALL_RESULT, "call_over", to="channel"),
+    K.EDITION_PUBLISHED: _message(
+        K.EDITION_PUBLISHED, "edition_id", key="edition:1:published:1:1"
+    ),
     K.EDITION_WITHDRAWN: _message(K.EDITION_WITHDRAWN, "edition_id", to="channel"),
     K.ROUND_OPENED: _message(K.ROUND_OPENED, "consulted_id", to="channel"),
     K.ROUND_REMINDER: _message(K.ROUND_REMINDER, "consulted_id", to="channel"),
@@ -445,6 +448,12 @@ _MESSAGES: dict[MessageKind, MessageFactory] = {
         key="erasure:review:1",
     ),
     K.RETENTION: _message(K.RETENTION, _any_row, to="chair"),
+    K.NOT_REACHED: _message(
+        K.NOT_REACHED,
+        _any_row,
+        to="chair",
+        key=lambda scene: f"unreached:practice_accepted:{_editor_id(scene)}:1",
+    ),
     K.DELIVERY_FAILED: _message(K.DELIVERY_FAILED, _any_row, to="chair"),
 }
 _WITHOUT_CHANNEL = {K.CHANNEL_ARCHIVED, K.CHANNEL_DELETED, K.CHANNEL_LEFT}

@@ -63,7 +63,9 @@ def visit(address, /, **form):
     except HTTPError as error:
         response = error
     with response:
-        return PageResponse(response.status, response.read().decode(), response.headers)
+        return PageResponse(
+            response.status, response.read().decode(errors="replace"), response.headers
+        )
 
 
 def links_in(mail):

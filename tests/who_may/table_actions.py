@@ -47,6 +47,7 @@ RULES: Table = {
     "actions.commands.add_evidence": unassigned("action_done", evidence="See there"),
     "actions.commands.snooze": unassigned(until=TODAY + timedelta(days=3)),
     "actions.commands.set_due_date": unassigned(due_on=TODAY + timedelta(days=3)),
+    "actions.commands.email_owners": (requires(Permission.WORK_ACTION),),
     "actions.commands.assign_form": unassigned(),
     "actions.commands.assign": (
         requires(

@@ -268,6 +268,12 @@ RULES: Table = {
     ),
     "whitepaper.proofs.save": (requires(PUBLISH, arguments=given(edition=EDITION)),),
     "whitepaper.proofs.find": (requires(PUBLISH, arguments=given(snapshot="new")),),
+    "whitepaper.publication_notices.get_published": (
+        Case(
+            OwnData("a published edition is public"),
+            lambda scene, _: {"edition_id": scene.ids.edition_id},
+        ),
+    ),
     "whitepaper.publishing.status": (requires(READ),),
     "whitepaper.publishing.prepare_publication": (requires(PUBLISH),),
     "whitepaper.publishing.publish": (requires(PUBLISH, arguments=publish_args),),

@@ -106,11 +106,12 @@ class AssigneeWarning(StrEnum):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ActionFormOptions:
-    """A draft and the options for its modal."""
+    """A draft and its modal's options; ``by_email`` has people's names by key."""
 
     draft: ActionDraft
     meetings: Sequence[Meeting] = ()
     clusters: Sequence[Cluster] = ()
+    by_email: Mapping[str, str] = field(default_factory=dict)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

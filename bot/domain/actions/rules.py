@@ -260,12 +260,16 @@ def still_applies(action: ActionItem, verb: ActionChange) -> bool:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ActionNotification:
-    """The data for a change notification. ``by_user_id`` made the change."""
+    """The data for a change notification.
+
+    ``by_user_id`` made the change, or else the person without Slack named ``by``.
+    """
 
     view: ActionView
     verb: ActionChange
     today: date
     by_user_id: str | None = None
+    by: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -13,6 +13,8 @@ from bot.domain.common.typed_keys import TypedKey
 LATE = timedelta(minutes=10)
 # Recipient prefix for file deliveries: "file:<recipient>".
 FILE = "file"
+# Recipient prefix for emails: "mail:<person id>".
+MAIL = "mail"
 
 
 class MessageKind(StrEnum):
@@ -69,6 +71,7 @@ class MessageKind(StrEnum):
     RECOMMENDATION_PROPOSED = "recommendation_proposed"
     RECOMMENDATION_RULED = "recommendation_ruled"
     DRAFT_INTERRUPTED = "draft_interrupted"
+    EDITION_PUBLISHED = "edition_published"
     EDITION_WITHDRAWN = "edition_withdrawn"
     INTRODUCTION_ASKED = "introduction_asked"
     INTRODUCTION_ANSWERED = "introduction_answered"
@@ -144,6 +147,7 @@ class MessageKind(StrEnum):
     BACKUP_FAILED = "backup_failed"
     ABSENCE = "absence"
     DELIVERY_FAILED = "delivery_failed"
+    NOT_REACHED = "not_reached"
 
 
 # Direct messages that are suppressed for people who have turned reminders off.
@@ -262,3 +266,17 @@ class Downtime(NamedTuple):
     until: datetime
     late: int
     missed: int
+
+
+def mailbox(person_id: int) -> str:
+    """Return the outbox recipient for emailing a person.
+
+    The address is looked up at send time, so it is current and stored in only one
+    place.
+    """
+    return f"{MAIL}:{person_id}"
+
+
+def person_of(recipient: str) -> int:
+    """Return the person id of an email recipient."""
+    return int(recipient.removeprefix(f"{MAIL}:"))

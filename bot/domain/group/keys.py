@@ -2,6 +2,7 @@
 
 from datetime import date
 
+from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Role
 from bot.domain.common.typed_keys import TypedKey
 from bot.domain.group.mailboxes import LinkPurpose
@@ -81,3 +82,11 @@ class EmailKey(
     person_id: int
     stamp: str
     secret_hash: str | None = None
+
+
+class NotReachedKey(TypedKey, template="unreached:{kind}:{people}:{cause}"):
+    """Tells a sender who did not get a message; ``cause`` is a hash of its key."""
+
+    kind: MessageKind
+    people: frozenset[int]
+    cause: str

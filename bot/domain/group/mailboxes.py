@@ -4,17 +4,18 @@ import hmac
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 from enum import StrEnum
 from typing import NamedTuple
 
+from bot.domain.group.guests import has_expired
 from bot.domain.group.members import Member
 
 # A link outlives its deadline so that its page can explain that the deadline has
 # passed.
 GRACE_PERIOD = timedelta(days=14)
-# People keep emails, so the unsubscribe link must work in old ones too.
-_UNSUBSCRIBE_LIFETIME = timedelta(days=180)
+# People keep emails, so a link without a deadline must work in old ones too.
+_LASTING_LIFETIME = timedelta(days=180)
 _SIGNATURE_LENGTH = 32
 
 
@@ -26,6 +27,12 @@ class LinkPurpose(StrEnum):
     POLL = "poll"
     CALL = "call"
     PRACTICE = "practice"
+    EDIT = "edit"
+    OBJECTION = "objection"
+    POSITION = "position"
+    VOTE = "vote"
+    ACTION = "action"
+    PAPER = "paper"
     WEEK = "week"
     SETTINGS = "settings"
     DATA = "data"
@@ -64,12 +71,16 @@ def parse_token(token: str) -> SignedLink | None:
 
 
 class EmailRequest(NamedTuple):
-    """A request that needs a response by ``until``."""
+    """A request that needs a response by ``until``.
+
+    ``round`` tells apart the consultations on one recommendation.
+    """
 
     purpose: LinkPurpose
     until: datetime
     record_id: int = 0
     title: str = ""
+    round: int = 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -80,6 +91,10 @@ class Mailbox:
     address: str = field(repr=False)
     secret: str = field(repr=False)
     agreed_at: datetime | None = None
+
+    def is_subscribed(self, today: date) -> bool:
+        """Whether they have opted in and, if they are a guest, still have access."""
+        return bool(self.agreed_at) and not has_expired(self.member.membership, today)
 
     def link(self, request: EmailRequest) -> str:
         """Return the signed token for responding to a request."""
@@ -96,9 +111,11 @@ class Mailbox:
 
     def unsubscribe_token(self, now: datetime) -> str:
         """Return the token for the unsubscribe link at the foot of each email."""
-        return self.link(
-            EmailRequest(LinkPurpose.SETTINGS, now + _UNSUBSCRIBE_LIFETIME)
-        )
+        return self.lasting_link(LinkPurpose.SETTINGS, 0, now)
+
+    def lasting_link(self, purpose: LinkPurpose, record_id: int, now: datetime) -> str:
+        """Return the signed token for a page that has no deadline."""
+        return self.link(EmailRequest(purpose, now + _LASTING_LIFETIME, record_id))
 
     def accepts_token(self, token: str, link: SignedLink, now: datetime) -> bool:
         """Return whether a token was signed for this mailbox and has not expired."""

@@ -71,6 +71,12 @@ class Member:
         return self.person.state is PersonState.ACTIVE
 
     @property
+    def label(self) -> str:
+        """Their role, or their name if they have no Slack account to mention."""
+        name = "" if self.person.user_id else self.person.display_name
+        return name or self.membership.role.replace("_", " ")
+
+    @property
     def is_in_slack(self) -> bool:
         """Whether they can be reached in Slack."""
         return self.is_active and self.person.user_id is not None
@@ -176,9 +182,12 @@ def representatives(members: Iterable[Member]) -> Mapping[int, int]:
     }
 
 
-def reachable_representatives(members: Iterable[Member]) -> Mapping[int, Member]:
-    """Return each cluster's representative among those with a Slack account."""
+def reachable_representatives(
+    members: Iterable[Member], by_email: Iterable[Member] = ()
+) -> Mapping[int, Member]:
+    """Return each cluster's representative among those in Slack or ``by_email``."""
     reachable = {m.person.id: m for m in members if m.person.user_id}
+    reachable |= {m.person.id: m for m in by_email}
     voters = representatives(reachable.values())
     return {cluster_id: reachable[person] for cluster_id, person in voters.items()}
 

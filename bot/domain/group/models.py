@@ -7,6 +7,7 @@ from typing import Annotated
 from zoneinfo import ZoneInfo
 
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.outbox import mailbox
 from bot.domain.common.permissions import Role
 from bot.domain.common.records import (
     LANGUAGE,
@@ -214,6 +215,11 @@ class Person:
     is_reminded: bool = True
     paused_until: date | None = None
     wants_digest: bool = True
+
+    @property
+    def recipient(self) -> str:
+        """Their address in the outbox: their Slack account, or else their mailbox."""
+        return self.user_id or mailbox(self.id)
 
     def is_paused(self, day: date) -> bool:
         """Whether their reminders are paused on a day; the last day is included."""

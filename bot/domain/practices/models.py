@@ -290,7 +290,8 @@ class Practice:
     describe the acceptance, ``reason`` a rejection or a request for changes.
     ``superseded_by`` is another practice's number. ``unknown`` names the fields that
     the author was asked about and could not answer. ``is_left_out`` is stored with the
-    paper, from which an editor has left it out.
+    paper, from which an editor has left it out. A guest's practice has no cluster;
+    ``sponsor_cluster_id`` is the one that invited its author.
     """
 
     id: int = 0
@@ -323,6 +324,12 @@ class Practice:
     superseded_by: Annotated[int | None, IntegerField(1, 999_999_999)] = None
     unknown: Annotated[tuple[str, ...], MultiChoiceField(FOLLOW_UP_FIELDS)] = ()
     is_left_out: bool = field(default=False, compare=False)
+    sponsor_cluster_id: int | None = field(default=None, compare=False)
+
+    @property
+    def interested_cluster_id(self) -> int | None:
+        """The cluster that is too close to it to review it."""
+        return self.cluster_id or self.sponsor_cluster_id
 
     @property
     def ref(self) -> str:

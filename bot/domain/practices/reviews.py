@@ -156,7 +156,7 @@ def choose_reviewers(
     Excludes the practice's own cluster and those in ``taken``. Leaders can decide alone
     anyway, so they are chosen last, and only ``with_leaders``.
     """
-    used = {practice.cluster_id, *taken}
+    used = {practice.interested_cluster_id, *taken}
     chosen: list[ReviewerCandidate] = []
     eligible = [
         candidate
@@ -191,7 +191,8 @@ def _rotation_key(candidate: ReviewerCandidate) -> tuple[bool, int, int, float, 
 def is_independent(candidate: ReviewerCandidate, practice: Practice) -> bool:
     """Return whether a candidate is neither the author nor from the same cluster."""
     is_same_cluster = (
-        candidate.cluster_id is not None and candidate.cluster_id == practice.cluster_id
+        candidate.cluster_id is not None
+        and candidate.cluster_id == practice.interested_cluster_id
     )
     return candidate.person_id != practice.author_id and not is_same_cluster
 
@@ -210,7 +211,7 @@ def require_independent(
             "has to review it."
         )
         raise NotAllowedError(message)
-    if cluster_id is not None and cluster_id == practice.cluster_id:
+    if cluster_id is not None and cluster_id == practice.interested_cluster_id:
         message = (
             f"{practice.ref} is from your own cluster, so someone from another "
             "cluster has to review it."

@@ -76,7 +76,7 @@ class ShortFormAnswers:
                 description = (*description, *plain_document(result))
         content = with_document(content, "description", description)
         title = normalise_line(self.title) or _provisional_title(self.what)
-        return replace(_with_place(content, normalise_line(self.where)), title=title)
+        return replace(with_place(content, normalise_line(self.where)), title=title)
 
     def check(self, content: PracticeContent) -> dict[str, str]:
         """Return errors by input; ``content`` is the result of ``apply_to``."""
@@ -164,7 +164,7 @@ def _first_sentences(text: str, limit: int) -> str:
     return sentences[0] if sentences else shorten(text, limit)
 
 
-def _with_place(content: PracticeContent, where: str) -> PracticeContent:
+def with_place(content: PracticeContent, where: str) -> PracticeContent:
     """Apply the country and place parsed from ``where``.
 
     The country is unchanged if none is named.

@@ -40,3 +40,13 @@ class ImportDecisionKey(
     import_id: int
     subject: str
     extent: str
+
+
+class PublicationKey(
+    TypedKey, template="edition:{edition_id}:published:{person_id}:{practices}"
+):
+    """Tells someone of an edition, with the numbers of their practices new in it."""
+
+    edition_id: int
+    person_id: int
+    practices: frozenset[int]

@@ -80,7 +80,8 @@ class RecordEdit:
 
     If the editor must say whether a recommendation's substance has changed,
     ``suggested_kind`` is the likely answer. With ``needs_approval``, a practice's new
-    text is printed only once someone has accepted it.
+    text is printed only once someone has accepted it. Without ``reaches_author``, its
+    author cannot be told.
     """
 
     anchor: str
@@ -88,6 +89,7 @@ class RecordEdit:
     fields: tuple[BodyEdit, ...]
     suggested_kind: ChangeKind | None = None
     needs_approval: bool = False
+    reaches_author: bool = True
 
     @property
     def has_clean_edits(self) -> bool:

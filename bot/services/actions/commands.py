@@ -165,8 +165,10 @@ def load_notification(
         work.session, work.sig.id, view.action.id, verb=verb
     )
     user_id = action_common.slack_user_ids(work.session, work.sig.id).get(actor_id or 0)
+    parties = work.directory()
+    name = parties.outside_slack.get(parties.people.get(actor_id or 0, ""), "")
     return ActionNotification(
-        view=view, verb=verb, today=work.today, by_user_id=user_id
+        view=view, verb=verb, today=work.today, by_user_id=user_id, by=name
     )
 
 
@@ -228,7 +230,7 @@ def _unchanged(
     by = action.done_by if verb is ActionChange.DONE else None
     by = by or action_rows.latest_actor(session, sig_id, action.id, verb=verb)
     parties = work.directory()
-    title = parties.names.get(parties.people.get(by or 0, ""), "")
+    title = parties.labels.get(parties.people.get(by or 0, ""), "")
     return ActionResult(
         view=view,
         today=work.today,
@@ -409,6 +411,13 @@ def assign_form(
     view = action_common.get_editable(work, number)
     clusters = work.active_clusters() if work.may(Permission.READ_GROUP) else ()
     return view, sort_clusters(clusters)
+
+
+@query(Permission.WORK_ACTION)
+def email_owners(work: UserUnitOfWork) -> dict[str, str]:
+    """Return the email members whom the caller can choose as an owner, by key."""
+    may_list = work.may(Permission.READ_MEMBERS)
+    return action_common.owners_outside_slack(work) if may_list else {}
 
 
 @command(Permission.WORK_ACTION)

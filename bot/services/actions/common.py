@@ -1,6 +1,6 @@
 """Shared helpers for action items: access checks, saving and notifications."""
 
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Container, Iterable, Sequence
 from datetime import date, timedelta
 
 from sqlmodel import Session
@@ -16,6 +16,7 @@ from bot.domain.common.references import RecordKind, parse
 from bot.domain.common.text import decode_slack
 from bot.domain.group.cluster_profiles import is_former
 from bot.domain.group.members import Member
+from bot.domain.group.models import Person
 from bot.domain.group.registers import find
 from bot.services.actions import jobs
 from bot.services.group.unit_of_work import (
@@ -145,6 +146,7 @@ def views_of(
     """Return views of action items, using a fixed number of queries."""
     parties = parties or directory(session, sig_id)
     user_ids = slack_user_ids(session, sig_id)
+    labels = parties.labels
     people = {key: row_id for row_id, key in parties.people.items()}
     clusters = {key: row_id for row_id, key in parties.clusters.items()}
     users = {key: user_ids.get(row_id) for key, row_id in people.items()}
@@ -156,12 +158,10 @@ def views_of(
             action=action,
             action_id=action.id,
             sig_id=sig_id,
-            owner=parties.names.get(owner, ""),
+            owner=labels.get(owner, ""),
             owner_user_id=users.get(owner),
             owner_person_id=people.get(owner),
-            co_owner_names=tuple(
-                parties.names.get(key, key) for key in action.co_owners
-            ),
+            co_owner_names=tuple(labels.get(key, key) for key in action.co_owners),
             co_owner_user_ids=tuple(map(users.get, action.co_owners)),
             people=tuple(people[key] for key in keys if key in people),
             clusters=tuple(clusters[key] for key in keys if key in clusters),
@@ -177,6 +177,13 @@ def slack_user_ids(session: Session, sig_id: int) -> dict[int, str]:
         for member in member_rows.roster(session, sig_id)
         if member.is_active and member.person.user_id
     }
+
+
+def owners_outside_slack(work: UnitOfWork) -> dict[str, str]:
+    """Return the email members' names by key, as Slack's user menu lacks them."""
+    members = work.email_members()
+    keys = work.directory().people if members else {}
+    return {keys[m.person.id]: m.person.display_name for m in members}
 
 
 def is_callers(work: UserUnitOfWork, view: ActionView) -> bool:
@@ -251,19 +258,24 @@ def notify(
 
     The caller and anyone who has left are skipped.
     """
-    user_ids = slack_user_ids(work.session, work.sig.id)
     action = view.action
-    for person_id in sorted(
-        {id_ for id_ in person_ids if id_} - {work.caller.person.id}
-    ):
-        to = user_ids.get(person_id)
-        if to is None:
-            continue
-        kind = MessageKind.ACTION_CHANGED
+    kind = MessageKind.ACTION_CHANGED
+    for person in _others_among(work, {*person_ids}):
         key = ActionChangeKey(
-            action_id=action.id, change=verb, version=action.version, user_id=to
+            action_id=action.id,
+            change=verb,
+            version=action.version,
+            user_id=person.recipient,
         )
-        work.enqueue(kind, action.id, to=to, key=str(key), until=_EXPIRES_AFTER)
+        work.notify_user(
+            person, kind, action.id, key=str(key), until=_EXPIRES_AFTER, at_once=True
+        )
+
+
+def _others_among(work: UserUnitOfWork, ids: Container[int | None]) -> list[Person]:
+    """Return the active members with these ids, except the caller."""
+    people = work.people_with(frozenset(Role))
+    return [p for p in people if p.id in ids and p.id != work.actor_id]
 
 
 def notify_owners(
@@ -275,20 +287,20 @@ def notify_owners(
     covers this action too.
     """
     kind = MessageKind.ACTIONS_ASSIGNED
-    user_ids = slack_user_ids(work.session, work.sig.id)
-    people = {*new.people, *representative_ids(new.clusters, members)} - {
-        work.caller.person.id
-    }
-    for to in sorted(user_ids[id_] for id_ in people if id_ in user_ids):
+    people = {*new.people, *representative_ids(new.clusters, members)}
+    for person in _others_among(work, people):
+        to = person.recipient
         if not outbox.lock_pending(work.session, work.sig.id, kind, recipient=to):
             key = f"action:{new.action_id}:new:{to}"
-            work.enqueue(kind, new.action_id, to=to, key=key, until=_EXPIRES_AFTER)
+            work.notify_user(
+                person, kind, new.action_id, key=key, until=_EXPIRES_AFTER, at_once=True
+            )
 
 
 def owner_ids(view: ActionView, members: tuple[Member, ...]) -> set[int]:
     """Return the owner's id, or those of the owning cluster's representatives."""
-    if view.owner_user_id:
-        return {*view.people[:1]}
+    if view.owner_person_id:
+        return {view.owner_person_id}
     return {*representative_ids(view.clusters[:1], members)} if view.owner else set()
 
 

@@ -76,6 +76,7 @@ def form_options(work: UserUnitOfWork, *, draft: ActionDraft) -> ActionFormOptio
         draft=with_meeting(work, draft),
         meetings=tuple(meetings[:_MAX_MEETINGS]),
         clusters=sort_clusters(work.active_clusters()),
+        by_email=action_common.owners_outside_slack(work),
     )
 
 
@@ -116,9 +117,7 @@ def add(
     )
     work.audit("recorded", "action", stored.action_id)
     members = work.roster()
-    sponsors = (
-        action_common.sponsors_of(stored, members) if stored.owner_user_id else set()
-    )
+    sponsors = action_common.sponsors_of(stored, members)
     sponsors -= {work.caller.person.id}
     action_common.notify(work, stored, ActionChange.SPONSORED, sponsors)
     action_common.notify_owners(work, stored, members)
@@ -174,6 +173,7 @@ def _build_item(work: UserUnitOfWork, draft: ActionDraft) -> ActionItem:
     if draft.cluster and draft.cluster not in {
         ALL_CLUSTERS,
         *parties.clusters.values(),
+        *parties.outside_slack,
     }:
         raise InvalidInputError({"cluster": _NO_CLUSTER})
     people = {m.person.user_id: m for m in work.roster()}

@@ -85,5 +85,5 @@ def load_open_actions(work: UnitOfWork, _: OutboxMessage) -> OpenActions:
 
 def reader_of(work: UnitOfWork, message: OutboxMessage) -> Member | None:
     """Return a direct message's recipient, if they are still in the group."""
-    matches = (m for m in work.roster() if m.person.user_id == message.recipient)
+    matches = (m for m in work.roster() if m.person.recipient == message.recipient)
     return next(matches, None)

@@ -9,18 +9,22 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from bot.domain.common.clock import Clock
-from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage, person_of
+from bot.domain.common.outbox import mailbox as mailbox_recipient
 from bot.domain.common.permissions import Permission
 from bot.domain.common.text import digest
 from bot.domain.email.upcoming import EmailContent, Upcoming
-from bot.domain.group.guests import has_expired
+from bot.domain.email.welcome import Welcome
 from bot.domain.group.keys import EmailKey
 from bot.domain.group.mailboxes import GRACE_PERIOD, EmailRequest, LinkPurpose, Mailbox
+from bot.domain.group.models import Sig
 from bot.domain.waiting.models import Waiting, survey_title
 from bot.domain.waiting.policy import Notice, wants
+from bot.services import decisions
 from bot.services.email import upcoming as upcoming_service
 from bot.services.group.callers import Caller
-from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
+from bot.services.group.members import queries as member_queries
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, message_loader
 from bot.services.meetings import calendars
 from bot.services.waiting import queries as waiting_queries
 from bot.services.waiting.notifications import is_digest_due
@@ -85,7 +89,43 @@ def mailbox_of(db: Database, message: OutboxMessage) -> Mailbox | None:
     """Return the mailbox that a message is addressed to."""
     with db.read() as session:
         by_person = mailbox_rows.of_group(session, message.sig_id)
-    return by_person.get(calendars.person_of(message.recipient))
+    return by_person.get(person_of(message.recipient))
+
+
+@message_loader
+def load_subscribed_group(work: UnitOfWork, message: OutboxMessage) -> Sig | None:
+    """Return a notification's group, unless its recipient has stopped taking part."""
+    mailboxes = mailbox_rows.of_group(work.session, work.sig.id)
+    mailbox = mailboxes.get(person_of(message.recipient))
+    return work.sig if mailbox and mailbox.is_subscribed(work.today) else None
+
+
+@message_loader
+def load_welcome(work: UnitOfWork, message: OutboxMessage) -> Welcome | None:
+    """Return who invited the recipient, if this email has to introduce the group."""
+    if not _is_introduction(work, message):
+        return None
+    group = member_queries.load(work.session, work.sig)
+    entry = group.entry(person_of(message.recipient))
+    inviter = group.find(entry.member.membership.invited_by or 0)
+    return Welcome(
+        sig=work.sig,
+        invitee=entry,
+        inviter=group.entry(inviter.person.id) if inviter else None,
+    )
+
+
+def _is_introduction(work: UnitOfWork, message: OutboxMessage) -> bool:
+    """Whether it asks for consent, or is the first email to a guest."""
+    if message.kind is MessageKind.LETTER:
+        return EmailKey.parse(message.key).purpose is LinkPurpose.AGREE
+    earlier = outbox.MESSAGES.first(
+        work.session,
+        sig_id=work.sig.id,
+        recipient=message.recipient,
+        state=MessageState.SENT,
+    )
+    return earlier is None
 
 
 def load_message(
@@ -108,7 +148,7 @@ def load_message(
             waiting = waiting_queries.for_caller(
                 work, with_ignored=purpose in _ON_REQUEST
             )
-        requests = [*_requests(waiting, now)]
+        requests = [*_requests(work, waiting)] if mailbox.agreed_at else []
         content = EmailContent(sig=sig, to=mailbox, purpose=purpose, requests=requests)
         if purpose is LinkPurpose.WEEK and not _wants_digest(work, waiting, message):
             return None
@@ -124,15 +164,17 @@ def load_message(
 
 
 def _due_messages(work: UserUnitOfWork, mailbox: Mailbox) -> Iterator[OutboxMessage]:
-    if not mailbox.agreed_at or has_expired(mailbox.member.membership, work.today):
+    if not mailbox.is_subscribed(work.today):
         return
     person = mailbox.member.person
     local = work.now.astimezone(work.sig.zone_for(person.zone))
     if not wants(person, Notice.REQUEST, local.date()):
         return
     is_reminded = wants(person, Notice.REMINDER, local.date())
-    for request in _requests(waiting_queries.for_caller(work), work.now):
+    for request in _requests(work, waiting_queries.for_caller(work)):
         stamp = _reminder_stamp(request, work.now) if is_reminded else "first"
+        if request.round:
+            stamp += f"-{request.round}"
         yield _message(work, mailbox, request, stamp)
     is_digest_time = local.weekday() == _MONDAY and local.hour >= _MORNING
     if is_digest_time and wants(person, Notice.DIGEST, local.date()):
@@ -148,16 +190,31 @@ def _reminder_stamp(request: EmailRequest, now: datetime) -> str:
     return "last" if request.until - now < _SOON else "first"
 
 
-def _requests(waiting: Waiting, now: datetime) -> Iterator[EmailRequest]:
-    """Yield the waiting polls, surveys and ideas, each of which gets its own email."""
+def _requests(work: UserUnitOfWork, waiting: Waiting) -> Iterator[EmailRequest]:
+    """Yield the open requests to the caller, each of which gets its own email."""
     for poll in waiting.polls:
         yield EmailRequest(LinkPurpose.POLL, poll.deadline_at, poll.id, poll.title)
     for view in waiting.surveys:
         survey = view.survey
         title = survey_title(survey)
         yield EmailRequest(LinkPurpose.CALL, survey.closes_at, survey.id, title)
+    for record in waiting.rounds:
+        if consultation := record.round:
+            yield EmailRequest(
+                LinkPurpose.POSITION,
+                consultation.closes_at,
+                record.recommendation.number,
+                f"{record.ref} {record.recommendation.title}",
+                consultation.number,
+            )
+    for decision in decisions.awaiting_vote(work):
+        if decision.due_at:
+            title = f"{decision.ref} {decision.text}"
+            yield EmailRequest(
+                LinkPurpose.VOTE, decision.due_at, decision.number, title
+            )
     for idea in waiting.ideas:
-        until = now + GRACE_PERIOD
+        until = work.now + GRACE_PERIOD
         yield EmailRequest(LinkPurpose.PRACTICE, until, idea.id, idea.content.title)
 
 
@@ -214,5 +271,5 @@ def _message(
         stamp=stamp,
         secret_hash=secret_hash,
     )
-    to = calendars.mailbox(person_id)
+    to = mailbox_recipient(person_id)
     return work.message(MessageKind.LETTER, record_id, to=to, key=str(key), until=until)

@@ -77,7 +77,11 @@ def invite(work: UserUnitOfWork, *, values: FormValues) -> None:
         return
     person = member_rows.add_person(session, Person(display_name=name))
     membership = Membership(
-        sig_id=sig_id, person_id=person.id, role=Role.MEMBER, cluster_id=cluster_id
+        sig_id=sig_id,
+        person_id=person.id,
+        role=Role.MEMBER,
+        cluster_id=cluster_id,
+        invited_by=work.actor_id,
     )
     member_rows.set_membership(session, membership)
     work.audit("added", "person", person.id)

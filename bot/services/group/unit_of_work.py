@@ -20,15 +20,19 @@ from sqlmodel import Session
 
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import NotFoundError
-from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.message_routes import EMAILED
+from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
 from bot.domain.common.permissions import Permission, Role, may, require
+from bot.domain.common.text import digest
 from bot.domain.group.clusters import Cluster
+from bot.domain.group.keys import NotReachedKey
 from bot.domain.group.members import Member
 from bot.domain.group.models import Person, Sig
 from bot.services.group.callers import Caller, require_access, require_permission, today
 from storage.common import audit, outbox
 from storage.common.database import Database
 from storage.group import clusters as cluster_rows
+from storage.group import mailboxes as mailbox_rows
 from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
 from storage.group.directory import Directory, directory
@@ -161,13 +165,61 @@ class UnitOfWork:
         person: Person,
         kind: MessageKind,
         record_id: int,
+        *,
+        at_once: bool = False,
         **options: Unpack[_DeliveryOptions],
     ) -> None:
-        """Enqueue a direct message, delayed until the person's quiet hours end."""
-        options["due"] = self.sig.after_quiet_hours(
-            options.get("due") or self.now, person.zone
+        """Tell a person in Slack or by email, or tell the actor that neither works.
+
+        Unless ``at_once``, the message waits until the person's quiet hours end.
+        """
+        if not at_once:
+            due = options.get("due") or self.now
+            options["due"] = self.sig.after_quiet_hours(due, person.zone)
+        if person.user_id or (kind in EMAILED and self.can_reach(person)):
+            self.enqueue(kind, record_id, to=person.recipient, **options)
+        # Nobody expects Slack's work of an imported role holder who has no address.
+        elif kind in EMAILED or self.can_reach(person):
+            self._report_not_reached(person, kind, options["key"])
+
+    def can_reach(self, person: Person) -> bool:
+        """Whether a person has a Slack account or takes part by email."""
+        if person.user_id:
+            return True
+        return any(member.person.id == person.id for member in self.email_members())
+
+    def email_members(self) -> list[Member]:
+        """Return the current members and guests who take part only by email."""
+        return [
+            mailbox.member
+            for mailbox in mailbox_rows.of_group(self.session, self.sig.id).values()
+            if mailbox.is_subscribed(self.today) and not mailbox.member.person.user_id
+        ]
+
+    def _report_not_reached(self, person: Person, kind: MessageKind, key: str) -> None:
+        """Tell the actor, in one notice for everyone who misses this kind."""
+        if self.actor_id is None or self.actor_id == person.id:
+            return
+        people = {person.id}
+        for pending in outbox.MESSAGES.all(
+            self.session,
+            sig_id=self.sig.id,
+            kind=MessageKind.NOT_REACHED,
+            object_id=self.actor_id,
+            state=MessageState.PENDING,
+        ):
+            earlier = NotReachedKey.parse(pending.key)
+            if earlier.kind is not kind:
+                continue
+            if person.id in earlier.people:
+                return
+            if outbox.cancel(self.session, pending.key, reason="obsolete"):
+                people |= earlier.people
+        actor = member_rows.person(self.session, self.actor_id)
+        notice = NotReachedKey(kind=kind, people=frozenset(people), cause=digest(key))
+        self.notify_user(
+            actor, MessageKind.NOT_REACHED, actor.id, key=str(notice), at_once=True
         )
-        self.enqueue(kind, record_id, to=person.user_id, **options)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

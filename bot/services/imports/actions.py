@@ -27,7 +27,7 @@ _DRAFT_FIELDS = ("title", "detail", "due_on")
 @query(Permission.READ_ACTIONS)
 def owner_names(work: UserUnitOfWork) -> Mapping[str, str]:
     """Map the keys of possible owners to their exported names."""
-    return work.directory().names
+    return work.directory().labels
 
 
 @query(Permission.READ_ACTIONS)

@@ -8,7 +8,14 @@ from dataclasses import replace
 from datetime import datetime, timedelta
 
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.common.outbox import FILE, MessageKind, MessageState, OutboxMessage
+from bot.domain.common.outbox import (
+    FILE,
+    MessageKind,
+    MessageState,
+    OutboxMessage,
+    mailbox,
+    person_of,
+)
 from bot.domain.common.permissions import Permission, may
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.calendars import (
@@ -27,24 +34,6 @@ from storage.group import members as member_rows
 from storage.meetings import calendars as calendar_rows
 from storage.meetings import records as meeting_rows
 from storage.meetings.calendars import EmailRecipient
-
-# The recipient scheme that tells the worker to deliver an email.
-MAIL = "mail"
-
-
-def mailbox(person_id: int) -> str:
-    """Return the outbox recipient for emailing a person.
-
-    The address is looked up at send time, so it is current and stored in only one
-    place.
-    """
-    return f"{MAIL}:{person_id}"
-
-
-def person_of(recipient: str) -> int:
-    """Return the person id of an email recipient."""
-    return int(recipient.removeprefix(f"{MAIL}:"))
-
 
 # A meeting in a series is announced and emailed this long in advance.
 _ANNOUNCED_BEFORE = timedelta(days=28)

@@ -121,14 +121,14 @@ def load_nudge(
     work: UnitOfWork, meeting: Meeting, message: OutboxMessage
 ) -> Meeting | None:
     """Load a reminder's meeting, unless the cluster has replied since."""
-    silent = (person.user_id for person in _not_replied(work, meeting))
+    silent = (person.recipient for person in _not_replied(work, meeting))
     is_wanted = message.recipient in {work.sig.channel_id, *silent}
     return meeting if is_wanted and rsvp_rules.is_open(meeting, now=work.now) else None
 
 
 def _not_replied(work: UnitOfWork, meeting: Meeting) -> list[Person]:
     keys = forecast_of(work, meeting).silent
-    representatives = reachable_representatives(work.roster())
+    representatives = reachable_representatives(work.roster(), work.email_members())
     active = work.active_clusters()
     return [
         representatives[cluster.id].person
@@ -203,7 +203,7 @@ def _replies(work: UserUnitOfWork, meeting: Meeting) -> RsvpView:
     guests = (
         PersonReply(
             user_id=member.person.user_id,
-            role=member.membership.role.replace("_", " "),
+            role=member.label,
             cluster=names.get(member.membership.cluster_id)
             if member.membership.role in REPRESENTATIVE_ROLES
             else None,

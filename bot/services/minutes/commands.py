@@ -351,9 +351,10 @@ def _save_feedback(
     if new_id and text:  # notify the chair and secretariat individually
         for person in work.people_with(Permission.APPROVE_MINUTES.roles):
             kind = MessageKind.MINUTES_CORRECTION
-            to = person.user_id
             key = f"minutes:correction:{new_id}:{person.id}"
-            work.enqueue(kind, new_id, to=to, key=key, until=_CORRECTION_LIFETIME)
+            work.notify_user(
+                person, kind, new_id, key=key, until=_CORRECTION_LIFETIME, at_once=True
+            )
     return SavedFeedback(
         feedback=replace(feedback, id=new_id or 0), is_new=bool(new_id)
     )

@@ -246,22 +246,23 @@ def _notify_owners(
     people = _people_affected(work, changes) - {work.caller.person.id}
     for member in work.roster():
         person = member.person
-        if person.id not in people or not (member.is_active and person.user_id):
+        if person.id not in people or not member.is_active:
             continue
         # A notification that is still waiting will leave out the cancelled actions.
         if not outbox.lock_pending(
             work.session,
             work.sig.id,
             MessageKind.ACTIONS_ASSIGNED,
-            recipient=person.user_id,
+            recipient=person.recipient,
         ):
             key = WithdrawalKey(
                 meeting_id=meeting.id, revision=revision, person_id=person.id
             )
-            work.enqueue(
+            work.notify_user(
+                person,
                 MessageKind.MINUTES_WITHDRAWN,
                 meeting.id,
-                to=person.user_id,
+                at_once=True,
                 key=str(key),
                 until=_LIFETIME,
             )

@@ -9,8 +9,10 @@ from sqlmodel import Session
 from bot.domain.common.clock import Clock
 from bot.domain.common.outbox import FILE, MessageKind, MessageState, OutboxMessage
 from bot.domain.common.permissions import Role
-from bot.domain.group.models import ChannelState, ChannelStatus
+from bot.domain.group.keys import NotReachedKey
+from bot.domain.group.models import ChannelState, ChannelStatus, PersonState
 from bot.services.group import setup
+from bot.services.group.unit_of_work import UnitOfWork, message_loader
 from storage.common import outbox
 from storage.common.database import Database
 from storage.group import members as member_rows
@@ -134,6 +136,22 @@ def failures(
             session, notice.sig_id, reason=reason, since=since
         )
     return [first, *(m for m in similar if m.id != first.id)], reason
+
+
+@message_loader
+def load_not_reached(
+    work: UnitOfWork, notice: OutboxMessage
+) -> tuple[MessageKind, list[str]] | None:
+    """Return the kind of a message, and the names of those who did not get it."""
+    key = NotReachedKey.parse(notice.key)
+    directory = work.directory()
+    names = []
+    for person_id in sorted(key.people):
+        person = member_rows.person(work.session, person_id)
+        title = directory.names.get(directory.people.get(person_id, ""))
+        if person.state is not PersonState.ERASED:
+            names.append(person.display_name or f"the {title or 'former member'}")
+    return (key.kind, names) if names else None
 
 
 def thread_of(db: Database, message: OutboxMessage) -> tuple[str, str] | None:

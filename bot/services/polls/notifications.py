@@ -79,9 +79,9 @@ def notify_zone_change(work: UnitOfWork, poll: Poll) -> None:
             key=f"poll:{poll.id}:zone:{poll.version}:{voter.id}",
             due_at=work.sig.after_quiet_hours(work.now, voter.zone),
             not_after=work.now + _EXPIRES_AFTER,
-        ).message(kind, work.sig, poll.id, voter.user_id)
+        ).message(kind, work.sig, poll.id, voter.recipient)
         for voter in _voters(work)
-        if voter.id in answered and voter.user_id
+        if voter.id in answered and work.can_reach(voter)
     ]
     planned = pending_rows(work.session, work.sig.id, [kind], [poll.id])
     reconcile(work.session, wanted, planned, now=work.now)
@@ -161,8 +161,7 @@ def zones_of(work: UnitOfWork) -> Mapping[str, int]:
 def _still_applies(work: UnitOfWork, message: OutboxMessage, poll: Poll) -> bool:
     """Whether a message still applies at the time it is sent."""
     members = work.roster()
-    user_id = message.recipient
-    reader = next((m for m in members if m.person.user_id == user_id), None)
+    reader = next((m for m in members if m.person.recipient == message.recipient), None)
     match message.kind:
         case MessageKind.POLL_OPENED:
             return poll.is_open

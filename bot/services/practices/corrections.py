@@ -23,9 +23,12 @@ from bot.services.group.unit_of_work import (
     message_loader,
     query,
 )
-from bot.services.practices.notifications import save_version, store_version
+from bot.services.practices.notifications import (
+    reachable_author,
+    save_version,
+    store_version,
+)
 from bot.services.practices.queries import lock_editable, may_accept
-from storage.group import members as member_rows
 from storage.practices import corrections as correction_rows
 from storage.practices import records as practice_rows
 from storage.practices.queries import revision_content
@@ -91,11 +94,8 @@ def _tell_author(
     correction_id: int,
     key: str,
 ) -> None:
-    author_id = practice.author_id
-    if author_id is None or author_id == work.actor_id:
-        return
-    if member_rows.membership(work.session, work.sig.id, author_id):
-        author = member_rows.person(work.session, author_id)
+    author = reachable_author(work, practice)
+    if author and author.id != work.actor_id:
         work.notify_user(author, kind, correction_id, key=key)
 
 

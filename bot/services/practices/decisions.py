@@ -20,6 +20,8 @@ from bot.services.practices.notifications import (
     apply_transition,
     cancel_reminders,
     close_reviews,
+    log_and_notify,
+    reachable_author,
 )
 from bot.services.practices.queries import (
     lock_practice,
@@ -129,9 +131,9 @@ def request_changes(
         return practice
     _require_unbiased(work, practice)
     _require_revision(practice, revision)
-    if practice.author_user_id is None:
+    if reachable_author(work, practice) is None:
         raise InvalidTransitionError(
-            f"I can't reach the author of {practice.ref} in Slack. You can make the "
+            f"I can't reach the author of {practice.ref}. You can make the "
             f"change yourself with /practice edit {practice.ref}."
         )
     return send_back(work, practice, comment)
@@ -210,7 +212,9 @@ def supersede(work: UserUnitOfWork, *, practice_id: int, newer: int) -> Practice
     )
 
 
-def publish(work: UnitOfWork, practice_id: int) -> Practice:
+def publish(
+    work: UnitOfWork, practice_id: int, *, tells_author: bool = True
+) -> Practice:
     """Mark a practice as published in an edition of the paper (1.0 or later).
 
     A practice in any status other than accepted is left unchanged.
@@ -218,7 +222,9 @@ def publish(work: UnitOfWork, practice_id: int) -> Practice:
     practice = practice_rows.lock(work.session, practice_id)
     if practice.status is not PracticeStatus.ACCEPTED:
         return practice
-    return apply_transition(work, PracticeEvent.PUBLISH, practice, practice.publish())
+    published = practice_rows.change_status(work.session, practice, practice.publish())
+    log_and_notify(work, PracticeEvent.PUBLISH, published, tells_author=tells_author)
+    return published
 
 
 def _apply_decision(

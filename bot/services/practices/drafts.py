@@ -7,7 +7,7 @@ from sqlmodel import Session
 
 from bot.domain.common.contact_details import fingerprints, unconfirmed
 from bot.domain.common.errors import InvalidInputError, NotAllowedError
-from bot.domain.common.permissions import REPRESENTATIVE_ROLES, Permission
+from bot.domain.common.permissions import REPRESENTATIVE_ROLES, Permission, Role
 from bot.domain.common.privacy import NOTICE_VERSION
 from bot.domain.common.references import RecordKind
 from bot.domain.common.text import normalise_line
@@ -32,6 +32,7 @@ from bot.services.practices import notifications, queries
 from bot.services.practices.notifications import save_version
 from bot.services.practices.queries import possible_duplicates, require_own
 from storage.group import clusters as cluster_rows
+from storage.group import guests as guest_rows
 from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
 from storage.group import themes as theme_rows
@@ -113,7 +114,7 @@ def get_or_build_draft(
         content = default_content(work, membership.cluster_id if membership else None)
         practice = Practice(sig_id=sig_id, author_id=person_id, content=content)
     if membership and practice.number is None and practice.cluster_id is None:
-        practice = replace(practice, cluster_id=membership.home_cluster_id)
+        practice = replace(practice, cluster_id=membership.cluster_id)
     return practice
 
 
@@ -129,6 +130,23 @@ def default_content(work: UnitOfWork, cluster_id: int | None) -> PracticeContent
     if cluster_id is None:
         return PracticeContent()
     return cluster_defaults(cluster_rows.cluster(work.session, work.sig.id, cluster_id))
+
+
+def with_guest_credit(
+    work: UserUnitOfWork, content: PracticeContent
+) -> PracticeContent:
+    """Name a guest's own organisation where a member's cluster would be named.
+
+    It is stored in the text, so that the credit outlasts the guest's membership.
+    """
+    if work.caller.actor.role is not Role.EXTERNAL:
+        return content
+    organisations = guest_rows.organisations(work.session, work.sig.id)
+    own = organisations.get(work.caller.person.id, "")
+    if content.organisation not in {"", own}:
+        return content
+    is_anonymous = content.attribution is Attribution.ANONYMOUS
+    return replace(content, organisation="" if is_anonymous else own)
 
 
 @command(Permission.SUBMIT_PRACTICE)
@@ -177,7 +195,7 @@ def submit(
     draft = draft if draft.id else _insert_draft(work, draft, nonce)
     if draft.number is not None:
         return draft
-    content = validation.tidy(change(draft.content))
+    content = with_guest_credit(work, validation.tidy(change(draft.content)))
     require_submittable(work, content, declaration)
     number = sig_rows.next_number(work.session, work.sig.id, RecordKind.PRACTICE)
     practice = replace(draft, content=content).submit(number, work.now)

@@ -86,6 +86,7 @@ def edit(
     """
     practice = lock_editable(work, practice_id)
     content = tidy(change(drafts.working_content(work, practice)))
+    content = drafts.with_guest_credit(work, content)
     drafts.require_submittable(work, content, declaration)
     if practice.revision != revision and practice.content != content:
         return _save_working_copy(work, practice, content, since=revision)

@@ -36,7 +36,11 @@ from bot.services.group.unit_of_work import (
 )
 from bot.services.practices import drafts
 from bot.services.practices.drafts import ContentChange
-from bot.services.practices.notifications import load_practice, save_version
+from bot.services.practices.notifications import (
+    load_practice,
+    reachable_author,
+    save_version,
+)
 from bot.services.practices.queries import lock_editable, lock_practice, require_own
 from storage.common import outbox
 from storage.common.database import Database
@@ -100,9 +104,9 @@ def remind_author(work: UserUnitOfWork, *, practice_id: int) -> Practice:
     practice = lock_practice(work, practice_id)
     if practice.status is not PracticeStatus.IDEA:
         raise StaleVersionError(f"{practice.ref} is now {practice.status.word}.")
-    if practice.author_id is None or practice.author_user_id is None:
-        raise NotFoundError(f"The author of {practice.ref} can't be reached in Slack.")
-    author = member_rows.person(work.session, practice.author_id)
+    author = reachable_author(work, practice)
+    if author is None:
+        raise NotFoundError(f"The author of {practice.ref} can't be reached.")
     key = f"{_permission_key(practice.id)}:{work.now:%G-W%V}"
     work.notify_user(author, MessageKind.PRACTICE_PERMISSION, practice.id, key=key)
     return practice

@@ -199,7 +199,7 @@ def store_draft(
     draft = Practice(
         sig_id=sig_id,
         author_id=person_id,
-        cluster_id=cluster_id or (membership.home_cluster_id if membership else None),
+        cluster_id=cluster_id or (membership.cluster_id if membership else None),
         content=content,
     )
     practice = practice_rows.add_draft(session, draft, nonce)

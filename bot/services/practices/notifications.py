@@ -7,6 +7,7 @@ from datetime import timedelta
 from bot.domain.common.errors import NotFoundError
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission, Role
+from bot.domain.group.models import Person
 from bot.domain.practices import (
     BEING_REVISED,
     Practice,
@@ -125,9 +126,7 @@ def log_and_notify(
     prefix = f"practice:{practice.id}:v{practice.version}"
     if tells_author and event in _TO_AUTHOR and practice.number and not is_own:
         kind = _TO_AUTHOR[event]
-        author = practice.author_user_id
-        key = f"{prefix}:{kind}:author"
-        work.enqueue(kind, practice.id, to=author, key=key, until=ANNOUNCEMENT_TTL)
+        notify_author(work, practice, kind, key=f"{prefix}:{kind}:author")
     key = _announcement_key(practice.id)
     # An imported idea has not been announced yet.
     if is_new or (
@@ -142,6 +141,25 @@ def log_and_notify(
         work.post_announcement(
             MessageKind.CALL_REFRESH, survey_id, key=f"call:{survey_id}:{prefix}"
         )
+
+
+def notify_author(
+    work: UnitOfWork, practice: Practice, kind: MessageKind, *, key: str
+) -> None:
+    """Tell a practice's author, if it has one."""
+    if practice.author_id is not None:
+        author = member_rows.person(work.session, practice.author_id)
+        work.notify_user(
+            author, kind, practice.id, key=key, until=ANNOUNCEMENT_TTL, at_once=True
+        )
+
+
+def reachable_author(work: UnitOfWork, practice: Practice) -> Person | None:
+    """Return a practice's author, if they are in the group and can be told."""
+    for person in work.people_with(frozenset(Role)):
+        if person.id == practice.author_id and work.can_reach(person):
+            return person
+    return None
 
 
 def apply_transition(
@@ -213,8 +231,13 @@ def notify_leaders(work: UnitOfWork, practice: Practice, kind: MessageKind) -> N
             kind=kind,
             recipient_id=person.id,
         )
-        work.enqueue(
-            kind, practice.id, to=person.user_id, key=str(key), until=ANNOUNCEMENT_TTL
+        work.notify_user(
+            person,
+            kind,
+            practice.id,
+            key=str(key),
+            until=ANNOUNCEMENT_TTL,
+            at_once=True,
         )
 
 

@@ -180,7 +180,8 @@ def may_accept(work: UserUnitOfWork, practice: Practice) -> bool:
         return True
     actor = work.caller.actor
     is_same_cluster = (
-        actor.cluster_id is not None and actor.cluster_id == practice.cluster_id
+        actor.cluster_id is not None
+        and actor.cluster_id == practice.interested_cluster_id
     )
     is_own = is_same_cluster or practice.author_id == actor.person_id
     return work.may(Permission.ACCEPT_PRACTICE) and not is_own

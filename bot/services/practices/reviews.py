@@ -40,7 +40,6 @@ from bot.domain.practices.reviews import (
 )
 from bot.domain.practices.validation import require_valid
 from bot.services.group.unit_of_work import (
-    ANNOUNCEMENT_TTL,
     UnitOfWork,
     UserUnitOfWork,
     command,
@@ -55,7 +54,6 @@ from bot.services.practices.queries import (
 )
 from storage.common.database import Database
 from storage.group import clusters as cluster_rows
-from storage.group import members as member_rows
 from storage.practices import records as practice_rows
 from storage.practices import reviews as review_rows
 
@@ -115,7 +113,9 @@ def get_summary(work: UserUnitOfWork, *, practice_id: int) -> ReviewSummary:
     practice = practice_rows.by_id(work.session, practice_id)
     summary = _summary(work.session, require_visible(work.caller, practice))
     actor = work.caller.actor
-    is_own_cluster = actor.cluster_id and actor.cluster_id == practice.cluster_id
+    is_own_cluster = (
+        actor.cluster_id and actor.cluster_id == practice.interested_cluster_id
+    )
     if is_own_cluster or actor.person_id == practice.author_id:
         # Reviewers are promised that the author will not see their cluster.
         return replace(summary, clusters={})
@@ -333,9 +333,8 @@ def _apply_outcome(
     if practice.status is PracticeStatus.CHANGES_REQUESTED:
         if review.verdict is Verdict.CHANGES:  # a second request for this revision
             kind = MessageKind.PRACTICE_CHANGES
-            author = practice.author_user_id
             key = f"review:{review.id}:v{review.version}:changes:author"
-            work.enqueue(kind, practice.id, to=author, key=key, until=ANNOUNCEMENT_TTL)
+            notifications.notify_author(work, practice, kind, key=key)
         return practice
     practice = _put_under_review(work, practice)
     reviews = review_rows.of_revision(work.session, practice.id, practice.revision)
@@ -369,9 +368,8 @@ def send_back(work: UnitOfWork, practice: Practice, comment: str = "") -> Practi
     reviews = review_rows.of_revision(work.session, practice.id, practice.revision)
     for review in reviews:
         notifications.cancel_reminders(work, review)
-    if after.author_id is not None:
-        zone = member_rows.person(work.session, after.author_id).zone
+    if author := notifications.reachable_author(work, after):
         notifications.schedule_reminders(
-            work, after, to=after.author_user_id, zone=zone
+            work, after, to=author.recipient, zone=author.zone
         )
     return after

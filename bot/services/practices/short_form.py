@@ -81,6 +81,7 @@ def share(
         content = with_extracted_facts(
             short_form_defaults(content), extract_practice(idea.what)
         )
+    content = drafts.with_guest_credit(work, content)
     draft = replace(draft, content=_validated_content(idea, content))
     number = sig_rows.next_number(work.session, work.sig.id, RecordKind.PRACTICE)
     transition = draft.submit if idea.may_print else draft.share

@@ -185,7 +185,7 @@ def propose(
         )
         work.audit("proposed", "recommendation", record.id)
         for chair in work.people_with(LEADERS):
-            if chair.id != work.actor_id and chair.user_id:
+            if chair.id != work.actor_id:
                 key = f"recommendation:{record.id}:proposed:{chair.id}"
                 work.notify_user(
                     chair, MessageKind.RECOMMENDATION_PROPOSED, record.id, key=key

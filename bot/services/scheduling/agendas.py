@@ -86,7 +86,7 @@ def presenters(work: UnitOfWork, parties: Directory) -> dict[str, Presenter]:
     user_ids = {parties.people.get(m.person.id): m.person.user_id for m in members}
     return {
         key: Presenter(name=name, user_id=user_ids.get(key))
-        for key, name in parties.names.items()
+        for key, name in parties.labels.items()
     }
 
 

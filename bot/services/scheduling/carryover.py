@@ -94,10 +94,15 @@ def close(work: UnitOfWork, meeting: Meeting) -> None:
     ):
         for person in work.people_with(_CHAIRS):
             kind = MessageKind.ACTIONS_CARRIED
-            to = person.user_id
-            key = f"meeting:{meeting.id}:carried:{to}"
-            work.enqueue(
-                kind, meeting.id, to=to, key=key, due=due, until=_EXPIRES_AFTER
+            key = f"meeting:{meeting.id}:carried:{person.recipient}"
+            work.notify_user(
+                person,
+                kind,
+                meeting.id,
+                at_once=True,
+                key=key,
+                due=due,
+                until=_EXPIRES_AFTER,
             )
 
 

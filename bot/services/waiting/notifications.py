@@ -7,7 +7,13 @@ from sqlmodel import Session
 
 from bot.domain.actions.keys import DigestKey
 from bot.domain.common.message_limits import HELD_BACK, SUMMARISED, WEEK
-from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
+from bot.domain.common.outbox import (
+    MAIL,
+    MessageKind,
+    MessageState,
+    OutboxMessage,
+    person_of,
+)
 from bot.domain.group.keys import EmailKey
 from bot.domain.group.mailboxes import LinkPurpose
 from bot.domain.group.members import reachable_representatives
@@ -31,13 +37,19 @@ def is_unwanted(db: Database, message: OutboxMessage) -> bool:
         return False
     with db.read() as session:
         sig = sig_rows.get(session, message.sig_id)
-        for person in member_rows.in_group(session, sig.id, user_id=message.recipient):
+        for person in _addressees(session, message):
             day = message.due_at.astimezone(sig.zone_for(person.zone)).date()
             if not policy.wants(person, notice, day):
                 return True
             if _is_left_to_digest(session, message, person):
                 return True
     return False
+
+
+def _addressees(session: Session, message: OutboxMessage) -> tuple[Person, ...]:
+    if message.recipient.startswith(f"{MAIL}:"):
+        return (member_rows.person(session, person_of(message.recipient)),)
+    return member_rows.in_group(session, message.sig_id, user_id=message.recipient)
 
 
 def _is_left_to_digest(

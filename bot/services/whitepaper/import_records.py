@@ -44,6 +44,7 @@ from bot.paper_import.records import facts, planning
 from bot.services.group.setup.settings import change_objectives
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
 from bot.services.practices import corrections
+from bot.services.practices.notifications import reachable_author
 from bot.services.recommendations.amendments import amend
 from storage import recommendations as recommendation_rows
 from storage.group import sigs as sig_rows
@@ -155,7 +156,10 @@ def for_importer(work: UnitOfWork, plan: PaperImportPlan) -> PaperImportPlan:
     for edit in plan.records:
         if edit.anchor in practices:
             waits = corrections.needs_approval(work, practices[edit.anchor])
-            records.append(replace(edit, needs_approval=waits))
+            author = reachable_author(work, practices[edit.anchor])
+            records.append(
+                replace(edit, needs_approval=waits, reaches_author=bool(author))
+            )
         elif edit.anchor == PURPOSE and not may_change_purpose(work):
             fields = tuple(map(planning.held_back, edit.fields))
             records.append(replace(edit, fields=fields))

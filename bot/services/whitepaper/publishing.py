@@ -11,9 +11,10 @@ from bot.domain.common.errors import (
     StaleVersionError,
 )
 from bot.domain.common.form_input import FormReader
-from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.outbox import OutboxMessage
 from bot.domain.common.permissions import Permission
 from bot.domain.group.models import Sig
+from bot.domain.practices import PracticeStatus
 from bot.domain.whitepaper import (
     DRAFTING,
     PUBLISHED,
@@ -37,6 +38,7 @@ from bot.services.group.unit_of_work import (
     message_loader,
     query,
 )
+from bot.services.whitepaper import publication_notices
 from bot.services.whitepaper.sections import (
     ensure_paper,
     is_writer,
@@ -121,7 +123,9 @@ def publish(work: UserUnitOfWork, *, publication: PublishRequest) -> Edition:
     published = replace(edition, state=EditionState.PUBLISHED, settled_at=work.now)
     stored = edition_rows.add(session, sig.id, published, pictures=publication.pictures)
     for practice in printed:
-        practices.publish(work, practice.id)
+        practices.publish(work, practice.id, tells_author=False)
+    new = [p for p in printed if p.status is PracticeStatus.ACCEPTED]
+    publication_notices.tell_published(work, stored, new)
     _set_status(work, PUBLISHED, stored.version)
     _clear_missed_due_dates(work, stored)
     work.audit("published", "edition", stored.id)
@@ -156,8 +160,7 @@ def withdraw(work: UserUnitOfWork, *, version: str, reason: str) -> Edition:
     image_contents.delete_unused(work.session, work.sig.id)
     _set_status(work, DRAFTING)
     work.audit("withdrew", "edition", edition.id)
-    key = f"edition:{edition.id}:withdrawn"
-    work.notify_channel(MessageKind.EDITION_WITHDRAWN, edition.id, key=key)
+    publication_notices.tell_withdrawn(work, edition)
     return withdrawn
 
 

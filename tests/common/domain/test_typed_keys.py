@@ -19,6 +19,7 @@ from bot.domain.group.keys import (
     DepartureKey,
     EmailKey,
     ExpiryWarningKey,
+    NotReachedKey,
     RoleChangeKey,
 )
 from bot.domain.group.mailboxes import LinkPurpose
@@ -35,6 +36,7 @@ from bot.domain.scheduling.keys import SupersededKey
 from bot.domain.whitepaper.keys import (
     ForwardedCommentKey,
     ImportDecisionKey,
+    PublicationKey,
     SelectionKey,
 )
 
@@ -131,6 +133,12 @@ KEYS = {
     ),
     "minutes:13:r2:withdrawn": WithdrawalKey(meeting_id=13, revision=2),
     "minutes:13:r2:withdrawn:9": WithdrawalKey(meeting_id=13, revision=2, person_id=9),
+    "unreached:action_changed:4,9:fb60": NotReachedKey(
+        kind=MessageKind.ACTION_CHANGED, people=frozenset({4, 9}), cause="fb60"
+    ),
+    "edition:3:published:9:": PublicationKey(
+        edition_id=3, person_id=9, practices=frozenset()
+    ),
     "absence:1:1790000000": DowntimeKey(sig_id=1, since=1790000000),
     "erasure:6a77f6b0:9": ErasureReviewKey(token="6a77f6b0", reader_id=9),
 }

@@ -5,6 +5,7 @@ from aiosmtpd.controller import Controller
 from slack_sdk import WebClient
 
 from bot.delivery.email import EmailSender
+from bot.domain.common.outbox import MAIL
 from bot.domain.email.server import MailServer
 from bot.playground.server import Playground
 from bot.services.meetings import calendars
@@ -58,7 +59,7 @@ def make_worker(slack, sqlite_database, clock):
             mail_from=FROM,
             context=context,
         )
-        senders = {calendars.MAIL: sender, calendars.FILE: lambda _: None}
+        senders = {MAIL: sender, calendars.FILE: lambda _: None}
         return a_worker(sqlite_database, clock, client, senders)
 
     return run

@@ -150,7 +150,7 @@ def test_permanent_failure_is_reported_and_not_retried(
     assert smtp.mails == []
     assert outbox_states(group.database) == [(MessageState.FAILED, reason)]
     notice = slack.person("UCHAIR").direct_messages()[-1].text
-    assert f"to a guest by email couldn't be delivered: {reason}." in notice
+    assert f"to someone by email couldn't be delivered: {reason}." in notice
     assert "/meeting guests" in notice
 
 

@@ -135,9 +135,9 @@ def _expiry_of(key: str) -> tuple[int, date]:
 def ask_for_owners(work: UnitOfWork, reason: str) -> None:
     """Ask the leaders, once per ``reason``, to assign the unowned actions."""
     for person in work.people_with(LEADERS):
-        key = f"actions:{work.sig.id}:owners:{reason}:{person.user_id}"
+        key = f"actions:{work.sig.id}:owners:{reason}:{person.recipient}"
         kind = MessageKind.ACTIONS_TO_ASSIGN
-        work.enqueue(kind, work.sig.id, to=person.user_id, key=key)
+        work.notify_user(person, kind, work.sig.id, key=key, at_once=True)
 
 
 @contextmanager

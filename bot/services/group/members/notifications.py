@@ -80,7 +80,7 @@ def load_role_notice(work: UnitOfWork, message: OutboxMessage) -> RoleNotice | N
     membership = member_rows.any_membership(work.session, work.sig.id, person_id)
     current = membership.role if membership else None
     person = member_rows.person(work.session, person_id)
-    if current != key.new or person.user_id != message.recipient:
+    if current != key.new or person.recipient != message.recipient:
         return None
     change = RoleChange(person=person, old=key.old, new=key.new)
     return RoleNotice(sig=work.sig, change=change)

@@ -1,0 +1,18 @@
+"""The direct message about a published edition."""
+
+from collections.abc import Sequence
+
+from bot.domain.practices import Practice
+from bot.domain.whitepaper import Edition
+from templates.common.messages import Post, fallback_text, pack_lines
+from templates.practices.formatting import quoted_title
+
+
+def edition_published(data: tuple[Edition, Sequence[Practice]]) -> Post:
+    """Tell someone of an edition, and which of their practices are new in it."""
+    edition, own = data
+    head = f"Edition {edition.version} of the white paper has been published."
+    lines = [f"• {quoted_title(practice)}" for practice in own]
+    if own:
+        head += f" It includes your {'practices' if own[1:] else 'practice'}:"
+    return Post.of(head, pack_lines(lines), text=fallback_text(head, *lines))

@@ -1,0 +1,390 @@
+"""An email member and a guest take part, from the invitation to the published paper."""
+
+import re
+from dataclasses import replace
+from datetime import date
+
+import pytest
+
+from bot.domain.actions.drafts import ActionDraft
+from bot.domain.common.errors import InvalidTransitionError
+from bot.domain.common.outbox import MessageKind
+from bot.domain.decisions import DecisionProposal
+from bot.domain.meetings.decisions import DecisionKind
+from bot.domain.practices import Attribution, ShortFormAnswers
+from bot.services import decisions, practices, surveys
+from bot.services.actions import commands as action_commands
+from bot.services.actions import creation as action_creation
+from bot.services.actions import queries as action_queries
+from bot.services.email import subscriptions
+from bot.services.group import members
+from bot.services.group.unit_of_work import UserUnitOfWork
+from bot.services.meetings import guests, rsvps
+from bot.services.overview import privacy
+from bot.services.practices import decisions as practice_decisions
+from bot.services.recommendations import commands as recommendations
+from bot.services.recommendations import rounds
+from bot.services.scheduling import creation
+from bot.services.whitepaper import editions, imports, publishing
+from templates.whitepaper.documents.drafts import build_draft
+from templates.whitepaper.import_previews import outcome
+
+from support.email_group import *  # noqa: F403
+from support.email_group import ADDRESS, CHANNEL
+from support.groups import TEAM
+from support.processes import wait_for
+from support.scenarios_meetings import run_command
+from support.web_client import links_in, visit
+
+HOSPITAL = "Harbour Hospital"
+ANSWERS = {"what": "Nurses call patients.", "where": "Malta", "result": "Fewer visits."}
+
+
+def body(mail):
+    return mail.get_body(("plain",)).get_content()
+
+
+def answer(link, do, **values):
+    return visit(link, do=do, **visit(link).hidden | values)
+
+
+def run(group, caller, use_case, **arguments):
+    return use_case(*group.deps.db_and_clock, caller, **arguments)
+
+
+def email_member(group):
+    token = group.link("agree").rpartition("/")[2]
+    return subscriptions.verify_link(*group.deps.db_and_clock, token)[1]
+
+
+def guest_terms(group):
+    return {
+        "sponsor": str(group.cluster.id),
+        "organisation": HOSPITAL,
+        "purpose": "Pharmacy",
+        "expires_on": group.day(90),
+        "may_submit": "yes",
+    }
+
+
+def invite_guest(group):
+    account = members.SlackAccount(team_id=TEAM, user_id="UGUEST")
+    group.do(members.invite, account=account, version=0, values=guest_terms(group))
+    origin = members.Origin(team_id=TEAM, user_id="UGUEST", channel_id=CHANNEL)
+    return members.find(group.deps.db, origin)
+
+
+def share(group, author, title="Remote care", **answers):
+    idea = ShortFormAnswers(title=title, may_print=True, **ANSWERS | answers)
+    return run(group, author, practices.share, nonce=title, idea=idea)
+
+
+def draft(group):
+    snapshot, today = group.do(editions.load_snapshot)
+    return build_draft(snapshot, as_of=today).edition
+
+
+def reword_in_draft(group, old, new):
+    edition = group.do(editions.save_edition, edition=draft(group))
+    data = edition.markdown.replace(old, new).encode()
+    preview = group.do(imports.preview_import, file_name="paper.md", data=data)
+    applied = group.do(imports.apply_import, import_id=preview.import_id)
+    return " ".join(outcome(applied.plan, {}))
+
+
+def consult(group):
+    values = {
+        "statement": "Regions should fund calls.",
+        "rationale": "It works.",
+        "addressees": ["regional"],
+    }
+    record = group.do(recommendations.propose, nonce="r", values=values).record
+    closing = {"closes_on": group.day(7)}
+    group.do(rounds.open_round, number=1, version=record.version, values=closing)
+
+
+def open_vote(group):
+    ends_on = date.fromisoformat(group.day(7))
+    proposal = DecisionProposal(
+        text="Meet in May.", kind=DecisionKind.WRITTEN, ends_on=ends_on
+    )
+    return group.do(decisions.record, nonce="d", proposal=proposal)
+
+
+def assign(group, owner, **fields):
+    action = ActionDraft(title="Send the figures", cluster=owner, **fields)
+    group.do(action_creation.record, draft=action, source="a")
+
+
+def schedule(group):
+    once = {"day": group.day(9), "time": "10:00", "repeats": "once"}
+    group.do(
+        creation.schedule, nonce="m", values=group.do(creation.form_defaults) | once
+    )
+
+
+def told(group, slack, user_id, words):
+    group.mails()
+    return [m for m in slack.person(user_id).direct_messages() if words in m.text]
+
+
+@pytest.mark.slow
+def test_from_invitation_to_published_paper(subscribed, slack, clock):
+    group = subscribed
+    guest = invite_guest(group)
+    group.ask("remote care", "practices")
+    answer(group.link("call"), "send", title="Remote care", **ANSWERS)
+    clock.advance(days=4)
+    assert "submitted" in answer(group.link("practice"), "send").text
+    own = group.do(practices.find, number=1)
+
+    group.do(
+        practice_decisions.request_changes, practice_id=own.id, comment="Which town?"
+    )
+    assert "Which town?" in body(group.mails()[-1])
+    assert "saved" in answer(group.link("edit"), "send", where="Mdina, Malta").text
+    others = [share(group, guest, title, what=title) for title in ("Drones", "Lockers")]
+    for practice in (own, *others):
+        group.do(practices.accept, practice_id=practice.id)
+    assert "has been accepted" in group.mails()[-1]["Subject"]
+
+    assert "I'll send the authors" in reword_in_draft(group, "Nurses", "Doctors")
+    assert "[deleted: Nurses] [added: Doctors]" in body(group.mails()[-1])
+    answer(group.link("objection"), "send", reason="They are nurses.")
+    (objection,) = told(group, slack, "UCHAIR", "They are nurses.")
+    chair = slack.person("UCHAIR")
+    chair.press(objection, "Restore earlier version")
+    wait_for(lambda: "has been restored" in group.mails()[-1]["Subject"])
+    consult(group)
+    assert answer(group.link("position"), "support").status == 200
+
+    snapshot, today, _ = group.do(publishing.prepare_publication)
+    edition = build_draft(snapshot, as_of=today).edition
+    publication = publishing.PublishRequest(edition=edition, practices={1, 2, 3})
+    before = len(group.mails())
+    group.do(publishing.publish, publication=publication)
+
+    (mail,) = group.mails()[before:]
+    assert "P-1" in body(mail)
+    download = answer(links_in(mail)["paper"], "send")
+    assert download.headers["Content-Type"] == "application/pdf"
+    assert download.source.startswith("%PDF")
+    (notice,) = told(group, slack, "UGUEST", "published")
+    assert re.findall(r"P-\d", notice.text) == ["P-2", "P-3"]
+    for words in ("Mdina", "Nurses call", HOSPITAL):
+        assert words in edition.markdown
+    assert "Island Office" not in edition.markdown
+
+    group.do(publishing.withdraw, version="", reason="A wrong figure.")
+    assert "stop sharing" in body(group.mails()[-1])
+    assert answer(links_in(mail)["paper"], "send").status == 410
+    assert not re.search(r"[*`<]|\u200b", "".join(map(body, group.mails())))
+    assert slack.complaints == []
+
+
+def test_first_email_says_who_invited_to_what_and_why(group):
+    group.invite()
+    schedule(group)
+    guest = {"name": "Pharmacist", "email": f"guest.{ADDRESS}"}
+    group.do(guests.invite, values=guest_terms(group) | guest)
+
+    to_member, to_guest = map(body, group.mails())
+
+    invited = f"Chair (chair) has invited you to the group “{group.chair.sig.name}”"
+    assert f"{invited} to represent {group.cluster.name}." in to_member
+    assert f"{invited} as a guest." in to_guest
+    assert "Reason for the invitation: Pharmacy" in to_guest
+
+
+def test_position_is_given_from_the_link(subscribed):
+    consult(subscribed)
+    link = subscribed.link("position")
+
+    assert answer(link, "object").status == 422
+    assert answer(link, "support", version="0" * 54).status == 409
+    assert answer(link, "object", reason="Too dear.", is_printed="yes").status == 200
+
+    tally = subscribed.do(recommendations.get_recommendation, text=1).tally
+    assert (tally.silent, tally.dissent) == ((), "Too dear.")
+
+
+def test_vote_is_cast_from_the_link_on_the_wording_that_was_read(subscribed, clock):
+    version = open_vote(subscribed).decision.version
+    link = subscribed.link("vote")
+    read = visit(link).hidden
+    subscribed.do(decisions.reword, number=1, version=version, values={"text": "June."})
+
+    assert visit(link, do="for", **read).status == 409
+    assert answer(link, "against").status == 200
+
+    clock.advance(days=6, hours=3)
+    assert sum("Cast" in mail["Subject"] for mail in subscribed.mails()) == 1
+    clock.advance(days=2)
+    assert "Voting has closed" in answer(link, "for").text
+    (ballot,) = subscribed.do(decisions.get_decision, number=1).recorded.ballots
+    assert ballot.choice == "against"
+
+
+def test_action_is_assigned_by_name_and_finished_from_the_link(subscribed, slack):
+    (owner,) = subscribed.do(action_commands.email_owners)
+    assign(subscribed, owner)
+    link = subscribed.link("action")
+    chair = slack.person("UCHAIR")
+    action = subscribed.do(action_queries.editable, number=1)
+    assert action.view.owner == "Island Office"
+    run_command(slack, chair, "/sig", "members", "Island Office (not in Slack)")
+
+    assert [answer(link, do).status for do in ("drop", "postpone")] == [422, 422]
+    assert "is now due" in answer(link, "postpone", due_on=subscribed.day(30)).text
+    assert "A-1 is done" in answer(link, "done", text="Sent.").text
+    assert told(subscribed, slack, "UCHAIR", "Island Office marked *A-1* as done")
+    assert run(subscribed, invite_guest(subscribed), action_commands.email_owners) == {}
+
+
+def test_email_member_is_chosen_in_the_assign_form(subscribed, slack):
+    (owner,) = subscribed.do(action_commands.email_owners)
+    assign(subscribed, None)
+    chair = slack.person("UCHAIR")
+    chair.command("/action", "assign A-1", channel=CHANNEL)
+    slack.wait_until(lambda: chair.view)
+    chair.fill({"cluster": owner})
+
+    assert chair.submit().errors == {}
+    assert subscribed.mails()[-1]["Subject"] == "Chair assigned A-1 to you"
+
+
+def test_digest_links_to_everything_that_it_asks_for(subscribed, clock):
+    clock.advance(days=7 - clock().weekday(), hours=5 - clock().hour)
+    practice = share(subscribed, email_member(subscribed))
+    subscribed.do(
+        practice_decisions.request_changes, practice_id=practice.id, comment="Why?"
+    )
+    consult(subscribed)
+    open_vote(subscribed)
+    assign(subscribed, subscribed.cluster.key, due_on=clock().date())
+    clock.advance(hours=6)
+
+    (digest,) = (m for m in subscribed.mails() if "digest" in m["Subject"])
+
+    links = links_in(digest)
+    assert links.keys() == {"position", "vote", "action", "edit", "settings"}
+    assert {visit(link).status for link in links.values()} == {200}
+
+
+def test_edit_page_loses_nothing(subscribed):
+    practice = share(subscribed, email_member(subscribed))
+    subscribed.do(
+        practice_decisions.request_changes, practice_id=practice.id, comment="Why?"
+    )
+    link = subscribed.link("edit")
+    page = visit(link)
+    form = dict(re.findall(r'<textarea id="(\w+)".*?>(.*?)<', page.text, re.DOTALL))
+    assert answer(link, "send", **form).status == 200
+    assert subscribed.do(practices.find, number=1).content == practice.content
+
+    for wrong, status in (
+        ({"title": ""}, 422),
+        ({"start": "soon"}, 422),
+        (page.hidden, 409),
+    ):
+        refused = answer(link, "send", problem="Long queues.", **wrong)
+        assert (refused.status, "Long queues.<" in refused.text) == (status, True)
+    warned = answer(link, "send", problem=f"Ask {ADDRESS}")
+    assert "contact details" in warned.text
+    assert (
+        "saved" in answer(link, "send", problem=f"Ask {ADDRESS}", **warned.hidden).text
+    )
+    assert "Withdraw P-1?" in answer(link, "ask_withdraw").text
+    answer(link, "withdraw")
+    assert "can no longer be changed" in visit(link).text
+
+
+def test_reminder_to_reply_is_emailed_unless_reminders_are_off(subscribed, clock):
+    schedule(subscribed)
+    before = len(subscribed.mails())
+    assert subscribed.do(rsvps.remind, text="M-1") == 1
+    (reminder,) = subscribed.mails()[before:]
+    assert "Will you attend?" in visit(links_in(reminder)["meeting"]).text
+
+    visit(subscribed.link("settings"), do="data")
+    visit(subscribed.link("data"), do="send", name="Office", may_reminders="no")
+    before = len(subscribed.mails())
+    clock.advance(days=1)
+    subscribed.do(rsvps.remind, text="M-1")
+    assert subscribed.mails()[before:] == []
+
+
+def test_sender_learns_in_one_notice_who_was_not_reached(group, slack):
+    group.invite()
+    second = {
+        "name": "Port Office",
+        "cluster": group.cluster.key,
+        "email": f"port.{ADDRESS}",
+    }
+    group.do(subscriptions.invite, values=second)
+    assign(group, group.cluster.key)
+
+    (notice,) = told(group, slack, "UCHAIR", "I couldn't send")
+
+    assert "about an action item to Island Office and Port Office" in notice.text
+    assert len(group.mails()) == 2  # only the requests for consent
+
+
+def test_slack_only_message_is_reported_to_its_sender(subscribed, slack, clock):
+    person = email_member(subscribed).person
+    with subscribed.deps.db.begin() as session:
+        work = UserUnitOfWork.for_caller(subscribed.chair, session, clock())
+        work.notify_user(person, MessageKind.REVIEW_MISSING, 1, key="k")
+
+    assert told(subscribed, slack, "UCHAIR", "this can't be sent by email")
+    assert len(subscribed.mails()) == 1
+
+
+def test_nothing_is_promised_to_an_author_who_has_unsubscribed(subscribed):
+    author = email_member(subscribed)
+    accepted = share(subscribed, author)
+    waiting = share(subscribed, author, "Drones")
+    subscribed.do(practices.accept, practice_id=accepted.id)
+    link = subscribed.link("settings")
+    assert "you also leave the group" in visit(link).text
+    visit(link, do="nothing")
+
+    said = reword_in_draft(subscribed, "Nurses", "Doctors")
+
+    assert said == "I can't reach whoever wrote P-1 about the changes."
+    with pytest.raises(InvalidTransitionError, match="can't reach the author"):
+        subscribed.do(
+            practice_decisions.request_changes, practice_id=waiting.id, comment="Why?"
+        )
+
+
+def test_guest_practice_never_counts_for_the_sponsor(group):
+    guest = invite_guest(group)
+    survey = group.ask("remote care", "practices")
+    practice = group.do(practices.accept, practice_id=share(group, guest).id)
+
+    assert (practice.cluster_id, practice.interested_cluster_id) == (
+        None,
+        group.cluster.id,
+    )
+    assert (
+        group.cluster.key
+        in group.do(surveys.get_survey, survey_id=survey.id).unanswered
+    )
+    run(group, guest, privacy.erase, person_id=guest.person.id)
+    credited = group.do(editions.current_document).contributors.organisations
+    assert [organisation.name for organisation in credited] == [HOSPITAL]
+
+
+def test_anonymous_guest_practice_names_no_organisation(group):
+    guest = invite_guest(group)
+    practice = share(group, guest)
+
+    def hide(content):
+        return replace(content, attribution=Attribution.ANONYMOUS)
+
+    edited = run(
+        group, guest, practices.edit, practice_id=practice.id, revision=1, change=hide
+    )
+
+    assert edited.practice.content.organisation == ""
