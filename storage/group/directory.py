@@ -5,6 +5,7 @@ from dataclasses import dataclass, field
 from sqlmodel import Session
 
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.group.members import listed_name
 from bot.domain.group.models import PersonState
 from storage.common.conditions import Not
 from storage.common.queries import TableQuery
@@ -17,7 +18,7 @@ class Directory:
     """The keys and printable names of a group's clusters and people.
 
     A person is printed by role title ("chair of the group"), because using their name
-    requires consent. Within the group, those who cannot be mentioned in Slack are
+    requires consent. Within the group, members who cannot be mentioned in Slack are
     shown by the names in ``outside_slack``.
     """
 
@@ -87,8 +88,9 @@ def directory(session: Session, sig_id: int) -> Directory:
         )
         result.roles.setdefault(membership.role.value, membership.person_id)
         result.names[key] = membership.title or membership.role.replace("_", " ")
-        if membership.person.display_name and not membership.person.user_id:
-            result.outside_slack[key] = membership.person.display_name
+        person = membership.person
+        if name := listed_name(person.display_name, person.user_id, membership.role):
+            result.outside_slack[key] = name
     return result
 
 

@@ -229,8 +229,7 @@ def _names(
 
 
 def _person_ref(row: Row) -> PersonRef:
-    name = "" if row.user_id else row.person.display_name
-    description = name or row.title or row.role.replace("_", " ")
+    description = row.title or row.role.replace("_", " ")
     return PersonRef(
         user_id=row.user_id, description=description, expires_on=row.expires_on
     )

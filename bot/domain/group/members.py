@@ -71,10 +71,11 @@ class Member:
         return self.person.state is PersonState.ACTIVE
 
     @property
-    def label(self) -> str:
-        """Their role, or their name if they have no Slack account to mention."""
-        name = "" if self.person.user_id else self.person.display_name
-        return name or self.membership.role.replace("_", " ")
+    def listed_name(self) -> str:
+        """The name under which the group's lists show them, if any."""
+        return listed_name(
+            self.person.display_name, self.person.user_id, self.membership.role
+        )
 
     @property
     def is_in_slack(self) -> bool:
@@ -146,6 +147,11 @@ class ChairVacancy:
 
     sig: Sig
     can_appoint: bool
+
+
+def listed_name(name: str, user_id: str | None, role: Role) -> str:
+    """Return a member's name if Slack cannot mention them; guests are not named."""
+    return "" if user_id or role is Role.EXTERNAL else name
 
 
 def can_represent_cluster(role: Role) -> bool:

@@ -183,7 +183,7 @@ def owners_outside_slack(work: UnitOfWork) -> dict[str, str]:
     """Return the email members' names by key, as Slack's user menu lacks them."""
     members = work.email_members()
     keys = work.directory().people if members else {}
-    return {keys[m.person.id]: m.person.display_name for m in members}
+    return {keys[m.person.id]: m.listed_name for m in members if m.listed_name}
 
 
 def is_callers(work: UserUnitOfWork, view: ActionView) -> bool:

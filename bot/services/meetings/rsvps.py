@@ -203,7 +203,7 @@ def _replies(work: UserUnitOfWork, meeting: Meeting) -> RsvpView:
     guests = (
         PersonReply(
             user_id=member.person.user_id,
-            role=member.label,
+            role=member.listed_name or member.membership.role.replace("_", " "),
             cluster=names.get(member.membership.cluster_id)
             if member.membership.role in REPRESENTATIVE_ROLES
             else None,

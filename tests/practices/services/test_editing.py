@@ -233,7 +233,8 @@ def test_publishing_edition_publishes_its_practices(group):
 
     assert group.reload(practice).status == "published"
     assert group.reload(hidden).status is PracticeStatus.ACCEPTED
-    assert group.messages("practice_published") == ["author"]
+    assert group.messages("edition_published") == ["author"]
+    assert group.messages("practice_published") == []
     group.edit("author", practice, title="Newer")
     assert set(printable(group)) == {1}
 
