@@ -2,13 +2,16 @@
 
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from functools import partial
 from pathlib import PurePath
 
 from bot import sandbox
 from bot.documents import open_file, read_document
 from bot.documents.archive import is_office_file
 from bot.domain.common.errors import NotSavedError
+from bot.domain.common.privacy import REDACTED
+from bot.domain.practices.images import Picture
 from bot.domain.whitepaper.conflicts import as_note
 from bot.domain.whitepaper.markers import (
     Region,
@@ -18,9 +21,11 @@ from bot.domain.whitepaper.markers import (
     split_regions,
     with_bodies,
 )
-from bot.domain.whitepaper.reimport import GeneratedEdit
+from bot.domain.whitepaper.reimport import GeneratedEdit, Loss, LossKind
 from bot.domain.whitepaper.tracking import KnownNames
-from bot.paper_import import recognition
+from bot.domain.whitepaper.word_authors import TRACKED_BY
+from bot.paper_import import erased_authors, recognition
+from bot.paper_import.erased_names import ErasedNames, find_erased
 from bot.paper_import.word.bookmarks import snapshots_of
 from bot.services.practices import images as image_service
 from bot.services.whitepaper import editions as edition_service
@@ -109,7 +114,7 @@ def read_upload(
         return _read_word_draft(db, sig_id, data, exported, name=name, names=names())
     if not is_word and looks_like_a_draft(text := decode_draft(data).encode()):
         rebuild_base(db, sig_id, text, custom)
-        return PaperUpload(plain=FileVersion(name=name, data=text))
+        return _read_markdown_draft(db, sig_id, text.decode(), name=name)
     if is_word:
         source = sandbox.run(manuscript.from_word, data)
     else:
@@ -125,7 +130,7 @@ def read_upload(
         return _read_word_draft(db, sig_id, data, draft, name=name, names=names())
     if draft:
         marked = sandbox.run(recognition.with_front_matter, decode_draft(data), draft)
-        return PaperUpload(plain=FileVersion(name=name, data=marked.encode()))
+        return _read_markdown_draft(db, sig_id, marked, name=name)
     parsed, losses = sandbox.run(manuscript.split_chapters, source, PurePath(name).stem)
     image_service.save_all(db, sig_id, source.pictures)
     notes = [*source.notes, *map(as_note, losses)]
@@ -143,20 +148,78 @@ def _ancestor(db: Database, sig_id: int, data: bytes, snapshots: Sequence[str]) 
     return ancestor
 
 
+def _read_markdown_draft(
+    db: Database, sig_id: int, text: str, *, name: str
+) -> PaperUpload:
+    upload = PaperUpload(plain=FileVersion(name=name, data=text.encode()))
+    if base := import_bases.redacted_base(db, sig_id, text):
+        erased = sandbox.run(find_erased, base, text)
+        return _without_erased(upload, erased, KnownNames())
+    return upload
+
+
 def _read_word_draft(
     db: Database, sig_id: int, data: bytes, draft: str, *, name: str, names: KnownNames
 ) -> PaperUpload:
+    looks = edition_service.picture_looks(db, sig_id, draft)
+    compare = partial(_compare_word, data, name=name, looks=looks)
+    if base := import_bases.redacted_base(db, sig_id, draft):
+        # Paragraphs are located by their letters, so a gap on its own needs some.
+        first, _ = compare(base.replace(REDACTED, "gap"), names)
+        erased = sandbox.run(find_erased, base, first.plain.data.decode())
+        names = replace(names, erased=erased.identifiers)
+        # Compare again, so that the names alone do not count as edits.
+        upload, pictures = compare(erased.exported_draft, names)
+        upload = _without_erased(upload, erased, names)
+        pictures = [replace(new, alt=erased.redact(new.alt)) for new in pictures]
+    else:
+        upload, pictures = compare(draft, names)
+    image_service.save_all(db, sig_id, pictures)
+    return upload
+
+
+def _without_erased(
+    upload: PaperUpload, erased: ErasedNames, names: KnownNames
+) -> PaperUpload:
+    """Remove erased people from a file's text, name, comments and tracked changes."""
+    versions = filter(None, (upload.tracked, *upload.suggested))
+    authors = [version.authors for version in versions]
+    strangers = erased_authors.strangers(upload.plain.notes, authors, names)
+
+    def redact(text: str) -> str:
+        return str(strangers.redact(erased.redact(text)))
+
+    def redacted(old: FileVersion) -> FileVersion:
+        data = sandbox.run(ErasedNames.redact, erased, old.data.decode()).encode()
+        notes = [*erased_authors.remaining_notes(old.notes, names, redact)]
+        name = redact(old.name)
+        if (name, data, notes) != (old.name, old.data, [*old.notes]):
+            notes.append(as_note(Loss(LossKind.ERASED)))
+        return FileVersion(
+            name=name, data=data, notes=notes, authors=redact(old.authors)
+        )
+
+    suggested = [each for each in upload.suggested if not names.is_erased(each.authors)]
+    return PaperUpload(
+        plain=redacted(upload.plain),
+        tracked=redacted(upload.tracked) if upload.tracked else None,
+        suggested=tuple(map(redacted, suggested)),
+    )
+
+
+def _compare_word(
+    data: bytes, draft: str, names: KnownNames, *, name: str, looks: Mapping[str, bytes]
+) -> tuple[PaperUpload, Sequence[Picture]]:
+    """Return the versions of a Word file, and its new pictures."""
     from bot.paper_import.word import drafts as word_drafts  # noqa: PLC0415 - not at the start
     from bot.paper_import.word import tracking  # noqa: PLC0415 - as above
 
-    looks = edition_service.picture_looks(db, sig_id, draft)
     # Two sandbox calls, so that each step of a very long paper has its own time limit.
     base = sandbox.run(word_drafts.parse_original, draft)
     versions = sandbox.run(
         tracking.read_versions, data, draft, base, (), names, looks=looks
     )
     untracked = versions.untracked
-    image_service.save_all(db, sig_id, untracked.pictures)
     losses = [*map(as_note, untracked.losses)]
     changes = set(untracked.tracked)
     without_tracked = [note for note in untracked.notes if note not in changes]
@@ -171,20 +234,21 @@ def _read_word_draft(
             notes=[*comments, *losses],
             authors=own.by,
         )
-    return PaperUpload(
+    upload = PaperUpload(
         plain=FileVersion(
             name=name, data=untracked.markdown.encode(), notes=[*notes, *losses]
         ),
         tracked=tracked,
         suggested=tuple(
             FileVersion(
-                name=f"{name}, tracked changes by {other.by}",
+                name=f"{name}{TRACKED_BY}{other.by}",
                 data=other.markdown.encode(),
                 authors=other.by,
             )
             for other in versions.suggested
         ),
     )
+    return upload, untracked.pictures
 
 
 def save_export_base(db: Database, sig_id: int, markdown: str) -> None:
@@ -228,5 +292,7 @@ def rebuild_base(
     current, _ = read_front_matter(base)
     is_same_design = (facts.layout, facts.accent) == (current.layout, current.accent)
     if not is_exact and (keys != [*bodies] or not is_same_design):
-        base = with_bodies(text, bodies)  # it had a different outline or templates
+        # It had a different outline or templates.
+        erased = sandbox.run(find_erased, base, text)
+        base = with_bodies(erased.redact(text), bodies)
     import_bases.save_base(db, sig_id, base, draft=incoming, is_exact=is_exact)

@@ -6,6 +6,7 @@ from functools import partial
 
 from bot.domain.common.errors import InvalidInputError, NotAllowedError
 from bot.domain.common.permissions import Permission
+from bot.domain.common.privacy import PersonalData
 from bot.domain.group.models import Person
 from bot.services.group import members
 from bot.services.group.callers import Caller
@@ -86,18 +87,19 @@ def _notice(request: Request) -> None:
 
 
 def _show(request: Request) -> None:
-    request.reply(
-        privacy_views.data_summary(request.read(privacy.copy), request.caller.sig.id)
-    )
+    request.reply(privacy_views.data_summary(_copy(request), request.caller.sig.id))
 
 
 def _send(request: Request) -> None:
     request.send_files(
-        lambda: privacy_views.files(
-            request.caller.sig.name, request.read(privacy.copy)
-        ),
+        lambda: privacy_views.files(request.caller.sig.name, _copy(request)),
         privacy_views.SENDING,
     )
+
+
+def _copy(request: Request) -> PersonalData:
+    names = profile_names(request.args.client, request.caller.person.user_id)
+    return request.read(privacy.copy, names=names, member_names=_member_names(request))
 
 
 def _open_choices(request: Request) -> None:

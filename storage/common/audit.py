@@ -1,5 +1,6 @@
 """The audit log, which holds no text, and the idempotency keys of Slack requests."""
 
+from collections.abc import Collection
 from datetime import datetime
 
 from sqlmodel import Session, col, select
@@ -46,6 +47,19 @@ def last_actor(
         .order_by(col(AuditEventRow.id).desc())
     )
     return session.exec(statement.offset(skip or None)).first()
+
+
+def last_event_id(
+    session: Session, sig_id: int, verbs: Collection[str], **record: object
+) -> int:
+    """Return the id of the latest event with one of these verbs, or else 0."""
+    statement = (
+        select(AuditEventRow.id)
+        .filter_by(sig_id=sig_id, **record)
+        .where(col(AuditEventRow.verb).in_(verbs))
+        .order_by(col(AuditEventRow.id).desc())
+    )
+    return session.exec(statement).first() or 0
 
 
 def claim_idempotency_key(session: Session, key: str, now: datetime) -> bool:

@@ -8,22 +8,13 @@ import sqlalchemy as sa
 
 from bot.domain.common.privacy import DataPurpose
 from storage.tables import Table, metadata
+from storage.tables.declarations import require_declared
 from storage.tables.personal import AuthoredBy, DataClass, RetentionPolicy
 
 Column = sa.Column[Any]
 Condition = sa.ColumnElement[bool]
 PERSON = metadata.tables["person"]
 _CLASSES = {str(cls.__tablename__): cls for cls in Table.__subclasses__()}
-# These tables belong to the server as a whole, or hold derived data.
-_NO_GROUPS = {
-    "person",
-    "inbound",
-    "erasure",
-    "installation",
-    "job",
-    "pulse",
-    "practice_search",
-}
 
 
 class PersonReference(NamedTuple):
@@ -32,6 +23,7 @@ class PersonReference(NamedTuple):
     column: Column
     is_owner: bool
     erased: Condition
+    authorship: AuthoredBy = AuthoredBy()
 
     def of(self, sig_id: int, person_id: int) -> Condition:
         """Return the condition that a row of the group refers to this person."""
@@ -56,7 +48,11 @@ def columns_holding(table: sa.Table, data_class: DataClass) -> Sequence[Column]:
 @cache
 def tables() -> Sequence[sa.Table]:
     """Return the tables whose rows belong to a group, parents first."""
-    return [table for table in metadata.sorted_tables if table.name not in _NO_GROUPS]
+    return [
+        table
+        for table in metadata.sorted_tables
+        if not retention_policy(table).outside_groups
+    ]
 
 
 @cache
@@ -81,10 +77,9 @@ def _links(table: sa.Table) -> Iterator[PersonReference]:
             continue
         elif _owner(column) is not None:
             ownership = AuthoredBy("true")
-        erased = sa.literal_column(
-            f"({(ownership or AuthoredBy()).erase_if})", sa.Boolean
-        )
-        yield PersonReference(column, ownership is not None, erased)
+        authorship = ownership or AuthoredBy()
+        erased = sa.literal_column(f"({authorship.erase_if})", sa.Boolean)
+        yield PersonReference(column, ownership is not None, erased, authorship)
 
 
 def categories_by_purpose() -> Mapping[DataPurpose, Sequence[str]]:
@@ -125,3 +120,7 @@ def of_group(table: sa.Table, sig_id: int) -> Condition:
 def _owner(column: Column) -> sa.Table | None:
     keys = (key for key in column.foreign_keys if key.ondelete == "CASCADE")
     return next((key.column.table for key in keys), None)
+
+
+for _table in metadata.sorted_tables:
+    require_declared(_table, _CLASSES.get(_table.name))

@@ -7,7 +7,13 @@ import sqlalchemy as sa
 from bot.domain.common.privacy import DataPurpose
 from bot.domain.practices.corrections import CorrectionState
 from storage.tables.columns import Table, WithId, choice, optional_fk, parent_fk
-from storage.tables.personal import AuthoredBy, RetentionPolicy, SystemText, UserText
+from storage.tables.personal import (
+    AuthoredBy,
+    Mentioned,
+    RetentionPolicy,
+    SystemText,
+    UserText,
+)
 
 
 class PracticeCorrectionRow(Table, WithId, table=True):
@@ -20,7 +26,7 @@ class PracticeCorrectionRow(Table, WithId, table=True):
     practice_id: int = parent_fk("practice.id")
     revision: int
     batch: SystemText[str]
-    editor_id: int | None = optional_fk("person.id")
+    editor_id: Mentioned = optional_fk("person.id")
     state: CorrectionState = choice(CorrectionState, "state")
     objector_id: Annotated[int | None, AuthoredBy(erase_if="true")] = optional_fk(
         "person.id"

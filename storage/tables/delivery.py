@@ -75,7 +75,10 @@ class OutboxRow(Table, WithId, table=True):
 class InboundRow(Table, table=True):
     """The idempotency key of something that Slack may deliver more than once."""
 
-    __kept__ = RetentionPolicy(DataPurpose.RUNNING)
+    __kept__ = RetentionPolicy(
+        DataPurpose.RUNNING,
+        outside_groups="keys with a Slack id are deleted with the person",
+    )
 
     key: SystemText[str] = Field(primary_key=True)
     received_at: datetime = Field(index=True)
@@ -159,7 +162,7 @@ class InstallationRow(Table, table=True):
     The process that moves ``due_at`` forward is the one to check and refresh them.
     """
 
-    __kept__ = RetentionPolicy(DataPurpose.RUNNING)
+    __kept__ = RetentionPolicy(DataPurpose.RUNNING, outside_groups="about a workspace")
 
     team_id: SystemText[str] = Field(primary_key=True)
     name: UserText[str]
@@ -177,7 +180,7 @@ class PulseRow(Table, WithId, table=True):
     later one failed.
     """
 
-    __kept__ = RetentionPolicy(DataPurpose.RUNNING)
+    __kept__ = RetentionPolicy(DataPurpose.RUNNING, outside_groups="about the server")
 
     ready_at: datetime
     backup_at: datetime | None = None
@@ -187,7 +190,9 @@ class PulseRow(Table, WithId, table=True):
 class JobRow(Table, table=True):
     """An unfinished long-running job; see ``JobRecord``."""
 
-    __kept__ = RetentionPolicy(DataPurpose.RUNNING)
+    __kept__ = RetentionPolicy(
+        DataPurpose.RUNNING, outside_groups="deleted when the job ends"
+    )
 
     key: SystemText[str] = Field(primary_key=True)
     team_id: SystemText[str | None] = None

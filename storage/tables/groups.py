@@ -1,6 +1,7 @@
 """Tables of groups and their people."""
 
 from datetime import date, datetime, time
+from typing import Annotated
 
 import sqlalchemy as sa
 from sqlmodel import Field
@@ -27,6 +28,8 @@ from storage.tables.columns import (
 )
 from storage.tables.personal import (
     Author,
+    AuthoredBy,
+    Mentioned,
     Pseudonymised,
     RetentionPolicy,
     SystemText,
@@ -119,7 +122,11 @@ class AuditEventRow(Table, OfGroup, table=True):
 class PersonRow(Table, WithId, Versioned, table=True):
     """A person: a Slack account, or for imported data only a role."""
 
-    __kept__ = RetentionPolicy(DataPurpose.GROUP, "Slack id, name and time zone")
+    __kept__ = RetentionPolicy(
+        DataPurpose.GROUP,
+        "Slack id, name and time zone",
+        outside_groups="exported by id, and deleted with their last group",
+    )
     __table_args__ = (sa.UniqueConstraint("team_id", "user_id"),)
 
     key: SystemText[str | None] = None
@@ -160,7 +167,9 @@ class MembershipRow(Table, Versioned, table=True):
     email: UserText[str] = ""
     may_submit: bool = True
     meetings: SystemText[list[int] | None] = json_field()
-    invited_by: int | None = optional_fk("person.id")
+    invited_by: Annotated[int | None, AuthoredBy(only=("purpose",))] = optional_fk(
+        "person.id"
+    )
     key: SystemText[str | None] = None
     title: UserText[str | None] = None
     listed_as: SystemText[str] = "members"
@@ -179,7 +188,7 @@ class FormerMemberRow(Table, table=True):
     sig_id: int = parent_fk("sig.id", primary_key=True)
     person_id: int = parent_fk("person.id", primary_key=True, index=True)
     ended_at: datetime
-    ended_by: int | None = optional_fk("person.id")
+    ended_by: Mentioned = optional_fk("person.id")
     place: UserText[Json] = json_field(default={})
 
 
@@ -198,13 +207,15 @@ class ClusterProposalRow(Table, OfGroup, Versioned, table=True):
     website: UserText[str | None] = None
     state: ProposalState = choice(ProposalState, "state")
     cluster_id: int | None = optional_fk("cluster.id")
-    decided_by: int | None = optional_fk("person.id")
+    decided_by: Mentioned = optional_fk("person.id")
 
 
 class ErasureRow(Table, WithId, table=True):
     """An erasure that has yet to be applied to Slack and the database's files."""
 
-    __kept__ = RetentionPolicy(DataPurpose.RUNNING)
+    __kept__ = RetentionPolicy(
+        DataPurpose.RUNNING, outside_groups="deleted when the erasure is finished"
+    )
 
     team_id: SystemText[str | None] = None
     account: SystemText[str] = ""

@@ -29,6 +29,7 @@ from storage.tables.columns import (
 )
 from storage.tables.personal import (
     Author,
+    Mentioned,
     RetentionPolicy,
     Secret,
     SystemText,
@@ -91,7 +92,7 @@ class AgendaItemRow(Table, WithId, Versioned, table=True):
     kind: SystemText[str]
     title: UserText[str]
     minutes: int
-    presenter_person_id: int | None = optional_fk("person.id")
+    presenter_person_id: Mentioned = optional_fk("person.id")
     presenter_cluster_id: int | None = optional_fk("cluster.id")
     practice_id: int | None = optional_fk("practice.id")
     network_id: int | None = optional_fk("network.id")
@@ -195,7 +196,7 @@ class MinutesApprovalRow(Table, table=True):
     revision: int
     approved_on: date
     approved_in_id: int | None = optional_fk("meeting.id")
-    person_id: int | None = optional_fk("person.id")
+    person_id: Mentioned = optional_fk("person.id")
 
 
 class DecisionRow(Table, OfGroup, Versioned, table=True):
@@ -227,7 +228,7 @@ class DecisionRow(Table, OfGroup, Versioned, table=True):
     decided_on: date | None = None
     due_at: datetime | None = None
     quorum_met: bool | None = None
-    author_id: int | None = optional_fk("person.id")
+    author_id: Author = optional_fk("person.id")
     source: SystemText[str | None] = Field(default=None, unique=True)
     extra: UserText[Json | None] = json_field()
 
@@ -298,7 +299,7 @@ class PollRow(Table, OfGroup, Versioned, table=True):
     place: UserText[str] = ""
     deadline_at: datetime
     state: PollState = choice(PollState, "state")
-    author_id: int | None = optional_fk("person.id")
+    author_id: Author = optional_fk("person.id")
     meeting_id: int | None = optional_fk("meeting.id")
     source: SystemText[str | None] = Field(default=None, unique=True)
 

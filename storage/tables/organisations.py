@@ -21,7 +21,14 @@ from storage.tables.columns import (
     optional_fk,
     parent_fk,
 )
-from storage.tables.personal import Author, RetentionPolicy, SystemText, UserText
+from storage.tables.personal import (
+    Author,
+    Mentioned,
+    NamedKey,
+    RetentionPolicy,
+    SystemText,
+    UserText,
+)
 
 
 class OrganisationRow(Table, OfGroup, Versioned, table=True):
@@ -30,7 +37,7 @@ class OrganisationRow(Table, OfGroup, Versioned, table=True):
     __kept__ = RetentionPolicy(DataPurpose.GROUP)
     __table_args__ = (sa.UniqueConstraint("sig_id", "key"),)
 
-    key: SystemText[str]
+    key: NamedKey[str]
     name: UserText[str]
     name_original: UserText[str | None] = None
     language: SystemText[str | None] = None
@@ -80,7 +87,7 @@ class NetworkRow(Table, OfGroup, Versioned, table=True):
     __kept__ = RetentionPolicy(DataPurpose.GROUP, "work for the group")
     __table_args__ = (sa.UniqueConstraint("sig_id", "slug"),)
 
-    slug: SystemText[str]
+    slug: NamedKey[str]
     name: UserText[str]
     kind: SystemText[str]
     relation: SystemText[str]
@@ -88,7 +95,7 @@ class NetworkRow(Table, OfGroup, Versioned, table=True):
     acronym: UserText[str | None] = None
     website: UserText[str | None] = None
     scope: SystemText[str | None] = None
-    liaison_person_id: int | None = optional_fk("person.id")
+    liaison_person_id: Mentioned = optional_fk("person.id")
     last_contact_on: date | None = None
     next_step: UserText[str | None] = None
     ended_on: date | None = None
@@ -125,7 +132,7 @@ class ThemeRow(Table, OfGroup, Versioned, table=True):
     __kept__ = RetentionPolicy(DataPurpose.GROUP)
     __table_args__ = (sa.UniqueConstraint("sig_id", "slug"),)
 
-    slug: SystemText[str]
+    slug: NamedKey[str]
     label: UserText[str]
     description: UserText[str] = ""
     merged_into_id: int | None = optional_fk("theme.id")
@@ -148,10 +155,10 @@ class SuccessionRow(Table, OfGroup, Versioned, table=True):
     effective_on: date
     note: UserText[str] = ""
     nonce: SystemText[str]
-    made_by: int | None = optional_fk("person.id")
+    made_by: Author = optional_fk("person.id")
     made_at: datetime
     undone_at: datetime | None = None
-    moved: SystemText[Json | None] = json_field()
+    moved: UserText[Json | None] = json_field()
     extra: UserText[Json | None] = json_field()
 
 
@@ -203,9 +210,9 @@ class IntroductionRow(Table, WithId, Versioned, table=True):
     sig_id: int = parent_fk("sig.id", index=True)
     need_id: int = parent_fk("offer.id")
     offer_id: int = parent_fk("offer.id", index=True)
-    need_person_id: int | None = optional_fk("person.id")
-    offer_person_id: int | None = optional_fk("person.id")
+    need_person_id: Mentioned = optional_fk("person.id")
+    offer_person_id: Mentioned = optional_fk("person.id")
     need_answer: bool | None = None
     offer_answer: bool | None = None
-    proposed_by: int | None = optional_fk("person.id")
+    proposed_by: Mentioned = optional_fk("person.id")
     introduced_at: datetime | None = None

@@ -201,7 +201,9 @@ class PracticeSearchRow(Table, WithId, table=True):
     rolling update.
     """
 
-    __kept__ = RetentionPolicy(DataPurpose.PAPER)
+    __kept__ = RetentionPolicy(
+        DataPurpose.PAPER, outside_groups="deleted when the practice is redacted"
+    )
     __table_args__ = (sa.UniqueConstraint("practice_id", "revision"),)
 
     practice_id: int = parent_fk("practice.id")

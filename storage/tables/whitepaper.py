@@ -28,9 +28,31 @@ from storage.tables.columns import (
 from storage.tables.personal import (
     Author,
     AuthoredBy,
+    Image,
+    Mentioned,
+    NamedKey,
     RetentionPolicy,
     SystemText,
     UserText,
+)
+
+# The row stays because SQLite would give its id to the next upload, which the buttons
+# in the editors' messages would then apply.
+ERASED_IMPORT: Json = {
+    "name": "The file",
+    "sha256": "",
+    "text": "",
+    "preview": "",
+    "notes": [],
+    "journal": None,
+    "state": ImportState.DISCARDED,
+}
+# Most of the text is other people's, so ``word_files`` exports just the edits.
+_SENDER = AuthoredBy(
+    only=("name", "state"),
+    erase_if="state <> 'taken'",
+    tombstone=ERASED_IMPORT,
+    cleared={"notes": []},
 )
 
 
@@ -77,11 +99,11 @@ class SectionRow(Table, WithId, Versioned, table=True):
     )
 
     paper_id: int = parent_fk("white_paper.id")
-    key: SystemText[str]
+    key: NamedKey[str]
     title: UserText[str]
     position: int
     mode: SectionMode = choice(SectionMode, "mode")
-    owner_person_id: int | None = optional_fk("person.id")
+    owner_person_id: Mentioned = optional_fk("person.id")
     owner_cluster_id: int | None = optional_fk("cluster.id")
     due_on: date | None = None
     locked: bool = False
@@ -136,7 +158,7 @@ class EditionPictureRow(Table, WithId, table=True):
     position: int
     name: SystemText[str]
     alt: UserText[str]
-    content: SystemText[bytes]  # empty, unless the previous release wrote the row
+    content: Image[bytes]  # empty, unless the previous release wrote the row
     sha256: SystemText[str]
 
 
@@ -148,7 +170,7 @@ class ContributorCreditRow(Table, Versioned, table=True):
     sig_id: int = parent_fk("sig.id", primary_key=True)
     person_id: int = parent_fk("person.id", primary_key=True, index=True)
     roles: SystemText[list[str]] = json_field(default=())
-    changed_by: int | None = optional_fk("person.id")
+    changed_by: Mentioned = optional_fk("person.id")
 
 
 class SectionDraftRow(Table, table=True):
@@ -177,7 +199,7 @@ class CommentWindowRow(Table, WithId, Versioned, table=True):
     note: UserText[str] = ""
     opened_at: datetime
     closes_at: datetime
-    opened_by: int | None = optional_fk("person.id")
+    opened_by: Author = optional_fk("person.id")
 
 
 class SectionCommentRow(Table, OfGroup, Versioned, table=True):
@@ -200,7 +222,9 @@ class SectionCommentRow(Table, OfGroup, Versioned, table=True):
     is_late: bool = False
     state: CommentState = choice(CommentState, "state")
     answer: UserText[str] = ""
-    answered_by: int | None = optional_fk("person.id")
+    answered_by: Annotated[int | None, AuthoredBy(only=("answer",))] = optional_fk(
+        "person.id"
+    )
 
 
 class PaperImportRow(Table, WithId, table=True):
@@ -216,7 +240,7 @@ class PaperImportRow(Table, WithId, table=True):
     __kept__ = RetentionPolicy(DataPurpose.PAPER, "work on the paper")
 
     sig_id: int = parent_fk("sig.id", index=True)
-    person_id: int | None = optional_fk("person.id")
+    person_id: Annotated[int | None, _SENDER] = optional_fk("person.id")
     name: UserText[str]
     sha256: SystemText[str]
     text: UserText[str]
@@ -247,7 +271,7 @@ class SectionConflictRow(Table, WithId, Versioned, table=True):
     edited: UserText[str]
     revision: int
     state: ConflictState = choice(ConflictState, "state")
-    settled_by: int | None = optional_fk("person.id")
+    settled_by: Mentioned = optional_fk("person.id")
 
 
 class PictureRow(Table, table=True):
@@ -258,7 +282,7 @@ class PictureRow(Table, table=True):
     sig_id: int = parent_fk("sig.id", primary_key=True)
     name: SystemText[str] = Field(primary_key=True)
     alt: UserText[str]
-    content: SystemText[bytes]  # empty, unless the previous release wrote the row
+    content: Image[bytes]  # empty, unless the previous release wrote the row
     sha256: SystemText[str | None] = None
 
 
@@ -269,5 +293,5 @@ class StoredPictureRow(Table, table=True):
 
     sig_id: int = parent_fk("sig.id", primary_key=True)
     sha256: SystemText[str] = Field(primary_key=True)
-    look: SystemText[bytes | None] = None
-    content: SystemText[bytes | None] = None
+    look: Image[bytes | None] = None
+    content: Image[bytes | None] = None

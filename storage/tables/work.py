@@ -1,6 +1,7 @@
 """Tables of action items and recommendations."""
 
 from datetime import date, datetime
+from typing import Annotated
 
 import sqlalchemy as sa
 from sqlmodel import Field
@@ -20,7 +21,14 @@ from storage.tables.columns import (
     optional_fk,
     parent_fk,
 )
-from storage.tables.personal import Author, RetentionPolicy, SystemText, UserText
+from storage.tables.personal import (
+    Author,
+    AuthoredBy,
+    Mentioned,
+    RetentionPolicy,
+    SystemText,
+    UserText,
+)
 
 
 class ActionItemRow(Table, OfGroup, Versioned, table=True):
@@ -58,10 +66,14 @@ class ActionItemRow(Table, OfGroup, Versioned, table=True):
     section_id: int | None = optional_fk("section.id")
     agenda_item_id: int | None = optional_fk("agenda_item.id")
     permalink: SystemText[str] = ""
-    said_by_id: int | None = optional_fk("person.id")
+    said_by_id: Mentioned = optional_fk("person.id")
     source: SystemText[str | None] = Field(default=None, unique=True)
-    recorded_by_id: int | None = optional_fk("person.id")
-    done_by_id: int | None = optional_fk("person.id")
+    recorded_by_id: Annotated[int | None, AuthoredBy(only=("detail",))] = optional_fk(
+        "person.id"
+    )
+    done_by_id: Annotated[int | None, AuthoredBy(only=("note", "evidence"))] = (
+        optional_fk("person.id")
+    )
     extra: UserText[Json | None] = json_field()
 
 

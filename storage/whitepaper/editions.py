@@ -161,6 +161,7 @@ def update_state(session: Session, before: Edition, after: Edition) -> None:
 # Stored in the preview column to mark an exported draft: exact, or rebuilt.
 _EXACT = "went out"
 _SIMILAR = "went out, similar"
+REDACTED_COPY = "published, redacted"
 _EXPIRED = "This upload has expired. Upload the file again with /whitepaper import."
 _MAX_JOURNALS = 10
 _NO_CONFLICT = "This conflict no longer exists."
@@ -268,7 +269,11 @@ def purge_imports_before(session: Session, moment: datetime) -> int:
     """Delete old imports that were never applied, and return how many."""
     unused = Not(ImportState.TAKEN)
     count = delete_rows(
-        session, PaperImportRow, created_at=Before(moment), state=unused
+        session,
+        PaperImportRow,
+        created_at=Before(moment),
+        state=unused,
+        preview=Not(REDACTED_COPY),
     )
     if count:
         image_rows.purge_pasted_before(session, moment)

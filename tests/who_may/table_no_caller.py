@@ -99,7 +99,7 @@ NO_CALLER = {
     "whitepaper.import_bases.rebuild_data": CHECKED,
     "whitepaper.import_bases.exported_draft": CHECKED,
     "whitepaper.import_bases.exported_drafts": CHECKED,
-    "whitepaper.import_bases.practice_pictures": CHECKED,
+    "whitepaper.import_bases.redacted_base": CHECKED,
     "whitepaper.import_plans.checked": CHECKED,
     "whitepaper.import_undo.undo_latest_as": OPERATOR,
     "whitepaper.editions.snapshot_for_operator": OPERATOR,

@@ -15,7 +15,13 @@ from bot.domain.common.name_search import (
     spelling,
     without_namesakes,
 )
-from bot.domain.common.person_names import PARTICLES, NameForm, bare_name, name_words
+from bot.domain.common.person_names import (
+    PARTICLES,
+    NameForm,
+    bare_name,
+    form_of,
+    name_words,
+)
 from bot.domain.common.records import LabelledEnum
 from bot.domain.common.text import clean, normalise_line
 
@@ -25,6 +31,8 @@ NOTICE_VERSION = "2026-11"
 NAME_LIMIT = 80
 # Shorter than any name, so that redaction never pushes a text over its limit.
 REDACTED = "[…]"
+# With a number, it replaces a name in a key, which cannot have brackets.
+ERASED_IN_KEY = "erased"
 
 
 def has_seen(version: str | None) -> bool:
@@ -134,6 +142,15 @@ class PersonIdentifiers:
         Doubtful mentions stay. A string with no match is returned unchanged.
         """
         return map_texts(value, lambda text: self._redact(text, replacement))
+
+    def is_named(self, author: str) -> bool:
+        """Whether an author's name is this person's, and fits no namesake as well."""
+
+        def best_form(names: Iterable[str]) -> int:
+            return max((form_of(author, name) or 0 for name in names), default=0)
+
+        form = best_form(name for name in self.names if "@" not in name)
+        return form >= NameForm.SHORT and form > best_form(self.namesakes)
 
     def doubtful_mentions(self, text: str) -> list[Mention]:
         """Return the places in a text that may or may not be about the person."""

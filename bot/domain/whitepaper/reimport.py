@@ -165,6 +165,10 @@ class LossKind(StrEnum):
     """
 
     UNREAD = "Left out, because I couldn't read it"
+    ERASED = (
+        "Someone's data has been deleted since this draft, so names that may be theirs "
+        "are shown as […]. To add a name there, edit a new draft"
+    )
     HIDDEN = "Hidden text is left out"
     CHART = "Charts are left out (paste them as pictures to keep them)"
     PICTURE = "Pictures are left out unless they are embedded JPEG, PNG, WebP or GIF"

@@ -1,21 +1,32 @@
 """Decides whose tracked changes in a Word file are an editor's."""
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from bot.domain.common import names
+from bot.domain.common.privacy import PersonIdentifiers
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class KnownNames:
     """The names of the group's ``editors`` and of its ``other`` members.
 
-    With ``takes_all``, every tracked change counts as the sender's own.
+    With ``takes_all``, every tracked change counts as the sender's own, unless its
+    author is ``erased``.
     """
 
     editors: tuple[str, ...] = ()
     others: tuple[str, ...] = ()
     takes_all: bool = False
+    erased: PersonIdentifiers = field(default_factory=PersonIdentifiers)
+
+    def is_member(self, author: str) -> bool:
+        """Whether the author of a comment or tracked change is a known member."""
+        return _is_among(author, (*self.editors, *self.others))
+
+    def is_erased(self, author: str) -> bool:
+        """Whether an author's data was deleted, and they have not joined again."""
+        return self.erased.is_named(author) and not self.is_member(author)
 
     def editors_among(self, authors: Sequence[str]) -> list[str]:
         """Return the authors of tracked changes who are editors.
@@ -23,6 +34,7 @@ class KnownNames:
         Word often has another name for a person than Slack, or none. So a file's only
         author is taken to be the editor who sent it, unless it is another member.
         """
+        authors = [author for author in authors if not self.is_erased(author)]
         if self.takes_all:
             return [*authors]
         if len(authors) == 1 and not _is_among(authors[0], self.others):

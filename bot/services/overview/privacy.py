@@ -40,9 +40,10 @@ from storage.group import themes as theme_rows
 from storage.overview.privacy import erasure as erasure_rows
 from storage.overview.privacy import places as place_rows
 from storage.overview.privacy import queries as privacy_queries
-from storage.overview.privacy import redaction
+from storage.overview.privacy import redaction, word_files
 from storage.overview.privacy.redaction import RowVersion
 from storage.whitepaper import editions as edition_rows
+from storage.whitepaper import redacted_editions
 
 _NO_DATA = "This group hasn't stored any data about {}."
 
@@ -70,11 +71,27 @@ def subject(db: Database, origin: Origin) -> Caller:
 
 
 @query(None, after_access=True)
-def copy(work: UserUnitOfWork) -> PersonalData:
-    """Return everything the group has stored about the caller."""
-    return privacy_queries.load_personal_data(
-        work.session, work.sig.id, work.caller.person
-    )
+def copy(
+    work: UserUnitOfWork,
+    *,
+    names: Collection[str] = (),
+    member_names: Mapping[str, str] | None = None,
+) -> PersonalData:
+    """Return everything the group has stored about the caller.
+
+    ``names`` and ``member_names`` are from Slack, as for ``erase``.
+    """
+    person = work.caller.person
+    data = {**privacy_queries.load_personal_data(work.session, work.sig.id, person)}
+    if not work.may(Permission.COMMENT_WHITEPAPER):
+        # Otherwise a guest could read a member's comments by entering their name.
+        person = replace(person, display_name="")
+    identifiers = _identifiers(work, person, names, member_names)
+    in_files = word_files.written_by(work.session, work.sig.id, person.id, identifiers)
+    for category, rows in in_files.items():
+        if rows:
+            data[category] = [*data.get(category, ()), *rows]
+    return data
 
 
 @command(None, after_access=True)
@@ -209,6 +226,11 @@ def _redact_texts(
     Searching is the slow part of an erasure, so it holds no lock. Memberships are left
     to the final step, so that the address to search for survives a crash.
     """
+    with db.begin() as session:  # these steps need the name to be still there
+        sig_rows.lock(session, sig_id)
+        redacted_editions.add_missing(session, sig_id, identifiers)
+        word_files.erase(session, sig_id, identifiers)
+        redaction.rename_keys(session, sig_id, identifiers)
     with db.read() as session:
         all_batches = redaction.batches(session, sig_id)
         batches = [batch for batch in all_batches if batch.table.name != "membership"]

@@ -191,14 +191,20 @@ def store_comment(
     *,
     content: tuple[str, str],
     nonce: str,
+    author_id: int | None = None,
 ) -> Comment:
-    """Store a comment; ``content`` is its text and suggested wording."""
+    """Store a comment; ``content`` is its text and suggested wording.
+
+    It is the caller's, unless they save it for the person with ``author_id``.
+    """
     period, is_late = current_period(work, section)
     actor = work.caller.actor if isinstance(work, UserUnitOfWork) else None
+    if author_id and author_id != work.actor_id:
+        actor = member_rows.actor(work.session, work.sig.id, author_id)
     new = Comment(
         section_id=section.id,
         window_id=period.id if period else None,
-        person_id=work.actor_id,
+        person_id=author_id or work.actor_id,
         cluster_id=actor.cluster_id if actor else None,
         text=content[0],
         proposal=content[1],

@@ -6,26 +6,29 @@ from datetime import date
 
 from sqlmodel import Session
 
-from bot.domain.practices.images import LOGO, PLACED, Picture
+from bot.domain.common.privacy import REDACTED
 from bot.domain.whitepaper import Edition, Section, SectionMode, Snapshot
 from bot.domain.whitepaper.editions import editions_before
 from bot.domain.whitepaper.markers import (
     EditedDraft,
     import_error,
-    parse_draft,
+    metadata_of,
     short_sha,
     split_regions,
     with_section_markers,
 )
 from bot.domain.whitepaper.models import opening_key
+from storage.common import audit
 from storage.common.database import Database
 from storage.group import themes as theme_rows
-from storage.practices import images as image_rows
 from storage.whitepaper import editions as edition_rows
 from storage.whitepaper import papers as paper_rows
+from storage.whitepaper import redacted_editions
 from storage.whitepaper import sections as section_rows
 
 _MAX_RECENT_DRAFTS = 30
+_MADE = ("drafted", "published")
+_ERASED = ("erased", "redacted a name")
 _UNKNOWN_BASE = (
     "It's a draft from another group, or from an edition that I don't have. Get the "
     "latest one with /whitepaper export md and copy your changes into it."
@@ -86,22 +89,6 @@ def exported_drafts(db: Database, sig_id: int, snapshots: Sequence[str]) -> list
     raise import_error(_UNKNOWN_BASE)
 
 
-def practice_pictures(db: Database, sig_id: int, draft: str) -> Sequence[Picture]:
-    """Return the pictures that a draft shows in its practices.
-
-    A draft that is no edition has kept none, so they are taken to be today's.
-    """
-    names = {name for name in PLACED.findall(draft) if name != LOGO}
-    if not names:
-        return ()
-    snapshot = parse_draft(draft.encode()).snapshot
-    with db.read() as session:
-        edition = edition_rows.of_snapshot(session, sig_id, snapshot=snapshot)
-        kept = edition_rows.pictures(session, edition.id) if edition else ()
-        pictures = kept or image_rows.get_by_names(session, sig_id, names)
-    return [picture for picture in pictures if picture.name in names]
-
-
 def exported_draft(db: Database, sig_id: int, snapshot: str) -> str:
     """Return the draft that a Word file was exported from.
 
@@ -109,6 +96,29 @@ def exported_draft(db: Database, sig_id: int, snapshot: str) -> str:
         ImportRejectedError: The group has no draft with this snapshot id.
     """
     return exported_drafts(db, sig_id, [snapshot])[0]
+
+
+def redacted_base(db: Database, sig_id: int, file: str) -> str | None:
+    """Return the base of a Markdown draft, if someone may have been erased since."""
+    snapshot = metadata_of(file).get("snapshot")
+    version = metadata_of(file).get("version", "")
+    with db.read() as session:
+        stored = _stored_base(session, sig_id, snapshot, version) if snapshot else None
+        if stored is None:
+            return None
+        base = stored[0]
+        edition = {"object_kind": "edition", "object_id": base.id}
+        made = audit.last_event_id(session, sig_id, _MADE, **edition)
+        erased = audit.last_event_id(session, sig_id, _ERASED)
+    if 0 < made < erased:
+        return base.markdown
+    # The log does not date an imported edition, an export or a pasted section.
+    is_dated = made and _checksums(file) <= _checksums(base.markdown)
+    return base.markdown if REDACTED in base.markdown and not is_dated else None
+
+
+def _checksums(markdown: str) -> set[str]:
+    return {part.sha for part in split_regions(markdown) if not isinstance(part, str)}
 
 
 def sections_with_openings(session: Session, sig_id: int) -> dict[str, Section]:
@@ -189,7 +199,7 @@ def _stored_base(
         session, sig_id, version=version, snapshot=snapshot
     )
     if edition:
-        return edition, True
+        return redacted_editions.as_redacted(session, sig_id, edition), True
     stored = edition_rows.base(session, sig_id, version=version, snapshot=snapshot)
     return (_edition(stored[0], version), stored[1]) if stored else None
 

@@ -514,6 +514,7 @@ def _store_comments(
             target,
             content=comment_for_edit(edit, file_name=paper_import.name),
             nonce=comment_nonce(edit, version=version),
+            author_id=paper_import.person_id,
         )
         saved.append((comment, target.section.title))
     return saved

@@ -58,15 +58,18 @@ def erase(
     for link in personal_data.person_references():
         table = link.column.table
         refers_to_person = link.of(sig_id, person.id)
-        run(sa.delete(table).where(refers_to_person, link.erased))
+        is_erased = refers_to_person & link.erased
+        if tombstone := link.authorship.tombstone:
+            redaction.update_keeping_timestamp(session, table, is_erased, **tombstone)
+        else:
+            run(sa.delete(table).where(is_erased))
         replacement = (
             pseudonym
             if DataClass.PSEUDONYMISED in personal_data.annotations_of(link.column)
             else None
         )
-        redaction.update_keeping_timestamp(
-            session, table, refers_to_person, **{link.column.name: replacement}
-        )
+        values = {link.column.name: replacement, **link.authorship.cleared}
+        redaction.update_keeping_timestamp(session, table, refers_to_person, **values)
     for batch in redaction.batches(session, sig_id, without=redacted):
         redaction.redact(session, sig_id, batch, identifiers)
     if identifiers.account:

@@ -129,12 +129,11 @@ def load_personal_data(session: Session, sig_id: int, person: Person) -> Persona
     for link in personal_data.person_references():
         table = link.column.table
         where = link.of(sig_id, person.id)
-        if link.is_owner:
+        if link.is_owner and not link.authorship.only:
             add(_exported_columns(table), where)
         else:
-            summary_columns = [
-                c for c in table.c if c.name in {"number", "title", "created_at"}
-            ]
+            shown = {"number", "title", "created_at", *link.authorship.only}
+            summary_columns = [c for c in table.c if c.name in shown]
             role = link.column.name.removesuffix("_id").removesuffix("_person")
             add(summary_columns, where, named_as=role.replace("_", " "))
     add(_exported_columns(TEXTS), texts_of(sig_id, person.id))
@@ -144,6 +143,7 @@ def load_personal_data(session: Session, sig_id: int, person: Person) -> Persona
 
 def _exported_columns(table: sa.Table) -> Sequence[personal_data.Column]:
     hidden = {*personal_data.columns_holding(table, DataClass.SECRET)}
+    hidden |= {*personal_data.columns_holding(table, DataClass.IMAGE)}
     hidden |= {link.column for link in personal_data.person_references()}
     return [
         c for c in table.c if c not in hidden and c.name not in _BOOKKEEPING_COLUMNS

@@ -1,12 +1,16 @@
 """Removes a person's name from all texts, in batches for short transactions."""
 
+import json
+import re
 from collections.abc import Callable, Collection, Iterator, Sequence
+from contextlib import suppress
+from functools import partial
 from typing import Any, NamedTuple
 
 import sqlalchemy as sa
 from sqlmodel import Session
 
-from bot.domain.common.privacy import PersonIdentifiers
+from bot.domain.common.privacy import ERASED_IN_KEY, PersonIdentifiers, map_texts
 from bot.domain.common.text import digest
 from bot.domain.whitepaper import EditionState
 from storage.common import personal_data
@@ -61,7 +65,8 @@ def has_traces(
         *personal_data.columns_holding(batch.table, DataClass.USER_TEXT)
     ).where(_within(batch))
     rows = session.connection().execute(query).all()
-    return any(identifiers.redact([*row]) != [*row] for row in rows)
+    values = (value for row in rows for value in row)
+    return any(_edited(batch.table, v, identifiers.redact) != v for v in values)
 
 
 def redact(
@@ -102,7 +107,6 @@ def replace_account(session: Session, sig_id: int, account: str, by: str) -> Non
         if conditions := [
             sa.cast(column, sa.Text).icontains(account, autoescape=True)
             for column in personal_data.columns_holding(table, DataClass.SYSTEM_TEXT)
-            if not isinstance(column.type, sa.LargeBinary)
         ]:
             where = _editable(table, sig_id) & sa.or_(*conditions)
             _replace(
@@ -112,6 +116,28 @@ def replace_account(session: Session, sig_id: int, account: str, by: str) -> Non
                 where,
                 lambda text: identifiers.redact(text, by),
             )
+
+
+def rename_keys(session: Session, sig_id: int, identifiers: PersonIdentifiers) -> None:
+    """Remove a name from keys such as ``interview_anna_berg``, wherever they occur."""
+    for table in personal_data.tables():
+        for column in personal_data.columns_holding(table, DataClass.NAMED_KEY):
+            query = sa.select(table.c.id, column).where(_editable(table, sig_id))
+            for row_id, key in session.connection().execute(query).all():
+                new = identifiers.redact(key, f"{ERASED_IN_KEY}{row_id}")
+                if new != key:
+                    _rename_key(session, sig_id, key, new)
+
+
+def _rename_key(session: Session, sig_id: int, old: str, new: str) -> None:
+    # The id of a heading has hyphens where its key has underscores.
+    forms = {old.replace("_", "-"): new.replace("_", "-"), old: new}
+    options = "|".join(map(re.escape, forms))
+    pattern = re.compile(rf"(?<![^\W_])(?:{options})(?![^\W_]|@)")
+    edit = partial(map_texts, edit=partial(pattern.sub, lambda key: forms[key[0]]))
+    for table in personal_data.tables():
+        for kind in (DataClass.NAMED_KEY, DataClass.SYSTEM_TEXT, DataClass.USER_TEXT):
+            _replace(session, table, kind, _editable(table, sig_id), edit)
 
 
 def update_keeping_timestamp(
@@ -138,7 +164,7 @@ def _replace(
     query = sa.select(*{*key, *owner, *columns}).where(where).with_for_update(of=table)
     changed = []
     for row in session.connection().execute(query).mappings().all():
-        after = {c.name: edit(row[c]) for c in columns}
+        after = {c.name: _edited(table, row[c], edit) for c in columns}
         if new := {name: value for name, value in after.items() if value != row[name]}:
             for name in _HASHED & new.keys() if "sha256" in table.c else ():
                 new["sha256"] = digest(new[name])
@@ -147,6 +173,14 @@ def _replace(
             )
             changed.append(row)
     return changed
+
+
+def _edited(table: sa.Table, value: Any, edit: Callable[[Any], Any]) -> Any:
+    """Edit a value. A manuscript is JSON, in which an escape can run into a name."""
+    if table.name == "paper_import" and isinstance(value, str) and value[:1] == "{":
+        with suppress(json.JSONDecodeError):
+            return json.dumps(edit(json.loads(value)), ensure_ascii=False)
+    return edit(value)
 
 
 def _within(batch: RedactionBatch) -> Condition:

@@ -1,11 +1,13 @@
 """Erasing a person, and moving and deleting a group that has used every feature."""
 
 import logging
+import re
 import shutil
 import zipfile
 from contextlib import closing
 from dataclasses import replace
 from datetime import timedelta
+from itertools import product
 from pathlib import Path
 from unicodedata import normalize
 
@@ -20,6 +22,7 @@ from bot.domain.common.privacy import (
     RetentionCategory,
     RetentionPeriods,
     full_names,
+    map_texts,
 )
 from bot.domain.group.models import Membership, Sig
 from bot.jobs import restore
@@ -35,7 +38,7 @@ from storage.common.database import open_database
 from storage.common.statements import update_rows
 from storage.group import members, sigs
 from storage.overview.privacy import erasure
-from storage.overview.privacy.queries import TEXTS
+from storage.overview.privacy.queries import TEXTS, load_personal_data
 from storage.tables import SigRow, metadata
 from storage.tables.personal import DataClass
 from storage.whitepaper import editions
@@ -129,21 +132,86 @@ def finish_erasures(database):
     assert database.compact()
 
 
-@pytest.mark.parametrize("table", metadata.sorted_tables, ids=str)
-def test_every_column_declares_its_data_class(table):
-    assert personal_data.retention_policy(table).use
-    plain = (
-        sa.Enum | sa.Integer | sa.Float | sa.Boolean | sa.Date | sa.DateTime | sa.Time
-    )
-    for column in table.columns:
-        if not isinstance(getattr(column.type, "impl", column.type), plain):
-            assert {*DataClass} & {
-                a
-                for a in personal_data.annotations_of(column)
-                if isinstance(a, DataClass)
-            }, column
-    if any(link.column.table is table for link in personal_data.person_references()):
-        assert personal_data.retention_policy(table).what
+def columns_holding(*classes):
+    return [
+        column
+        for table in personal_data.tables()
+        for data_class in classes
+        for column in personal_data.columns_holding(table, data_class)
+    ]
+
+
+def texts_in(scene, column, *where):
+    texts = []
+    with scene.database.read() as session:
+        map_texts([*session.scalars(sa.select(column).where(*where))], texts.append)
+    return texts
+
+
+def test_system_text_holds_no_prose(scene):
+    prose = {
+        (str(column), text)
+        for column in columns_holding(DataClass.SYSTEM_TEXT, DataClass.NAMED_KEY)
+        for text in texts_in(scene, column)
+        if re.search(r"[A-Z]\w+ \w|\w@\w", text)
+    }
+
+    assert prose == set()
+
+
+@on_both
+def test_name_is_erased_from_every_column_of_user_text(scene):
+    # A name that is part of these is taken for an organisation's or a topic's.
+    common = {"sig.name", "theme.label", "organisation.name", "network.name"}
+    columns = [c for c in columns_holding(DataClass.USER_TEXT) if str(c) not in common]
+    with scene.database.begin() as session:
+        run = session.connection().execute
+        run(sa.text("UPDATE edition SET state = 'draft'"))
+        for column in columns:
+            if not isinstance(column.type, sa.JSON):
+                run(sa.update(column.table).values({column: column + f" {NAME}"}))
+            elif column.name in {"extra", "typed", "remarks"}:  # these take any key
+                run(sa.update(column.table).values({column: {"title": NAME}}))
+
+    author = scene.callers["author"].person
+    scene.do(privacy.erase, "chair", person_id=author.id, names=[NAME])
+
+    assert [str(c) for c in columns if NAME in str(texts_in(scene, c))] == []
+
+
+def test_copy_has_every_text_of_the_rows_that_a_person_wrote(scene):
+    links = [link for link in personal_data.person_references() if link.is_owner]
+    for role, caller in scene.callers.items():
+        exported = []
+        with scene.database.read() as session:
+            copy = load_personal_data(session, scene.sig.id, caller.person)
+        map_texts(copy, exported.append)
+        for link, column in product(links, columns_holding(DataClass.USER_TEXT)):
+            is_theirs = column.name in (link.authorship.only or [column.name])
+            if column.table is link.column.table and is_theirs:
+                own = texts_in(scene, column, link.column == caller.person.id)
+                assert {*own} <= {"", *exported}, (role, column)
+
+
+def test_text_beside_a_mentioned_person_has_an_author():
+    """Otherwise ``Mentioned`` would keep a person's own words out of their copy."""
+    links = personal_data.person_references()
+    authored = {link.column.table for link in links if link.is_owner}
+    mentioning = {link.column.table for link in links}
+    written = {column.table for column in columns_holding(DataClass.USER_TEXT)}
+
+    # The group's shared records, and copies of texts that have an author elsewhere.
+    shared = {"network", "section", "section_conflict"}
+    assert {table.name for table in mentioning & written - authored} == shared
+
+
+def test_guest_cannot_read_comments_by_entering_their_authors_name(scene):
+    with scene.database.begin() as session:
+        comments = sa.update(metadata.tables["section_comment"])
+        session.connection().execute(comments.values(text=f"{NAME} replied: Timid."))
+    scene.do(privacy.choose, "external", name=NAME, consents={})
+
+    assert "Timid." not in str(scene.do(privacy.copy, "external"))
 
 
 @on_both

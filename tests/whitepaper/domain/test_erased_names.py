@@ -1,0 +1,92 @@
+"""Finding erased names in a returned file from the gaps in its draft alone."""
+
+import re
+
+import pytest
+
+from bot.paper_import.erased_names import find_erased
+
+SENTENCE = "The ward was led by {} until the spring."
+OTHER = "Anna Rossi and Paul Holm wrote to the European Commission."
+
+
+def paper(*paragraphs):
+    return "\n\n".join(["## Introduction", *paragraphs, "## Outlook"])
+
+
+def redacted(draft, file):
+    return find_erased(draft, file).redact(file)
+
+
+@pytest.mark.parametrize(
+    "name",
+    [
+        "Anna Berg",
+        "BERG, Anna",
+        "A. Berg",
+        "Anna B.",
+        "Anna",
+        "Anna\nBerg",
+        "Zoë van der Meer-O'Neill",
+        "Jeanne d'Arc",
+        "Άννα Παππά",
+        "anna&#95;berg@example.org",
+        "&lt;@U012AB&gt;",
+    ],
+)
+def test_untouched_name_becomes_the_gap_again(name):
+    draft = paper(SENTENCE.format("[…]"), OTHER)
+
+    assert redacted(draft, paper(SENTENCE.format(name), OTHER)) == draft
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "See https://example.org/team/{anna-berg}/ for more.",
+        "From: {Anna Berg} <{ab@example.org}>",
+        "Thanks to {Anna Berg}, {Lena Maier} and {Tom Vik}.",
+        "| Ward | Lead |\n| --- | --- |\n| North | {Anna Berg} |",
+        "Ask Nurse {Anna Berg} First.",
+        "{Anna Berg}",
+    ],
+)
+def test_name_is_found_in_any_surroundings(text):
+    draft = paper(re.sub(r"\{.*?\}", "[…]", text), OTHER)
+
+    assert redacted(draft, paper(re.sub("[{}]", "", text), OTHER)) == draft
+
+
+@pytest.mark.parametrize("name", ["Anna Berg", "Zoë van der Meer", "ab@example.org"])
+@pytest.mark.parametrize("is_moved", [False, True])
+@pytest.mark.parametrize(
+    "edited",
+    [
+        "The clinic was led by {} until the autumn.",
+        "The ward was led under {} through the spring.",
+        "The ward was led by **{}** and Paul Holm until the spring.",
+        "The ward was led by {0} until the spring. We thank {0}.",
+        "Until the spring, {} led the ward.",
+        "{} led the ward until the spring.",
+    ],
+)
+def test_edits_around_the_name_are_kept(edited, is_moved, name):
+    def file(name):
+        paragraphs = [edited.format(name), OTHER]
+        return paper(*(reversed(paragraphs) if is_moved else paragraphs))
+
+    assert redacted(paper(SENTENCE.format("[…]"), OTHER), file(name)) == file("[…]")
+
+
+@pytest.mark.parametrize(
+    "edited",
+    [
+        *map(SENTENCE.format, ["a nurse", "Paul Holm", "[…]", "[…] and Lena Maier"]),
+        "She led the ward until the spring.",
+        "Nothing else happened.",
+    ],
+)
+def test_other_words_in_the_gap_are_an_edit(edited):
+    file = paper(edited, OTHER)
+
+    assert redacted(paper(SENTENCE.format("[…]"), OTHER), file) == file
