@@ -12,7 +12,7 @@ from templates.practices.comparison import DIFF_LEGEND
 # In people's own text, a zero-width space follows the opening sign.
 _BOLD = re.compile(r"(?<!\S)\*(?![\s\u200b])(.+?)\*(?![\w\u200b])")
 _COMMAND_HINT = re.compile(r"(?<=\.) [^.\n]* `/[^`]+`\.")
-_EMOJI = re.compile(r"(?:^|(?<=· )):[a-z_]+: ", re.MULTILINE)
+_EMOJI = re.compile(r"(?<!\S):[a-z_]+: ")
 _DATE = re.compile(r"<!date\^[^|>]*\|([^>]*)>")
 # Given a button's label, action id and value, returns the text that replaces it.
 ButtonText = Callable[[str, str, str], str]

@@ -270,7 +270,7 @@ RULES: Table = {
     "whitepaper.proofs.find": (requires(PUBLISH, arguments=given(snapshot="new")),),
     "whitepaper.publication_notices.get_published": (
         Case(
-            OwnData("a published edition is public"),
+            OwnData(reason="a published edition is public"),
             lambda scene, _: {"edition_id": scene.ids.edition_id},
         ),
     ),

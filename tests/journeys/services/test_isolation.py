@@ -4,6 +4,7 @@ Two groups share a workspace; a third, in another workspace, has the same name a
 first. Every use case in the ``who_may`` table is called, so adding one there covers it.
 """
 
+import re
 import shutil
 from dataclasses import replace
 
@@ -11,6 +12,7 @@ import pytest
 import sqlalchemy as sa
 
 from bot.domain.common.errors import ConvenorError, NotFoundError
+from bot.domain.common.message_routes import EMAILED
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
 from bot.domain.group.models import SigState
@@ -23,6 +25,7 @@ from bot.services.whitepaper import editions as whitepaper
 from storage.common.database import open_database
 from storage.group import sigs as sig_rows
 from storage.practices import records as practice_rows
+from templates.email.plain_text import paragraphs
 from templates.overview import reports as report_views
 from templates.overview import status as status_views
 from templates.whitepaper.documents import drafts as documents
@@ -232,6 +235,14 @@ def test_messages_contain_one_group(stage, scenes, index):
         kinds.add(message.kind)
 
     assert kinds == set(MessageKind) - CARRIER_KINDS
+
+
+def test_emailed_messages_contain_no_slack_markup(stage, scenes):
+    for message, post in every_message.posts(scenes[0]):
+        if message.kind in EMAILED:
+            text = "\n".join(paragraphs(post, {}))
+            assert text
+            assert not re.search(r"[*`<]|:[a-z_]+:| /[a-z]", text), message.kind
 
 
 def test_newcomer_sees_only_own_groups_clusters(scenes):
