@@ -8,8 +8,9 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
+from functools import cached_property
 
-from bot.domain.common.diff import pair_paragraphs
+from bot.domain.common.diff import pair_paragraphs, similarity
 from bot.domain.common.merging import merge_order, merge_texts, moved_items
 from bot.domain.whitepaper import DRAFTING, Edition, Snapshot, Stamp, assemble
 from bot.domain.whitepaper.editions import editions_before
@@ -19,6 +20,7 @@ from bot.domain.whitepaper.reimport import (
     BodyEdit,
     Finding,
     GeneratedEdit,
+    MergeOutcome,
     PaperImportPlan,
     RecordEdit,
 )
@@ -31,6 +33,7 @@ from bot.paper_import.outline import (
     PartKind,
     outline_of,
 )
+from bot.paper_import.paragraphs import MIN_SIMILARITY
 from bot.paper_import.sections import without_prompt
 from bot.paper_import.structure import Versions
 from templates.whitepaper.documents.pages import read_front_matter
@@ -166,16 +169,22 @@ class _Check:
                 yield replace(location, finding=Finding.KEPT)
             if _word_changes(base, file) == _word_changes(current, following):
                 return
-            if current == following and _has_edits(current, base=base, file=file):
-                return
             merged = merge_texts(*("\n".join(text) for text in (base, current, file)))
             expected = [*filter(None, merged.theirs.split("\n"))]
         for finding in _findings(location, current, expected, following):
-            is_overtaken = finding.before in current and finding.before not in base
-            if anchor == COVER and is_overtaken:
-                yield replace(finding, reason="This has been changed since the draft")
+            if finding.finding is not Finding.NOT_TAKEN:
+                yield finding
+            elif finding.after and self._outdated.issuperset(finding.after.split("\n")):
+                yield replace(finding, finding=Finding.KEPT)
+            elif current != base:
+                yield _explained(finding, base=base, file=file)
             else:
                 yield finding
+
+    @cached_property
+    def _outdated(self) -> set[str]:
+        """The draft's written lines that have been reworded or deleted since."""
+        return _written_lines(self.versions.base) - _written_lines(self.current)
 
     def order_differences(self) -> Iterator[GeneratedEdit]:
         """Yield the parts that will stand elsewhere than in the file."""
@@ -234,6 +243,11 @@ def _markdown_by_anchor(outline: Outline) -> dict[str, str]:
     return dict(zip(texts, footnotes_where_cited(joined), strict=True))
 
 
+def _written_lines(outline: Outline) -> set[str]:
+    regions = (part.region for part in outline.parts if part.region)
+    return {line for region in regions for line in plain_lines(region.body)}
+
+
 def _lines_of(texts: Sequence[str]) -> list[list[str]]:
     lines = {text: plain_lines(text) for text in set(texts)}
     return [lines[text] for text in texts]
@@ -258,11 +272,25 @@ def _word_changes(before: _Lines, after: _Lines) -> Mapping[str, int]:
     return {word: count for word, count in changes.items() if count}
 
 
-def _has_edits(lines: _Lines, *, base: _Lines, file: _Lines) -> bool:
-    """Whether a text has a file's new lines already, and none that it deleted."""
-    added = set(file) - set(base)
-    deleted = set(base) - set(file)
-    return bool(added) and added.issubset(lines) and deleted.isdisjoint(lines)
+def _explained(finding: GeneratedEdit, *, base: _Lines, file: _Lines) -> GeneratedEdit:
+    """Put a difference down to a change made since the draft, if that is its cause."""
+    if not _is_own_edit(finding, base=base, file=file):
+        return replace(finding, finding=Finding.KEPT)
+    if finding.anchor == COVER and finding.before not in ("", *base):
+        return replace(finding, reason="This has been changed since the draft")
+    return finding
+
+
+def _is_own_edit(finding: GeneratedEdit, *, base: _Lines, file: _Lines) -> bool:
+    """Whether the file adds, deletes or moves these lines, and not someone else."""
+    if finding.before == finding.after:
+        return bool(moved_items(base, file))
+    added = Counter(file) - Counter(base)
+    deleted = Counter(base) - Counter(file)
+    is_typed = any(
+        line in added or line not in base for line in finding.after.splitlines()
+    )
+    return is_typed or any(line in deleted for line in finding.before.splitlines())
 
 
 def _pairs(old: _Lines, new: _Lines) -> Iterator[tuple[str, str]]:
@@ -309,18 +337,16 @@ def _without_listed(
     held_deleted = {line for _, deleted in held for line in deleted}
     saved = {r.anchor: _saved_lines(r) for r in plan.records if r.has_clean_edits}
     unplaced = set(plain_lines(plan.unplaced))
-    # Edits that followed a paragraph into another section.
-    carried = {line for edit in plan.clean_edits for line in plain_lines(edit.result)}
-    merged = any(edit.current != edit.base for edit in plan.bodies)
+    merged = _merged_lines(plan)
     for finding in dict.fromkeys(findings):
         lines = finding.after.split("\n")
         if finding.anchor == _UNPLACED and finding.finding is Finding.KNOCK_ON:
             continue
-        if finding.finding is not Finding.NOT_TAKEN or finding.place:
+        if _is_merged(finding, merged):
+            yield replace(finding, finding=Finding.KEPT, reason="")
+        elif finding.finding is not Finding.NOT_TAKEN or finding.place:
             yield finding
-        elif (finding.after and unplaced.issuperset(lines)) or (
-            merged and finding.after != finding.before and carried.issuperset(lines)
-        ):
+        elif finding.after and unplaced.issuperset(lines):
             continue
         elif finding.reason and finding.anchor in saved:
             yield replace(finding, finding=Finding.KEPT)
@@ -332,6 +358,26 @@ def _without_listed(
             else _is_among(finding.before, held_deleted)
         ):
             yield finding
+
+
+def _merged_lines(plan: PaperImportPlan) -> set[str]:
+    """Return the lines that the preview shows as merged with other people's changes."""
+    lines = set[str]()
+    for edit in plan.bodies:
+        if edit.fate in {MergeOutcome.MERGED, MergeOutcome.CONFLICT}:
+            lines |= set(plain_lines(edit.result)) ^ set(plain_lines(edit.current))
+    return lines
+
+
+def _is_merged(finding: GeneratedEdit, merged: set[str]) -> bool:
+    """Whether a difference is in paragraphs that were merged, perhaps elsewhere."""
+    text = finding.after or finding.before
+    if not text or RecordKey.parse(finding.anchor):
+        return False
+    return all(
+        any(similarity(line, other) >= MIN_SIMILARITY for other in merged)
+        for line in set(text.split("\n")) - merged
+    )
 
 
 def _changed_lines(edit: BodyEdit) -> tuple[set[str], set[str]]:

@@ -2,12 +2,13 @@
 
 import re
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import asdict, dataclass, replace
 
 from bot.domain.common.diff import equal_ranges
 from bot.domain.whitepaper.markers import EditedDraft, Region, import_error
-from bot.domain.whitepaper.reimport import UNPLACED_MARK
+from bot.domain.whitepaper.reimport import UNPLACED_MARK, Loss, LossKind
 from bot.paper_import.outline import Block, Outline, edited_blocks
+from templates.whitepaper.documents.pages import FrontMatter, read_front_matter
 
 _SPACE_AT_END = re.compile(r"[ \t]$", re.MULTILINE)
 _BLANK = re.compile(r"\n(?:[ \t]*\n)+")
@@ -92,6 +93,16 @@ def read_markdown(incoming: EditedDraft, base: Outline) -> MarkdownFile:
         regions={region.key: region for region in bodies},
         unplaced=unplaced.strip(),
     )
+
+
+def front_matter_edits(incoming: EditedDraft, draft: str) -> Iterator[Loss]:
+    """Yield the values that were changed in the front matter, which is not imported."""
+    old = asdict(read_front_matter(draft)[0])
+    new = asdict(read_front_matter(incoming.texts[0].text)[0])
+    unset = asdict(FrontMatter())
+    for name, value in new.items():
+        if value and value not in (old[name], unset[name]):
+            yield Loss(LossKind.METADATA, str(value))
 
 
 def _unwrapped(

@@ -12,6 +12,7 @@ from functools import cached_property
 from itertools import pairwise
 
 from bot.domain.common.diff import similarity
+from bot.domain.whitepaper.reimport import Loss, LossKind
 from bot.paper_import.outline import (
     CHAPTER_LEVEL,
     COVER,
@@ -52,6 +53,20 @@ def without_remnants(base: Outline, file: Outline) -> Outline:
         return all(block.letters in labelled for block in part.blocks)
 
     return Outline(tuple(part for part in file.parts if not is_remnant(part)))
+
+
+def changed_levels(base: Outline, file: Outline) -> Iterator[Loss]:
+    """Yield the headings whose level was changed, as it follows from their kind."""
+    # A heading can take this level by accident, when the practice above it is deleted.
+    accidents = {p.heading.level for p in base.of_kind(PartKind.PRACTICE) if p.heading}
+    for part in file.parts:
+        old = base.by_anchor.get(part.anchor, part).heading
+        new = part.heading
+        if not (old and new and new.level) or part.kind is PartKind.COVER:
+            continue
+        is_lowered = new.level > old.level and new.level not in accidents
+        if new.level < old.level or (is_lowered and not part.is_record):
+            yield Loss(LossKind.HEADING_LEVEL, part.title)
 
 
 def is_excerpt(base: Outline, file: Outline) -> bool:
@@ -299,7 +314,8 @@ class _Matcher:
             if part.heading is None and part.region:
                 start = regions.get(part.region.key, _start_of(own, places))
             elif start is None and (written := _start_of(own, places)) is not None:
-                start = written if written < first else None
+                is_unstyled = self._has_title_above(part, written)
+                start = written if written < first or is_unstyled else None
             if start is not None and part.heading and start:
                 # The heading may have lost only its style.
                 start -= self._blocks[start - 1].letters == part.heading.letters
@@ -308,6 +324,13 @@ class _Matcher:
                 letters = part.heading.letters if part.heading else None
                 if self._blocks[start].letters != letters:
                     self._headless.add(start)
+
+    def _has_title_above(self, part: Part, at: int) -> bool:
+        """Whether a part's heading has become the ordinary paragraph above a block."""
+        if not at or part.heading is None:
+            return False
+        above = self._blocks[at - 1]
+        return not above.level and above.letters == part.heading.letters
 
     # --- Cutting the file into parts ---
 

@@ -10,9 +10,9 @@ from dataclasses import dataclass, field, replace
 
 from bot.domain.group.clusters import Theme
 from bot.domain.whitepaper import Edition, Section, SectionMode, Snapshot
-from bot.domain.whitepaper.markers import EditedDraft, Region, short_sha
+from bot.domain.whitepaper.markers import EditedDraft, Region
 from bot.domain.whitepaper.models import TITLE_PAGE, opening_key
-from bot.domain.whitepaper.outline_changes import Aspect, OutlineChange
+from bot.domain.whitepaper.outline_changes import Aspect
 from bot.domain.whitepaper.record_fields import PURPOSE
 from bot.domain.whitepaper.reimport import (
     UNPLACED,
@@ -23,10 +23,18 @@ from bot.domain.whitepaper.reimport import (
 )
 from bot.paper_import import arrangement, structure
 from bot.paper_import import sections as section_texts
-from bot.paper_import.double_moves import without_doubles
 from bot.paper_import.footnotes import with_notes_in_brackets
-from bot.paper_import.markdown_files import MarkdownFile, read_markdown
-from bot.paper_import.matching import is_excerpt, match_parts, without_remnants
+from bot.paper_import.markdown_files import (
+    MarkdownFile,
+    front_matter_edits,
+    read_markdown,
+)
+from bot.paper_import.matching import (
+    changed_levels,
+    is_excerpt,
+    match_parts,
+    without_remnants,
+)
 from bot.paper_import.outline import (
     COVER,
     Block,
@@ -86,21 +94,30 @@ def plan_draft(
     versions = replace(versions, file=named)
     subtitle = read_front_matter(edition.markdown)[0].subtitle
     without_subtitle, changes = structure.cover_changes(versions, subtitle)
-    changes += structure.chapter_changes(versions, chapters)
-    changes += arrangement.theme_changes(versions, themes)
-    changes += arrangement.record_changes(versions)
-    changes += arrangement.picture_changes(versions)
     texts = _TextPlanner(
         versions=replace(versions, file=without_subtitle),
         file=file,
         chapters=chapters,
         themes=themes,
-        changes=changes if is_exact else [],
         purpose=section_texts.purpose_blocks(base.parts, purposes),
         is_exact=is_exact,
     )
+    plan = texts.plan()
+    emptied = {edit.key for edit in plan.clean_edits if not edit.result.strip()}
+    changes += structure.chapter_changes(versions, chapters, emptied)
+    changes += arrangement.theme_changes(versions, themes)
+    changes += arrangement.record_changes(versions)
+    changes += arrangement.picture_changes(versions)
+    # A removed chapter keeps its text, so that it can be restored.
+    removed = {change.key for change in changes if change.aspect is Aspect.REMOVED}
+    losses = [*plan.losses, *changed_levels(base, found)]
+    if is_exact:
+        losses += front_matter_edits(incoming, edition.markdown)
     plan = replace(
-        texts.plan(),
+        plan,
+        bodies=tuple(edit for edit in plan.bodies if edit.key not in removed),
+        changes=tuple(changes) if is_exact else (),
+        losses=tuple(losses),
         version=edition.version,
         is_excerpt=is_exact and versions.is_excerpt and bool(edition.version),
     )
@@ -117,7 +134,6 @@ class _TextPlanner:
     file: MarkdownFile
     chapters: Sequence[Section]
     themes: Sequence[Theme]
-    changes: Sequence[OutlineChange]
     purpose: Sequence[Block]
     is_exact: bool
     _passages: list[GeneratedEdit] = field(default_factory=list)
@@ -135,22 +151,21 @@ class _TextPlanner:
             elif text := self._read_text(part, original, sections, moved):
                 texts.append(text)
         texts += self._missing_texts(sections)
+        seen = {text.region.key for text in texts}
+        unseen = (s for s in sections.values() if s.has_words and s.key not in seen)
+        texts += map(section_texts.unseen_text, unseen)
         texts = section_texts.with_own_footnotes(texts)
         # An empty section always shows its default text, and the check says so.
         texts = [t for t in texts if t.edited.strip() or not t.region.has_default_text]
         stored = sections[UNPLACED].body if UNPLACED in sections else ""
         unplaced = [*self._unplaced, self.file.unplaced]
-        bodies = section_texts.body_edits(texts)
         return PaperImportPlan(
             version="",
-            bodies=without_doubles(
-                bodies, texts, sections.values(), self.versions.base
-            ),
+            bodies=tuple(section_texts.body_edits(texts)),
             generated=tuple(self._passages),
             unplaced="\n\n".join(t for t in unplaced if t not in (stored or "")),
             losses=() if self.is_exact else (Loss(LossKind.NO_BASE),),
             sections=(*self.chapters, *self._opened),
-            changes=tuple(self.changes),
         )
 
     def _sections(self) -> dict[str, Section]:
@@ -263,9 +278,8 @@ class _TextPlanner:
                 return None
             section = replace(section, mode=SectionMode.MIXED)
             self._opened.append(section)
-        region = Region(key=section.key, revision=0, sha=short_sha(""), body="")
-        edited = joined(written)
-        return SectionText(region=region, edited=edited, section=section, is_new=is_new)
+        text = section_texts.unseen_text(section)
+        return replace(text, edited=joined(written), is_new=is_new)
 
     def _body(self, region: Region, blocks: Sequence[Block]) -> str:
         """Return a section's new text; byte for byte if it is between its markers."""
@@ -289,17 +303,16 @@ class _TextPlanner:
         return None
 
     def _missing_texts(self, sections: dict[str, Section]) -> Iterator[SectionText]:
-        """Yield the texts whose parts the file lacks. A removed chapter keeps its."""
-        removed = {c.key for c in self.changes if c.aspect is Aspect.REMOVED}
+        """Yield the texts whose parts the file lacks."""
         file: Outline = self.versions.file
         for part in self.versions.base.parts:
             region = part.region
-            if region is None or part.anchor in file.by_anchor or region.key in removed:
+            if region is None or part.anchor in file.by_anchor:
                 continue
             section = sections.get(region.key)
             edited = region.body
             if region.key in self.file.regions and part.heading is None:
                 edited = self.file.regions[region.key].body
-            elif self.versions.is_deleted(part.anchor) and section:
+            elif self.versions.is_deleted(part.anchor):
                 edited = ""
             yield SectionText(region=region, edited=edited, section=section)

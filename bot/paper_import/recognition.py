@@ -10,6 +10,7 @@ from bot.domain.common.diff import pair_paragraphs
 from bot.domain.common.text import digest
 from bot.domain.whitepaper.editions import SNAPSHOT_DIGITS
 from bot.domain.whitepaper.markers import FRONT_MATTER, Region, short_sha, split_regions
+from bot.paper_import.matching import match_parts
 from bot.paper_import.outline import Part, letters_of, markdown_blocks, outline_of
 
 _BLANK = re.compile(r"\n(?:[ \t]*\n)+|\n(?=#{1,6} )")
@@ -87,10 +88,15 @@ def common_ancestor(text: str, drafts: Sequence[str]) -> str:
     pairs = _word_pairs(text)
     closest = max(drafts, key=lambda draft: _closeness(_word_pairs(draft), pairs))
     ancestor = closest
+    found = match_parts(outline_of(closest), markdown_blocks(text)).by_anchor
+    pairs_by_part = {
+        anchor: _word_pairs(part.markdown) for anchor, part in found.items()
+    }
     for other in (outline_of(draft) for draft in drafts if draft is not closest):
         for part in outline_of(ancestor).parts:
             if counterpart := other.by_anchor.get(part.anchor):
-                ancestor = _with_closer_blocks(ancestor, part, counterpart, pairs)
+                own = pairs_by_part.get(part.anchor, pairs)
+                ancestor = _with_closer_blocks(ancestor, part, counterpart, own)
     if ancestor == closest:
         return closest
     snapshot = f'snapshot: "{digest(ancestor)[:SNAPSHOT_DIGITS]}"'

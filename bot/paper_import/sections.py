@@ -1,24 +1,23 @@
 """Compares the text of chapters and themes, and merges it with the stored sections."""
 
 import re
-from collections import Counter
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
-from bot.domain.common.diff import pair_paragraphs, similarity
-from bot.domain.common.merging import MIN_UNIQUE_LENGTH, Merged, merge, merge_texts
+from bot.domain.common.diff import pair_paragraphs
+from bot.domain.common.merging import Merged
 from bot.domain.whitepaper import Section
 from bot.domain.whitepaper.markers import Region, short_sha
 from bot.domain.whitepaper.numbering import restore_omitted
 from bot.domain.whitepaper.reimport import BodyEdit, MergeOutcome
 from bot.paper_import.footnotes import footnotes_where_cited, without_orphaned_notes
+from bot.paper_import.moves import SectionVersions, merge_sections
 from bot.paper_import.outline import Block, Part, markdown_blocks
 
 _ITALIC = re.compile(r"\*[^\s*].*\*", re.DOTALL)
 _EMPHASIS = re.compile(r"(?<![\\*])\*(?!\*)")
 _MAX_LABEL_LETTERS = 60
-_MIN_SIMILARITY = 50  # per cent; less means another paragraph
 
 
 class DividedText(NamedTuple):
@@ -139,18 +138,30 @@ def with_own_footnotes(texts: Sequence[SectionText]) -> list[SectionText]:
     return [replace(text, edited=new) for text, new in zip(texts, moved, strict=True)]
 
 
+def unseen_text(section: Section) -> SectionText:
+    """Return the text of a section that neither the draft nor the file has."""
+    region = Region(key=section.key, revision=0, sha=short_sha(""), body="")
+    return SectionText(region=region, edited="", section=section)
+
+
 def body_edits(texts: Sequence[SectionText]) -> Iterator[BodyEdit]:
-    """Merge each text with the stored one, and yield those that change something."""
-    texts = [*map(_with_references, texts)]
-    corrections = _corrections(texts)
-    for text in texts:
-        edited = text.edited
-        if edited == text.region.body and not corrections and not text.is_new:
-            continue
-        versions = (text.region.body, text.current, edited)
-        merged = merge_texts(*(_corrected(each, corrections) for each in versions))
-        if merged != (text.current, text.current) or text.is_new:
-            yield _body_edit(text, edited, merged)
+    """Merge the texts with the stored ones, and yield those that change something."""
+    by_key = {text.region.key: _with_references(text) for text in texts}
+    held = {key: _held_reason(text.section) for key, text in by_key.items()}
+    present = [key for key in by_key if held[key] is not MergeOutcome.GONE]
+    versions = SectionVersions(
+        draft={key: text.region.body for key, text in by_key.items()},
+        stored={key: by_key[key].current for key in present},
+        file={key: text.edited for key, text in by_key.items()},
+        locked={key for key in present if held[key]},
+    )
+    for key, merged in merge_sections(versions).items():
+        text = by_key[key]
+        is_unchanged = merged == (text.current, text.current)
+        if key not in present:
+            is_unchanged = merged.is_clean or not merged.theirs.strip()
+        if text.is_new or not is_unchanged:
+            yield _body_edit(text, merged)
 
 
 def _with_references(text: SectionText) -> SectionText:
@@ -164,61 +175,19 @@ def _with_references(text: SectionText) -> SectionText:
     return replace(text, region=replace(text.region, body=body), edited=edited)
 
 
-def _corrections(texts: Sequence[SectionText]) -> dict[str, str]:
-    """Return the new wording of the lines that one side edited and the other kept.
-
-    Applied everywhere before merging, it follows a paragraph that was moved meanwhile.
-    """
-    if all(text.current == text.region.body for text in texts):
-        return {}
-    counts = Counter(line for text in texts for line in text.region.body.split("\n"))
-    ours = dict[str, str]()
-    theirs = dict[str, str]()
-    for text in texts:
-        ours |= _edited_lines(text.region.body, text.current)
-        if _held_reason(text.section) is None:
-            theirs |= _edited_lines(text.region.body, text.edited)
-    corrections = {}
-    for line in (*ours, *theirs):
-        if counts[line] == 1 and len(line) >= MIN_UNIQUE_LENGTH:
-            merged = merge(line, ours.get(line, line), theirs.get(line, line))
-            if merged is not None and (line in ours) != (line in theirs):
-                corrections[line] = merged
-    return corrections
-
-
-def _edited_lines(before: str, after: str) -> dict[str, str]:
-    old = before.split("\n")
-    new = after.split("\n")
-    pairs = (
-        (old[span.start], new[span.new_start])
-        for span in pair_paragraphs(old, new)
-        if not span.is_empty
-    )
-    return {
-        line: edited
-        for line, edited in pairs
-        if line not in new
-        and edited not in old
-        and similarity(line, edited) >= _MIN_SIMILARITY
-    }
-
-
-def _corrected(text: str, corrections: Mapping[str, str]) -> str:
-    return "\n".join(corrections.get(line, line) for line in text.split("\n"))
-
-
 def _held_reason(section: Section | None) -> MergeOutcome | None:
     if section is None or not section.is_protected:
         return MergeOutcome.GONE
     return MergeOutcome.LOCKED if section.locked else None
 
 
-def _body_edit(text: SectionText, edited: str, merged: Merged) -> BodyEdit:
+def _body_edit(text: SectionText, merged: Merged) -> BodyEdit:
+    edited = text.edited
     section = text.section
     current = text.current
     held = _held_reason(section)
-    fate = MergeOutcome.CHANGED if current == text.region.body else MergeOutcome.MERGED
+    is_as_sent = current == text.region.body and merged.ours == edited
+    fate = MergeOutcome.CHANGED if is_as_sent else MergeOutcome.MERGED
     result = without_orphaned_notes(merged.ours, before=current)
     if held or not merged.is_clean:
         fate = held or MergeOutcome.CONFLICT

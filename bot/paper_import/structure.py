@@ -5,7 +5,7 @@ rearranged since stays as it is.
 """
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property
@@ -14,7 +14,6 @@ from bot.domain.common import names
 from bot.domain.common.merging import merge_order, moved_items
 from bot.domain.whitepaper import Section, SectionMode, Snapshot, assemble
 from bot.domain.whitepaper import outline as outlines
-from bot.domain.whitepaper.markers import short_sha
 from bot.domain.whitepaper.outline_changes import YES, Aspect, OutlineChange
 from bot.domain.whitepaper.reimport import UNPLACED
 from bot.domain.whitepaper.sections import TITLE_LIMIT
@@ -122,16 +121,19 @@ def with_new_chapters(versions: Versions, added: Sequence[Section]) -> list[str]
 
 
 def chapter_changes(
-    versions: Versions, added: Sequence[Section]
+    versions: Versions, added: Sequence[Section], emptied: Collection[str]
 ) -> Iterator[OutlineChange]:
-    """Yield the chapters that were renamed, deleted or moved."""
+    """Yield the chapters that were renamed, deleted or moved.
+
+    ``emptied`` are the keys of the sections that the import leaves without text.
+    """
     stored = sections_by_anchor(_present(versions.snapshot))
     for part in versions.file.of_kind(PartKind.CHAPTER):
         if section := stored.get(part.anchor):
             yield from _renaming(versions, part, section)
     for part in versions.base.of_kind(PartKind.CHAPTER):
         section = stored.get(part.anchor)
-        if section and _is_removable(versions, part, section):
+        if section and _is_removable(versions, part, section, emptied):
             yield OutlineChange(
                 aspect=Aspect.REMOVED, key=section.key, after=YES, subject=part.title
             )
@@ -196,7 +198,9 @@ def _renaming(
         )
 
 
-def _is_removable(versions: Versions, part: Part, section: Section) -> bool:
+def _is_removable(
+    versions: Versions, part: Part, section: Section, emptied: Collection[str]
+) -> bool:
     """Whether a chapter was deleted, and nothing that the editor did not see goes."""
     has_parts = any(
         other.chapter == part.anchor and other.anchor in versions.file.by_anchor
@@ -204,8 +208,7 @@ def _is_removable(versions: Versions, part: Part, section: Section) -> bool:
     )
     if not versions.is_deleted(part.anchor) or has_parts or section.locked:
         return False
-    seen = part.region.sha if part.region else None
-    return not section.has_words or short_sha(section.body or "") == seen
+    return not section.has_words or section.key in emptied
 
 
 def cover_changes(

@@ -125,12 +125,17 @@ def _check_name(request: Request) -> None:
 
 def _check_content(request: Request) -> None:
     """Say and store nothing, not even an error, until the file proves to be a draft."""
-    request.require(Permission.WRITE_SECTION)  # also admits the secretariat
+    # Someone who was appointed may not have seen the privacy notice yet.
+    caller = members.find(request.deps.db, request.origin) or request.caller
+    # This also admits the secretariat.
+    callers.require_permission(request.deps.clock, caller, Permission.WRITE_SECTION)
     with when_queued(lambda: None):
         file = _fetch(request)
-        is_ours = is_draft(request.deps.db, request.caller.sig.id, file.data)
-    if is_ours:
+        is_ours = is_draft(request.deps.db, caller.sig.id, file.data)
+    if is_ours and caller.has_seen_notice:
         request.run_guarded(partial(_preview_once, request, file))
+    elif is_ours:
+        request.run_guarded(partial(_receive_once, request))
 
 
 def _preview_once(request: Request, file: SharedFile) -> None:

@@ -3,9 +3,10 @@
 import re
 from collections import Counter
 from collections.abc import Callable, Hashable, Iterator, Sequence
+from itertools import product
 from typing import NamedTuple, TypeVar
 
-from bot.domain.common.diff import changed_ranges, equal_ranges
+from bot.domain.common.diff import changed_ranges, equal_ranges, similarity
 
 T = TypeVar("T", bound=Hashable)
 # A word with the spaces before it, so that appending one leaves the last unchanged.
@@ -17,6 +18,8 @@ _SENTENCE = re.compile(r"[^\n.!?]+")
 _SENTENCE_END = re.compile(r"[.!?][\"'”\u2019)*_]*\Z|\A\n")
 # A shorter text, such as a heading, "e.g" or a table's rule, may occur twice by chance.
 MIN_UNIQUE_LENGTH = 20
+# Lines this alike may be two wordings of one; unrelated ones score about 40 per cent.
+_MIN_REWORDING = 50
 
 
 class Merged(NamedTuple):
@@ -51,7 +54,8 @@ def merge_texts(base: str, ours: str, theirs: str) -> Merged:
         return Merged(theirs, theirs)
     texts = (_as_lines(base), _as_lines(ours), _as_lines(theirs))
     ending = min(text[len(text.rstrip("\n")) :] for text in (ours, theirs))
-    merged = _merge(_LINE, texts, _merge_words)
+    # Two texts for an empty section are alternatives, not additions.
+    merged = _merge(_LINE, texts, _merge_lines if base.strip() else _merge_words)
     our_sentences = _sentences(ours)
     their_sentences = _sentences(theirs)
     kept = our_sentences & their_sentences
@@ -83,6 +87,22 @@ def merge(base: str, ours: str, theirs: str) -> str | None:
     """Like ``merge_texts``, but return None on a conflict."""
     merged = merge_texts(base, ours, theirs)
     return merged.ours if merged.is_clean else None
+
+
+def _merge_lines(base: str, ours: str, theirs: str) -> Merged:
+    """Merge by words, but keep different lines that were added in the same place."""
+    if base:
+        return _merge_words(base, ours, theirs)
+    our_lines = _LINE.findall(ours)
+    their_lines = _LINE.findall(theirs)
+    lines = [*their_lines]
+    for span in reversed([*changed_ranges(our_lines, their_lines)]):
+        own = our_lines[span.start : span.end]
+        pairs = product(own, their_lines[span.new_start : span.new_end])
+        if any(similarity(*pair) >= _MIN_REWORDING for pair in pairs):
+            return _choose(base, ours, theirs)
+        lines[span.new_start : span.new_start] = own
+    return Merged("".join(lines), "".join(lines))
 
 
 def _merge_words(base: str, ours: str, theirs: str) -> Merged:

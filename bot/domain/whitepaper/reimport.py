@@ -184,6 +184,7 @@ class LossKind(StrEnum):
     NESTED = "A table inside a cell or a note becomes lines of text"
     NUMBERING = "These list labels become numbers"
     HEADING_NUMBER = "Headings lose their numbers"
+    HEADING_LEVEL = "These headings keep the level that they had in the draft"
     LONG_TITLE = "Long titles are shortened"
     COMPOSED = "The automatic text will stay until someone writes their own for"
     NO_BASE = (

@@ -12,6 +12,8 @@ from functools import lru_cache
 from bot.domain.common.text import shorten
 from bot.domain.practices.images import Picture
 from bot.domain.whitepaper.reimport import GeneratedEdit, Loss, LossKind
+from bot.paper_import.matching import changed_levels
+from bot.paper_import.outline import Outline
 from bot.paper_import.word.blocks import WordBlock, WordText, letters
 from bot.paper_import.word.parts import WordDraft, block_spans, with_bracketed_notes
 from bot.paper_import.word.reader import ImageCollector, WordFile, read_word
@@ -62,13 +64,14 @@ def read_edits(
 ) -> WordReimport:
     """Apply a file's untracked edits, and list its tracked changes as suggestions."""
     blocks = draft.as_exported(file.rejected.blocks)
-    locations = _locations(draft, blocks) if file.tracked or file.comments else []
+    found = draft.match(blocks)
+    locations = _locations(draft, found) if file.tracked or file.comments else []
     tracked = tuple(_tracked_changes(file, locations))
     return WordReimport(
         markdown=draft.markdown_of(draft.parts_of(blocks)),
         notes=(*tracked, *_comments(file, locations)),
         tracked=tracked,
-        losses=tuple(_new_losses(file, base)),
+        losses=(*_new_losses(file, base), *changed_levels(draft.outline, found)),
         pictures=tuple(images.new.values()),
     )
 
@@ -88,11 +91,11 @@ def struck_words(base: WordText) -> set[str]:
     return {letters(plain_line(run)) for run in runs} - {""}
 
 
-def _locations(draft: WordDraft, blocks: Sequence[WordBlock]) -> list[GeneratedEdit]:
+def _locations(draft: WordDraft, file: Outline) -> list[GeneratedEdit]:
     """Return the location of each block, and of anything after the last one."""
     locations = []
     location = GeneratedEdit()
-    for part in draft.match(blocks).parts:
+    for part in file.parts:
         original = draft.outline.by_anchor.get(part.anchor, part)
         location = GeneratedEdit(
             anchor=part.anchor, section=original.section_key, title=part.title

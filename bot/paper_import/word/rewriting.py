@@ -23,6 +23,8 @@ from templates.whitepaper.documents.handwritten import (
 _FOOTNOTE_REFERENCE = re.compile(r"\[\^(?P<label>[^\]\s]+)\](?!:)")
 _NON_TEXT = re.compile(r"\[\^[^\]\s]+\](?::.*)?|<!--.*?-->|\{[^{}]*\}", re.DOTALL)
 _ALIGNMENT_ROW = re.compile(r"\|[ :|-]+\|")
+# Padding and escapes, which differ between a table from Word and one that was typed.
+_CELL_MARKUP = re.compile(r" *(\|) *|\\(?=[.)+-])")
 _PICTURE = re.compile(r"!\[[^\]]*\]\(([^)]+)\)")
 _NEW_NOTE = "note"
 _LABEL_DIGITS = 6
@@ -125,12 +127,13 @@ def _with_pictures(text: str, source: str, blocks: Sequence[WordBlock]) -> str:
 
 
 def _keep_alignment(before: Sequence[str], text: str) -> list[str]:
-    """Split a text into lines, keeping a table's original column alignment."""
+    """Split a text into lines, keeping a table's alignment and unedited rows."""
     lines = text.split("\n")
     is_table = len(before) > 1 and _ALIGNMENT_ROW.fullmatch(before[1]) is not None
     if is_table and len(lines) > 1 and lines[1].count("|") == before[1].count("|"):
         lines[1] = before[1]
-    return lines
+    rows = {_CELL_MARKUP.sub(r"\1", row): row for row in before if is_table}
+    return [rows.get(_CELL_MARKUP.sub(r"\1", line), line) for line in lines]
 
 
 # --- Locating blocks in the Markdown ---

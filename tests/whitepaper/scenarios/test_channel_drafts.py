@@ -109,3 +109,18 @@ def test_other_files_get_no_answer_and_are_not_stored(slack, convenor, paper):
     with convenor.deps.db.read() as session:
         keys = session.scalars(sa.text("SELECT key FROM inbound")).all()
     assert [key for key in keys if ":file:" in key] == [f"practice:file:{ours.id}"]
+
+
+@pytest.mark.slow
+def test_editor_who_has_not_seen_the_notice_is_asked_to_join(slack, convenor, paper):
+    chair = slack.person("UCHAIR")
+    with convenor.deps.db.begin() as session:
+        session.execute(sa.text("UPDATE person SET notice_version = NULL"))
+
+    chair.upload(CHANNEL, "final.md", edited_markdown(paper))
+
+    slack.wait_until(
+        lambda: any(
+            "Join and continue" in str(m.blocks) for m in chair.messages(CHANNEL)
+        )
+    )

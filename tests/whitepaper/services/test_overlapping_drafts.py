@@ -1,13 +1,25 @@
 """Copies of one draft whose edits overlap: from two editors, or sent twice by one."""
 
 import itertools
+from io import BytesIO
 
+import docx
 import pytest
 
 from bot.domain.common.merging import merge_texts
+from templates.whitepaper.documents.plain_text import plain_lines
 from templates.whitepaper.import_previews import plain_text
 
-from support.edited_group import next_draft, open_group, part_of, without_part
+from support.draft_lines import read_lines
+from support.edited_group import (
+    next_draft,
+    open_group,
+    open_word,
+    part_of,
+    preview_file,
+    without_part,
+)
+from support.open_markdown import OpenMarkdown
 
 ADDED = "One region has asked for a second visit."
 INVITATION = "We invite other networks to send their cases."
@@ -143,3 +155,125 @@ def test_conflict_with_a_removed_chapter_has_its_title(paper):
     (conflict,) = import_both(paper, first, text.replace("invite", "urge")).conflicts
 
     assert conflict.title == "Outlook"
+
+
+def block(file, words):
+    return next(block for block in file.blocks if words in block.text)
+
+
+def move_footnoted(file):
+    file.move([block(file, "We interviewed")], before=block(file, "We invite"))
+
+
+def join_barriers(file):
+    file.delete([block(file, "Barriers")])
+
+
+def split_barriers(file):
+    file.insert("Suppliers", before=block(file, "Small suppliers"), level=1)
+
+
+def reorder_barriers(file):
+    file.move([block(file, "Small suppliers")], before=block(file, "Money is"))
+
+
+def correct(file):
+    file.replace(block(file, "We interviewed"), "member", "coastal")
+    file.replace(block(file, "Small suppliers"), "long", "slow")
+    file.insert(ADDED, before=block(file, "Shared contracts"))
+
+
+@pytest.mark.parametrize("is_word", [False, pytest.param(True, marks=pytest.mark.slow)])
+@pytest.mark.parametrize("order", [1, pytest.param(-1, marks=pytest.mark.slow)])
+@pytest.mark.parametrize(
+    "restructure", [move_footnoted, join_barriers, split_barriers, reorder_barriers]
+)
+def test_corrections_follow_text_that_a_colleague_moves(
+    paper, restructure, order, is_word
+):
+    def edited(*edits):
+        file = open_word(paper) if is_word else OpenMarkdown(draft(paper))
+        for edit in edits:
+            edit(file)
+        return file
+
+    both = edited(correct, restructure)
+    for file in [edited(correct), edited(restructure)][::order]:
+        preview = preview_file(paper, file.name, file.save())
+        paper.apply_import(preview, paper.chair)
+        assert (preview.plan.conflicts, preview.plan.generated) == ((), ())
+
+    def lines(file):
+        found = map(str, read_lines(file.save(), is_returned=True))
+        return [line for line in found if "How to cite" not in line]
+
+    assert lines(edited()) == lines(both)
+
+
+def test_moved_paragraph_that_both_reworded_is_a_conflict_in_its_new_place(paper):
+    text = draft(paper)
+    urging = INVITATION.replace("invite", "urge")
+    second = text.replace(INVITATION, "").replace(
+        "Our mandate", f"{urging}\n\nOur mandate"
+    )
+
+    plan = import_both(paper, text.replace("We invite", "We ask"), second)
+
+    (conflict,) = plan.conflicts
+    assert urging in conflict.edited
+    assert "We ask" in paper.body("introduction")
+    assert draft(paper).count("send their cases") == 1
+
+
+def test_moving_a_paragraph_that_was_deleted_since_is_a_conflict(paper):
+    first = draft(paper).replace(INVITATION, "")
+    second = first.replace("Our mandate", f"{INVITATION}\n\nOur mandate")
+
+    (conflict,) = import_both(paper, first, second).conflicts
+
+    assert INVITATION in conflict.edited
+    assert INVITATION not in draft(paper)
+
+
+def test_new_chapter_that_is_sent_again_under_another_title_is_printed_once(paper):
+    first = draft(paper).replace("## Outlook", f"## Visits\n\n{ADDED}\n\n## Outlook")
+
+    import_both(paper, first, first.replace("## Visits", "## Travel"))
+
+    assert draft(paper).count(ADDED) == 1
+
+
+@pytest.mark.slow
+def test_different_rows_of_a_table_are_merged_from_word(paper):
+    paper.write("outlook", "|Source|Cost|\n|---|---|\n|Well|0.20|\n|Sea|0.90|\n")
+    data = open_word(paper).save()
+
+    for row, cost in ((1, "0.25"), (2, "0.95")):
+        document = docx.Document(BytesIO(data))
+        document.tables[-1].cell(row, 1).text = cost
+        file = BytesIO()
+        document.save(file)
+        paper.apply_import(preview_file(paper, "a.docx", file.getvalue()), paper.chair)
+
+    assert plain_lines(paper.body("outlook"))[1:] == ["Well · 0.25", "Sea · 0.95"]
+
+
+def test_paragraphs_added_in_one_place_are_both_kept_unless_they_are_alike():
+    def merged(other):
+        return merge_texts("Start.", f"Start.\n\n{ADDED}", f"Start.\n\n{other}")
+
+    assert set(merged(INVITATION)) == {f"Start.\n\n{ADDED}\n\n{INVITATION}"}
+    assert not merged(ADDED.replace("second", "third")).is_clean
+    assert not merge_texts("", ADDED, INVITATION).is_clean
+
+
+def test_paragraph_moved_into_a_conflict_is_in_both_versions(paper):
+    text = draft(paper)
+    second = text.replace(INVITATION, "").replace(
+        "assembly.", f"summit.\n\n{INVITATION}"
+    )
+
+    plan = import_both(paper, text.replace("assembly.", "meeting."), second)
+
+    assert INVITATION in plan.conflicts[0].edited
+    assert draft(paper).count(INVITATION) == 1

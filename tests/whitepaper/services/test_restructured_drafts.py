@@ -577,3 +577,31 @@ def test_footnote_without_its_mark_is_not_listed_as_not_imported(paper):
     text = draft(paper).replace("region.[^visits]", "region.")
 
     assert paper.preview_import(text).plan.generated == ()
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "listed"),
+    [
+        ("### Staff skills", "## Staff skills", "in the draft: “Staff skills”"),
+        ('title: "Digitalisation white paper"', 'title: "Twice"', "left out: “Twice”"),
+    ],
+)
+def test_edit_that_changes_no_printed_word_is_listed(paper, old, new, listed):
+    assert listed in shown(paper, draft(paper).replace(old, new))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("title", "style", "listed"),
+    [("Staff skills", "Heading 1", ["Staff skills"]), ("Barriers", "Normal", [])],
+)
+def test_restyled_word_heading_keeps_its_part(paper, title, style, listed):
+    document = docx.Document(BytesIO(render_docx(draft(paper)).content))
+    [p for p in document.paragraphs if p.text == title][-1].style = style
+    file = BytesIO()
+    document.save(file)
+
+    plan = preview_file(paper, "draft.docx", file.getvalue()).plan
+
+    assert plan.changes_nothing
+    assert [loss.text for loss in plan.losses] == listed
