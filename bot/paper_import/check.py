@@ -172,19 +172,32 @@ class _Check:
             merged = merge_texts(*("\n".join(text) for text in (base, current, file)))
             expected = [*filter(None, merged.theirs.split("\n"))]
         for finding in _findings(location, current, expected, following):
-            if finding.finding is not Finding.NOT_TAKEN:
-                yield finding
-            elif finding.after and self._outdated.issuperset(finding.after.split("\n")):
-                yield replace(finding, finding=Finding.KEPT)
-            elif current != base:
-                yield _explained(finding, base=base, file=file)
-            else:
-                yield finding
+            yield self._explained(finding, base, file, is_changed=current != base)
+
+    def _explained(
+        self, finding: GeneratedEdit, base: _Lines, file: _Lines, *, is_changed: bool
+    ) -> GeneratedEdit:
+        """Put a difference down to a change since the draft, if that is its cause."""
+        if finding.finding is not Finding.NOT_TAKEN:
+            return finding
+        own = _own_edit(finding, base=base, file=file) if is_changed else finding
+        if own is None or self._outdated.issuperset(own.after.split("\n")):
+            return replace(finding, finding=Finding.KEPT)
+        printed = set(own.before.splitlines())
+        is_retitled = own.anchor == COVER and not printed.issubset(base)
+        is_written = printed <= self._written and not RecordKey.parse(own.anchor)
+        if is_changed and (is_retitled or is_written):
+            return replace(own, reason="This has been changed since the draft")
+        return own
+
+    @cached_property
+    def _written(self) -> set[str]:
+        return _written_lines(self.current)
 
     @cached_property
     def _outdated(self) -> set[str]:
         """The draft's written lines that have been reworded or deleted since."""
-        return _written_lines(self.versions.base) - _written_lines(self.current)
+        return _written_lines(self.versions.base) - self._written
 
     def order_differences(self) -> Iterator[GeneratedEdit]:
         """Yield the parts that will stand elsewhere than in the file."""
@@ -272,25 +285,19 @@ def _word_changes(before: _Lines, after: _Lines) -> Mapping[str, int]:
     return {word: count for word, count in changes.items() if count}
 
 
-def _explained(finding: GeneratedEdit, *, base: _Lines, file: _Lines) -> GeneratedEdit:
-    """Put a difference down to a change made since the draft, if that is its cause."""
-    if not _is_own_edit(finding, base=base, file=file):
-        return replace(finding, finding=Finding.KEPT)
-    if finding.anchor == COVER and finding.before not in ("", *base):
-        return replace(finding, reason="This has been changed since the draft")
-    return finding
-
-
-def _is_own_edit(finding: GeneratedEdit, *, base: _Lines, file: _Lines) -> bool:
-    """Whether the file adds, deletes or moves these lines, and not someone else."""
+def _own_edit(
+    finding: GeneratedEdit, *, base: _Lines, file: _Lines
+) -> GeneratedEdit | None:
+    """Return as much of a difference as is due to the file, and not to someone else."""
     if finding.before == finding.after:
-        return bool(moved_items(base, file))
+        return finding if moved_items(base, file) else None
     added = Counter(file) - Counter(base)
     deleted = Counter(base) - Counter(file)
-    is_typed = any(
-        line in added or line not in base for line in finding.after.splitlines()
-    )
-    return is_typed or any(line in deleted for line in finding.before.splitlines())
+    lines = finding.after.splitlines()
+    typed = [line for line in lines if line in added or line not in base]
+    if typed or any(line in deleted for line in finding.before.splitlines()):
+        return replace(finding, after="\n".join(typed))
+    return None
 
 
 def _pairs(old: _Lines, new: _Lines) -> Iterator[tuple[str, str]]:

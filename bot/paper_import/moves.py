@@ -127,17 +127,23 @@ class _Merger:
         takes_added = (is_split or is_joined) and not is_moved_twice
         changed = other.trace.with_sequel(original, any_added=takes_added)
         keys = {paragraph.key for paragraph in (original, *changed)}
-        is_locked = not keys.isdisjoint(self._versions.locked)
-        if is_locked or not self._is_writable(moved[0].key):
+        is_blocked = not self._is_writable(moved[0].key)
+        can_stay = mover is file and bool(changed)
+        if not keys.isdisjoint(self._versions.locked) or (is_blocked and not can_stay):
             return
         text = _merged(original.text, _text_of(moved), _text_of(changed))
         if mover is file:
             # The editor may want a paragraph that someone else has deleted since.
             text = Merged(text.theirs, text.ours if changed else _text_of(moved))
+        self._followed.append(original)
+        if is_blocked:
+            file.replace(moved, _DELETED)
+            stored.replace(changed, text)
+            self._arrivals[changed[0]] = text
+            return
         is_same_move = is_moved_twice and changed[0].key == moved[0].key
         mover.replace(moved, text)
         other.replace(changed, text if is_same_move else _DELETED)
-        self._followed.append(original)
         self._arrivals[moved[0]] = text
 
     def _file_decides(self, original: Paragraph) -> bool:

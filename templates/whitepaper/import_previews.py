@@ -110,7 +110,8 @@ def _who_is_told(plan: PaperImportPlan) -> Iterator[str]:
     saved = (record for record in plan.records if record.has_clean_edits)
     unreached = [r.anchor.upper() for r in saved if not r.reaches_author]
     if unreached:
-        yield f"I can't reach whoever wrote {series(unreached)} about the changes."
+        who = "authors" if len(unreached) > 1 else "author"
+        yield f"I can't reach the {who} of {series(unreached)} about the changes."
     if _count_of(plan, PRACTICE) > len(unreached):
         authors = "other authors" if unreached else "authors"
         yield f"I'll send the {authors} the changes to their practices."

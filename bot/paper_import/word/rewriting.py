@@ -73,7 +73,9 @@ def apply_edits(
         return body
     body = _without_pictures(body, [blocks[at] for at in edits.changed])
     spans = _locate_blocks(body, blocks)
-    if spans is None:
+    # A paragraph such as "[…]" has no letters to be located by.
+    wordless = (blocks[at].text for at in edits.changed if not blocks[at].letters)
+    if spans is None or not all(map(_PICTURE.search, wordless)):
         texts = edits.texts(0, len(blocks), blocks)
         return label_footnotes("\n\n".join(texts), scope=scope)
     lines = body.split("\n")

@@ -12,7 +12,8 @@ SELECT practice.id, COALESCE(organisation.name, '') AS name FROM practice
 JOIN membership
   ON membership.sig_id = practice.sig_id AND membership.person_id = practice.author_id
 LEFT JOIN organisation ON organisation.id = membership.organisation_id
-WHERE membership.role = 'external' AND practice.cluster_id IS NOT NULL
+WHERE membership.role = 'external'
+  AND practice.cluster_id = membership.sponsor_cluster_id
   AND practice.created_at >= membership.created_at
 """)
 _CREDIT = sa.text("""

@@ -351,7 +351,7 @@ def test_nothing_is_promised_to_an_author_who_has_unsubscribed(subscribed):
 
     said = reword_in_draft(subscribed, "Nurses", "Doctors")
 
-    assert said == "I can't reach whoever wrote P-1 about the changes."
+    assert said == "I can't reach the author of P-1 about the changes."
     with pytest.raises(InvalidTransitionError, match="can't reach the author"):
         subscribed.do(
             practice_decisions.request_changes, practice_id=waiting.id, comment="Why?"

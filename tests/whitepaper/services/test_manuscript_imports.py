@@ -392,7 +392,9 @@ def test_first_release_draft_imports_without_edition(new_paper):
         "introduction": introduction.replace("Our method.", "Our way."),
         "networks": "Two.",
     }
-    assert [edit.after for edit in plan.generated] == ["No network is recorded yet."]
+    # The former template wrote this line, so it is no edit of the file.
+    assert plan.generated == ()
+    assert "No network is recorded yet." in [edit.after for edit in plan.kept]
     assert plan.losses == ((LossKind.NO_BASE, ""),)
 
 

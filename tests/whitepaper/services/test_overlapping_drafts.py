@@ -277,3 +277,15 @@ def test_paragraph_moved_into_a_conflict_is_in_both_versions(paper):
 
     assert INVITATION in plan.conflicts[0].edited
     assert draft(paper).count(INVITATION) == 1
+
+
+def test_paragraph_that_is_moved_into_a_removed_chapter_stays_where_it_was(paper):
+    text = draft(paper)
+    second = text.replace(INVITATION, "").replace(
+        "Money is", f"{INVITATION}\n\nMoney is"
+    )
+
+    plan = import_both(paper, without_part(text, "sec-barriers"), second)
+
+    assert INVITATION in paper.body("outlook")
+    assert INVITATION in [edit.after for edit in plan.generated]

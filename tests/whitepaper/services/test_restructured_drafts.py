@@ -605,3 +605,9 @@ def test_restyled_word_heading_keeps_its_part(paper, title, style, listed):
 
     assert plan.changes_nothing
     assert [loss.text for loss in plan.losses] == listed
+
+
+def test_paragraph_without_letters_can_be_deleted_in_word():
+    blocks = [WordBlock(text="one", letters="one"), WordBlock(text="[…]", letters="")]
+
+    assert apply_edits("one\n\n[…]", blocks, BlockEdits({1: []})) == "one"
