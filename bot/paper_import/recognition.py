@@ -88,7 +88,9 @@ def common_ancestor(text: str, drafts: Sequence[str]) -> str:
     pairs = _word_pairs(text)
     closest = max(drafts, key=lambda draft: _closeness(_word_pairs(draft), pairs))
     ancestor = closest
-    found = match_parts(outline_of(closest), markdown_blocks(text)).by_anchor
+    # A chapter's heading is level one in Word, and level two in Markdown.
+    blocks = markdown_blocks(re.sub(r"^#", "##", text, flags=re.MULTILINE))
+    found = match_parts(outline_of(closest), blocks).by_anchor
     pairs_by_part = {
         anchor: _word_pairs(part.markdown) for anchor, part in found.items()
     }
