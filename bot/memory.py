@@ -23,6 +23,7 @@ MIN_MEGABYTES = 600
 VIRTUAL = 0  # fields of /proc/self/statm
 RESIDENT = 1
 _MARGIN_MEGABYTES = 30  # what a process can add between two measurements
+_USUAL_MEGABYTES = 200
 _CHECK_SECONDS = 0.03
 _NOTICE_SECONDS = 2  # a shorter wait is not worth a message
 _MAX_WAIT_SECONDS = 600
@@ -157,6 +158,12 @@ def release_unused() -> None:
     gc.collect()
     with suppress(OSError, AttributeError):  # another C library
         ctypes.CDLL(None).malloc_trim(0)
+
+
+def release_if_large() -> None:
+    """Return freed memory after a job, unless there is too little to be worth it."""
+    if process_megabytes() > _USUAL_MEGABYTES:
+        release_unused()
 
 
 def process_megabytes(field: int = RESIDENT, *, pid: int | None = None) -> float:

@@ -14,6 +14,7 @@ from slack_sdk.models.views import View
 from bot.domain.common.content import ContentKind
 from bot.domain.common.errors import ConvenorError, InvalidInputError
 from bot.domain.common.permissions import Permission
+from bot.memory import release_if_large
 from bot.services.group import form_drafts
 from bot.services.group.callers import Caller, Origin, require_permission
 from bot.services.group.unit_of_work import UseCase
@@ -211,7 +212,8 @@ class Request:
         self, work: AfterAck, failed: Callable[[str], None] | None = None
     ) -> None:
         """Like ``run_guarded``, but in the slow pool, so no other request waits."""
-        self.deps.slow.submit(self.run_guarded, work, failed)
+        future = self.deps.slow.submit(self.run_guarded, work, failed)
+        future.add_done_callback(lambda _: release_if_large())
 
     def run_job(self, work: JobWork, resume: Mapping[str, Any] | None = None) -> None:
         """Run a durable job in the slow pool; a restart replays this request."""

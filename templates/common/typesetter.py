@@ -1,6 +1,6 @@
 """Runs Typst in a short-lived subprocess, and replaces characters the fonts lack.
 
-The subprocess reads its input from stdin and writes the PDF to stdout, leaving nothing
+The subprocess reads its input from stdin and writes the PDF to stdout, leaving no text
 on disk. A paper with thousands of practices needs gigabytes for a minute. This way the
 memory is released afterwards, the bot stays responsive, and if memory runs out only
 the subprocess is killed.
@@ -20,6 +20,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from functools import cache
 from pathlib import Path
+from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING
 
 from anyascii import anyascii
@@ -48,9 +49,29 @@ def typeset(
     timestamp: int,
     seconds: int = _TIMEOUT_SECONDS,
     budget: "MemoryBudget | None" = None,
+    images: Mapping[str, bytes] | None = None,
 ) -> bytes | TypstFailure:
-    """Compile a Typst program and its data, given by file name, into a PDF."""
-    job = json.dumps({"timestamp": timestamp, "files": dict(files)}).encode()
+    """Compile a Typst program and its data, given by file name, into a PDF.
+
+    ``images`` pass through a private temporary folder. From memory Typst takes only
+    text, and as text they need twice the memory.
+    """
+    job = {"timestamp": timestamp, "files": dict(files), "root": None}
+    if not images:
+        return _compile(json.dumps(job).encode(), seconds, budget)
+    try:
+        with TemporaryDirectory(prefix="convenor-") as folder:
+            for name, content in images.items():
+                Path(folder, name).write_bytes(content)
+            job["root"] = folder
+            return _compile(json.dumps(job).encode(), seconds, budget)
+    except OSError as error:
+        return TypstFailure(f"Temporary files: {error.strerror}")
+
+
+def _compile(
+    job: bytes, seconds: int, budget: "MemoryBudget | None"
+) -> bytes | TypstFailure:
     # Safe: runs this file with the current interpreter, without a shell.
     with subprocess.Popen(  # noqa: S603
         [sys.executable, "-P", __file__],
@@ -88,6 +109,7 @@ def main() -> None:
         # The manual allows several in-memory files, but the type stub does not.
         pdf = typst.compile(  # type: ignore[call-overload]
             files,
+            root=job["root"],
             format="pdf",
             ignore_system_fonts=True,
             font_paths=[FONTS],

@@ -16,7 +16,7 @@ from templates.common.text import mrkdwn
 from templates.whitepaper.checks import command_button
 from templates.whitepaper.documents.drafts import PaperDraft
 from templates.whitepaper.documents.export import export, file_name
-from templates.whitepaper.documents.pages import read_front_matter
+from templates.whitepaper.documents.pages import embed_pictures, read_front_matter
 
 _FILE_PREFIX = "proof-of-white-paper-"
 _INTRODUCTIONS = {
@@ -98,7 +98,7 @@ def proof_file(draft: PaperDraft) -> tuple[dict[str, bytes], str]:
         pdf = export(draft.edition, ExportFormat.PDF, pictures=draft.pictures)
     except UnavailableError as error:
         name = file_name(draft.version, ExportFormat.HTML, _FILE_PREFIX)
-        return {name: draft.html.encode()}, str(error)
+        return {name: embed_pictures(draft.page, draft.pictures)}, str(error)
     return {file_name(draft.version, ExportFormat.PDF, _FILE_PREFIX): pdf.content}, ""
 
 

@@ -12,7 +12,7 @@ from slack_bolt.kwargs_injection import build_required_kwargs
 
 from bot.domain.common.errors import ConvenorError, UnavailableError
 from bot.domain.common.jobs import JobRecord
-from bot.memory import budget
+from bot.memory import budget, release_if_large
 from bot.slack import errors
 from bot.slack.deps import Deps
 from bot.slack.durable_jobs.job import Job
@@ -104,16 +104,18 @@ def resume_next(listeners: Listeners, deps: Deps) -> bool:
 
 def _submit(deps: Deps, args: Args, job: Job, work: JobWork) -> None:
     with suppress(RuntimeError):  # shutting down: the next process runs it
-        deps.slow.submit(_run, args, job, work)
+        # The pool holds its arguments to the end, and the work may hold all pictures.
+        deps.slow.submit(_run, args, job, [work].pop)
 
 
-def _run(args: Args, job: Job, work: JobWork) -> None:
+def _run(args: Args, job: Job, take_work: Callable[[], JobWork]) -> None:
     """Do the work; an error ends the progress message with its reason."""
     try:
-        guarded(lambda _: work(job), failed=partial(_report, job))(args)
+        guarded(lambda _: take_work()(job), failed=partial(_report, job))(args)
     except errors.CALL_ERRORS as error:
         job.needs_retry = errors.is_temporary(error)
     finally:
+        release_if_large()
         job.leases.finish(job.record.key, retry=job.needs_retry)
 
 

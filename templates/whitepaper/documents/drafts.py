@@ -27,7 +27,7 @@ from bot.domain.whitepaper.changes import compare_editions
 from bot.domain.whitepaper.editions import ExportFormat, next_publication
 from templates.common.words import count, first_of, long_date
 from templates.whitepaper.documents.export import file_name
-from templates.whitepaper.documents.pages import render_html
+from templates.whitepaper.documents.pages import embed_pictures, render_page
 from templates.whitepaper.documents.template_sources import (
     NO_CUSTOM_TEMPLATES,
     CustomTemplates,
@@ -39,11 +39,12 @@ class PaperDraft:
     """A newly built edition.
 
     ``edition`` is ready to be stored, and summarises the changes since the latest one.
+    ``page`` is its HTML before the images are embedded.
     """
 
     edition: Edition
     document: Document
-    html: str
+    page: str
     pictures: tuple[Picture, ...] = ()
 
     @property
@@ -60,6 +61,11 @@ class PaperDraft:
     def markdown(self) -> str:
         """The source from which all other formats are derived."""
         return self.edition.markdown
+
+    @property
+    def html(self) -> str:
+        """The self-contained web page."""
+        return embed_pictures(self.page, self.pictures).decode()
 
     @property
     def fingerprint(self) -> str:
@@ -83,9 +89,10 @@ class PaperDraft:
 
     def files(self) -> dict[str, bytes]:
         """Return the files by name; the same edition gives the same bytes."""
+        page = embed_pictures(self.page, self.pictures)
         return {
             file_name(self.version, ExportFormat.MARKDOWN): self.markdown.encode(),
-            file_name(self.version, ExportFormat.HTML): self.html.encode(),
+            file_name(self.version, ExportFormat.HTML): page,
         } | {picture.name: picture.content for picture in self.pictures}
 
 
@@ -136,10 +143,10 @@ def build_draft(
         summary=_published_summary(document) if paper.is_published else summary,
         markdown=text,
     )
-    page = render_html(
+    page = render_page(
         text, title=document.title, language=paper.language, pictures=pictures
     )
-    return PaperDraft(edition=edition, document=document, html=page, pictures=pictures)
+    return PaperDraft(edition=edition, document=document, page=page, pictures=pictures)
 
 
 def render_markdown(document: Document, edition_stamp: Stamp) -> str:

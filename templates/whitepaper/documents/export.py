@@ -14,8 +14,9 @@ from templates.common.text import yaml_string
 from templates.whitepaper.documents import word
 from templates.whitepaper.documents.pages import (
     ExportedFile,
+    embed_pictures,
     read_front_matter,
-    render_html,
+    render_page,
 )
 
 _FILE_PREFIX = "white-paper-"
@@ -56,7 +57,8 @@ def export(
         front_matter, _ = read_front_matter(text)
         title = front_matter.title
         language = front_matter.language
-        text = render_html(text, title=title, language=language, pictures=pictures)
+        page = render_page(text, title=title, language=language, pictures=pictures)
+        return ExportedFile(content=embed_pictures(page, pictures))
     return ExportedFile(content=text.encode())
 
 

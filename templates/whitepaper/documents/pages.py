@@ -6,11 +6,12 @@ import json
 import re
 from collections.abc import Sequence
 from contextlib import suppress
-from dataclasses import dataclass, fields
+from dataclasses import dataclass, fields, replace
 from datetime import date
-from functools import cache, lru_cache, partial
+from functools import cache, lru_cache
 from html import escape
 from html.parser import HTMLParser
+from io import BytesIO
 from pathlib import Path
 from string import Template
 from typing import NamedTuple
@@ -139,7 +140,7 @@ class _TreeBuilder(HTMLParser):
 
 # Matches nh3's output, in which quotes inside a value are character references.
 _IMAGE = re.compile(r'<img(?: [a-z]+="[^"]*")*>')
-_SOURCE = re.compile(r'(?<=<img src=")[^"]+')
+_SOURCE = re.compile(r'(?<=<img src=")([^"]+)')
 _HEADER_END = "</header>"
 _CONTENTS = """<nav class="contents" aria-labelledby="contents">
 <h2 id="contents">Contents</h2>
@@ -174,19 +175,35 @@ def render_html(
     markdown: str, *, title: str, language: str, pictures: Sequence[Picture] = ()
 ) -> str:
     """Return a self-contained page with inline styles and images, and no scripts."""
+    page = render_page(markdown, title=title, language=language, pictures=pictures)
+    return embed_pictures(page, pictures).decode()
+
+
+def embed_pictures(page: str, pictures: Sequence[Picture]) -> bytes:
+    """Return a page with its images inline; as a string it would be twice as large."""
+    by_name = {escape(picture.name): picture for picture in pictures}
+    file = BytesIO()
+    for part in _SOURCE.split(page):
+        text = data_url(by_name[part]) if part in by_name else part
+        file.write(text.encode())
+    return file.getvalue()
+
+
+def render_page(
+    markdown: str, *, title: str, language: str, pictures: Sequence[Picture]
+) -> str:
+    """Return a page that refers to its images by name."""
     content = render_content(markdown, pictures)
     layout = content.front_matter.layout
-    by_name = {escape(picture.name): picture for picture in pictures}
-    embedded = partial(_SOURCE.sub, lambda name: data_url(by_name[name[0]]))
     return Template(_file("page.html")).substitute(
         title=escape(normalise_line(title)),
         language=language_tag(language),
         facts=_meta_tags(content.front_matter),
         style=_style(content.front_matter.accent),
         layout=f' class="{escape(layout)}"' if layout else "",
-        header=embedded(content.header),
+        header=content.header,
         contents=_CONTENTS.format(content.contents) if content.contents else "",
-        main=embedded(content.main),
+        main=content.main,
     )
 
 
@@ -204,7 +221,8 @@ def render_content(markdown: str, pictures: Sequence[Picture] = ()) -> PageConte
     This is the slowest step of every format, and formats are requested in succession,
     so the last result is cached.
     """
-    return _content(markdown, tuple(pictures))
+    # Without their bytes, which the cache would keep in memory.
+    return _content(markdown, tuple(replace(p, content=b"") for p in pictures))
 
 
 @lru_cache(maxsize=1)

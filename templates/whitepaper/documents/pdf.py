@@ -16,12 +16,12 @@ from typing import Any
 
 from bot import sandbox
 from bot.domain.common.errors import NotInstalledError, UnavailableError
-from bot.domain.practices.images import Picture
+from bot.domain.practices.images import Picture, pasted_name
 from bot.domain.whitepaper import colours
 from bot.memory import budget
 from templates.common.text import truncate
 from templates.common.typesetter import GlyphReplacer, typeset
-from templates.practices.image_files import data_url, printed_width, size_of
+from templates.practices.image_files import printed_width, size_of
 from templates.whitepaper.documents.nodes import NodeBuilder
 from templates.whitepaper.documents.pages import (
     UNTITLED,
@@ -69,13 +69,19 @@ def render_pdf(markdown: str, *, pictures: Sequence[Picture] = ()) -> ExportedFi
     timestamp = datetime.combine(content.front_matter.as_of or _NO_DATE, time(), UTC)
     path = _PROGRAM if content.front_matter.accent else _FORMER_PROGRAM
     program = path.read_text(encoding="utf-8")
+    photos = {pasted_name(p.content): p.content for p in pictures if p.is_uploaded}
     unprintable = set[str]()
     for _ in range(_MAX_ATTEMPTS):
         replacer = GlyphReplacer(without=unprintable)
         data = json.dumps(_typst_data(content, replacer, pictures), ensure_ascii=False)
         files = {"main.typ": program, "paper.json": data}
         with sandbox.exclusive():
-            result = typeset(files, timestamp=int(timestamp.timestamp()), budget=budget)
+            result = typeset(
+                files,
+                timestamp=int(timestamp.timestamp()),
+                budget=budget,
+                images=photos,
+            )
         if isinstance(result, bytes):
             return ExportedFile(content=result, replaced=replacer.replaced())
         if result.is_out_of_memory:
@@ -137,14 +143,14 @@ def _typst_data(
 def _encode_image(picture: Picture) -> dict[str, Any]:
     """Encode an image for Typst, whose input must be text.
 
-    A booklet's photos would exhaust memory as lists of numbers, so each is embedded in
-    an SVG.
+    A photo is an SVG that links to its file. Placing the file directly would change
+    the bytes of published editions.
     """
     if not picture.is_uploaded:
         return {"data": list(picture.content)}
     width, height = size_of(picture)
     size = f'width="{width}" height="{height}"'
-    inside = f'<image {size} href="{data_url(picture)}"/>'
+    inside = f'<image {size} href="{pasted_name(picture.content)}"/>'
     drawing = f'<svg xmlns="http://www.w3.org/2000/svg" {size}>{inside}</svg>'
     return {"data": drawing, "width": printed_width(picture)}
 
