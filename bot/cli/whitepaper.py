@@ -21,6 +21,7 @@ from bot.cli.common import (
 from bot.cli.paper_import import import_upload
 from bot.documents.archive import is_office_file
 from bot.domain.common.clock import system_clock
+from bot.domain.common.content import MAX_BYTES, require_size
 from bot.domain.common.errors import ConvenorError, NotFoundError
 from bot.domain.common.form_input import FormReader
 from bot.domain.common.references import RecordKind, parse
@@ -28,7 +29,7 @@ from bot.domain.group.models import Sig
 from bot.domain.practices.images import ALT_LIMIT, Picture, image_name
 from bot.domain.practices.images import MAX_BYTES as PICTURE_BYTES
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
-from bot.domain.whitepaper.markers import MAX_BYTES, decode_draft
+from bot.domain.whitepaper.markers import decode_draft
 from bot.sandbox import run
 from bot.services.group.members import today
 from bot.services.practices import images as image_service
@@ -205,6 +206,7 @@ def undo(*, database_url: DatabaseUrl = None, sig: GroupOption = None) -> None:
 def import_paper(database: Database, sig: Sig, file: Path, *, yes: bool) -> None:
     """Preview a file's changes to the paper, ask for confirmation and import it."""
     data = read_up_to(file, MAX_BYTES)
+    require_size(len(data))
     custom = custom_templates.load(load_templates_folder())
     upload = paper_uploads.read_upload(
         database,

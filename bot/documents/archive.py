@@ -84,7 +84,6 @@ class OfficeArchive:
         self._contents: dict[str, bytes] = {}
         self._relationships: dict[str, dict[str, Relationship]] = {}
         self._bytes_left = _MAX_UNZIPPED_BYTES
-        self._image_bytes_left = _MAX_UNZIPPED_BYTES
         self._nodes_left = _MAX_NODES
 
     def __contains__(self, name: str) -> bool:
@@ -110,13 +109,10 @@ class OfficeArchive:
             return file.read(_MAX_UNZIPPED_BYTES)
 
     def image(self, name: str) -> bytes:
-        """Return an image, or nothing if it is missing or there are too many."""
-        if name in self and name not in self._contents:
-            size = self._zip.getinfo(name).file_size
-            if size <= self._image_bytes_left:
-                self._image_bytes_left -= size
-                self._contents[name] = self.read(name)
-        return self._contents.get(name, b"")
+        """Return an image, or nothing if it is missing or too large; none is kept."""
+        if name not in self or self._zip.getinfo(name).file_size > _MAX_UNZIPPED_BYTES:
+            return b""
+        return self.read(name)
 
     def parse(self, name: str) -> Xml:
         """Return a new tree of an XML part.
@@ -156,14 +152,13 @@ class OfficeArchive:
         return self._zip.open(name)
 
     def _xml(self, name: str) -> bytes:
-        key = f"xml:{name}"  # the same part may also be used as an image, uncounted
-        if key not in self._contents:
+        if name not in self._contents:
             content = self._unpack_counting(name)
             if _STRICT_PREFIX.encode() in content:
                 for strict, usual in _STRICT.items():
                     content = content.replace(strict.encode(), usual.encode())
-            self._contents[key] = content
-        return self._contents[key]
+            self._contents[name] = content
+        return self._contents[name]
 
     def _unpack_counting(self, name: str) -> bytes:
         self._bytes_left -= self._zip.getinfo(name).file_size

@@ -19,7 +19,7 @@ from bot.domain.common.clock import system_clock
 from bot.domain.common.content import MAX_BYTES
 from bot.domain.common.errors import NotFoundError, UnavailableError
 from bot.domain.practices.offline_form import require_form_size
-from bot.slack import canvas_export, errors
+from bot.slack import canvas_export, errors, file_sharing
 from bot.slack.names import NameCache
 from bot.uploads import workbooks
 from templates.common.files import OutgoingFile, UploadOutcome
@@ -142,18 +142,19 @@ class FileUpload:
     ) -> UploadOutcome:
         """Upload the files, below the progress message or into its thread."""
         channel, ts = self.location or (None, None)
-        uploads = [file.upload for file in files]
+        uploads = [*files]
         try:
             for start in range(0, len(uploads), _FILES_PER_UPLOAD):
-                self.client.files_upload_v2(
-                    channel=channel,
+                file_sharing.share(
+                    self.client,
+                    uploads[start : start + _FILES_PER_UPLOAD],
+                    channel_id=channel,
                     thread_ts=ts if in_thread else None,
                     initial_comment=None if start else comment,
-                    file_uploads=uploads[start : start + _FILES_PER_UPLOAD],
                 )
         except SlackApiError as error:
             return upload_failure(error)
-        except (SlackClientError, OSError) as error:
+        except errors.CALL_ERRORS as error:
             logger.warning("The upload is uncertain: %s", type(error).__name__)
             return UploadOutcome.UNCERTAIN
         return UploadOutcome.DONE

@@ -56,7 +56,7 @@ def start_in_channel(request: Request, job: Job, progress: Post) -> FileUpload:
         if refusal.is_temporary:
             raise
         raise UnavailableError(notices.paper_upload_failed(refusal.code)) from None
-    if request.channel != uploader.recipient:
+    if request.channel != uploader.recipient and not job.earlier_message:
         request.reply(draft_views.posting_in_channel(uploader.recipient))
     return uploader
 

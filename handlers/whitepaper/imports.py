@@ -4,11 +4,10 @@ from functools import partial
 
 from slack_sdk.models.views import View
 
-from bot.domain.common.content import ContentKind
+from bot.domain.common.content import ContentKind, require_size
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.permissions import Permission
 from bot.domain.whitepaper.conflicts import ConflictView
-from bot.domain.whitepaper.markers import require_size
 from bot.domain.whitepaper.tracking import KnownNames
 from bot.services.whitepaper import import_suggestions, import_undo
 from bot.services.whitepaper import imports as paper_imports

@@ -6,20 +6,22 @@ from functools import partial
 from slack_sdk.models.blocks import Block
 
 from bot.domain.common.permissions import Permission
-from bot.domain.whitepaper import Edition
+from bot.domain.whitepaper import Edition, assemble
 from bot.domain.whitepaper.coverage import Readiness
 from bot.services import inbox
+from bot.services.whitepaper import editions as edition_service
 from bot.services.whitepaper import proofs, publishing
 from bot.slack.durable_jobs.job import Job
 from bot.slack.files import FileUpload
 from bot.slack.router import Request, Router
 from handlers.whitepaper.building import build, start_in_channel, upload_publication
 from templates import inbox as inbox_views
+from templates.common.files import UploadOutcome
 from templates.common.messages import paragraph
 from templates.whitepaper import drafts as draft_views
 from templates.whitepaper import editions
 from templates.whitepaper import proofs as proof_views
-from templates.whitepaper.documents.drafts import PaperDraft
+from templates.whitepaper.documents.drafts import PaperDraft, stored_draft
 from templates.whitepaper.documents.export import citation_file, pdf_and_word
 from templates.whitepaper.proofs import PublishButton
 
@@ -56,6 +58,12 @@ def _publish_if_unchanged(request: Request, button: PublishButton, job: Job) -> 
     # An interrupted job may have stored the edition without posting its files.
     if earlier and not job.is_resumed:
         request.reply(proof_views.already_published(earlier, button.sig_id))
+        return
+    if earlier and earlier.is_published:
+        # The paper may have changed since, so the files come from the stored edition.
+        _, pictures = request.read(edition_service.get_edition, version=earlier.version)
+        document = assemble(snapshot, as_of=as_of)
+        _publish(request, job, stored_draft(earlier, pictures, document))
         return
     if readiness.is_blocked:
         _explain_blockers(request, readiness)
@@ -132,6 +140,8 @@ def _publish(request: Request, job: Job, draft: PaperDraft) -> None:
         comment = draft_views.file_comment(edition)
         outcome = upload_publication(uploader, files, comment=comment)
         uploader.show(draft_views.published(draft, outcome, error))
+        if outcome is UploadOutcome.UNCERTAIN and job.can_retry:
+            job.needs_retry = True
 
     request.run_guarded(
         save_and_post, lambda reason: uploader.show(draft_views.draft_failed(reason))

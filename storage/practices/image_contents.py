@@ -41,6 +41,12 @@ def store(session: Session, sig_id: int, pictures: Sequence[Picture]) -> list[st
     return checksums
 
 
+def find(session: Session, sig_id: int, checksum_start: str) -> bytes | None:
+    """Return the stored bytes whose checksum starts so."""
+    query = sa.select(_STORED.c.content).filter_by(sig_id=sig_id)
+    return session.scalar(query.where(_STORED.c.sha256.startswith(checksum_start)))
+
+
 def select_from(table: Any, sig_id: int | sa.ScalarSelect[int]) -> sa.Select[Any]:
     """Return the query for ``pictures`` and ``looks``, on a table that names images."""
     # Only a row that the previous release wrote in a rolling update has its own bytes.

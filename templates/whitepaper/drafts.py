@@ -68,11 +68,20 @@ def draft_ready(
 
 def published(draft: PaperDraft, outcome: UploadOutcome, error: str = "") -> Post:
     """Announce a published edition."""
-    hint = "The PDF is ready to share."
+    hint = (
+        _UPLOAD_PROBLEMS.get(outcome) or mrkdwn(error) or "The PDF is ready to share."
+    )
+    if outcome is UploadOutcome.UNCERTAIN:
+        hint = (
+            "Slack didn't confirm the upload. If the files are still missing in a few "
+            f"minutes, use `/whitepaper export pdf {draft.version}`."
+        )
+    contents = f"It contains {_contents(draft)}."
+    if draft.edition.is_published:  # it was stored earlier, and the counts are today's
+        contents = mrkdwn(draft.edition.summary)
     return paragraph(
         f":page_facing_up: *Edition {draft.version} of the white paper has been "
-        f"published:* {mrkdwn(draft.document.title)}\nIt contains {_contents(draft)}. "
-        f"{_UPLOAD_PROBLEMS.get(outcome) or mrkdwn(error) or hint}"
+        f"published:* {mrkdwn(draft.document.title)}\n{contents} {hint}"
     )
 
 

@@ -13,7 +13,6 @@ from bot.domain.whitepaper.conflicts import (
     ImportJournal,
     UndoneImport,
 )
-from bot.domain.whitepaper.markers import MAX_BYTES
 from bot.domain.whitepaper.outline_changes import Aspect, is_outline_only
 from bot.domain.whitepaper.reimport import PaperImportPlan, RecordEdit
 from templates.common import buttons, forms
@@ -76,7 +75,7 @@ _APPLY_LABELS = {
 
 def upload_modal(*, channel: str | None, sig_id: int) -> View:
     """Return the upload modal."""
-    hint = f"Word or Markdown, up to {MAX_BYTES // 1_000_000} MB."
+    hint = "Word or Markdown. Send me a file over 10 MB in a direct message instead."
     extensions = ("docx", "md", "markdown", "txt")
     file = forms.file_input(FILE, "File", extensions, hint=hint, required=True)
     meta = {"c": channel, "g": sig_id}

@@ -166,14 +166,28 @@ def test_upload_updates_progress_message(slack, client):
         ("storage_limit_reached", UploadOutcome.REFUSED),
         ("nobody_has_heard_of_it", UploadOutcome.REFUSED),
         ("account_inactive", UploadOutcome.REFUSED),
-        ("internal_error", UploadOutcome.UNCERTAIN),
+        pytest.param("internal_error", UploadOutcome.UNCERTAIN, marks=pytest.mark.slow),
     ],
 )
 def test_rejected_upload_is_not_uncertain(slack, client, error, expected):
-    slack.faults.refuse(error, method="files.getUploadURLExternal")
+    slack.faults.refuse(error, 99, method="files.getUploadURLExternal")
     file = OutgoingFile(name="a.csv", title="A", content=b"x", description="A table.")
 
     assert slack_files.FileUpload(client, "U1").upload([file]) is expected
+
+
+@pytest.mark.parametrize("fault", ["server_error", "lose_answer"])
+@pytest.mark.parametrize("step", ["getUploadURLExternal", "completeUploadExternal"])
+def test_retried_upload_arrives_once(slack, client, fault, step):
+    client.retry_handlers = []  # like the bot's own client
+    getattr(slack.faults, fault)(method=f"files.{step}")
+    uploader = slack_files.FileUpload(client, "U1")
+    uploader.start(sentence("Here"))
+
+    outcome = uploader.upload([OutgoingFile(name="a.csv", title="A", content=b"x")])
+
+    assert outcome is UploadOutcome.DONE
+    assert [len(m.files) for m in slack.person("U1").direct_messages()] == [0, 1]
 
 
 def test_web_page_is_not_taken_for_the_sign_in_page(slack, client):

@@ -8,8 +8,11 @@ from PIL import Image
 from bot.domain.practices.images import Picture, image_name
 
 
-def grainy_photo(seed, size=(1200, 900)):
-    """Return a JPEG as it is stored; it has about 230 kB at the default size."""
+def grainy_photo(seed, size=(1200, 900), *, padding=0):
+    """Return a JPEG as it is stored; it has about 230 kB at the default size.
+
+    ``padding`` adds bytes after its end, which is a fast way to a large file.
+    """
     generator = random.Random(seed)  # noqa: S311 - test data
 
     def noise(width, height):
@@ -19,7 +22,7 @@ def grainy_photo(seed, size=(1200, 900)):
     grain = noise(size[0] // 3, size[1] // 3)
     file = BytesIO()
     Image.blend(noise(8, 6), grain, 0.245).save(file, "JPEG", quality=82)
-    return file.getvalue()
+    return file.getvalue() + generator.randbytes(padding)
 
 
 def practice_photos(numbers, size=(1200, 900)):

@@ -43,10 +43,10 @@ _TEXT = f"{W}t"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WordBody:
-    """A file's text. ``images`` pairs each ``img`` element with its content."""
+    """A file's text. ``images`` pairs each ``img`` element with its part's name."""
 
     root: HtmlElement
-    images: Sequence[tuple[HtmlElement, bytes]]
+    images: Sequence[tuple[HtmlElement, str]]
     losses: Sequence[Loss]
 
 
@@ -76,7 +76,7 @@ class BodyReader:
         self._targets: dict[str, Relationship] = {}
         self._fields: list[_Field] = []
         self._cited: dict[tuple[str, str], int] = {}
-        self._images: list[tuple[HtmlElement, bytes]] = []
+        self._images: list[tuple[HtmlElement, str]] = []
         self._losses: list[Loss] = []
         self._style: str | None = None  # of the current paragraph
         self._fonts: list[Font] = []  # of its visible runs
@@ -272,13 +272,12 @@ class BodyReader:
         click = drawing.find(f"*/{{*}}docPr/{A}hlinkClick")
         for node in drawing.iter(f"{A}blip", "{*}imagedata"):
             entry = self._targets.get(node.get(f"{R}embed") or node.get(f"{R}id"))
-            content = self._package.archive.image(entry.target) if entry else b""
-            if not content:
+            if not entry or not self._package.archive.image(entry.target):
                 self._losses.append(Loss(LossKind.PICTURE, "a linked or missing image"))
                 continue
             title = node.get("{urn:schemas-microsoft-com:office:office}title", "")
             image = HtmlElement("img", {"alt": alt or title})
-            self._images.append((image, content))
+            self._images.append((image, entry.target))
             link = "" if click is None else self._address(click)
             yield HtmlElement("a", {"href": link}, [image]) if link else image
 

@@ -7,7 +7,8 @@ from enum import StrEnum
 from bot.domain.common.errors import InvalidInputError
 
 # Brochures and slides with photographs are the largest files that people upload.
-MAX_BYTES = 25_000_000
+# A published Word file with 250 photos has 60 MB. The parser holds three copies.
+MAX_BYTES = 80_000_000
 # Word counts above which a text is more than a search, a request or a long request.
 _DESCRIPTION_WORDS = 6
 _PASTED_WORDS = 18
@@ -71,8 +72,8 @@ def require_size(size: int) -> None:
     """
     if size > MAX_BYTES:
         message = (
-            f"This file is over the {MAX_BYTES // 1_000_000} MB limit. Please send it "
-            "without its images, or paste the text."
+            f"This file is too large: the limit is {MAX_BYTES // 1_000_000} MB. Please "
+            "make it smaller, for example with Compress Pictures in Word."
         )
         raise InvalidInputError({"file": message})
 

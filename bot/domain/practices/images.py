@@ -45,6 +45,25 @@ def pasted_name(content: bytes) -> str:
     return f"picture-{hashlib.sha256(content).hexdigest()[:12]}.jpg"
 
 
+def as_copy_of(original: bytes, reduced: bytes) -> bytes:
+    """Write the original's name after the end of a JPEG.
+
+    Word keeps it there, while an image editor drops it when the copy is retouched.
+    """
+    return reduced + pasted_name(original).encode()
+
+
+def original_name(content: bytes) -> str:
+    """Return the pasted name of the image that this is a reduced copy of, if any."""
+    ending = content[-len(pasted_name(b"")) :].decode("latin-1")
+    return ending if PASTED.fullmatch(ending) else ""
+
+
+def pasted_checksum(name: str) -> str:
+    """Return the start of the checksum that a pasted image's name contains."""
+    return name.removeprefix("picture-").removesuffix(".jpg")
+
+
 def require_size(size: int) -> None:
     """Raise ``InvalidInputError`` if an image is too large."""
     if size > MAX_BYTES:

@@ -3,9 +3,11 @@
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from copy import deepcopy
 from dataclasses import dataclass, field, replace
+from hashlib import sha256
 from itertools import islice
 
 from bot.documents import read_document
+from bot.documents.archive import OfficeArchive
 from bot.documents.word.body import NOTE_MARK, PARAGRAPHS, WordBody
 from bot.documents.word.comments import Remark
 from bot.documents.word.document import WordDocument, with_changes_by
@@ -14,7 +16,13 @@ from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.html_tree import HtmlElement
 from bot.domain.common.text import clean
 from bot.domain.practices.image_looks import looks_like
-from bot.domain.practices.images import PASTED, PLACED, Picture, pasted_name
+from bot.domain.practices.images import (
+    PASTED,
+    PLACED,
+    Picture,
+    original_name,
+    pasted_name,
+)
 from bot.domain.whitepaper.editions import CHART_FILES
 from bot.domain.whitepaper.markers import import_error
 from bot.domain.whitepaper.reimport import Loss, LossKind
@@ -77,24 +85,25 @@ class ImageCollector:
         """Return a placeholder for each of the edition's images, to re-export it."""
         self.placed = {*CHART_FILES, *PLACED.findall(self.markdown)}
         names = (*self.placed, *PASTED.findall(self.markdown))
-        self.seen |= {_PLACEHOLDER_PNG + name.encode(): name for name in names}
+        contents = {name: _PLACEHOLDER_PNG + name.encode() for name in names}
+        self.seen |= {sha256(data).digest(): name for name, data in contents.items()}
         return [
-            Picture(name=name, alt="", content=content)
-            for content, name in self.seen.items()
+            Picture(name=name, alt="", content=data) for name, data in contents.items()
         ]
 
     def name_of(self, data: bytes, alt: str) -> str:
         """Return an image's name, which is empty if it cannot be printed."""
-        if data not in self.seen:
+        key = sha256(data).digest()
+        if key not in self.seen:
             name = self.charts.get(letters(alt), "")
             if name in self.looks and not looks_like(data, *self._looks_under(name)):
                 alt = ""  # it described the old picture
                 name = ""
-            self.seen[data] = name or self.add(data, alt)
-        if self.seen[data] in self.placed:
+            self.seen[key] = name or self.add(data, alt)
+        if self.seen[key] in self.placed:
             # Images with the same alt text get the same name in both files.
-            return self.charts.setdefault(letters(alt), self.seen[data])
-        return self.seen[data]
+            return self.charts.setdefault(letters(alt), self.seen[key])
+        return self.seen[key]
 
     def _looks_under(self, name: str) -> list[bytes]:
         """Return an image's look, and those of images that repeat an alt text."""
@@ -103,8 +112,9 @@ class ImageCollector:
 
     def add(self, data: bytes, alt: str) -> str:
         """Store an image and return its name, or an empty string if it is skipped."""
-        if pasted_name(data) in self.markdown:
-            return pasted_name(data)
+        original = original_name(data)
+        if (name := original or pasted_name(data)) in self.markdown:
+            return name
         label = alt or f"image {len(self.new) + len(self.losses) + 1}"
         if len(self.new) >= _MAX_NEW_IMAGES:
             self.losses.append(Loss(LossKind.MANY_PICTURES, label))
@@ -114,7 +124,7 @@ class ImageCollector:
         except InvalidInputError:
             self.losses.append(Loss(LossKind.PICTURE, label))
             return ""
-        name = pasted_name(small)
+        name = original or pasted_name(small)
         self.new[name] = Picture(name=name, alt=alt, content=small)
         return name
 
@@ -146,10 +156,11 @@ def read_word(
         for key, comment in document.comments.items()
     }
     body = document.accepted if authors is None else with_changes_by(data, authors)
-    accepted = _text(body, comments, images, struck)
+    archive = OfficeArchive(data)
+    accepted = _text(body, archive, comments, images, struck)
     rejected = accepted
     if document.changes:
-        rejected = _text(document.rejected, comments, images, struck)
+        rejected = _text(document.rejected, archive, comments, images, struck)
     return WordFile(
         rejected=rejected,
         accepted=accepted,
@@ -184,6 +195,7 @@ def _marks(element: HtmlElement) -> Iterator[HtmlElement]:
 
 def _text(
     body: WordBody,
+    archive: OfficeArchive,
     comments: dict[str, WordComment],
     images: ImageCollector,
     struck: Collection[str] | None,
@@ -191,7 +203,8 @@ def _text(
     if struck is not None:
         body = deepcopy(body) if any(body.root.find("s")) else body
         _delete_struck(body.root, struck)
-    for image, content in body.images:
+    for image, part in body.images:
+        content = archive.image(part)
         image.attributes["src"] = images.name_of(content, image.attributes["alt"])
     text = WordHtmlReader(body.root, comments).text()
     missing = islice(_missing_text(body.root, text), _MAX_MISSING_TEXTS)

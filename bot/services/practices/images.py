@@ -1,12 +1,16 @@
 """Practice images and the group's logo; number 0 means the logo."""
 
 from collections.abc import Iterable
+from dataclasses import replace
+
+from sqlmodel import Session
 
 from bot.domain.common.permissions import Permission
-from bot.domain.practices.images import Picture, image_name
+from bot.domain.practices.images import PASTED, Picture, image_name, pasted_checksum
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from bot.services.practices.queries import require_editable
 from storage.common.database import Database
+from storage.practices import image_contents
 from storage.practices import images as image_rows
 from storage.practices import records as practice_rows
 
@@ -39,7 +43,15 @@ def save_all(db: Database, sig_id: int, pictures: Iterable[Picture]) -> None:
     for picture in pictures:
         with db.begin() as session:
             image_rows.remove_pasted_copy(session, sig_id, picture.name)
-            image_rows.save(session, sig_id, picture)
+            image_rows.save(session, sig_id, _in_full_size(session, sig_id, picture))
+
+
+def _in_full_size(session: Session, sig_id: int, picture: Picture) -> Picture:
+    """Exchange a reduced copy from a Word draft for the image whose name it has."""
+    if not PASTED.fullmatch(picture.name):
+        return picture
+    original = image_contents.find(session, sig_id, pasted_checksum(picture.name))
+    return replace(picture, content=original or picture.content)
 
 
 def for_publication(

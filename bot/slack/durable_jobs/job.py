@@ -9,7 +9,7 @@ from typing import Any
 from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
 
-from bot.domain.common.jobs import JobRecord
+from bot.domain.common.jobs import MAX_ATTEMPTS, JobRecord
 from bot.slack import errors, posting
 from bot.slack.durable_jobs.leases import JobLeases
 from bot.slack.files import FileUpload, MessageLocation
@@ -28,7 +28,7 @@ def button_request(action_id: str, value: str = "") -> dict[str, Any]:
 
 @dataclass(slots=True)
 class Job:
-    """One attempt at a job; ``needs_retry`` if its latest message was not posted."""
+    """One attempt at a job; ``needs_retry`` if its result was not posted."""
 
     record: JobRecord
     leases: JobLeases
@@ -45,6 +45,11 @@ class Job:
     def is_resumed(self) -> bool:
         """Whether an earlier attempt may have done part of the work."""
         return self.record.attempts > 1
+
+    @property
+    def can_retry(self) -> bool:
+        """Whether a further attempt would be made."""
+        return self.record.attempts < MAX_ATTEMPTS
 
     def file_upload(self, to: str) -> FileUpload:
         """Return the job's progress message for a person or channel."""
@@ -114,7 +119,11 @@ class JobFileUpload(FileUpload):
 
     def upload(self, files: Iterable[OutgoingFile], **options: Any) -> UploadOutcome:
         """Upload the files, unless an earlier attempt has."""
-        uploaded = self._uploaded_titles() if self.job.record.is_uploading else ()
+        try:
+            uploaded = self._uploaded_titles() if self.job.record.is_uploading else ()
+        except errors.CALL_ERRORS as error:
+            logger.info("A job cannot check its uploads: %s", errors.error_code(error))
+            return UploadOutcome.UNCERTAIN
         files = [file for file in files if file.title not in uploaded]
         if not self._save_progress(is_uploading=True):
             return UploadOutcome.UNCERTAIN
@@ -160,8 +169,8 @@ class JobFileUpload(FileUpload):
             return ()
         channel, ts = self.location
         messages = [
-            *self._history(channel, ts),
-            *self._history(channel, "0", thread=ts),
+            *posting.history(self.client, channel, None, ts),
+            *posting.history(self.client, channel, ts, "0"),
         ]
         return {
             file.get("title")

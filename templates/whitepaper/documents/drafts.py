@@ -3,7 +3,7 @@
 Large libraries (Jinja, Markdown, Word) are imported on first use to keep start-up fast.
 """
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
@@ -27,7 +27,11 @@ from bot.domain.whitepaper.changes import compare_editions
 from bot.domain.whitepaper.editions import ExportFormat, next_publication
 from templates.common.words import count, first_of, long_date
 from templates.whitepaper.documents.export import file_name
-from templates.whitepaper.documents.pages import embed_pictures, render_page
+from templates.whitepaper.documents.pages import (
+    embed_pictures,
+    read_front_matter,
+    render_page,
+)
 from templates.whitepaper.documents.template_sources import (
     NO_CUSTOM_TEMPLATES,
     CustomTemplates,
@@ -147,6 +151,22 @@ def build_draft(
         text, title=document.title, language=paper.language, pictures=pictures
     )
     return PaperDraft(edition=edition, document=document, page=page, pictures=pictures)
+
+
+def stored_draft(
+    edition: Edition, pictures: Sequence[Picture], today: Document
+) -> PaperDraft:
+    """Return a stored edition for its files; the document's records are today's."""
+    facts, _ = read_front_matter(edition.markdown)
+    document = replace(
+        today, title=facts.title, group_name=facts.group, licence=facts.licence
+    )
+    page = render_page(
+        edition.markdown, title=facts.title, language=facts.language, pictures=pictures
+    )
+    return PaperDraft(
+        edition=edition, document=document, page=page, pictures=tuple(pictures)
+    )
 
 
 def render_markdown(document: Document, edition_stamp: Stamp) -> str:

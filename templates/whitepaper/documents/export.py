@@ -7,11 +7,12 @@ from zipfile import ZipFile, ZipInfo
 
 from bot.domain.common.errors import UnavailableError
 from bot.domain.practices.images import Picture
-from bot.domain.whitepaper import Document, Edition
-from bot.domain.whitepaper.editions import ExportFormat
+from bot.domain.whitepaper import PUBLISHED, Document, Edition
+from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
+from bot.domain.whitepaper.markers import metadata_of
 from bot.memory import budget
 from templates.common.text import yaml_string
-from templates.whitepaper.documents import word
+from templates.whitepaper.documents import reduced_pictures, word
 from templates.whitepaper.documents.pages import (
     ExportedFile,
     embed_pictures,
@@ -52,6 +53,8 @@ def export(
         return pdf.render_pdf(text, pictures=pictures)
     if form is ExportFormat.DOCX:
         with budget.heavy_job():
+            if _is_for_editing(edition):
+                pictures = reduced_pictures.for_editing(pictures)
             return word.render_docx(text, pictures=pictures)
     if form is ExportFormat.HTML:
         front_matter, _ = read_front_matter(text)
@@ -60,6 +63,14 @@ def export(
         page = render_page(text, title=title, language=language, pictures=pictures)
         return ExportedFile(content=embed_pictures(page, pictures))
     return ExportedFile(content=text.encode())
+
+
+def _is_for_editing(edition: Edition) -> bool:
+    """Whether it is a draft of the paper, rather than a publication for readers."""
+    metadata = metadata_of(edition.markdown)
+    is_report = metadata.get("layout", PublicationKind.REPORT) == PublicationKind.REPORT
+    is_published = edition.is_published or metadata.get("status") == PUBLISHED
+    return is_report and not is_published
 
 
 def word_file(edition: Edition, pictures: Sequence[Picture]) -> dict[str, bytes]:

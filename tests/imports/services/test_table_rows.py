@@ -197,8 +197,8 @@ def test_resumed_import_counts_rows_already_saved(db, chair, plan, clock):
             "(2.6 MB). The limit is 2 MB",
         ),
         (
-            "Action,Due\n" + "Write,2027-03-15\n" * 1_600_000,
-            "(27.3 MB). The limit is 25 MB",
+            "Action,Due\n" + "Write,2027-03-15\n" * 4_800_000,
+            "(81.7 MB). The limit is 80 MB",
         ),
     ],
     ids=["carriage returns", "no rows", "large", "larger than any file"],

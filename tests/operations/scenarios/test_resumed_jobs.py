@@ -191,6 +191,20 @@ def test_failed_final_update_does_not_upload_twice(
     assert not stored_jobs(convenor)
 
 
+def test_unreadable_history_does_not_upload_twice(
+    slack, convenor, dead_leases, export_request, clock, *, member
+):
+    dead_leases.add(TEAM, export_request)
+    slack.faults.server_error(method="chat.update")
+    resume(convenor, clock)
+    sent = files(member)
+    slack.faults.server_error(99, method="conversations.history")
+
+    resume(convenor, clock)
+
+    assert files(member) == sent
+
+
 @pytest.mark.parametrize("cause", ["keeps crashing", "is too old", "was a form"])
 def test_unresumable_job_reports_interruption(
     convenor, dead_leases, export_request, clock, member, *, cause

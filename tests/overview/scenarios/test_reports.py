@@ -112,7 +112,7 @@ def test_failed_direct_message_is_explained_after_summary(slack, convenor):
 
 @pytest.mark.slow
 def test_unconfirmed_upload_is_reported(slack, convenor):
-    slack.faults.lose_answer(method="files.completeUploadExternal")
+    slack.faults.lose_answer(99, method="files.completeUploadExternal")
     member = slack.person("UMEMBER")
 
     request_report(slack, member)

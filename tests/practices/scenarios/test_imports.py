@@ -230,9 +230,9 @@ def test_oversized_file_is_rejected(slack, convenor):
     """It has to come in a message: Slack limits a form's file to 10 MB."""
     member = slack.person("UMEMBER")
 
-    post = send_file(slack, member, "form.md", b"x" * 26_000_000, answer="MB")
+    post = send_file(slack, member, "form.md", b"x" * 81_000_000, answer="MB")
 
-    assert "over the 25 MB limit" in post.text
+    assert "too large: the limit is 80 MB" in post.text
     assert drafts(convenor) == ()
 
 

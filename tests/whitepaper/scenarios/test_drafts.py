@@ -131,8 +131,7 @@ def test_lost_slack_response_does_not_abort_draft(slack, convenor, method):
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Edition 0.1*"))
 
     assert [file.name.rpartition(".")[2] for file in files(chair)][:3] == MAIN
-    unconfirmed = bool(messages_with(chair, CHANNEL, "Slack didn't confirm the upload"))
-    assert unconfirmed is (method != "chat.update")
+    assert not messages_with(chair, CHANNEL, "Slack didn't confirm the upload")
 
 
 @pytest.mark.slow

@@ -5,6 +5,7 @@ from datetime import timedelta
 from io import BytesIO
 from zipfile import ZipFile
 
+import docx
 import pytest
 import sqlalchemy as sa
 
@@ -170,6 +171,25 @@ def test_exchange_of_a_deleted_picture_is_noticed(paper):
     import_picture(paper, word_file, SECOND)
 
     assert current(paper) == shrink_image(SECOND)
+
+
+def test_large_pictures_are_reduced_only_in_the_word_draft(paper):
+    large = grainy_photo(5, (600, 450), padding=7_000_000)
+    set_picture(paper, large)
+    next_draft(paper)
+    word_file = exported(paper)
+    assert len(word_file) < 1_000_000
+    assert_no_change(paper, word_file)
+
+    document = docx.Document(BytesIO(word_file))
+    document.inline_shapes[0]._inline.docPr.set("descr", "A bright room")
+    file = BytesIO()
+    document.save(file)
+    paper.apply_import(preview_file(paper, "a.docx", file.getvalue()), paper.chair)
+
+    assert paper.do(images.get_image, paper.chair, number=1).alt == "A bright room"
+    with ZipFile(BytesIO(exported(paper, version=publish(paper)))) as published:
+        assert published.read("word/media/image1.jpg") == large
 
 
 def test_removal_deletes_a_picture_that_came_from_word(paper):
