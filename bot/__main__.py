@@ -3,6 +3,7 @@
 import gc
 
 from bot.cli import application
+from bot.memory import free_large_blocks_at_once
 
 
 def main() -> None:
@@ -12,6 +13,7 @@ def main() -> None:
     time.
     """
     gc.disable()
+    free_large_blocks_at_once()
     application.main()
 
 

@@ -24,6 +24,8 @@ VIRTUAL = 0  # fields of /proc/self/statm
 RESIDENT = 1
 _MARGIN_MEGABYTES = 30  # what a process can add between two measurements
 _USUAL_MEGABYTES = 200
+_M_MMAP_THRESHOLD = -3
+_LARGE_BLOCK_BYTES = 2**17
 _CHECK_SECONDS = 0.03
 _NOTICE_SECONDS = 2  # a shorter wait is not worth a message
 _MAX_WAIT_SECONDS = 600
@@ -151,6 +153,16 @@ def when_queued(notify: Callable[[], None]) -> Iterator[None]:
         yield
     finally:
         _on_queued.reset(token)
+
+
+def free_large_blocks_at_once() -> None:
+    """Have glibc return each large block, such as a picture, as soon as it is freed.
+
+    By default it stops doing so after the first ones, and they then pile up in the
+    threads' heaps, out of reach of ``release_unused`` (mallopt(3)).
+    """
+    with suppress(OSError, AttributeError):  # another C library
+        ctypes.CDLL(None).mallopt(_M_MMAP_THRESHOLD, _LARGE_BLOCK_BYTES)
 
 
 def release_unused() -> None:

@@ -47,7 +47,7 @@ def share(client: WebClient, files: Sequence[OutgoingFile], **message: Any) -> N
     _with_retries(complete)
 
 
-def _send(client: WebClient, file: OutgoingFile) -> dict[str, str]:
+def _send(client: WebClient, file: OutgoingFile) -> dict[str, Any]:
     ticket = client.files_getUploadURLExternal(
         filename=file.name, length=len(file.content), alt_txt=file.description or None
     )

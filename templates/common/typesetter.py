@@ -33,6 +33,8 @@ _STANDARDS = ["a-2a", "ua-1"]
 _TIMEOUT_SECONDS = 300
 _NICE = 10
 _COMPILE_ERROR_STATUS = 3
+# As ``bot.memory.free_large_blocks_at_once``; it saves 60 MB with 250 photos.
+_ALLOCATOR = {"MALLOC_MMAP_THRESHOLD_": "131072"}
 
 
 @dataclass(frozen=True, slots=True)
@@ -78,6 +80,7 @@ def _compile(
         stdin=subprocess.PIPE,
         stdout=subprocess.PIPE,
         stderr=subprocess.PIPE,
+        env=os.environ | _ALLOCATOR,
     ) as process:
         if budget:
             threading.Thread(target=budget.enforce, args=[process], daemon=True).start()
