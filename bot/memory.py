@@ -78,6 +78,8 @@ class MemoryBudget:
                 victim.kill()
                 victim.wait()
             time.sleep(_CHECK_SECONDS)
+        with self._lock:  # a finished child still holds its output, such as a whole PDF
+            self._children = self._running()
 
     def _running(self) -> dict[Popen[bytes], bool]:
         return {
