@@ -1,5 +1,6 @@
 """A picture is stored once, and only for as long as something needs it."""
 
+from contextlib import closing
 from dataclasses import replace
 from datetime import timedelta
 from io import BytesIO
@@ -15,6 +16,8 @@ from bot.services.practices import images
 from bot.services.whitepaper import editions, import_undo, imports, publishing
 from bot.uploads.whitepaper import save_export_base
 from storage import migrate
+from storage.common import archives
+from storage.common.database import open_database
 from storage.tables import metadata
 from templates.practices.image_files import shrink_image
 from templates.whitepaper.documents.drafts import build_draft
@@ -235,6 +238,24 @@ def test_migration_keeps_one_copy_and_every_edition(paper, database_url):
     assert copies(paper, FIRST) == copies(paper, SECOND) == 1
     assert current(paper) == SECOND
     assert exported(paper, version=version) == word_file
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_backup", [True, False], ids=["backup", "everything.zip"])
+def test_archive_has_pictures_and_looks(paper, tmp_path, is_backup):
+    word_file = exported(paper)
+    set_picture(paper, SECOND)
+    group = paper.group
+    with group.database.read() as session, (tmp_path / "a.zip").open("wb") as file:
+        archives.write(session, file, sig_id=None if is_backup else group.sig.id)
+
+    url = f"sqlite:///{tmp_path}/restored.db"
+    archives.load(url, tmp_path / "a.zip")
+
+    with closing(open_database(url)) as group.database:
+        assert current(paper) == SECOND
+        assert copies(paper, FIRST) == 0
+        assert_no_change(paper, word_file)
 
 
 def test_picture_that_the_previous_release_writes_is_read(paper):
