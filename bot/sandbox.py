@@ -38,7 +38,7 @@ P = ParamSpec("P")
 T = TypeVar("T")
 
 CPU_SECONDS = 30
-# With the bot itself, no upload then takes more than 600 MB.
+# With the bot itself and the search model, the largest upload then fits the budget.
 MEGABYTES = 380
 CHILDREN = 2
 _QUICK_SECONDS = 3

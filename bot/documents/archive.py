@@ -42,6 +42,7 @@ _STRICT = {
 _USUAL_MAIN_PARTS = ("word/document.xml", "ppt/presentation.xml")
 _DIRECTORY_ENTRY = b"PK\x01\x02"
 _MAX_PARTS = 10_000
+_MAX_KEPT_FILE_BYTES = 25_000_000
 _MAX_UNZIPPED_BYTES = 30_000_000
 # Elements and attributes. Each takes about 200 bytes once it is parsed, and a paper
 # with 1,000 practices has about 400,000.
@@ -85,6 +86,7 @@ class OfficeArchive:
         self._relationships: dict[str, dict[str, Relationship]] = {}
         self._bytes_left = _MAX_UNZIPPED_BYTES
         self._nodes_left = _MAX_NODES
+        self._images: dict[str, bytes] = {}
 
     def __contains__(self, name: str) -> bool:
         """Whether the archive has a part of this name."""
@@ -113,6 +115,14 @@ class OfficeArchive:
         if name not in self or self._zip.getinfo(name).file_size > _MAX_UNZIPPED_BYTES:
             return b""
         return self.read(name)
+
+    def kept_image(self, name: str) -> bytes:
+        """Return an image, unless the file's images are too large to hold at once."""
+        if name not in self._images and len(self.data) <= _MAX_KEPT_FILE_BYTES:
+            size = self._zip.getinfo(name).file_size
+            if size + sum(map(len, self._images.values())) <= _MAX_UNZIPPED_BYTES:
+                self._images[name] = self.read(name)
+        return self._images.get(name, b"")
 
     def parse(self, name: str) -> Xml:
         """Return a new tree of an XML part.

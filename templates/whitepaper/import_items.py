@@ -236,7 +236,10 @@ def outline_lines(plan: PaperImportPlan) -> Iterator[str]:
     for reason in dict.fromkeys(edit.reason for edit in plan.kept if edit.reason):
         yield f"{reason}, so its changes are saved but not printed."
     if names := [*dict.fromkeys(map(_where, plan.kept))]:
-        yield f"Changes made since this draft will be kept in: {'; '.join(names)}"
+        opening = "Changes made since this draft will be kept"
+        if plan.version.endswith(".0"):  # it is printed differently, even if unchanged
+            opening = "The next draft will also differ from this published edition"
+        yield f"{opening} in: {'; '.join(names)}"
     if (more := len(plan.comments) - MAX_IMPORTED_COMMENTS) > 0:
         yield f"The last {more} comments and edits below will stay only in your file."
 

@@ -1,7 +1,9 @@
 """Contents, controls, comment threads and references to notes in Word files."""
 
 import re
+from io import BytesIO
 
+import docx
 import pytest
 
 from bot.documents import read_document
@@ -13,7 +15,7 @@ from templates.whitepaper.documents.word import render_docx
 
 from support import word_builder as w
 from support.google_docs import through_google_docs
-from support.printed_paper import paper
+from support.printed_paper import paper, photo
 from support.word_builder import WordBuilder, bookmark, control, para, run
 
 _GALLERY = '<w:docPartObj><w:docPartGallery w:val="Table of Contents"/></w:docPartObj>'
@@ -294,3 +296,15 @@ def test_draft_opens_without_a_question_or_compatibility_mode():
     assert b"updateFields" not in files["word/settings.xml"]
     modes = re.findall(rb'"compatibilityMode"[^>]*"(\d+)"', files["word/settings.xml"])
     assert modes == [b"15"]
+
+
+def test_word_body_has_the_bytes_of_its_images():
+    picture = photo((200, 150))
+    document = docx.Document()
+    document.add_picture(BytesIO(picture))
+    file = BytesIO()
+    document.save(file)
+
+    ((_, content),) = read_document("a.docx", file.getvalue()).accepted.images
+
+    assert content == picture

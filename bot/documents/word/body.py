@@ -43,11 +43,15 @@ _TEXT = f"{W}t"
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class WordBody:
-    """A file's text. ``images`` pairs each ``img`` element with its part's name."""
+    """A file's text. ``images`` pairs each ``img`` element with its content.
+
+    In a large file the content is empty, and has to be read from ``image_parts``.
+    """
 
     root: HtmlElement
-    images: Sequence[tuple[HtmlElement, str]]
+    images: Sequence[tuple[HtmlElement, bytes]]
     losses: Sequence[Loss]
+    image_parts: Sequence[str] = ()
 
 
 @dataclass(slots=True)
@@ -76,7 +80,8 @@ class BodyReader:
         self._targets: dict[str, Relationship] = {}
         self._fields: list[_Field] = []
         self._cited: dict[tuple[str, str], int] = {}
-        self._images: list[tuple[HtmlElement, str]] = []
+        self._images: list[tuple[HtmlElement, bytes]] = []
+        self._image_parts: list[str] = []
         self._losses: list[Loss] = []
         self._style: str | None = None  # of the current paragraph
         self._fonts: list[Font] = []  # of its visible runs
@@ -88,7 +93,12 @@ class BodyReader:
         for body in self._package.document.iterchildren(f"{W}body"):
             self._read_children(body, root)
         root.children.append(HtmlElement("ol", children=[*self._notes()]))
-        return WordBody(root=root, images=self._images, losses=self._losses)
+        return WordBody(
+            root=root,
+            images=self._images,
+            losses=self._losses,
+            image_parts=self._image_parts,
+        )
 
     def _notes(self) -> Iterator[HtmlElement]:
         notes = {
@@ -277,7 +287,8 @@ class BodyReader:
                 continue
             title = node.get("{urn:schemas-microsoft-com:office:office}title", "")
             image = HtmlElement("img", {"alt": alt or title})
-            self._images.append((image, entry.target))
+            self._images.append((image, self._package.archive.kept_image(entry.target)))
+            self._image_parts.append(entry.target)
             link = "" if click is None else self._address(click)
             yield HtmlElement("a", {"href": link}, [image]) if link else image
 

@@ -6,7 +6,6 @@ from enum import StrEnum
 
 from bot.domain.common.errors import InvalidInputError
 
-# Brochures and slides with photographs are the largest files that people upload.
 # A published Word file with 250 photos has 60 MB. The parser holds three copies.
 MAX_BYTES = 80_000_000
 # Word counts above which a text is more than a search, a request or a long request.

@@ -203,8 +203,8 @@ def _text(
     if struck is not None:
         body = deepcopy(body) if any(body.root.find("s")) else body
         _delete_struck(body.root, struck)
-    for image, part in body.images:
-        content = archive.image(part)
+    for (image, kept), part in zip(body.images, body.image_parts, strict=True):
+        content = kept or archive.image(part)
         image.attributes["src"] = images.name_of(content, image.attributes["alt"])
     text = WordHtmlReader(body.root, comments).text()
     missing = islice(_missing_text(body.root, text), _MAX_MISSING_TEXTS)
