@@ -19,7 +19,7 @@ ifneq ($(shell cat $(READY) 2>/dev/null),$(CURDIR))
 $(shell rm -f $(READY) $(TOOLS) $(SEMANTIC))
 endif
 
-.PHONY: install semantic demo test test-rest test-all moments coverage check format bench crash fuzz soak simulate schema signatures container strings intents wishes refused picture lock clean
+.PHONY: install semantic demo test test-rest test-all moments coverage check format bench crash fuzz life soak simulate schema signatures container strings intents wishes refused picture lock clean
 
 install: $(READY)  ## runtime dependencies: the bot, the demo, PDF, Word, charts, PostgreSQL
 
@@ -96,6 +96,9 @@ crash: $(TOOLS)  ## kills, a full disk, a rolling update; nothing duplicated or 
 
 fuzz: $(TOOLS)  ## corrupted and enlarged input for our parsers; ARGS="--only notes --cases 500"
 	PYTHONPATH=.:tests $(BIN)/python tests/tools/fuzz.py $(ARGS)
+
+life: $(TOOLS)  ## groups' lives at random; ARGS="--first-life 7 --lives 1" repeats one
+	$(BIN)/pytest tests/life -v -k long_life --lives 20 $(ARGS)
 
 soak: $(TOOLS)  ## 30 minutes under load and faults; draws docs/soak.png
 	PYTHONPATH=.:tests $(BIN)/python tests/tools/soak.py $(ARGS)

@@ -244,6 +244,8 @@ def pytest_addoption(parser):
         "--before", help="folder of the version that an update begins with"
     )
     parser.addoption("--kills", type=int, default=10, help="kills of the crash test")
+    parser.addoption("--lives", type=int, default=1, help="random lives of a group")
+    parser.addoption("--first-life", type=int, default=1, help="seed of the first life")
     parser.addoption(
         "--refused-scenes", type=int, default=12, help="scenes in which Slack refuses"
     )
