@@ -218,9 +218,7 @@ def accepted_for_actor(
             f"{quoted_title(practice)} has already been accepted{kind}, so nothing has "
             "changed."
         )
-    text = (
-        f"{quoted_title(practice)} has been accepted{kind}. I've notified the author."
-    )
+    text = f"{quoted_title(practice)} has been accepted{kind}.{_notified(practice)}"
     steps = [practice_buttons.undo(practice)]
     if not practice.content.themes:
         steps.insert(0, themes_button(practice.sig_id, practice.ref))
@@ -234,12 +232,14 @@ def accepted_for_actor(
 
 def rejected_for_actor(practice: Practice) -> Post:
     """Confirm a rejection to the decision-maker."""
-    text = f"*{practice.ref}* has been rejected. I've sent the author your reason."
+    text = f"*{practice.ref}* has been rejected."
     if practice.status is not PracticeStatus.REJECTED:
         text = (
             f"The changes to *{practice.ref}* have been rejected, so the previous "
-            "version still applies. I've sent the author your reason."
+            "version still applies."
         )
+    if practice.author_id:
+        text += " I've sent the author your reason."
     return paragraph(text, practice_buttons.undo(practice))
 
 
@@ -247,9 +247,14 @@ def superseded_for_actor(practice: Practice) -> Post:
     """Confirm a replacement to the decision-maker."""
     newer = label(RecordKind.PRACTICE, practice.superseded_by or 0)
     return paragraph(
-        f"*{practice.ref}* has been replaced by *{newer}*. I've notified the author.",
+        f"*{practice.ref}* has been replaced by *{newer}*.{_notified(practice)}",
         practice_buttons.undo(practice),
     )
+
+
+def _notified(practice: Practice) -> str:
+    """Say that the author knows; an imported or anonymised practice has none."""
+    return " I've notified the author." if practice.author_id else ""
 
 
 def withdrawal_prompt(practice: Practice) -> Post:

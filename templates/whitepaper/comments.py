@@ -289,7 +289,9 @@ def position_saved(view: PositionView) -> Post:
 
 def reply_saved(comment: Comment) -> Post:
     """Confirm a reply to a comment."""
-    text = f"Marked as {STATES[comment.state]}. I'll let the author know."
+    text = f"Marked as {STATES[comment.state]}."
+    if comment.person_id and comment.state is not CommentState.OPEN:
+        text += " I'll let the author know if they're still in the group."
     return paragraph(text)
 
 
