@@ -5,8 +5,8 @@ from dataclasses import dataclass
 from datetime import datetime
 from email.message import EmailMessage
 
+from bot.delivery import combining
 from bot.domain.common.outbox import MessageKind, OutboxMessage
-from bot.features.registry import RENDERERS
 from bot.services.email import notifications as email_notifications
 from bot.services.meetings import calendars
 from bot.slack.names import NameCache
@@ -71,7 +71,7 @@ class EmailComposer:
     def _notification(self, links: EmailLinks) -> EmailMessage | None:
         message = self.message
         sig = email_notifications.load_subscribed_group(self.db, message, now=self._now)
-        post = RENDERERS[message.kind](self.db, message)
+        post = combining.render(self.db, message)
         if sig is None or post is None:
             return None
         names = self._names(mentioned_users(post))

@@ -8,6 +8,7 @@ from datetime import UTC, datetime, timedelta
 
 from slack_sdk.errors import SlackApiError
 
+from bot.delivery import combining
 from bot.domain.common.clock import Clock
 from bot.domain.common.outbox import LATE, MessageKind, MessageState, OutboxMessage
 from bot.features.registry import FALLBACKS, RENDERERS, UPDATES
@@ -91,6 +92,8 @@ class OutboxWorker:
         workspace = self.workspaces.of_message(message)
         if workspace is None:
             self._retry_at(message, self.clock() + _MAX_BACKOFF, is_attempt=False)
+        elif sent := combining.sent_as(self.db, message):
+            self._confirm(message, *sent)
         elif is_unwanted(self.db, message):
             self._finish(message, MessageState.CANCELLED, "no reminders are wanted")
         elif address:
@@ -131,7 +134,7 @@ class OutboxWorker:
 
     def _render(self, message: OutboxMessage) -> Post | None:
         """Render a message; a weekly digest includes the deferred ones."""
-        post = RENDERERS[message.kind](self.db, message)
+        post = combining.render(self.db, message)
         if post is None or message.kind not in _DIGESTS:
             return post
         deferred = message_limits.included_in_digest(self.db, message) or ()
@@ -199,7 +202,7 @@ class OutboxWorker:
 
     def _destination(self, message: OutboxMessage) -> Destination | None:
         """Return the destination; None for a reply whose parent was never posted."""
-        if message.thread_key is None:
+        if message.thread_key is None or message.kind in combining.KINDS:
             return Destination(recipient=message.recipient, thread_ts=message.thread_ts)
         thread = delivery.thread_of(self.db, message)
         return Destination(recipient=thread[0], thread_ts=thread[1]) if thread else None

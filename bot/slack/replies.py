@@ -23,7 +23,7 @@ from bot.domain.common.errors import (
 from bot.memory import when_queued
 from bot.slack import errors, modals, payloads
 from bot.slack.payloads import channel_of, group_of, is_from_home, is_on_home, user_of
-from templates.common import buttons, messages
+from templates.common import buttons, combined, messages
 from templates.common.button_values import MalformedValueError
 from templates.common.text import mrkdwn, truncate
 
@@ -139,9 +139,10 @@ def reply(args: Args, post: messages.Post, *, instead: bool = False) -> None:
     ``Listeners``).
     """
     user = user_of(args.body)
-    # The weekly digest has many buttons: the reply to one must not replace it.
+    # These cover several matters: the reply about one must not replace the others.
     is_digest = payloads.outbox_key(args.body).startswith(DigestKey.prefix())
-    instead = instead and not is_digest
+    is_combined = combined.is_combined(args.body.get("message") or {})
+    instead = instead and not is_digest and not is_combined
     if _try_on_screen(args, post, instead=instead):
         return
     if user and is_from_home(args.body):

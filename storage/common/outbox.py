@@ -259,6 +259,18 @@ def cancel(session: Session, *keys: str, reason: str) -> bool:
     return update_rows(session, OutboxRow, ended, key=keys, state=MessageState.PENDING)
 
 
+def set_thread_key(session: Session, message: OutboxMessage, key: str | None) -> bool:
+    """Change what a pending message waits for; False if another worker came first."""
+    return update_rows(
+        session,
+        OutboxRow,
+        {"thread_key": key},
+        id=message.id,
+        state=MessageState.PENDING,
+        thread_key=message.thread_key,
+    )
+
+
 def lock_pending(
     session: Session, sig_id: int, kind: MessageKind, *, recipient: str
 ) -> bool:

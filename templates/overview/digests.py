@@ -12,6 +12,7 @@ from bot.domain.overview.digests import Digest
 from templates import inbox as inbox_views
 from templates.actions import formatting as action_formatting
 from templates.actions import reminders as action_reminders
+from templates.common.combined import MAX_BLOCKS, fits
 from templates.common.messages import (
     Content,
     Post,
@@ -45,9 +46,6 @@ _TITLE_LENGTH = 150
 _DECISION_LENGTH = 250
 _MAX_DECISIONS = 10
 _NAME_LENGTH = 80
-# Slack's limits, minus room for the buttons and closing notes.
-_MAX_BLOCKS = 48
-_MAX_CHARACTERS = 11_500
 
 
 def digest(data: Digest) -> Post:
@@ -89,17 +87,12 @@ def _fit_blocks(summary: Post, added: Sequence[Block]) -> Post:
     """Insert blocks above the last row, leaving any overflow to the Home tab."""
     *blocks, last = summary.blocks
     fitting = list(blocks)
-    while fitting and not _fits((*fitting, *added, last)):
+    while fitting and not fits((*fitting, *added, last)):
         fitting.pop()
     if len(fitting) < len(blocks):
         blocks = [*fitting, section("There's more on my Home tab.")]
     order = (*blocks, *added, last) if blocks else (last, *added)
-    return replace(summary, blocks=order[: _MAX_BLOCKS + 1])
-
-
-def _fits(blocks: Sequence[Block]) -> bool:
-    texts = (getattr(getattr(b, "text", None), "text", "") for b in blocks)
-    return len(blocks) <= _MAX_BLOCKS and sum(map(len, texts)) <= _MAX_CHARACTERS
+    return replace(summary, blocks=order[: MAX_BLOCKS + 1])
 
 
 def _missed(data: Digest) -> Iterator[Content]:

@@ -388,3 +388,14 @@ def test_anonymous_guest_practice_names_no_organisation(group):
     )
 
     assert edited.practice.content.organisation == ""
+
+
+def test_accepting_several_practices_sends_one_email(subscribed):
+    author = email_member(subscribed)
+    shared = [share(subscribed, author, title) for title in ("Calls", "Visits")]
+
+    subscribed.do(practices.accept_all, revisions={p.id: p.revision for p in shared})
+
+    (text,) = [text for text in map(body, subscribed.mails()) if "accepted" in text]
+    assert "Calls" in text
+    assert "Visits" in text

@@ -1,0 +1,35 @@
+"""Several notifications in one message."""
+
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from slack_sdk.models.blocks import Block, DividerBlock
+
+from templates.common.messages import Post
+
+_DIVIDER = "combined"
+# Below Slack's limits, to leave room for a note that the message is late.
+MAX_BLOCKS = 48
+_MAX_CHARACTERS = 11_500
+
+
+def fits(blocks: Sequence[Block]) -> bool:
+    """Whether Slack accepts this much in one message."""
+    texts = (getattr(getattr(b, "text", None), "text", "") for b in blocks)
+    return len(blocks) <= MAX_BLOCKS and sum(map(len, texts)) <= _MAX_CHARACTERS
+
+
+def join(first: Post, second: Post) -> Post | None:
+    """Return one message above the other; None if Slack would reject that."""
+    divider = DividerBlock(block_id=f"{_DIVIDER}:{len(first.blocks)}")
+    blocks = (*first.blocks, divider, *second.blocks)
+    ids = [block.block_id for block in blocks if block.block_id]
+    if not fits(blocks) or len(set(ids)) < len(ids):
+        return None
+    return Post(text=f"{first.text}\n{second.text}", blocks=blocks)
+
+
+def is_combined(message: Mapping[str, Any]) -> bool:
+    """Whether a message in one of Slack's payloads holds several notifications."""
+    blocks = message.get("blocks") or ()
+    return any(block.get("block_id", "").startswith(_DIVIDER) for block in blocks)
