@@ -84,7 +84,10 @@ def load_people(rows: GroupRows) -> dict[str, tuple[ExchangeEntry[MemberRecord],
         select(MembershipRow, PersonRow, OrganisationRow, ContributorCreditRow)
         .join(PersonRow, col(PersonRow.id) == MembershipRow.person_id)
         .outerjoin(
-            OrganisationRow, col(OrganisationRow.id) == MembershipRow.organisation_id
+            OrganisationRow,
+            (col(OrganisationRow.id) == MembershipRow.organisation_id)
+            # A guest who has become a member keeps the link, but it no longer applies.
+            & (col(MembershipRow.role) == Role.EXTERNAL),
         )
         .outerjoin(
             ContributorCreditRow,
