@@ -167,12 +167,26 @@ class _Check:
             # Renumbering shows in the list of references, which is named once.
             if _without_citations(current) != _without_citations(base):
                 yield replace(location, finding=Finding.KEPT)
+                yield from self._kept_wording(location, base, file, following)
             if _word_changes(base, file) == _word_changes(current, following):
                 return
             merged = merge_texts(*("\n".join(text) for text in (base, current, file)))
             expected = [*filter(None, merged.theirs.split("\n"))]
         for finding in _findings(location, current, expected, following):
             yield self._explained(finding, base, file, is_changed=current != base)
+
+    def _kept_wording(
+        self, location: GeneratedEdit, base: _Lines, file: _Lines, following: _Lines
+    ) -> Iterator[GeneratedEdit]:
+        """Yield how people's text in a part that has changed will differ."""
+        part = self.current.by_anchor.get(location.anchor)
+        if part is None or not base or not file:
+            return
+        if part.is_record or (part.region and not part.region.has_default_text):
+            for before, after in _pairs(following, file):
+                yield replace(
+                    location, finding=Finding.KEPT_WORDING, before=before, after=after
+                )
 
     def _explained(
         self, finding: GeneratedEdit, base: _Lines, file: _Lines, *, is_changed: bool
@@ -349,7 +363,7 @@ def _without_listed(
         lines = finding.after.split("\n")
         if finding.anchor == _UNPLACED and finding.finding is Finding.KNOCK_ON:
             continue
-        if _is_merged(finding, merged):
+        if finding.finding is not Finding.KEPT_WORDING and _is_merged(finding, merged):
             yield replace(finding, finding=Finding.KEPT, reason="")
         elif finding.finding is not Finding.NOT_TAKEN or finding.place:
             yield finding

@@ -59,7 +59,7 @@ def merge_sections(versions: SectionVersions) -> dict[str, Merged]:
     For a removed section, the two texts are what has found no other place: as in the
     draft, and as in the file.
     """
-    if versions.stored == versions.draft:
+    if versions.stored == versions.draft and not versions.locked:
         return {key: Merged(text, text) for key, text in versions.file.items()}
     merger = _Merger(versions)
     ours = merger.texts(prefers_file=False)
@@ -126,10 +126,11 @@ class _Merger:
         is_joined = mover.has_emptied(original.key)
         takes_added = (is_split or is_joined) and not is_moved_twice
         changed = other.trace.with_sequel(original, any_added=takes_added)
-        keys = {paragraph.key for paragraph in (original, *changed)}
-        is_blocked = not self._is_writable(moved[0].key)
-        can_stay = mover is file and bool(changed)
-        if not keys.isdisjoint(self._versions.locked) or (is_blocked and not can_stay):
+        is_locked = any(piece.key in self._versions.locked for piece in changed)
+        is_blocked = not self._is_writable(moved[0].key) or (
+            is_locked and mover is file
+        )
+        if is_blocked and not (mover is file and changed):
             return
         text = _merged(original.text, _text_of(moved), _text_of(changed))
         if mover is file:

@@ -11,6 +11,7 @@ from datetime import date
 from functools import cached_property
 
 from bot.domain.common import names
+from bot.domain.common.diff import similarity
 from bot.domain.common.merging import merge_order, moved_items
 from bot.domain.whitepaper import Section, SectionMode, Snapshot, assemble
 from bot.domain.whitepaper import outline as outlines
@@ -25,6 +26,7 @@ from templates.whitepaper.documents.plain_text import plain_line
 _ANNEX_LETTER = re.compile(r"^Annex(?: [A-Z])?\b")
 # A longer paragraph on the cover is an abstract, not a subtitle.
 _MAX_NEW_SUBTITLE = 120
+_MIN_CORRECTION_SIMILARITY = 50  # per cent; less means a different text
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -227,7 +229,7 @@ def cover_changes(
         changes.append(
             OutlineChange(aspect=Aspect.TITLE, before=now.title, after=title)
         )
-    subtitle, rest = _split_subtitle(original, cover, printed_subtitle)
+    subtitle, rest = _split_subtitle(original, cover, printed_subtitle, now.group_name)
     is_current = words.subtitle(now) == printed_subtitle
     # The default subtitle would disappear with the default title.
     is_new = subtitle != printed_subtitle or (changes and subtitle != paper.subtitle)
@@ -245,7 +247,9 @@ def _fits(title: str) -> bool:
     return len(title) <= outlines.PAPER_TITLE_LIMIT
 
 
-def _split_subtitle(original: Part, cover: Part, printed: str) -> tuple[str, Part]:
+def _split_subtitle(
+    original: Part, cover: Part, printed: str, group_name: str
+) -> tuple[str, Part]:
     """Return the subtitle in the file, and the cover with the draft's in its place."""
     old = original.blocks[:1] if printed else ()
     if (
@@ -261,6 +265,9 @@ def _split_subtitle(original: Part, cover: Part, printed: str) -> tuple[str, Par
     text = plain_line(first.text) if first else ""
     # Without a subtitle before, an edit of the line below the title is not one.
     is_inserted = all(block.letters in rest for block in following)
+    # But Word gives the group's name the style of a subtitle, so people type over it.
+    if [plain_line(block.text) for block in following] == [group_name]:
+        is_inserted |= similarity(text, group_name) < _MIN_CORRECTION_SIMILARITY
     is_subtitle = (
         first is not None
         and not (first.region or first.level or first.letters in others)

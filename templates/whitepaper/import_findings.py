@@ -8,12 +8,14 @@ from bot.domain.group.themes import LABEL_LIMIT
 from bot.domain.whitepaper.models import SUMMARY, TITLE_PAGE, SectionMode
 from bot.domain.whitepaper.record_fields import PRACTICE, RecordKey
 from bot.domain.whitepaper.reimport import GeneratedEdit
-from templates.whitepaper.documents.plain_text import PICTURE
+from templates.practices.labels import ACCEPTED_AS
+from templates.whitepaper.documents.plain_text import PICTURE, is_caption
 from templates.whitepaper.outline import MODES
 
 _RECOMMENDATION = re.compile(r"\((R-[0-9]+)\)")
 _LABEL = re.compile(r"[^.:]{1,60}[.:] (?P<text>.+)", re.DOTALL)
 _FACTS_SEPARATOR = " · "
+_LABELS = {label.lower() for label in ACCEPTED_AS.values()}
 _AUTOMATIC = "This text is filled in from the group's records."
 
 
@@ -176,8 +178,8 @@ def _in_record(edit: GeneratedEdit, key: RecordKey) -> Advice:
     text = edit.before or edit.after
     if edit.reason:
         return Advice(f"{edit.reason}.", _view_record(key))
-    if PICTURE in text and key.kind == PRACTICE:
-        reason = "A practice has one picture, which is printed below its key facts."
+    if (PICTURE in text or is_caption(text)) and key.kind == PRACTICE:
+        reason = "A practice has one picture, in a fixed place and without a caption."
         return Advice(reason, Fix("Change picture", f"/practice picture {key.ref}"))
     cited = _RECOMMENDATION.search(text)
     if text.startswith("Related recommendation") and cited:
@@ -198,6 +200,8 @@ def _in_key_facts(edit: GeneratedEdit, key: RecordKey) -> Advice:
     if any(country_names.is_country(fact.rpartition(", ")[2]) for fact in changed):
         reason = "I can read a place with its country, such as Tartu, Estonia."
         return Advice(reason, Fix("Edit region", f"{form.command} details"))
+    if any(fact.lower() in _LABELS for fact in changed):
+        return Advice("This label was chosen when the practice was accepted.")
     if any(fact.startswith("Contributed by ") for fact in changed):
         reason = (
             "“Contributed by” names the author's cluster. To name a lead organisation "

@@ -10,6 +10,7 @@ from bot.domain.whitepaper.record_fields import PURPOSE, FieldKey
 from bot.domain.whitepaper.reimport import (
     BodyEdit,
     ChangeAuthor,
+    Finding,
     GeneratedEdit,
     MergeOutcome,
     PaperImportPlan,
@@ -90,6 +91,12 @@ def items(plan: PaperImportPlan) -> Iterator[PreviewItem]:
             remark="The references are renumbered." if any(renumbered) else "",
             changes=[_knock_on(e) for e in plan.knock_on if e not in renumbered],
         )
+    if kept := [edit for edit in plan.kept if edit.finding == Finding.KEPT_WORDING]:
+        yield PreviewItem(
+            heading="Newer text that will differ from your file",
+            remark="This stays in the paper. To change it, edit a new draft.",
+            changes=[*map(_knock_on, kept)],
+        )
 
 
 def _plain(markdown: str) -> str:
@@ -123,7 +130,9 @@ def conflict_item(edit: BodyEdit) -> PreviewItem:
     return PreviewItem(
         heading=f"Needs a decision: {edit.title}",
         remark=remark,
-        changes=[TextChange("Saved text, compared with your file", *versions)],
+        changes=[
+            TextChange("Where your file conflicts with the saved text", *versions)
+        ],
         other=edit.other,
     )
 
@@ -231,6 +240,10 @@ def outline_lines(plan: PaperImportPlan) -> Iterator[str]:
             iter(_describe(replace(change, subject=change.key))), "The new order"
         )
         yield f"{line}: no longer applies, as this has been changed since"
+    yield from _kept_lines(plan)
+
+
+def _kept_lines(plan: PaperImportPlan) -> Iterator[str]:
     if plan.is_excerpt:
         yield "This file has only part of the paper, so I won't delete what it lacks."
     for reason in dict.fromkeys(edit.reason for edit in plan.kept if edit.reason):

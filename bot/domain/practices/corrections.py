@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from typing import Any
 
-from bot.domain.common.merging import merge
+from bot.domain.common.merging import merge_texts
 from bot.domain.practices.content import FORMATTABLE, PracticeContent
 from bot.domain.practices.models import Practice
 from bot.domain.practices.validation import LIMITS, changed_fields
@@ -85,11 +85,11 @@ def without_correction(
         merged = None
         if name in LIMITS and name not in {*before.formatted} ^ {*content.formatted}:
             texts = (getattr(each, name) or "" for each in (after, content, before))
-            merged = merge(*texts)
-        if merged is None:
+            merged = merge_texts(*texts)
+        if merged is None or not merged.is_clean:
             is_whole = False
-        else:
-            changes: dict[str, Any] = {name: merged}
+        if merged is not None:
+            changes: dict[str, Any] = {name: merged.ours}
             restored = replace(restored, **changes)
     return restored, is_whole
 

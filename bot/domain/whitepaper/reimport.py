@@ -101,12 +101,14 @@ class Finding(StrEnum):
     """Why the next draft will differ from a file. The values are stored with imports.
 
     ``not_taken``: an edit cannot be imported. ``knock_on``: automatic text follows from
-    one that can. ``kept``: someone has changed the paper since the file's draft.
+    one that can. ``kept``: someone has changed the paper since the file's draft, and
+    ``kept_wording`` shows the words that differ as a result.
     """
 
     NOT_TAKEN = "not_taken"
     KNOCK_ON = "knock_on"
     KEPT = "kept"
+    KEPT_WORDING = "kept_wording"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

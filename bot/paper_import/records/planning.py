@@ -3,6 +3,7 @@
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from itertools import pairwise
 
 from bot.domain.common.diff import similarity
 from bot.domain.common.merging import merge_texts
@@ -25,6 +26,7 @@ from bot.domain.whitepaper.record_fields import (
 )
 from bot.domain.whitepaper.reimport import (
     BodyEdit,
+    GeneratedEdit,
     MergeOutcome,
     PaperImportPlan,
     RecordEdit,
@@ -49,6 +51,7 @@ from bot.paper_import.records.lines import (
 )
 from bot.paper_import.records.placement import Slot
 from bot.paper_import.records.substance import suggested_kind
+from templates.whitepaper.documents.plain_text import is_caption
 
 _PASSAGE = re.compile(
     r"^#+ [^\n]*\{#(?P<anchor>[pr]-[0-9]+)\}\n.*?(?=^#+ [^\n]*\{#|^<!--|\Z)",
@@ -92,7 +95,7 @@ def with_record_edits(
             continue
         passage = Passage(
             printed_lines(_NOT_TEXT.sub("", note.before)),
-            printed_lines(_NOT_TEXT.sub("", note.after)),
+            printed_lines(_NOT_TEXT.sub("", _without_new_caption(note))),
         )
         if passage.after:
             (before, after), facts = split_off_facts(records[key], passage)
@@ -103,6 +106,17 @@ def with_record_edits(
         records=tuple(edit for edit in edits if edit.fields),
         generated=tuple(note for note in plan.generated if not note.is_passage),
     )
+
+
+def _without_new_caption(passage: GeneratedEdit) -> str:
+    """Leave a caption for the check to list; as text, it would lose its picture."""
+    blocks = passage.after.split("\n\n")
+    captions = {
+        block
+        for above, block in pairwise(blocks)
+        if above.startswith("![") and is_caption(block) and block not in passage.before
+    }
+    return "\n\n".join(block for block in blocks if block not in captions)
 
 
 def _lines(texts: Texts) -> dict[str, list[Line]]:

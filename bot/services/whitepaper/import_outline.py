@@ -9,6 +9,7 @@ from bot.domain.common.text import shorten
 from bot.domain.group.clusters import Theme
 from bot.domain.practices.images import ALT_LIMIT, Picture, image_name, pasted_name
 from bot.domain.whitepaper import SectionMode
+from bot.domain.whitepaper.models import opening_key
 from bot.domain.whitepaper.outline import initial_paper
 from bot.domain.whitepaper.outline_changes import YES, Aspect, OutlineChange
 from bot.domain.whitepaper.record_fields import (
@@ -208,6 +209,8 @@ def _set_theme_label(work: UnitOfWork, slug: str, label: str) -> None:
         locked = theme_rows.lock(work.session, work.sig.id, theme.id)
         theme_rows.save_details(work.session, replace(locked, label=label))
         work.audit("edited", "theme", theme.id)
+        if opening := sections_by_key(work.session, work.sig).get(opening_key(theme)):
+            section_rows.update(work.session, opening, title=label)
 
 
 def _set_pictures(work: UnitOfWork, changes: Sequence[OutlineChange]) -> None:

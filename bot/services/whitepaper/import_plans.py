@@ -118,7 +118,7 @@ def _with_findings(
         plan,
         generated=(*found(Finding.NOT_TAKEN), *plan.generated),
         knock_on=found(Finding.KNOCK_ON),
-        kept=found(Finding.KEPT),
+        kept=(*found(Finding.KEPT), *found(Finding.KEPT_WORDING)),
     )
 
 

@@ -1,7 +1,7 @@
 """Undoes an import as a whole, keeping whatever has been changed since."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from bot.domain.common.clock import Clock
@@ -32,7 +32,8 @@ from bot.domain.whitepaper.outline_changes import (
     is_outline_only,
 )
 from bot.domain.whitepaper.record_fields import PURPOSE, FieldKey, RecordKey
-from bot.domain.whitepaper.sections import REASON_LIMIT
+from bot.domain.whitepaper.sections import REASON_LIMIT, StoredSection
+from bot.paper_import.moves import SectionVersions, merge_sections
 from bot.paper_import.records.planning import wording_of
 from bot.services.group.setup.settings import change_objectives
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
@@ -171,7 +172,7 @@ class _Undo:
     def run(self, journal: Sequence[OutlineChange], *, reason: str) -> None:
         by_aspect = defaultdict[Aspect, list[OutlineChange]](list)
         for change in journal:
-            if reversal := self._reversal(change):
+            if not _is_section_text(change) and (reversal := self._reversal(change)):
                 by_aspect[change.aspect].append(reversal)
         texts = by_aspect.pop(Aspect.TEXT, [])
         for change in by_aspect.pop(Aspect.REVISION, []):
@@ -180,7 +181,11 @@ class _Undo:
             change.key for change in journal if change.aspect is Aspect.OUTDATED
         }
         self._restore_records(texts, outdated)
-        self._restore_sections(texts, reason)
+        removals = by_aspect[Aspect.REMOVED]
+        returning = [change for change in removals if not change.after]
+        by_aspect[Aspect.REMOVED] = [change for change in removals if change.after]
+        import_outline.apply_changes(self._work, returning, batch=self._batch)
+        self._restore_sections(journal, returning, reason)
         labels = by_aspect[Aspect.THEME_LABEL]
         added = [change.key for change in labels if not change.after]
         by_aspect[Aspect.THEME_LABEL] = [change for change in labels if change.after]
@@ -231,16 +236,24 @@ class _Undo:
             self.left.append(section.title)
         return not (section.has_words or section.locked)
 
-    def _restore_sections(self, texts: Sequence[OutlineChange], reason: str) -> None:
+    def _restore_sections(
+        self,
+        journal: Sequence[OutlineChange],
+        returning: Sequence[OutlineChange],
+        reason: str,
+    ) -> None:
+        """Merge the former texts in, so that both ends of a move go back together."""
         by_key = sections_by_key(self._work.session, self._work.sig)
-        for change in (change for change in texts if change.key in by_key):
-            stored = by_key[change.key]
+        versions = _section_versions(journal, returning, by_key)
+        for key, merged in merge_sections(versions).items():
+            stored = by_key[key]
             section = stored.section
-            if section.locked or section.is_removed or not section.is_protected:
+            is_held = key in versions.locked or key not in versions.stored
+            if is_held or not merged.is_clean:
                 self.left.append(section.title)
-            else:
+            if not is_held and merged.ours.strip() != stored.body.strip():
                 write_revision(
-                    self._work, stored, change.after, section.revision, reason
+                    self._work, stored, merged.ours, section.revision, reason
                 )
 
     def _restore_practice(self, change: OutlineChange) -> None:
@@ -291,6 +304,30 @@ class _Undo:
         for theme in theme_rows.themes(session, self._work.sig.id):
             if theme.slug in slugs and not usage[theme.id].is_used:
                 theme_rows.remove(session, theme)
+
+
+def _is_section_text(change: OutlineChange) -> bool:
+    return change.aspect is Aspect.TEXT and not FieldKey.parse(change.key)
+
+
+def _section_versions(
+    journal: Sequence[OutlineChange],
+    returning: Sequence[OutlineChange],
+    by_key: Mapping[str, StoredSection],
+) -> SectionVersions:
+    """Return the texts before an import as if they were edits of those after it."""
+    changes = [c for c in journal if _is_section_text(c) and c.key in by_key]
+    sections = [by_key[change.key].section for change in changes]
+    printed = [s for s in sections if s.is_protected and not s.is_removed]
+    # A removed chapter has kept its text, which has not been printed since.
+    hidden = {change.key: by_key[change.key].body for change in returning}
+    empty = dict.fromkeys(hidden, "")
+    return SectionVersions(
+        draft=empty | {change.key: change.after for change in changes},
+        stored=empty | {section.key: section.body or "" for section in printed},
+        file=hidden | {change.key: change.before for change in changes},
+        locked={section.key for section in printed if section.locked},
+    )
 
 
 def _by_record(

@@ -15,6 +15,14 @@ _NOTE = re.compile(r"\[\^(?P<label>[^\]\s]+)\]")
 _TAG = re.compile(r"</?su[bp]>")
 _BREAK = re.compile(r"<br\s*/?>")
 _CITATIONS = re.compile(r"References?: [0-9, ]+")
+_CAPTION = re.compile(
+    r"[*_]*(?:(?:Figure|Fig\.|Photo|Picture|Image|Source)[\s\d\\]*[:.]|©)"
+)
+
+
+def is_caption(text: str) -> bool:
+    """Whether a paragraph starts as a picture's caption or credit does."""
+    return _CAPTION.match(text) is not None
 
 
 def is_citation_line(line: str) -> bool:

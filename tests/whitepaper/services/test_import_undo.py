@@ -8,6 +8,9 @@ from bot.services.whitepaper import import_undo, imports
 
 from support.corrected_paper import STATEMENT, seed_records
 from support.edited_group import next_draft, open_group, without_part
+from support.open_markdown import OpenMarkdown
+
+INVITATION = "We invite other networks to send their cases."
 
 
 @pytest.fixture
@@ -122,3 +125,68 @@ def test_undo_brings_back_the_endorsements(sqlite_database):
 
     assert paper.recommendation(1).recommendation.statement == STATEMENT
     assert not paper.recommendation(1).has_outdated_replies
+
+
+def moving_the_invitation(paper):
+    markdown = next_draft(paper)[0].replace(INVITATION, "")
+    return markdown.replace("Our mandate", f"{INVITATION}\n\nOur mandate")
+
+
+def test_undo_moves_a_paragraph_back_into_a_text_that_was_changed_again(paper):
+    markdown = moving_the_invitation(paper).replace("prevention", "housing")
+    import_id = imported(paper, markdown, paper.editor)
+    paper.write("outlook", paper.body("outlook").replace("housing", "transport"))
+
+    assert undo(paper, import_id).left == ("Outlook",)
+
+    assert f"transport.\n\n{INVITATION}" in paper.body("outlook")
+    assert text(paper).count(INVITATION) == 1
+
+
+@pytest.mark.parametrize("key", ["outlook", "introduction"])
+def test_undo_leaves_a_move_if_either_end_is_locked(paper, key):
+    import_id = imported(paper, moving_the_invitation(paper), paper.editor)
+    paper.update_section(key, locked=True)
+
+    assert undo(paper, import_id).left == (key.title(),)
+
+    assert text(paper).count(INVITATION) == 1
+
+
+@pytest.mark.parametrize("who", ["chair", "editor"])
+def test_undoing_a_join_takes_later_corrections_along(paper, who):
+    before = paper.bodies()
+    file = OpenMarkdown(next_draft(paper)[0])
+    file.delete([block for block in file.blocks if block.text == "Barriers"])
+    import_id = imported(paper, file.save().decode(), getattr(paper, who))
+    paper.write("introduction", paper.body("introduction").replace("long t", "slow t"))
+
+    assert undo(paper, import_id, paper.chair).left == ()
+
+    assert paper.body("introduction").split() == before["introduction"].split()
+    assert (
+        paper.body("barriers").split()
+        == before["barriers"].replace("long t", "slow t").split()
+    )
+
+
+def test_undoing_a_split_takes_later_corrections_along(paper):
+    markdown = next_draft(paper)[0].replace(INVITATION, f"## Call\n\n{INVITATION}")
+    import_id = imported(paper, markdown, paper.chair)
+    paper.write("call", INVITATION.replace("invite", "urge"))
+
+    assert undo(paper, import_id, paper.chair).left == ()
+
+    assert "We urge" in paper.body("outlook")
+    assert "\n".join(text(paper)).count("send their cases") == 1
+
+
+def test_undo_restores_a_paragraph_of_a_practice_that_was_changed_again(paper):
+    review = "A yearly review keeps phone advice on course."
+    markdown = next_draft(paper)[0].replace(review, "")
+    import_id = imported(paper, markdown.replace("district", "town", 1), paper.chair)
+    imported(paper, next_draft(paper)[0].replace("one town", "one city"), paper.chair)
+
+    assert undo(paper, import_id, paper.chair).left == ("P-1",)
+
+    assert review in text(paper)

@@ -289,3 +289,12 @@ def test_paragraph_that_is_moved_into_a_removed_chapter_stays_where_it_was(paper
 
     assert INVITATION in paper.body("outlook")
     assert INVITATION in [edit.after for edit in plan.generated]
+
+
+def test_preview_shows_an_earlier_edit_that_the_file_no_longer_has(paper):
+    text = draft(paper)
+    first = text.replace("prevention", "housing")
+
+    plan = import_both(paper, first, text.replace("invite", "urge"))
+
+    assert "+ The next edition will look at housing." in plain_text("draft.md", plan)

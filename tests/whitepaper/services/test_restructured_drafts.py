@@ -611,3 +611,31 @@ def test_paragraph_without_letters_can_be_deleted_in_word():
     blocks = [WordBlock(text="one", letters="one"), WordBlock(text="[…]", letters="")]
 
     assert apply_edits("one\n\n[…]", blocks, BlockEdits({1: []})) == "one"
+
+
+def test_subtitle_can_be_typed_over_the_groups_name(paper):
+    text = draft(paper).replace("# Digitalisation white paper", "# Closer to home")
+    paper.import_draft(re.sub("\nGood practices and.*", "", text), paper.chair)
+
+    edited = draft(paper).replace("\nDigitalisation\n", "\nEight cases\n")
+
+    assert "The subtitle “Eight cases” is added" in shown(paper, edited)
+
+
+def test_introduction_takes_the_new_name_of_its_theme(paper):
+    heading = "### Staff skills {#theme-skills}"
+    paper.import_draft(draft(paper).replace(heading, f"{heading}\n\nSkills matter."))
+
+    paper.import_draft(draft(paper).replace("### Staff skills", "### People"))
+
+    assert paper.stored("theme-skills").section.title == "People"
+
+
+def test_caption_does_not_become_the_text_of_a_practice(paper):
+    picture = "![Ward](ward.jpg)\n\nPhoto: Lakeside Hospital"
+    text = draft(paper).replace("**Results.**", f"{picture}\n\n**Results.**", 1)
+
+    plan = paper.preview_import(text).plan
+
+    assert plan.records == ()
+    assert any("Photo: Lakeside" in edit.after for edit in plan.comments)
