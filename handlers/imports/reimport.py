@@ -18,6 +18,7 @@ from bot.slack import files as slack_files
 from bot.slack.files import SharedFile
 from bot.slack.router import Request, Router
 from handlers.group.names import slack_names
+from handlers.group.old_uploads import require_no_erasure_since
 from templates.actions import files as action_files
 from templates.common.messages import Post
 from templates.imports import reimport as reimport_views
@@ -59,6 +60,7 @@ def _apply(request: Request) -> None:
     button = request.value_as(reimport_views.ReimportButton)
     caller = request.for_group(button.sig_id).caller  # authorise before downloading
     request = replace(request, known_caller=caller)
+    require_no_erasure_since(request)
     file = slack_files.fetch(request.args.client, button.file_id, require=require_size)
     reimport = _read(request, file)
     if reimport.problems or not reimport.changes:

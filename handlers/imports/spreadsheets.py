@@ -22,6 +22,7 @@ from bot.slack.files import SharedFile
 from bot.slack.router import Request, Router
 from bot.uploads import spreadsheets
 from handlers.group.names import slack_names
+from handlers.group.old_uploads import require_no_erasure_since
 from templates.common.messages import sentence
 from templates.imports import spreadsheets as spreadsheet_views
 
@@ -56,7 +57,9 @@ def _handle_table(request: Request, file: SharedFile, _: str) -> None:
 def _read_button(request: Request) -> tuple[Request, ButtonPayload]:
     payload = spreadsheet_views.read_button(request.value)
     caller = request.for_group(payload["g"]).caller
-    return replace(request, known_caller=caller), payload
+    request = replace(request, known_caller=caller)
+    require_no_erasure_since(request)
+    return request, payload
 
 
 def _read_as(request: Request) -> None:

@@ -28,6 +28,7 @@ from bot.slack.shortcuts import in_loading_view
 from bot.uploads.classification import classify, read_as
 from bot.uploads.drafts import has_draft_suffix, is_draft
 from handlers.group.names import plain_text, slack_names
+from handlers.group.old_uploads import require_no_erasure_since
 from templates.group import picker
 from templates.imports import uploads as upload_views
 from templates.whitepaper.documents.export import is_edition_file
@@ -247,6 +248,7 @@ def _scope_to_button(request: Request) -> Request:
     request = request.for_group(sig_id)
     # A newcomer joins at this point.
     members.require_access(request.deps.clock, request.caller)
+    require_no_erasure_since(request)
     if source.file_id:
         request.args.body["file_id"] = source.file_id
     else:

@@ -29,6 +29,7 @@ from bot.slack.replies import in_same_modal
 from bot.slack.router import AfterAck, Request, Router
 from bot.slack.scopes import PROPOSE_SHORTCUT, SAVE_SHORTCUT
 from bot.uploads import workbooks
+from handlers.group.old_uploads import require_no_erasure_since
 from handlers.practices.short_form import open_draft
 from templates.common import forms
 from templates.practices import imports as practice_imports
@@ -120,6 +121,7 @@ def _read_target_file(
     target = practice_imports.read_file(request.value)
     request = request.for_group(target.sig_id)
     request.require(Permission.SUBMIT_PRACTICE)
+    require_no_erasure_since(request)
     file = slack_files.fetch(request.args.client, target.file_id, require=require_size)
     return request, file, _read(request, file, target.page), target
 

@@ -62,6 +62,12 @@ def last_event_id(
     return session.exec(statement).first() or 0
 
 
+def has_event_since(session: Session, sig_id: int, verb: str, since: datetime) -> bool:
+    """Whether an event with this verb has been recorded after that time."""
+    statement = select(AuditEventRow.id).filter_by(sig_id=sig_id, verb=verb)
+    return session.exec(statement.where(AuditEventRow.at > since)).first() is not None
+
+
 def claim_idempotency_key(session: Session, key: str, now: datetime) -> bool:
     """Claim an idempotency key; return whether it is new.
 

@@ -5,8 +5,9 @@ import pytest
 from templates.common import combined
 from templates.common.messages import button, paragraph
 
-from life.checks import copies
+from life.checks import copies, erasure
 from life.rules import everyday, meetings, membership, practices
+from support import filled_forms
 
 
 @pytest.fixture
@@ -87,3 +88,23 @@ def test_withdrawn_minutes_bring_the_chair_one_message(group, pause):
     (message,) = [o for o in event.outputs if o.reader is chair and o.kind == "message"]
     assert "have been withdrawn" in message.text
     assert ("Do you have notes" in message.text) is (pause == "off")
+
+
+def test_old_buttons_do_not_read_an_erased_name_from_slack_again(group):
+    chair = group.chair
+    member = group.someone("member")
+    table = f"Action;Status\nThank {member.name};open\n".encode()
+    form = filled_forms.as_markdown(filled_forms.ANSWERS | {"title": member.name})
+    old = chair.upload("actions.csv", table).offered()
+    old += chair.upload("form.md", form.encode()).offered()
+    old += chair.say(
+        f"Minutes\nWe met.\nDecision: Thank {member.name}.\nAction: Write"
+    ).offered()
+    membership.erase(group, member)
+
+    for action_id in ("spreadsheet_take", "practice_import_take", "content_is_table"):
+        assert any(button.action_id == action_id for button in old)
+        assert "deleted since you sent this" in chair.press(action_id, old).last.reply
+
+    erasure.check_tables(group)
+    assert "Saved" in chair.upload("new.csv", table).press("Save.*").last.reply

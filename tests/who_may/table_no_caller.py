@@ -24,6 +24,7 @@ NO_CALLER = {
     "exchange.import_table": OPERATOR,
     "overview.home.select_group": OWN_HOME,
     "overview.home.stale_tabs": PERIODIC_JOB,
+    "group.erasures.require_none_since": "a button, once its caller is known",
     "group.callers.groups_in": NEWCOMER,
     "minutes.live.close_past": PERIODIC_JOB,
     "overview.home.record_opened": SLACK,
