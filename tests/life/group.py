@@ -106,10 +106,14 @@ class Group:
 
     def perform(self, actor, description, request):
         """Make a request, wait for all that follows, and check it."""
+        self.clock.advance(seconds=1)
+        if actor and self.bot.has_due_messages():  # these are no result of the request
+            self._observe(None, None)
         self.log.append(f"  {actor or 'Convenor'} {description}")
         self.requests += 1
-        self.clock.advance(seconds=1)
-        result = request()
+        return self._observe(actor, request())
+
+    def _observe(self, actor, result):
         self.bot.settle()
         outputs = self._new_outputs()
         if isinstance(result, Output):

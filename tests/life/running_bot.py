@@ -102,9 +102,12 @@ class RunningBot:
     def settle(self):
         """Wait until the bot has done and sent everything that is due."""
         self._wait_until_idle()
-        if self.rows(_DUE, now=self.now):
+        if self.has_due_messages():
             self.convenor._mail_worker.wake()  # which then wakes the one for Slack
             self._wait_until_idle()
+
+    def has_due_messages(self):
+        return bool(self.rows(_DUE, now=self.now))
 
     def _wait_until_idle(self):
         """Wait for the bot's work, and for the events that this makes Slack send."""
