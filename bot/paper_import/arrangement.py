@@ -20,7 +20,7 @@ from bot.paper_import.structure import Versions, anchor_of, new_places
 
 _NO_THEME_TITLE = "Further practices"
 _UPLOADED = re.compile(rf"{PASTED.pattern}|p-[0-9]+\.jpg")
-_PICTURE = re.compile(r"!\[(?P<alt>(?:\\.|[^\]\\\n])*)\]\((?P<name>[^()\n]*)\)")
+PICTURE_MARKUP = re.compile(r"!\[(?P<alt>(?:\\.|[^\]\\\n])*)\]\((?P<name>[^()\n]*)\)")
 
 
 def name_new_themes(
@@ -255,8 +255,8 @@ def picture_changes(versions: Versions) -> Iterator[OutlineChange]:
         part = versions.file.by_anchor.get(original.anchor)
         if part is None:
             continue
-        old = {match["name"] for match in _PICTURE.finditer(original.markdown)}
-        new = {m["name"]: m["alt"] for m in _PICTURE.finditer(part.markdown)}
+        old = {match["name"] for match in PICTURE_MARKUP.finditer(original.markdown)}
+        new = {m["name"]: m["alt"] for m in PICTURE_MARKUP.finditer(part.markdown)}
         added = [name for name in new if name not in old and _UPLOADED.fullmatch(name)]
         own = f"{original.anchor}.jpg"
         change = OutlineChange(

@@ -24,6 +24,7 @@ from bot.domain.whitepaper.reimport import (
     PaperImportPlan,
     RecordEdit,
 )
+from bot.paper_import.arrangement import PICTURE_MARKUP
 from bot.paper_import.footnotes import footnotes_where_cited, without_orphaned_notes
 from bot.paper_import.outline import (
     CHAPTER_PREFIX,
@@ -262,12 +263,19 @@ def _markdown_by_anchor(outline: Outline) -> dict[str, str]:
     texts = defaultdict[str, list[str]](list)
     for part in outline.parts:
         if part.anchor and not (part.is_record and part.anchor in texts):
-            blocks = [block for block in part.all_blocks if not block.is_prompt]
-            if part.kind is PartKind.PRACTICE:  # its picture has a fixed place
-                blocks.sort(key=lambda block: block.text.startswith("!["))
-            texts[part.anchor] += [block.text for block in blocks]
+            blocks = [block.text for block in part.all_blocks if not block.is_prompt]
+            if part.kind is PartKind.PRACTICE:
+                blocks = _with_pictures_last(blocks)
+            texts[part.anchor] += blocks
     joined = ["\n\n".join(blocks) for blocks in texts.values()]
     return dict(zip(texts, footnotes_where_cited(joined), strict=True))
+
+
+def _with_pictures_last(blocks: Sequence[str]) -> list[str]:
+    """Set a practice's picture apart, since it has a fixed place."""
+    text = "\n\n".join(blocks)
+    pictures = [match[0] for match in PICTURE_MARKUP.finditer(text)]
+    return [PICTURE_MARKUP.sub("", text), *pictures]
 
 
 def _written_lines(outline: Outline) -> set[str]:

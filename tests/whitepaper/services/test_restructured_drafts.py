@@ -639,3 +639,21 @@ def test_caption_does_not_become_the_text_of_a_practice(paper):
 
     assert plan.records == ()
     assert any("Photo: Lakeside" in edit.after for edit in plan.comments)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "words", ["Nobody was in charge of phone", "around phone advice"]
+)
+def test_picture_inside_a_paragraph_is_not_listed_as_not_imported(paper, words):
+    document = docx.Document(BytesIO(render_docx(draft(paper)).content))
+    paragraph = [p for p in document.paragraphs if words in p.text][-1]
+    paragraph.add_run().add_picture(BytesIO(photo((200, 150))))
+    paragraph.add_run(" And more.")
+    file = BytesIO()
+    document.save(file)
+
+    plan = preview_file(paper, "draft.docx", file.getvalue()).plan
+
+    assert [change.aspect for change in plan.changes] == [Aspect.PICTURE]
+    assert plan.generated == ()
