@@ -172,11 +172,7 @@ def _items(inbox: Inbox) -> Iterator[list[Block]]:
         remind = practice_buttons.button(
             "Ask the author", practice_buttons.REMIND, idea
         )
-        yield [
-            section(
-                text, remind if idea.author_user_id else practice_buttons.read(idea)
-            )
-        ]
+        yield [section(text, remind if idea.author_id else practice_buttons.read(idea))]
     for action in inbox.overdue_actions:
         line = action_formatting.line(action, inbox.today)
         yield blocks_of(line, action_formatting.overdue_buttons(action))

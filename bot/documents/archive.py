@@ -110,9 +110,13 @@ class OfficeArchive:
         with self._open(name) as file:
             return file.read(_MAX_UNZIPPED_BYTES)
 
+    def is_too_large(self, name: str) -> bool:
+        """Whether a part exists but is too large to unpack."""
+        return name in self and self._zip.getinfo(name).file_size > _MAX_UNZIPPED_BYTES
+
     def image(self, name: str) -> bytes:
         """Return an image, or nothing if it is missing or too large; none is kept."""
-        if name not in self or self._zip.getinfo(name).file_size > _MAX_UNZIPPED_BYTES:
+        if name not in self or self.is_too_large(name):
             return b""
         return self.read(name)
 

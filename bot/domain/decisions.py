@@ -103,6 +103,7 @@ class DecisionView:
     tally: VoteTally
     names: Mapping[str, str]
     count: QuorumCount
+    own_choice: VoteChoice | None = None
 
     @property
     def decision(self) -> Decision:

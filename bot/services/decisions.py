@@ -45,6 +45,7 @@ from bot.services.group.unit_of_work import (
 )
 from bot.services.meetings import threads
 from bot.services.meetings.lookup import quorum_count, seats_of, voting_cluster_of
+from bot.services.meetings.unreached_voters import report_unreached_voters
 from storage.common import outbox
 from storage.common.conditions import After
 from storage.group.successions import lineage
@@ -60,8 +61,13 @@ def list_decisions(work: UserUnitOfWork) -> tuple[RecordedDecision, ...]:
 
 @query(Permission.READ_DECISIONS)
 def get_decision(work: UserUnitOfWork, *, number: int) -> DecisionView:
-    """Return one decision with its tally."""
-    return decision_view(work, decision_rows.find(work.session, work.sig.id, number))
+    """Return one decision with its tally and the vote of the caller's cluster."""
+    view = decision_view(work, decision_rows.find(work.session, work.sig.id, number))
+    if not view.tally.voters:
+        return view
+    own = seats_of(work).voting_key_of(work.caller.actor.cluster_id)
+    choices = (choice for choice, keys in view.tally.by_choice.items() if own in keys)
+    return replace(view, own_choice=next(choices, None))
 
 
 @message_loader
@@ -216,6 +222,7 @@ def record(
     if due is not None:  # this message closes the procedure, so it never expires
         key = key_of(decision_id, "due")
         work.notify_channel(MessageKind.DECISION_DECIDED, decision_id, key=key, due=due)
+        report_unreached_voters(work, MessageKind.DECISION_RECORDED, key)
     work.audit("recorded", "decision", decision_id)
     return stored
 

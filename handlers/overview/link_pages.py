@@ -9,6 +9,7 @@ from http import HTTPStatus
 
 from bot.domain.common.errors import ConvenorError, InvalidInputError, NotSavedError
 from bot.domain.common.file_positions import FilePosition, RawAnswer
+from bot.domain.common.permissions import Role
 from bot.domain.common.text import digest
 from bot.domain.group.mailboxes import LinkPurpose
 from bot.domain.meetings import Rsvp
@@ -131,9 +132,10 @@ def _share(request: LinkRequest, form: WebPage) -> WebPage:
     practice = request.run(
         practices.share, nonce=nonce, idea=idea, survey_id=request.link.record_id
     )
-    return link_pages.thanks(
-        f"It has been shared with the group as {practice.ref}. You can add details "
-        "later."
+    return link_pages.shared(
+        practice,
+        consent_url=request.url_of(LinkPurpose.PRACTICE, practice.id),
+        edit_url=request.url_of(LinkPurpose.EDIT, practice.id),
     )
 
 
@@ -214,6 +216,9 @@ def _settings(request: LinkRequest) -> WebPage:
     subscription = request.run(subscription_service.list_subscriptions).own
     has_agreed = bool(subscription and subscription.agreed_at)
     if request.link.purpose is LinkPurpose.AGREE and not has_agreed:
+        is_guest = request.caller.actor.role is Role.EXTERNAL
+        if is_guest and not request.caller.person.user_id:
+            return link_pages.guest_opt_in(privacy_texts.lines(notice))
         return link_pages.opt_in(privacy_texts.lines(notice))
     return link_pages.settings(
         privacy_texts.lines(notice),

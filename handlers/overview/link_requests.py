@@ -4,10 +4,13 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import ParamSpec, TypeVar
 
-from bot.domain.group.mailboxes import SignedLink
+from bot.domain.common.errors import NotFoundError
+from bot.domain.group.mailboxes import LinkPurpose, SignedLink
+from bot.services.email import subscriptions
 from bot.services.group.callers import Caller
 from bot.services.group.unit_of_work import UseCase
 from bot.slack.deps import Deps
+from templates.email.messages import EmailLinks
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -31,3 +34,11 @@ class LinkRequest:
         if self.values:
             self.deps.wake()
         return result
+
+    def url_of(self, purpose: LinkPurpose, record_id: int) -> str:
+        """Return the URL of another page for the link's owner."""
+        mailbox = self.run(subscriptions.list_subscriptions).own
+        if mailbox is None:
+            raise NotFoundError("You no longer take part by email.")
+        links = EmailLinks(self.deps.public_url or "", mailbox)
+        return links.lasting(purpose, record_id, self.deps.clock())

@@ -50,8 +50,8 @@ def position(request: LinkRequest) -> WebPage:
 def vote(request: LinkRequest) -> WebPage:
     """Show a written procedure, or cast the cluster's vote."""
     number = request.link.record_id
-    recorded = request.run(decisions.get_decision, number=number).recorded
-    page = task_pages.vote(recorded, now=request.deps.clock())
+    view = request.run(decisions.get_decision, number=number)
+    page = task_pages.vote(view, now=request.deps.clock())
     if request["do"] not in page.buttons:
         return page
     if request["version"] != page.hidden["version"]:

@@ -3,7 +3,7 @@
 from collections import Counter
 from datetime import datetime
 
-from bot.domain.common.message_routes import EMAILED
+from bot.domain.common.message_routes import SLACK_ONLY, SUBSCRIBED
 from bot.domain.common.outbox import Downtime, MessageKind, OutboxMessage
 from templates.common.messages import Post, blocks_of, paragraph, sentence
 from templates.common.text import mrkdwn
@@ -119,6 +119,7 @@ _TOPICS = {
     "edition": "about the white paper",
     "paper": "about the white paper",
     "role": "about their membership",
+    "round": "about a consultation",
     "poll": "about a date poll",
 }
 _MAX_LINES = 5
@@ -148,9 +149,9 @@ def delivery_failed(message: OutboxMessage, *more: OutboxMessage, reason: str) -
 
 def not_reached(kind: MessageKind, names: list[str]) -> Post:
     """Tell a sender who did not get the message about their change."""
-    reason = "they aren't in Slack, and this can't be sent by email"
-    if kind in EMAILED:
-        reason = "they aren't in Slack and don't get the group's emails"
+    reason = "I can't reach them in Slack, and they don't get the group's emails"
+    if kind in SLACK_ONLY | SUBSCRIBED:
+        reason = "they aren't in Slack, and this can't be sent by email"
     return sentence(
         f"I couldn't send the {_describe_kind(kind)} to {series(names)}: {reason}. "
         f"{_BY_HAND}"

@@ -1,17 +1,18 @@
 """Plain-text emails; invitations also carry a calendar part (RFC 6047).
 
-The standard library builds headers from single-line values and rejects line breaks, so
-user input cannot inject a header.
+Headers are built from single-line values, so user input cannot inject a header.
 """
 
 from collections.abc import Callable
-from datetime import datetime
+from datetime import datetime, time, timedelta
+from email.header import Header
 from email.headerregistry import Address
 from email.message import EmailMessage
 from email.policy import SMTP
 from email.utils import format_datetime
 from functools import partial
 from typing import NamedTuple, TypedDict, Unpack
+from zoneinfo import ZoneInfo
 
 from bot.domain.common.text import normalise, normalise_line
 from bot.domain.email.upcoming import EmailContent, Upcoming
@@ -39,6 +40,8 @@ _SUBJECTS = {
     LinkPurpose.SETTINGS: "Your new links",
     LinkPurpose.DATA: "View, download or delete your data",
 }
+_CONSENT_SUBJECT = "Permission needed to publish your practice:"
+_PAPER_OFFER = "Would you like the group's white paper when it's published? Subscribe:"
 _TASKS = {
     ItemKind.REVIEW: "Review {ref} {title}",
     ItemKind.SECTION: "Write the white paper section “{title}”",
@@ -79,6 +82,9 @@ def invitation_email(
 ) -> EmailMessage:
     """Return an invitation email; use one ``message_id`` per meeting revision."""
     body = introduction + _invitation_body(invitation, links)
+    if introduction and links and not links.mailbox.agreed_at:
+        opt_in_url = links.lasting(LinkPurpose.AGREE, 0, head["date"])
+        body += f"\n{_PAPER_OFFER}\n{opt_in_url}\n"
     message = build_email(invitation.sig, _subject(invitation), body, links, **head)
     message.add_alternative(
         ics_file(invitation, mail_from=head["mail_from"]),
@@ -104,12 +110,10 @@ def request_email(
     lines = [introduction.strip() or normalise_line(content.sig.name)]
     zone = content.sig.zone_for(None)
     for request in content.requests:
-        until = upcoming_views.format_time(request.until.astimezone(zone), zone.key)
-        prompt = normalise_line(f"{_SUBJECTS[request.purpose]} {request.title}")
         lines += [
             "",
-            prompt,
-            f"Please respond by {until}:",
+            _prompt(request),
+            f"Please respond by {_deadline(request.until, zone)}:",
             links.url_for(content.to.link(request)),
         ]
     link = partial(links.lasting, now=head["date"])
@@ -123,9 +127,23 @@ def request_email(
         lines += ["", heading, *(f"- {item}" for item in items)] if items else []
     if content.purpose is LinkPurpose.AGREE:
         lines += ["", "If you ignore this email, you won't receive any more."]
-    topic = "" if content.upcoming else content.requests[0].title
-    subject = normalise_line(f"{_SUBJECTS[content.purpose]} {topic}")
+    subject = (
+        _SUBJECTS[content.purpose] if content.upcoming else _prompt(content.requests[0])
+    )
     return build_email(content.sig, subject, "\n".join(lines) + "\n", links, **head)
+
+
+def _prompt(request: EmailRequest) -> str:
+    ask = _CONSENT_SUBJECT if request.needs_only_consent else _SUBJECTS[request.purpose]
+    return normalise_line(f"{ask} {request.title}")
+
+
+def _deadline(until: datetime, zone: ZoneInfo) -> str:
+    """Format a deadline; midnight is shown as the end of the last day."""
+    local = until.astimezone(zone)
+    if local.time() == time.min:
+        local -= timedelta(minutes=1)
+    return upcoming_views.format_time(local, zone.key)
 
 
 def _tasks(
@@ -162,7 +180,9 @@ def build_email(
 ) -> EmailMessage:
     """Return a plain-text email from a group, with the link to unsubscribe."""
     message = EmailMessage(policy=SMTP.clone(refold_source="none"))
-    message["Subject"] = _escape_encoded_words(truncate(subject, _MAX_SUBJECT))
+    subject = _escape_encoded_words(truncate(normalise_line(subject), _MAX_SUBJECT))
+    # The policy's own folding loses the space between two encoded words.
+    message.set_raw("Subject", Header(subject, header_name="Subject").encode())
     local, _, domain = head["mail_from"].rpartition("@")
     name = _escape_encoded_words(truncate(normalise_line(sig.name), _MAX_NAME))
     message["From"] = Address(display_name=name, username=local, domain=domain)

@@ -7,7 +7,7 @@ from typing import NamedTuple
 from bot.domain.common.privacy import PrivacyChoices
 from bot.domain.meetings.rsvps import RsvpView
 from bot.domain.polls import VoterAnswers
-from bot.domain.practices import offline_form
+from bot.domain.practices import Practice, PracticeStatus, offline_form
 from bot.domain.practices.corrections import TEXT_FIELDS
 from bot.domain.practices.follow_ups import FollowUpQuestion
 from bot.domain.surveys import SurveyView
@@ -97,6 +97,16 @@ def opt_in(notice: Sequence[str]) -> WebPage:
     )
     buttons = {SEND: "Yes, subscribe", NOTHING: "No, delete my address"}
     return WebPage("Take part by email?", [text], buttons, below=notice)
+
+
+def guest_opt_in(notice: Sequence[str]) -> WebPage:
+    """Return the opt-in page for a guest, who gets invitations in any case."""
+    text = (
+        "While you're a guest, you'll receive each newly published edition, news about "
+        "your action items and a weekly digest."
+    )
+    buttons = {SEND: "Yes, subscribe"}
+    return WebPage("Get the white paper by email?", [text], buttons, below=notice)
 
 
 def settings(
@@ -197,6 +207,17 @@ def survey(view: SurveyView) -> WebPage:
     ]
     lines = [until, "Please don't include anything that could identify a patient."]
     return WebPage(f"Practices about {view.survey.text}", lines, buttons, inputs)
+
+
+def shared(practice: Practice, *, consent_url: str, edit_url: str) -> WebPage:
+    """Confirm a shared practice, and link to the next steps."""
+    lines = [f"It has been shared with the group as {practice.ref}."]
+    links = {}
+    if practice.status is PracticeStatus.IDEA:
+        lines.append("It can only go in the white paper with your permission.")
+        links[consent_url] = "Next: check it and allow publication"
+    links[edit_url] = "Add details (save this link to do it later)"
+    return WebPage("Thank you!", lines, links=links)
 
 
 def question(

@@ -7,7 +7,8 @@ from http import HTTPStatus
 
 from bot.domain.actions import ActionItem
 from bot.domain.common.text import digest
-from bot.domain.meetings.decisions import RecordedDecision, VoteChoice
+from bot.domain.decisions import DecisionView
+from bot.domain.meetings.decisions import VoteChoice
 from bot.domain.practices import Practice, PracticeStatus, page_form
 from bot.domain.practices.corrections import CorrectionView
 from bot.domain.practices.models import EDITABLE
@@ -69,15 +70,18 @@ def position(view: RecommendationView) -> WebPage:
     )
 
 
-def vote(recorded: RecordedDecision, *, now: datetime) -> WebPage:
+def vote(view: DecisionView, *, now: datetime) -> WebPage:
     """Return the page for a cluster's vote in a written procedure."""
-    decision = recorded.decision
+    decision = view.decision
     title = f"Vote on {decision.ref}"
-    if not recorded.is_open or recorded.is_over(now):
-        return WebPage(title, [decision.text], problem="Voting has closed.")
+    lines = [decision.text]
+    if view.own_choice:
+        lines.append(f"Your cluster's vote: {view.own_choice.word}.")
+    if not view.recorded.is_open or view.recorded.is_over(now):
+        return WebPage(title, lines, problem="Voting has closed.")
     return WebPage(
         title,
-        [decision.text, "Each cluster has one vote. A new vote replaces its last one."],
+        [*lines, "Each cluster has one vote. A new vote replaces its last one."],
         {choice.value: choice.word for choice in VoteChoice},
         hidden={"version": digest(decision.text)},
     )

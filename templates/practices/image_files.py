@@ -9,6 +9,7 @@ from bot.domain.practices.images import (
     LOGO,
     MAX_PIXELS,
     PASTED,
+    ImageTooLargeError,
     Picture,
     require_size,
 )
@@ -37,14 +38,14 @@ def shrink_image(data: bytes) -> bytes:
         with Image.open(BytesIO(data), formats=FORMATS) as image:
             image.draft(None, max_size)
             if image.width * image.height > MAX_PIXELS:
-                raise InvalidInputError({"file": _TOO_LARGE})
+                raise ImageTooLargeError({"file": _TOO_LARGE})
             # In place and shrunk first: each copy of a large image takes 100 MB.
             ImageOps.exif_transpose(image, in_place=True)
             upright = image if image.mode in {"RGB", "RGBA"} else image.convert("RGBA")
             upright.thumbnail(max_size)
             upright = upright.convert("RGBA")
     except Image.DecompressionBombError:
-        raise InvalidInputError({"file": _TOO_LARGE}) from None
+        raise ImageTooLargeError({"file": _TOO_LARGE}) from None
     except (OSError, ValueError, SyntaxError):
         raise InvalidInputError({"file": _NOT_AN_IMAGE}) from None
     background = Image.new("RGB", upright.size, "white")

@@ -282,6 +282,10 @@ class BodyReader:
         click = drawing.find(f"*/{{*}}docPr/{A}hlinkClick")
         for node in drawing.iter(f"{A}blip", "{*}imagedata"):
             entry = self._targets.get(node.get(f"{R}embed") or node.get(f"{R}id"))
+            if entry and self._package.archive.is_too_large(entry.target):
+                label = alt or names.get("name", "")
+                self._losses.append(Loss(LossKind.LARGE_PICTURE, label))
+                continue
             if not entry or not self._package.archive.image(entry.target):
                 self._losses.append(Loss(LossKind.PICTURE, "a linked or missing image"))
                 continue

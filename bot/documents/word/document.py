@@ -150,5 +150,6 @@ def _omissions(body: WordBody, *, has_comments: bool) -> Iterator[str]:
         yield "I left out the hidden text."
     if has_comments:
         yield _COMMENTS_LEFT_OUT
-    if body.images or any(loss.kind == LossKind.PICTURE for loss in body.losses):
+    pictures = {LossKind.PICTURE, LossKind.LARGE_PICTURE}
+    if body.images or any(loss.kind in pictures for loss in body.losses):
         yield IMAGES_LEFT_OUT

@@ -81,6 +81,7 @@ class EmailRequest(NamedTuple):
     record_id: int = 0
     title: str = ""
     round: int = 0
+    needs_only_consent: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

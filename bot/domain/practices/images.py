@@ -64,8 +64,12 @@ def pasted_checksum(name: str) -> str:
     return name.removeprefix("picture-").removesuffix(".jpg")
 
 
+class ImageTooLargeError(InvalidInputError):
+    """An image has too many bytes or pixels."""
+
+
 def require_size(size: int) -> None:
     """Raise ``InvalidInputError`` if an image is too large."""
     if size > MAX_BYTES:
         message = f"Please choose an image of up to {MAX_BYTES // 1_000_000} MB."
-        raise InvalidInputError({"file": message})
+        raise ImageTooLargeError({"file": message})

@@ -174,6 +174,9 @@ class LossKind(StrEnum):
     HIDDEN = "Hidden text is left out"
     CHART = "Charts are left out (paste them as pictures to keep them)"
     PICTURE = "Pictures are left out unless they are embedded JPEG, PNG, WebP or GIF"
+    LARGE_PICTURE = (
+        "Pictures that are too large (over 10 MB or 25 megapixels) are left out"
+    )
     MANY_PICTURES = "Only 30 new pictures are imported from one file. Left out"
     PICTURE_LINKED = "Pictures that are not in the file become links"
     SHAPE = "Drawn shapes are left out"

@@ -19,6 +19,7 @@ from bot.domain.practices.image_looks import looks_like
 from bot.domain.practices.images import (
     PASTED,
     PLACED,
+    ImageTooLargeError,
     Picture,
     original_name,
     pasted_name,
@@ -121,6 +122,9 @@ class ImageCollector:
             return ""
         try:
             small = shrink_image(data)
+        except ImageTooLargeError:
+            self.losses.append(Loss(LossKind.LARGE_PICTURE, label))
+            return ""
         except InvalidInputError:
             self.losses.append(Loss(LossKind.PICTURE, label))
             return ""

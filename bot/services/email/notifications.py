@@ -26,6 +26,7 @@ from bot.services.group.callers import Caller
 from bot.services.group.members import queries as member_queries
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, message_loader
 from bot.services.meetings import calendars
+from bot.services.practices.follow_ups import next_required_question
 from bot.services.waiting import queries as waiting_queries
 from bot.services.waiting.notifications import is_digest_due
 from storage.common import outbox
@@ -215,7 +216,14 @@ def _requests(work: UserUnitOfWork, waiting: Waiting) -> Iterator[EmailRequest]:
             )
     for idea in waiting.ideas:
         until = work.now + GRACE_PERIOD
-        yield EmailRequest(LinkPurpose.PRACTICE, until, idea.id, idea.content.title)
+        question = next_required_question(work, idea)
+        yield EmailRequest(
+            LinkPurpose.PRACTICE,
+            until,
+            idea.id,
+            idea.content.title,
+            needs_only_consent=question is not None and question.name is None,
+        )
 
 
 def _wants_digest(

@@ -180,7 +180,7 @@ class UnitOfWork:
             self.enqueue(kind, record_id, to=person.recipient, **options)
         # Nobody expects Slack's work of an imported role holder who has no address.
         elif kind in EMAILED or self.can_reach(person):
-            self._report_not_reached(person, kind, options["key"])
+            self.report_not_reached(person, kind, options["key"])
 
     def can_reach(self, person: Person) -> bool:
         """Whether a person has a Slack account or takes part by email."""
@@ -196,7 +196,7 @@ class UnitOfWork:
             if mailbox.is_subscribed(self.today) and not mailbox.member.person.user_id
         ]
 
-    def _report_not_reached(self, person: Person, kind: MessageKind, key: str) -> None:
+    def report_not_reached(self, person: Person, kind: MessageKind, key: str) -> None:
         """Tell the actor, in one notice for everyone who misses this kind."""
         if self.actor_id is None or self.actor_id == person.id:
             return

@@ -29,6 +29,7 @@ from bot.services.practices.notifications import (
     store_version,
 )
 from bot.services.practices.queries import lock_editable, may_accept
+from storage.group import members as member_rows
 from storage.practices import corrections as correction_rows
 from storage.practices import records as practice_rows
 from storage.practices.queries import revision_content
@@ -53,8 +54,12 @@ def correct(
     *,
     batch: str,
     needed: int = DEFAULT_REVIEWS,
+    reports_unreached: bool = True,
 ) -> None:
-    """Save new content for locked practices, and send each author one message."""
+    """Save new content for locked practices, and send each author one message.
+
+    Without ``reports_unreached``, the caller itself says who could not be told.
+    """
     if isinstance(work, UserUnitOfWork):
         work.require(Permission.ACCEPT_PRACTICE)
     for before, content in changes:
@@ -71,7 +76,10 @@ def correct(
         correction_id = correction_rows.add(work.session, correction)
         # The key is the same for all of an author's practices, so one message is sent.
         key = f"correction:{work.sig.id}:{batch}:{practice.author_id}"
-        _tell_author(work, practice, MessageKind.PRACTICE_CORRECTED, correction_id, key)
+        if reports_unreached or reachable_author(work, practice):
+            _tell_author(
+                work, practice, MessageKind.PRACTICE_CORRECTED, correction_id, key
+            )
 
 
 def _revise(
@@ -94,9 +102,13 @@ def _tell_author(
     correction_id: int,
     key: str,
 ) -> None:
-    author = reachable_author(work, practice)
-    if author and author.id != work.actor_id:
+    if practice.author_id is None or practice.author_id == work.actor_id:
+        return
+    if author := reachable_author(work, practice):
         work.notify_user(author, kind, correction_id, key=key)
+    else:
+        author = member_rows.person(work.session, practice.author_id)
+        work.report_not_reached(author, kind, key)
 
 
 @query(None)

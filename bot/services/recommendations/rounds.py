@@ -34,6 +34,7 @@ from bot.services.group.unit_of_work import (
     message_loader,
 )
 from bot.services.meetings.lookup import voting_cluster_of
+from bot.services.meetings.unreached_voters import report_unreached_voters
 from bot.services.recommendations import decision_log
 from bot.services.recommendations.commands import stale_result, success, view_of
 from storage import recommendations as recommendation_rows
@@ -200,6 +201,7 @@ def _announce(work: UnitOfWork, record: RecommendationRecord) -> None:
     key, reminder_key = _question_keys(record.id, consultation)
     end = consultation.closes_at
     work.notify_channel(MessageKind.ROUND_OPENED, record.id, key=key, until=end)
+    report_unreached_voters(work, MessageKind.ROUND_OPENED, key)
     due = sig.after_quiet_hours(end - REMINDER, sig.zone)
     if work.now < due < end:
         kind = MessageKind.ROUND_REMINDER

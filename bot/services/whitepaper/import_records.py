@@ -184,6 +184,7 @@ def save_records(
     kinds: Mapping[str, ChangeKind],
     batch: str,
     needed: int,
+    reports_unreached: bool = False,
 ) -> None:
     """Save the texts that apply cleanly.
 
@@ -218,7 +219,13 @@ def save_records(
             _require_unchanged(edit, sig_rows.lock(work.session, work.sig.id).version)
             change_objectives(work, texts[PURPOSE])
     if practices:
-        corrections.correct(work, practices, batch=batch, needed=needed)
+        corrections.correct(
+            work,
+            practices,
+            batch=batch,
+            needed=needed,
+            reports_unreached=reports_unreached,
+        )
 
 
 def _require_unchanged(edit: RecordEdit, revision: int) -> None:
@@ -258,4 +265,6 @@ def save_resolution(
         suggested_kind=resolution.kind,
     )
     batch = f"conflict-{conflict.id}"
-    save_records(work, [edit], kinds={}, batch=batch, needed=needed)
+    save_records(
+        work, [edit], kinds={}, batch=batch, needed=needed, reports_unreached=True
+    )

@@ -129,13 +129,25 @@ def _origin(boxes: Sequence[CaseBox]) -> str:
 
 
 def _contributors(paper: Document) -> str:
+    """Name the contributing clusters, then other credited organisations (guests')."""
     active = [profile for profile in paper.clusters if profile.practices]
-    if not active:
+    clusters = sorted(profile.cluster.name for profile in active)
+    credited = {number for profile in active for number in profile.practices}
+    others = []
+    for organisation in paper.contributors.organisations:
+        is_new = organisation.name and organisation.name not in clusters
+        if is_new and not credited.issuperset(organisation.practices):
+            others.append(organisation.name)
+            credited.update(organisation.practices)
+    if not credited:
         return ""
-    names = wording.series(sorted(profile.cluster.name for profile in active))
-    if len(active) > _MAX_NAMES:
-        names = f"{wording.number(len(active))} of the group's clusters"
-    if sum(len(profile.practices) for profile in active) < len(paper.register):
+    if len(clusters) > _MAX_NAMES:
+        clusters = [f"{wording.number(len(clusters))} of the group's clusters"]
+    if len(others) > _MAX_NAMES:
+        noun = "other organisation" if clusters else "organisation"
+        others = [wording.spelled(len(others), noun)]
+    names = wording.series([*clusters, *others])
+    if len(credited) < len(paper.register):
         return words.full_stop(f"Contributors include {names}")
     subject = "The practice was" if len(paper.register) == 1 else "The practices were"
     return words.full_stop(f"{subject} contributed by {names}")

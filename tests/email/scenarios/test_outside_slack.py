@@ -3,6 +3,8 @@
 import re
 from dataclasses import replace
 from datetime import date
+from email import message_from_bytes, policy
+from functools import partial
 
 import pytest
 
@@ -12,7 +14,8 @@ from bot.domain.common.outbox import MessageKind
 from bot.domain.decisions import DecisionProposal
 from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.practices import Attribution, ShortFormAnswers
-from bot.services import decisions, practices, surveys
+from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
+from bot.services import decisions, inbox, practices, surveys
 from bot.services.actions import commands as action_commands
 from bot.services.actions import creation as action_creation
 from bot.services.actions import queries as action_queries
@@ -21,11 +24,15 @@ from bot.services.group import members
 from bot.services.group.unit_of_work import UserUnitOfWork
 from bot.services.meetings import guests, rsvps
 from bot.services.overview import privacy
+from bot.services.practices import corrections
 from bot.services.practices import decisions as practice_decisions
 from bot.services.recommendations import commands as recommendations
 from bot.services.recommendations import rounds
 from bot.services.scheduling import creation
 from bot.services.whitepaper import editions, imports, publishing
+from templates.common.words import long_date
+from templates.email.messages import build_email
+from templates.inbox import listing
 from templates.whitepaper.documents.drafts import build_draft
 from templates.whitepaper.import_previews import outcome
 
@@ -399,3 +406,149 @@ def test_accepting_several_practices_sends_one_email(subscribed):
     (text,) = [text for text in map(body, subscribed.mails()) if "accepted" in text]
     assert "Calls" in text
     assert "Visits" in text
+
+
+def test_publication_is_allowed_straight_after_sharing(subscribed):
+    subscribed.ask("remote care", "practices")
+    shared = answer(subscribed.link("call"), "send", title="Remote care", **ANSWERS)
+    consent, details = re.findall(r'<a href="(.*?)"', shared.text)
+
+    assert answer(details, "send", problem="Long queues.").status == 200
+    assert "may be published" in visit(consent).text
+    assert subscribed.do(practices.find, number=1).consent is None
+    answer(consent, "send")
+    assert subscribed.do(practices.find, number=1).status == "submitted"
+
+
+@pytest.mark.parametrize(
+    ("result", "subject"), [("Fewer visits.", "Permission"), ("", "More details")]
+)
+def test_request_about_an_idea_says_what_is_missing(subscribed, clock, result, subject):
+    idea = ShortFormAnswers(title="Remote care", **ANSWERS | {"result": result})
+    run(subscribed, email_member(subscribed), practices.share, nonce="i", idea=idea)
+    clock.advance(days=4)
+
+    (mail,) = (m for m in subscribed.mails() if "Remote care" in m["Subject"])
+
+    assert mail["Subject"].startswith(subject)
+    assert mail["Subject"] in body(mail)
+
+
+def test_inbox_offers_to_ask_an_email_author(subscribed, clock):
+    idea = ShortFormAnswers(title="Remote care", **ANSWERS)
+    run(subscribed, email_member(subscribed), practices.share, nonce="i", idea=idea)
+    clock.advance(days=15)
+
+    with subscribed.deps.db.read() as session:
+        work = UserUnitOfWork.for_caller(subscribed.chair, session, clock())
+        assert "Ask the author" in str(listing(inbox.pending(work)).content())
+
+
+@pytest.mark.parametrize("ask", [consult, open_vote])
+@pytest.mark.parametrize("has_colleague", [False, True])
+def test_chair_learns_that_a_cluster_cannot_be_asked(group, slack, ask, has_colleague):
+    if has_colleague:
+        group.invite()
+        visit(group.link("agree"), do="send")
+    values = {"name": "Port", "cluster": group.cluster.key, "email": f"p.{ADDRESS}"}
+    group.do(subscriptions.invite, values=values)
+
+    ask(group)
+
+    notices = told(group, slack, "UCHAIR", "to Port: I can't reach them")
+    assert len(notices) == (0 if has_colleague else 1)
+
+
+def test_chair_learns_that_the_objector_was_not_reached(subscribed, slack):
+    author = email_member(subscribed)
+    subscribed.do(practices.accept, practice_id=share(subscribed, author).id)
+    reword_in_draft(subscribed, "Nurses", "Doctors")
+    answer(subscribed.link("objection"), "send", reason="They are nurses.")
+    visit(subscribed.link("settings"), do="nothing")
+
+    subscribed.do(corrections.decide, correction_id=1, restores=True)
+
+    assert told(subscribed, slack, "UCHAIR", "about a practice to Island Office")
+
+
+@pytest.mark.parametrize(
+    ("credit", "sentence"),
+    [
+        (Attribution.ORGANISATION, f"were contributed by {{}} and {HOSPITAL}."),
+        (Attribution.ANONYMOUS, "Contributors include {}."),
+    ],
+)
+def test_summary_credits_the_guests_organisation(subscribed, credit, sentence):
+    guest = invite_guest(subscribed)
+    own = share(subscribed, guest, "Drones")
+    change = partial(replace, attribution=credit, organisation=HOSPITAL)
+    run(
+        subscribed, guest, practices.edit, practice_id=own.id, revision=1, change=change
+    )
+    for practice in (own, share(subscribed, email_member(subscribed))):
+        subscribed.do(practices.accept, practice_id=practice.id)
+
+    assert sentence.format(subscribed.cluster.name) in draft(subscribed).markdown
+
+
+def test_guests_first_email_offers_the_paper(group):
+    schedule(group)
+    guest = {"name": "Pharmacist", "email": ADDRESS}
+    group.do(guests.invite, values=guest_terms(group) | guest)
+    (mail,) = group.mails()
+    assert "white paper" in body(mail)
+    link = links_in(mail)["agree"]
+
+    assert "Get the white paper by email?" in visit(link).text
+    assert "now subscribed" in answer(link, "send").text
+
+
+def test_subject_survives_folding(group, clock):
+    head = {"to": ADDRESS, "mail_from": ADDRESS, "message_id": "<a@b>", "date": clock()}
+    for title in ("“Snowmobile nurse”", "Snowmobile nurse", "Sähkö ja lämpö"):
+        for length in range(1, 60):
+            subject = f"A suggestion {'x' * length} for P-3 {title}"
+            mail = build_email(group.chair.sig, subject, "", None, **head)
+            received = message_from_bytes(mail.as_bytes(), policy=policy.default)
+            assert received["Subject"] == subject
+
+
+def test_deadline_names_the_last_day(subscribed):
+    open_vote(subscribed)
+    last_day = long_date(date.fromisoformat(subscribed.day(7)))
+
+    assert f"{last_day}, 23:59" in body(subscribed.mails()[-1])
+
+
+def test_vote_page_shows_the_vote_that_was_cast(subscribed, clock):
+    open_vote(subscribed)
+    link = subscribed.link("vote")
+    assert "Your cluster's vote" not in visit(link).text
+
+    answer(link, "against")
+
+    assert "Your cluster's vote: Against." in visit(link).text
+    clock.advance(days=9)
+    assert "Your cluster's vote: Against." in visit(link).text
+
+
+def test_editor_learns_that_a_conflicts_author_was_not_reached(subscribed, slack):
+    group = subscribed
+    group.do(practices.accept, practice_id=share(group, email_member(group)).id)
+    visit(group.link("settings"), do="nothing")
+    edition = group.do(editions.save_edition, edition=draft(group))
+    for word in ("Doctors", "Midwives"):
+        data = edition.markdown.replace("Nurses", word).encode()
+        preview = group.do(imports.preview_import, file_name=f"{word}.md", data=data)
+        group.do(imports.apply_import, import_id=preview.import_id)
+    assert not told(group, slack, "UCHAIR", "I couldn't send")  # the import says so
+    (conflict,) = group.do(imports.list_conflicts)
+    resolution = ConflictResolution(
+        conflict_id=conflict.id,
+        side=ConflictSide.FROM_FILE,
+        base_revision=group.do(imports.get_conflict, conflict_id=conflict.id).revision,
+    )
+
+    group.do(imports.resolve_conflict, resolution=resolution)
+
+    assert told(group, slack, "UCHAIR", "about a practice to Island Office")

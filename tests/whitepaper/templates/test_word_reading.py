@@ -5,8 +5,11 @@ import zipfile
 from dataclasses import replace
 from io import BytesIO
 
+import docx
 import pytest
+from PIL import Image
 
+from bot.domain.practices.images import MAX_BYTES, MAX_PIXELS
 from bot.domain.whitepaper.markers import Region, split_regions
 from bot.domain.whitepaper.reimport import LossKind
 from bot.paper_import.manuscript import from_word
@@ -223,6 +226,23 @@ def test_heading_in_a_style_of_ones_own_starts_a_chapter(word, markdown):
 
     assert body(result).strip() == "The start."
     assert "\n## Aims\n\nThe end." in result.markdown
+
+
+@pytest.mark.parametrize(
+    ("side", "padding"), [(1, 13_000_000), (1, 40_000_000), (5_001, 0)]
+)
+def test_large_picture_is_called_too_large(side, padding):
+    picture = BytesIO()
+    Image.new("1", (side, side)).save(picture, "PNG")
+    picture.write(bytes(padding))
+    document = docx.Document()
+    document.add_paragraph("A map.").add_run().add_picture(picture)
+    document.save(file := BytesIO())
+
+    (loss,) = from_word(file.getvalue()).losses
+
+    assert "too large" in loss.kind
+    assert f"{MAX_BYTES // 10**6} MB or {MAX_PIXELS // 10**6} megapixels" in loss.kind
 
 
 def test_smartart_keeps_text():
