@@ -79,6 +79,7 @@ FTS_TABLES = {table.name: f"{table.name}_fts" for table in (DOCUMENT, WORD)}
 _WATCHED = {
     "practice": ("practices", "id"),
     "practice_revision": ("practices", "practice_id"),
+    "consent": ("practices", "practice_id"),
     "practice_theme": ("revision", "revision_id"),
     "practice_network": ("revision", "revision_id"),
     "theme": ("theme", "id"),

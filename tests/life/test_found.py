@@ -2,12 +2,17 @@
 
 import pytest
 
+from bot.services.group import members
+from bot.services.group.unit_of_work import UserUnitOfWork
+from bot.services.practices import queries
 from templates.common import combined
 from templates.common.messages import button, paragraph
 
 from life.checks import copies, erasure
+from life.group import CHANNEL
 from life.rules import everyday, meetings, membership, practices
 from support import filled_forms
+from support.scenarios_reviews import load_practice
 
 
 @pytest.fixture
@@ -108,3 +113,33 @@ def test_old_buttons_do_not_read_an_erased_name_from_slack_again(group):
 
     erasure.check_tables(group)
     assert "Saved" in chair.upload("new.csv", table).press("Save.*").last.reply
+
+
+def _is_warned_of_duplicate(group, person):
+    db = group.bot.db
+    origin = members.Origin(
+        team_id=group.workspace.team_id, user_id=person.account, channel_id=CHANNEL
+    )
+    content = load_practice(group.bot.convenor).content
+    caller = members.find(db, origin)
+    with db.read() as session:
+        work = UserUnitOfWork.for_caller(caller, session, group.clock())
+        return bool(queries.possible_duplicates(work, content))
+
+
+def test_guest_loses_sight_of_a_practice_when_consent_is_withdrawn(group):
+    author = group.someone("editor")
+    guest = group.someone("external")
+    practices.share(author, what="Drones deliver insulin.")
+    group.chair.type("/practice accept P-1")
+
+    def is_shown(person):
+        lines = ("/practice show P-1", "/sig search drones")
+        shown = {"insulin" in person.type(line).last.reply for line in lines}
+        return {*shown, _is_warned_of_duplicate(group, person)}
+
+    assert is_shown(guest) == {True}
+    author.type("/sig privacy").press("privacy_choose").submit(consents=[])
+
+    assert is_shown(guest) == {False}
+    assert is_shown(group.chair) == {True}

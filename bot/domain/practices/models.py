@@ -343,6 +343,13 @@ class Practice:
         return Attribution.ANONYMOUS in {self.content.attribution, consented}
 
     @property
+    def audience(self) -> Visibility:
+        """Who may read it: only the group, once consent to publish is withdrawn."""
+        if self.consent is not None and self.consent.withdrawn_on is not None:
+            return Visibility.SIG_ONLY
+        return self.content.visibility
+
+    @property
     def is_printable(self) -> bool:
         """Whether the white paper may contain it."""
         return (

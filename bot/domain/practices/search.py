@@ -31,7 +31,7 @@ class ReadableStates:
 
     def __contains__(self, practice: Practice) -> bool:
         states = self.own if practice.author_id == self.person_id else self.others
-        return (practice.status, practice.content.visibility) in states
+        return (practice.status, practice.audience) in states
 
 
 # Of two fields that match equally well, results show the earlier one.

@@ -347,6 +347,8 @@ def possible_duplicates(
             _anonymise(work, loaded[match.practice_id, match.revision]), match.score
         )
         for match in matches
+        # The query does not know about withdrawn consent.
+        if loaded[match.practice_id, match.revision] in reach
     )
 
 

@@ -99,7 +99,7 @@ def state_name(state: PracticeState) -> str:
 def _state_of(practice: Practice | None) -> str:
     if practice is None:
         return ""
-    state = practice.status, practice.content.visibility
+    state = practice.status, practice.audience
     return state_name(state) if practice.number else _PRIVATE
 
 
