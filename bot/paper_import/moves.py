@@ -185,7 +185,7 @@ def _merged(original: str, moved: str, changed: str) -> Merged:
     """Merge a paragraph, whose footnotes get new labels when it is moved in Word."""
     labels = _FOOTNOTE_LABEL.findall(moved)
     old = _FOOTNOTE_LABEL.findall(original)
-    renamed = {}
+    renamed = dict[str, str]()
     for own in (_FOOTNOTE_LABEL.findall(changed), old):
         if len(own) == len(labels) == len(old):
             renamed |= dict(zip(own, labels, strict=True))

@@ -23,6 +23,7 @@ from bot.domain.whitepaper.reimport import (
 )
 from bot.paper_import import arrangement, structure
 from bot.paper_import import sections as section_texts
+from bot.paper_import.automatic_text import with_current_facts
 from bot.paper_import.footnotes import with_notes_in_brackets
 from bot.paper_import.markdown_files import (
     MarkdownFile,
@@ -103,20 +104,13 @@ def plan_draft(
         is_exact=is_exact,
     )
     plan = texts.plan()
-    emptied = {edit.key for edit in plan.clean_edits if not edit.result.strip()}
-    changes += structure.chapter_changes(versions, chapters, emptied)
-    changes += arrangement.theme_changes(versions, themes)
-    changes += arrangement.record_changes(versions)
-    changes += arrangement.picture_changes(versions)
-    # A removed chapter keeps its text, so that it can be restored.
-    removed = {change.key for change in changes if change.aspect is Aspect.REMOVED}
     losses = [*plan.losses, *changed_levels(base, found)]
     if is_exact:
+        plan = replace(plan, changes=tuple(changes))
+        plan = _with_outline_changes(plan, versions, chapters, themes)
         losses += front_matter_edits(incoming, edition.markdown)
     plan = replace(
         plan,
-        bodies=tuple(edit for edit in plan.bodies if edit.key not in removed),
-        changes=tuple(changes) if is_exact else (),
         losses=tuple(losses),
         version=edition.version,
         is_excerpt=is_exact and versions.is_excerpt and bool(edition.version),
@@ -124,6 +118,26 @@ def plan_draft(
     if chapters:
         plan = replace(plan, order=(*structure.with_new_chapters(versions, chapters),))
     return DraftPlan(plan=plan, versions=versions)
+
+
+def _with_outline_changes(
+    plan: PaperImportPlan,
+    versions: Versions,
+    chapters: Sequence[Section],
+    themes: Sequence[Theme],
+) -> PaperImportPlan:
+    emptied = {edit.key for edit in plan.clean_edits if not edit.result.strip()}
+    changes = (
+        *plan.changes,
+        *structure.chapter_changes(versions, chapters, emptied),
+        *arrangement.theme_changes(versions, themes),
+        *arrangement.record_changes(versions),
+        *arrangement.picture_changes(versions),
+    )
+    # A removed chapter keeps its text, so that it can be restored.
+    removed = {change.key for change in changes if change.aspect is Aspect.REMOVED}
+    bodies = tuple(edit for edit in plan.bodies if edit.key not in removed)
+    return replace(plan, changes=changes, bodies=bodies)
 
 
 @dataclass(kw_only=True)
@@ -154,6 +168,7 @@ class _TextPlanner:
         seen = {text.region.key for text in texts}
         unseen = (s for s in sections.values() if s.has_words and s.key not in seen)
         texts += map(section_texts.unseen_text, unseen)
+        texts = with_current_facts(texts, self._passages, self.versions.snapshot)
         texts = section_texts.with_own_footnotes(texts)
         # An empty section always shows its default text, and the check says so.
         texts = [t for t in texts if t.edited.strip() or not t.region.has_default_text]

@@ -38,13 +38,18 @@ class SectionText:
     printed_title: str = ""
 
     @property
+    def is_automatic(self) -> bool:
+        """Whether the draft had a default text here, and nobody has replaced it."""
+        is_empty = self.section is not None and not self.section.has_words
+        return is_empty and self.region.has_default_text
+
+    @property
     def current(self) -> str:
         """The text now. The draft may show more: a default text, or live lines."""
         if self.section is None:
             return self.region.body
         stored = self.section.body or ""
-        is_default = self.region.has_default_text and not stored.strip()
-        is_same = is_default or short_sha(stored) == self.region.sha
+        is_same = self.is_automatic or short_sha(stored) == self.region.sha
         return self.region.body if is_same else stored
 
 
@@ -204,4 +209,5 @@ def _body_edit(text: SectionText, merged: Merged) -> BodyEdit:
         result=result,
         revision=section.revision if section else 0,
         is_new=text.is_new,
+        was_automatic=text.is_automatic,
     )

@@ -75,7 +75,7 @@ def items(plan: PaperImportPlan) -> Iterator[PreviewItem]:
             )
     for body in plan.bodies:
         if body.is_saved and body.result != body.current:
-            remark = "" if body.result.strip() else _EMPTIED
+            remark = _body_remark(body)
             yield PreviewItem(heading=body.title, remark=remark, changes=[_saved(body)])
     if plan.unplaced:
         yield PreviewItem(
@@ -93,10 +93,19 @@ def items(plan: PaperImportPlan) -> Iterator[PreviewItem]:
         )
     if kept := [edit for edit in plan.kept if edit.finding == Finding.KEPT_WORDING]:
         yield PreviewItem(
-            heading="Newer text that will differ from your file",
-            remark="This stays in the paper. To change it, edit a new draft.",
+            heading="Changes made since your draft",
+            remark="Your file doesn't reverse these. To do that, edit a new draft.",
             changes=[*map(_knock_on, kept)],
         )
+
+
+def _body_remark(body: BodyEdit) -> str:
+    if body.was_automatic:
+        return (
+            "This text was automatic. The lines that you've edited will no longer be "
+            "updated, so check their figures before you publish."
+        )
+    return "" if body.result.strip() else _EMPTIED
 
 
 def _plain(markdown: str) -> str:
@@ -239,7 +248,7 @@ def outline_lines(plan: PaperImportPlan) -> Iterator[str]:
         line = next(
             iter(_describe(replace(change, subject=change.key))), "The new order"
         )
-        yield f"{line}: no longer applies, as this has been changed since"
+        yield f"{line}: no longer applies, as this has been approved or changed since"
     yield from _kept_lines(plan)
 
 

@@ -67,6 +67,7 @@ class BodyEdit:
     chapter: str = ""
     is_new: bool = False
     other: ChangeAuthor | None = None
+    was_automatic: bool = False
 
     @property
     def is_saved(self) -> bool:

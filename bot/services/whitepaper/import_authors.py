@@ -1,7 +1,10 @@
 """Finds who made the change that a file's edit conflicts with."""
 
+from collections.abc import Sequence
 from dataclasses import replace
+from itertools import pairwise
 
+from bot.domain.whitepaper.conflicts import ConflictView
 from bot.domain.whitepaper.outline_changes import Aspect
 from bot.domain.whitepaper.record_fields import PRACTICE, RECOMMENDATION, FieldKey
 from bot.domain.whitepaper.reimport import (
@@ -10,7 +13,9 @@ from bot.domain.whitepaper.reimport import (
     MergeOutcome,
     PaperImportPlan,
 )
+from bot.domain.whitepaper.sections import Revision
 from bot.services.group.unit_of_work import UnitOfWork
+from bot.services.whitepaper.import_records import load_records
 from bot.services.whitepaper.sections import member_labels, sections_by_key
 from storage import recommendations as recommendation_rows
 from storage.common import audit
@@ -26,7 +31,8 @@ def with_authors(work: UnitOfWork, plan: PaperImportPlan) -> PaperImportPlan:
     def named(edit: BodyEdit) -> BodyEdit:
         if edit.fate is not MergeOutcome.CONFLICT or edit.current == edit.base:
             return edit
-        return replace(edit, other=last_author(work, edit.key, edit.current))
+        disputed = _changed_words(edit.result, edit.edited)
+        return replace(edit, other=_last_author(work, edit.key, edit.current, disputed))
 
     records = (
         replace(record, fields=tuple(map(named, record.fields)))
@@ -35,10 +41,37 @@ def with_authors(work: UnitOfWork, plan: PaperImportPlan) -> PaperImportPlan:
     return replace(plan, bodies=tuple(map(named, plan.bodies)), records=tuple(records))
 
 
-def last_author(
-    work: UnitOfWork, key: str, text: str, *, except_import: int = 0
+def other_author(work: UnitOfWork, view: ConflictView) -> ChangeAuthor:
+    """Return who made the change that a stored conflict is about."""
+    conflict = view.conflict
+    disputed = _changed_words(view.current, view.from_file)
+    return _last_author(
+        work, conflict.key, view.current, disputed, except_import=conflict.import_id
+    )
+
+
+def _changed_words(one: str, other: str) -> set[tuple[str, str]]:
+    """Return the pairs of neighbouring words that only one of two texts has."""
+    return set(pairwise(["", *one.split()])) ^ set(pairwise(["", *other.split()]))
+
+
+def _versions_since(history: Sequence[str], disputed: set[tuple[str, str]]) -> int:
+    """Count the newest versions of a text that left the disputed words alone."""
+    for count, (newer, older) in enumerate(pairwise(history)):
+        if disputed & _changed_words(newer, older):
+            return count
+    return 0
+
+
+def _last_author(
+    work: UnitOfWork,
+    key: str,
+    text: str,
+    disputed: set[tuple[str, str]],
+    *,
+    except_import: int = 0,
 ) -> ChangeAuthor:
-    """Return who last changed a section or field, which now has this text.
+    """Return who last changed the disputed words of a section's or field's text.
 
     An import that left a conflict has saved its other changes, so ``except_import``
     looks past that one.
@@ -48,9 +81,15 @@ def last_author(
     value = text
     if field and field.record.kind == PRACTICE:
         practice = practice_rows.get(work.session, work.sig.id, field.record.number)
+        records = load_records(work.session, work.sig.id, [field.record]).values()
+        versions = (texts for record in records for texts in record.versions)
+        history = [field.field.text_of(texts[field.name]) for texts in versions]
         aspect = Aspect.REVISION
         key = practice.ref
-        value = str(practice.revision)
+        value = str(practice.revision - _versions_since(history, disputed))
+    elif field is None:
+        history = [*(revision.body for revision in _revisions(work, key)), ""]
+        value = history[_versions_since(history, disputed)]
     for entry in edition_rows.journals(work.session, work.sig.id):
         changes = (c for c in entry.changes if (c.aspect, c.key) == (aspect, key))
         change = next(changes, None)
@@ -63,13 +102,17 @@ def last_author(
     return _author(work, _last_editor(work, key, field, value, is_own=is_own))
 
 
+def _revisions(work: UnitOfWork, key: str) -> Sequence[Revision]:
+    stored = sections_by_key(work.session, work.sig).get(key)
+    return section_rows.revisions(work.session, stored.id) if stored else ()
+
+
 def _last_editor(
     work: UnitOfWork, key: str, field: FieldKey | None, value: str, *, is_own: bool
 ) -> int | None:
     session = work.session
     if field is None:
-        stored = sections_by_key(session, work.sig).get(key)
-        revisions = section_rows.revisions(session, stored.id) if stored else ()
+        revisions = _revisions(work, key)
         return next((r.author_id for r in revisions if r.body == value), None)
     number = field.record.number
     skip = int(is_own)

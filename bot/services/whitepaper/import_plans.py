@@ -61,7 +61,7 @@ def plan_stored(session: Session, sig_id: int, stored: PaperImport) -> PaperImpo
     plan = plan.outline_only
     left = {(change.aspect, change.key) for change in plan.changes}
     overtaken = (c for c in stored.changes if (c.aspect, c.key) not in left)
-    return replace(plan, overtaken=tuple(overtaken))
+    return replace(plan, overtaken=tuple(c for c in overtaken if not c.is_kept))
 
 
 def checked(

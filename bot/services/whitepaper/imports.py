@@ -409,10 +409,7 @@ def get_conflict(work: UserUnitOfWork, *, conflict_id: int) -> ConflictView:
     conflict = view.conflict
     if conflict.fate is not MergeOutcome.CONFLICT or conflict.current == conflict.base:
         return view
-    other = import_authors.last_author(
-        work, conflict.key, view.current, except_import=conflict.import_id
-    )
-    return replace(view, other=other)
+    return replace(view, other=import_authors.other_author(work, view))
 
 
 def _conflict_view(work: UserUnitOfWork, conflict_id: int) -> ConflictView:

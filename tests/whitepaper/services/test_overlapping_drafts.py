@@ -298,3 +298,42 @@ def test_preview_shows_an_earlier_edit_that_the_file_no_longer_has(paper):
     plan = import_both(paper, first, text.replace("invite", "urge"))
 
     assert "+ The next edition will look at housing." in plain_text("draft.md", plan)
+
+
+@pytest.mark.parametrize(
+    ("disputed", "other"), [("prevention", "invite"), ("district", "yearly")]
+)
+def test_conflict_names_who_changed_its_words_not_the_last_editor(
+    paper, disputed, other
+):
+    text = draft(paper)
+    paper.import_draft(text.replace(disputed, "first", 1), paper.editor)
+
+    plan = import_both(
+        paper, text.replace(other, "new", 1), text.replace(disputed, "second", 1)
+    )
+
+    assert [edit.other.user_id for edit in plan.conflicts] == ["UEDITOR"]
+
+
+def test_replace_all_leaves_automatic_text_automatic(paper):
+    text = draft(paper)
+
+    plan = import_both(
+        paper, without_part(text, "p-3"), text.replace("Latvia", "Poland")
+    )
+
+    assert plan.records
+    assert plan.bodies == ()
+    assert "seven practices from Estonia and Poland" in draft(paper)
+
+
+def test_edited_automatic_text_takes_the_figures_of_today(paper):
+    text = draft(paper)
+    second = text.replace("This paper describes", "This report describes")
+
+    plan = import_both(paper, without_part(text, "p-3"), second)
+
+    assert "This report describes seven practices" in draft(paper)
+    assert plan.generated == ()
+    assert "no longer be updated" in plain_text("draft.md", plan)
