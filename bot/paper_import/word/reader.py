@@ -3,6 +3,7 @@
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from copy import deepcopy
 from dataclasses import dataclass, field, replace
+from functools import cache
 from hashlib import sha256
 from itertools import islice
 
@@ -160,11 +161,10 @@ def read_word(
         for key, comment in document.comments.items()
     }
     body = document.accepted if authors is None else with_changes_by(data, authors)
-    archive = OfficeArchive(data)
-    accepted = _text(body, archive, comments, images, struck)
+    accepted = _text(body, data, comments, images, struck)
     rejected = accepted
     if document.changes:
-        rejected = _text(document.rejected, archive, comments, images, struck)
+        rejected = _text(document.rejected, data, comments, images, struck)
     return WordFile(
         rejected=rejected,
         accepted=accepted,
@@ -199,7 +199,7 @@ def _marks(element: HtmlElement) -> Iterator[HtmlElement]:
 
 def _text(
     body: WordBody,
-    archive: OfficeArchive,
+    data: bytes,
     comments: dict[str, WordComment],
     images: ImageCollector,
     struck: Collection[str] | None,
@@ -207,8 +207,9 @@ def _text(
     if struck is not None:
         body = deepcopy(body) if any(body.root.find("s")) else body
         _delete_struck(body.root, struck)
+    archive = cache(lambda: OfficeArchive(data))
     for (image, kept), part in zip(body.images, body.image_parts, strict=True):
-        content = kept or archive.image(part)
+        content = kept or archive().image(part)
         image.attributes["src"] = images.name_of(content, image.attributes["alt"])
     text = WordHtmlReader(body.root, comments).text()
     missing = islice(_missing_text(body.root, text), _MAX_MISSING_TEXTS)
