@@ -17,6 +17,7 @@ from bot.slack.deps import Deps
 from bot.slack.errors import RetryPolicy
 from storage.overview.privacy import erasure as erasure_rows
 from templates.common.messages import Post
+from templates.whitepaper import erased_suggestions
 
 logger = logging.getLogger(__name__)
 _PAGE_SIZE = 200
@@ -86,8 +87,11 @@ class _Redactor:
             _skip_or_raise(error)
 
     def _redact_message(self, channel: str, message: Mapping[str, Any]) -> None:
-        before = [message.get("text") or "", message.get("blocks")]
-        text, blocks = after = self.identifiers.redact(before)
+        text = message.get("text") or ""
+        blocks = message.get("blocks")
+        before = [text, blocks]
+        rest = erased_suggestions.remove(text, blocks, self.identifiers.account)
+        text, blocks = after = self.identifiers.redact(rest)
         if message.get("user") == self.bot_user_id and after != before:
             content = Post(text=text).content() | {"blocks": blocks}
             self.client.chat_update(channel=channel, ts=message["ts"], **content)

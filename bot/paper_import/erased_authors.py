@@ -2,24 +2,25 @@
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
+from itertools import pairwise
 
-from bot.domain.common.privacy import PersonIdentifiers, full_names
+from bot.domain.common.privacy import full_names
 from bot.domain.whitepaper.reimport import GeneratedEdit
 from bot.domain.whitepaper.tracking import KnownNames
 from bot.domain.whitepaper.word_authors import entries_of, without_author
 
 
-def strangers(
-    notes: Iterable[GeneratedEdit], authors: Iterable[str], names: KnownNames
-) -> PersonIdentifiers:
-    """Return the authors who are not known as members: any may be the erased person."""
+def find(notes: Iterable[GeneratedEdit], names: KnownNames) -> list[str]:
+    """Return the full names of the erased people among the notes' authors."""
     entries = (entry for note in notes for entry in entries_of(note.said, note.by))
-    unknown = []
-    for listed in sorted({*authors, *(entry.author for entry in entries)}):
-        # "Berg, Anna" is one author, and "Anna Berg, Paul Rossi" are two.
-        full = full_names([listed, *listed.split(", ")], common=())
-        unknown += [author for author in full if not names.is_member(author)]
-    return PersonIdentifiers(names=unknown)
+    authors = {author for entry in entries for author in _listed(entry.author)}
+    return full_names(filter(names.is_erased, sorted(authors)), common=())
+
+
+def _listed(authors: str) -> list[str]:
+    # "Berg, Anna" is one author, and "Anna Berg, Paul Rossi" are two.
+    parts = authors.split(", ")
+    return [*parts, *map(", ".join, pairwise(parts))]
 
 
 def remaining_notes(
@@ -27,6 +28,8 @@ def remaining_notes(
 ) -> Iterator[GeneratedEdit]:
     """Yield the notes that no erased person wrote, with their texts redacted."""
     for note in notes:
+        if not note.said and any(map(names.is_erased, _listed(note.by))):
+            continue  # a tracked change, which may have several authors
         said = without_author(note.said, note.by, names.is_erased)
         if said is not None:
             yield replace(

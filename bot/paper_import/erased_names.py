@@ -1,7 +1,7 @@
 """Keeps a returned file from restoring the names that were erased from its draft.
 
-No erased name is stored. The draft has a gap, "[…]", wherever one stood, so the names
-are whatever the file has in those places.
+No erased name is stored. The draft has a gap, "[…]", wherever one stood, and a
+fingerprint confirms that what the file has there is the name and not an edit.
 """
 
 import html
@@ -10,10 +10,11 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cached_property
-from itertools import groupby
+from itertools import combinations, groupby
 from typing import NamedTuple
 
 from bot.domain.common.diff import changed_ranges, equal_ranges
+from bot.domain.common.name_fingerprints import NameFingerprints
 from bot.domain.common.name_search import decode_address
 from bot.domain.common.person_names import PARTICLES
 from bot.domain.common.privacy import (
@@ -32,6 +33,7 @@ _TOKEN = re.compile(
     r"|[^\W_]+|\n\n|[^\s\\*_]"
 )
 _LETTERS = re.compile(r"[^\W\d_]+")
+_INITIAL = re.compile(r"\b[^\W\d_](?:\.|$)")
 _JOINERS = {"-", "'", "\u2019"}
 _PARTICLES = PARTICLES | {"d", "l", "y"}
 _PRONOUNS = {"He", "She", "They", "We", "I", "His", "Her", "Their", "Someone"}
@@ -49,15 +51,16 @@ _MAX_SMALL_EDIT = 3
 
 @dataclass(frozen=True)
 class ErasedNames:
-    """What a file has in the ``gaps`` of its draft, by their offset."""
+    """What a file has in the ``gaps`` of its draft, by offset, and erased authors."""
 
     draft: str
     gaps: Mapping[int, str]
+    authors: Sequence[str] = ()
 
     @cached_property
     def identifiers(self) -> PersonIdentifiers:
         """The full names and addresses, which are recognised in all their forms."""
-        found = [*map(decode_address, self.gaps.values())]
+        found = [*map(decode_address, self.gaps.values()), *self.authors]
         addresses = [text for text in found if "@" in text]
         return PersonIdentifiers(names=[*full_names(found, common=()), *addresses])
 
@@ -72,7 +75,7 @@ class ErasedNames:
 
     def redact(self, text: str) -> str:
         """Remove the names; an unedited paragraph becomes that of the draft."""
-        if not self.gaps:
+        if not (self.gaps or self.authors):
             return text
         return "\n\n".join(
             self._paragraphs.get(paragraph) or self._redact_edited(paragraph)
@@ -104,33 +107,29 @@ class ErasedNames:
 
 
 class _Filling(NamedTuple):
-    """The file's ``tokens`` in place of ``replaced`` ones, which include ``gaps``.
+    """The file's ``tokens`` in place of ``replaced`` ones, which include a gap.
 
     ``nearby`` are the file's tokens around them.
     """
 
     tokens: Sequence[re.Match[str]]
     replaced: int
-    gaps: int
     nearby: Sequence[re.Match[str]]
 
 
-def find_erased(draft: str, file: str) -> ErasedNames:
+def find_erased(draft: str, file: str, fingerprints: NameFingerprints) -> ErasedNames:
     """Return the names that a file has where its draft has gaps; both are Markdown."""
-    fillings = dict(_fillings(draft, file)) if REDACTED in draft else {}
-    gaps = {}
-    for offset, filling in fillings.items():
+    gaps = dict[int, str]()
+    for offset, filling in _fillings(draft, file) if REDACTED in draft else ():
         text = _text_of(filling.tokens)
         is_in_link = draft[offset - 1] in "/=" and text.split() == [text]
-        is_name = is_in_link or _looks_like_name(text)
-        if filling.replaced == 1 and is_name and _is_new(text, draft):
+        if is_in_link and filling.replaced == 1 and _is_new(text, draft):
             gaps[offset] = text
-    # Where the words around a gap were edited, the name has to be picked out.
-    for offset, filling in fillings.items():
-        names = _names_in(filling, draft, [*gaps.values()])
-        if offset not in gaps and (name := next(names, None)):
-            gaps[offset] = name
-    return ErasedNames(draft, _without_added_words(gaps))
+        elif names := _names_in(filling, draft, fingerprints):
+            # One edit can span the gaps of several people.
+            unseen = (name for name in names if name not in gaps.values())
+            gaps[offset] = next(unseen, names[0])
+    return ErasedNames(draft, gaps)
 
 
 def _fillings(draft: str, file: str) -> Iterator[tuple[int, _Filling]]:
@@ -152,9 +151,7 @@ def _fillings(draft: str, file: str) -> Iterator[tuple[int, _Filling]]:
             if span.start <= gap < span.end:
                 nearby = new_tokens[window]
                 tokens = nearby[span.new_start : span.new_end]
-                replaced = context[span.start : span.end]
-                gaps = replaced.count(REDACTED)
-                yield token.start(), _Filling(tokens, len(replaced), gaps, nearby)
+                yield token.start(), _Filling(tokens, span.end - span.start, nearby)
 
 
 def _best_window(
@@ -186,28 +183,59 @@ def _best_window(
     return best
 
 
-def _names_in(filling: _Filling, draft: str, known: Sequence[str]) -> Iterator[str]:
-    """Yield what may be the erased name in an edited passage, the likeliest first."""
-    names = _new_names(filling.tokens, draft)
-    full = [*filter(_is_full, names)]
-    if filling.gaps == 1:
-        yield from (name for name in known if name in _text_of(filling.tokens))
-    yield from (name for name in full if name not in known)
-    yield from full
-    if filling.replaced <= _MAX_SMALL_EDIT:
-        yield from (name for name in names if _is_new(name.lower(), draft))
-    if not known:  # the sentence may have been turned round
-        yield from filter(_is_full, _new_names(filling.nearby, draft))
+def _names_in(
+    filling: _Filling, draft: str, fingerprints: NameFingerprints
+) -> list[str]:
+    """Return the erased names in a gap, or near it if the sentence was turned round."""
+    text = _text_of(filling.tokens)
+    names = _confirmed(filling.tokens, draft, fingerprints)
+    if filling.replaced == 1 and not names and _is_new(text, draft):
+        is_assumed = _has_no_fingerprint(text, fingerprints)
+        if is_assumed or fingerprints.fits(decode_address(text)):
+            return [text]
+    is_small = filling.replaced <= _MAX_SMALL_EDIT
+    for run in map(_trimmed, _runs(filling.tokens)):
+        is_likely = (
+            " " in run or "@" in run or (is_small and _is_new(run.lower(), draft))
+        )
+        if is_likely and _has_no_fingerprint(run, fingerprints) and _is_new(run, draft):
+            names.append(run)
+    if names or (text and filling.replaced == 1):
+        return names
+    addresses = [token[0] for token in filling.nearby if "@" in token[0][1:]]
+    names = _confirmed(filling.nearby, draft, fingerprints)
+    return names or [address for address in addresses if _is_new(address, draft)]
 
 
-def _new_names(tokens: Sequence[re.Match[str]], draft: str) -> list[str]:
+def _confirmed(
+    tokens: Sequence[re.Match[str]], draft: str, fingerprints: NameFingerprints
+) -> list[str]:
+    """Return the capitalised words that fit a fingerprint, without any title."""
+    texts = dict.fromkeys(
+        _trimmed(run[first : last + 1])
+        for run in _runs(tokens)
+        for first, last in combinations(range(len(run)), 2)
+    )
+    names = [text for text in texts if fingerprints.fits(decode_address(text))]
+    return [
+        name
+        for name in sorted(names, key=len, reverse=True)
+        if _is_new(name, draft) and not any(name.endswith(f" {n}") for n in names)
+    ]
+
+
+def _has_no_fingerprint(text: str, fingerprints: NameFingerprints) -> bool:
+    """Whether a text may be an erased name in a form that cannot be confirmed."""
+    if not _looks_like_name(text):
+        return False
+    if fingerprints.lacks_names or "@" in text or _INITIAL.search(text):
+        return True
+    return fingerprints.lacks_words and len({*text.split()} - _PARTICLES) == 1
+
+
+def _runs(tokens: Sequence[re.Match[str]]) -> list[list[re.Match[str]]]:
     runs = groupby(tokens, key=lambda token: _is_name_part(token[0]))
-    texts = [_trimmed([*run]) for is_name, run in runs if is_name]
-    return [text for text in texts if _looks_like_name(text) and _is_new(text, draft)]
-
-
-def _is_full(name: str) -> bool:
-    return " " in name or "@" in name
+    return [[*run] for is_name, run in runs if is_name]
 
 
 def _trimmed(run: list[re.Match[str]]) -> str:
@@ -217,15 +245,6 @@ def _trimmed(run: list[re.Match[str]]) -> str:
     while run and not _looks_like_name(run[0][0]):
         run.pop(0)
     return _text_of(run)
-
-
-def _without_added_words(gaps: Mapping[int, str]) -> dict[int, str]:
-    """Shorten "Today Anna Berg" if another gap shows that the name is Anna Berg."""
-    full = sorted({name for name in gaps.values() if " " in name}, key=len)
-    return {
-        offset: next((name for name in full if text.endswith(f" {name}")), text)
-        for offset, text in gaps.items()
-    }
 
 
 def _is_name_part(word: str) -> bool:

@@ -153,7 +153,7 @@ def _read_markdown_draft(
 ) -> PaperUpload:
     upload = PaperUpload(plain=FileVersion(name=name, data=text.encode()))
     if base := import_bases.redacted_base(db, sig_id, text):
-        erased = sandbox.run(find_erased, base, text)
+        erased = sandbox.run(find_erased, base.markdown, text, base.fingerprints)
         return _without_erased(upload, erased, KnownNames())
     return upload
 
@@ -165,8 +165,11 @@ def _read_word_draft(
     compare = partial(_compare_word, data, name=name, looks=looks)
     if base := import_bases.redacted_base(db, sig_id, draft):
         # Paragraphs are located by their letters, so a gap on its own needs some.
-        first, _ = compare(base.replace(REDACTED, "gap"), names)
-        erased = sandbox.run(find_erased, base, first.plain.data.decode())
+        first, _ = compare(base.markdown.replace(REDACTED, "gap"), everyone())
+        text = first.plain.data.decode()
+        names = replace(names, fingerprints=base.fingerprints)
+        erased = sandbox.run(find_erased, base.markdown, text, base.fingerprints)
+        erased = replace(erased, authors=erased_authors.find(first.plain.notes, names))
         names = replace(names, erased=erased.identifiers)
         # Compare again, so that the names alone do not count as edits.
         upload, pictures = compare(erased.exported_draft, names)
@@ -182,24 +185,21 @@ def _without_erased(
     upload: PaperUpload, erased: ErasedNames, names: KnownNames
 ) -> PaperUpload:
     """Remove erased people from a file's text, name, comments and tracked changes."""
-    versions = filter(None, (upload.tracked, *upload.suggested))
-    authors = [version.authors for version in versions]
-    strangers = erased_authors.strangers(upload.plain.notes, authors, names)
-
-    def redact(text: str) -> str:
-        return str(strangers.redact(erased.redact(text)))
+    suggested = [each for each in upload.suggested if not names.is_erased(each.authors)]
+    has_their_changes = len(suggested) < len(upload.suggested)
+    redact = erased.redact
 
     def redacted(old: FileVersion) -> FileVersion:
         data = sandbox.run(ErasedNames.redact, erased, old.data.decode()).encode()
         notes = [*erased_authors.remaining_notes(old.notes, names, redact)]
         name = redact(old.name)
-        if (name, data, notes) != (old.name, old.data, [*old.notes]):
+        is_changed = (name, data, notes) != (old.name, old.data, [*old.notes])
+        if is_changed or has_their_changes:
             notes.append(as_note(Loss(LossKind.ERASED)))
         return FileVersion(
             name=name, data=data, notes=notes, authors=redact(old.authors)
         )
 
-    suggested = [each for each in upload.suggested if not names.is_erased(each.authors)]
     return PaperUpload(
         plain=redacted(upload.plain),
         tracked=redacted(upload.tracked) if upload.tracked else None,
@@ -225,7 +225,8 @@ def _compare_word(
     without_tracked = [note for note in untracked.notes if note not in changes]
     comments = [note for note in without_tracked if note.by]
     # Tracked changes that get a preview of their own need not be listed as well.
-    notes = without_tracked if versions.suggested else untracked.notes
+    has_previews = any(not names.is_erased(other.by) for other in versions.suggested)
+    notes = without_tracked if has_previews else untracked.notes
     tracked = None
     if own := versions.own:
         tracked = FileVersion(
@@ -293,6 +294,7 @@ def rebuild_base(
     is_same_design = (facts.layout, facts.accent) == (current.layout, current.accent)
     if not is_exact and (keys != [*bodies] or not is_same_design):
         # It had a different outline or templates.
-        erased = sandbox.run(find_erased, base, text)
+        fingerprints = import_bases.erased_fingerprints(db, sig_id)
+        erased = sandbox.run(find_erased, base, text, fingerprints)
         base = with_bodies(erased.redact(text), bodies)
     import_bases.save_base(db, sig_id, base, draft=incoming, is_exact=is_exact)

@@ -41,7 +41,7 @@ class SigRow(Table, WithId, Versioned, table=True):
     """A special interest group.
 
     ``configured_channel_id`` is the channel named in the server's settings; the group
-    may have moved since.
+    may have moved since. ``erased_names`` holds only their short fingerprints.
     """
 
     __kept__ = RetentionPolicy(DataPurpose.GROUP)
@@ -64,6 +64,7 @@ class SigRow(Table, WithId, Versioned, table=True):
     quiet_from: time = QUIET_FROM
     quiet_until: time = QUIET_UNTIL
     quorum_percent: int = 50
+    erased_names: SystemText[Json | None] = json_field()
     extra: UserText[Json | None] = json_field()
 
 

@@ -32,4 +32,9 @@ def join(first: Post, second: Post) -> Post | None:
 def is_combined(message: Mapping[str, Any]) -> bool:
     """Whether a message in one of Slack's payloads holds several notifications."""
     blocks = message.get("blocks") or ()
-    return any(block.get("block_id", "").startswith(_DIVIDER) for block in blocks)
+    return any(map(is_divider, blocks))
+
+
+def is_divider(block: Mapping[str, Any]) -> bool:
+    """Whether a block in one of Slack's payloads separates two notifications."""
+    return str(block.get("block_id")).startswith(_DIVIDER)

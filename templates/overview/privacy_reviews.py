@@ -56,7 +56,7 @@ def _places(
 ) -> Iterator[Content]:
     for number, place in shown.items():
         label = f"*{truncate(mrkdwn(place.label), _MAX_LABEL)}*"
-        if not place.rows:
+        if not place.rows:  # only in a list from an earlier release
             yield f"{label}: only their authors can see and change these."
             continue
         words = series([f"“{_plain(word)}”" for word in place.words])

@@ -161,7 +161,12 @@ def preview(erasure: ErasurePreview, retention: RetentionPeriods) -> TextByHeadi
         ),
         "Checked by the chair": (
             "a first name, surname or initials on their own, and any form that could "
-            "be someone else's."
+            "be someone else's. In other people's unsent drafts, these stay unchecked."
+        ),
+        "Kept to check older drafts": (
+            "a short checksum of the full name, so that an older draft of the white "
+            "paper doesn't bring back the name or comments. Many names share it, so "
+            "the name can't be read from it, but a guess can be checked against it."
         ),
         "Kept without the name": erasure.retained
         and (

@@ -96,6 +96,7 @@ EXPORTED: Mapping[str, Mapping[str, str]] = {
         "configured_channel_id": "where the group lives in Slack is decided there",
         "chairs_channel_id": "where the group lives in Slack is decided there",
         "state": "whether the bot is in the channel is seen there",
+        "erased_names": "nothing about erased people is passed on",
         "is_shared": "whether the channel is shared is seen there",
     },
     "sig_counter": _PLAIN,

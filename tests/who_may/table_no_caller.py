@@ -100,6 +100,7 @@ NO_CALLER = {
     "whitepaper.import_bases.rebuild_data": CHECKED,
     "whitepaper.import_bases.exported_draft": CHECKED,
     "whitepaper.import_bases.exported_drafts": CHECKED,
+    "whitepaper.import_bases.erased_fingerprints": CHECKED,
     "whitepaper.import_bases.redacted_base": CHECKED,
     "whitepaper.import_plans.checked": CHECKED,
     "whitepaper.import_undo.undo_latest_as": OPERATOR,

@@ -51,6 +51,14 @@ def bare_name(profile_name: str) -> str:
     return " ".join(word for word in name.split() if name_words(word)) or name
 
 
+def name_letters(name: str) -> str:
+    """Return the sorted letters of the first name and surname, however written."""
+    keys = ("".join(_keys(word)) for word in bare_name(name).split())
+    words = [key for key in keys if key not in PARTICLES]
+    del words[1:-1]
+    return "".join(sorted("".join(words)))
+
+
 def initials(name: str) -> set[str]:
     """Return "avb" and "ab" for Anna van Berg."""
     words = name_words(name)

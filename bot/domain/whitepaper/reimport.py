@@ -169,8 +169,9 @@ class LossKind(StrEnum):
 
     UNREAD = "Left out, because I couldn't read it"
     ERASED = (
-        "Someone's data has been deleted since this draft, so names that may be theirs "
-        "are shown as […]. To add a name there, edit a new draft"
+        "Someone's data has been deleted, so what seems to be their name is shown as "
+        "[…], and any comments and tracked changes under it are left out. If that's "
+        "someone else, use a new draft"
     )
     HIDDEN = "Hidden text is left out"
     CHART = "Charts are left out (paste them as pictures to keep them)"

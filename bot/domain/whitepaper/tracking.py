@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 
 from bot.domain.common import names
+from bot.domain.common.name_fingerprints import NameFingerprints
 from bot.domain.common.privacy import PersonIdentifiers
 
 
@@ -12,21 +13,19 @@ class KnownNames:
     """The names of the group's ``editors`` and of its ``other`` members.
 
     With ``takes_all``, every tracked change counts as the sender's own, unless its
-    author is ``erased``.
+    author is ``erased`` or fits the ``fingerprints``.
     """
 
     editors: tuple[str, ...] = ()
     others: tuple[str, ...] = ()
     takes_all: bool = False
     erased: PersonIdentifiers = field(default_factory=PersonIdentifiers)
-
-    def is_member(self, author: str) -> bool:
-        """Whether the author of a comment or tracked change is a known member."""
-        return _is_among(author, (*self.editors, *self.others))
+    fingerprints: NameFingerprints = field(default_factory=NameFingerprints)
 
     def is_erased(self, author: str) -> bool:
         """Whether an author's data was deleted, and they have not joined again."""
-        return self.erased.is_named(author) and not self.is_member(author)
+        fits = self.erased.is_named(author) or self.fingerprints.fits(author)
+        return fits and not _is_among(author, (*self.editors, *self.others))
 
     def editors_among(self, authors: Sequence[str]) -> list[str]:
         """Return the authors of tracked changes who are editors.

@@ -88,14 +88,17 @@ def read_versions(
         own=version(editors, accepted(editors)) if editors else None,
         suggested=tuple(
             version(group, _only_tracked(draft, rejected, accepted(group)))
-            for group in _groups(others)
+            for group in _groups(others, names)
         ),
         untracked=read_edits(file, draft, base, images),
     )
 
 
-def _groups(authors: Sequence[str]) -> Iterator[Sequence[str]]:
+def _groups(authors: Sequence[str], names: KnownNames) -> Iterator[Sequence[str]]:
     """Yield each author alone, but the last ones together if there are many."""
+    # An erased person's version is dropped later, so nobody may share it.
+    yield from ([author] for author in authors if names.is_erased(author))
+    authors = [author for author in authors if not names.is_erased(author)]
     yield from ([author] for author in authors[: _MAX_SUGGESTERS - 1])
     if rest := authors[_MAX_SUGGESTERS - 1 :]:
         yield rest

@@ -33,6 +33,7 @@ from bot.services.overview import privacy_reviews
 from storage.common import audit, personal_data
 from storage.common.database import Database
 from storage.group import clusters as cluster_rows
+from storage.group import fingerprints
 from storage.group import members as member_rows
 from storage.group import networks as network_rows
 from storage.group import sigs as sig_rows
@@ -252,6 +253,7 @@ def _erase_person(
     """Remove a person from the group and redact anything written since the search."""
     if member_rows.any_membership(work.session, work.sig.id, person.id):
         end_membership(work, person.id)
+    fingerprints.add(work.session, work.sig.id, identifiers.names)
     work.audit("erased", "person", person.id)
     erasure_rows.erase(work.session, work.sig.id, person, identifiers, redacted)
 

@@ -3,9 +3,11 @@
 from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
+from typing import NamedTuple
 
 from sqlmodel import Session
 
+from bot.domain.common.name_fingerprints import NameFingerprints
 from bot.domain.common.privacy import REDACTED
 from bot.domain.whitepaper import Edition, Section, SectionMode, Snapshot
 from bot.domain.whitepaper.editions import editions_before
@@ -20,6 +22,7 @@ from bot.domain.whitepaper.markers import (
 from bot.domain.whitepaper.models import opening_key
 from storage.common import audit
 from storage.common.database import Database
+from storage.group import fingerprints
 from storage.group import themes as theme_rows
 from storage.whitepaper import editions as edition_rows
 from storage.whitepaper import papers as paper_rows
@@ -33,6 +36,13 @@ _UNKNOWN_BASE = (
     "It's a draft from another group, or from an edition that I don't have. Get the "
     "latest one with /whitepaper export md and copy your changes into it."
 )
+
+
+class RedactedBase(NamedTuple):
+    """A draft from before an erasure, and the fingerprints to check its file with."""
+
+    markdown: str
+    fingerprints: NameFingerprints
 
 
 def find_base(
@@ -98,7 +108,7 @@ def exported_draft(db: Database, sig_id: int, snapshot: str) -> str:
     return exported_drafts(db, sig_id, [snapshot])[0]
 
 
-def redacted_base(db: Database, sig_id: int, file: str) -> str | None:
+def redacted_base(db: Database, sig_id: int, file: str) -> RedactedBase | None:
     """Return the base of a Markdown draft, if someone may have been erased since."""
     snapshot = metadata_of(file).get("snapshot")
     version = metadata_of(file).get("version", "")
@@ -110,11 +120,19 @@ def redacted_base(db: Database, sig_id: int, file: str) -> str | None:
         edition = {"object_kind": "edition", "object_id": base.id}
         made = audit.last_event_id(session, sig_id, _MADE, **edition)
         erased = audit.last_event_id(session, sig_id, _ERASED)
-    if 0 < made < erased:
-        return base.markdown
-    # The log does not date an imported edition, an export or a pasted section.
-    is_dated = made and _checksums(file) <= _checksums(base.markdown)
-    return base.markdown if REDACTED in base.markdown and not is_dated else None
+        # The log does not date an imported edition, an export or a pasted section.
+        if not _checksums(file) <= _checksums(base.markdown):
+            made = 0
+        if made < erased or (not made and REDACTED in base.markdown):
+            known = fingerprints.for_draft(session, sig_id, made)
+            return RedactedBase(base.markdown, known)
+    return None
+
+
+def erased_fingerprints(db: Database, sig_id: int) -> NameFingerprints:
+    """Return the fingerprints of erased names, for a file whose base is not stored."""
+    with db.read() as session:
+        return fingerprints.for_draft(session, sig_id)
 
 
 def _checksums(markdown: str) -> set[str]:

@@ -305,6 +305,9 @@ def lock_import(
 
 
 def _plan_stored(work: UnitOfWork, stored: PaperImport) -> PaperImportPlan:
+    if stored.state is ImportState.DISCARDED and not stored.text:
+        message = "These changes were deleted with their author's data."
+        raise InvalidTransitionError(message)
     if stored.state is ImportState.DISCARDED:
         message = (
             f"{stored.name} has been discarded, or its import has been undone. "

@@ -69,8 +69,7 @@ def find(
         if not found or table.name in _ABOUT_MEMBERS:
             continue
         name = _label(session, table, row)
-        if name == _PRIVATE:
-            places[name] = DoubtfulPlace(label=name)
+        if name == _PRIVATE:  # the chair can neither see nor change these
             continue
         text, first = found[0]
         excerpt = _excerpt(text, first.start, first.end)

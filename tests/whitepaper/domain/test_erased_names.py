@@ -1,13 +1,18 @@
 """Finding erased names in a returned file from the gaps in its draft alone."""
 
 import re
+from itertools import combinations
 
 import pytest
 
+from bot.domain.common.name_fingerprints import NameFingerprints
 from bot.paper_import.erased_names import find_erased
 
 SENTENCE = "The ward was led by {} until the spring."
 OTHER = "Anna Rossi and Paul Holm wrote to the European Commission."
+NAMES = ["Anna Berg", "Lena Maier", "Tom Vik", "Jeanne d'Arc", "Άννα Παππά"]
+NAMES += ["Zoë van der Meer", "Zoë van der Meer-O'Neill"]
+ERASED = NameFingerprints(salt="a", lacks_words=True).with_names(NAMES)
 
 
 def paper(*paragraphs):
@@ -15,7 +20,16 @@ def paper(*paragraphs):
 
 
 def redacted(draft, file):
-    return find_erased(draft, file).redact(file)
+    return find_erased(draft, file, ERASED).redact(file)
+
+
+def test_fingerprint_fits_many_names_and_differs_between_groups():
+    one, other = (NameFingerprints(salt=s).with_names(["Anna Berg"]) for s in "ab")
+    directory = (f"Eva {''.join(c)}" for c in combinations("bcdfghklmnprstvwz", 7))
+
+    assert 1 < sum(map(one.fits, directory)) < 20
+    assert one.values != other.values
+    assert one.with_names(["Berg, Dr Anna M.", "ab@example.org"]) == one
 
 
 @pytest.mark.parametrize(
@@ -23,6 +37,8 @@ def redacted(draft, file):
     [
         "Anna Berg",
         "BERG, Anna",
+        "Anna Maria Berg",
+        "anna_berg",
         "A. Berg",
         "Anna B.",
         "Anna",
@@ -82,6 +98,8 @@ def test_edits_around_the_name_are_kept(edited, is_moved, name):
     "edited",
     [
         *map(SENTENCE.format, ["a nurse", "Paul Holm", "[…]", "[…] and Lena Maier"]),
+        SENTENCE.format("Minho University"),
+        "Minho University led the ward until the spring.",
         "She led the ward until the spring.",
         "Nothing else happened.",
     ],

@@ -5,8 +5,10 @@ from dataclasses import replace
 import pytest
 
 from bot.domain.common.permissions import Role
+from bot.jobs import erasures
 from bot.services.group import members
 from bot.services.group.members import Origin
+from bot.services.overview import privacy
 from bot.services.whitepaper import editions as whitepaper
 from storage import recommendations as recommendation_rows
 from storage.practices import records as practice_rows
@@ -135,6 +137,20 @@ def test_members_changes_are_applied_by_an_editor(scene):
     scene.message(scene.chair, "Imported:")
     assert "Nurses were" in scene.content(1).description
     scene.message(other, "Your suggestions in *draft.md* have been accepted.")
+
+
+def test_erasure_removes_suggestions_from_the_editors_message(scene, convenor):
+    author = scene.author
+    caller = scene.callers[0]
+    scene.send(author, scene.draft().replace("Nurses was", "Midwives were"))
+    author.press(scene.message(author, "1 changed practice"), "Send to the editors")
+    assert "Midwives" in str(scene.message(scene.chair, "<@UMEMBER> suggests").blocks)
+
+    privacy.erase(scene.db, scene.clock, caller, person_id=caller.person.id)
+    erasures.finish(convenor.deps)
+
+    message = scene.message(scene.chair, "removed some suggestions")
+    assert "Midwives" not in f"{message.text} {message.blocks}"
 
 
 @pytest.fixture

@@ -8,6 +8,7 @@ import pytest
 from bot.domain.common.errors import InvalidTransitionError
 from bot.domain.whitepaper.reimport import LossKind
 from bot.domain.whitepaper.tracking import KnownNames
+from bot.services.group import form_drafts
 from bot.services.overview import privacy
 from bot.services.whitepaper import (
     import_suggestions,
@@ -15,7 +16,9 @@ from bot.services.whitepaper import (
     imports,
     publishing,
 )
-from bot.uploads.whitepaper import everyone, read_upload
+from bot.uploads.whitepaper import everyone, parse_upload, read_upload
+from storage.group import fingerprints
+from storage.tables import SigRow
 from templates.whitepaper.documents.drafts import build_draft
 from templates.whitepaper.documents.word import render_docx
 
@@ -50,7 +53,7 @@ def named(paper):
 
 def erase(paper):
     author = paper.author
-    paper.do(privacy.erase, author, person_id=author.person.id, names=[NAME])
+    return paper.do(privacy.erase, author, person_id=author.person.id, names=[NAME])
 
 
 def copy(paper, **arguments):
@@ -242,14 +245,83 @@ def test_their_comments_and_changes_in_a_returned_file_are_left_out(named, names
     assert tables_with(named) == []
 
 
-def test_unknown_author_in_an_earlier_draft_is_not_named(paper):
-    word = reviewed(paper)
-    word.track("Our method", " In short.", author="Eva Editor")
+@pytest.mark.parametrize("names", [members, everyone])
+def test_only_the_erased_author_is_left_out_if_the_paper_never_named_them(paper, names):
+    word = reviewed(paper, author="Quistberg, Anna")
+    word.comment("Our method", f"Ask {NAME}.", author="Lena Holm")
+    word.track("Our method", " In short.", author="Lena Holm")
     erase(paper)
 
-    take(paper, word, name=f"draft {NAME}")
+    plan = upload(paper, word, name=f"draft {NAME}", names=names)[0].plan
 
+    assert [(c.by, c.said) for c in plan.comments] == [("Lena Holm", "Ask […].")]
+    assert tables_with(paper, "in short.") == ["paper_import"]
+    assert tables_with(paper, "timid") + tables_with(paper, "bolder") == []
     assert tables_with(paper) == []
+
+
+def test_list_of_tracked_changes_omits_only_theirs(paper):
+    word = reviewed(paper)
+    word.track("The next edition follows", " Soon.", author="Tom Vik")
+    word.track("Our method", " In short.", author="Lena Holm")
+    erase(paper)
+
+    _, notes = parse_upload(paper.group.database, paper.group.sig.id, word.save())
+
+    assert [note.by for note in notes if "In short." in note.after] == ["Lena Holm"]
+    assert "bolder" not in str(notes)
+
+
+def test_their_changes_are_not_grouped_with_those_of_many_others(paper):
+    word = paper.word()
+    for surname in ("Holm", "Vik", "Maier", "Costa", "Novak"):
+        word.track("Our mandate", f" Says {surname}.", author=f"Lena {surname}")
+    word.track("The next edition follows", " Be bolder.", author=NAME)
+    erase(paper)
+
+    plan = upload(paper, word)[0].plan
+
+    assert [loss.kind for loss in plan.losses] == [LossKind.ERASED]
+    assert tables_with(paper, "says novak") == ["paper_import"]
+    assert tables_with(paper, "bolder") == []
+
+
+def test_fingerprint_is_not_used_for_a_later_draft(paper):
+    erase(paper)
+
+    plan = upload(paper, reviewed(paper))[0].plan
+
+    assert [comment.by for comment in plan.comments] == [NAME]
+
+
+@pytest.mark.parametrize(("form", "new"), [(in_word, "Minho University"), (str, "NHS")])
+def test_words_typed_in_place_of_the_name_are_kept(named, form, new):
+    draft = named.draft().replace(f"thank {NAME}", f"thank {new}")
+    file = form(draft.replace("edition follows.", f"edition follows, says {new}."))
+    erase(named)
+
+    take(named, file)
+
+    assert f"We thank {new} for" in named.body("introduction")
+    assert f"says {new}." in named.body("outlook")
+    assert tables_with(named) == []
+
+
+def test_name_erased_before_fingerprints_were_kept_stays_erased(named):
+    draft = named.draft()
+    erase(named)
+    with named.group.database.begin() as session:
+        session.get_one(SigRow, named.group.sig.id).erased_names = None
+        fingerprints.add(session, named.group.sig.id, ["Lena Holm"])
+
+    assert take(named, draft).changes_nothing
+
+
+def test_chair_is_not_asked_to_check_unsent_drafts(paper):
+    values = {"title": {"value": "Ask Quistberg"}}
+    paper.do(form_drafts.save_draft, form="meeting", view="V1", values=values)
+
+    assert erase(paper) == 0
 
 
 def test_pending_suggestions_are_exported_and_erased(paper):
@@ -261,7 +333,7 @@ def test_pending_suggestions_are_exported_and_erased(paper):
     upload(paper, paper.draft())  # the old button must not apply the next file
 
     assert tables_with(paper, "bolder") == []
-    with pytest.raises(InvalidTransitionError, match="discarded"):
+    with pytest.raises(InvalidTransitionError, match="were deleted"):
         paper.apply_import(preview)
 
 
@@ -290,7 +362,7 @@ def test_their_part_of_an_editors_file_is_exported_and_erased(paper):
 
     assert tables_with(paper, "timid") + tables_with(paper, "bolder") == []
     assert "section_comment" in tables_with(paper, "keep it.")
-    with pytest.raises(InvalidTransitionError, match="discarded"):
+    with pytest.raises(InvalidTransitionError, match="were deleted"):
         paper.apply_import(theirs)
 
 
