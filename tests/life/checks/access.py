@@ -7,6 +7,8 @@ from life.checks import editions
 from life.events import MARKER
 
 _PUBLICATION = re.compile(r"white-paper|booklet|position|slides|proof")
+# A name that someone has typed into a text is printed as written.
+_NOT_TYPED = "(?<!thanks to )(?<!Action: )"
 _EDITORS = {"chair", "vice_chair", "secretariat", "editor"}
 _READERS = {
     "draft": set(),
@@ -74,7 +76,7 @@ def _check_printed_texts(group, name, text):
 def _check_printed_names(group, name, text):
     named = group.bot.values(_NAMED)
     for person in group.present:
-        if re.search(f"(?<!thanks to ){person.name}", " ".join(text.split())):
+        if re.search(f"{_NOT_TYPED}{person.name}", " ".join(text.split())):
             is_allowed = person.id in named and not person.is_reserved
             assert is_allowed, f"{name} names {person} without consent"
 

@@ -41,6 +41,14 @@ def _mentioned(group, text):
     return [person for person in group.present if f"<@{person.account}>" in text]
 
 
+def _chairs_unaware(group, text):
+    """Return the chairs who have not had an objection, which is sent only once."""
+    ref = re.search(r"P-\d+", text)[0]
+    words = f"objects to the editors' changes in *{ref} "
+    told = {output.reader for output in group.history if words in output.text}
+    return [p for p in group.present if p.role == "chair" and p not in told]
+
+
 def _with_role(*roles):
     return lambda group, _text: [p for p in group.present if p.role in roles]
 
@@ -52,7 +60,8 @@ _PROMISES = {
     r"I'll send the (other )?authors the changes": _corrected_authors,
     r"I'll let the author know": _commenters,
     r"I'll let them (and the channel )?know": _mentioned,
-    r"I'll let the chair know|objection .* sent to the chair": _with_role("chair"),
+    r"I'll let the chair know": _with_role("chair"),
+    r"objection to the changes .* sent to the chair": _chairs_unaware,
     r"to the editors as suggestions\.": _with_role("editor"),
 }
 _TO_ACTOR = r"I'll send (you|it to you) .*in a direct message"
