@@ -116,10 +116,17 @@ class FileUpload:
         channel, old = self.location
         try:
             if upload_ts := self._message_with(file_name, self.location):
-                self.client.chat_delete(channel=channel, ts=old)
+                self._delete(channel, old)
                 self.location = MessageLocation(channel, upload_ts)
         except (SlackClientError, OSError) as error:
             logger.info("The progress message stays: %s", type(error).__name__)
+
+    def _delete(self, channel: str, ts: str) -> None:
+        try:
+            self.client.chat_delete(channel=channel, ts=ts)
+        except SlackApiError as error:
+            if errors.error_code(error) != "message_not_found":
+                raise
 
     def _message_with(self, file_name: str, after: MessageLocation) -> str | None:
         for pause in _SHARING_PAUSES:  # Slack posts an upload a moment after answering

@@ -168,10 +168,13 @@ class JobFileUpload(FileUpload):
         if self.location is None:
             return ()
         channel, ts = self.location
-        messages = [
-            *posting.history(self.client, channel, None, ts),
-            *posting.history(self.client, channel, ts, "0"),
-        ]
+        messages = [*posting.history(self.client, channel, None, ts)]
+        try:
+            messages += posting.history(self.client, channel, ts, "0")
+        except SlackApiError as error:
+            # The last attempt may have died just after deleting the progress message.
+            if errors.error_code(error) != "thread_not_found":
+                raise
         return {
             file.get("title")
             for message in messages
