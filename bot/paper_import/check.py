@@ -199,7 +199,12 @@ class _Check:
         if own is None or self._outdated.issuperset(own.after.split("\n")):
             return replace(finding, finding=Finding.KEPT)
         printed = set(own.before.splitlines())
-        is_retitled = own.anchor == COVER and not printed.issubset(base)
+        if RecordKey.parse(own.anchor) and not base:
+            reason = "This wasn't in your draft, so it's printed as it was last saved"
+            return replace(own, reason=reason)
+        part = self.current.by_anchor.get(own.anchor)
+        is_heading = part and not part.is_record and part.title in printed
+        is_retitled = (is_heading or own.anchor == COVER) and not printed.issubset(base)
         is_written = printed <= self._written and not RecordKey.parse(own.anchor)
         if is_changed and (is_retitled or is_written):
             return replace(own, reason="This has been changed since the draft")

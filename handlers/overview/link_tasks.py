@@ -26,6 +26,11 @@ from templates.practices import offline_form as offline_form_views
 from templates.practices.notifications import edited_for_author, withdrawn
 from templates.whitepaper.documents.export import export, file_name
 
+_NOT_WITH_DATE = (
+    "This text is only saved when you finish or drop the action. To change the due "
+    "date, please empty this field."
+)
+
 
 def position(request: LinkRequest) -> WebPage:
     """Show a recommendation, or save the cluster's position on it."""
@@ -75,6 +80,8 @@ def action(request: LinkRequest) -> WebPage:
             phrase = request["due_on"].strip()
             if not phrase:
                 raise InvalidInputError({"due_on": "Please enter the new due date."})
+            if text.strip():
+                raise InvalidInputError({"text": _NOT_WITH_DATE})
             result = request.run(
                 action_commands.set_due_date, number=number, phrase=phrase
             )

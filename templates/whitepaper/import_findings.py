@@ -149,7 +149,10 @@ def _heading(edit: GeneratedEdit) -> Advice:
 
 def _misplaced(edit: GeneratedEdit, key: RecordKey | None) -> Advice:
     if key and key.kind == PRACTICE:
-        reason = "Practices are printed in their own chapter, under their theme."
+        reason = (
+            "A practice can't be moved out of its chapter, or if someone has changed "
+            "its theme since the draft."
+        )
         return Advice(reason, _SET_THEMES)
     if key:
         reason = (

@@ -22,7 +22,7 @@ from templates.whitepaper.import_findings import Fix, advice_for
 OUTCOME_LABELS = {
     MergeOutcome.CHANGED: "has changes",
     MergeOutcome.MERGED: "has changes, merged with those made since the draft",
-    MergeOutcome.CONFLICT: "has been edited differently since the draft",
+    MergeOutcome.CONFLICT: "has a saved version that conflicts with the file",
     MergeOutcome.LOCKED: "is locked",
     MergeOutcome.GONE: "is no longer in the paper",
 }
@@ -31,6 +31,10 @@ _EMPTIED = f"No text of your own is left here. {NOT_PRINTED}"
 _UNPLACED = (
     "This belongs to no section. Move or delete it before you publish. A new practice "
     "has to be shared with /practice, and a recommendation with /whitepaper recommend."
+)
+_KEPT = (
+    "Your file doesn't reverse these. If they're from an earlier version of it, use "
+    "/whitepaper undo and then send it again."
 )
 _NOT_TAKEN = "Printed text, compared with your file"
 
@@ -94,7 +98,7 @@ def items(plan: PaperImportPlan) -> Iterator[PreviewItem]:
     if kept := [edit for edit in plan.kept if edit.finding == Finding.KEPT_WORDING]:
         yield PreviewItem(
             heading="Changes made since your draft",
-            remark="Your file doesn't reverse these. To do that, edit a new draft.",
+            remark=_KEPT,
             changes=[*map(_knock_on, kept)],
         )
 
@@ -159,8 +163,8 @@ def record_remark(record: RecordEdit) -> str:
     """Say if a record's new text will not be printed straight away."""
     if record.needs_approval and record.has_clean_edits:
         return (
-            "These changes will need approval, because it's your cluster's practice or "
-            "an earlier edit is still waiting."
+            "These changes will need approval, because the practice is from your "
+            "cluster or its guest, or an earlier edit is still waiting."
         )
     return ""
 

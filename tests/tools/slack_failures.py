@@ -198,7 +198,9 @@ class SimulatedBot:
             lost=[
                 row.key
                 for row in sent
-                if _is_post(row) and row.recipient != "" and not posted[row.key]
+                if _is_post(row)
+                and row.recipient != ""
+                and not posted[_posted_as(row, sent)]
             ],
             duplicated=[key for key, count in posted.items() if count > 1],
             unreported=[
@@ -224,6 +226,12 @@ class SimulatedBot:
             typed=self.typed,
             unanswered=self.unanswered,
         )
+
+
+def _posted_as(row, sent):
+    """Return a row's key, or that of the message which has included it."""
+    including = (o.key for o in sent if o.key == row.thread_key and o.ts == row.ts)
+    return next(including, row.key)
 
 
 def _is_post(row):

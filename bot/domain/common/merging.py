@@ -7,6 +7,7 @@ from itertools import product
 from typing import NamedTuple, TypeVar
 
 from bot.domain.common.diff import changed_ranges, equal_ranges, similarity
+from bot.domain.common.sentence_moves import reworded, trace_sentences, unique_sentences
 
 T = TypeVar("T", bound=Hashable)
 # A word with the spaces before it, so that appending one leaves the last unchanged.
@@ -46,8 +47,37 @@ def merge_texts(base: str, ours: str, theirs: str) -> Merged:
 
     Changes conflict if they affect the same words, or neighbouring words of one
     sentence, since only a person can tell whether those fit together. If one change
-    includes the other, it is applied once.
+    includes the other, it is applied once. A change follows a sentence that has moved.
     """
+    if ours == base or theirs in {ours, base}:
+        return _merge_in_place(base, ours, theirs)
+    in_ours = trace_sentences(base, ours)
+    in_theirs = trace_sentences(base, theirs)
+    order = unique_sentences(base)
+    if not (moved_items(order, [*in_ours]) or moved_items(order, [*in_theirs])):
+        return _merge_in_place(base, ours, theirs)
+    # A wording that both sides have needs no carrying over, and would be doubled.
+    shared = set(unique_sentences(ours)) & set(unique_sentences(theirs))
+    sentences = {
+        old: _merge_in_place(old, in_ours[old], in_theirs[old])
+        for old in in_ours.keys() & in_theirs.keys()
+        if shared.isdisjoint((in_ours[old], in_theirs[old]))
+    }
+
+    def with_wording(wording: dict[str, str]) -> Merged:
+        return _merge_in_place(
+            reworded(base, wording),
+            reworded(ours, {in_ours[old]: new for old, new in wording.items()}),
+            reworded(theirs, {in_theirs[old]: new for old, new in wording.items()}),
+        )
+
+    return Merged(
+        with_wording({old: new.ours for old, new in sentences.items()}).ours,
+        with_wording({old: new.theirs for old, new in sentences.items()}).theirs,
+    )
+
+
+def _merge_in_place(base: str, ours: str, theirs: str) -> Merged:
     if theirs in {ours, base}:
         return Merged(ours, ours)
     if ours == base:

@@ -213,8 +213,8 @@ def require_independent(
         raise NotAllowedError(message)
     if cluster_id is not None and cluster_id == practice.interested_cluster_id:
         message = (
-            f"{practice.ref} is from your own cluster, so someone from another "
-            "cluster has to review it."
+            f"{practice.ref} is from your own cluster or its guest, so someone from "
+            "another cluster has to review it."
         )
         raise NotAllowedError(message)
 

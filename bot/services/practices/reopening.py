@@ -108,8 +108,8 @@ def _require_allowed(
     require_event_permission(work.clock, work.caller, practice, event)
     if event is PracticeEvent.REOPEN and not may_accept(work, practice):
         raise NotAllowedError(
-            f"{practice.ref} is from your own cluster, so please ask the chair to "
-            "reopen it."
+            f"{practice.ref} is from your own cluster or its guest, so please ask the "
+            "chair to reopen it."
         )
 
 

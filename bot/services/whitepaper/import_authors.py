@@ -1,10 +1,11 @@
 """Finds who made the change that a file's edit conflicts with."""
 
+from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
-from itertools import pairwise
+from itertools import pairwise, takewhile
 
-from bot.domain.whitepaper.conflicts import ConflictView
+from bot.domain.whitepaper.conflicts import Conflict, ConflictView
 from bot.domain.whitepaper.outline_changes import Aspect
 from bot.domain.whitepaper.record_fields import PRACTICE, RECOMMENDATION, FieldKey
 from bot.domain.whitepaper.reimport import (
@@ -32,7 +33,7 @@ def with_authors(work: UnitOfWork, plan: PaperImportPlan) -> PaperImportPlan:
         if edit.fate is not MergeOutcome.CONFLICT or edit.current == edit.base:
             return edit
         disputed = _changed_words(edit.result, edit.edited)
-        return replace(edit, other=_last_author(work, edit.key, edit.current, disputed))
+        return replace(edit, other=_last_author(work, edit, edit.current, disputed))
 
     records = (
         replace(record, fields=tuple(map(named, record.fields)))
@@ -46,28 +47,29 @@ def other_author(work: UnitOfWork, view: ConflictView) -> ChangeAuthor:
     conflict = view.conflict
     disputed = _changed_words(view.current, view.from_file)
     return _last_author(
-        work, conflict.key, view.current, disputed, except_import=conflict.import_id
+        work, conflict, view.current, disputed, except_import=conflict.import_id
     )
 
 
-def _changed_words(one: str, other: str) -> set[tuple[str, str]]:
-    """Return the pairs of neighbouring words that only one of two texts has."""
-    return set(pairwise(["", *one.split()])) ^ set(pairwise(["", *other.split()]))
+def _changed_words(one: str, other: str) -> set[str]:
+    """Return the words that one of two texts has more often than the other."""
+    counts = Counter(one.split())
+    counts.subtract(other.split())
+    return {word for word, count in counts.items() if count}
 
 
-def _versions_since(history: Sequence[str], disputed: set[tuple[str, str]]) -> int:
-    """Count the newest versions of a text that left the disputed words alone."""
-    for count, (newer, older) in enumerate(pairwise(history)):
-        if disputed & _changed_words(newer, older):
-            return count
-    return 0
+def _versions_since(history: Sequence[str], base: str, disputed: set[str]) -> int:
+    """Count a text's versions since the one that changed most of the disputed words."""
+    since_draft = takewhile(lambda pair: pair[0] != base, pairwise(history))
+    changes = [len(disputed & _changed_words(*pair)) for pair in since_draft]
+    return changes.index(max(changes)) if changes else 0
 
 
 def _last_author(
     work: UnitOfWork,
-    key: str,
+    edit: BodyEdit | Conflict,
     text: str,
-    disputed: set[tuple[str, str]],
+    disputed: set[str],
     *,
     except_import: int = 0,
 ) -> ChangeAuthor:
@@ -76,6 +78,7 @@ def _last_author(
     An import that left a conflict has saved its other changes, so ``except_import``
     looks past that one.
     """
+    key = edit.key
     field = FieldKey.parse(key)
     aspect = Aspect.TEXT
     value = text
@@ -86,10 +89,10 @@ def _last_author(
         history = [field.field.text_of(texts[field.name]) for texts in versions]
         aspect = Aspect.REVISION
         key = practice.ref
-        value = str(practice.revision - _versions_since(history, disputed))
+        value = str(practice.revision - _versions_since(history, edit.base, disputed))
     elif field is None:
-        history = [*(revision.body for revision in _revisions(work, key)), ""]
-        value = history[_versions_since(history, disputed)]
+        history = [revision.body for revision in _revisions(work, key)] or [text]
+        value = history[_versions_since(history, edit.base, disputed)]
     for entry in edition_rows.journals(work.session, work.sig.id):
         changes = (c for c in entry.changes if (c.aspect, c.key) == (aspect, key))
         change = next(changes, None)

@@ -242,6 +242,9 @@ def test_action_is_assigned_by_name_and_finished_from_the_link(subscribed, slack
     run_command(slack, chair, "/sig", "members", "Island Office (not in Slack)")
 
     assert [answer(link, do).status for do in ("drop", "postpone")] == [422, 422]
+    refused = answer(link, "postpone", due_on=subscribed.day(30), text="Still waiting")
+    assert refused.status == 422
+    assert "Still waiting" in refused.text
     assert "is now due" in answer(link, "postpone", due_on=subscribed.day(30)).text
     assert "A-1 is done" in answer(link, "done", text="Sent.").text
     assert told(subscribed, slack, "UCHAIR", "Island Office marked *A-1* as done")

@@ -136,6 +136,7 @@ def test_fixture_covers_every_field_and_status(group):
         *("key", "author_name"),  # set only by imports and profiles
         "previous_revision",  # files hold no earlier revisions
         "is_left_out",  # stored and exported with the paper
+        "sponsor_cluster_id",  # stored and exported with the author's membership
     }
     assert not _default_fields(
         PublicationConsent, [p.consent for p in stored if p.consent]

@@ -90,7 +90,7 @@ def test_edits_to_adjacent_lines_merge():
 
 def test_move_that_conflicts_is_held_as_a_whole():
     base = "Cheap measures come first. Meters come later."
-    ours = base.replace("Cheap", "Low-cost")
+    ours = base.replace("Cheap measures come first", "Begin with what is free")
 
     merged = merge_texts(base, ours, "Meters come later. Cheap measures come first.")
 

@@ -337,3 +337,39 @@ def test_edited_automatic_text_takes_the_figures_of_today(paper):
     assert "This report describes seven practices" in draft(paper)
     assert plan.generated == ()
     assert "no longer be updated" in plain_text("draft.md", plan)
+
+
+@pytest.mark.parametrize("gap", [" ", "\n", "\n\n"])
+@pytest.mark.parametrize("order", [*itertools.permutations(range(3))])
+def test_correction_follows_a_moved_sentence_row_or_paragraph(gap, order):
+    lines = ["Firms are small.", "They rarely have an engineer.", "We show a way."]
+    base = gap.join(lines)
+    reordered = gap.join(lines[at] for at in order)
+
+    def corrected(text, words="seldom employ"):
+        return text.replace("rarely have", words)
+
+    both = corrected(reordered)
+    rival = corrected(reordered, "never need")
+    assert merge_texts(base, reordered, corrected(base)) == (both, both)
+    assert merge_texts(base, corrected(base), reordered) == (both, both)
+    assert merge_texts(base, corrected(base), rival) == (both, rival)
+
+
+def test_practice_pasted_back_with_other_words_says_why_they_are_not_taken(paper):
+    old = part_of(draft(paper), "p-1").replace("one district", "one town")
+    paper.import_draft(without_part(draft(paper), "p-1"))
+
+    text = draft(paper).replace("#### Fall sensors", f"{old}#### Fall sensors")
+
+    (edit,) = paper.preview_import(text).plan.generated
+    assert "wasn't in your draft" in edit.reason
+
+
+def test_shared_addition_that_resembles_a_deleted_sentence_is_merged_once():
+    base = f"One region has asked for a grant. {INVITATION}"
+    theirs = f"{INVITATION} {ADDED}"
+
+    merged = merge_texts(base, f"{base} {ADDED}", theirs)
+
+    assert merged == (theirs, theirs)
