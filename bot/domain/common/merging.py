@@ -123,12 +123,12 @@ def _merge_lines(base: str, ours: str, theirs: str) -> Merged:
     """Merge by words, but keep different lines that were added in the same place."""
     if base:
         return _merge_words(base, ours, theirs)
-    our_lines = _LINE.findall(ours)
-    their_lines = _LINE.findall(theirs)
-    lines = [*their_lines]
-    for span in reversed([*changed_ranges(our_lines, their_lines)]):
-        own = our_lines[span.start : span.end]
-        pairs = product(own, their_lines[span.new_start : span.new_end])
+    # Sorted, so that the result does not depend on which file came first.
+    first, second = map(_LINE.findall, sorted((ours, theirs)))
+    lines = [*second]
+    for span in reversed([*changed_ranges(first, second)]):
+        own = first[span.start : span.end]
+        pairs = product(own, second[span.new_start : span.new_end])
         if any(similarity(*pair) >= _MIN_REWORDING for pair in pairs):
             return _choose(base, ours, theirs)
         lines[span.new_start : span.new_start] = own
