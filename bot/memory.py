@@ -24,6 +24,8 @@ VIRTUAL = 0  # fields of /proc/self/statm
 RESIDENT = 1
 _MARGIN_MEGABYTES = 30  # what a process can add between two measurements
 _USUAL_MEGABYTES = 200
+_MIN_GROWTH_MEGABYTES = 10
+_settled_megabytes = 0.0
 _M_MMAP_THRESHOLD = -3
 _LARGE_BLOCK_BYTES = 2**17
 _CHECK_SECONDS = 0.03
@@ -176,8 +178,14 @@ def release_unused() -> None:
 
 def release_if_large() -> None:
     """Return freed memory after a job, unless there is too little to be worth it."""
-    if process_megabytes() > _USUAL_MEGABYTES:
+    global _settled_megabytes  # noqa: PLW0603 - it describes the process
+    size = process_megabytes()
+    # A collection pauses every thread, so a process that stays large is left alone.
+    if size > max(_USUAL_MEGABYTES, _settled_megabytes + _MIN_GROWTH_MEGABYTES):
         release_unused()
+        _settled_megabytes = process_megabytes()
+    else:
+        _settled_megabytes = min(_settled_megabytes, size)
 
 
 def process_megabytes(field: int = RESIDENT, *, pid: int | None = None) -> float:

@@ -6,7 +6,7 @@ from typing import ParamSpec, TypeVar
 
 from bot.domain.common.errors import NotFoundError
 from bot.domain.group.mailboxes import LinkPurpose, SignedLink
-from bot.services.email import subscriptions
+from bot.services.email import subscriptions as subscription_service
 from bot.services.group.callers import Caller
 from bot.services.group.unit_of_work import UseCase
 from bot.slack.deps import Deps
@@ -37,7 +37,7 @@ class LinkRequest:
 
     def url_of(self, purpose: LinkPurpose, record_id: int) -> str:
         """Return the URL of another page for the link's owner."""
-        mailbox = self.run(subscriptions.list_subscriptions).own
+        mailbox = self.run(subscription_service.list_subscriptions).own
         if mailbox is None:
             raise NotFoundError("You no longer take part by email.")
         links = EmailLinks(self.deps.public_url or "", mailbox)

@@ -82,6 +82,15 @@ def of_snapshot(
     return record_of(Edition, row) if row else None
 
 
+def versions_of(session: Session, sig_id: int, snapshot: str) -> Sequence[str]:
+    """Return the editions with this snapshot id, which an undo can bring back."""
+    query = select(EditionRow.label).where(
+        EditionRow.sig_id == sig_id,
+        col(EditionRow.fingerprint).startswith(snapshot, autoescape=True),
+    )
+    return session.exec(query.order_by(col(EditionRow.id).desc())).all()
+
+
 def add(
     session: Session, sig_id: int, edition: Edition, *, pictures: Sequence[Picture] = ()
 ) -> Edition:
@@ -299,9 +308,14 @@ def add_conflict(
     )
 
 
-def conflicts(session: Session, sig_id: int, **where: int) -> tuple[Conflict, ...]:
+def conflicts(session: Session, sig_id: int) -> tuple[Conflict, ...]:
     """Return the unresolved conflicts, oldest first."""
-    return _CONFLICTS.all(session, sig_id=sig_id, state=ConflictState.OPEN, **where)
+    return _CONFLICTS.all(session, sig_id=sig_id, state=ConflictState.OPEN)
+
+
+def conflicts_of(session: Session, sig_id: int, import_id: int) -> tuple[Conflict, ...]:
+    """Return an import's conflicts, resolved or not."""
+    return _CONFLICTS.all(session, sig_id=sig_id, import_id=import_id)
 
 
 def resolve_conflict(

@@ -93,7 +93,11 @@ def exported_drafts(db: Database, sig_id: int, snapshots: Sequence[str]) -> list
         ImportRejectedError: The group has no draft with one of these snapshot ids.
     """
     with db.read() as session:
-        bases = [_stored_base(session, sig_id, snapshot) for snapshot in snapshots]
+        bases = [
+            _stored_base(session, sig_id, snapshot, version)
+            for snapshot in snapshots
+            for version in edition_rows.versions_of(session, sig_id, snapshot) or [""]
+        ]
     if drafts := [base[0].markdown for base in bases if base]:
         return drafts
     raise import_error(_UNKNOWN_BASE)

@@ -128,12 +128,16 @@ def _undo(work: UnitOfWork, stored: PaperImport, needed: int) -> UndoneImport:
     )
     undo = _Undo(work, state, batch=f"undo-{import_id}", needed=needed)
     undo.run(journal, reason=f"Import undone: {stored.name}"[:REASON_LIMIT])
-    for conflict in edition_rows.conflicts(
-        work.session, work.sig.id, import_id=import_id
-    ):
-        edition_rows.resolve_conflict(
-            work.session, conflict, state=ConflictState.KEPT, person_id=work.actor_id
-        )
+    for conflict in edition_rows.conflicts_of(work.session, work.sig.id, import_id):
+        if conflict.state is ConflictState.TAKEN:  # a later edit, so it stays
+            left.append(conflict.title)
+        elif conflict.state is ConflictState.OPEN:
+            edition_rows.resolve_conflict(
+                work.session,
+                conflict,
+                state=ConflictState.KEPT,
+                person_id=work.actor_id,
+            )
     edition_rows.discard_copies(work.session, work.sig.id, stored)
     edition_rows.update_import(work.session, stored, state=ImportState.DISCARDED)
     work.audit("undid", "paper_import", import_id)

@@ -61,6 +61,7 @@ CODES = {
     "practice_revision.target_groups",
     "recommendation.addressees",
     "section_comment.consolidates",
+    "sig.erased_names",
     "sig.holiday_countries",
     "succession.moved",
     "theme.moved",

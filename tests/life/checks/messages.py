@@ -111,7 +111,9 @@ def check_once(group, event):
         is_attachment = output.files and not output.body["text"]
         if is_direct and not is_attachment and output.reader is not event.actor:
             # Several things can happen while time passes, but not the same one twice.
-            topic = "" if event.actor else output.body["text"]
+            # A calendar needs one invitation for each meeting of a series.
+            is_invitation = output.kind == "email" and "When: " in output.text
+            topic = output.body["text"] if is_invitation or not event.actor else ""
             counts[output.reader, output.kind, topic] += 1
     twice = [key for key, count in counts.items() if count > 1]
     assert not twice, f"Two messages for one event: {twice}"

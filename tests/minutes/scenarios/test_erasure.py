@@ -43,16 +43,16 @@ def test_every_form_is_erased_and_the_chair_checks_the_rest(group, slack):
     anna.command("/sig", "privacy", channel=CHANNEL)
     anna.press(group.wait_for(anna, "Delete my data"), "Delete my data")
     anna.press(group.wait_for(anna, "What will be deleted"), "Delete")
-    assert "remains in 3 places" in group.wait_for(anna, "has been deleted").text
+    assert "remains in 2 places" in group.wait_for(anna, "has been deleted").text
     slack.wait_until(lambda: tick(group.convenor) or not messages_with(piet, "Tamm"))
 
     for trace in ("Tamm", "TAMM", "at17"):
         assert trace not in stored_text(group)
-    review = group.wait_for(chair, "Please check 3 places")
+    review = group.wait_for(chair, "Please check 2 places")
     assert "Anna keeps the keys" in text_of(review)
     (block,) = (b for b in review.blocks if "*D-2*" in str(b))
     chair.press(review, "Remove", value=block["accessory"]["value"])
-    chair.press(group.wait_for(chair, "Please check 2 places"), "Keep the rest")
+    chair.press(group.wait_for(chair, "Please check 1 place"), "Keep the rest")
     group.wait_for(chair, "no more places")
 
     assert group.meeting().decisions[1].text == "[…] keeps the keys, not Anna Kairys"

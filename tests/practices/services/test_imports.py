@@ -3,7 +3,6 @@
 from concurrent.futures import ThreadPoolExecutor
 
 import pytest
-import sqlalchemy as sa
 from sqlmodel import select
 
 from bot.domain.common.errors import (
@@ -19,11 +18,9 @@ from bot.domain.group.themes import DEFAULT_THEMES
 from bot.domain.practices import PracticeStatus
 from bot.domain.practices.offline_form import read
 from bot.services import practices
-from storage import migrate
 from storage.group import sigs, themes
-from storage.group.guests import set_organisation
 from storage.practices import records as practice_rows
-from storage.tables import PracticeRevisionRow, PracticeRow
+from storage.tables import PracticeRow
 
 from support.factories import make_content
 from support.filled_forms import ANSWERS, QUESTIONS, as_markdown
@@ -295,31 +292,3 @@ def test_chair_owns_imported_draft(group):
         assert practice_rows.drafts_of(session, group.sig.id, chair.person.id) == (
             result.practice,
         )
-
-
-@pytest.mark.slow
-@pytest.mark.parametrize(
-    ("attribution", "credited"), [("organisation", "Hospital"), ("anonymous", "")]
-)
-def test_upgrade_takes_a_guests_practice_from_the_sponsor(
-    group, member, database_url, attribution, credited
-):
-    guest = group.add(EXTERNAL, "UGUEST", sponsor_cluster_id=group.latvia.id)
-    for author in (guest, member):
-        group.do(practices.import_form, author, form=make_form())
-    with group.database.begin() as session:
-        set_organisation(session, guest.sig.id, guest.person.id, name="Hospital")
-        session.exec(sa.update(PracticeRow).values(cluster_id=group.latvia.id))
-        session.exec(
-            sa.update(PracticeRevisionRow).values(
-                organisation="", attribution=attribution
-            )
-        )
-
-    migrate.downgrade(database_url, "0030")
-    migrate.upgrade(database_url)
-
-    (guests,) = group.do(practices.list_own, guest)
-    (members,) = group.do(practices.list_own, member)
-    assert (guests.cluster_id, guests.content.organisation) == (None, credited)
-    assert (members.cluster_id, members.content.organisation) == (group.latvia.id, "")

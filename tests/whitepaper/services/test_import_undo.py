@@ -4,10 +4,18 @@ import pytest
 
 from bot.domain.common.errors import InvalidTransitionError, NotAllowedError
 from bot.domain.recommendations.amendments import ChangeKind
+from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
+from bot.domain.whitepaper.markers import metadata_of
 from bot.services.whitepaper import import_undo, imports
 
 from support.corrected_paper import STATEMENT, seed_records
-from support.edited_group import next_draft, open_group, without_part
+from support.edited_group import (
+    next_draft,
+    open_group,
+    open_word,
+    preview_file,
+    without_part,
+)
 from support.open_markdown import OpenMarkdown
 
 INVITATION = "We invite other networks to send their cases."
@@ -190,3 +198,35 @@ def test_undo_restores_a_paragraph_of_a_practice_that_was_changed_again(paper):
     assert undo(paper, import_id, paper.chair).left == ("P-1",)
 
     assert review in text(paper)
+
+
+def test_undo_names_a_text_that_was_chosen_in_a_conflict(paper):
+    markdown = next_draft(paper)[0]
+    imported(paper, markdown.replace("prevention", "housing"), paper.chair)
+    import_id = imported(paper, markdown.replace("prevention", "roads"), paper.editor)
+    (conflict,) = paper.do(imports.list_conflicts)
+    resolution = ConflictResolution(
+        conflict_id=conflict.id,
+        side=ConflictSide.FROM_FILE,
+        base_revision=conflict.revision,
+    )
+    paper.do(imports.resolve_conflict, resolution=resolution)
+
+    assert undo(paper, import_id).left == ("Outlook",)
+
+
+@pytest.mark.slow
+def test_word_draft_is_not_taken_for_a_later_one_with_the_same_content(paper):
+    untouched = open_word(paper).save()
+    markdown = next_draft(paper)[0]
+    import_id = imported(paper, without_part(markdown, "p-3"), paper.editor)
+    next_draft(paper)
+    undo(paper, import_id)
+    assert (
+        metadata_of(next_draft(paper)[0])["snapshot"]
+        == metadata_of(markdown)["snapshot"]
+    )
+
+    plan = preview_file(paper, "old.docx", untouched).plan
+
+    assert (plan.version, plan.generated) == ("0.1", ())

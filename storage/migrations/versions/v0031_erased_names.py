@@ -4,8 +4,8 @@ import sqlalchemy as sa
 
 from storage.migrations import ddl
 
-revision = "0032"
-down_revision = "0031"
+revision = "0031"
+down_revision = "0030"
 
 
 def upgrade() -> None:
