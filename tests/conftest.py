@@ -180,8 +180,9 @@ def sqlite_path(tmp_path_factory) -> Path:
 
 
 @pytest.fixture
-def sqlite_url(migrated_sqlite, sqlite_path) -> str:
+def sqlite_url(migrated_sqlite, sqlite_path, engines) -> str:
     """The URL of a fresh, migrated SQLite database."""
+    engines.disconnect(f"sqlite:///{sqlite_path}")
     for old in sqlite_path.parent.glob(f"{sqlite_path.name}*"):
         old.unlink()
     return f"sqlite:///{shutil.copy(migrated_sqlite, sqlite_path)}"

@@ -21,3 +21,9 @@ class Engines:
         if (url, clock) not in self._cache:
             self._cache[url, clock] = open_database(url, clock=clock)._engine
         return Database(self._cache[url, clock])
+
+    def disconnect(self, url: str) -> None:
+        """Close any connection that a job opened after its test had ended."""
+        for (own_url, _), engine in self._cache.items():
+            if own_url == url:
+                engine.dispose()
