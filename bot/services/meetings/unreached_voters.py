@@ -1,4 +1,4 @@
-"""Tells whoever asks the clusters a question which of them will not receive it."""
+"""Tells the person who opens a vote or consultation who will not receive it."""
 
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
