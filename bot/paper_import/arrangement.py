@@ -180,7 +180,7 @@ def record_changes(versions: Versions) -> Iterator[OutlineChange]:
         yield OutlineChange(aspect=Aspect.LEFT_OUT, key=ref, after=YES, subject=title)
     for anchor, part in versions.file.by_anchor.items():
         ref = anchor.upper()
-        if ref in snapshot.paper.left_out and anchor not in versions.base.by_anchor:
+        if ref in snapshot.paper.left_out and versions.is_returning(anchor):
             yield OutlineChange(
                 aspect=Aspect.LEFT_OUT, key=ref, before=YES, subject=part.title
             )
@@ -257,16 +257,19 @@ def picture_changes(versions: Versions) -> Iterator[OutlineChange]:
             continue
         old = {match["name"] for match in PICTURE_MARKUP.finditer(original.markdown)}
         new = {m["name"]: m["alt"] for m in PICTURE_MARKUP.finditer(part.markdown)}
+        printed = f"{original.anchor}.jpg"
+        # An earlier version of the file may have brought its picture.
+        own = {*filter(_UPLOADED.fullmatch, old)}
+        has_own = printed in new or not own.isdisjoint(new)
         added = [name for name in new if name not in old and _UPLOADED.fullmatch(name)]
-        own = f"{original.anchor}.jpg"
         change = OutlineChange(
             aspect=Aspect.PICTURE, key=original.anchor.upper(), subject=original.title
         )
         # A practice has one picture, so a second one is left for the check to list.
-        if added and own not in new:
+        if added and not has_own:
             alt = re.sub(r"\\(.)", r"\1", new[added[0]])
             if alt in {"", "Picture"}:  # what Word pictures without alt text are called
                 alt = part.title.rpartition(" (")[0] or original.title
             yield replace(change, after=added[0], details=(alt,))
-        elif own in old and own not in new:
+        elif own and not has_own:
             yield change

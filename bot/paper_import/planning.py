@@ -4,29 +4,20 @@ Pure: the same file, edition and records give the same plan. The edition is the 
 ancestor of the file and the stored paper.
 """
 
-from collections import Counter
-from collections.abc import Collection, Iterator, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Collection, Mapping, Sequence
+from dataclasses import dataclass, replace
 
 from bot.domain.group.clusters import Theme
-from bot.domain.whitepaper import Edition, Section, SectionMode, Snapshot
-from bot.domain.whitepaper.markers import EditedDraft, Region
-from bot.domain.whitepaper.models import TITLE_PAGE, opening_key
-from bot.domain.whitepaper.outline_changes import Aspect
-from bot.domain.whitepaper.record_fields import PURPOSE
+from bot.domain.whitepaper import Edition, Section, Snapshot
+from bot.domain.whitepaper.markers import EditedDraft
 from bot.domain.whitepaper.reimport import (
-    UNPLACED,
-    GeneratedEdit,
-    Loss,
-    LossKind,
     PaperImportPlan,
 )
 from bot.paper_import import arrangement, structure
 from bot.paper_import import sections as section_texts
-from bot.paper_import.automatic_text import with_current_facts
+from bot.paper_import.ancestors import Ancestor, ImportedVersion, with_version
 from bot.paper_import.footnotes import with_notes_in_brackets
 from bot.paper_import.markdown_files import (
-    MarkdownFile,
     front_matter_edits,
     read_markdown,
 )
@@ -37,16 +28,11 @@ from bot.paper_import.matching import (
     without_remnants,
 )
 from bot.paper_import.outline import (
-    COVER,
-    Block,
-    Outline,
-    Part,
-    PartKind,
-    joined,
     outline_of,
 )
 from bot.paper_import.sections import SectionText
 from bot.paper_import.structure import Versions
+from bot.paper_import.texts import TextPlanner
 from templates.whitepaper.documents.pages import read_front_matter
 
 
@@ -54,11 +40,13 @@ from templates.whitepaper.documents.pages import read_front_matter
 class DraftPlan:
     """A plan, with the outlines that it was made from, for the check.
 
-    The edited passages of records are still in ``plan.generated``.
+    The edited passages of records are still in ``plan.generated``. ``texts`` are the
+    sections' texts as the file has them, by anchor.
     """
 
     plan: PaperImportPlan
     versions: Versions
+    texts: Mapping[str, SectionText]
 
 
 def plan_draft(
@@ -69,17 +57,66 @@ def plan_draft(
     is_exact: bool = True,
     purposes: Collection[str] = (),
     theme_slugs: Sequence[str] = (),
+    earlier: Sequence[ImportedVersion] = (),
 ) -> DraftPlan:
     """Plan the import of a file against a snapshot that has the removed sections too.
 
     Unless ``is_exact``, the edition only approximates the exported one, so only the
     text between markers is imported. ``purposes`` are the texts that the group's
-    purpose has had, and ``theme_slugs`` include those of merged themes.
+    purpose has had, and ``theme_slugs`` include those of merged themes. ``earlier``
+    are the versions of the file that have been imported, oldest first.
 
     Raises:
         ImportRejectedError: The key in a marker has been changed.
     """
-    base = outline_of(edition.markdown)
+    ancestor = Ancestor(
+        outline=outline_of(edition.markdown),
+        subtitle=read_front_matter(edition.markdown)[0].subtitle,
+    )
+    for version in earlier:
+        draft = _plan(
+            version.file,
+            ancestor,
+            version.without_additions(snapshot),
+            is_exact=is_exact,
+            purposes=purposes,
+            theme_slugs=[s for s in theme_slugs if s not in version.added_themes],
+        )
+        ancestor = with_version(
+            ancestor,
+            version,
+            file=draft.versions.file,
+            texts=draft.texts,
+            purposes=purposes,
+        )
+    draft = _plan(
+        incoming,
+        ancestor,
+        snapshot,
+        is_exact=is_exact,
+        purposes=purposes,
+        theme_slugs=theme_slugs,
+    )
+    ignored = front_matter_edits(incoming, edition.markdown) if is_exact else ()
+    plan = replace(
+        draft.plan,
+        losses=(*draft.plan.losses, *ignored),
+        version=edition.version,
+        is_excerpt=is_exact and draft.versions.is_excerpt and bool(edition.version),
+    )
+    return replace(draft, plan=plan)
+
+
+def _plan(
+    incoming: EditedDraft,
+    ancestor: Ancestor,
+    snapshot: Snapshot,
+    *,
+    is_exact: bool,
+    purposes: Collection[str],
+    theme_slugs: Sequence[str],
+) -> DraftPlan:
+    base = ancestor.outline
     file = read_markdown(incoming, base)
     found = without_remnants(base, match_parts(base, file.blocks))
     found = with_notes_in_brackets(found)
@@ -88,14 +125,14 @@ def plan_draft(
         file=found,
         snapshot=snapshot,
         is_excerpt=not is_exact or is_excerpt(base, found),
+        removed=ancestor.removed,
     )
     named, chapters = structure.name_new_chapters(versions)
     versions = replace(versions, file=named)
     named, themes = arrangement.name_new_themes(versions, theme_slugs)
     versions = replace(versions, file=named)
-    subtitle = read_front_matter(edition.markdown)[0].subtitle
-    without_subtitle, changes = structure.cover_changes(versions, subtitle)
-    texts = _TextPlanner(
+    without_subtitle, changes = structure.cover_changes(versions, ancestor.subtitle)
+    texts = TextPlanner(
         versions=replace(versions, file=without_subtitle),
         file=file,
         chapters=chapters,
@@ -104,20 +141,13 @@ def plan_draft(
         is_exact=is_exact,
     )
     plan = texts.plan()
-    losses = [*plan.losses, *changed_levels(base, found)]
+    plan = replace(plan, losses=(*plan.losses, *changed_levels(base, found)))
     if is_exact:
         plan = replace(plan, changes=tuple(changes))
         plan = _with_outline_changes(plan, versions, chapters, themes)
-        losses += front_matter_edits(incoming, edition.markdown)
-    plan = replace(
-        plan,
-        losses=tuple(losses),
-        version=edition.version,
-        is_excerpt=is_exact and versions.is_excerpt and bool(edition.version),
-    )
     if chapters:
         plan = replace(plan, order=(*structure.with_new_chapters(versions, chapters),))
-    return DraftPlan(plan=plan, versions=versions)
+    return DraftPlan(plan=plan, versions=versions, texts=texts.written)
 
 
 def _with_outline_changes(
@@ -135,199 +165,6 @@ def _with_outline_changes(
         *arrangement.picture_changes(versions),
     )
     # A removed chapter keeps its text, so that it can be restored.
-    removed = {change.key for change in changes if change.aspect is Aspect.REMOVED}
+    removed = {change.key for change in changes if change.is_removal}
     bodies = tuple(edit for edit in plan.bodies if edit.key not in removed)
     return replace(plan, changes=changes, bodies=bodies)
-
-
-@dataclass(kw_only=True)
-class _TextPlanner:
-    """Assigns the text of each part to a section, a record or the unplaced text."""
-
-    versions: Versions
-    file: MarkdownFile
-    chapters: Sequence[Section]
-    themes: Sequence[Theme]
-    purpose: Sequence[Block]
-    is_exact: bool
-    _passages: list[GeneratedEdit] = field(default_factory=list)
-    _unplaced: list[str] = field(default_factory=list)
-    _opened: list[Section] = field(default_factory=list)
-
-    def plan(self) -> PaperImportPlan:
-        sections = self._sections()
-        moved = self._moved_automatic_text()
-        texts = []
-        for part in self._joined_parts():
-            original = self.versions.base.by_anchor.get(part.anchor)
-            if part.is_record:
-                self._read_record(part, original)
-            elif text := self._read_text(part, original, sections, moved):
-                texts.append(text)
-        texts += self._missing_texts(sections)
-        seen = {text.region.key for text in texts}
-        unseen = (s for s in sections.values() if s.has_words and s.key not in seen)
-        texts += map(section_texts.unseen_text, unseen)
-        texts = with_current_facts(texts, self._passages, self.versions.snapshot)
-        texts = section_texts.with_own_footnotes(texts)
-        # An empty section always shows its default text, and the check says so.
-        texts = [t for t in texts if t.edited.strip() or not t.region.has_default_text]
-        stored = sections[UNPLACED].body if UNPLACED in sections else ""
-        unplaced = [*self._unplaced, self.file.unplaced]
-        return PaperImportPlan(
-            version="",
-            bodies=tuple(section_texts.body_edits(texts)),
-            generated=tuple(self._passages),
-            unplaced="\n\n".join(t for t in unplaced if t not in (stored or "")),
-            losses=() if self.is_exact else (Loss(LossKind.NO_BASE),),
-            sections=(*self.chapters, *self._opened),
-        )
-
-    def _sections(self) -> dict[str, Section]:
-        """Return the sections that can take text, with all themes' introductions."""
-        snapshot = self.versions.snapshot
-        by_hand = SectionMode.HANDWRITTEN
-        sections = [
-            Section(key=opening_key(theme), title=theme.label, position=0, mode=by_hand)
-            for theme in (*snapshot.themes, *self.themes)
-        ]
-        by_key = {section.key: section for section in sections}
-        for section in snapshot.paper.sections:
-            # A dropped section that never had text is restored when it gets some.
-            if section.is_removed and section.body is not None:
-                by_key.pop(section.key, None)
-            else:
-                by_key[section.key] = replace(section, is_removed=False)
-        return by_key | {section.key: section for section in self.chapters}
-
-    def _joined_parts(self) -> Iterator[Part]:
-        """Yield each part once, with all the text that stands under its name."""
-        file = self.versions.file
-        counts = Counter(part.anchor for part in file.parts)
-        for part in file.parts:
-            if not part.anchor or counts[part.anchor] == 1:
-                yield part
-            elif file.by_anchor[part.anchor] is part:
-                same = [other for other in file.parts if other.anchor == part.anchor]
-                blocks = tuple(block for other in same for block in other.blocks)
-                yield part if part.is_record else replace(part, blocks=blocks)
-
-    def _moved_automatic_text(self) -> set[str]:
-        """Return the automatic blocks that may be moved, but cannot become text."""
-        base = self.versions.base
-        old = Counter(b.letters for part in base.parts for b in part.blocks)
-        new = Counter(block.letters for block in self.file.blocks)
-        fixed = {
-            block.letters
-            for part in base.parts
-            for block in part.blocks
-            if not (part.is_record or block.region or block.is_prompt)
-        }
-        written = set[str]()
-        for part in base.parts:
-            is_default = part.region and part.region.has_default_text
-            is_orphan = is_default and self.versions.is_deleted(part.anchor)
-            own = fixed if is_orphan and part.kind is PartKind.THEME else written
-            own.update(block.letters for block in part.blocks if block.region)
-        return {key for key in fixed - written - {""} if new[key] <= old[key]}
-
-    def _read_record(self, part: Part, original: Part | None) -> None:
-        if original is None:
-            if part.anchor.upper() not in self.versions.refs:
-                self._unplaced.append(part.markdown)
-            return
-        edited = replace(part, heading=part.heading or original.heading)
-        if self.is_exact and edited.markdown != original.markdown:
-            self._add_passage(
-                part.anchor, original, original.all_blocks, edited.all_blocks
-            )
-
-    def _add_passage(
-        self, anchor: str, part: Part, old: Sequence[Block], new: Sequence[Block]
-    ) -> None:
-        passage = GeneratedEdit(
-            line=new[0].position,
-            before="\n\n".join(block.text for block in old),
-            after="\n\n".join(block.text for block in new),
-            anchor=anchor,
-            section=part.section_key,
-            is_passage=True,
-        )
-        if passage.before != passage.after:
-            self._passages.append(passage)
-
-    def _read_text(
-        self,
-        part: Part,
-        original: Part | None,
-        sections: dict[str, Section],
-        moved: set[str],
-    ) -> SectionText | None:
-        old = original.blocks if original else ()
-        written, purpose = section_texts.divide(old, part.blocks, self.purpose)
-        if original and purpose and self.is_exact:
-            self._add_passage(PURPOSE, original, self.purpose, purpose)
-        written = [
-            block
-            for block in written
-            if block.letters not in moved and (block.region or self.is_exact)
-        ]
-        if original and original.region:
-            region = original.region
-            return SectionText(
-                region=region,
-                edited=self._body(region, written),
-                section=sections.get(region.key),
-                printed_title=original.title,
-            )
-        section = self._section_of(part, sections)
-        is_new = section in self.chapters
-        if section is None or not (written or is_new):
-            if written:
-                heading = [part.heading] if part.heading and not part.anchor else []
-                self._unplaced.append(joined([*heading, *written]))
-            return None
-        if not section.is_protected:
-            if section.has_words or section.locked:  # its text is hidden on purpose
-                self._unplaced.append(joined(written))
-                return None
-            section = replace(section, mode=SectionMode.MIXED)
-            self._opened.append(section)
-        text = section_texts.unseen_text(section)
-        return replace(text, edited=joined(written), is_new=is_new)
-
-    def _body(self, region: Region, blocks: Sequence[Block]) -> str:
-        """Return a section's new text; byte for byte if it is between its markers."""
-        text = joined(blocks)
-        marked = self.file.regions.get(region.key)
-        if marked and marked.body.strip() == text.strip():
-            return marked.body
-        if text.strip() == region.body.strip():
-            return region.body
-        return text + region.body[len(region.body.rstrip()) :] if text else ""
-
-    def _section_of(self, part: Part, sections: dict[str, Section]) -> Section | None:
-        """Return the section for a part that had no text of its own in the draft."""
-        if part.anchor == COVER:
-            return sections.get(TITLE_PAGE)
-        if part.kind is PartKind.CHAPTER:
-            return structure.sections_by_anchor([*sections.values()]).get(part.anchor)
-        for theme in (*self.versions.snapshot.themes, *self.themes):
-            if part.anchor == structure.anchor_of("theme", theme.slug):
-                return sections.get(opening_key(theme))
-        return None
-
-    def _missing_texts(self, sections: dict[str, Section]) -> Iterator[SectionText]:
-        """Yield the texts whose parts the file lacks."""
-        file: Outline = self.versions.file
-        for part in self.versions.base.parts:
-            region = part.region
-            if region is None or part.anchor in file.by_anchor:
-                continue
-            section = sections.get(region.key)
-            edited = region.body
-            if region.key in self.file.regions and part.heading is None:
-                edited = self.file.regions[region.key].body
-            elif self.versions.is_deleted(part.anchor):
-                edited = ""
-            yield SectionText(region=region, edited=edited, section=section)

@@ -31,12 +31,16 @@ _MIN_CORRECTION_SIMILARITY = 50  # per cent; less means a different text
 
 @dataclass(frozen=True, kw_only=True)
 class Versions:
-    """A draft, its edited copy, and the group's records now, with removed sections."""
+    """A draft, its edited copy, and the group's records now, with removed sections.
+
+    ``removed`` are the draft's parts that an earlier version of the file deleted.
+    """
 
     base: Outline
     file: Outline
     snapshot: Snapshot
     is_excerpt: bool
+    removed: frozenset[str] = frozenset()
 
     @cached_property
     def refs(self) -> set[str]:
@@ -51,12 +55,17 @@ class Versions:
             [part.markdown for part in outline.parts]
             for outline in (self.base, self.file)
         )
-        return before != after
+        return before != after or bool(self.removed)
 
     def is_deleted(self, anchor: str) -> bool:
         """Whether the editor has deleted a part of the draft."""
-        is_missing = anchor not in self.file.by_anchor
+        is_missing = anchor not in self.file.by_anchor and anchor not in self.removed
         return is_missing and anchor in self.base.by_anchor and not self.is_excerpt
+
+    def is_returning(self, anchor: str) -> bool:
+        """Whether the file has a part that its draft or last version did not."""
+        was_missing = anchor in self.removed or anchor not in self.base.by_anchor
+        return was_missing and anchor in self.file.by_anchor
 
     def new_title(self, part: Part) -> str:
         """Return a part's heading if the editor has reworded it."""
@@ -94,7 +103,11 @@ def name_new_chapters(versions: Versions) -> tuple[Outline, list[Section]]:
     }
     taken = [*(s.key for s in stored), *outlines.STANDARD_SECTIONS, UNPLACED]
     parts = []
-    added = []
+    added = [
+        replace(section, is_removed=False)
+        for section in _returning(versions)
+        if section.mode is SectionMode.HANDWRITTEN
+    ]
     for part in versions.file.parts:
         if part.kind is not PartKind.CHAPTER or part.anchor or not part.heading:
             parts.append(part)
@@ -112,6 +125,15 @@ def name_new_chapters(versions: Versions) -> tuple[Outline, list[Section]]:
         taken.append(section.key)
         parts.append(replace(part, anchor=anchor_of("sec", section.key)))
     return Outline.of(parts), added
+
+
+def _returning(versions: Versions) -> Iterator[Section]:
+    """Yield the chapters that the file's last version removed, and this one has."""
+    for anchor, section in sections_by_anchor(versions.snapshot.paper.sections).items():
+        part = versions.file.by_anchor.get(anchor)
+        if part and section.is_removed and anchor in versions.removed:
+            title = versions.new_title(part)[:TITLE_LIMIT]
+            yield replace(section, title=title or section.title)
 
 
 def with_new_chapters(versions: Versions, added: Sequence[Section]) -> list[str]:
@@ -138,6 +160,14 @@ def chapter_changes(
         if section and _is_removable(versions, part, section, emptied):
             yield OutlineChange(
                 aspect=Aspect.REMOVED, key=section.key, after=YES, subject=part.title
+            )
+    for section in _returning(versions):
+        if section.mode is not SectionMode.HANDWRITTEN:  # others count as added
+            yield OutlineChange(
+                aspect=Aspect.REMOVED,
+                key=section.key,
+                before=YES,
+                subject=section.title,
             )
     before = with_new_chapters(versions, added)
     in_file = _keys(versions, versions.file, added)

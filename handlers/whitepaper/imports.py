@@ -39,6 +39,7 @@ def bind(on: Router) -> None:
         *paper_import_views.KIND_ACTIONS.values(),
         handler=_show_again,
     )
+    on.action(paper_import_views.COMPARE, handler=_compare)
     on.action(paper_import_views.SEND, handler=_send_suggestions)
     on.action(paper_import_views.UNDO, handler=_undo)
     on.action(paper_import_views.DISCARD, handler=_discard)
@@ -103,7 +104,9 @@ def _preview_file(request: Request, file: SharedFile) -> None:
         preview = _store_preview(request, upload.tracked or upload.plain)
         target = _suggestions_target(request, preview)
     plan = preview.plan
-    is_unchanged = plan.changes_nothing and not plan.generated and not plan.losses
+    is_unchanged = plan.changes_nothing and not (
+        plan.generated or plan.losses or plan.previous
+    )
     is_in_channel = "file_id" in request.args.body and request.channel
     # An unedited draft that is shared in the channel needs no answer.
     if not (is_unchanged and (is_in_channel or upload.suggested)):
@@ -177,6 +180,18 @@ def _show_again(request: Request) -> None:
         else import_suggestions.own_suggestions
     )
     preview = request.read(use_case, import_id=target.id)
+    request.reply(_preview_message(request, preview, target), instead=True)
+
+
+def _compare(request: Request) -> None:
+    request, target = _button_target(request)
+    preview = request.save(
+        paper_imports.compare_with,
+        import_id=target.id,
+        previous_id=target.previous_id,
+        custom=request.deps.custom,
+    )
+    target = target._replace(id=preview.import_id, previous_id=0, page=0, answers={})
     request.reply(_preview_message(request, preview, target), instead=True)
 
 

@@ -234,7 +234,8 @@ class PaperImportRow(Table, WithId, table=True):
     applied. It also marks a draft that was exported without becoming an edition, which
     is the merge base for later uploads. ``journal`` lists what an import changed, so
     that it can be undone. A pending one with a journal is limited to those changes,
-    which an editor's import has left to the chair.
+    which an editor's import has left to the chair. ``previous_id`` is the imported
+    version of the same file that it is compared with.
     """
 
     __kept__ = RetentionPolicy(DataPurpose.PAPER, "work on the paper")
@@ -248,6 +249,7 @@ class PaperImportRow(Table, WithId, table=True):
     notes: UserText[list[Json]] = json_field(default=[])
     state: ImportState = choice(ImportState, "state")
     journal: UserText[list[Json] | None] = json_field()
+    previous_id: int | None = optional_fk("paper_import.id")
 
 
 class SectionConflictRow(Table, WithId, Versioned, table=True):

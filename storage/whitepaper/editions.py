@@ -248,6 +248,27 @@ def journals(session: Session, sig_id: int) -> tuple[ImportJournal, ...]:
     )
 
 
+def applied_imports(
+    session: Session, sig_id: int, *, snapshot: str
+) -> tuple[PaperImport, ...]:
+    """Return the applied uploads that mention a draft's snapshot id, oldest first."""
+    query = select(PaperImportRow.id).where(
+        PaperImportRow.sig_id == sig_id,
+        PaperImportRow.state == ImportState.TAKEN,
+        col(PaperImportRow.text).contains(snapshot, autoescape=True),
+    )
+    ids = tuple(session.exec(query))
+    return _IMPORTS.all(session, sig_id, id=ids) if ids else ()
+
+
+def outline_requests(
+    session: Session, sig_id: int, paper_import: PaperImport
+) -> list[PaperImport]:
+    """Return what an import has left to the chair, if that is still undecided."""
+    copies = _IMPORTS.all(session, sig_id, sha256=digest(paper_import.text))
+    return [copy for copy in copies if copy.is_outline_request]
+
+
 def applied_copies(
     session: Session, sig_id: int, paper_import: PaperImport
 ) -> tuple[PaperImport, ...]:

@@ -33,7 +33,8 @@ class ImportTarget(NamedTuple):
 
     The rest is the state of a preview. ``untracked_id`` is the import of the same file
     without its tracked changes, if that changes anything. ``answers`` holds the kind of
-    change that the user has chosen for recommendations, by anchor.
+    change that the user has chosen for recommendations, by anchor. ``previous_id`` is
+    the imported file to compare it with.
     """
 
     id: int
@@ -42,6 +43,7 @@ class ImportTarget(NamedTuple):
     untracked_id: int = 0
     page: int = 0
     answers: Mapping[str, ChangeKind] = {}
+    previous_id: int = 0
 
 
 def read_target(value: str) -> ImportTarget:
@@ -53,6 +55,7 @@ def read_target(value: str) -> ImportTarget:
         kind=read_choice(PreviewKind, payload.get("k", "")),
         untracked_id=read_number(payload.get("u", 0)),
         page=read_number(payload.get("p", 0)),
+        previous_id=read_number(payload.get("v", 0)),
         answers={
             anchor: kind
             for kind in ChangeKind
@@ -70,7 +73,12 @@ def target_button(
     confirm: Confirm | None = None,
 ) -> ButtonElement:
     """Return a button that refers to an import or a conflict."""
-    state = {"k": target.kind.value, "u": target.untracked_id, "p": target.page}
+    state = {
+        "k": target.kind.value,
+        "u": target.untracked_id,
+        "p": target.page,
+        "v": target.previous_id,
+    }
     for kind in ChangeKind:
         anchors = (name for name, answer in target.answers.items() if answer is kind)
         state[kind.value] = " ".join(anchors)

@@ -11,6 +11,7 @@ from templates.common.messages import Content, pack_lines, section
 from templates.common.text import mrkdwn, truncate
 from templates.practices.comparison import diff_block
 from templates.whitepaper import import_items, import_previews
+from templates.whitepaper.import_findings import Fix
 from templates.whitepaper.import_items import PreviewItem, TextChange
 
 # Slack allows 50 blocks in a message, and rejects one with much more text than this.
@@ -19,6 +20,7 @@ _PAGE_LENGTH = 7000
 _TEXT_LIMIT = 2500
 _HEADING_LIMIT = 300
 _MAX_LOSSES = 8
+_MAX_FIXES = 5
 # Unchanged text on each side of a change; ``diff_block`` shows a little less.
 _CONTEXT = 80
 
@@ -62,6 +64,19 @@ def pages(
     return result
 
 
+def fixes(plan: PaperImportPlan, sig_id: int) -> Iterator[Content]:
+    """Yield the first few ways to make the edits that were not imported."""
+    by_fix = {item.fix: item for item in import_items.not_taken(plan) if item.fix}
+    for fix, item in [*by_fix.items()][:_MAX_FIXES]:
+        yield _with_fix(mrkdwn(truncate(item.heading, _HEADING_LIMIT)), fix, sig_id)
+
+
+def _with_fix(text: str, fix: Fix, sig_id: int) -> Content:
+    action_id = buttons.INTENT_ACTIONS[0]
+    button = buttons.button(fix.label, action_id, sig_id, argument=fix.command)
+    return section(text, button)
+
+
 def short_diff(change: TextChange, *, limit: int) -> Content:
     """Return a change's whole diff, or None if it is longer than the limit."""
     entries = [*_diffs(change)]
@@ -85,9 +100,7 @@ def _entries(
     remark = f"{mrkdwn(item.remark)} {other_author(item.other)}".strip()
     text = f"*{mrkdwn(truncate(item.heading, _HEADING_LIMIT))}*\n{remark}".strip()
     if item.fix and sig_id is not None:
-        label, command, _ = item.fix
-        fix = buttons.button(label, buttons.INTENT_ACTIONS[0], sig_id, argument=command)
-        yield _Entry(section(text, fix), length=len(text))
+        yield _Entry(_with_fix(text, item.fix, sig_id), length=len(text))
     else:
         yield _Entry(text, length=len(text))
     for change in item.changes:

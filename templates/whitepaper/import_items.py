@@ -32,10 +32,7 @@ _UNPLACED = (
     "This belongs to no section. Move or delete it before you publish. A new practice "
     "has to be shared with /practice, and a recommendation with /whitepaper recommend."
 )
-_KEPT = (
-    "Your file doesn't reverse these. If they're from an earlier version of it, use "
-    "/whitepaper undo and then send it again."
-)
+_KEPT = "Your file doesn't reverse these."
 _NOT_TAKEN = "Printed text, compared with your file"
 
 
@@ -65,8 +62,7 @@ class PreviewItem:
 
 def items(plan: PaperImportPlan) -> Iterator[PreviewItem]:
     """Yield what needs attention, then what is saved, then what follows from it."""
-    for edit in plan.unmapped:
-        yield _not_taken(edit, is_for_leader=plan.is_for_leader)
+    yield from not_taken(plan)
     yield from map(conflict_item, plan.conflicts)
     # Those with a question come first, so that it is seen before the import.
     for record in sorted(plan.records, key=lambda edit: edit.suggested_kind is None):
@@ -101,6 +97,12 @@ def items(plan: PaperImportPlan) -> Iterator[PreviewItem]:
             remark=_KEPT,
             changes=[*map(_knock_on, kept)],
         )
+
+
+def not_taken(plan: PaperImportPlan) -> Iterator[PreviewItem]:
+    """Yield the edits that cannot be imported."""
+    for edit in plan.unmapped:
+        yield _not_taken(edit, is_for_leader=plan.is_for_leader)
 
 
 def _body_remark(body: BodyEdit) -> str:
@@ -236,12 +238,12 @@ def outline_lines(plan: PaperImportPlan) -> Iterator[str]:
         held = " (needs the chair's approval)" if change.is_held else ""
         if change.is_kept:
             yield f"The subtitle “{change.after}” is kept"
-        elif change.aspect is Aspect.REMOVED and change.is_held:
+        elif change.is_removal and change.is_held:
             yield (
                 f"Removing the chapter “{change.subject}” needs the chair's approval. "
                 "Anything written in it is deleted or left out straight away"
             )
-        elif change.aspect is Aspect.REMOVED and plan.is_outline_only:
+        elif change.is_removal and plan.is_outline_only:
             yield (
                 f"The chapter “{change.subject}” is removed. Anything written in it "
                 "has already been deleted or left out"
@@ -290,6 +292,7 @@ def _describe(change: OutlineChange) -> Sequence[str]:
     sentences = {
         (Aspect.REMOVED, True): f"The chapter {subject} is removed from the outline; "
         "its former text stays in the history",
+        (Aspect.REMOVED, False): f"The chapter {subject} is put back into the outline",
         (Aspect.PRACTICE_THEMES, True): f"{subject} moves to “{detail}”",
         (
             Aspect.PRACTICE_THEMES,

@@ -172,6 +172,10 @@ def change_counts(plan: PaperImportPlan) -> str:
 
 def lines(plan: PaperImportPlan, *, limit: int | None = None) -> Iterator[str]:
     """Yield the changes to the outline, and at most ``limit`` losses of each kind."""
+    if plan.previous and plan.previous.is_same:
+        yield f"The same text has already been imported from {plan.previous.name}."
+    elif plan.previous:
+        yield f"These are the changes since {plan.previous.name}."
     for label, text in (("Title", plan.title), ("Subtitle", plan.subtitle)):
         yield from [f"• {label}: “{text}”"] if text else []
     added = (edit for edit in plan.bodies if edit.chapter or edit.is_new)

@@ -41,6 +41,7 @@ UNTRACKED = "whitepaper_import_untracked"
 PREVIOUS = "whitepaper_import_previous"
 NEXT = "whitepaper_import_next"
 KIND_ACTIONS = {kind: f"whitepaper_import_{kind.value}" for kind in ChangeKind}
+COMPARE = "whitepaper_import_compare"
 DISCARD = "whitepaper_import_discard"
 SAVE_AS_COMMENTS = "whitepaper_import_remark"
 UNDO = "whitepaper_import_undo"
@@ -120,6 +121,7 @@ def preview(
     has_texts = plan.bodies or plan.records or plan.generated or plan.knock_on
     content = [
         "\n".join(remarks),
+        _versions(plan, target) if may_import else None,
         pages[page],
         forms.note(DIFF_LEGEND) if has_texts else None,
         _paging(target._replace(page=page), len(pages)),
@@ -142,6 +144,25 @@ def _remarks(plan: PaperImportPlan, *, may_import: bool) -> Iterator[str]:
     is_kept = any(edit.is_comment for edit in plan.unmapped)
     if is_kept and may_import and not plan.changes_nothing:
         yield "_Edits that can't be imported will be kept as comments._"
+
+
+def _versions(plan: PaperImportPlan, target: ImportTarget) -> Content:
+    """Offer to compare the file with an earlier version, or not to."""
+    if plan.candidate:
+        name = mrkdwn(truncate(plan.candidate.name, _NAME_LIMIT))
+        target = target._replace(previous_id=plan.candidate.import_id)
+        return section(
+            f"Is this a new version of *{name}*, which has already been imported? "
+            "If not, the edits in both files are kept.",
+            target_button("It's a new version", COMPARE, target),
+        )
+    if plan.previous and not plan.previous.is_same:
+        name = mrkdwn(truncate(plan.previous.name, _NAME_LIMIT))
+        return section(
+            f"This looks like a new version of *{name}*.",
+            target_button("It's a separate file", COMPARE, target),
+        )
+    return None
 
 
 def _kind_question(target: ImportTarget, record: RecordEdit) -> Iterator[Content]:
@@ -245,6 +266,7 @@ def import_result(
     return Post.of(
         truncate(text, _TEXT_LIMIT),
         steps,
+        import_changes.fixes(plan, target.sig_id),
         save_prompt,
         new_conflict_rows(plan.conflicts, conflicts, target.sig_id),
     )

@@ -305,6 +305,7 @@ RULES: Table = {
     ),
     "whitepaper.imports.preview_import": (requires(IMPORT, arguments=edited_draft),),
     "whitepaper.imports.apply_import": (requires(IMPORT, arguments=previewed_import),),
+    "whitepaper.imports.compare_with": (requires(IMPORT, arguments=previewed_import),),
     "whitepaper.imports.get_preview": (requires(IMPORT, arguments=previewed_import),),
     "whitepaper.import_suggestions.known_names": (
         requires(IMPORT, arguments=given(names={})),

@@ -21,6 +21,9 @@ _SENTENCE_END = re.compile(r"[.!?][\"'”\u2019)*_]*\Z|\A\n")
 MIN_UNIQUE_LENGTH = 20
 # Lines this alike may be two wordings of one; unrelated ones score about 40 per cent.
 _MIN_REWORDING = 50
+# Rows labelled "Staffing" and "Training" differ, but "Tender" and "Tenders" do not.
+_MIN_SAME_LABEL = 80
+_FIRST_CELL = re.compile(r"\s*\|([^|]*)\|")
 
 
 class Merged(NamedTuple):
@@ -129,10 +132,18 @@ def _merge_lines(base: str, ours: str, theirs: str) -> Merged:
     for span in reversed([*changed_ranges(first, second)]):
         own = first[span.start : span.end]
         pairs = product(own, second[span.new_start : span.new_end])
-        if any(similarity(*pair) >= _MIN_REWORDING for pair in pairs):
+        if any(_are_alike(*pair) for pair in pairs):
             return _choose(base, ours, theirs)
         lines[span.new_start : span.new_start] = own
     return Merged("".join(lines), "".join(lines))
+
+
+def _are_alike(one: str, other: str) -> bool:
+    """Whether two lines may be wordings of one; a row goes by its first cell."""
+    first, second = (_FIRST_CELL.match(line) for line in (one, other))
+    if first and second:
+        return similarity(first[1].strip(), second[1].strip()) >= _MIN_SAME_LABEL
+    return similarity(one, other) >= _MIN_REWORDING
 
 
 def _merge_words(base: str, ours: str, theirs: str) -> Merged:

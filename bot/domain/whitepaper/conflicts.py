@@ -51,7 +51,8 @@ class PaperImport:
     """An uploaded draft, with a hash of the preview that its sender saw.
 
     ``notes`` are a Word file's tracked changes and comments, and the findings of the
-    check. Its losses are stored among them (``as_note``).
+    check. Its losses are stored among them (``as_note``). ``previous_id`` is the
+    imported version of the same file that it is compared with.
     """
 
     id: int = 0
@@ -62,6 +63,7 @@ class PaperImport:
     state: ImportState = ImportState.PENDING
     notes: Annotated[tuple[GeneratedEdit, ...], NestedRecords(GeneratedEdit)] = ()
     journal: list[dict[str, str]] | None = None
+    previous_id: int | None = None
 
     @property
     def changes(self) -> tuple[OutlineChange, ...]:

@@ -69,6 +69,11 @@ class OutlineChange:
         return self.aspect in _FOR_LEADERS
 
     @property
+    def is_removal(self) -> bool:
+        """Whether it removes a chapter."""
+        return self.aspect is Aspect.REMOVED and self.after == YES
+
+    @property
     def is_kept(self) -> bool:
         """Whether it only stores the default subtitle, which a new title would drop."""
         return self.aspect is Aspect.SUBTITLE and self.before == self.after

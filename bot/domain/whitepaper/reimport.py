@@ -213,6 +213,14 @@ class Loss(NamedTuple):
     text: str = ""
 
 
+class EarlierFile(NamedTuple):
+    """An imported file of the same draft; ``is_same`` if it has the same text."""
+
+    import_id: int
+    name: str
+    is_same: bool
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PaperImportPlan:
     """The changes that an import makes; ``unplaced`` is text that has no section.
@@ -224,6 +232,9 @@ class PaperImportPlan:
     since the draft. A plan that ``is_outline_only`` has what an editor's import left to
     the chair, less what was ``overtaken`` by later changes. Unless it
     ``is_for_leader``, its reader may not change the outline.
+
+    With a ``previous`` version of the file, only the edits since then are planned.
+    ``candidate`` is a file that may be such a version.
     """
 
     version: str
@@ -243,6 +254,8 @@ class PaperImportPlan:
     is_outline_only: bool = False
     is_for_leader: bool = True
     overtaken: tuple[OutlineChange, ...] = ()
+    previous: EarlierFile | None = None
+    candidate: EarlierFile | None = None
 
     @property
     def outline_only(self) -> "PaperImportPlan":

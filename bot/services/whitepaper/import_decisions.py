@@ -12,17 +12,38 @@ from bot.domain.whitepaper.conflicts import (
 )
 from bot.domain.whitepaper.keys import ImportDecisionKey
 from bot.domain.whitepaper.outline_changes import to_journal
+from bot.domain.whitepaper.reimport import PaperImportPlan
 from bot.services.group.unit_of_work import UnitOfWork, message_loader
 from bot.services.whitepaper.import_plans import plan_file
+from bot.services.whitepaper.import_versions import earlier_files
 from storage.whitepaper import editions as edition_rows
 
 _OUTLINE = "outline"
 _PARTIAL = "partial"
 
 
-def ask_for_outline(work: UnitOfWork, imported: PaperImport) -> None:
-    """Send the chair the changes that an editor's import had to hold back."""
-    plan = plan_file(work.session, work.sig.id, imported.text.encode()).outline_only
+def update_outline_request(
+    work: UnitOfWork, imported: PaperImport, *, is_held: bool
+) -> None:
+    """Ask the chair about what an import held back, in place of earlier versions'."""
+    session = work.session
+    plan = None
+    if is_held:
+        data = imported.text.encode()
+        whole = plan_file(session, work.sig.id, data, previous_id=imported.previous_id)
+        plan = whole.outline_only
+    for file in earlier_files(session, work.sig.id, imported.previous_id):
+        for request in edition_rows.outline_requests(session, work.sig.id, file):
+            if plan and request.preview == plan_hash(plan):
+                return
+            edition_rows.update_import(session, request, state=ImportState.DISCARDED)
+    if plan:
+        _ask_leaders(work, imported, plan)
+
+
+def _ask_leaders(
+    work: UnitOfWork, imported: PaperImport, plan: PaperImportPlan
+) -> None:
     request = replace(
         imported,
         id=0,

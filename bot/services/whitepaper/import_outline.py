@@ -61,9 +61,7 @@ def for_editor(work: UnitOfWork, plan: PaperImportPlan) -> PaperImportPlan:
     if not any(change.needs_leader for change in plan.changes):
         return plan
     stored = sections_by_key(work.session, work.sig)
-    removed = [
-        stored[c.key].section for c in plan.changes if c.aspect is Aspect.REMOVED
-    ]
+    removed = [stored[c.key].section for c in plan.changes if c.is_removal]
     emptied = (
         BodyEdit(
             key=section.key,

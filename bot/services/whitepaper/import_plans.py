@@ -23,7 +23,12 @@ from bot.paper_import.check import CustomTemplates
 from bot.paper_import.planning import plan_draft
 from bot.paper_import.structure import Versions
 from bot.services.group.unit_of_work import UnitOfWork
-from bot.services.whitepaper import import_bases, import_records, import_saving
+from bot.services.whitepaper import (
+    import_bases,
+    import_records,
+    import_saving,
+    import_versions,
+)
 from storage.common.database import Database
 from storage.group import sigs as sig_rows
 from storage.group import themes as theme_rows
@@ -40,23 +45,35 @@ class _Planned:
 
 
 def plan_file(
-    session: Session, sig_id: int, data: bytes, notes: Sequence[GeneratedEdit] = ()
+    session: Session,
+    sig_id: int,
+    data: bytes,
+    notes: Sequence[GeneratedEdit] = (),
+    *,
+    previous_id: int | None = None,
 ) -> PaperImportPlan:
     """Plan a file's import against the current paper.
 
     ``notes`` are those of the file, and any findings of an earlier check.
+    ``previous_id`` is the import of the file's previous version.
 
     Raises:
         ImportRejectedError: It is not this group's draft, or its markers are broken.
     """
-    return _with_findings(_plan(session, sig_id, data, notes).plan, notes)
+    return _with_findings(_plan(session, sig_id, data, notes, previous_id).plan, notes)
 
 
 def plan_stored(session: Session, sig_id: int, stored: PaperImport) -> PaperImportPlan:
     """Plan a stored import against the current paper."""
-    plan = plan_file(session, sig_id, stored.text.encode(), stored.notes)
+    plan = plan_file(
+        session,
+        sig_id,
+        stored.text.encode(),
+        stored.notes,
+        previous_id=stored.previous_id,
+    )
     if not stored.is_outline_request:
-        return plan
+        return import_versions.with_earlier_files(session, sig_id, stored, plan)
     # The rest of the file has been imported, and may have been corrected since.
     plan = plan.outline_only
     left = {(change.aspect, change.key) for change in plan.changes}
@@ -83,9 +100,12 @@ def checked(
     notes = [note for note in upload.notes if not note.finding]
     # Compare outside the write transaction, so that a large draft blocks no one.
     with db.read() as session:
-        planned = _plan(session, sig.id, upload.text.encode(), notes)
+        planned = _plan(
+            session, sig.id, upload.text.encode(), notes, upload.previous_id
+        )
         work = UnitOfWork(session=session, sig=sig, now=now)
         plan = import_records.for_importer(work, planned.plan)
+        plan = import_versions.with_earlier_files(session, sig.id, upload, plan)
         is_edited = planned.versions is not None and planned.versions.is_edited
         before = paper_rows.snapshot(session, sig.id) if is_edited else None
     if before and planned.base and planned.versions:
@@ -123,7 +143,11 @@ def _with_findings(
 
 
 def _plan(
-    session: Session, sig_id: int, data: bytes, notes: Sequence[GeneratedEdit]
+    session: Session,
+    sig_id: int,
+    data: bytes,
+    notes: Sequence[GeneratedEdit],
+    previous_id: int | None,
 ) -> _Planned:
     notes, losses = split_notes([note for note in notes if not note.finding])
     sig = sig_rows.get(session, sig_id)
@@ -148,6 +172,7 @@ def _plan(
         is_exact=is_exact,
         purposes=import_records.purposes(session, sig_id),
         theme_slugs=[theme.slug for theme in theme_rows.all_themes(session, sig_id)],
+        earlier=import_versions.load_versions(session, sig_id, previous_id, numbering),
     )
     plan = replace(
         draft.plan,

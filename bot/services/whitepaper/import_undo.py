@@ -26,7 +26,6 @@ from bot.domain.whitepaper.conflicts import (
     UndoneImport,
 )
 from bot.domain.whitepaper.outline_changes import (
-    YES,
     Aspect,
     OutlineChange,
     is_outline_only,
@@ -228,9 +227,7 @@ class _Undo:
 
     def _is_safe(self, change: OutlineChange) -> bool:
         """Whether a change hides no text that someone has written since."""
-        hides = change.aspect is Aspect.CHAPTER_MODE or (
-            change.aspect is Aspect.REMOVED and change.after == YES
-        )
+        hides = change.aspect is Aspect.CHAPTER_MODE or change.is_removal
         if not hides:
             return True
         section = sections_by_key(self._work.session, self._work.sig)[

@@ -52,6 +52,7 @@ from bot.services.whitepaper import (
     import_plans,
     import_records,
     import_saving,
+    import_versions,
 )
 from bot.services.whitepaper.comments import store_comment
 from bot.services.whitepaper.import_saving import NO_KINDS
@@ -143,6 +144,8 @@ def preview_import_as(
         preview="",
         notes=tuple(notes),
     )
+    with db.read() as session:
+        upload = import_versions.with_previous(session, sig.id, upload)
     new, plan = _with_retry(
         lambda: import_plans.checked(db, sig, upload, now=clock(), custom=custom)
     )
@@ -165,6 +168,49 @@ def get_preview(work: UserUnitOfWork, *, import_id: int) -> PaperImportPreview:
     """Return the preview of a stored import, to show another page of it."""
     stored = edition_rows.get_import(work.session, work.sig.id, import_id)
     return _preview_for(work, stored, _plan_stored(work, stored))
+
+
+def compare_with(
+    db: Database,
+    clock: Clock,
+    caller: Caller,
+    *,
+    import_id: int,
+    previous_id: int = 0,
+    custom: CustomTemplates = NO_CUSTOM_TEMPLATES,
+) -> PaperImportPreview:
+    """Preview an upload as a new version of an imported file, or as a separate one.
+
+    A new import replaces it, so that an older preview cannot apply unseen changes.
+
+    Raises:
+        InvalidTransitionError: The upload has been dealt with, or the file undone.
+        NotAllowedError: The caller lacks permission.
+    """
+    require_permission(clock, caller, Permission.IMPORT_WHITEPAPER)
+    sig = caller.sig
+    with db.read() as session:
+        stored = edition_rows.get_import(session, sig.id, import_id)
+        files = import_versions.imported_files(session, sig.id, stored)
+    _require_undecided(stored)
+    if previous_id and all(file.id != previous_id for file in files):
+        raise InvalidTransitionError("The earlier import has been undone.")
+    upload = replace(stored, id=0, previous_id=previous_id or None)
+    new, plan = _with_retry(
+        lambda: import_plans.checked(db, sig, upload, now=clock(), custom=custom)
+    )
+    with db.begin() as session:
+        _require_undecided(edition_rows.lock(session, sig.id, import_id))
+        edition_rows.update_import(session, stored, state=ImportState.DISCARDED)
+        new = replace(new, id=edition_rows.add_import(session, sig.id, new))
+        return _preview_for(
+            UserUnitOfWork.for_caller(caller, session, clock()), new, plan
+        )
+
+
+def _require_undecided(stored: PaperImport) -> None:
+    if stored.state is not ImportState.PENDING or stored.is_outline_request:
+        raise InvalidTransitionError(f"{stored.name} has already been dealt with.")
 
 
 def _preview_for(
@@ -310,7 +356,7 @@ def _plan_stored(work: UnitOfWork, stored: PaperImport) -> PaperImportPlan:
         raise InvalidTransitionError(message)
     if stored.state is ImportState.DISCARDED:
         message = (
-            f"{stored.name} has been discarded, or its import has been undone. "
+            f"{stored.name} has been discarded, undone or replaced by a later version. "
             "You can upload it again with /whitepaper import."
         )
         raise InvalidTransitionError(message)
@@ -342,8 +388,7 @@ def _apply(
     edition_rows.update_import(work.session, stored, state=ImportState.TAKEN)
     work.audit("imported", "paper_import", stored.id)
     is_held = any(change.is_held for change in plan.changes)
-    if is_held:
-        import_decisions.ask_for_outline(work, stored)
+    import_decisions.update_outline_request(work, stored, is_held=is_held)
     import_decisions.tell_sender(
         work,
         stored,

@@ -8,7 +8,9 @@ import pytest
 
 from bot.domain.common.merging import merge_texts
 from templates.whitepaper.documents.plain_text import plain_lines
+from templates.whitepaper.import_buttons import ImportTarget
 from templates.whitepaper.import_previews import plain_text
+from templates.whitepaper.imports import import_result
 
 from support.draft_lines import read_lines
 from support.edited_group import (
@@ -373,3 +375,26 @@ def test_shared_addition_that_resembles_a_deleted_sentence_is_merged_once():
     merged = merge_texts(base, f"{base} {ADDED}", theirs)
 
     assert merged == (theirs, theirs)
+
+
+@pytest.mark.parametrize(("label", "is_clean"), [("Training", True), ("Tender", False)])
+def test_added_rows_are_both_kept_unless_they_have_one_label(label, is_clean):
+    base = "| Barrier | Regions |\n| --- | --- |\n| Staffing | Seven |\n"
+
+    merged = merge_texts(
+        base, f"{base}| Tenders | Two |\n", f"{base}| {label} | Ten |\n"
+    )
+
+    assert merged.is_clean == is_clean
+    assert ("Ten |" in merged.ours) == is_clean
+
+
+def test_way_to_make_a_refused_edit_is_still_offered_after_the_import(paper):
+    text = (
+        draft(paper).replace("spring", "autumn").replace("Tartu, Estonia", "Up north")
+    )
+    result = paper.import_draft(text, paper.chair)
+
+    message = import_result(result.plan, (), ImportTarget(result.import_id, 1))
+
+    assert "/practice edit P-1" in str([block.to_dict() for block in message.blocks])

@@ -15,7 +15,7 @@ from functools import lru_cache
 
 import pytest
 
-from bot.services.whitepaper import import_undo
+from bot.services.whitepaper import import_undo, imports
 from templates.whitepaper.documents.word import render_docx
 from templates.whitepaper.import_previews import plain_text
 
@@ -55,6 +55,11 @@ def test_the_next_draft_reads_as_the_returned_file(sqlite_database, seed):
 
 
 @pytest.mark.slow
+def test_a_new_version_with_more_or_fewer_edits_does_too(sqlite_database, seed):
+    check_sequence(sqlite_database, seed, random_edits.ALL_EDITS, is_resent=True)
+
+
+@pytest.mark.slow
 @pytest.mark.parametrize("number", range(len(FORMATS)), ids=FORMATS)
 def test_edits_to_the_text_alone_arrive(sqlite_database, number):
     check_sequence(sqlite_database, number, random_edits.TEXT_EDITS)
@@ -80,13 +85,15 @@ def test_tracking_does_not_change_what_the_edits_say(sqlite_database):
         assert edited("tracked", number) == edited("word", number) != unedited
 
 
-def check_sequence(database, seed, choices):
+def check_sequence(database, seed, choices, *, is_resent=False):
     rng = random.Random(seed)  # noqa: S311 - the same edits each time
     form = FORMATS[seed % len(FORMATS)]
     is_grouped = seed % 4 == 3
     paper = open_group(database, recommendations=6 if is_grouped else 4)
     first = next_draft(paper)
     draft = open_draft(form, first)
+    earlier = import_version(paper, form, first, seed) if is_resent else None
+    first = next_draft(paper) if earlier else first
     edits = random_edits.Editor(draft, rng).make(choices, rng.randint(1, 6))
     # pytest shows this with any failure, also if the import raises an error.
     print(f"Seed {seed}, {form}:", *edits, sep="\n  ")  # noqa: T201
@@ -95,14 +102,22 @@ def check_sequence(database, seed, choices):
 
     data = draft.save()
     preview = preview_file(paper, draft.name, data)
+    if earlier:
+        ids = {"import_id": preview.import_id, "previous_id": earlier.import_id}
+        preview = paper.do(imports.compare_with, paper.chair, **ids)
     shown = plain_text(draft.name, preview.plan)
     print(shown)  # noqa: T201 - as above
     assert paper.apply_import(preview, paper.chair).is_applied
 
     sent = read_lines(data, is_returned=True)
     printed = read_lines(export(form, *next_draft(paper)))
+    # The preview only names the parts whose automatic text had changed already.
+    quoted = (
+        [line for line in lines if not (is_resent and is_automatic(line))]
+        for lines in (sent, printed)
+    )
     problems = {
-        "Not in the preview": unlisted_differences(sent, printed, shown),
+        "Not in the preview": unlisted_differences(*quoted, shown),
         "Did not arrive": missing_edits(sent, printed, is_regrouped=is_regrouped),
     }
     if "edit_automatic_text" not in names and not is_regrouped:
@@ -116,6 +131,19 @@ def check_sequence(database, seed, choices):
         read_lines(text.encode()) for text, _ in (first, next_draft(paper))
     )
     report({"Not undone": line_diff(before, after)})
+
+
+def import_version(paper, form, first, seed):
+    """Import a file with the first three edits of a seed's sequence."""
+    rng = random.Random(seed)  # noqa: S311 - the same edits each time
+    draft = open_draft(form, first)
+    editor = random_edits.Editor(draft, rng)
+    rng.randint(1, 6)  # keeps step with check_sequence
+    edits = editor.make(random_edits.ALL_EDITS, 3)
+    print("Earlier version:", *edits, sep="\n  ")  # noqa: T201 - shown with a failure
+    return paper.apply_import(
+        preview_file(paper, draft.name, draft.save()), paper.chair
+    )
 
 
 @lru_cache(maxsize=8)
