@@ -32,6 +32,7 @@ from bot.slack import scopes
 from bot.web import routes
 from storage import migrate
 from storage.common.database import open_database
+from templates.polls import messages as poll_messages
 
 # The times at which messages are typically due: digests at nine in both of the members'
 # time zones, reminders of the meetings at ten and two, and a poll's deadline.
@@ -47,10 +48,12 @@ _FIRST_STEP = (
     f"The workspace is empty. Choose {first_day.PEOPLE[0].name} and type /sig setup."
 )
 _WELCOME = (
-    "Welcome! This group and its clusters are fictional, so try anything you like. "
-    "Type /practice to share what works in your region, or /practice list to see what "
-    "others are doing. Convenor's Home tab shows what needs your attention. As chair, "
-    "I use /whitepaper draft to turn it all into our paper."
+    ":wave: *Welcome to our group!* We're eight fictional health clusters writing a "
+    "white paper together, so try anything you like:\n"
+    "• Type `/practice` to share what works in your region.\n"
+    "• Type `/practice list` to see what others are doing.\n"
+    "• Select *Vote* above to help us find a date.\n"
+    "• Open *Convenor*, then *Home*, to see what needs your attention."
 )
 _PAPER_COMMENT = (
     "Here's our paper so far. Feel free to edit it, track changes or add comments, "
@@ -143,6 +146,10 @@ def running(
         group = {"convenor_channel": CHANNEL, "convenor_chairs": (CHAIR,)}
         with _bot(services, folder, clock, group) as stage:
             chair = slack.person(CHAIR)
+            if meets_at is not None:
+                # The announcements go first, so that the page opens on the welcome.
+                stage.tick()
+                stage.message(chair, poll_messages.ANSWER)
             chair.say(CHANNEL, _WELCOME)
             word = paper.with_suffix(".docx")
             markdown = paper.with_suffix(".md")

@@ -60,6 +60,15 @@ def fill_first_step(form):
     form.get_by_label(re.compile("^Telehealth")).check()
 
 
+@pytest.mark.parametrize("width", [390, 1100])
+def test_demo_opens_on_welcome_with_its_own_emoji(sign_in, width):
+    tab = sign_in("Cluster manager France", viewport={"width": width, "height": 844})
+
+    expect(tab.get_by_text("Welcome to our group!")).to_be_in_viewport()
+    loaded = "document.fonts.load('1em Demo Emoji', '👋').then(fonts => fonts.length)"
+    assert tab.evaluate(loaded) == 1
+
+
 def test_shared_practice_is_accepted_and_printed_in_paper(sign_in):
     member = sign_in("Cluster manager Estonia")
     chair = sign_in("Chair")

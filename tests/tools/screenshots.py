@@ -1,6 +1,6 @@
 """Capture the README's two images from the demo: `make picture`.
 
-Requires a browser and an emoji font (Debian: fonts-noto-color-emoji).
+Requires a browser.
 """
 
 import re

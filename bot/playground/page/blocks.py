@@ -122,14 +122,21 @@ def _image_placeholder(image: Json) -> Tree:
 
 
 def _table(block: Json, surface: Surface) -> Child:
-    settings = block.get("column_settings") or []
+    settings = dict(enumerate(block.get("column_settings") or ()))
 
     def cell(row: int, column: int, value: Json) -> Tree:
-        align = (settings[column] or {}).get("align") if column < len(settings) else ""
+        setting = settings.get(column) or {}
         rich = value["type"] == "rich_text"
         content = text.rich_text(value, surface.ctx) if rich else str(value["text"])
         scope = None if row else "col"
-        return el("td" if row else "th", content, scope=scope, class_=align, dir="auto")
+        return el(
+            "td" if row else "th",
+            content,
+            scope=scope,
+            class_=setting.get("align"),
+            data_wrapped=setting.get("is_wrapped"),
+            dir="auto",
+        )
 
     rows = (
         el("tr", (cell(row, column, value) for column, value in enumerate(values)))
