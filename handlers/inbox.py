@@ -27,6 +27,7 @@ def _accept_all(request: Request) -> None:
         refused,
         draft_of=None if with_draft else button.sig_id,
         undo=request.value,
+        are_told=request.read(practices.reaches_authors, practice_ids=button.revisions),
     )
     request.reply(post, instead=with_draft and request.is_private)
     if with_draft:
@@ -38,7 +39,12 @@ def _undo_all(request: Request) -> None:
     button = request.value_as(inbox_views.RevisionsButton)
     request = request.for_group(button.sig_id)
     refused = request.save(practices.reopen_all, revisions=button.revisions)
-    post = inbox_views.reopened(len(button.revisions), refused, sig_id=button.sig_id)
+    post = inbox_views.reopened(
+        len(button.revisions),
+        refused,
+        sig_id=button.sig_id,
+        are_told=request.read(practices.reaches_authors, practice_ids=button.revisions),
+    )
     request.reply(post, instead=request.is_private)
 
 

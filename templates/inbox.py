@@ -103,7 +103,12 @@ def waiting_for_draft(inbox: Inbox) -> Post | None:
 
 
 def accepted(
-    total: int, refused: list[str], *, draft_of: int | None, undo: str = ""
+    total: int,
+    refused: list[str],
+    *,
+    draft_of: int | None,
+    undo: str = "",
+    are_told: bool = True,
 ) -> Post:
     """Confirm that practices were accepted; ``draft_of`` offers that group's draft.
 
@@ -113,7 +118,9 @@ def accepted(
     lines = [mrkdwn(error) for error in refused]
     if not done:
         return paragraph("\n".join(lines))
-    head = f"{count(done, 'practice')} accepted. I've notified the authors."
+    head = f"{count(done, 'practice')} accepted."
+    if are_told:
+        head += " I've notified the authors."
     steps = []
     if draft_of is not None:
         steps.append(buttons.button("Create draft", buttons.DRAFT, draft_of))
@@ -123,14 +130,16 @@ def accepted(
     return paragraph("\n".join([head, *lines]), *steps)
 
 
-def reopened(total: int, refused: list[str], *, sig_id: int) -> Post:
+def reopened(
+    total: int, refused: list[str], *, sig_id: int, are_told: bool = True
+) -> Post:
     """Confirm that the acceptance of several practices has been undone."""
     done = total - len(refused)
     lines = [mrkdwn(error) for error in refused]
     if done:
-        head = (
-            f"{count(done, 'practice')} reopened. I've sent the authors a correction."
-        )
+        head = f"{count(done, 'practice')} reopened."
+        if are_told:
+            head += " I've sent the authors a correction."
         lines.insert(0, head)
     review = buttons.button("Review", buttons.INBOX, sig_id)
     return paragraph("\n".join(lines), review)

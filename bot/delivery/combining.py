@@ -22,6 +22,7 @@ KINDS = frozenset(
         MessageKind.PRACTICE_TAKEN_UP,
         MessageKind.PRACTICE_CHANGES,
         MessageKind.PRACTICE_EDITED,
+        MessageKind.PRACTICE_PICTURE,
         MessageKind.REVIEW_ADVICE,
         MessageKind.REVIEW_ASKED,
         MessageKind.REVIEW_OVER,

@@ -281,6 +281,7 @@ FEATURE = Feature(
         ),
         MessageKind.PRACTICE_NUDGE: _practice(notifications.changes_reminder),
         MessageKind.PRACTICE_EDITED: _edited,
+        MessageKind.PRACTICE_PICTURE: _practice(notifications.picture_changed),
         MessageKind.PRACTICE_CORRECTED: renderer(
             corrections.load_batch, correction_views.author_message
         ),

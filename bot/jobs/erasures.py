@@ -15,9 +15,12 @@ from bot.domain.common.privacy import Erasure, PersonIdentifiers
 from bot.slack import errors
 from bot.slack.deps import Deps
 from bot.slack.errors import RetryPolicy
+from storage.common.database import Database
 from storage.overview.privacy import erasure as erasure_rows
+from storage.practices import corrections as correction_rows
 from templates.common.messages import Post
-from templates.whitepaper import erased_suggestions
+from templates.overview import erased_quotes
+from templates.practices.corrections import CorrectionTarget
 
 logger = logging.getLogger(__name__)
 _PAGE_SIZE = 200
@@ -42,7 +45,7 @@ def _redact_messages(deps: Deps, erasure: Erasure) -> bool:
         return False
     cursors = dict(erasure.cursors)
     redactor = _Redactor(
-        workspace.client, workspace.bot_user_id, erasure.identifiers, cursors
+        deps.db, workspace.client, workspace.bot_user_id, erasure.identifiers, cursors
     )
     try:
         for channel in erasure.cursors:
@@ -56,6 +59,7 @@ def _redact_messages(deps: Deps, erasure: Erasure) -> bool:
 
 @dataclass(frozen=True, slots=True)
 class _Redactor:
+    db: Database
     client: WebClient
     bot_user_id: str
     identifiers: PersonIdentifiers
@@ -87,14 +91,22 @@ class _Redactor:
             _skip_or_raise(error)
 
     def _redact_message(self, channel: str, message: Mapping[str, Any]) -> None:
+        if message.get("user") != self.bot_user_id:
+            return
         text = message.get("text") or ""
         blocks = message.get("blocks")
         before = [text, blocks]
-        rest = erased_suggestions.remove(text, blocks, self.identifiers.account)
+        rest = erased_quotes.remove(
+            text, blocks, self.identifiers.account, self._is_erased
+        )
         text, blocks = after = self.identifiers.redact(rest)
-        if message.get("user") == self.bot_user_id and after != before:
+        if after != before:
             content = Post(text=text).content() | {"blocks": blocks}
             self.client.chat_update(channel=channel, ts=message["ts"], **content)
+
+    def _is_erased(self, target: CorrectionTarget) -> bool:
+        with self.db.read() as session:
+            return not correction_rows.ROWS.all(session, target.sig_id, id=target.id)
 
 
 def _skip_or_raise(error: SlackApiError) -> None:

@@ -50,7 +50,9 @@ def accept_command(request: Request, text: str) -> None:
     practice_id = find_practice(request, name).id
     label = parse_label(label_text)
     practice = request.save(practices.accept, practice_id=practice_id, label=label)
-    post = notifications.accepted_for_actor(practice, requested=label)
+    post = notifications.accepted_for_actor(
+        practice, requested=label, is_told=_is_told(request, practice)
+    )
     request.reply(with_suggestions(request, post, practice))
 
 
@@ -62,7 +64,9 @@ def _accept_button(request: Request) -> None:
         practice = request.save(
             practices.accept, practice_id=practice_id, revision=revision
         )
-        post = notifications.accepted_for_actor(practice)
+        post = notifications.accepted_for_actor(
+            practice, is_told=_is_told(request, practice)
+        )
         request.reply(with_suggestions(request, post, practice))
 
 
@@ -96,7 +100,9 @@ def _submit_rejection(request: Request) -> Post:
     practice = request.save(
         practices.reject, practice_id=request.modal_state.record_id, reason=reason
     )
-    return notifications.rejected_for_actor(practice)
+    return notifications.rejected_for_actor(
+        practice, is_told=_is_told(request, practice)
+    )
 
 
 def withdraw_command(request: Request, name: str) -> None:
@@ -118,7 +124,7 @@ def _submit_successor(request: Request) -> Post:
     old = request.save(
         practices.supersede, practice_id=request.modal_state.record_id, newer=newer
     )
-    return notifications.superseded_for_actor(old)
+    return notifications.superseded_for_actor(old, is_told=_is_told(request, old))
 
 
 def _ask_for_comment(request: Request) -> None:
@@ -139,7 +145,9 @@ def _submit_comment(request: Request) -> Post:
         revision=request.modal_state.version,
         comment=request.text("comment"),
     )
-    return notifications.sent_back_for_actor(practice)
+    return notifications.sent_back_for_actor(
+        practice, is_told=_is_told(request, practice)
+    )
 
 
 def reopen_command(request: Request, name: str) -> None:
@@ -161,3 +169,7 @@ def _reopen(request: Request, practice_id: int, version: int | None = None) -> P
     practice = request.save(practices.reopen, practice_id=practice_id, version=version)
     may_accept = request.caller.may(request.deps.clock, Permission.ACCEPT_PRACTICE)
     return notifications.reopened_for_actor(practice, may_accept=may_accept)
+
+
+def _is_told(request: Request, practice: Practice) -> bool:
+    return request.read(practices.reaches_authors, practice_ids=[practice.id])

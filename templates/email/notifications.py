@@ -19,6 +19,12 @@ _RECORD_LINKS = {
     MessageKind.MEETING_NUDGE: ("Reply", LinkPurpose.MEETING),
     MessageKind.POLL_ZONE: ("Check your answers", LinkPurpose.POLL),
 }
+# A button's label is too short where the link stands on its own.
+_LINK_LABELS = {
+    LinkPurpose.ACTION: "Mark this action as done",
+    LinkPurpose.EDIT: "Edit your practice",
+    LinkPurpose.OBJECTION: "Review the changes, or object to them",
+}
 # A full stop inside a quoted title does not end the sentence.
 _SENTENCE_END = re.compile(r"\.(?![^“”]*”) |[.:]?$", re.MULTILINE)
 
@@ -35,7 +41,9 @@ def subject_and_body(
 
     def button_text(label: str, action_id: str, value: str) -> str:
         page = _page_of(action_id, value)
-        return f"{label}:\n{links.lasting(*page, now)}" if page else ""
+        if page is None:
+            return ""
+        return f"{_LINK_LABELS.get(page[0], label)}:\n{links.lasting(*page, now)}"
 
     paragraphs = plain_text.paragraphs(post, names, button_text)
     if message.kind in _RECORD_LINKS:

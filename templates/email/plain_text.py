@@ -34,8 +34,6 @@ def paragraphs(
                 yield _without_markup(part["text"], names)
             case "section":
                 yield from read(part["text"])
-                if "accessory" in part:
-                    yield from read(part["accessory"])
             case "button" if button_text:
                 value = part.get("value", "")
                 yield button_text(part["text"]["text"], part["action_id"], value)
@@ -45,7 +43,18 @@ def paragraphs(
                 for element in part.get("elements", ()):
                     yield from read(element)
 
-    return [text for block in post.blocks for text in read(block.to_dict()) if text]
+    return [text for part in _reading_order(post) for text in read(part) if text]
+
+
+def _reading_order(post: Post) -> Iterator[Mapping[str, Any]]:
+    """Yield the blocks; a button beside a heading follows the differences below it."""
+    beside = list[Mapping[str, Any]]()
+    for block in (block.to_dict() for block in post.blocks):
+        if block["type"] != "rich_text":
+            yield from beside
+            beside = [block["accessory"]] if "accessory" in block else []
+        yield block
+    yield from beside
 
 
 def _without_markup(text: str, names: Mapping[str, str]) -> str:

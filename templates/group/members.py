@@ -378,7 +378,7 @@ def _heading(entry: MemberEntry) -> str:
 
 
 def _line(entry: MemberEntry) -> str:
-    is_named = entry.member.person.user_id or entry.member.listed_name
+    is_named = entry.member.person.user_id or entry.member.person.display_name
     facts = [_role(entry)] if is_named else []
     if entry.member.membership.role is Role.EXTERNAL:
         facts += filter(None, _affiliation(entry))
@@ -438,7 +438,7 @@ def _remove_button(entry: MemberEntry) -> ButtonElement:
 def _name(member: Member) -> str:
     if member.person.user_id:
         return f"<@{member.person.user_id}>"
-    if name := member.listed_name:
+    if name := member.person.display_name:
         return f"{truncate(mrkdwn(name), _NAME_LIMIT)} (not in Slack)"
     return (
         f"{group_labels.ROLES[member.membership.role]} (not linked to a Slack account)"

@@ -84,9 +84,11 @@ def notice(group: str, uses: Uses, retention: RetentionPeriods) -> TextByHeading
             "or your name requires your consent, which you can withdraw at any time."
         ),
         "How long": (
-            f"for as long as you are in the group. {periods}Practices shared by your "
-            "cluster remain with the group under the organisation's name. A white "
-            "paper cannot be recalled once it has been published."
+            f"for as long as you are in the group. {periods}Practices that you share "
+            "remain with the group under your organisation's name. A white paper "
+            "cannot be recalled once it has been published. If your data is deleted, "
+            "the group keeps a short checksum of your name, so that an older draft "
+            "can't bring the name back."
         ),
         "Your rights": (
             "you can view your data, get a copy, have it corrected or deleted, object "
@@ -170,9 +172,8 @@ def preview(erasure: ErasurePreview, retention: RetentionPeriods) -> TextByHeadi
         ),
         "Kept without the name": erasure.retained
         and (
-            f"{_format_counts(erasure.retained)}. Shared practices belong to their "
-            "cluster, and the rest is part of the group's records. The audit log "
-            "will use a pseudonym."
+            f"{_format_counts(erasure.retained)}. These are part of the group's "
+            "records. The audit log will use a pseudonym."
         ),
         "Already published": erasure.published
         and (

@@ -122,6 +122,14 @@ def edited(practice: Practice) -> Post:
     )
 
 
+def picture_changed(practice: Practice) -> Post:
+    """Tell the author that an editor has added, replaced or removed the picture."""
+    return paragraph(
+        f"The white paper's editors have changed how {quoted_title(practice)} is "
+        "illustrated. You can ask them for the new draft to check the image."
+    )
+
+
 def accepted(practice: Practice) -> Post:
     """Tell the author that the practice was accepted, and what happens next."""
     publication = (
@@ -185,11 +193,12 @@ def _standing(practice: Practice) -> str:
     return text
 
 
-def sent_back_for_actor(practice: Practice) -> Post:
+def sent_back_for_actor(practice: Practice, *, is_told: bool = True) -> Post:
     """Confirm a request for changes to the decision-maker."""
+    done = "I've sent your comment to" if is_told else "I can't reach"
     return paragraph(
-        f"I've sent your comment to the author of {quoted_title(practice)}. It will be "
-        "back in your inbox once they've made the changes.",
+        f"{done} the author of {quoted_title(practice)}. It will be "
+        "back in your inbox once the changes have been made.",
         practice_buttons.undo(practice),
     )
 
@@ -209,7 +218,7 @@ def superseded(practice: Practice) -> Post:
 
 
 def accepted_for_actor(
-    practice: Practice, *, requested: PracticeLabel | None = None
+    practice: Practice, *, requested: PracticeLabel | None = None, is_told: bool = True
 ) -> Post:
     """Confirm an acceptance to the decision-maker, who chose ``requested``."""
     kind = f" as {practice.label.word}" if practice.label else ""
@@ -218,7 +227,8 @@ def accepted_for_actor(
             f"{quoted_title(practice)} has already been accepted{kind}, so nothing has "
             "changed."
         )
-    text = f"{quoted_title(practice)} has been accepted{kind}.{_notified(practice)}"
+    text = f"{quoted_title(practice)} has been accepted{kind}."
+    text += _notified(practice, is_told=is_told)
     steps = [practice_buttons.undo(practice)]
     if not practice.content.themes:
         steps.insert(0, themes_button(practice.sig_id, practice.ref))
@@ -230,7 +240,7 @@ def accepted_for_actor(
     return paragraph(f"{text} It will be in the next draft.", draft, *steps)
 
 
-def rejected_for_actor(practice: Practice) -> Post:
+def rejected_for_actor(practice: Practice, *, is_told: bool = True) -> Post:
     """Confirm a rejection to the decision-maker."""
     text = f"*{practice.ref}* has been rejected."
     if practice.status is not PracticeStatus.REJECTED:
@@ -238,23 +248,22 @@ def rejected_for_actor(practice: Practice) -> Post:
             f"The changes to *{practice.ref}* have been rejected, so the previous "
             "version still applies."
         )
-    if practice.author_id:
+    if practice.author_id and is_told:
         text += " I've sent the author your reason."
     return paragraph(text, practice_buttons.undo(practice))
 
 
-def superseded_for_actor(practice: Practice) -> Post:
+def superseded_for_actor(practice: Practice, *, is_told: bool = True) -> Post:
     """Confirm a replacement to the decision-maker."""
     newer = label(RecordKind.PRACTICE, practice.superseded_by or 0)
-    return paragraph(
-        f"*{practice.ref}* has been replaced by *{newer}*.{_notified(practice)}",
-        practice_buttons.undo(practice),
-    )
+    text = f"*{practice.ref}* has been replaced by *{newer}*."
+    text += _notified(practice, is_told=is_told)
+    return paragraph(text, practice_buttons.undo(practice))
 
 
-def _notified(practice: Practice) -> str:
+def _notified(practice: Practice, *, is_told: bool) -> str:
     """Say that the author knows; an imported or anonymised practice has none."""
-    return " I've notified the author." if practice.author_id else ""
+    return " I've notified the author." if practice.author_id and is_told else ""
 
 
 def withdrawal_prompt(practice: Practice) -> Post:

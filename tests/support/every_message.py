@@ -249,6 +249,7 @@ _MESSAGES: dict[MessageKind, MessageFactory] = {
     K.PRACTICE_CHANGES: _message(K.PRACTICE_CHANGES, "sent_back"),
     K.PRACTICE_NUDGE: _message(K.PRACTICE_NUDGE, "sent_back"),
     K.PRACTICE_EDITED: _message(K.PRACTICE_EDITED, "edited"),
+    K.PRACTICE_PICTURE: _message(K.PRACTICE_PICTURE, "accepted"),
     K.PRACTICE_REJECTED: _message(K.PRACTICE_REJECTED, "rejected"),
     K.PRACTICE_WITHDRAWN: _message(K.PRACTICE_WITHDRAWN, "withdrawn"),
     K.PRACTICE_REOPENED: _message(K.PRACTICE_REOPENED, "waiting"),

@@ -161,6 +161,9 @@ RULES: Table = {
     "practices.queries.readable_states": (
         Case(PureHelper(reason="tells which states the caller reads")),
     ),
+    "practices.notifications.reaches_authors": (
+        requires(Permission.ACCEPT_PRACTICE, arguments=lambda *_: {"practice_ids": []}),
+    ),
     "practices.notifications.refresh_announcement": (
         requires(READ, arguments=loaded("accepted")),
     ),

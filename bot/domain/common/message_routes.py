@@ -10,6 +10,7 @@ EMAILED = frozenset(
         MessageKind.PRACTICE_CHANGES,
         MessageKind.PRACTICE_NUDGE,
         MessageKind.PRACTICE_EDITED,
+        MessageKind.PRACTICE_PICTURE,
         MessageKind.PRACTICE_REJECTED,
         MessageKind.PRACTICE_WITHDRAWN,
         MessageKind.PRACTICE_REOPENED,

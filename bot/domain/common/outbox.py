@@ -27,6 +27,7 @@ class MessageKind(StrEnum):
     PRACTICE_CHANGES = "practice_changes"
     PRACTICE_NUDGE = "practice_nudge"
     PRACTICE_EDITED = "practice_edited"
+    PRACTICE_PICTURE = "practice_picture"
     PRACTICE_REJECTED = "practice_rejected"
     PRACTICE_WITHDRAWN = "practice_withdrawn"
     PRACTICE_REOPENED = "practice_reopened"

@@ -56,6 +56,7 @@ from bot.services.practices.lists import (
 from bot.services.practices.notifications import (
     load_announcement,
     load_message,
+    reaches_authors,
     refresh_announcement,
 )
 from bot.services.practices.queries import (

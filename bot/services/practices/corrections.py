@@ -95,17 +95,24 @@ def _revise(
     )
 
 
+def notify_of_picture(work: UnitOfWork, number: int, *, batch: str) -> None:
+    """Tell an author that an import has changed their practice's picture."""
+    practice = practice_rows.get(work.session, work.sig.id, number)
+    key = f"practice:{practice.id}:picture:{batch}"
+    _tell_author(work, practice, MessageKind.PRACTICE_PICTURE, practice.id, key)
+
+
 def _tell_author(
     work: UnitOfWork,
     practice: Practice,
     kind: MessageKind,
-    correction_id: int,
+    record_id: int,
     key: str,
 ) -> None:
     if practice.author_id is None or practice.author_id == work.actor_id:
         return
     if author := reachable_author(work, practice):
-        work.notify_user(author, kind, correction_id, key=key)
+        work.notify_user(author, kind, record_id, key=key)
     else:
         author = member_rows.person(work.session, practice.author_id)
         work.report_not_reached(author, kind, key)

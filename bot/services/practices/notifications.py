@@ -35,6 +35,7 @@ from bot.services.group.unit_of_work import (
     command,
     earlier_message_loader,
     message_loader,
+    query,
 )
 from bot.services.practices.queries import may_accept
 from storage.common import outbox
@@ -42,6 +43,7 @@ from storage.group import members as member_rows
 from storage.practices import records as practice_rows
 from storage.practices import reviews as review_rows
 from storage.practices import survey_links
+from storage.practices.queries import load
 
 # An unsent reminder expires shortly before the next one is due.
 _REMINDER_TTL = timedelta(days=5)
@@ -74,6 +76,7 @@ _RELEVANT_STATUSES: Mapping[MessageKind, Collection[PracticeStatus]] = {
     MessageKind.PRACTICE_SUBMITTED: _NOT_REMOVED,
     MessageKind.PRACTICE_ACCEPTED: _NOT_REMOVED,
     MessageKind.PRACTICE_EDITED: _NOT_REMOVED,
+    MessageKind.PRACTICE_PICTURE: _NOT_REMOVED,
     MessageKind.PRACTICE_PERMISSION: {PracticeStatus.IDEA},
     MessageKind.PRACTICE_TAKEN_UP: {PracticeStatus.UNDER_REVIEW},
     MessageKind.PRACTICE_CHANGES: {PracticeStatus.CHANGES_REQUESTED},
@@ -160,6 +163,13 @@ def reachable_author(work: UnitOfWork, practice: Practice) -> Person | None:
         if person.id == practice.author_id and work.can_reach(person):
             return person
     return None
+
+
+@query(Permission.ACCEPT_PRACTICE)
+def reaches_authors(work: UserUnitOfWork, *, practice_ids: Collection[int]) -> bool:
+    """Whether each of these practices has an author who gets its notifications."""
+    found = load(work.session, sig_id=work.sig.id, id=tuple(practice_ids))
+    return all(reachable_author(work, practice) for practice in found)
 
 
 def apply_transition(

@@ -21,6 +21,7 @@ from bot.domain.whitepaper.record_fields import (
 )
 from bot.domain.whitepaper.reimport import BodyEdit, MergeOutcome, PaperImportPlan
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
+from bot.services.practices.corrections import notify_of_picture
 from bot.services.whitepaper import arrangement as arrangement_service
 from bot.services.whitepaper import import_records
 from bot.services.whitepaper.sections import (
@@ -144,7 +145,7 @@ def apply_changes(
     for aspect in Aspect:
         for change in by_aspect[aspect]:
             _apply(work, change)
-    _set_pictures(work, by_aspect[Aspect.PICTURE])
+    _set_pictures(work, by_aspect[Aspect.PICTURE], batch)
     for value in (YES, ""):
         if refs := [c.key for c in by_aspect[Aspect.LEFT_OUT] if c.after == value]:
             arrangement_service.set_left_out(
@@ -211,7 +212,9 @@ def _set_theme_label(work: UnitOfWork, slug: str, label: str) -> None:
             section_rows.update(work.session, opening, title=label)
 
 
-def _set_pictures(work: UnitOfWork, changes: Sequence[OutlineChange]) -> None:
+def _set_pictures(
+    work: UnitOfWork, changes: Sequence[OutlineChange], batch: str
+) -> None:
     """Give practices new pictures. An old one is kept, so that undoing restores it."""
     if not changes:
         return
@@ -233,3 +236,4 @@ def _set_pictures(work: UnitOfWork, changes: Sequence[OutlineChange]) -> None:
             alt = shorten("".join(change.details) or new.alt, ALT_LIMIT)
             picture = Picture(name=name, alt=alt, content=new.content)
             image_rows.save(work.session, work.sig.id, picture)
+        notify_of_picture(work, _number(change), batch=batch)

@@ -30,6 +30,8 @@ from storage.tables.personal import DataClass
 OUTBOX = metadata.tables["outbox"]
 TEXTS = metadata.tables["practice_revision"]
 _BOOKKEEPING_COLUMNS = {"id", "sig_id", "version", "position", "updated_at"}
+# As system text, these only detect repeated requests. A practice's source is user text.
+_REQUEST_KEYS = {"nonce", "submission_nonce", "source", "batch", "shown_hash"}
 _NAME_COLUMNS = ("title", "name", "label", "starts_local", "number", "text")
 _UNNAMED = Attribution.ORGANISATION
 _NAMED = Attribution.NAME_AND_ORGANISATION
@@ -144,6 +146,8 @@ def load_personal_data(session: Session, sig_id: int, person: Person) -> Persona
 def _exported_columns(table: sa.Table) -> Sequence[personal_data.Column]:
     hidden = {*personal_data.columns_holding(table, DataClass.SECRET)}
     hidden |= {*personal_data.columns_holding(table, DataClass.IMAGE)}
+    system = personal_data.columns_holding(table, DataClass.SYSTEM_TEXT)
+    hidden |= {column for column in system if column.name in _REQUEST_KEYS}
     hidden |= {link.column for link in personal_data.person_references()}
     return [
         c for c in table.c if c not in hidden and c.name not in _BOOKKEEPING_COLUMNS

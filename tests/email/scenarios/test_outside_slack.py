@@ -15,6 +15,7 @@ from bot.domain.decisions import DecisionProposal
 from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.practices import Attribution, ShortFormAnswers
 from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
+from bot.jobs import erasures
 from bot.services import decisions, inbox, practices, surveys
 from bot.services.actions import commands as action_commands
 from bot.services.actions import creation as action_creation
@@ -33,6 +34,7 @@ from bot.services.whitepaper import editions, imports, publishing
 from templates.common.words import long_date
 from templates.email.messages import build_email
 from templates.inbox import listing
+from templates.overview import privacy_texts
 from templates.whitepaper.documents.drafts import build_draft
 from templates.whitepaper.import_previews import outcome
 
@@ -555,3 +557,37 @@ def test_editor_learns_that_a_conflicts_author_was_not_reached(subscribed, slack
     group.do(imports.resolve_conflict, resolution=resolution)
 
     assert told(group, slack, "UCHAIR", "about a practice to Island Office")
+
+
+def test_objection_follows_the_changes_and_is_erased_with_its_author(subscribed, slack):
+    group = subscribed
+    author = email_member(group)
+    group.do(practices.accept, practice_id=share(group, author).id)
+    reword_in_draft(group, "Nurses", "Doctors")
+    text = body(group.mails()[-1])
+    assert text.index("[added: Doctors]") < text.index("or object to them:")
+    answer(group.link("objection"), "send", reason="They are nurses.")
+    assert told(group, slack, "UCHAIR", "They are nurses.")
+    assert "nonce" not in str(privacy_texts.stored(run(group, author, privacy.copy)))
+
+    run(group, author, privacy.erase, person_id=author.person.id)
+    erasures.finish(group.deps)
+
+    for message in slack.person("UCHAIR").direct_messages():
+        assert "They are nurses." not in f"{message.text} {message.blocks}"
+
+
+@pytest.mark.parametrize("is_erased", [False, True])
+def test_accept_all_says_notified_only_if_true(subscribed, slack, is_erased):
+    author = email_member(subscribed)
+    share(subscribed, author)
+    share(subscribed, invite_guest(subscribed), "Drones")
+    if is_erased:
+        run(subscribed, author, privacy.erase, person_id=author.person.id)
+    chair = slack.person("UCHAIR")
+    waiting = run_command(slack, chair, "/practice", "review", "Drones")
+
+    chair.press(waiting, "Accept all practices")
+
+    wait_for(lambda: "2 practices accepted" in str(chair.messages(CHANNEL)))
+    assert ("notified" in str(chair.messages(CHANNEL))) is not is_erased

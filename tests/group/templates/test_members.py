@@ -170,10 +170,10 @@ def test_member_without_account_is_shown_by_role():
     assert "Member (not linked to a Slack account)" in post.text
 
 
-def test_guests_without_account_are_shown_by_affiliation_not_name():
-    def guest(number, **changes):
+def test_guests_without_account_are_shown_by_name_or_affiliation():
+    def guest(number, name="", **changes):
         entry = make_entry(number, Role.EXTERNAL, **changes)
-        person = Person(id=number, display_name="Somebody's name")
+        person = Person(id=number, display_name=name)
         membership = replace(entry.member.membership, expires_on=None)
         member = replace(entry.member, person=person, membership=membership)
         return replace(entry, member=member)
@@ -185,6 +185,7 @@ def test_guests_without_account_are_shown_by_affiliation_not_name():
             guest(2, organisation="Region", kind="public_authority", sponsor=None),
             guest(3, organisation="", kind="other", sponsor=estonia),
             guest(4, organisation="", sponsor=None),
+            guest(5, "Ana Borg", organisation="Region", sponsor=None),
         ),
         may_manage=False,
         may_invite=False,
@@ -192,12 +193,12 @@ def test_guests_without_account_are_shown_by_affiliation_not_name():
 
     text = members.listing(roster, SIG).text
 
-    assert "Somebody" not in text
     assert [line for line in text.splitlines() if line.startswith("•")] == [
         ("• Guest (not linked to a Slack account) — care provider, invited by Estonia"),
         "• Guest (not linked to a Slack account) — Region, public authority",
         "• Guest (not linked to a Slack account) — invited by Estonia",
         "• Guest (not linked to a Slack account)",
+        "• Ana Borg (not in Slack) — Guest, Region",
     ]
 
 

@@ -149,7 +149,7 @@ def test_erasure_removes_suggestions_from_the_editors_message(scene, convenor):
     privacy.erase(scene.db, scene.clock, caller, person_id=caller.person.id)
     erasures.finish(convenor.deps)
 
-    message = scene.message(scene.chair, "removed some suggestions")
+    message = scene.message(scene.chair, "removed some text")
     assert "Midwives" not in f"{message.text} {message.blocks}"
 
 

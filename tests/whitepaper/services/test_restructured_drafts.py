@@ -442,6 +442,8 @@ def test_picture_replaces_that_of_a_practice(paper):
 
     assert len(printed[0]) == len(printed[1]) == 1
     assert printed[0] != printed[1]
+    notices = paper.group.messages("practice_picture")
+    assert [notice.recipient for notice in notices] == ["UAUTHOR", "UAUTHOR"]
 
 
 @pytest.mark.parametrize("is_first", [False, True])

@@ -1,0 +1,58 @@
+"""Takes an erased person's private texts out of messages that quote them.
+
+A message is recognised by its buttons, whose ids stay the same in every release.
+"""
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from itertools import groupby
+from typing import Any
+
+from templates.common import combined
+from templates.common.messages import section
+from templates.practices import corrections as correction_views
+from templates.practices.comparison import DIFF_LEGEND
+from templates.whitepaper import imports as paper_import_views
+
+_REMOVED = "I've removed some text here because its author's data has been deleted."
+_PREVIEW_ACTIONS = (paper_import_views.APPLY, paper_import_views.SAVE_AS_COMMENTS)
+_Blocks = Sequence[Mapping[str, Any]]
+_IsErased = Callable[[correction_views.CorrectionTarget], bool]
+
+
+def remove(
+    text: str, blocks: _Blocks | None, account: str, is_erased: _IsErased
+) -> list[Any]:
+    """Return a message's text and blocks; other notifications in it are kept."""
+    kept = list[Mapping[str, Any]]()
+    for _, group in groupby(blocks or (), key=combined.is_divider):
+        part = [*group]
+        if _is_suggested_by(account, part):
+            kept.append(section(_REMOVED).to_dict())
+        else:
+            kept += _without_objections(part, is_erased)
+    return [_REMOVED, kept] if blocks and kept != blocks else [text, blocks]
+
+
+def _is_suggested_by(account: str, blocks: _Blocks) -> bool:
+    has_buttons = any(_button_values(blocks, *_PREVIEW_ACTIONS))
+    # A preview in which nothing can be imported has differences, but no buttons.
+    is_preview = has_buttons or DIFF_LEGEND in str(blocks)
+    return is_preview and f"<@{account}>" in str(blocks[0])
+
+
+def _without_objections(blocks: _Blocks, is_erased: _IsErased) -> _Blocks:
+    kept = list[Mapping[str, Any]]()
+    for block in blocks:
+        values = _button_values([block], correction_views.RESTORE)
+        if any(is_erased(correction_views.read_target(value)) for value in values):
+            kept[-1] = section(_REMOVED).to_dict()  # the quote is above its buttons
+        else:
+            kept.append(block)
+    return kept
+
+
+def _button_values(blocks: _Blocks, *action_ids: str) -> Iterator[str]:
+    for block in blocks:
+        for element in block.get("elements", ()):
+            if element.get("action_id") in action_ids:
+                yield element["value"]
