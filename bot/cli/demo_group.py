@@ -11,7 +11,7 @@ import re
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from datetime import UTC, date, datetime, timedelta
-from itertools import cycle
+from itertools import cycle, islice
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -314,7 +314,9 @@ def _answer(
 ) -> None:
     """Reply for a user: attend the next call and vote in the poll."""
     rsvps.answer(db, clock, caller, meeting_id=meeting.id, rsvp=Rsvp.YES)
-    replies = cycle((PollAnswer.YES, PollAnswer.YES, PollAnswer.NO))
+    pattern = (PollAnswer.YES, PollAnswer.YES, PollAnswer.IF_NEED_BE, PollAnswer.NO)
+    # Each person starts elsewhere in the pattern, so that the answers differ.
+    replies = islice(cycle(pattern), caller.person.id, None)
     answers = {slot.id: next(replies).value for slot in poll.slots}
     poll_commands.answer(
         db, clock, caller, poll_id=poll.id, zone=poll.zone, answers=answers

@@ -11,7 +11,6 @@ from bot.domain.meetings.views import MeetingView
 from bot.features.base import Feature, MessageRenderer, renderer
 from bot.features.command import Command
 from bot.intents.catalogue import Effect, IntentSpec
-from bot.services.actions import notifications as action_notifications
 from bot.services.group.unit_of_work import MessageLoader
 from bot.services.meetings import calendars, rsvps
 from bot.services.meetings import queries as meeting_queries
@@ -23,7 +22,6 @@ from handlers.scheduling import agendas as agendas_handlers
 from handlers.scheduling import checks as meeting_checks
 from handlers.scheduling import meetings as meetings_handlers
 from storage.common.database import Database
-from templates.actions import reminders as action_reminders
 from templates.common.messages import Post
 from templates.meetings import calendars as calendar_views
 from templates.scheduling import agendas as agenda_views
@@ -55,20 +53,15 @@ def _reminder(db: Database, message: OutboxMessage) -> Post | None:
     reminder = meeting_reminders.load_reminder(db, message)
     if reminder is None:
         return None
-    if reminder.stage is ReminderStage.SOON and (
-        work := action_notifications.load_open_actions(db, message)
-    ):
-        return action_reminders.with_open_actions(
-            meeting_messages.reminder(reminder), work
-        )
-    if reminder.stage is not ReminderStage.AGENDA:
+    if reminder.stage in {ReminderStage.CALL, ReminderStage.NOW}:
         return meeting_messages.reminder(reminder)
     agenda = agendas.load_agenda(db, message)
-    return (
-        meeting_messages.agenda(reminder, agenda_views.posted(agenda))
-        if agenda
-        else None
-    )
+    if reminder.stage is ReminderStage.SOON:
+        outline = agenda_views.outline(agenda) if agenda else ""
+        return meeting_messages.reminder(reminder, outline)
+    if agenda is None:
+        return None
+    return meeting_messages.agenda(reminder, agenda_views.posted(agenda))
 
 
 def _extend_series(db: Database, clock: Clock, sig: Sig) -> None:

@@ -142,6 +142,9 @@ def _problems(blocks: list[Json], pointer: str, surface: str) -> Iterator[str]:
         path = f"{pointer}/{index}"
         if block["type"] in _UNSUPPORTED_BLOCKS[surface]:
             yield with_pointer(f"{path}/type", f"unsupported type: {block['type']}")
+        if block["type"] == "table" and "" in _visible_text(block):
+            # Undocumented (https://github.com/vercel/chat/pull/373).
+            yield with_pointer(f"{path}/rows", "must be more than 0 characters")
         block_elements = [element for _block, element in elements([block])]
         yield from _duplicate_ids("action_id", block_elements, path)
         yield from _bad_urls(block, path)

@@ -1,7 +1,8 @@
 """Posts to Slack and finds posts by key; carriers handle other recipients."""
 
+import logging
 import uuid
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass
 from datetime import timedelta
 from functools import partial
@@ -9,6 +10,7 @@ from typing import Any, Protocol
 
 from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
+from slack_sdk.web import SlackResponse
 
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.slack import errors
@@ -47,6 +49,14 @@ class Carrier(Protocol):
         """Send it."""
 
 
+logger = logging.getLogger(__name__)
+
+_BLOCKS_REJECTED = {
+    "invalid_blocks",
+    "invalid_blocks_format",
+    "invalid_attachments",
+    "msg_blocks_too_long",
+}
 EVENT_TYPE = "convenor_message"
 # For client_msg_id, a second safeguard: Slack may use it to drop a duplicate.
 _NAMESPACE = uuid.UUID("8a1c7d5e-6f3b-4e0c-9b57-2d1f4c0e6a90")
@@ -87,15 +97,16 @@ class Poster:
         if message.kind is MessageKind.ACTION_DIGEST:
             # Not all of its buttons name their group, and a reader may be in several.
             payload["g"] = message.sig_id
-        response = self.client.chat_postMessage(
+        send = partial(
+            self.client.chat_postMessage,
             channel=self._channel_of(destination)
             if is_group
             else destination.recipient,
             thread_ts=destination.thread_ts,
             metadata={"event_type": EVENT_TYPE, "event_payload": payload},
             client_msg_id=str(uuid.uuid5(_NAMESPACE, message.key)),
-            **post.arguments(),
         )
+        response = _send_best_form(post, lambda form: send(**form.arguments()))
         return str(response["channel"]), str(response["ts"])
 
     def update(self, earlier: OutboxMessage, post: Post) -> tuple[str, str]:
@@ -106,7 +117,8 @@ class Poster:
         """
         channel = str(earlier.channel_id)
         ts = str(earlier.ts)
-        self.client.chat_update(channel=channel, ts=ts, **post.content())
+        send = partial(self.client.chat_update, channel=channel, ts=ts)
+        _send_best_form(post, lambda form: send(**form.content()))
         return channel, ts
 
     def find(
@@ -173,3 +185,17 @@ def history(
         read = partial(client.conversations_replies, ts=thread_ts)
     for page in read(**arguments, include_all_metadata=True):
         yield from page["messages"]
+
+
+def _send_best_form(post: Post, send: Callable[[Post], SlackResponse]) -> SlackResponse:
+    """Send a message's preferred form or, if Slack rejects that, its plain one."""
+    if post.preferred is not None:
+        try:
+            return send(post.preferred)
+        except SlackApiError as error:
+            code = error.response.get("error")
+            # After any other error, the message may have been posted.
+            if code not in _BLOCKS_REJECTED:
+                raise
+            logger.info("Slack rejected a newer block (%s); falling back.", code)
+    return send(post)

@@ -5,22 +5,19 @@ from datetime import date
 from slack_sdk.models.blocks import Block
 
 from bot.domain.actions import ActionItem, ActionStatus, ActionView
-from bot.domain.actions.lists import EscalatedActions, OpenActions
+from bot.domain.actions.lists import EscalatedActions
 from bot.domain.actions.reminders import ActionReminder, NewAssignments
 from templates.actions import formatting as action_formatting
 from templates.common.messages import (
-    SECTION_LIMIT,
     Post,
     blocks_of,
     fallback_text,
-    truncate_list,
 )
 from templates.common.text import mrkdwn, truncate
-from templates.common.words import count, long_date, tally
+from templates.common.words import count, long_date
 
 _ESCAPED = 220
 _NAME = 80
-_TITLES = 10
 _CLOSED_TEXTS = {
     ActionStatus.DONE: "Done. Thank you!",
     ActionStatus.CANCELLED: "This is no longer needed.",
@@ -78,34 +75,6 @@ def assigned(assignments: NewAssignments) -> Post:
     )
     titles = (_title(view.action) for view in assignments.actions)
     return Post.of(head, rows, more, text=fallback_text(head, *titles))
-
-
-def with_open_actions(post: Post, summary: OpenActions) -> Post:
-    """Append the open actions to a meeting reminder, without naming their owners."""
-    if not summary.actions:
-        return post
-    titles = [
-        f"• {_title(item)}{more}"
-        for item, more in action_formatting.distinct(summary.actions)
-    ]
-    lines = truncate_list(titles, _TITLES, "… and {} more: `/action list`")
-    text = fallback_text(
-        f"*Open actions:* {_numbers(summary)}.", *lines, limit=SECTION_LIMIT
-    )
-    return Post(text=f"{post.text}\n{text}", blocks=blocks_of(post.blocks, text))
-
-
-def _numbers(actions: OpenActions) -> str:
-    """Summarise the gaps as counts, so that no one is singled out."""
-    gaps = {
-        "overdue": actions.overdue,
-        "without an owner": actions.without_owner,
-        "without a due date": actions.without_date,
-    }
-    summary = tally(gaps)
-    return (
-        f"{len(actions.actions)} ({summary})" if summary else str(len(actions.actions))
-    )
 
 
 def _title(action: ActionItem) -> str:

@@ -35,11 +35,14 @@ Content = str | Block | ButtonElement | Iterable["Content"] | None
 class Post:
     """A Slack message; ``text`` is used by notifications and screen readers.
 
-    Both text and blocks are escaped mrkdwn.
+    Both text and blocks are escaped mrkdwn. ``preferred`` is the same message with
+    newer blocks, such as a table. The outbox tries it first; replies, modals and emails
+    always use the plain form.
     """
 
     text: str
     blocks: Sequence[Block] = field(default_factory=tuple)
+    preferred: "Post | None" = None
 
     @classmethod
     def of(cls, head: str, *content: Content, text: str | None = None) -> Self:

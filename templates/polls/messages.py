@@ -1,7 +1,9 @@
 """Date polls in Slack: the channel post, the personal card and the result."""
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import datetime
+from string import ascii_uppercase
 
 from slack_sdk.models.blocks import ButtonElement, SectionBlock, StaticSelectElement
 
@@ -10,19 +12,21 @@ from bot.domain.meetings import Meeting
 from bot.domain.polls import Poll, PollAnswer, PollState, PollView, Slot, SlotCount
 from bot.domain.polls.drafts import NEW_MEETING
 from bot.domain.polls.suggestions import outside_hours as find_outside_hours
-from templates.common import forms, pagination
+from templates.common import forms, pagination, tables
 from templates.common import words as wording
 from templates.common.button_values import ButtonValue
 from templates.common.buttons import INTENT_ACTIONS
 from templates.common.buttons import button as run_button
 from templates.common.messages import (
-    SECTION_LIMIT,
     Confirm,
+    Content,
     Post,
     button,
     fallback_text,
+    pack_lines,
     paragraph,
     section,
+    truncate_list,
 )
 from templates.common.options import option
 from templates.common.text import mrkdwn, truncate
@@ -52,6 +56,8 @@ TIE_RULE = (
 )
 _TITLE = 600
 _NAMES = 500
+_NAME = 80
+_MAX_CLUSTERS = 40
 
 
 class PollButton(ButtonValue, template="{poll_id}:{sig_id}:{slot_id}"):
@@ -97,18 +103,10 @@ def deadline(poll: Poll) -> str:
 
 
 def counts(view: PollView, count: SlotCount) -> str:
-    """Return the votes for one slot, naming clusters but never people."""
-    groups = {
-        PollAnswer.YES: (":white_check_mark:", count.yes),
-        PollAnswer.IF_NEED_BE: (":large_yellow_circle:", count.if_need_be),
-        PollAnswer.NO: (":x:", count.no),
-    }
-    parts = [
-        f"{emoji} {len(keys)} {answer.word.lower()} ({_cluster_names(view, keys)})"
-        for answer, (emoji, keys) in groups.items()
-        if keys
-    ]
-    return " · ".join(parts) or "No votes yet."
+    """Return how many clusters can attend at one time."""
+    clusters = wording.count(len(view.tally.seats), "cluster")
+    text = f"{count.available} of {clusters} can attend"
+    return f"{text} ({len(count.if_need_be)} if need be)" if count.if_need_be else text
 
 
 def outside_hours(moment: datetime, minutes: int, zones: Iterable[str]) -> str:
@@ -130,18 +128,12 @@ def turnout(view: PollView) -> str:
     return f"{answered} of {seats} clusters have voted."
 
 
-def _cluster_names(view: PollView, keys: Iterable[str]) -> str:
-    names = sorted(view.names.get(key, key) for key in keys)
-    return truncate(mrkdwn(", ".join(names)), _NAMES)
-
-
 def city(zone: str) -> str:
     """Return the city that a time zone is named after."""
     return mrkdwn(place_of(zone))
 
 
 FEATURE = "polls"
-_OUTSIDE_HOURS = "Outside 9:00 to 17:00"
 _CLOSE = Confirm(
     "Close the poll now?",
     "Voting will end, and you can then select a time.",
@@ -158,21 +150,79 @@ _CANCEL = Confirm(
 
 
 def question(view: PollView) -> Post:
-    """Render the channel post: the times, the votes so far and the vote button."""
-    return _poll_post(view, _answer(view))
+    """Render the channel post: the best time, the votes so far and the vote button."""
+    buttons = [*_answer(view)]
+    if view.tally.answered:
+        buttons.append(button("View answers", SHOW, value(view.poll, view.sig_id)))
+    headings = ["Your local time", *(answer.word for answer in PollAnswer)]
+    table = tables.table(headings, (_row(view, count) for count in view.tally.counts))
+    plain = _poll_post(view, _slot_list(view), buttons)
+    return replace(plain, preferred=_poll_post(view, table, buttons))
 
 
 def card(view: PollView) -> Post:
-    """Show a poll to one reader, with the buttons available to them."""
+    """Show a poll to one reader, with each cluster's answers and their own buttons."""
     if view.may_lead and view.poll.state is PollState.CLOSED:
         return result(view)
-    return _poll_post(view, _buttons(view))
+    return _poll_post(view, _slot_list(view), _by_cluster(view), _buttons(view))
 
 
-def _poll_post(view: PollView, buttons: Iterable[ButtonElement]) -> Post:
-    slots = [_slot_text(view, count) for count in view.tally.counts]
-    note = forms.note(f"{turnout(view)} {RULE}")
-    return Post.of(_head(view), slots, buttons, note)
+def _poll_post(view: PollView, *content: Content) -> Post:
+    lead = ""
+    if best := _best(view):
+        label = "Best so far" if view.poll.is_open else "Best time"
+        lead = f":star: *{label}: {reader_time(best.starts_at)}*\n{counts(view, best)}."
+    return Post.of(_head(view), lead, content, forms.note(turnout(view)))
+
+
+def _best(view: PollView) -> SlotCount | None:
+    """Return the leading time that can still be chosen, if it suits anyone."""
+    if view.poll.is_ended:
+        return None
+    return next((count for count in _choosable(view) if count.available), None)
+
+
+def _row(view: PollView, count: SlotCount) -> list[tables.Cell]:
+    is_best = count == _best(view)
+    time = [tables.reader_time(count.starts_at, is_bold=is_best)]
+    if note := _hours_note(view, count):
+        time.append(tables.text(f"\n{note}"))
+    totals = map(len, count.by_answer.values())
+    return [time, *([tables.text(str(total), is_bold=is_best)] for total in totals)]
+
+
+def _slot_list(view: PollView) -> list[str]:
+    return pack_lines(_slot_text(view, count) for count in view.tally.counts)
+
+
+def _by_cluster(view: PollView) -> list[str]:
+    """List each cluster once with the options that suit it, never naming people."""
+    lines = sorted(_cluster_line(view, key) for key in view.tally.answered)
+    if not lines:
+        return []
+    return pack_lines(["*Who can attend*", *truncate_list(lines, _MAX_CLUSTERS)])
+
+
+def _cluster_line(view: PollView, key: str) -> str:
+    parts = []
+    for answer, label in (
+        (PollAnswer.YES, "yes to"),
+        (PollAnswer.IF_NEED_BE, "if need be"),
+    ):
+        letters = [
+            _letter(view, count)
+            for count in view.tally.counts
+            if key in count.by_answer[answer]
+        ]
+        if letters:
+            parts.append(f"{label} {', '.join(letters)}")
+    name = truncate(mrkdwn(view.names.get(key, key)), _NAME)
+    return f"• {name}: {'; '.join(parts) or 'none of these times'}"
+
+
+def _letter(view: PollView, count: SlotCount) -> str:
+    """Return a slot's label; a number could be mistaken for a day or a rank."""
+    return ascii_uppercase[view.tally.counts.index(count)]
 
 
 def result(view: PollView) -> Post:
@@ -197,7 +247,7 @@ def result(view: PollView) -> Post:
     slots = [_choice(view, count) for count in view.tally.ranked]
     top = section(head, _purpose_menu(view))
     rules = forms.note(f"{TIE_RULE} {RULE}")
-    return Post.of("", top, slots, _buttons(view), rules, text=head)
+    return Post.of("", top, slots, _by_cluster(view), _buttons(view), rules, text=head)
 
 
 def purposes(movable: Iterable[Meeting], selected: str = "") -> dict[str, str]:
@@ -304,15 +354,21 @@ def _head(view: PollView) -> str:
 
 def _slot_text(view: PollView, count: SlotCount) -> str:
     """Describe a slot: its time, its votes and where it is outside working hours."""
-    poll = view.poll
-    slot = poll.slot(count.slot_id)
-    if slot is None:
-        return counts(view, count)
-    lines = [when(slot), counts(view, count)]
-    note = outside_hours(slot.starts_at, poll.duration_minutes, view.zones)
-    if note and not poll.is_ended:
-        lines.append(f"_{_OUTSIDE_HOURS}: {note}_")
-    return truncate("\n".join(lines), SECTION_LIMIT)
+    line = f"*{_letter(view, count)}.* {reader_time(count.starts_at)}"
+    totals = {
+        answer.word.lower(): len(keys) for answer, keys in count.by_answer.items()
+    }
+    if votes := wording.tally(totals):
+        line += f" · {votes}"
+    note = _hours_note(view, count)
+    return f"{line}\n_{note}_" if note else line
+
+
+def _hours_note(view: PollView, count: SlotCount) -> str:
+    if view.poll.is_ended:
+        return ""
+    note = outside_hours(count.starts_at, view.poll.duration_minutes, view.zones)
+    return wording.sentence_case(note)
 
 
 def _choice(view: PollView, count: SlotCount) -> SectionBlock:

@@ -5,11 +5,11 @@ from dataclasses import dataclass
 from typing import Annotated, Any
 from zoneinfo import ZoneInfo
 
-from slack_sdk.models.blocks import Block
+from slack_sdk.models.blocks import Block, CheckboxesElement, MarkdownTextObject, Option
 from slack_sdk.models.views import View
 
 from bot.domain.common.form_input import URL_LIMIT, FormReader, FormValues
-from bot.domain.polls import Poll, PollAnswer, VoterAnswers
+from bot.domain.polls import Poll, PollAnswer, Slot, VoterAnswers
 from bot.domain.polls.drafts import (
     DURATIONS,
     MAX_SLOTS,
@@ -20,7 +20,8 @@ from bot.domain.polls.drafts import (
 from templates.common import forms
 from templates.common.expandable import ExpandableModal
 from templates.common.forms import ModalState, StateKey
-from templates.common.messages import Content, button, row, section
+from templates.common.messages import button, row, section
+from templates.common.words import reader_time
 from templates.group import modals as group_modals
 from templates.meetings.formatting import duration
 from templates.polls import messages as poll_messages
@@ -62,7 +63,20 @@ def read(view: Mapping[str, Any]) -> tuple[PollModalState, FormValues]:
     values = forms.read_values(view)
     for number, time in enumerate(values.pop(_TIMES, ()), start=1):
         values[f"day_{number}"], values[f"time_{number}"] = time.split("T")
-    return PollModalState.read(view), values
+    return PollModalState.read(view), values | _ticked_answers(view, values)
+
+
+def _ticked_answers(view: Mapping[str, Any], values: FormValues) -> dict[str, str]:
+    """Return an answer for each time on a ballot; of two ticks, yes counts."""
+    answers = {}
+    for block in view.get("blocks", ()):
+        if block.get("block_id") == PollAnswer.YES:
+            for option in block["element"]["options"]:
+                answers[option["value"]] = PollAnswer.NO
+    for answer in (PollAnswer.IF_NEED_BE, PollAnswer.YES):
+        for slot_id in values.get(answer) or ():
+            answers[slot_id] = answer
+    return {f"{_SLOT}{slot_id}": answer.value for slot_id, answer in answers.items()}
 
 
 def read_answers(values: FormValues) -> Mapping[int, str]:
@@ -118,19 +132,31 @@ def expanded(state: PollModalState, draft: PollDraft) -> View:
 def ballot(state: PollModalState, voter: VoterAnswers) -> View:
     """Return the voting modal."""
     poll = voter.poll
-    answers = {a.value: a.word for a in PollAnswer}
-    until = f"You can change your answers until {poll_messages.deadline(poll)}."
-    blocks: list[Content] = [] if voter.is_saved else [_ZONE_CHANGED]
-    blocks.append(
-        f"{poll_messages.bold_title(poll)}\n{poll_messages.facts(poll)}\n{until}"
+    blocks = (
+        None if voter.is_saved else _ZONE_CHANGED,
+        f"{poll_messages.bold_title(poll)}\n{poll_messages.facts(poll)}",
+        forms.note("Times that you leave unticked count as *No*."),
+        _time_boxes(voter, PollAnswer.YES, "Yes, we can attend"),
+        _time_boxes(voter, PollAnswer.IF_NEED_BE, "Only if need be"),
+        forms.note(poll_messages.RULE),
     )
-    for number, slot in enumerate(poll.slots, start=1):
-        name = f"{_SLOT}{slot.id}"
-        label = f"Option {number}: can your cluster attend?"
-        radios = forms.radios(name, label, answers, voter.answers.get(slot.id))
-        blocks += [poll_messages.when(slot), radios]
-    blocks.append(forms.note(poll_messages.RULE))
     return forms.modal(BALLOT, state, blocks, title=poll.ref)
+
+
+def _time_boxes(voter: VoterAnswers, answer: PollAnswer, label: str) -> Block:
+    options = {slot.id: _time_option(slot) for slot in voter.poll.slots}
+    ticked = [options[id_] for id_ in options if voter.answers.get(id_) is answer]
+    element = CheckboxesElement(
+        action_id=forms.VALUE,
+        options=list(options.values()),
+        initial_options=ticked or None,
+    )
+    return forms.field(answer.value, label, element)
+
+
+def _time_option(slot: Slot) -> Option:
+    text = MarkdownTextObject(text=reader_time(slot.starts_at), verbatim=True)
+    return Option(value=str(slot.id), text=text)
 
 
 def deadline(state: PollModalState, poll: Poll) -> View:

@@ -185,6 +185,17 @@ def posted(agenda: Agenda) -> Post:
     )
 
 
+def outline(agenda: Agenda) -> str:
+    """Return the first topics of an agenda, for a reminder."""
+    standing = [_standing_title(item) for item in agenda.standing]
+    topics = [_short(item.title) for item in agenda.accepted]
+    if not (standing or topics):
+        return "No agenda items yet."
+    # Standing items never push the meeting's own topics off the list.
+    lines = [*standing, *truncate_list(topics, _TITLES)]
+    return "\n• ".join(("*Agenda*", *lines))
+
+
 def proposals(agenda: Agenda) -> Post:
     """Notify the chair or secretariat of proposed agenda items."""
     meeting = agenda.meeting
@@ -241,13 +252,22 @@ def _standing_items(agenda: Agenda) -> Iterator[str]:
         )
 
 
-def _standing_item(item: StandingItem) -> tuple[str, list[str]]:
+def _standing_title(item: StandingItem) -> str:
     if item.kind is StandingItemKind.MINUTES:
         ref = item.meeting.ref if item.meeting else ""
-        return f"*Approval of the minutes of {ref}* — as circulated", []
+        return f"Approval of the minutes of {ref}"
+    if item.kind is StandingItemKind.NETWORKS:
+        return "News from other networks"
+    return "Review of actions"
+
+
+def _standing_item(item: StandingItem) -> tuple[str, list[str]]:
+    title = _standing_title(item)
+    if item.kind is StandingItemKind.MINUTES:
+        return f"*{title}* — as circulated", []
     if item.kind is StandingItemKind.NETWORKS:
         total = count(len(item.networks), "network")
-        text = f"*News from other networks* — no contact with {total} for 90 days"
+        text = f"*{title}* — no contact with {total} for 90 days"
         return text, _first([_short(network.name) for network in item.networks])
     text = (
         count(len(item.actions), "action is", "actions are")
@@ -264,7 +284,7 @@ def _standing_item(item: StandingItem) -> tuple[str, list[str]]:
                 for item, more in distinct(item.done)
             ]
         )
-    return f"*Review of actions* — {text} open{late}", titles
+    return f"*{title}* — {text} open{late}", titles
 
 
 def _action(action: ActionItem) -> str:

@@ -16,6 +16,7 @@ from bot.domain.scheduling.views import (
     SeriesAnnouncement,
     SeriesChange,
 )
+from templates.common import forms
 from templates.common.messages import (
     SECTION_LIMIT,
     Content,
@@ -210,8 +211,11 @@ _RSVP_PROMPT = "*Are you attending?* Please reply below."
 _AGENDA_PROMPT = "*Anything for the agenda?* Open it below to propose an item."
 
 
-def reminder(meeting_reminder: MeetingReminder) -> Post:
-    """Render a channel reminder, whose content depends on how soon the meeting is."""
+def reminder(meeting_reminder: MeetingReminder, outline: str = "") -> Post:
+    """Render a channel reminder, whose content depends on how soon the meeting is.
+
+    ``outline`` is the agenda in brief, for the reminder on the day before.
+    """
     meeting = meeting_reminder.meeting
     name = _name(meeting_reminder.meeting)
     going = (
@@ -220,6 +224,7 @@ def reminder(meeting_reminder: MeetingReminder) -> Post:
         else []
     )
     blocks: list[Content] = [rsvp_views.buttons(meeting)]
+    details = []
     if meeting_reminder.stage is ReminderStage.CALL:
         lines = [
             f"*Save the date:* {name}",
@@ -236,10 +241,17 @@ def reminder(meeting_reminder: MeetingReminder) -> Post:
         lines = [f"*Starting soon:* {name}", _when(meeting), *_where(meeting)]
         blocks = []
     else:
-        lines = [f"*Reminder:* {name}", _when(meeting), *_where(meeting), *going]
+        lines = [
+            f"*Reminder:* {name}",
+            meeting_formatting.when(meeting),
+            meeting_formatting.where(meeting),
+        ]
+        blocks = [outline, *blocks, *map(forms.note, going)]
+        details = [outline, *going]
     if meeting_reminder.note:
         lines.append(f":warning: {mrkdwn(meeting_reminder.note)}")
-    return Post.of(fallback_text(*lines, limit=SECTION_LIMIT), blocks)
+    head = fallback_text(*lines, limit=SECTION_LIMIT)
+    return Post.of(head, blocks, text=fallback_text(head, *details))
 
 
 def agenda(meeting_reminder: MeetingReminder, posted: Post) -> Post:

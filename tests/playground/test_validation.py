@@ -334,3 +334,16 @@ def test_invalid_options_response_is_rejected(answer):
 
 def test_empty_options_response_is_valid():
     assert validation.check_options({"options": []}) == []
+
+
+def test_table_cell_must_not_be_empty():
+    empty = {"type": "rich_text_section", "elements": [{"type": "text", "text": ""}]}
+    for cell in (
+        {"type": "raw_text", "text": ""},
+        {"type": "rich_text", "elements": [empty]},
+    ):
+        error = raised_error(
+            validation.check_blocks, [{"type": "table", "rows": [[cell]]}]
+        )
+
+        assert "must be more than 0 characters" in error.messages[0]

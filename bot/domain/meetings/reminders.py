@@ -4,14 +4,16 @@ These are pure functions of the meeting and the time. Planning is idempotent, be
 each message's key identifies its subject and the meeting's start.
 """
 
-from collections.abc import Iterator
+from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field
-from datetime import datetime, time, timedelta
+from datetime import UTC, datetime, time, timedelta
 from enum import StrEnum
 from itertools import pairwise
 
 from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.zones import zone_of
 from bot.domain.group.models import Sig
+from bot.domain.meetings.holidays import is_working_day
 from bot.domain.meetings.keys import ReminderKey
 from bot.domain.meetings.models import (
     UPCOMING,
@@ -24,7 +26,7 @@ from bot.domain.meetings.quorum import AttendanceForecast
 
 _DAY = 24 * 60
 # Ask for RSVPs and agenda items two weeks before, post the agenda five days before,
-# then remind a day and 15 minutes before.
+# then remind a working day and 15 minutes before.
 DEFAULT_LEAD_TIMES = (14 * _DAY, 5 * _DAY, _DAY, 15)
 _TWO_HOURS = 120
 MINUTES_DUE = timedelta(hours=48)
@@ -63,6 +65,7 @@ class ReminderMeeting:
     mode: str = ""
     join_url: str = ""
     ended_at: datetime | None = None
+    zone: str = "UTC"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -126,7 +129,9 @@ def reminder_stage(minutes: int) -> ReminderStage:
     return ReminderStage.SOON if minutes >= _TWO_HOURS else ReminderStage.NOW
 
 
-def plan_reminders(meeting: ReminderMeeting) -> Iterator[PlannedMessage]:
+def plan_reminders(
+    meeting: ReminderMeeting, holiday_places: Collection[str] = ()
+) -> Iterator[PlannedMessage]:
     """Yield a meeting's reminders, earliest first.
 
     Each expires when the next is due, and the last when the meeting starts.
@@ -135,11 +140,28 @@ def plan_reminders(meeting: ReminderMeeting) -> Iterator[PlannedMessage]:
     # missed.
     if meeting.status not in UPCOMING and meeting.ended_at != meeting.ends_at:
         return
-    steps = sorted({lead for lead in meeting.ladder if lead > 0}, reverse=True)
-    times = [meeting.starts_at - timedelta(minutes=lead) for lead in (*steps, 0)]
-    for minutes, (due, end) in zip(steps, pairwise(times), strict=True):
-        key = reminder_key(meeting.id, minutes, meeting.starts_at)
-        yield PlannedMessage(key=key, due_at=due, not_after=end)
+    planned = []
+    end = meeting.starts_at
+    for minutes in sorted(lead for lead in meeting.ladder if lead > 0):
+        due = _due_at(meeting, minutes, holiday_places)
+        # A reminder that was brought forward replaces those that it has overtaken.
+        if due < end:
+            key = reminder_key(meeting.id, minutes, meeting.starts_at)
+            planned.append(PlannedMessage(key=key, due_at=due, not_after=end))
+            end = due
+    yield from reversed(planned)
+
+
+def _due_at(
+    meeting: ReminderMeeting, minutes: int, holiday_places: Collection[str]
+) -> datetime:
+    """Return when a reminder is due; "one day" means the previous working day."""
+    if minutes != _DAY:
+        return meeting.starts_at - timedelta(minutes=minutes)
+    local = meeting.starts_at.astimezone(zone_of(meeting.zone)) - timedelta(days=1)
+    while not is_working_day(local.date(), holiday_places):
+        local -= timedelta(days=1)
+    return local.astimezone(UTC)
 
 
 def reminder_key(meeting_id: int, minutes: int, starts_at: datetime) -> str:

@@ -47,6 +47,15 @@ class SlotCount:
     no: frozenset[str] = frozenset()
 
     @property
+    def by_answer(self) -> Mapping[PollAnswer, frozenset[str]]:
+        """The clusters for each answer, from best to worst."""
+        return {
+            PollAnswer.YES: self.yes,
+            PollAnswer.IF_NEED_BE: self.if_need_be,
+            PollAnswer.NO: self.no,
+        }
+
+    @property
     def available(self) -> int:
         """The number of clusters that could attend."""
         return len(self.yes) + len(self.if_need_be)

@@ -1,7 +1,6 @@
 """Load the data for action reminders at the time they are sent."""
 
 from bot.domain.actions import reminders as action_reminders
-from bot.domain.actions.lists import OpenActions
 from bot.domain.actions.reminders import ActionReminder, NewAssignments
 from bot.domain.common.keys import RefreshKey
 from bot.domain.common.outbox import MessageKind, OutboxMessage
@@ -12,7 +11,6 @@ from bot.services.group.unit_of_work import (
     earlier_message_loader,
     message_loader,
 )
-from storage.actions import records as action_rows
 from storage.actions import reminders as reminder_rows
 
 
@@ -71,16 +69,6 @@ def load_assignments(work: UnitOfWork, message: OutboxMessage) -> NewAssignments
 load_original = earlier_message_loader(
     lambda message: RefreshKey.original_of(message.key)
 )
-
-
-@message_loader
-def load_open_actions(work: UnitOfWork, _: OutboxMessage) -> OpenActions:
-    """Return the group's open actions, for a meeting reminder."""
-    stored = action_rows.all_actions(work.session, work.sig.id)
-    actions = sorted(
-        (item for item in stored if item.is_open), key=lambda item: item.sort_key
-    )
-    return OpenActions(actions=tuple(actions), today=work.today)
 
 
 def reader_of(work: UnitOfWork, message: OutboxMessage) -> Member | None:

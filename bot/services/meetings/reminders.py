@@ -143,7 +143,8 @@ def _wanted_messages(
     """Yield the channel's reminders, the link warning and the requests for notes."""
     sig = work.sig
     now = work.now
-    for due in meeting_reminders.plan_reminders(meeting) if sig.channel_id else ():
+    reminders = meeting_reminders.plan_reminders(meeting, sig.holiday_countries)
+    for due in reminders if sig.channel_id else ():
         yield due.message(MessageKind.MEETING_REMINDER, sig, meeting.id, sig.channel_id)
     if meeting.status in UPCOMING and lacks_link(meeting):
         for person in first_by_role(roster, *_HOSTS):

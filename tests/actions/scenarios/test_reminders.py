@@ -149,7 +149,7 @@ def test_digest_can_be_turned_off_and_on(slack, convenor, clock, member):
 
 
 @pytest.mark.slow
-def test_meeting_reminder_lists_open_actions(slack, convenor, clock, member):
+def test_meeting_reminder_has_one_line_for_actions(slack, convenor, clock, member):
     add_action(convenor, "UMEMBER", FIRST, date(2026, 11, 2))
     meeting_day = datetime(2026, 11, 26, 14)  # noqa: DTZ001 - wall time
     with convenor.deps.db.begin() as session:
@@ -162,8 +162,8 @@ def test_meeting_reminder_lists_open_actions(slack, convenor, clock, member):
     run_until(convenor, clock, START + timedelta(days=8))
 
     (reminder,) = [m for m in member.messages(CHANNEL) if "*Reminder:*" in m.text]
-    assert "*Open actions:* 1 (1 overdue)." in reminder.text
-    assert FIRST in reminder.text
+    assert "*Agenda*\n• Review of actions" in reminder.text
+    assert FIRST not in reminder.text
     assert "UMEMBER" not in str(reminder.blocks)
     assert slack.complaints == []
 

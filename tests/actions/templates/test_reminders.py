@@ -6,6 +6,7 @@ from datetime import date, timedelta
 
 import pytest
 
+from bot.compat.adapters import reminders as old_reminders
 from bot.domain.actions import ActionItem, ActionStatus, ActionView
 from bot.domain.actions.lists import OpenActions
 from bot.domain.actions.reminders import ActionReminder
@@ -159,7 +160,7 @@ def test_open_actions_fit_and_omit_owners():
             for n in range(60)
         )
         summary = OpenActions(actions=actions, today=TODAY)
-        posts.append(action_views.with_open_actions(Post(text="Reminder"), summary))
+        posts.append(old_reminders.with_open_actions(Post(text="Reminder"), summary))
 
     assert_slack_shows_text(posts=posts)
     for post in posts:

@@ -22,6 +22,7 @@ MOMENTS = st.datetimes(
     timezones=st.just(UTC),
 ).map(lambda moment: moment.replace(microsecond=0))
 LEAD_TIMES = st.lists(st.integers(-10, 40 * 24 * 60), max_size=6).map(tuple)
+DAY = 24 * 60
 HOUR = timedelta(hours=1)
 
 
@@ -43,7 +44,12 @@ def test_reminders_are_ordered_and_expire_at_next_one(starts_at, ladder):
 
     times = [m.due_at for m in planned]
     assert times == sorted(set(times))
-    assert len(planned) == len({m for m in ladder if m > 0})
+    leads = {m for m in ladder if m > 0}
+    if DAY in leads:
+        (eve,) = reminders.plan_reminders(make_meeting(starts_at, ladder=(DAY,)))
+        advance = (starts_at - eve.due_at) // timedelta(minutes=1)
+        leads = {m for m in leads if not DAY < m <= advance}
+    assert len(planned) == len(leads)
     ends = [*times[1:], starts_at] if planned else []
     assert [m.not_after for m in planned] == ends
     assert len({m.key for m in planned}) == len(planned)
@@ -129,3 +135,24 @@ def test_notes_requests_avoid_quiet_hours():
 
     assert first.due_at == datetime(2026, 12, 9, 9, 30, tzinfo=UTC)
     assert second.due_at == datetime(2026, 12, 11, 9, 30, tzinfo=UTC)
+
+
+@pytest.mark.parametrize(
+    ("start", "places", "due", "total"),
+    [
+        pytest.param("2026-12-08T14:00+01", (), "2026-12-07T14:00+01", 4, id="Tuesday"),
+        pytest.param("2026-12-07T14:00+01", (), "2026-12-04T14:00+01", 4, id="Monday"),
+        pytest.param("2026-12-08T00:30+01", (), "2026-12-07T00:30+01", 4, id="night"),
+        pytest.param("2026-10-26T14:00+01", (), "2026-10-23T14:00+02", 4, id="clocks"),
+        pytest.param(
+            "2026-04-07T14:00+02", ["DE"], "2026-04-02T14:00+02", 3, id="Easter"
+        ),
+    ],
+)
+def test_day_before_is_previous_working_day(start, places, due, total):
+    meeting = make_meeting(datetime.fromisoformat(start), zone="Europe/Brussels")
+
+    planned = list(reminders.plan_reminders(meeting, places))
+
+    assert planned[-2].due_at == datetime.fromisoformat(due)
+    assert len(planned) == total

@@ -81,7 +81,7 @@ def test_channel_gets_each_of_four_reminders_once(slack, start, clock):
     (soon,) = reminders(slack, "*Starting soon:*")
     assert "8 December 2026, 13:00 UTC" in call
     assert "No agenda items yet." in agenda
-    assert "Join: <https://meet.example.org/sig>" in day
+    assert "<https://meet.example.org/sig|Join>" in day
     assert "Join: <https://meet.example.org/sig>" in soon
     assert slack.complaints == []
 

@@ -5,13 +5,13 @@ from datetime import UTC, date, datetime, timedelta
 
 import pytest
 
+from bot.compat.adapters import reminders as old_reminders
 from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
 from bot.domain.common.permissions import Role
 from bot.domain.group.models import PersonState
 from bot.domain.whitepaper import Paper, Section, SectionMode
 from bot.services.actions import jobs as action_jobs
-from bot.services.actions import notifications as action_notifications
 from bot.services.group.members import Caller
 from bot.services.meetings import rsvps
 from bot.services.polls import commands as polls
@@ -19,7 +19,6 @@ from storage.actions import records as actions
 from storage.group import members
 from storage.meetings import records as meetings
 from storage.whitepaper import papers
-from templates.actions import reminders as action_views
 from templates.common.messages import paragraph
 
 from support.clocks import Clock
@@ -300,8 +299,8 @@ def test_channel_summary_lists_open_actions_without_owners(database, sig, owner)
         due_at=START,
     )
 
-    work = action_notifications.load_open_actions(database, message)
-    post = action_views.with_open_actions(paragraph("Reminder"), work)
+    work = old_reminders.load_open_actions(database, message)
+    post = old_reminders.with_open_actions(paragraph("Reminder"), work)
 
     _, _, text = text_of(post).rpartition("*Open actions:*")
     assert text.splitlines() == [
@@ -322,9 +321,9 @@ def test_channel_summary_is_omitted_without_open_actions(database, sig):
     )
     before = paragraph("Reminder")
 
-    work = action_notifications.load_open_actions(database, message)
+    work = old_reminders.load_open_actions(database, message)
 
-    assert action_views.with_open_actions(before, work) == before
+    assert old_reminders.with_open_actions(before, work) == before
 
 
 def test_crash_while_sending_does_not_duplicate_digest(database, sig, owner):

@@ -121,14 +121,18 @@ def vote(slack, person, *choices):
     """Vote through the button in the channel."""
     person.press(posted(person), "Vote")
     slack.wait_until(lambda: person.view is not None)
-    fill(slack, person, dict(zip(slot_blocks(person.view), choices, strict=False)))
+    tick_times(person, *choices)
     response = person.submit()
     assert response.errors == {}
     return response
 
 
-def slot_blocks(view):
-    return [b["block_id"] for b in view["blocks"] if b["block_id"].startswith("slot_")]
+def tick_times(person, *choices):
+    """Give one answer for each time on the open ballot."""
+    boxes = next(b for b in person.view["blocks"] if b["block_id"] == "yes")
+    pairs = list(zip(boxes["element"]["options"], choices, strict=False))
+    for name, word in (("yes", "Yes"), ("if_need_be", "If need be")):
+        person.fill({name: [box["value"] for box, choice in pairs if choice == word]})
 
 
 def wait_for_post(slack, person, words):
@@ -160,14 +164,14 @@ def test_poll_leads_to_scheduled_meeting(slack, convenor, clock, people):
     assert dms(member, "hasn't voted") == []
     other.press(dms(other, "hasn't voted")[0], "Vote")
     slack.wait_until(lambda: other.view is not None)
-    fill(
-        slack,
-        other,
-        dict(zip(slot_blocks(other.view), ("No", "If need be"), strict=True)),
-    )
+    tick_times(other, "No", "If need be")
     assert other.submit().errors == {}
     wait_for_post(slack, member, "2 of 2 clusters have voted")
-    assert "1 yes (Cluster ee)" in str(posted(member).blocks)
+    assert "2 of 2 clusters can attend (1 if need be)" in str(posted(member).blocks)
+    member.press(posted(member), "View answers")
+    slack.wait_until(
+        lambda: "Cluster ee: yes to B" in str(member.messages(CHANNEL)[-1].blocks)
+    )
     assert "UMEMBER" not in str(posted(member).blocks)
 
     clock.moment = DEADLINE
@@ -244,20 +248,19 @@ def test_suggest_button_keeps_entered_values(slack, chair):
     assert state["title"]["value"]["value"] == "Kick-off"
     assert chair.submit().errors == {}
     slack.wait_until(lambda: posted(chair))
-    assert len([b for b in posted(chair).blocks if "<!date^" in str(b)]) == 5
+    assert len(posted(chair).blocks[1]["rows"]) == 5
 
 
 def test_late_vote_is_rejected_in_modal(slack, convenor, clock, chair, member):
     create_poll(slack, chair)
     member.press(posted(member), "Vote")
     slack.wait_until(lambda: member.view is not None)
-    slots = slot_blocks(member.view)
-    fill(slack, member, {slots[0]: "Yes"})
+    tick_times(member, "Yes")
 
     clock.moment = DEADLINE
     errors = member.submit().errors
 
-    assert "Poll 1 has closed" in errors[slots[0]]
+    assert "Poll 1 has closed" in errors["yes"]
     assert "0 of 2" in str(command(slack, member, "poll 1", "Poll 1: ").blocks)
 
 
@@ -294,7 +297,7 @@ def test_zone_change_notifies_voters(slack, convenor, chair, member):
     wait_for_post(slack, member, "8 December 2026, 14:00 UTC")
     slack.wait_until(lambda: dms(member, "has been corrected"))
     assert "I've kept your answers" in dms(member, "has been corrected")[0].text
-    assert "1 yes (Cluster ee)" in str(posted(member).blocks)
+    assert "1 of 2 clusters can attend" in str(posted(member).blocks)
 
 
 @pytest.mark.slow
@@ -302,7 +305,7 @@ def test_vote_during_zone_change_must_be_confirmed(slack, chair, member):
     create_poll(slack, chair)
     member.press(posted(member), "Vote")
     slack.wait_until(lambda: member.view is not None)
-    fill(slack, member, {slot_blocks(member.view)[0]: "Yes"})
+    tick_times(member, "Yes")
     chair.press(command(slack, chair, "poll 1", "Poll 1: "), "Change time zone")
     slack.wait_until(lambda: chair.view is not None)
     fill(slack, chair, {"zone": "Europe/Lisbon"})
@@ -312,7 +315,7 @@ def test_vote_during_zone_change_must_be_confirmed(slack, chair, member):
 
     assert "was changed while you were voting" in str(member.view["blocks"][0])
     assert member.submit().errors == {}
-    wait_for_post(slack, chair, "1 yes (Cluster ee)")
+    wait_for_post(slack, chair, "1 of 2 clusters can attend")
 
 
 @pytest.mark.slow
@@ -405,3 +408,15 @@ def test_closed_poll_can_still_move_a_meeting(slack, convenor, chair, member, me
     (moved,) = all_meetings(convenor)
     assert moved.starts_local.isoformat() == "2026-12-07T09:00:00"
     assert moved.join_url == LINK
+
+
+def test_rejected_table_is_sent_as_plain_lines(slack, chair, member):
+    slack.faults.refuse("invalid_blocks", method="chat.postMessage", channel=CHANNEL)
+    slack.faults.refuse("invalid_blocks", method="chat.update")
+
+    assert "*B.* <!date^" in str(create_poll(slack, chair).blocks)
+    vote(slack, member)
+
+    wait_for_post(slack, member, "UTC> · 1 no")
+    posts = messages_with(member, CHANNEL, "When can your cluster attend?")
+    assert len(posts) == 1

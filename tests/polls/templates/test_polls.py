@@ -18,6 +18,7 @@ from bot.domain.polls import (
     tally,
 )
 from bot.domain.polls.drafts import MAX_SLOTS, PollDraft, new_draft
+from bot.playground import validation
 from templates.common.messages import SECTION_LIMIT
 from templates.meetings.formatting import duration
 from templates.polls import messages as cards
@@ -100,6 +101,8 @@ def test_largest_poll_fits_slack_limits(state):
     ):
         post = render(poll_view)
         blocks = [block.to_dict() for block in post.blocks]
+        validation.check_blocks(blocks)
+        validation.check_message((post.preferred or post).content())
         assert len(blocks) <= BLOCKS
         assert len(post.text) <= TEXT
         texts = [b["text"]["text"] for b in blocks if b["type"] == "section"]
@@ -134,10 +137,11 @@ def test_votes_name_clusters():
         names={"ee": "Estonia", "lv": "Latvia"},
     )
 
-    text = text_of(cards.question(poll_view))
+    text = text_of(cards.card(poll_view))
 
-    assert "1 yes (Estonia)" in text
-    assert "1 if need be (Latvia)" in text
+    assert "Estonia: yes to A" in text
+    assert "Latvia: if need be A" in text
+    assert text.count("Estonia") == 1
     assert "2 of 2 clusters have voted" in text
 
 
@@ -204,6 +208,7 @@ def submitted(view):
             names = {
                 "datepicker": ("selected_date", element.get("initial_date")),
                 "timepicker": ("selected_time", element.get("initial_time")),
+                "checkboxes": ("selected_options", element.get("initial_options", [])),
                 "plain_text_input": ("value", element.get("initial_value")),
             }
             option = ("selected_option", element.get("initial_option"))
@@ -236,14 +241,17 @@ def test_new_poll_modal_round_trips(generation):
 
 
 def test_ballot_round_trips():
-    answers = {1: PollAnswer.YES, 2: PollAnswer.NO}
+    answers = {1: PollAnswer.YES, 2: PollAnswer.IF_NEED_BE}
+    unticked = dict.fromkeys(range(3, MAX_SLOTS + 1), "no")
     answered = VoterAnswers(poll=make_poll(MAX_SLOTS), answers=answers)
 
     for variant in (answered, replace(answered, is_saved=False)):
         parsed, values = poll_modals.read(submitted(poll_modals.ballot(STATE, variant)))
 
         assert parsed == STATE
-        assert poll_modals.read_answers(values) == {1: "yes", 2: "no"}
+        assert (
+            poll_modals.read_answers(values) == {1: "yes", 2: "if_need_be"} | unticked
+        )
 
 
 def test_deadline_and_zone_modals_are_prefilled():
@@ -257,3 +265,38 @@ def test_deadline_and_zone_modals_are_prefilled():
         "deadline_time": "13:00",
     }
     assert zone == {"zone": BRUSSELS}
+
+
+def test_ballot_of_earlier_release_is_read():
+    view = submitted(poll_modals.ballot(STATE, VoterAnswers(poll=make_poll())))
+    chosen = {"type": "radio_buttons", "selected_option": {"value": "yes"}}
+    view["blocks"] = [{"type": "input", "block_id": "slot_2"}]
+    view["state"]["values"] = {"slot_2": {"value": chosen}}
+
+    assert poll_modals.read_answers(poll_modals.read(view)[1]) == {2: "yes"}
+
+
+def test_longest_date_fits_a_checkbox():
+    slot = replace(make_poll().slots[0], starts_at=NOW.replace(month=9, day=30))
+    voter = VoterAnswers(poll=replace(make_poll(), slots=(slot,)))
+
+    box = poll_modals.ballot(STATE, voter).to_dict()["blocks"][2]["element"]
+
+    assert len(box["options"][0]["text"]["text"]) <= 75
+
+
+def test_best_time_is_named_above_table():
+    post = cards.question(make_view(make_poll(), make_vote(2, "ee"))).preferred
+
+    _, best, table, *_ = post.content()["blocks"]
+
+    assert "12 December 2026" in best["text"]["text"]
+    cells = [cell["elements"][0]["elements"][0] for cell in table["rows"][2]]
+    assert [cell["text"] for cell in cells[1:]] == ["1", "0", "0"]
+    assert all(cell["style"]["bold"] for cell in cells)
+
+
+def test_no_best_time_if_none_suits():
+    view = make_view(make_poll(), make_vote(1, "ee", PollAnswer.NO))
+
+    assert "Best" not in text_of(cards.question(view))

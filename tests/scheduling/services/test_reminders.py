@@ -14,7 +14,7 @@ from bot.services.meetings import reminders as meeting_reminders
 from storage.common import outbox
 from storage.group import members, sigs
 from storage.meetings import records as meetings
-from storage.tables import MeetingRow, MeetingSeriesRow
+from storage.tables import MeetingRow, MeetingSeriesRow, OutboxRow
 from templates.scheduling import messages as meeting_views
 
 from support.factories_meetings import make_meeting
@@ -276,3 +276,24 @@ def test_reminder_warns_of_recent_clock_change(database, sig):
         "In New York it starts at 09:00, one hour later than four weeks before."
         in post.text
     )
+
+
+@pytest.mark.parametrize(
+    ("state", "expected"), [(MessageState.PENDING, 1), (MessageState.SENT, 0)]
+)
+def test_sunday_reminder_of_earlier_release_is_not_doubled(
+    database, sig, state, expected
+):
+    monday = replace(make_meeting(), **moved(make_meeting(), days=-1))
+    sunday = monday.starts_at - timedelta(days=1)
+    schedule(database, sig, monday, now=sunday - timedelta(days=3))
+    (row_id, key, *_), _ = outbox_rows(database)
+    assert ":reminder:1440:" in key
+    with database.begin() as session:
+        row = session.get(OutboxRow, row_id)
+        row.due_at = sunday
+        row.state = state
+
+    meeting_reminders.plan_all(database, lambda: sunday - timedelta(days=1))
+
+    assert len(claim_due(database, sunday)) == expected

@@ -1,0 +1,57 @@
+"""The list of open actions that meeting reminders used to have."""
+
+from bot.domain.actions.lists import OpenActions
+from bot.domain.common.outbox import OutboxMessage
+from bot.services.group.unit_of_work import UnitOfWork, message_loader
+from storage.actions import records as action_rows
+from templates.actions import formatting as action_formatting
+from templates.common.messages import (
+    SECTION_LIMIT,
+    Post,
+    blocks_of,
+    fallback_text,
+    truncate_list,
+)
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import tally
+
+_TITLE = 220
+_TITLES = 10
+
+
+@message_loader
+def load_open_actions(work: UnitOfWork, _: OutboxMessage) -> OpenActions:
+    """Return the group's open actions, for a meeting reminder."""
+    stored = action_rows.all_actions(work.session, work.sig.id)
+    actions = sorted(
+        (item for item in stored if item.is_open), key=lambda item: item.sort_key
+    )
+    return OpenActions(actions=tuple(actions), today=work.today)
+
+
+def with_open_actions(post: Post, summary: OpenActions) -> Post:
+    """Append the open actions to a meeting reminder, without naming their owners."""
+    if not summary.actions:
+        return post
+    titles = [
+        f"• *{item.ref}* {truncate(mrkdwn(item.title), _TITLE)}{more}"
+        for item, more in action_formatting.distinct(summary.actions)
+    ]
+    lines = truncate_list(titles, _TITLES, "… and {} more: `/action list`")
+    text = fallback_text(
+        f"*Open actions:* {_numbers(summary)}.", *lines, limit=SECTION_LIMIT
+    )
+    return Post(text=f"{post.text}\n{text}", blocks=blocks_of(post.blocks, text))
+
+
+def _numbers(actions: OpenActions) -> str:
+    """Summarise the gaps as counts, so that no one is singled out."""
+    gaps = {
+        "overdue": actions.overdue,
+        "without an owner": actions.without_owner,
+        "without a due date": actions.without_date,
+    }
+    summary = tally(gaps)
+    return (
+        f"{len(actions.actions)} ({summary})" if summary else str(len(actions.actions))
+    )
