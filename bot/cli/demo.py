@@ -48,12 +48,12 @@ _FIRST_STEP = (
     f"The workspace is empty. Choose {first_day.PEOPLE[0].name} and type /sig setup."
 )
 _WELCOME = (
-    ":wave: *Welcome to our group!* We're eight fictional health clusters writing a "
+    "👋 Welcome to our group! We're eight fictional health clusters writing a "
     "white paper together, so try anything you like:\n"
-    "• Type `/practice` to share what works in your region.\n"
-    "• Type `/practice list` to see what others are doing.\n"
-    "• Select *Vote* above to help us find a date.\n"
-    "• Open *Convenor*, then *Home*, to see what needs your attention."
+    "• Type /practice to share what works in your region.\n"
+    "• Type /practice list to see what others are doing.\n"
+    "• Select “Vote” above to help us find a date.\n"
+    "• Open Convenor's Home tab to see what needs your attention."
 )
 _PAPER_COMMENT = (
     "Here's our paper so far. Feel free to edit it, track changes or add comments, "

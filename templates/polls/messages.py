@@ -192,7 +192,7 @@ def _row(view: PollView, count: SlotCount) -> list[tables.Cell]:
 
 
 def _slot_list(view: PollView) -> list[str]:
-    return pack_lines(_slot_text(view, count) for count in view.tally.counts)
+    return [_slot_text(view, count) for count in _in_order(view)]
 
 
 def _by_cluster(view: PollView) -> list[str]:
@@ -211,7 +211,7 @@ def _cluster_line(view: PollView, key: str) -> str:
     ):
         letters = [
             _letter(view, count)
-            for count in view.tally.counts
+            for count in _in_order(view)
             if key in count.by_answer[answer]
         ]
         if letters:
@@ -221,8 +221,13 @@ def _cluster_line(view: PollView, key: str) -> str:
 
 
 def _letter(view: PollView, count: SlotCount) -> str:
-    """Return a slot's label; a number could be mistaken for a day or a rank."""
-    return ascii_uppercase[view.tally.counts.index(count)]
+    """Return a slot's label; a number could be mistaken for a day or a count."""
+    return ascii_uppercase[_in_order(view).index(count)]
+
+
+def _in_order(view: PollView) -> Sequence[SlotCount]:
+    """Return the slots as proposed or, once voting has ended, best first."""
+    return view.tally.counts if view.poll.is_open else view.tally.ranked
 
 
 def result(view: PollView) -> Post:
@@ -246,7 +251,7 @@ def result(view: PollView) -> Post:
             head += " To move an existing meeting instead, choose it from the menu."
     slots = [_choice(view, count) for count in view.tally.ranked]
     top = section(head, _purpose_menu(view))
-    rules = forms.note(f"{TIE_RULE} {RULE}")
+    rules = forms.note(TIE_RULE)
     return Post.of("", top, slots, _by_cluster(view), _buttons(view), rules, text=head)
 
 
@@ -359,7 +364,7 @@ def _slot_text(view: PollView, count: SlotCount) -> str:
         answer.word.lower(): len(keys) for answer, keys in count.by_answer.items()
     }
     if votes := wording.tally(totals):
-        line += f" · {votes}"
+        line += f"\n{votes}"
     note = _hours_note(view, count)
     return f"{line}\n_{note}_" if note else line
 

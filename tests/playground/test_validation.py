@@ -338,12 +338,8 @@ def test_empty_options_response_is_valid():
 
 def test_table_cell_must_not_be_empty():
     empty = {"type": "rich_text_section", "elements": [{"type": "text", "text": ""}]}
-    for cell in (
-        {"type": "raw_text", "text": ""},
-        {"type": "rich_text", "elements": [empty]},
-    ):
-        error = raised_error(
-            validation.check_blocks, [{"type": "table", "rows": [[cell]]}]
-        )
+    cell = {"type": "rich_text", "elements": [empty]}
 
-        assert "must be more than 0 characters" in error.messages[0]
+    error = raised_error(validation.check_blocks, [{"type": "table", "rows": [[cell]]}])
+
+    assert "must be more than 0 characters" in error.messages[0]

@@ -78,7 +78,8 @@ def share_an_idea(user):
 def answer_a_poll(user):
     user.press(user.type("/sig", SCREEN), "Vote")
     first = next(b for b in user.person.view["blocks"] if b["type"] == "input")
-    user.send("Thank you", **{first["label"]["text"]: "Yes"})
+    time = first["element"]["options"][0]["value"]
+    user.send("Thank you", **{first["label"]["text"]: [time]})
 
 
 def accept_invitation(user):

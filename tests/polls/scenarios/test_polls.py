@@ -417,6 +417,6 @@ def test_rejected_table_is_sent_as_plain_lines(slack, chair, member):
     assert "*B.* <!date^" in str(create_poll(slack, chair).blocks)
     vote(slack, member)
 
-    wait_for_post(slack, member, "UTC> · 1 no")
+    wait_for_post(slack, member, "1 no")
     posts = messages_with(member, CHANNEL, "When can your cluster attend?")
     assert len(posts) == 1
