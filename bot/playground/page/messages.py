@@ -98,8 +98,7 @@ class ConversationRenderer:
             yield from blocks.draw(message.blocks, surface)
         elif message.text:
             yield paragraph(mrkdwn(message.text, self.ctx))
-        # Slack does not mark an update of an app's blocks.
-        if message.edited and not (message.blocks and message.user in self.ctx.apps):
+        if message.edited:
             yield el("p", "(edited)", class_="quiet")
         yield from (self._attachment(part, surface) for part in message.attachments)
         yield from (self._file(file) for file in message.files)
