@@ -10,9 +10,10 @@ from typing import Any
 
 import typer
 
-from bot.cli.demo_group import CHANNEL
+from bot.cli.demo_group import CHANNEL, ZONE
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import ConvenorError
+from bot.domain.meetings.reminders import working_day_before
 from bot.playground.models import SlackMessage
 from bot.playground.page.context import RenderContext, zone_named
 from bot.playground.page.text import mrkdwn, text_content
@@ -213,9 +214,9 @@ def _attend(stage: DemoStage, member: SimulatedUser) -> None:
     confirmation = stage.ephemeral(member, "You're attending")
     stage.narrate(member, "presses [Attending] and sees privately:", confirmation.text)
     if stage.meets_at is not None:
-        stage.clock.advance_to(stage.meets_at - timedelta(days=1))
+        stage.clock.advance_to(working_day_before(stage.meets_at, ZONE, ()))
         stage.tick()
-        typer.echo("\nIt is now the day before the meeting.")
+        typer.echo("\nIt is now the working day before the meeting.")
         reminder = stage.message(member, "*Reminder:*")
         stage.narrate(member, "and everyone else in the channel see:", reminder.text)
 

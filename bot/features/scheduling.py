@@ -238,6 +238,7 @@ FEATURE = Feature(
             meeting_notifications.load_series, meeting_messages.series_ended
         ),
         MessageKind.MEETING_REMINDER: _reminder,
+        MessageKind.MEETING_EMAIL_REMINDER: _reminder,
         MessageKind.MEETING_LINK_MISSING: renderer(
             meeting_reminders.load_missing_link, meeting_messages.missing_link
         ),

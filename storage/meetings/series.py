@@ -99,6 +99,7 @@ def unfinished(session: Session, sig_id: int, now: datetime) -> tuple[int, ...]:
 
 KINDS = (
     MessageKind.MEETING_REMINDER,
+    MessageKind.MEETING_EMAIL_REMINDER,
     MessageKind.MINUTES_MISSING,
     MessageKind.MEETING_LINK_MISSING,
 )

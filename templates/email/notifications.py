@@ -17,6 +17,7 @@ from templates.practices import corrections as correction_views
 _RECORD_LINKS = {
     MessageKind.EDITION_PUBLISHED: ("Download the white paper", LinkPurpose.PAPER),
     MessageKind.MEETING_NUDGE: ("Reply", LinkPurpose.MEETING),
+    MessageKind.MEETING_EMAIL_REMINDER: ("Reply", LinkPurpose.MEETING),
     MessageKind.POLL_ZONE: ("Check your answers", LinkPurpose.POLL),
 }
 # A button's label is too short where the link stands on its own.

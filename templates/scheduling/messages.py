@@ -241,9 +241,12 @@ def reminder(meeting_reminder: MeetingReminder, outline: str = "") -> Post:
         lines = [f"*Starting soon:* {name}", _when(meeting), *_where(meeting)]
         blocks = []
     else:
+        start = meeting_formatting.when(meeting)
+        if meeting_reminder.is_emailed:
+            start = meeting_formatting.local_start(meeting)
         lines = [
             f"*Reminder:* {name}",
-            meeting_formatting.when(meeting),
+            start,
             meeting_formatting.where(meeting),
         ]
         blocks = [outline, *blocks, *map(forms.note, going)]

@@ -110,11 +110,11 @@ def _rsvp_key(scene: Scene) -> str:
     return f"meeting:{scene.ids.coming_id}:meeting_announced:0:channel:answers:1"
 
 
-def _reminder_key(scene: Scene) -> str:
-    """Return the key of the RSVP reminder."""
+def _reminder_key(scene: Scene, step: int = 0) -> str:
+    """Return the key of a reminder, by default the one that asks for RSVPs."""
     with scene.database.read() as session:
         _, meeting = meetings.find_by_id(session, scene.ids.coming_id)
-    return reminder_key(meeting.id, DEFAULT_LEAD_TIMES[0], meeting.starts_at)
+    return reminder_key(meeting.id, DEFAULT_LEAD_TIMES[step], meeting.starts_at)
 
 
 def _without_minutes(scene: Scene) -> OutboxMessage:
@@ -414,6 +414,12 @@ _MESSAGES: dict[MessageKind, MessageFactory] = {
     ),
     K.MEETING_REMINDER: _message(
         K.MEETING_REMINDER, "coming_id", to="channel", key=_reminder_key
+    ),
+    K.MEETING_EMAIL_REMINDER: _message(
+        K.MEETING_EMAIL_REMINDER,
+        "coming_id",
+        to="member",
+        key=lambda scene: _reminder_key(scene, step=2),
     ),
     K.MINUTES_MISSING: _without_minutes,
     K.MEETING_LINK_MISSING: _message(K.MEETING_LINK_MISSING, _without_link, to="chair"),

@@ -22,6 +22,7 @@ EMAILED = frozenset(
         MessageKind.CORRECTION_DECIDED,
         MessageKind.ROLE_CHANGED,
         MessageKind.MEETING_NUDGE,
+        MessageKind.MEETING_EMAIL_REMINDER,
         MessageKind.POLL_ZONE,
         MessageKind.ACTION_CHANGED,
         MessageKind.ACTIONS_ASSIGNED,

@@ -119,6 +119,7 @@ class MessageKind(StrEnum):
     MINUTES_CORRECTION = "minutes_correction"
     MINUTES_WITHDRAWN = "minutes_withdrawn"
     MEETING_REMINDER = "meeting_reminder"
+    MEETING_EMAIL_REMINDER = "meeting_email_reminder"
     MEETING_LINK_MISSING = "meeting_link_missing"
     NOTES_FORWARDED = "notes_forwarded"
     MINUTES_MISSING = "minutes_missing"

@@ -194,8 +194,9 @@ def _own_change(zone: str, starts_local: datetime) -> Iterable[str]:
             lambda moment: _offset(moment, zone) != old, before, now
         )
         day = changed_at.astimezone(zone_of(zone))
+        # No tense: a reminder may come before or after the change.
         yield (
-            f"The clocks in {place_of(zone)} went {direction} "
+            f"Clock change in {place_of(zone)}: {direction} "
             f"{_format_duration(change)} on {day:%A %-d %B}. The meeting is still at "
             f"{starts_local:%H:%M} local time."
         )

@@ -6,13 +6,15 @@ from bot.domain.common.typed_keys import TypedKey
 
 
 class ReminderKey(
-    TypedKey, template="meeting:{meeting_id}:reminder:{minutes}:{starts_at}"
+    TypedKey,
+    template="meeting:{meeting_id}:reminder:{minutes}:{starts_at}[:to:{person_id}]",
 ):
-    """A reminder that is due ``minutes`` before a meeting starts."""
+    """A reminder that is due ``minutes`` before a meeting; an email has a person."""
 
     meeting_id: int
     minutes: int
     starts_at: datetime
+    person_id: int | None = None
 
 
 class CalendarKey(

@@ -5,7 +5,7 @@ each message's key identifies its subject and the meeting's start.
 """
 
 from collections.abc import Collection, Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, time, timedelta
 from enum import StrEnum
 from itertools import pairwise
@@ -99,6 +99,7 @@ class MeetingReminder:
     minutes: int
     note: str = ""
     forecast: AttendanceForecast = field(default_factory=AttendanceForecast)
+    is_emailed: bool = False
 
     @property
     def stage(self) -> ReminderStage:
@@ -152,21 +153,48 @@ def plan_reminders(
     yield from reversed(planned)
 
 
+def email_reminder(
+    meeting: ReminderMeeting, sig: Sig, *, reader_id: int
+) -> PlannedMessage | None:
+    """Plan one person's copy of the reminder on the day before, if there is one."""
+    for planned in plan_reminders(meeting, sig.holiday_countries):
+        if planned.key == reminder_key(meeting.id, _DAY, meeting.starts_at):
+            key = reminder_key(meeting.id, _DAY, meeting.starts_at, reader_id)
+            return replace(planned, key=key)
+    return None
+
+
 def _due_at(
     meeting: ReminderMeeting, minutes: int, holiday_places: Collection[str]
 ) -> datetime:
     """Return when a reminder is due; "one day" means the previous working day."""
     if minutes != _DAY:
         return meeting.starts_at - timedelta(minutes=minutes)
-    local = meeting.starts_at.astimezone(zone_of(meeting.zone)) - timedelta(days=1)
+    return working_day_before(meeting.starts_at, meeting.zone, holiday_places)
+
+
+def working_day_before(
+    moment: datetime, zone: str, holiday_places: Collection[str]
+) -> datetime:
+    """Return the same local time on the previous working day."""
+    local = moment.astimezone(zone_of(zone)) - timedelta(days=1)
     while not is_working_day(local.date(), holiday_places):
         local -= timedelta(days=1)
     return local.astimezone(UTC)
 
 
-def reminder_key(meeting_id: int, minutes: int, starts_at: datetime) -> str:
+def reminder_key(
+    meeting_id: int, minutes: int, starts_at: datetime, person_id: int | None = None
+) -> str:
     """Return a reminder's outbox key, which changes with the meeting's start."""
-    return str(ReminderKey(meeting_id=meeting_id, minutes=minutes, starts_at=starts_at))
+    return str(
+        ReminderKey(
+            meeting_id=meeting_id,
+            minutes=minutes,
+            starts_at=starts_at,
+            person_id=person_id,
+        )
+    )
 
 
 def lead_time_of(key: str, meeting: Meeting) -> int | None:
@@ -177,8 +205,10 @@ def lead_time_of(key: str, meeting: Meeting) -> int | None:
     reminder = ReminderKey.match(key)
     if reminder is None or not (meeting.is_upcoming or meeting.is_assumed_held):
         return None
-    is_current = key == reminder_key(meeting.id, reminder.minutes, meeting.starts_at)
-    return reminder.minutes if is_current else None
+    current = reminder_key(
+        meeting.id, reminder.minutes, meeting.starts_at, reminder.person_id
+    )
+    return reminder.minutes if key == current else None
 
 
 def lacks_minutes(meeting: Meeting | ReminderMeeting) -> bool:

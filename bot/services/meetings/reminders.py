@@ -7,6 +7,7 @@ reminders.
 
 from collections.abc import Collection, Iterator
 from dataclasses import replace
+from itertools import product
 
 from bot.domain.common.clock import Clock
 from bot.domain.common.outbox import MessageKind, OutboxMessage
@@ -87,6 +88,7 @@ def load_reminder(
         minutes=minutes,
         note=clock_change_note(meeting.zone, meeting.starts_local, others=zones),
         forecast=rsvps.forecast_of(work, meeting),
+        is_emailed=message.kind is MessageKind.MEETING_EMAIL_REMINDER,
     )
 
 
@@ -133,8 +135,24 @@ def _plan(
     wanted = [
         message for m in meetings for message in _wanted_messages(work, m, roster)
     ]
+    wanted += _wanted_emails(work, meetings)
     planned = pending_rows(session, sig.id, series_rows.KINDS, [m.id for m in meetings])
     return diff(session, wanted, planned, change=changes, now=now)
+
+
+def _wanted_emails(
+    work: UnitOfWork, meetings: Collection[ReminderMeeting]
+) -> Iterator[OutboxMessage]:
+    """Yield the reminders for members who cannot see the channel."""
+    sig = work.sig
+    # Guests may be invited to certain meetings only.
+    people = [
+        m.person for m in work.email_members() if m.membership.role is not Role.EXTERNAL
+    ]
+    for meeting, person in product(meetings, people):
+        if due := meeting_reminders.email_reminder(meeting, sig, reader_id=person.id):
+            kind = MessageKind.MEETING_EMAIL_REMINDER
+            yield due.message(kind, sig, meeting.id, person.recipient)
 
 
 def _wanted_messages(

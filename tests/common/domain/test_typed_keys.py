@@ -89,6 +89,12 @@ KEYS = {
     "practice:28:r2:review_missing:9": RevisionNoticeKey(
         practice_id=28, revision=2, kind=MessageKind.REVIEW_MISSING, recipient_id=9
     ),
+    f"{REMINDER}:to:7": ReminderKey(
+        meeting_id=18,
+        minutes=20160,
+        starts_at=datetime(2026, 12, 7, 9, tzinfo=UTC),
+        person_id=7,
+    ),
     REMINDER: ReminderKey(
         meeting_id=18,
         minutes=20160,

@@ -64,11 +64,11 @@ def test_note_mentions_clock_change_in_previous_week():
     note = clock_change_note(BRUSSELS, at("2021-03-30T14:00"))
 
     assert note == (
-        "The clocks in Brussels went forward one hour on Sunday 28 March. The "
+        "Clock change in Brussels: forward one hour on Sunday 28 March. The "
         "meeting is still at 14:00 local time."
     )
     autumn = clock_change_note(BRUSSELS, at("2021-11-02T14:00"))
-    assert "The clocks in Brussels went back one hour on Sunday 31 October." in autumn
+    assert "Clock change in Brussels: back one hour on Sunday 31 October." in autumn
 
 
 @pytest.mark.parametrize("local", [at("2021-03-27T14:00"), at("2021-04-13T14:00")])

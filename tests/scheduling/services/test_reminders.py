@@ -269,9 +269,7 @@ def test_reminder_warns_of_recent_clock_change(database, sig):
 
     post = render_due(database, meeting.starts_at - timedelta(days=1))
 
-    assert (
-        "The clocks in Brussels went back one hour on Sunday 25 October." in post.text
-    )
+    assert "Clock change in Brussels: back one hour on Sunday 25 October." in post.text
     assert (
         "In New York it starts at 09:00, one hour later than four weeks before."
         in post.text
