@@ -55,14 +55,14 @@ def normalise(text: str) -> str:
     Lone surrogates become U+FFFD, so the result always encodes as UTF-8. Surrounding
     whitespace is removed. Idempotent.
     """
-    is_ascii = text.isascii() and text.replace("\n", "").isprintable()
-    if is_ascii or (_PLAIN.fullmatch(text) and unicodedata.is_normalized("NFC", text)):
-        return text.strip()
     return clean(text).strip()
 
 
 def clean(text: str) -> str:
     """Like ``normalise``, but keep surrounding whitespace."""
+    is_ascii = text.isascii() and text.replace("\n", "").isprintable()
+    if is_ascii or (_PLAIN.fullmatch(text) and unicodedata.is_normalized("NFC", text)):
+        return text
     return clean_with_tabs(text).replace("\t", " ")
 
 
