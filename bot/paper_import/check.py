@@ -240,12 +240,24 @@ class _Check:
                 yield replace(self._located(anchor), finding=Finding.KEPT)
         is_rearranged = bool(moved_items(base, file))
         for anchor in moved_items(expected, following):
+            if moved and self._has_same_position(anchor):
+                continue  # only what stood next to it has been moved
             is_refused = is_rearranged and not (moved and self._is_in_place(anchor))
             yield replace(
                 self._located(anchor),
                 finding=Finding.NOT_TAKEN if is_refused else Finding.KNOCK_ON,
                 place=self._place_of(anchor),
             )
+
+    def _has_same_position(self, anchor: str) -> bool:
+        """Whether a part keeps its heading, and its place among those that do too."""
+        outlines = (self.versions.file, self.following)
+        level = _level_of(self.versions.file.by_anchor[anchor])
+        sent, printed = (
+            [part.anchor for part in outline.parts if _level_of(part) == level]
+            for outline in outlines
+        )
+        return anchor in printed and anchor not in moved_items(sent, printed)
 
     def _is_in_place(self, anchor: str) -> bool:
         """Whether the file leaves a record under its heading, or its move is taken."""
@@ -262,6 +274,11 @@ class _Check:
         anchors = [part.anchor for part in self.following.parts]
         at = anchors.index(anchor)
         return _location(self.following.parts[max(at - 1, 0)]).title
+
+
+def _level_of(part: Part) -> tuple[PartKind, list[str]]:
+    """Return a part's kind and the headings above it, which its siblings share."""
+    return part.kind, [a for a in (part.chapter, part.group) if a != part.anchor]
 
 
 def _markdown_by_anchor(outline: Outline) -> dict[str, str]:

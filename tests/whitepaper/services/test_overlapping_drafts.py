@@ -398,3 +398,17 @@ def test_way_to_make_a_refused_edit_is_still_offered_after_the_import(paper):
     message = import_result(result.plan, (), ImportTarget(result.import_id, 1))
 
     assert "/practice edit P-1" in str([block.to_dict() for block in message.blocks])
+
+
+def test_new_theme_is_not_listed_because_a_colleague_moved_the_practice_above(paper):
+    text = draft(paper)
+    first = moved(text, ["p-4"], before=part_of(text, "p-1"))
+    below = part_of(text, "theme-skills")
+    practice = part_of(text, "p-7")
+    second = text.replace(practice, "").replace(
+        below, f"### Energy\n\n{practice}{below}"
+    )
+
+    plan = import_both(paper, first, second)
+
+    assert not [edit for edit in (*plan.unmapped, *plan.knock_on) if edit.place]
