@@ -8,7 +8,12 @@ from functools import partial
 from sqlmodel import Session
 
 from bot.domain.common.clock import Clock
-from bot.domain.common.errors import InvalidInputError, NotFoundError, StaleVersionError
+from bot.domain.common.errors import (
+    InvalidInputError,
+    InvalidTransitionError,
+    NotFoundError,
+    StaleVersionError,
+)
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission, may
 from bot.domain.practices import validation
@@ -90,6 +95,8 @@ def load_permission_request(
     work: UnitOfWork, message: OutboxMessage
 ) -> FollowUpQuestion | None:
     """Load the request for permission, or None once it is no longer an idea."""
+    if _is_replaced_by_reminder(work, message):
+        return None
     practice = load_practice(work, message)
     return (
         FollowUpQuestion(practice=practice, licence=work.sig.licence)
@@ -107,7 +114,12 @@ def remind_author(work: UserUnitOfWork, *, practice_id: int) -> Practice:
     author = reachable_author(work, practice)
     if author is None:
         raise NotFoundError(f"The author of {practice.ref} can't be reached.")
-    key = f"{_permission_key(practice.id)}:{work.now:%G-W%V}"
+    key = _reminder_key(practice.id, work.now)
+    if outbox.by_key(work.session, key):
+        raise InvalidTransitionError(
+            f"Permission for {practice.ref} has already been requested. "
+            "I only ask an author once a week."
+        )
     work.notify_user(author, MessageKind.PRACTICE_PERMISSION, practice.id, key=key)
     return practice
 
@@ -237,6 +249,18 @@ def _due_messages(session: Session, now: datetime) -> Iterator[OutboxMessage]:
 
 def _permission_key(practice_id: int) -> str:
     return f"practice:{practice_id}:permission"
+
+
+def _reminder_key(practice_id: int, moment: datetime) -> str:
+    return f"{_permission_key(practice_id)}:{moment:%G-W%V}"
+
+
+def _is_replaced_by_reminder(work: UnitOfWork, message: OutboxMessage) -> bool:
+    """Whether this is the automatic request, and the chair has recently asked."""
+    moments = (message.due_at - _AFTER_PERMISSION, message.due_at)
+    keys = {_reminder_key(message.object_id, moment) for moment in moments}
+    is_automatic = message.key == _permission_key(message.object_id)
+    return is_automatic and any(outbox.by_key(work.session, key) for key in keys)
 
 
 def _is_due(work: UnitOfWork, practice: Practice) -> bool:

@@ -9,6 +9,7 @@ from sqlmodel import select
 
 from bot.domain.common.errors import (
     InvalidInputError,
+    InvalidTransitionError,
     NotAllowedError,
     StaleVersionError,
 )
@@ -130,10 +131,22 @@ def test_answer_keeps_accepted_revision(group):
 
 
 def test_chair_reminds_author_at_most_weekly(group, idea):
-    for _ in range(2):
+    run(group, practices.remind_author, idea, "chair")
+    with pytest.raises(InvalidTransitionError, match="once a week"):
         run(group, practices.remind_author, idea, "chair")
 
     assert len(outbox_messages(group, MessageKind.PRACTICE_PERMISSION)) == 1
+
+
+def test_chairs_reminder_replaces_the_automatic_request(group, idea):
+    group.moment += WEEK
+    practices.schedule_follow_ups(group.database, group.clock)
+    run(group, practices.remind_author, idea, "chair")
+
+    requests = outbox_messages(group, MessageKind.PRACTICE_PERMISSION)
+
+    loaded = [practices.load_permission_request(group.database, r) for r in requests]
+    assert [*map(bool, loaded)] == [False, True]
 
 
 def test_answers_chain_to_next_question_and_submission(group, idea):
