@@ -103,8 +103,10 @@ def apply_edits(
         else:
             output += lines[start:end]
         seen = last
-    for text in edits.texts(seen, len(blocks)):
-        output += ["", text]
+    if appended := edits.texts(seen, len(blocks)):
+        output += ["", "\n\n".join(appended)]
+        if any(lines[at : at + 1]):  # such as empty list items, which would run on
+            output.append("")
     return label_footnotes("\n".join(output + lines[at:]), body, blocks, scope=scope)
 
 

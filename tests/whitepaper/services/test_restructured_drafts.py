@@ -659,3 +659,12 @@ def test_picture_inside_a_paragraph_is_not_listed_as_not_imported(paper, words):
 
     assert [change.aspect for change in plan.changes] == [Aspect.PICTURE]
     assert plan.generated == ()
+
+
+@pytest.mark.parametrize("rest", [" *\n *\n", "***\n"])
+def test_added_paragraph_does_not_run_into_wordless_lines(rest):
+    old, new = (WordBlock(text=text, letters=text.lower()) for text in ("Old", "New"))
+
+    text = apply_edits(f"# Old\n{rest}", [old], BlockEdits({}, {1: [new]}))
+
+    assert text == f"# Old\n\nNew\n\n{rest}"
