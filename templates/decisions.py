@@ -25,7 +25,13 @@ from templates.common.expandable import ExpandableModal
 from templates.common.forms import RecordModalState
 from templates.common.messages import Confirm, Content, Post, button, paragraph
 from templates.common.text import mrkdwn, truncate
-from templates.common.words import count, long_date, plain_words, sentence_case
+from templates.common.words import (
+    count,
+    deadline,
+    long_date,
+    plain_words,
+    sentence_case,
+)
 from templates.meetings.attendance import MARK
 from templates.meetings.cards import DECISION
 
@@ -98,12 +104,7 @@ def _open_vote_lines(view: DecisionView) -> Iterator[str]:
     """Yield the voting instructions, the votes so far and the quorum status."""
     due = view.decision.due_at
     count = view.count
-    until = ""
-    if due is not None:
-        stamp = int(due.timestamp())
-        fallback = f"{due:%Y-%m-%d %H:%M} UTC"
-        when = f"<!date^{stamp}^{{date_long_pretty}}, {{time}}|{fallback}>"
-        until = f"Voting closes {when}. "
+    until = f"Voting closes on {deadline(due, view.zone)}. " if due else ""
     yield (
         f"{until}Vote with the buttons below. Each cluster has one vote, and its "
         "latest vote counts."
@@ -234,7 +235,7 @@ def new_form(
     meeting = options.meeting
     old = options.old
     where = (
-        f"This will be recorded under {meeting.ref}."
+        f"This will be recorded under {meeting.ref}, unless it's a written procedure."
         if meeting
         else "No meeting is in progress."
     )

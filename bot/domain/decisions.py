@@ -104,6 +104,7 @@ class DecisionView:
     names: Mapping[str, str]
     count: QuorumCount
     own_choice: VoteChoice | None = None
+    zone: str = "UTC"
 
     @property
     def decision(self) -> Decision:

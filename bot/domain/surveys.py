@@ -10,10 +10,10 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from typing import Annotated
-from zoneinfo import ZoneInfo
 
 from bot.domain.common import dates
 from bot.domain.common.dates import DateContext, ExactDate
+from bot.domain.common.deadlines import local_deadline
 from bot.domain.common.errors import InvalidTransitionError
 from bot.domain.common.form_input import FormReader
 from bot.domain.common.records import (
@@ -120,8 +120,7 @@ class Survey:
 
     def last_day(self, zone: str) -> date:
         """Return the closing date in the group's time zone."""
-        moment = self.closes_at - timedelta(microseconds=1)
-        return moment.astimezone(ZoneInfo(zone)).date()
+        return local_deadline(self.closes_at, zone).date()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -150,6 +149,7 @@ class SurveyView:
     sig_id: int
     survey: Survey
     last_day: date
+    zone: str = "UTC"
     is_open: bool
     answers: tuple[SurveyAnswer, ...] = ()
     unanswered: tuple[str, ...] = ()

@@ -98,6 +98,7 @@ def decision_view(work: UnitOfWork, recorded: RecordedDecision) -> DecisionView:
         tally=tally,
         names={key: history.name(key) for key in tally.voters},
         count=quorum_count(work, (*present, *tally.voters)),
+        zone=work.sig.zone,
     )
 
 

@@ -116,6 +116,7 @@ def views_of(
             sig_id=work.sig.id,
             survey=survey,
             last_day=survey.last_day(work.sig.zone),
+            zone=work.sig.zone,
             is_open=survey.is_open(work.now),
             answers=answers,
             unanswered=unanswered,

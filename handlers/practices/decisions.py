@@ -145,9 +145,7 @@ def _submit_comment(request: Request) -> Post:
         revision=request.modal_state.version,
         comment=request.text("comment"),
     )
-    return notifications.sent_back_for_actor(
-        practice, is_told=_is_told(request, practice)
-    )
+    return notifications.sent_back_for_actor(practice)
 
 
 def reopen_command(request: Request, name: str) -> None:

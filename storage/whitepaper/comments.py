@@ -12,7 +12,7 @@ from bot.domain.whitepaper.comments import Comment, CommentPeriod, CommentState
 from storage.common.mapping import values_of
 from storage.common.queries import Repository, TableQuery, column
 from storage.common.statements import insert_new, revise_rows, update_versioned
-from storage.tables import CommentWindowRow, SectionCommentRow
+from storage.tables import CommentWindowRow, SectionCommentRow, SigRow
 
 _NO_PERIOD = "I can't find that comment period in this group."
 _NOT_FOUND = ErrorMessage(
@@ -26,7 +26,12 @@ _CHANGED = ErrorMessage(
 )
 _PERIODS = Repository(
     CommentWindowRow,
-    TableQuery(CommentPeriod, CommentWindowRow, "-closes_at").all,
+    TableQuery(
+        CommentPeriod,
+        CommentWindowRow,
+        "-closes_at",
+        zone=(CommentWindowRow.sig_id, SigRow.zone),
+    ).all,
     _NO_PERIOD,
 )
 list_periods = _PERIODS.all

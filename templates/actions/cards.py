@@ -197,7 +197,7 @@ def listing(action_list: ActionList, *, offset: int = 0, may_add: bool = False) 
                 "December`."
             )
         new = buttons.button("New action", buttons.NEW_ACTION, action_list.sig_id)
-        return Post.of(f"{title}: none. {hint}", new if may_add else None)
+        return Post.of(f"{_empty_text(action_list)} {hint}", new if may_add else None)
     page = pagination.ListPage(action_list.actions, offset)
     rows = []
     text = f"*{title}: {total}*{page.range_text}"
@@ -216,11 +216,24 @@ def listing(action_list: ActionList, *, offset: int = 0, may_add: bool = False) 
 def _heading(action_list: ActionList) -> str:
     filters = action_list.filters
     title = "Your actions" if filters.is_mine else _LISTS[filters.status]
+    return title + _scope(action_list)
+
+
+def _empty_text(action_list: ActionList) -> str:
+    filters = action_list.filters
+    subject = "You have" if filters.is_mine else "There are"
+    status = "" if filters.status is ActionStatusFilter.ALL else f"{filters.status} "
+    return f"{subject} no {status}actions{_scope(action_list)}."
+
+
+def _scope(action_list: ActionList) -> str:
+    filters = action_list.filters
+    scope = ""
     if filters.meeting is not None:
-        title += f" from {label(RecordKind.MEETING, filters.meeting)}"
+        scope += f" from {label(RecordKind.MEETING, filters.meeting)}"
     if action_list.cluster:
-        title += f" for {mrkdwn(truncate(action_list.cluster, _NAME))}"
-    return title
+        scope += f" for {mrkdwn(truncate(action_list.cluster, _NAME))}"
+    return scope
 
 
 def _warnings(actions: OpenActions) -> str:

@@ -4,6 +4,8 @@ from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 
 from bot.domain.common.countries import COUNTRIES
+from bot.domain.common.deadlines import local_deadline
+from bot.domain.common.zones import zone_label
 
 MONTHS = (
     *("January", "February", "March", "April", "May", "June", "July"),
@@ -87,6 +89,16 @@ def first_of(names: Sequence[str], most: int) -> str:
 def tally(numbers: Mapping[str, int]) -> str:
     """Join counts with their labels, omitting zeros."""
     return ", ".join(f"{number} {words}" for words, number in numbers.items() if number)
+
+
+def deadline(closes_at: datetime, zone: str) -> str:
+    """Return a deadline: Monday, 11 January 2027, 23:59 Brussels time.
+
+    In the reader's own time zone, the end of a day could fall on the next one.
+    """
+    local = local_deadline(closes_at, zone)
+    day = f"{WEEKDAYS[local.weekday()]}, {long_date(local.date())}"
+    return f"{day}, {local:%H:%M} {zone_label(zone)}"
 
 
 def reader_time(moment: datetime) -> str:

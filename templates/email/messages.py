@@ -4,7 +4,7 @@ Headers are built from single-line values, so user input cannot inject a header.
 """
 
 from collections.abc import Callable
-from datetime import datetime, time, timedelta
+from datetime import datetime
 from email.header import Header
 from email.headerregistry import Address
 from email.message import EmailMessage
@@ -12,7 +12,6 @@ from email.policy import SMTP
 from email.utils import format_datetime
 from functools import partial
 from typing import NamedTuple, TypedDict, Unpack
-from zoneinfo import ZoneInfo
 
 from bot.domain.common.text import normalise, normalise_line
 from bot.domain.email.upcoming import EmailContent, Upcoming
@@ -22,7 +21,7 @@ from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.meetings.calendars import CalendarMethod, Invitation
 from bot.domain.waiting.models import ItemKind
 from templates.common.text import safe_url, truncate
-from templates.common.words import count, long_date
+from templates.common.words import count, deadline, long_date
 from templates.email import upcoming as upcoming_views
 from templates.meetings.invitations import ics_file
 
@@ -108,12 +107,12 @@ def request_email(
 ) -> EmailMessage:
     """Return a request or digest email, with a link for each item."""
     lines = [introduction.strip() or normalise_line(content.sig.name)]
-    zone = content.sig.zone_for(None)
+    zone = content.sig.zone
     for request in content.requests:
         lines += [
             "",
             _prompt(request),
-            f"Please respond by {_deadline(request.until, zone)}:",
+            f"Please respond by {deadline(request.until, request.zone or zone)}:",
             links.url_for(content.to.link(request)),
         ]
     link = partial(links.lasting, now=head["date"])
@@ -136,14 +135,6 @@ def request_email(
 def _prompt(request: EmailRequest) -> str:
     ask = _CONSENT_SUBJECT if request.needs_only_consent else _SUBJECTS[request.purpose]
     return normalise_line(f"{ask} {request.title}")
-
-
-def _deadline(until: datetime, zone: ZoneInfo) -> str:
-    """Format a deadline; midnight is shown as the end of the last day."""
-    local = until.astimezone(zone)
-    if local.time() == time.min:
-        local -= timedelta(minutes=1)
-    return upcoming_views.format_time(local, zone.key)
 
 
 def _tasks(

@@ -175,7 +175,7 @@ def _line(meeting: Meeting, reader: str | None) -> str:
 
 def _empty_text(meeting_list: MeetingList) -> str:
     if meeting_list.filter is not MeetingFilter.COMING:
-        return "There are none."
+        return f"There are no {meeting_list.filter.word.lower()} meetings."
     if meeting_list.may_schedule:
         return (
             "Nothing is scheduled yet. You can schedule a single meeting or a series."

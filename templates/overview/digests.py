@@ -22,7 +22,7 @@ from templates.common.messages import (
     truncate_list,
 )
 from templates.common.text import mrkdwn, truncate
-from templates.common.words import count, long_date, reader_time
+from templates.common.words import count, deadline, long_date
 from templates.meetings import rsvps as rsvp_views
 from templates.minutes.buttons import OpenMinutesButton
 from templates.minutes.live import MINUTES
@@ -152,7 +152,9 @@ def _reviews(data: Digest) -> Iterator[Content]:
 
 def _rounds(data: Digest) -> Iterator[Content]:
     for record in data.rounds[:DIGEST_OTHERS_LIMIT]:
-        until = f" by {reader_time(record.round.closes_at)}" if record.round else ""
+        until = ""
+        if record.round:
+            until = f" by {deadline(record.round.closes_at, data.sig.zone)}"
         text = (
             "Please give your cluster's position on "
             f"{recommendation_modals.ref_and_title(record)}{until}."

@@ -11,11 +11,11 @@ from bot.domain.practices import Practice, PracticeStatus, offline_form
 from bot.domain.practices.corrections import TEXT_FIELDS
 from bot.domain.practices.follow_ups import FollowUpQuestion
 from bot.domain.surveys import SurveyView
-from templates.common.words import long_date
 from templates.email.upcoming import format_time
 from templates.group import labels as group_labels
 from templates.overview.privacy_texts import ASK_THE_CHAIR
 from templates.practices.formatting import sections_of
+from templates.surveys.messages import closing_date
 from templates.whitepaper.site import builder as site_builder
 
 SEND = "send"
@@ -191,9 +191,7 @@ def poll(ballot: VoterAnswers) -> WebPage:
 
 def survey(view: SurveyView) -> WebPage:
     """Return the survey page: a question, or the short practice form."""
-    until = (
-        f"Please answer by {long_date(view.last_day)}. The group will see your answer."
-    )
+    until = f"Please answer by {closing_date(view)}. The group will see your answer."
     buttons = {SEND: "Send", NOTHING: "Nothing this time"}
     if not view.survey.is_for_practices:
         before = {"text": view.own.text} if view.own else {}

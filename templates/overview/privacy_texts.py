@@ -72,8 +72,9 @@ def notice(group: str, uses: Uses, retention: RetentionPeriods) -> TextByHeading
         ),
         "What is stored": (
             "what you enter in Convenor's forms and commands, as listed below. "
-            "Channel messages are not stored, and your email address is stored only "
-            "if you receive emails. Please do not enter any information about "
+            "Channel messages are stored only if they are replies in a meeting's "
+            "thread, or if someone asks me to save one. Your email address is stored "
+            "only if you receive emails. Please do not enter any information about "
             "patients."
         ),
         **{

@@ -17,7 +17,7 @@ from bot.domain.recommendations.rounds import RecommendationView, Stance, finger
 from bot.domain.whitepaper import Edition
 from templates.actions import formatting as action_formatting
 from templates.common.messages import Post
-from templates.common.words import long_date
+from templates.common.words import deadline, long_date
 from templates.email import plain_text
 from templates.overview.link_pages import SEND, WebInput, WebPage
 from templates.practices import corrections as correction_views
@@ -56,6 +56,9 @@ def position(view: RecommendationView) -> WebPage:
     if not view.may_answer:
         lines.append(f"The consultation has closed. Status: {record.status}.")
         stances = [Stance.OBJECT] if view.may_object_late else []
+    elif record.round:
+        until = deadline(record.round.closes_at, view.zone)
+        lines.append(f"Replies are open until {until}.")
     inputs = [
         WebInput("reason", "If you object: what would need to change?"),
         WebInput("is_printed", _PRINT, {"yes": "Yes", "no": "No"}),
@@ -79,6 +82,8 @@ def vote(view: DecisionView, *, now: datetime) -> WebPage:
         lines.append(f"Your cluster's vote: {view.own_choice.word}.")
     if not view.recorded.is_open or view.recorded.is_over(now):
         return WebPage(title, lines, problem="Voting has closed.")
+    if decision.due_at:
+        lines.append(f"Voting closes on {deadline(decision.due_at, view.zone)}.")
     return WebPage(
         title,
         [*lines, "Each cluster has one vote. A new vote replaces its last one."],

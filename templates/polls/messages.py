@@ -98,8 +98,8 @@ def when(slot: Slot) -> str:
 
 
 def deadline(poll: Poll) -> str:
-    """Return the voting deadline in the reader's time zone."""
-    return reader_time(poll.deadline_at)
+    """Return the voting deadline in the poll's time zone."""
+    return wording.deadline(poll.deadline_at, poll.zone)
 
 
 def counts(view: PollView, count: SlotCount) -> str:

@@ -11,7 +11,7 @@ from bot.domain.practices.models import (
     PracticeLabel,
     PracticeStatus,
 )
-from templates.common import buttons
+from templates.common import buttons, combined
 from templates.common.messages import Post, paragraph
 from templates.common.text import mrkdwn, truncate
 from templates.practices import buttons as practice_buttons
@@ -22,6 +22,7 @@ from templates.practices.themes import themes_button
 
 _REMARKS_LIMIT = 2600
 
+_IN_NEXT_DRAFT = "It will be in the next draft of the white paper."
 _LEFT_OUT = "The practice is left out of the white paper until an editor puts it back."
 
 
@@ -98,9 +99,8 @@ def changes_requested(practice: Practice, remarks: Mapping[str, Sequence[str]]) 
 def changes_reminder(practice: Practice) -> Post:
     """Remind the author of the requested changes."""
     text = (
-        f"Reminder: you were asked for changes to {quoted_title(practice)}. It "
-        "should only take about ten minutes. If you'd rather not continue, you can "
-        "withdraw it."
+        f"Reminder: you were asked for changes to {quoted_title(practice)}. If you'd "
+        "rather not continue, you can withdraw it."
     )
     return paragraph(
         text,
@@ -133,16 +133,19 @@ def picture_changed(practice: Practice) -> Post:
 def accepted(practice: Practice) -> Post:
     """Tell the author that the practice was accepted, and what happens next."""
     publication = (
-        "It will be in the next draft of the white paper."
+        _IN_NEXT_DRAFT
         if replace(practice, status=PracticeStatus.ACCEPTED).is_printable
         else "Only members of the group can read it."
     )
     if practice.is_left_out:
         publication = _LEFT_OUT
     kind = f" as *{practice.label.word}*" if practice.label else ""
-    return paragraph(
-        f"{quoted_title(practice)} has been accepted{kind}. Thank you! {publication}"
-    )
+    text = f"{quoted_title(practice)} has been accepted{kind}. Thank you! {publication}"
+    line = quoted_title(practice) + kind
+    if publication != _IN_NEXT_DRAFT:
+        line += f". {publication}"
+    heading = "These practices of yours have been accepted. Thank you!"
+    return combined.listable(paragraph(text), heading, line)
 
 
 def rejected(practice: Practice) -> Post:
@@ -168,11 +171,14 @@ def withdrawn_for_author(practice: Practice) -> Post:
 
 def reopened(practice: Practice) -> Post:
     """Correct what the author was told about a decision that has been undone."""
-    return paragraph(
+    post = paragraph(
         f"Correction: the last decision on {quoted_title(practice)} has been undone. "
         f"{_standing(practice)}",
         practice_buttons.read(practice),
     )
+    heading = "Correction: the last decisions on these practices have been undone."
+    line = f"{quoted_title(practice)}. {_standing(practice)}"
+    return combined.listable(post, heading, line)
 
 
 def reopened_for_actor(practice: Practice, *, may_accept: bool) -> Post:
@@ -193,12 +199,11 @@ def _standing(practice: Practice) -> str:
     return text
 
 
-def sent_back_for_actor(practice: Practice, *, is_told: bool = True) -> Post:
+def sent_back_for_actor(practice: Practice) -> Post:
     """Confirm a request for changes to the decision-maker."""
-    done = "I've sent your comment to" if is_told else "I can't reach"
     return paragraph(
-        f"{done} the author of {quoted_title(practice)}. It will be "
-        "back in your inbox once the changes have been made.",
+        f"I've sent your comment to the author of {quoted_title(practice)}. It will be "
+        "back in your inbox once they've made the changes.",
         practice_buttons.undo(practice),
     )
 

@@ -27,7 +27,7 @@ from templates.common.messages import (
     truncate_list,
 )
 from templates.common.text import mrkdwn, truncate
-from templates.common.words import count, reader_time
+from templates.common.words import count, deadline
 from templates.recommendations import labels as recommendation_labels
 from templates.recommendations.modals import (
     MAX_LINE,
@@ -318,7 +318,7 @@ def _line(view: RecommendationView) -> str:
     text = heading(record)
     if record.round is not None and record.round.is_open:
         text += f" · {count(len(view.tally.replies), 'answer')}"
-        text += f" · closes {reader_time(record.round.closes_at)}"
+        text += f" · closes {deadline(record.round.closes_at, view.zone)}"
     if view.may_answer and view.own_stance is None:
         text += " · *your cluster hasn't replied*"
     return text
@@ -381,7 +381,8 @@ def _deadline_line(view: RecommendationView) -> str:
     if consultation is None:
         return "The clusters haven't been consulted yet."
     if consultation.is_open:
-        return f"Replies are open until {reader_time(consultation.closes_at)}."
+        until = deadline(consultation.closes_at, view.zone)
+        return f"Replies are open until {until}."
     if view.record.has_outdated_replies:
         return f"Consultation round {consultation.number} was on the earlier wording."
     return f"Consultation round {consultation.number} has closed."

@@ -17,7 +17,7 @@ from templates.common.messages import (
     section,
 )
 from templates.common.text import mrkdwn, truncate
-from templates.common.words import WEEKDAYS, count, long_date
+from templates.common.words import count, deadline
 
 FEATURE = "calls"
 ANSWER = "call_answer"
@@ -158,8 +158,8 @@ def subject(view: SurveyView) -> str:
 
 
 def closing_date(view: SurveyView) -> str:
-    """Return the closing date with its weekday."""
-    return f"{WEEKDAYS[view.last_day.weekday()]}, {long_date(view.last_day)}"
+    """Return the deadline for answers."""
+    return deadline(view.survey.closes_at, view.zone)
 
 
 def status_line(view: SurveyView) -> str:

@@ -1,9 +1,8 @@
 """Messages and modals for section comments, cluster positions and comment periods."""
 
 from collections.abc import Mapping, Sequence
-from datetime import date, timedelta
+from datetime import date
 from functools import partial
-from zoneinfo import ZoneInfo
 
 from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
@@ -38,7 +37,7 @@ from templates.common.messages import (
 )
 from templates.common.pagination import RecordPageButton
 from templates.common.text import mrkdwn, plain, truncate
-from templates.common.words import count, long_date, reader_time
+from templates.common.words import count, deadline, reader_time
 from templates.practices import buttons as practice_buttons
 from templates.practices.formatting import quoted_title
 from templates.whitepaper.checks import command_button
@@ -127,7 +126,7 @@ def _open_until(period: CommentPeriod, sections: Sequence[StoredSection] = ()) -
         scope = count(len(period.sections), "section")
         if 0 < len(covered) <= _MAX_TITLES:
             scope = ", ".join(map(title_of, covered))
-    return f"Comments on {scope} are open until {reader_time(period.closes_at)}."
+    return f"Comments on {scope} are open until {_deadline(period)}."
 
 
 def section_comments(comments: SectionComments, *, offset: int = 0) -> Post:
@@ -135,7 +134,7 @@ def section_comments(comments: SectionComments, *, offset: int = 0) -> Post:
     part = comments.stored.section
     head = f"*Comments on {mrkdwn(part.title)}*"
     if comments.period is not None and not comments.is_late:
-        head += f"\nOpen until {reader_time(comments.period.closes_at)}."
+        head += f"\nOpen until {_deadline(comments.period)}."
     if comments.is_late:
         head += f"\n{_LATE}"
     page = pagination.ListPage(comments.entries, offset)
@@ -252,7 +251,7 @@ def period_modal(
             "until",
             "Closing date",
             until,
-            hint="Comments close at midnight in the group's time zone.",
+            hint="Comments close at the end of that day, in the group's time zone.",
             required=True,
         ),
         forms.multi_select(
@@ -341,12 +340,11 @@ def _scope(notice: CommentPeriodNotice) -> str:
 
 
 def _closing_date(notice: CommentPeriodNotice) -> str:
-    """Return the last day in the group's time zone; midnight ends the day before."""
-    local = notice.period.closes_at.astimezone(ZoneInfo(notice.zone))
-    last = local.date()
-    if local.hour == 0:
-        last -= timedelta(days=1)
-    return f"{long_date(last)} ({mrkdwn(notice.zone)})"
+    return deadline(notice.period.closes_at, notice.zone)
+
+
+def _deadline(period: CommentPeriod) -> str:
+    return deadline(period.closes_at, period.zone)
 
 
 def reply_notification(notice: CommentReplyNotice) -> Post:

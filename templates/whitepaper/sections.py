@@ -274,7 +274,10 @@ def revision_diff(diff: RevisionDiff) -> Post:
         segment for segment in diff.segments if segment.change is not DiffKind.SAME
     ]
     if not changes:
-        return paragraph(f"{head}: none.")
+        return paragraph(
+            f"Revision {diff.revision.number} didn't change the wording of "
+            f"{title_of(diff.stored)}."
+        )
     # A text version for screen readers and notifications.
     labels = {DiffKind.ADDED: "Added", DiffKind.REMOVED: "Removed"}
     words = "\n".join(

@@ -169,7 +169,7 @@ def test_rich_text_is_restored_and_imported_from_file(sign_in, tmp_path):
     form.get_by_label("Text file").set_input_files(forged)
     expect(form.get_by_text("forged.md")).to_be_visible()
     form.get_by_role("button", name="Upload", exact=True).click()
-    expect(form.get_by_text("Despite its name, this is a PDF")).to_be_visible()
+    expect(form.get_by_text("This is a PDF")).to_be_visible()
     form.get_by_role("button", name="Remove forged.md").click()
     expect(form.get_by_role("button", name="Remove forged.md")).to_be_hidden()
     story = tmp_path / "story.md"

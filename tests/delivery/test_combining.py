@@ -58,7 +58,7 @@ def test_obsolete_notification_is_left_out(slack, database, worker, queue):
 
 
 def test_what_does_not_fit_follows(slack, worker, queue):
-    queue(*(f"key{number}" for number in range(30)))
+    queue(*(f"key{number}" for number in range(30)), kind=MessageKind.PRACTICE_PICTURE)
 
     worker.deliver_due()
 
@@ -96,3 +96,11 @@ def test_messages_with_the_same_block_id_stay_apart():
 
 def test_limited_messages_and_updates_are_never_combined():
     assert not combining.KINDS & {*UNSOLICITED, *UPDATES}
+
+
+def test_list_needs_the_same_heading_and_has_a_limit():
+    post = combined.listable(sentence("One."), "Accepted:", *["x" * 2900] * 2)
+    other = combined.listable(sentence("Two."), "Reopened:", "two")
+
+    assert combined.join(post, other).text == "One.\nTwo."
+    assert combined.join(post, post) is None

@@ -118,7 +118,7 @@ def decode(
     """
     for signature, kind in _BINARY_SIGNATURES.items():
         if data.startswith(signature):
-            raise _file_error(f"Despite its name, this is {kind}. {hint}")
+            raise _file_error(f"This is {kind}, not a text file. {hint}")
     try:
         decoded = Decoded(text=data.decode(page or _unicode_encoding(data)))
     except LookupError:

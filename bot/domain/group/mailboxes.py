@@ -82,6 +82,7 @@ class EmailRequest(NamedTuple):
     title: str = ""
     round: int = 0
     needs_only_consent: bool = False
+    zone: str = ""  # the deadline's, if it is not the group's
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

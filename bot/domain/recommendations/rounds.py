@@ -198,6 +198,7 @@ class RecommendationView:
     may_decide: bool = False
     may_answer: bool = False
     may_object_late: bool = False
+    zone: str = "UTC"
     is_left_out: bool = False
 
 

@@ -2,11 +2,12 @@
 
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from enum import StrEnum
 from zoneinfo import ZoneInfo
 
 from bot.domain.actions import ActionView, overdue
+from bot.domain.common.deadlines import local_deadline
 from bot.domain.inbox import Inbox
 from bot.domain.meetings import Meeting
 from bot.domain.polls import Poll
@@ -178,8 +179,7 @@ def comment_item(period: CommentPeriod, zone: ZoneInfo) -> WaitingItem:
 
 
 def _last_day(closes_at: datetime, zone: ZoneInfo) -> date:
-    """Return the day of a deadline; one at midnight belongs to the day that it ends."""
-    return (closes_at - timedelta(seconds=1)).astimezone(zone).date()
+    return local_deadline(closes_at, zone.key).date()
 
 
 def _practice_item(kind: ItemKind, practice: Practice) -> WaitingItem:

@@ -53,6 +53,7 @@ class CommentPeriod:
     note: str = ""
     opened_at: datetime
     closes_at: datetime
+    zone: str = "UTC"
     version: int = 1
 
     def is_open(self, now: datetime) -> bool:

@@ -194,7 +194,9 @@ def _reminder_stamp(request: EmailRequest, now: datetime) -> str:
 def _requests(work: UserUnitOfWork, waiting: Waiting) -> Iterator[EmailRequest]:
     """Yield the open requests to the caller, each of which gets its own email."""
     for poll in waiting.polls:
-        yield EmailRequest(LinkPurpose.POLL, poll.deadline_at, poll.id, poll.title)
+        yield EmailRequest(
+            LinkPurpose.POLL, poll.deadline_at, poll.id, poll.title, zone=poll.zone
+        )
     for view in waiting.surveys:
         survey = view.survey
         title = survey_title(survey)

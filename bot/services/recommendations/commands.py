@@ -58,6 +58,7 @@ def view_of(work: UnitOfWork, record: RecommendationRecord) -> RecommendationVie
         record=record,
         tally=tally,
         names=seats.names,
+        zone=work.sig.zone,
         meeting=decision.meeting if decision else None,
         is_left_out=is_adopted
         and recommendation_rows.is_left_out(work.session, record),

@@ -174,7 +174,7 @@ def test_status_changes_by_command_and_button(slack, convenor, people):
         slack, member, "/action", "assign A-1 @other", "is now assigned to <@UOTHER>"
     )
     slack.wait_until(lambda: dms(other, "assigned *A-1* to you"))
-    run_command(slack, member, "/action", "mine", "Your actions: none")
+    run_command(slack, member, "/action", "mine", "You have no open actions")
     message = run_command(slack, other, "/action", "mine", "Your actions: 1")
     assert "write the letter" in str(message.blocks)
     assert slack.complaints == []

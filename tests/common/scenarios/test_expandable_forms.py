@@ -125,7 +125,8 @@ def test_poll_form_shows_only_title_and_times(slack, convenor, chair):
     chair.fill({"title": "Kick-off"})
     assert chair.submit().errors == {}
     question = posted(slack, chair, "Poll 1: Kick-off")
-    assert len([block for block in question.blocks if "<!date^" in str(block)]) == 5
+    (table,) = (block for block in question.blocks if block["type"] == "table")
+    assert len(table["rows"][1:]) == 4
 
 
 def input_value(person, name):

@@ -31,7 +31,9 @@ from bot.services.recommendations import commands as recommendations
 from bot.services.recommendations import rounds
 from bot.services.scheduling import creation
 from bot.services.whitepaper import editions, imports, publishing
+from templates.common.forms import RecordModalState
 from templates.common.words import long_date
+from templates.decisions import new_form
 from templates.email.messages import build_email
 from templates.inbox import listing
 from templates.overview import privacy_texts
@@ -518,11 +520,45 @@ def test_subject_survives_folding(group, clock):
             assert received["Subject"] == subject
 
 
-def test_deadline_names_the_last_day(subscribed):
-    open_vote(subscribed)
-    last_day = long_date(date.fromisoformat(subscribed.day(7)))
+@pytest.mark.parametrize(
+    ("ask", "page"),
+    [(open_vote, "vote"), (consult, "position"), (lambda g: g.ask("Why?"), "call")],
+)
+def test_deadline_reads_the_same_everywhere(subscribed, slack, ask, page):
+    ask(subscribed)
 
-    assert f"{last_day}, 23:59" in body(subscribed.mails()[-1])
+    (deadline,) = re.findall(r"respond by (.*):", body(subscribed.mails()[-1]))
+
+    assert ", 23:59 " in deadline
+    assert (
+        page == "call" or long_date(date.fromisoformat(subscribed.day(7))) in deadline
+    )
+    assert deadline in visit(subscribed.link(page)).text
+    assert deadline in str(slack.person("UCHAIR").messages(CHANNEL))
+
+
+def test_practices_accepted_together_are_one_list(subscribed, slack):
+    authors = (email_member(subscribed), invite_guest(subscribed)) * 3
+    shared = [share(subscribed, a, f"Idea {n}") for n, a in enumerate(authors)]
+    before = len(subscribed.mails())
+
+    subscribed.do(practices.accept_all, revisions={p.id: p.revision for p in shared})
+
+    (mail,) = subscribed.mails()[before:]
+    (message,) = told(subscribed, slack, "UGUEST", "accepted")
+    for text in (body(mail), message.text):
+        assert (text.count("accepted"), text.count("•")) == (1, 3)
+
+
+def test_written_vote_belongs_to_no_meeting(group, clock):
+    schedule(group)
+    clock.advance(days=10)
+    options = group.do(decisions.form_options)
+
+    form = new_form(RecordModalState(), options)
+
+    assert "M-1, unless it's a written procedure" in str(form.to_dict())
+    assert open_vote(group).meeting is None
 
 
 def test_vote_page_shows_the_vote_that_was_cast(subscribed, clock):

@@ -84,7 +84,7 @@ def test_rejected_import_prints_all_errors(run, migrated, tmp_path):
         pytest.param(b"nope", "convenor: The file isn't valid JSON", id="no json"),
         pytest.param(
             b"%PDF-1.7",
-            "convenor: Despite its name, this is a PDF",
+            "convenor: This is a PDF",
             id="pdf",
         ),
     ],

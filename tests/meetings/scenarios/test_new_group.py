@@ -9,7 +9,7 @@ from support.scenarios_meetings import CHANNEL, run_command
 FIRST_STEPS = [
     ("/meeting", "next", "No meeting is scheduled", "Schedule a meeting"),
     ("/meeting", "poll list", "No polls yet", "Start a poll"),
-    ("/action", "list", "Open actions: none", "New action"),
+    ("/action", "list", "There are no open actions", "New action"),
     ("/decision", "list", "No decisions", "Record a decision"),
 ]
 

@@ -153,7 +153,7 @@ def test_poll_leads_to_scheduled_meeting(slack, convenor, clock, people):
     chair, member, other = people
     question = create_poll(slack, chair)
     assert "<!channel>" not in question.text
-    assert "<!date^" in str(question.blocks)
+    assert "30 November 2026, 17:00 Brussels time" in str(question.blocks)
     assert "0 of 2 clusters have voted" in str(question.blocks)
 
     vote(slack, member, "No", "Yes")
@@ -328,7 +328,7 @@ def test_chair_extends_and_cancels_poll(slack, convenor, chair, member):
     assert "before the first proposed time" in chair.submit().errors["deadline_day"]
     fill(slack, chair, {"deadline_day": "2026-12-02"})
     assert chair.submit().errors == {}
-    wait_for_post(slack, member, "2 December 2026, 16:00 UTC")
+    wait_for_post(slack, member, "2 December 2026, 17:00 Brussels time")
 
     chair.press(command(slack, chair, "poll 1", "Poll 1: "), "Cancel poll")
     wait_for_post(slack, member, "This poll has been cancelled")

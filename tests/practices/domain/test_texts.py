@@ -198,9 +198,9 @@ def test_markdown_file_keeps_formatting():
         (
             "a.md",
             b"PK\x03\x04\x14\x00",
-            "Despite its name, this is a Word, Excel or zip",
+            "This is a Word, Excel or zip",
         ),
-        ("a.txt", b"%PDF-1.7", "Despite its name, this is a PDF"),
+        ("a.txt", b"%PDF-1.7", "This is a PDF"),
         ("a.md", b"\x89PNG\r\n\x1a\n", "an image"),
         ("a.txt", b"{\\rtf1 text}", "RTF"),
         ("a.txt", b"MZ\x00\x03" + bytes(range(32)) * 9, "isn't a text file"),

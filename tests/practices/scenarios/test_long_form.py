@@ -253,7 +253,7 @@ def test_uploaded_description_keeps_other_inputs(slack, convenor, member):
 @pytest.mark.parametrize(
     ("name", "data", "message"),
     [
-        ("forged.md", b"%PDF-1.7 and so on", "Despite its name, this is a PDF"),
+        ("forged.md", b"%PDF-1.7 and so on", "This is a PDF"),
         ("forged.txt", b"PK\x03\x04\x00\x00", "a Word, Excel or zip file"),
         ("program.txt", b"MZ\x00\x01\x02\x03\x04\x05\x06", "isn't a text file"),
         ("long.txt", b"word " * 9000, "44,999 characters, and the limit is 40,000"),

@@ -61,7 +61,8 @@ def test_digest_asks_one_member_of_each_silent_cluster(group):
 
     # Only each cluster's voter is asked.
     assert sorted(texts) == ["author", "chair", "france", "member"]
-    assert "*R-1* Vouchers by <!date^" in texts["member"]
+    deadline = "Wednesday, 2 December 2026, 23:59 Brussels time"
+    assert f"*R-1* Vouchers by {deadline}" in texts["member"]
 
 
 def test_digest_omits_expired_round(group):
