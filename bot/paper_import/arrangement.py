@@ -1,7 +1,7 @@
 """Plans where practices and recommendations are printed: themes, order, leaving out."""
 
 import re
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 from itertools import groupby
@@ -12,7 +12,7 @@ from bot.domain.common.references import RecordKind
 from bot.domain.group.clusters import Theme
 from bot.domain.group.themes import LABEL_LIMIT, new_slug
 from bot.domain.practices.images import PASTED
-from bot.domain.whitepaper import Snapshot, assemble
+from bot.domain.whitepaper import assemble
 from bot.domain.whitepaper.arrangement import has_kind
 from bot.domain.whitepaper.outline_changes import YES, Aspect, OutlineChange
 from bot.paper_import.outline import NO_THEME, Outline, Part, PartKind
@@ -168,15 +168,8 @@ def _placed(versions: Versions, kind: PartKind) -> list[Part]:
 def record_changes(versions: Versions) -> Iterator[OutlineChange]:
     """Yield the records that were moved, deleted or pasted back in."""
     snapshot = versions.snapshot
-    deleted = {
-        ref: part.title
-        for part in versions.base.parts
-        if part.is_record and versions.is_deleted(part.anchor)
-        if (ref := part.anchor.upper()) in versions.refs
-        and ref not in snapshot.paper.left_out
-    }
-    yield from _record_order(versions, deleted)
-    for ref, title in deleted.items():
+    yield from _record_order(versions)
+    for ref, title in versions.deleted_records.items():
         yield OutlineChange(aspect=Aspect.LEFT_OUT, key=ref, after=YES, subject=title)
     for anchor, part in versions.file.by_anchor.items():
         ref = anchor.upper()
@@ -186,9 +179,7 @@ def record_changes(versions: Versions) -> Iterator[OutlineChange]:
             )
 
 
-def _record_order(
-    versions: Versions, deleted: Collection[str]
-) -> Iterator[OutlineChange]:
+def _record_order(versions: Versions) -> Iterator[OutlineChange]:
     """Yield the new order, which counts within a theme and among recommendations."""
     practices = _placed(versions, PartKind.PRACTICE)
     runs = [[*run] for _, run in groupby(practices, lambda part: part.group)]
@@ -214,7 +205,7 @@ def _record_order(
         if moved := moved_items(shown, [ref for ref in after if ref in titles]):
             order = after
             details += new_places(moved, in_file, titles)
-    if not order and _is_reordered_without(versions.snapshot, deleted):
+    if not order and _is_reordered_by_deletions(versions):
         order = _full_order(versions)
         details.append("The remaining recommendations keep their order")
     if order:
@@ -226,14 +217,13 @@ def _record_order(
         )
 
 
-def _is_reordered_without(snapshot: Snapshot, deleted: Collection[str]) -> bool:
+def _is_reordered_by_deletions(versions: Versions) -> bool:
     """Whether leaving recommendations out would move the others, by regrouping them."""
-    if not has_kind(deleted, RecordKind.RECOMMENDATION):
+    if not has_kind(versions.deleted_records, RecordKind.RECOMMENDATION):
         return False
-    shortened = replace(snapshot.paper, left_out=(*snapshot.paper.left_out, *deleted))
     before, after = (
         [item.ref for item in assemble(each, as_of=date.max).recommendations]
-        for each in (snapshot, replace(snapshot, paper=shortened))
+        for each in (versions.snapshot, versions.shortened)
     )
     return bool(moved_items(before, after))
 

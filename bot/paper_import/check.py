@@ -389,6 +389,7 @@ def _without_listed(
     saved = {r.anchor: _saved_lines(r) for r in plan.records if r.has_clean_edits}
     unplaced = set(plain_lines(plan.unplaced))
     merged = _merged_lines(plan)
+    recounted = _edited_automatic_lines(plan)
     for finding in dict.fromkeys(findings):
         lines = finding.after.split("\n")
         if finding.anchor == _UNPLACED and finding.finding is Finding.KNOCK_ON:
@@ -401,7 +402,11 @@ def _without_listed(
             continue
         elif finding.reason and finding.anchor in saved:
             yield replace(finding, finding=Finding.KEPT)
-        elif _is_restyled(finding, fields) or _is_relabelled(finding, saved):
+        elif (
+            finding.before in recounted
+            or _is_restyled(finding, fields)
+            or _is_relabelled(finding, saved)
+        ):
             yield replace(finding, finding=Finding.KNOCK_ON)
         elif not (
             _is_among(finding.after, held_added)
@@ -409,6 +414,15 @@ def _without_listed(
             else _is_among(finding.before, held_deleted)
         ):
             yield finding
+
+
+def _edited_automatic_lines(plan: PaperImportPlan) -> set[str]:
+    """Return the lines that are saved with the editor's words and today's figures."""
+    lines = set[str]()
+    for edit in plan.clean_edits:
+        if edit.was_automatic:
+            lines |= set(plain_lines(edit.result)) - set(plain_lines(edit.current))
+    return lines
 
 
 def _merged_lines(plan: PaperImportPlan) -> set[str]:

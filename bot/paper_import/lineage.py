@@ -13,6 +13,8 @@ _MARKUP = re.compile(r"<!--.*?-->|\{#[\w-]+\}|\[\^[^\]\s]+\]:?")
 _WORD = re.compile(r"\w+")
 # Two editors may well fix the same typos, but do not write the same five new words.
 _DISTINCTIVE_WORDS = 5
+# Of the smaller file's edits. A needless question costs one click, so this is low.
+_MIN_SHARED = 0.3
 # Pairs of neighbouring words, each with whether it was added or deleted.
 _Edits = Counter[tuple[tuple[str, str], bool]]
 
@@ -38,10 +40,24 @@ class Lineage:
         return self._closest([*filter(self._is_continued, self._imported)])
 
     def candidate(self) -> PaperImport | None:
-        """Return the sender's file to ask about, if any came after the previous one."""
+        """Return the file to ask about, of those that came after the previous one."""
         after = self._upload.previous_id or 0
-        later = [f for f in self._imported if f.id > after and self._is_own(f)]
-        return self._closest(later) if self._own else None
+        later = [file for file in self._imported if file.id > after and self._own]
+        similar = [*filter(self._is_similar, later)]
+        return self._closest(similar or [*filter(self._is_own, later)])
+
+    def is_likely(self, file: PaperImport) -> bool:
+        """Whether the upload is more probably a version of a file than not."""
+        has_its_name = self._is_own(file) and file.name == self._upload.name
+        return has_its_name or self._is_similar(file)
+
+    def _is_similar(self, file: PaperImport) -> bool:
+        """Whether two files share edits beyond those of the previous version."""
+        known = self._edits.get(self._upload.previous_id or 0, Counter())
+        earlier = self._edits[file.id] - known
+        own = self._own - known
+        fewest = min(earlier.total(), own.total())
+        return (earlier & own).total() > _MIN_SHARED * fewest
 
     def _is_own(self, file: PaperImport) -> bool:
         return bool(file.person_id) and _sender(file) == _sender(self._upload)

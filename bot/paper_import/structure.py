@@ -48,6 +48,24 @@ class Versions:
         practices = {practice.ref for practice in self.snapshot.practices}
         return practices | {item.ref for item in self.snapshot.recommendations}
 
+    @cached_property
+    def deleted_records(self) -> dict[str, str]:
+        """The titles of the records that the file leaves out, by reference."""
+        printed = self.refs.difference(self.snapshot.paper.left_out)
+        return {
+            part.anchor.upper(): part.title
+            for part in self.base.parts
+            if part.anchor.upper() in printed and self.is_deleted(part.anchor)
+        }
+
+    @property
+    def shortened(self) -> Snapshot:
+        """The snapshot without the records that the file leaves out."""
+        left_out = (*self.snapshot.paper.left_out, *self.deleted_records)
+        return replace(
+            self.snapshot, paper=replace(self.snapshot.paper, left_out=left_out)
+        )
+
     @property
     def is_edited(self) -> bool:
         """Whether the file differs from its draft at all."""

@@ -66,7 +66,7 @@ class TextPlanner:
         seen = {text.region.key for text in texts}
         unseen = (s for s in sections.values() if s.has_words and s.key not in seen)
         texts += map(section_texts.unseen_text, unseen)
-        texts = with_current_facts(texts, self._passages, self.versions.snapshot)
+        texts = with_current_facts(texts, self._passages, self.versions.shortened)
         # An empty section always shows its default text, and the check says so.
         texts = [t for t in texts if t.edited.strip() or not t.region.has_default_text]
         stored = sections[UNPLACED].body if UNPLACED in sections else ""

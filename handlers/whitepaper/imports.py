@@ -34,6 +34,7 @@ def bind(on: Router) -> None:
     on.action(paper_import_views.APPLY, handler=_apply_import)
     on.action(
         paper_import_views.UNTRACKED,
+        paper_import_views.SEPARATE,
         paper_import_views.PREVIOUS,
         paper_import_views.NEXT,
         *paper_import_views.KIND_ACTIONS.values(),

@@ -34,7 +34,8 @@ class ImportTarget(NamedTuple):
     The rest is the state of a preview. ``untracked_id`` is the import of the same file
     without its tracked changes, if that changes anything. ``answers`` holds the kind of
     change that the user has chosen for recommendations, by anchor. ``previous_id`` is
-    the imported file to compare it with.
+    the imported file to compare it with, and ``is_version_known`` means that the user
+    has said whether there is one.
     """
 
     id: int
@@ -44,6 +45,7 @@ class ImportTarget(NamedTuple):
     page: int = 0
     answers: Mapping[str, ChangeKind] = {}
     previous_id: int = 0
+    is_version_known: bool = False
 
 
 def read_target(value: str) -> ImportTarget:
@@ -56,6 +58,7 @@ def read_target(value: str) -> ImportTarget:
         untracked_id=read_number(payload.get("u", 0)),
         page=read_number(payload.get("p", 0)),
         previous_id=read_number(payload.get("v", 0)),
+        is_version_known=bool(payload.get("a")),
         answers={
             anchor: kind
             for kind in ChangeKind
@@ -78,6 +81,7 @@ def target_button(
         "u": target.untracked_id,
         "p": target.page,
         "v": target.previous_id,
+        "a": target.is_version_known,
     }
     for kind in ChangeKind:
         anchors = (name for name, answer in target.answers.items() if answer is kind)

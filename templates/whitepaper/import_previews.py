@@ -32,7 +32,13 @@ _EXCERPT_LIMIT = 120
 def plain_text(name: str, plan: PaperImportPlan) -> str:
     """Return the full preview for the command line."""
     details = (line for item in import_items.items(plan) for line in _item_lines(item))
-    return "\n  ".join([f"{name}{summary(plan)}", *lines(plan), *details])
+    head = f"{name}{summary(plan)}"
+    if plan.candidate and plan.candidate.is_likely:
+        head += (
+            f"\n  If this is a new version of {plan.candidate.name}, undo that import "
+            "first or send the file in Slack. Otherwise the edits in both are kept."
+        )
+    return "\n  ".join([head, *lines(plan), *details])
 
 
 def _item_lines(item: PreviewItem) -> Iterator[str]:

@@ -14,7 +14,7 @@ from bot.domain.whitepaper.conflicts import (
     UndoneImport,
 )
 from bot.domain.whitepaper.outline_changes import Aspect, is_outline_only
-from bot.domain.whitepaper.reimport import PaperImportPlan, RecordEdit
+from bot.domain.whitepaper.reimport import EarlierFile, PaperImportPlan, RecordEdit
 from templates.common import buttons, forms
 from templates.common.messages import (
     Confirm,
@@ -42,6 +42,7 @@ PREVIOUS = "whitepaper_import_previous"
 NEXT = "whitepaper_import_next"
 KIND_ACTIONS = {kind: f"whitepaper_import_{kind.value}" for kind in ChangeKind}
 COMPARE = "whitepaper_import_compare"
+SEPARATE = "whitepaper_import_separate"
 DISCARD = "whitepaper_import_discard"
 SAVE_AS_COMMENTS = "whitepaper_import_remark"
 UNDO = "whitepaper_import_undo"
@@ -99,6 +100,8 @@ def preview(
     ``sender`` is the Slack id of a member who suggests them. Someone who may not import
     the changes can send them to the editors.
     """
+    if may_import and (earlier := _unconfirmed_version(plan, target)):
+        return _version_question(name, earlier, target, sender)
     head = f"*{mrkdwn(truncate(name, _NAME_LIMIT))}*{import_previews.summary(plan)}."
     if target.kind is PreviewKind.TRACKED:
         head += " This includes tracked changes."
@@ -146,9 +149,40 @@ def _remarks(plan: PaperImportPlan, *, may_import: bool) -> Iterator[str]:
         yield "_Edits that can't be imported will be kept as comments._"
 
 
+def _unconfirmed_version(
+    plan: PaperImportPlan, target: ImportTarget
+) -> EarlierFile | None:
+    if target.is_version_known or (plan.previous and plan.previous.is_same):
+        return None
+    return plan.candidate if plan.candidate and plan.candidate.is_likely else None
+
+
+def _version_question(
+    name: str, earlier: EarlierFile, target: ImportTarget, sender: str
+) -> Post:
+    """Ask before the preview, as either wrong guess would lose or repeat text."""
+    new, old = (mrkdwn(truncate(each, _NAME_LIMIT)) for each in (name, earlier.name))
+    source = f" from <@{sender}>" if sender else ""
+    target = target._replace(is_version_known=True)
+    linked = target._replace(previous_id=earlier.import_id)
+    return Post.of(
+        f"Is *{new}*{source} a new version of *{old}*, which is already imported?",
+        forms.note(
+            "A new version was made by editing that file, and can reverse its edits. "
+            "With a separate file, the edits in both are kept. A preview comes next."
+        ),
+        row(
+            target_button("It's a new version", COMPARE, linked),
+            target_button("It's a separate file", SEPARATE, target),
+        ),
+    )
+
+
 def _versions(plan: PaperImportPlan, target: ImportTarget) -> Content:
     """Offer to compare the file with an earlier version, or not to."""
-    if plan.candidate:
+    is_linked = plan.previous and target.is_version_known
+    target = target._replace(is_version_known=True)
+    if plan.candidate and not is_linked:
         name = mrkdwn(truncate(plan.candidate.name, _NAME_LIMIT))
         target = target._replace(previous_id=plan.candidate.import_id)
         return section(
@@ -159,7 +193,7 @@ def _versions(plan: PaperImportPlan, target: ImportTarget) -> Content:
     if plan.previous and not plan.previous.is_same:
         name = mrkdwn(truncate(plan.previous.name, _NAME_LIMIT))
         return section(
-            f"This looks like a new version of *{name}*.",
+            f"I'm treating this as a new version of *{name}*.",
             target_button("It's a separate file", COMPARE, target),
         )
     return None

@@ -223,6 +223,7 @@ def _unseen_buttons(sig_id):
             f"whitepaper_import_{name}": f'{{"i": 1, "g": {sig_id}}}'
             for name in (
                 "compare",
+                "separate",
                 "editorial",
                 "undo",
                 "substance",

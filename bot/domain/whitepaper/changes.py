@@ -102,6 +102,7 @@ class EditionDiff:
     new: str
     changes: tuple[PartChange, ...] = ()
     is_reordered: bool = False
+    has_new_outline: bool = False
 
     def of_kind(self, *kinds: PartKind) -> tuple[PartChange, ...]:
         """Return the changes of parts of these kinds."""
@@ -132,6 +133,8 @@ class EditionDiff:
             return " ".join(sentences)
         if self.is_reordered:
             return "The order of practices or recommendations changed."
+        if self.has_new_outline:
+            return "The title or outline changed."
         if self.changes:
             return "Only lists and figures changed."
         return "No changes."
@@ -155,7 +158,16 @@ def compare_editions(
         new=names[1],
         changes=tuple(changes),
         is_reordered=_is_reordered(before, after),
+        has_new_outline=_headings(before, after) != _headings(after, before),
     )
+
+
+def _headings(
+    own: Mapping[str, EditionPart], other: Mapping[str, EditionPart]
+) -> list[str]:
+    """Return the headings of the parts that both editions have, except records."""
+    shared = (part for part in own.values() if part.id in other)
+    return [part.title for part in shared if part.kind is PartKind.OTHER]
 
 
 def _is_reordered(

@@ -14,7 +14,7 @@ from bot.domain.common.text import digest, normalise
 from bot.domain.recommendations.amendments import ChangeKind
 from bot.domain.whitepaper.comments import COMMENT_LIMIT
 from bot.domain.whitepaper.outline_changes import OutlineChange, from_journal
-from bot.domain.whitepaper.record_fields import FACTS, FieldKey, StoredRecord
+from bot.domain.whitepaper.record_fields import FACTS, PURPOSE, FieldKey, StoredRecord
 from bot.domain.whitepaper.reimport import (
     ChangeAuthor,
     GeneratedEdit,
@@ -144,6 +144,11 @@ class Conflict:
     def field(self) -> FieldKey | None:
         """The record's text that it is about, unless it is about a section."""
         return FieldKey.parse(self.key)
+
+    @property
+    def is_about_purpose(self) -> bool:
+        """Whether it is about the group's purpose, which is the chair's to decide."""
+        return self.field is not None and self.field.name == PURPOSE
 
     def require_open(self) -> None:
         """Check that the conflict is unresolved.

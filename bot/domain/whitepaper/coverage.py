@@ -268,6 +268,12 @@ def _fence_after(line: str, fence: str | None) -> str | None:
     return None if closes else fence
 
 
+def _is_about_the_paper(body: str, position: int) -> bool:
+    """Whether the sentence up to a position speaks of the paper's own contents."""
+    opening = body[body.rfind(".", 0, position) + 1 : position].lower()
+    return "paper " in opening and not opening.endswith(("of the ", "of our ", "of "))
+
+
 def _contradictions(title: str, body: str, counts: PaperCounts) -> Iterator[Gap]:
     actual = {
         "times": counts.meetings_held,
@@ -289,10 +295,11 @@ def _contradictions(title: str, body: str, counts: PaperCounts) -> Iterator[Gap]
         noun = match["noun"].lower()
         number = NUMBER_WORDS.get(word) or int(word)
         expected = actual[noun]
-        if number >= _MIN_CLAIMED_COUNT and number not in {
-            expected,
-            alternatives.get(noun),
-        }:
+        allowed = {expected}
+        # The group may have adopted five, of which "this paper" makes only four.
+        if noun == "countries" or not _is_about_the_paper(body, match.start()):
+            allowed.add(alternatives.get(noun, expected))
+        if number >= _MIN_CLAIMED_COUNT and number not in allowed:
             yield Gap(
                 kind=GapKind.CONTRADICTION,
                 subject=title,

@@ -214,11 +214,15 @@ class Loss(NamedTuple):
 
 
 class EarlierFile(NamedTuple):
-    """An imported file of the same draft; ``is_same`` if it has the same text."""
+    """An imported file of the same draft; ``is_same`` if it has the same text.
+
+    ``is_likely`` means that the upload is probably a version of it.
+    """
 
     import_id: int
     name: str
     is_same: bool
+    is_likely: bool
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,13 +1,15 @@
 """Saves what a plan changes, and records it in a journal for undoing."""
 
 from collections.abc import Iterator, Mapping
+from contextlib import contextmanager
 from dataclasses import replace
 from types import MappingProxyType
 
+from bot.domain.common.merging import merge_texts
 from bot.domain.practices import DEFAULT_REVIEWS
 from bot.domain.recommendations.amendments import ChangeKind
 from bot.domain.whitepaper import Section, SectionMode
-from bot.domain.whitepaper.conflicts import PaperImport
+from bot.domain.whitepaper.conflicts import Conflict, PaperImport
 from bot.domain.whitepaper.models import THEME_PREFIX
 from bot.domain.whitepaper.outline_changes import YES, Aspect, OutlineChange
 from bot.domain.whitepaper.record_fields import RecordKey
@@ -24,6 +26,7 @@ from bot.services.whitepaper.sections import (
     set_title,
     write_revision,
 )
+from storage.whitepaper import editions as edition_rows
 from storage.whitepaper import papers as paper_rows
 from storage.whitepaper import sections as section_rows
 
@@ -46,6 +49,31 @@ def save_with_journal(
     before = import_outline.read_state(work, keys)
     save_changes(work, plan, upload, kinds=kinds, needed=needed)
     return tuple(_differences(before, import_outline.read_state(work, keys)))
+
+
+@contextmanager
+def added_to_journal(work: UnitOfWork, conflict: Conflict) -> Iterator[None]:
+    """Record a conflict's resolution with its import, so that undoing covers it."""
+    stored = edition_rows.lock(work.session, work.sig.id, conflict.import_id)
+    if stored.journal is None or conflict.is_about_purpose:
+        yield
+        return
+    keys = [conflict.field.record] if conflict.field else []
+    before = import_outline.read_state(work, keys)
+    yield
+    journal = [*stored.changes]
+    for change in _differences(before, import_outline.read_state(work, keys)):
+        journal = _extended(journal, change)
+    edition_rows.save_journal(work.session, stored, journal)
+
+
+def _extended(journal: list[OutlineChange], new: OutlineChange) -> list[OutlineChange]:
+    for at, old in enumerate(journal):
+        if old.aspect is new.aspect is Aspect.TEXT and old.key == new.key:
+            # Other people's edits between the two are not the import's.
+            after = merge_texts(new.before, old.after, new.after).theirs
+            return [*journal[:at], replace(old, after=after), *journal[at + 1 :]]
+    return [new, *journal]  # a practice's later revision is undone first
 
 
 def _differences(before: PaperState, after: PaperState) -> Iterator[OutlineChange]:

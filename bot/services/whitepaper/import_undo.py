@@ -128,7 +128,7 @@ def _undo(work: UnitOfWork, stored: PaperImport, needed: int) -> UndoneImport:
     undo = _Undo(work, state, batch=f"undo-{import_id}", needed=needed)
     undo.run(journal, reason=f"Import undone: {stored.name}"[:REASON_LIMIT])
     for conflict in edition_rows.conflicts_of(work.session, work.sig.id, import_id):
-        if conflict.state is ConflictState.TAKEN:  # a later edit, so it stays
+        if conflict.state is ConflictState.TAKEN and conflict.is_about_purpose:
             left.append(conflict.title)
         elif conflict.state is ConflictState.OPEN:
             edition_rows.resolve_conflict(

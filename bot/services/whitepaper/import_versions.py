@@ -27,15 +27,20 @@ def with_earlier_files(
     session: Session, sig_id: int, upload: PaperImport, plan: PaperImportPlan
 ) -> PaperImportPlan:
     """Name the file that an upload is compared with, and one that it may replace."""
+    lineage = _lineage(session, sig_id, upload)
+    if lineage is None:
+        return plan
 
     def described(file: PaperImport | None) -> EarlierFile | None:
         if file is None:
             return None
-        return EarlierFile(file.id, file.name, is_same=file.text == upload.text)
+        return EarlierFile(
+            file.id,
+            file.name,
+            is_same=file.text == upload.text,
+            is_likely=file is previous or lineage.is_likely(file),
+        )
 
-    lineage = _lineage(session, sig_id, upload)
-    if lineage is None:
-        return plan
     previous = next(earlier_files(session, sig_id, upload.previous_id), None)
     return replace(
         plan, previous=described(previous), candidate=described(lineage.candidate())

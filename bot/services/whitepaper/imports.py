@@ -496,14 +496,14 @@ def resolve_conflict(
         return view
     body = resolution.text_of(view)
     state = ConflictState.KEPT
-    if view.stored is not None and body != view.current:
+    if view.is_in_paper and body != view.current:
         state = ConflictState.TAKEN
-        write_revision(
-            work, view.stored, body, view.revision, "Import conflict resolved"
-        )
-    elif view.record is not None and body != view.current:
-        state = ConflictState.TAKEN
-        import_records.save_resolution(work, view, resolution, needed=needed)
+        with import_saving.added_to_journal(work, view.conflict):
+            if view.stored:
+                reason = "Import conflict resolved"
+                write_revision(work, view.stored, body, view.revision, reason)
+            else:
+                import_records.save_resolution(work, view, resolution, needed=needed)
     edition_rows.resolve_conflict(
         work.session, view.conflict, state=state, person_id=work.caller.person.id
     )

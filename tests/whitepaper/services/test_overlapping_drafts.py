@@ -7,6 +7,8 @@ import docx
 import pytest
 
 from bot.domain.common.merging import merge_texts
+from bot.domain.whitepaper import assemble
+from bot.services.whitepaper import editions
 from templates.whitepaper.documents.plain_text import plain_lines
 from templates.whitepaper.import_buttons import ImportTarget
 from templates.whitepaper.import_previews import plain_text
@@ -412,3 +414,33 @@ def test_new_theme_is_not_listed_because_a_colleague_moved_the_practice_above(pa
     plan = import_both(paper, first, second)
 
     assert not [edit for edit in (*plan.unmapped, *plan.knock_on) if edit.place]
+
+
+def test_edited_summary_counts_without_what_the_same_file_cuts(paper):
+    text = without_part(draft(paper), "r-2").replace(
+        "paper describes", "paper presents"
+    )
+
+    plan = paper.import_draft(text, paper.chair).plan
+
+    assert "presents eight practices" in draft(paper)
+    assert "three recommendations" in draft(paper)
+    assert not plan.unmapped
+
+
+@pytest.mark.parametrize(
+    ("opening", "is_wrong"),
+    [
+        ("This paper makes", True),
+        ("We adopted", False),
+        ("The paper has most of our", False),
+    ],
+)
+def test_check_knows_that_a_cut_record_is_not_in_the_paper(paper, opening, is_wrong):
+    text = draft(paper).replace(INVITATION, f"{opening} four recommendations.")
+    paper.import_draft(without_part(text, "r-2"), paper.chair)
+
+    snapshot, as_of = paper.do(editions.load_snapshot)
+
+    details = [gap.detail for gap in assemble(snapshot, as_of=as_of).missing]
+    assert ("four recommendations" in details) == is_wrong

@@ -41,8 +41,8 @@ def compare(paper, preview, previous=None):
     )
 
 
-def shown(preview):
-    target = ImportTarget(preview.import_id, 1)
+def shown(preview, **state):
+    target = ImportTarget(preview.import_id, 1, **state)
     return str(import_views.preview(preview.name, preview.plan, target).blocks)
 
 
@@ -115,7 +115,7 @@ def test_colleagues_copy_with_the_same_addition_reverses_nothing(paper, text):
     plan = paper.preview_import(text, paper.group.add(Role.EDITOR, "UTWO")).plan
 
     assert plan.changes_nothing
-    assert plan.candidate is None
+    assert plan.candidate.is_likely
 
 
 def test_sender_decides_whether_it_is_a_new_version(paper):
@@ -126,7 +126,7 @@ def test_sender_decides_whether_it_is_a_new_version(paper):
     linked = compare(paper, asked, first)
     separate = compare(paper, linked)
 
-    assert "Is this a new version" in shown(asked)
+    assert "a new version of *draft.md*" in shown(asked)
     assert "a separate file" in shown(linked)
     assert [len(p.plan.conflicts) for p in (asked, linked, separate)] == [1, 0, 1]
     with pytest.raises(InvalidTransitionError):
@@ -159,3 +159,23 @@ def test_chair_is_asked_once_and_only_about_the_latest_title(paper, text):
     results.append(paper.import_draft(text.replace("2030", "2040"), editor))
 
     assert [len(outline_requests(paper, each)) for each in results] == [0, 0, 1]
+
+
+@pytest.mark.parametrize(("name", "must_answer"), [("draft.md", True), ("b.md", False)])
+def test_likely_version_is_imported_only_after_an_answer(paper, name, must_answer):
+    text = draft(paper)
+    paper.import_draft(text.replace("Seven", "Eight"), paper.chair)
+
+    preview = paper.preview_import(text.replace("coast", "border"), paper.chair, name)
+
+    assert (import_views.APPLY not in shown(preview)) == must_answer
+    assert import_views.APPLY in shown(preview, is_version_known=True)
+
+
+def test_colleagues_unrelated_file_is_not_asked_about(paper):
+    text = draft(paper)
+    paper.import_draft(text.replace("Seven", "Eight"), paper.chair)
+
+    preview = paper.preview_import(text.replace("coast", "border"), paper.editor)
+
+    assert preview.plan.candidate is None

@@ -162,6 +162,15 @@ def test_new_order_counts_as_a_change():
     assert changes.summary == "The order of practices or recommendations changed."
 
 
+@pytest.mark.parametrize("heading", ["\n# ", "\n## "])
+def test_new_heading_counts_as_a_change(heading):
+    markdown = draft().markdown
+
+    changes = compare_editions(markdown, markdown.replace(heading, f"{heading}New ", 1))
+
+    assert changes.summary == "The title or outline changed."
+
+
 def after(before, ref, move, other=""):
     order = order_after_move(before, as_of=TODAY, ref=ref, move=move, other=other)
     return order and " ".join(order)
