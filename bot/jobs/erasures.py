@@ -106,7 +106,8 @@ class _Redactor:
 
     def _is_erased(self, target: CorrectionTarget) -> bool:
         with self.db.read() as session:
-            return not correction_rows.ROWS.all(session, target.sig_id, id=target.id)
+            found = correction_rows.ROWS.all(session, target.sig_id, id=target.id)
+        return not any(correction.objector_id for correction in found)
 
 
 def _skip_or_raise(error: SlackApiError) -> None:

@@ -20,7 +20,10 @@ from bot.paper_import.structure import Versions, anchor_of, new_places
 
 _NO_THEME_TITLE = "Further practices"
 _UPLOADED = re.compile(rf"{PASTED.pattern}|p-[0-9]+\.jpg")
-PICTURE_MARKUP = re.compile(r"!\[(?P<alt>(?:\\.|[^\]\\\n])*)\]\((?P<name>[^()\n]*)\)")
+# Erasure leaves an unescaped “[…]” in a description.
+PICTURE_MARKUP = re.compile(
+    r"!\[(?P<alt>(?:\\.|(?<=\[…)\]|[^\]\\\n])*)\]\((?P<name>[^()\n]*)\)"
+)
 
 
 def name_new_themes(

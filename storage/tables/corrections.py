@@ -28,7 +28,8 @@ class PracticeCorrectionRow(Table, WithId, table=True):
     batch: SystemText[str]
     editor_id: Mentioned = optional_fk("person.id")
     state: CorrectionState = choice(CorrectionState, "state")
-    objector_id: Annotated[int | None, AuthoredBy(erase_if="true")] = optional_fk(
-        "person.id"
+    # An erased author's objection still needs a decision, so only its reason goes.
+    objector_id: Annotated[int | None, AuthoredBy(cleared={"objection": ""})] = (
+        optional_fk("person.id")
     )
     objection: UserText[str] = ""

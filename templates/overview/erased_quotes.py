@@ -14,6 +14,10 @@ from templates.practices.comparison import DIFF_LEGEND
 from templates.whitepaper import imports as paper_import_views
 
 _REMOVED = "I've removed some text here because its author's data has been deleted."
+_OBJECTION = (
+    "An author objected to the editors' changes in their practice. Their data, "
+    "including their reason, has since been deleted."
+)
 _PREVIEW_ACTIONS = (paper_import_views.APPLY, paper_import_views.SAVE_AS_COMMENTS)
 _Blocks = Sequence[Mapping[str, Any]]
 _IsErased = Callable[[correction_views.CorrectionTarget], bool]
@@ -45,9 +49,11 @@ def _without_objections(blocks: _Blocks, is_erased: _IsErased) -> _Blocks:
     for block in blocks:
         values = _button_values([block], correction_views.RESTORE)
         if any(is_erased(correction_views.read_target(value)) for value in values):
-            kept[-1] = section(_REMOVED).to_dict()  # the quote is above its buttons
-        else:
-            kept.append(block)
+            kept[-1] = {
+                **kept[-1],
+                **section(_OBJECTION).to_dict(),
+            }  # above its buttons
+        kept.append(block)
     return kept
 
 

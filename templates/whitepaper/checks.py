@@ -62,6 +62,13 @@ _TEXTS: Mapping[PaperProblem, tuple[str, str]] = {
         "Edit",
     ),
     PaperProblem.NOTE_TO_SELF: ("{name} still says “{detail}”.", "Edit"),
+    PaperProblem.DELETED_NAME: (
+        (
+            "{name} has “[…]”, which may stand for a deleted name. Check the wording, "
+            "and that no image shows the person."
+        ),
+        "Edit",
+    ),
     PaperProblem.NOT_PRINTED: (
         "{name} mentions {detail}, which readers won't find in this paper.",
         "Edit",

@@ -39,6 +39,7 @@ class Correction:
     editor_id: int | None = None
     state: CorrectionState = CorrectionState.APPLIED
     objection: str = ""
+    objector_id: int | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -54,6 +55,12 @@ class CorrectionView:
     def fields(self) -> tuple[str, ...]:
         """The fields that were corrected."""
         return corrected_fields(self.before, self.after)
+
+    @property
+    def is_reversed(self) -> bool:
+        """Whether all corrected fields read as they did before."""
+        different = corrected_fields(self.before, self.practice.content)
+        return bool(self.fields) and set(self.fields).isdisjoint(different)
 
 
 def with_texts_of(

@@ -6,7 +6,9 @@ from dataclasses import dataclass
 from enum import Enum, auto
 
 from bot.domain.common.contact_details import contact_details
+from bot.domain.common.privacy import REDACTED
 from bot.domain.practices.content import FIELDS, FORMATTABLE
+from bot.domain.practices.images import image_name
 from bot.domain.whitepaper import claims, printed_texts, prose
 from bot.domain.whitepaper.claims import Source
 from bot.domain.whitepaper.document import (
@@ -28,6 +30,7 @@ _PHONE_NUMBER = re.compile(
     r"\(?[+0].*|\(\d{2,3}\).*|\d\d(?:[ .-]\d\d){3,}|\d{3,4}(?:-\d{3,4}){2}"
 )
 _PHONE_WORD = r"\b(?:tel|(?:tele)?phone|call|mobile|contact|fax)\b\D{0,30}"
+_QUOTED = re.compile(r"[“\"][^“”\"\n]*[”\"]")
 _NOT_ASCII = re.compile(r"[^\x00-\x7f]")
 _NOTE_TO_SELF = re.compile(
     r"\b(?:TODO|TBD|TBC|XXX+|[Ll]orem ipsum|[Tt]o be written)\b|\?\?\?"
@@ -47,6 +50,7 @@ class PaperProblem(Enum):
     FOREIGN_SENTENCE = auto()
     UNFINISHED = auto()
     NOTE_TO_SELF = auto()
+    DELETED_NAME = auto()
     NOT_PRINTED = auto()
     FIXED_NUMBER = auto()
     WRONG_COUNT = auto()
@@ -91,7 +95,9 @@ def check(paper: Document) -> tuple[EditorFinding, ...]:
     for box in paper.register:
         texts = printed_texts.of_practice(box)
         findings += _check_practice(box, texts, paper.language)
-        findings += _check_printed(box, texts.values(), paper, sources)
+        picture = paper.pictures.get(image_name(box.number))
+        printed = [*texts.values(), picture.alt if picture else ""]
+        findings += _check_printed(box, printed, paper, sources)
     for item in paper.recommendations:
         texts = printed_texts.of_recommendation(item)
         evidence = [box.ref for box in paper.boxes(item.evidence)]
@@ -160,6 +166,8 @@ def _check_printed(
     text = "\n;\n".join(texts)
     if details := _private_details(text, paper.contact):
         yield EditorFinding(PaperProblem.CONTACT_DETAILS, subject, ", ".join(details))
+    if REDACTED in _QUOTED.sub("", text):  # in a quotation, it is an omission
+        yield EditorFinding(PaperProblem.DELETED_NAME, subject)
     if unprinted := sorted(set(references_in(text)) - sources.keys()):
         yield EditorFinding(PaperProblem.NOT_PRINTED, subject, ", ".join(unprinted))
     if isinstance(subject, Section) and (number := CONSECUTIVE_NUMBER.search(text)):

@@ -146,8 +146,10 @@ def object_to(
         objection=objection,
     )
     work.audit("objected", "practice", correction.practice_id)
+    is_reworded = correction.objector_id and objection != correction.objection
+    event = f"reworded-{work.now:%Y%m%d%H%M%S}" if is_reworded else "objected"
     for leader in work.people_with(Permission.REJECT_PRACTICE.roles):
-        key = f"correction:{correction.id}:objected:{leader.id}"
+        key = f"correction:{correction.id}:{event}:{leader.id}"
         work.notify_user(
             leader, MessageKind.CORRECTION_OBJECTED, correction.id, key=key
         )
@@ -163,6 +165,8 @@ def _require_may_object(work: UserUnitOfWork, view: CorrectionView) -> None:
             "The chair has already decided on your objection. You can still edit the "
             f"text with /practice edit {ref}"
         )
+    if view.is_reversed:
+        raise InvalidTransitionError(f"These changes to {ref} have been reversed.")
 
 
 @command(Permission.REJECT_PRACTICE)

@@ -13,6 +13,7 @@ from sqlmodel import Session, col, select
 from bot.domain.common.privacy import Consent, PersonalData
 from bot.domain.group.models import Person, PersonState
 from bot.domain.practices import Attribution, Practice, PracticeStatus
+from bot.domain.practices.images import image_name
 from storage.common import personal_data
 from storage.common.mapping import record_of
 from storage.common.personal_data import PERSON, Condition, retention_policy
@@ -22,6 +23,7 @@ from storage.tables import (
     CallRow,
     MembershipRow,
     PersonRow,
+    PictureRow,
     PracticeRow,
     metadata,
 )
@@ -139,8 +141,18 @@ def load_personal_data(session: Session, sig_id: int, person: Person) -> Persona
             role = link.column.name.removesuffix("_id").removesuffix("_person")
             add(summary_columns, where, named_as=role.replace("_", " "))
     add(_exported_columns(TEXTS), texts_of(sig_id, person.id))
+    records["practice images"] += _pictures_of(session, sig_id, person.id)
     add([OUTBOX.c.kind, OUTBOX.c.due_at, OUTBOX.c.state], sent_to(sig_id, person))
     return {category: rows for category, rows in records.items() if rows}
+
+
+def _pictures_of(session: Session, sig_id: int, person_id: int) -> list[dict[str, str]]:
+    """Return the names and descriptions of the images in an author's practices."""
+    authored = select(PracticeRow.number).filter_by(sig_id=sig_id, author_id=person_id)
+    names = [image_name(number) for number in session.exec(authored) if number]
+    query = select(PictureRow.name, PictureRow.alt).filter_by(sig_id=sig_id)
+    rows = session.exec(query.where(col(PictureRow.name).in_(names)))
+    return [{"name": name, "description": alt} for name, alt in rows]
 
 
 def _exported_columns(table: sa.Table) -> Sequence[personal_data.Column]:

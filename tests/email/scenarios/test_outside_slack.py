@@ -14,6 +14,7 @@ from bot.domain.common.outbox import MessageKind
 from bot.domain.decisions import DecisionProposal
 from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.practices import Attribution, ShortFormAnswers
+from bot.domain.practices.images import Picture, image_name
 from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
 from bot.jobs import erasures
 from bot.services import decisions, inbox, practices, surveys
@@ -22,15 +23,17 @@ from bot.services.actions import creation as action_creation
 from bot.services.actions import queries as action_queries
 from bot.services.email import subscriptions
 from bot.services.group import members
-from bot.services.group.unit_of_work import UserUnitOfWork
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
 from bot.services.meetings import guests, rsvps
 from bot.services.overview import privacy
 from bot.services.practices import corrections
 from bot.services.practices import decisions as practice_decisions
+from bot.services.practices.corrections import object_to, open_objections
 from bot.services.recommendations import commands as recommendations
 from bot.services.recommendations import rounds
 from bot.services.scheduling import creation
 from bot.services.whitepaper import editions, imports, publishing
+from storage.practices import images as image_rows
 from templates.common.forms import RecordModalState
 from templates.common.words import long_date
 from templates.decisions import new_form
@@ -43,6 +46,7 @@ from templates.whitepaper.import_previews import outcome
 from support.email_group import *  # noqa: F403
 from support.email_group import ADDRESS, CHANNEL
 from support.groups import TEAM
+from support.printed_paper import photo
 from support.processes import wait_for
 from support.scenarios_meetings import run_command
 from support.web_client import links_in, visit
@@ -595,15 +599,17 @@ def test_editor_learns_that_a_conflicts_author_was_not_reached(subscribed, slack
     assert told(group, slack, "UCHAIR", "about a practice to Island Office")
 
 
-def test_objection_follows_the_changes_and_is_erased_with_its_author(subscribed, slack):
+def test_objection_outlasts_its_erased_author_without_the_reason(subscribed, slack):
     group = subscribed
     author = email_member(group)
     group.do(practices.accept, practice_id=share(group, author).id)
     reword_in_draft(group, "Nurses", "Doctors")
     text = body(group.mails()[-1])
     assert text.index("[added: Doctors]") < text.index("or object to them:")
-    answer(group.link("objection"), "send", reason="They are nurses.")
-    assert told(group, slack, "UCHAIR", "They are nurses.")
+    link = group.link("objection")
+    for reason in ("Wrong.", "They are nurses."):
+        answer(link, "send", reason=reason)
+        assert told(group, slack, "UCHAIR", reason)
     assert "nonce" not in str(privacy_texts.stored(run(group, author, privacy.copy)))
 
     run(group, author, privacy.erase, person_id=author.person.id)
@@ -611,6 +617,11 @@ def test_objection_follows_the_changes_and_is_erased_with_its_author(subscribed,
 
     for message in slack.person("UCHAIR").direct_messages():
         assert "They are nurses." not in f"{message.text} {message.blocks}"
+    assert "Restore earlier version" in str(slack.person("UCHAIR").direct_messages())
+    with group.deps.db.read() as session:
+        work = UnitOfWork(session=session, sig=author.sig, now=group.deps.clock())
+        (objection,) = open_objections(work)
+    assert not objection.correction.objection
 
 
 @pytest.mark.parametrize("is_erased", [False, True])
@@ -627,3 +638,27 @@ def test_accept_all_says_notified_only_if_true(subscribed, slack, is_erased):
 
     wait_for(lambda: "2 practices accepted" in str(chair.messages(CHANNEL)))
     assert ("notified" in str(chair.messages(CHANNEL))) is not is_erased
+
+
+def test_copy_of_own_data_names_the_pictures_of_own_practices(subscribed):
+    author = email_member(subscribed)
+    number = share(subscribed, author).number
+    with subscribed.deps.db.begin() as session:
+        for each, alt in ((number, "Our van"), (number + 1, "Their bus")):
+            picture = Picture(name=image_name(each), alt=alt, content=photo((90, 60)))
+            image_rows.save(session, author.sig.id, picture)
+
+    copy = str(run(subscribed, author, privacy.copy))
+
+    assert "Our van" in copy
+    assert "Their bus" not in copy
+
+
+def test_objection_to_a_change_that_was_reversed_is_not_passed_on(subscribed):
+    author = email_member(subscribed)
+    subscribed.do(practices.accept, practice_id=share(subscribed, author).id)
+    reword_in_draft(subscribed, "Nurses", "Doctors")
+    reword_in_draft(subscribed, "Doctors", "Nurses")
+
+    with pytest.raises(InvalidTransitionError, match="reversed"):
+        run(subscribed, author, object_to, correction_id=1, reason="No.")

@@ -90,6 +90,7 @@ def test_practice_problems_are_found(changes, problem):
     [
         ("We met and", PaperProblem.UNFINISHED),
         ("TODO: ask the chair.", PaperProblem.NOTE_TO_SELF),
+        ("Ask […] for the timetable.", PaperProblem.DELETED_NAME),
         ("See P-1 and P-9.", PaperProblem.NOT_PRINTED),
         ("We collected seven practices.", PaperProblem.WRONG_COUNT),
         ("Visits fell by 13% (P-1).", PaperProblem.WRONG_FIGURE),
