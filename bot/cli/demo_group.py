@@ -20,6 +20,7 @@ from bot.domain.common.errors import NotFoundError
 from bot.domain.common.form_input import FormValues
 from bot.domain.common.zones import resolve
 from bot.domain.meetings import Meeting, Rsvp
+from bot.domain.meetings.holidays import next_working_day
 from bot.domain.polls import Poll, PollAnswer
 from bot.domain.scheduling.views import ScheduledMeetings
 from bot.domain.whitepaper.editions import ExportFormat
@@ -82,7 +83,6 @@ SAMPLE = Path(__file__).with_name("sample_group.json")
 CHANNEL = "CSIG"
 CHAIR = "UCHAIR"
 ZONE = "Europe/Brussels"
-_SATURDAY = 5
 _FORTNIGHT = timedelta(days=14)
 _HALF_YEAR = timedelta(days=180)
 _IN_CONTACT = {"echalliance", "scanbalt"}
@@ -103,7 +103,6 @@ _OFFERS = (
 )
 # This user has not replied yet, so there is something to try in the demo.
 _UNANSWERED_USER = "UFRANCE"
-_DAYS_TO_CALL = 2
 
 
 class DemoUser(NamedTuple):
@@ -282,9 +281,11 @@ def _find_chair(db: Database, team_id: str) -> Caller:
 
 def _schedule_calls(db: Database, clock: Clock, chair: Caller) -> ScheduledMeetings:
     """Schedule a fortnightly call, the first soon enough to be announced."""
+    # Its reminder must still lie ahead, even if the demo starts at a weekend.
+    reminder_day = next_working_day(clock().date(), ())
     values: FormValues = {
         "title": "Drafting call",
-        "day": _working_day(clock, _DAYS_TO_CALL).isoformat(),
+        "day": next_working_day(reminder_day, ()).isoformat(),
         "time": "10:00",
         "zone": ZONE,
         "duration": "45",
@@ -331,11 +332,3 @@ def _save_draft(db: Database, clock: Clock, chair: Caller) -> None:
     edition_service.save_edition(
         db, clock, caller=chair, edition=draft.edition, pictures=draft.pictures
     )
-
-
-def _working_day(clock: Clock, days: int) -> date:
-    """Return the date ``days`` from now, or the next Monday if it is a weekend."""
-    day = clock().date() + timedelta(days=days)
-    while day.weekday() >= _SATURDAY:
-        day += timedelta(days=1)
-    return day

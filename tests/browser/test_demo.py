@@ -264,7 +264,7 @@ def test_skipping_days_sends_due_reminder(sign_in):
     today = chair.locator("#today")
     expect(today).not_to_be_empty()
 
-    # The first meeting is two days ahead, or three or four across a weekend.
+    # The reminder is due on the next working day.
     for _ in range(3):
         before = today.inner_text()
         chair.get_by_role("button", name="Skip to next day").click()
