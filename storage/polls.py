@@ -9,6 +9,7 @@ from sqlmodel import Session
 from bot.domain.common.errors import ErrorMessage
 from bot.domain.group.models import PersonState
 from bot.domain.polls import Poll, PollAnswer, PollVote, Slot
+from storage.common.conditions import Not
 from storage.common.mapping import record_of, values_of
 from storage.common.queries import Repository, TableQuery, column
 from storage.common.statements import (
@@ -91,7 +92,8 @@ def ballots_by_poll(
 ) -> Mapping[int, list[PollVote]]:
     """Return the votes in several polls, in a fixed number of queries."""
     keys = {row.id: row.key for row in CLUSTERS.rows(session, sig_id=sig_id)}
-    members = MEMBERS.rows(session, sig_id=sig_id, state=PersonState.ACTIVE)
+    roster = MEMBERS.rows(session, sig_id=sig_id, state=Not(PersonState.ERASED))
+    members = [row for row in roster if row.state is PersonState.ACTIVE]
     current = {row.person_id: keys.get(row.cluster_id) for row in members}
     votes: dict[int, list[PollVote]] = {poll_id: [] for poll_id in poll_ids}
     for row in _ANSWERS.rows(session, poll_id=poll_ids):

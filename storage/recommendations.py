@@ -16,6 +16,7 @@ from storage.common.queries import (
     Repository,
     Row,
     TableQuery,
+    cached_in_reads,
     column,
     first_or_raise,
     linked,
@@ -115,13 +116,15 @@ _POSITIONS = TableQuery(
 )
 
 
+@cached_in_reads
 def _load_records(
     session: Session, sig_id: int, **where: Any
 ) -> tuple[RecommendationRecord, ...]:
     """Return recommendations by number, each with its last round."""
     pairs = with_rows(session, sig_id=sig_id, **where)
     ids = [row.id for row, _ in pairs]
-    rounds = _ROUNDS.by(session, "recommendation_id", recommendation_id=ids)
+    scope: dict[str, Any] = {"recommendation_id": ids} if where else {"sig_id": sig_id}
+    rounds = _ROUNDS.by(session, "recommendation_id", **scope)
     positions = _POSITIONS.by(session, "recommendation_id", recommendation_id=ids)
     last = {id_: history[-1] for id_, history in rounds.items()}
     records = []
@@ -249,5 +252,8 @@ def overdue(session: Session, now: datetime) -> list[tuple[int, int]]:
 
 def open_rounds(session: Session, sig_id: int) -> tuple[RecommendationRecord, ...]:
     """Return the recommendations whose round has not been tallied yet."""
-    rounds = _ROUNDS.rows(session, sig_id=sig_id, ended_at=None)
-    return _load_records(session, sig_id, id=[row.recommendation_id for row in rounds])
+    # Filtered here, so that the chair's inbox reuses the cached results.
+    rounds = _ROUNDS.rows(session, sig_id=sig_id)
+    ids = {row.recommendation_id for row in rounds if row.ended_at is None}
+    records = _load_records(session, sig_id) if ids else ()
+    return tuple(record for record in records if record.id in ids)

@@ -14,7 +14,7 @@ from bot.domain.practices.models import REMOVED
 from bot.domain.surveys import Survey, SurveyAnswer, SurveyPractice
 from storage.common.conditions import After
 from storage.common.mapping import values_of
-from storage.common.queries import Repository, TableQuery
+from storage.common.queries import Repository, TableQuery, cached_in_reads
 from storage.common.statements import (
     insert_record,
     update_versioned,
@@ -62,6 +62,7 @@ def list_surveys(session: Session, sig_id: int, **where: Any) -> tuple[Survey, .
     )
 
 
+@cached_in_reads
 def list_open(session: Session, sig_id: int, now: datetime) -> tuple[Survey, ...]:
     """Return the open surveys, newest first."""
     return list_surveys(session, sig_id, closes_at=After(now), is_withdrawn=False)

@@ -1,18 +1,22 @@
 """The chair's inbox as blocks: on Home, in a reply, and in the weekly summary."""
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import islice
+from typing import NamedTuple
 
 from slack_sdk.models.blocks import Block, ButtonElement, SectionBlock
 
 from bot.domain.common.countries import COUNTRIES
-from bot.domain.inbox import Inbox
+from bot.domain.inbox import Inbox, PaperRequest, PaperRequestKind
 from bot.domain.practices import Practice, PracticeStatus
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.rounds import RecommendationRecord, Stance
 from templates.actions import formatting as action_formatting
 from templates.common import buttons
 from templates.common.button_values import ButtonValue
+from templates.common.forms import pack_metadata
 from templates.common.messages import (
+    Content,
     Post,
     blocks_of,
     button,
@@ -32,10 +36,18 @@ from templates.recommendations import messages as recommendation_messages
 ACCEPT_ALL = "inbox_accept_all"
 ACCEPT_AND_DRAFT = "inbox_accept_and_draft"
 UNDO_ALL = "inbox_undo_all"
+OPEN_FILE = "inbox_open_file"
+OPEN_CONFLICT = "inbox_open_conflict"
 HEADING = "Needs your decision"
 _PREVIEW_ITEMS = 5
 _MAX_ITEMS = 18
 _MAX_TITLE = 150
+_PAPER_REQUESTS = {
+    PaperRequestKind.SUGGESTIONS: "*{}*\nSuggested changes to the white paper",
+    PaperRequestKind.OUTLINE: "*{}*\nAn editor's changes to the white paper's outline",
+    PaperRequestKind.PURPOSE: "*The group's purpose*\nReworded in a white paper draft",
+    PaperRequestKind.CONFLICT: "*{}*\nConflicting versions in the white paper",
+}
 
 
 class RevisionsButton(ButtonValue, template="{sig_id}:{pairs}"):
@@ -53,19 +65,37 @@ class RevisionsButton(ButtonValue, template="{sig_id}:{pairs}"):
         return len(self.pairs) % 2 == 0
 
 
+class _Item(NamedTuple):
+    """A row with its main button; ``choices`` replace that where there is room."""
+
+    text: str
+    main: ButtonElement
+    choices: Sequence[ButtonElement] = ()
+
+
 def blocks(inbox: Inbox, *, limit: int = _PREVIEW_ITEMS) -> list[Block]:
-    """Return the inbox with a button for each item, or no blocks if it is empty."""
+    """Return the inbox with each item's choices, or no blocks if it is empty."""
     if not inbox:
         return []
-    items = [*_items(inbox)][:limit]
-    more = []
-    if 1 < len(inbox.acceptable) <= limit:
-        more.append(_accept_all("Accept all practices", ACCEPT_ALL, inbox))
-    if len(inbox) > limit and limit < _MAX_ITEMS:
-        label = f"Show all {len(inbox)}"
-        more.append(buttons.button(label, buttons.INBOX, inbox.sig_id))
+    items: list[Content] = []
+    for text, main, choices in islice(_items(inbox), limit):
+        items.append((text, choices) if choices else section(text, main))
     counter = f"{limit} of {len(inbox)}" if len(inbox) > limit else len(inbox)
-    return blocks_of(f"*{HEADING}* ({counter})", items, more)
+    return blocks_of(f"*{HEADING}* ({counter})", items, _footer(inbox, limit))
+
+
+def rows(inbox: Inbox) -> list[Block]:
+    """Return the first items with one button each, and no heading."""
+    items = islice(_items(inbox), _PREVIEW_ITEMS)
+    lines = (section(item.text, item.main) for item in items)
+    return blocks_of(lines, _footer(inbox, _PREVIEW_ITEMS))
+
+
+def _footer(inbox: Inbox, limit: int) -> Iterator[ButtonElement]:
+    if 1 < len(inbox.acceptable) <= limit:
+        yield _accept_all("Accept all practices", ACCEPT_ALL, inbox)
+    if len(inbox) > limit and limit < _MAX_ITEMS:
+        yield buttons.button(f"Show all {len(inbox)}", buttons.INBOX, inbox.sig_id)
 
 
 def listing(inbox: Inbox) -> Post:
@@ -161,30 +191,34 @@ def _accept_all(text: str, action_id: str, inbox: Inbox) -> ButtonElement:
     return button(text, action_id, value, style="primary")
 
 
-def _items(inbox: Inbox) -> Iterator[list[Block]]:
+def _items(inbox: Inbox) -> Iterator[_Item]:
     for practice in inbox.acceptable:
-        yield _practice(practice)
+        yield _practice(practice, inbox.sig_id)
+    for request in inbox.paper_requests:
+        yield _paper_request(request, inbox.sig_id)
     for objection in inbox.objections:
         text = correction_views.objection_text(objection)
-        yield blocks_of(text, correction_views.objection_buttons(objection))
+        decide = buttons.button("Decide", buttons.INBOX, inbox.sig_id)
+        yield _Item(text, decide, correction_views.objection_buttons(objection))
     for proposal in inbox.clusters:
         cluster = proposal.cluster
         country = COUNTRIES.get(cluster.country, cluster.country)
         text = f"*{mrkdwn(cluster.name)}* ({country})\nNew cluster, no vote yet"
-        yield [section(text, member_views.confirm_button(proposal))]
+        yield _Item(text, member_views.confirm_button(proposal))
     for record in inbox.recommendations:
         title = mrkdwn(truncate(record.recommendation.title, _MAX_TITLE))
         text = f"*{record.ref}* {title}\n{_why_waiting(record)}"
-        yield [section(text, recommendation_messages.decide_button(record))]
+        yield _Item(text, recommendation_messages.decide_button(record))
     for idea in inbox.ideas:
         text = f"{quoted_title(idea)}\nIdea, no permission to publish yet"
         remind = practice_buttons.button(
             "Ask the author", practice_buttons.REMIND, idea
         )
-        yield [section(text, remind if idea.author_id else practice_buttons.read(idea))]
+        yield _Item(text, remind if idea.author_id else practice_buttons.read(idea))
     for action in inbox.overdue_actions:
         line = action_formatting.line(action, inbox.today)
-        yield blocks_of(line, action_formatting.overdue_buttons(action))
+        update = action_formatting.button(action_formatting.SHOW, action, text="Update")
+        yield _Item(line, update, action_formatting.overdue_buttons(action))
 
 
 def _why_waiting(record: RecommendationRecord) -> str:
@@ -197,7 +231,16 @@ def _why_waiting(record: RecommendationRecord) -> str:
     return "Consultation closed without support from a second cluster"
 
 
-def _practice(practice: Practice) -> list[Block]:
+def _paper_request(request: PaperRequest, sig_id: int) -> _Item:
+    title = mrkdwn(truncate(request.title, _MAX_TITLE))
+    action_id = OPEN_FILE if request.is_file else OPEN_CONFLICT
+    # The white paper's handlers read this as an ``ImportTarget``.
+    value = pack_metadata({"i": request.record_id, "g": sig_id})
+    text = _PAPER_REQUESTS[request.kind].format(title)
+    return _Item(text, button("Review", action_id, value))
+
+
+def _practice(practice: Practice, sig_id: int) -> _Item:
     is_edit = practice.has_pending_revision
     facts = ["Edited practice" if is_edit else "New practice"]
     if practice.cluster_name:
@@ -210,7 +253,9 @@ def _practice(practice: Practice) -> list[Block]:
         else practice_buttons.read(practice)
     )
     text = f"{quoted_title(practice)}\n{' '.join(facts)}"
-    return blocks_of(text, practice_buttons.approval(practice), view_button)
+    command = f"/practice show {practice.ref}"
+    review = buttons.button("Review", buttons.OPEN, sig_id, argument=command)
+    return _Item(text, review, [*practice_buttons.approval(practice), view_button])
 
 
 def _new_ideas(inbox: Inbox) -> str:

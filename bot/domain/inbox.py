@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass
 from datetime import date, timedelta
+from enum import Enum, auto
 
 from bot.domain.actions import ActionView
 from bot.domain.group.members import ClusterProposal
@@ -11,6 +12,29 @@ from bot.domain.recommendations.rounds import RecommendationRecord
 
 # By then the author has been asked for permission to publish, or is about to be.
 STALLED_AFTER = timedelta(days=7)
+
+
+class PaperRequestKind(Enum):
+    """What a returned draft can leave to be decided."""
+
+    SUGGESTIONS = auto()
+    OUTLINE = auto()
+    PURPOSE = auto()
+    CONFLICT = auto()
+
+
+@dataclass(frozen=True, slots=True)
+class PaperRequest:
+    """An undecided file with its name, or an open conflict with its text's title."""
+
+    kind: PaperRequestKind
+    record_id: int
+    title: str
+
+    @property
+    def is_file(self) -> bool:
+        """Whether ``record_id`` is that of an import rather than of a conflict."""
+        return self.kind in {PaperRequestKind.SUGGESTIONS, PaperRequestKind.OUTLINE}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -33,6 +57,7 @@ class Inbox:
     clusters: tuple[ClusterProposal, ...] = ()
     objections: tuple[CorrectionView, ...] = ()
     overdue_actions: tuple[ActionView, ...] = ()
+    paper_requests: tuple[PaperRequest, ...] = ()
     today: date = date.min
 
     @property
@@ -49,5 +74,6 @@ class Inbox:
             self.clusters,
             self.objections,
             self.overdue_actions,
+            self.paper_requests,
         )
         return sum(map(len, lists))

@@ -1,4 +1,4 @@
-"""The declaration of a command, from which routing, help and the manifests follow."""
+"""The declaration of a command, from which routing and help follow."""
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import KW_ONLY, dataclass

@@ -48,7 +48,7 @@ def _conversational(name: str) -> Command:
     """Declare a bare command that has no form of its own, and answers sentences."""
     return Command(
         name,
-        handler=conversation_handlers.answer,
+        handler=partial(conversation_handlers.answer_bare, name),
         fallback=partial(conversation_handlers.answer_sentence, name),
         anybody=True,
     )

@@ -3,7 +3,7 @@
 from dataclasses import replace
 
 from bot.domain.common.permissions import Permission
-from bot.domain.inbox import STALLED_AFTER, Inbox
+from bot.domain.inbox import STALLED_AFTER, Inbox, PaperRequestKind
 from bot.domain.practices import IN_REVIEW, PracticeStatus
 from bot.services.actions.queries import long_overdue
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
@@ -11,16 +11,22 @@ from bot.services.practices.corrections import open_objections
 from bot.services.practices.queries import may_accept
 from storage import recommendations as recommendation_rows
 from storage.group import cluster_proposals as cluster_proposal_rows
-from storage.practices.queries import load
+from storage.inbox import paper_requests
+from storage.practices.queries import undecided
 
-_WAITING = (*sorted(IN_REVIEW), PracticeStatus.IDEA)
+_TO_SETTLE = {
+    PaperRequestKind.SUGGESTIONS: Permission.IMPORT_WHITEPAPER,
+    PaperRequestKind.OUTLINE: Permission.OUTLINE_WHITEPAPER,
+    PaperRequestKind.PURPOSE: Permission.CHANGE_GROUP,
+    PaperRequestKind.CONFLICT: Permission.IMPORT_WHITEPAPER,
+}
 
 
 def pending(work: UnitOfWork) -> Inbox:
     """Return everything that needs a decision from the group's leaders."""
     session = work.session
     sig_id = work.sig.id
-    practices = load(session, sig_id=sig_id, status=_WAITING)
+    practices = undecided(session, sig_id)
     in_review = [p for p in practices if p.status in IN_REVIEW]
     ideas = [p for p in practices if p.status is PracticeStatus.IDEA]
     cutoff = work.now - STALLED_AFTER
@@ -36,6 +42,7 @@ def pending(work: UnitOfWork) -> Inbox:
         clusters=cluster_proposal_rows.undecided(session, sig_id),
         objections=open_objections(work),
         overdue_actions=long_overdue(work),
+        paper_requests=paper_requests(session, sig_id),
         today=work.today,
     )
 
@@ -55,6 +62,9 @@ def for_caller(work: UserUnitOfWork) -> Inbox:
         clusters=inbox.clusters if work.may(Permission.MANAGE_CLUSTERS) else (),
         objections=inbox.objections if work.may(Permission.REJECT_PRACTICE) else (),
         overdue_actions=inbox.overdue_actions if may_manage_actions else (),
+        paper_requests=tuple(
+            r for r in inbox.paper_requests if work.may(_TO_SETTLE[r.kind])
+        ),
     )
 
 

@@ -102,7 +102,7 @@ class HomeTabs:
                 elif not notice and _is_shown(screen):
                     return True  # the competing publish had the same content
             else:
-                fingerprint = _fingerprint(_view(screen))
+                fingerprint = _fingerprint(_view(screen) if notice else view)
                 self._record(screen, str(response["view"]["hash"]), fingerprint)
                 return True
         logger.warning("The Home tab was not published: every attempt conflicted.")

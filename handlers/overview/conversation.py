@@ -47,6 +47,11 @@ T = TypeVar("T")
 _MAX_GROUPS = 20
 # Events with these fields are files, edits, deletions or joins, not requests.
 _IGNORED_FIELDS = ("subtype", "edited", "hidden")
+_SUBJECTS = {
+    "/sig": summary.screen,
+    "/meeting": summary.meetings,
+    "/whitepaper": summary.paper,
+}
 
 
 def bind(on: Router) -> None:
@@ -105,9 +110,18 @@ def _on_message(request: Request) -> None:
 
 
 def answer(request: Request, text: str) -> None:
-    """Find the group and answer; a command on its own shows the overview."""
+    """Answer a request in plain words; an empty one shows the overview."""
     request.args.body["text"] = text
     words = text.replace(f"<@{request.args.context.bot_user_id}>", " ").strip()
+    _find_group_and_answer(request, words)
+
+
+def answer_bare(command: str, request: Request, _: str) -> None:
+    """Show a command's own subject. Its name stands for the request's words."""
+    _find_group_and_answer(request, command)
+
+
+def _find_group_and_answer(request: Request, words: str) -> None:
     groups = callers.groups_for(request.deps.db, request.origin)
     if len(groups) > 1:
         request.reply(conversation.group_question(groups, words))
@@ -131,10 +145,14 @@ def _answer_in(request: Request, sig: Sig, text: str) -> None:
     origin = replace(request.origin, sig_id=sig.id)
     caller = members.find(request.deps.db, origin)
     if caller is None or not caller.has_seen_notice:
-        _invite(request, origin, sig, _immediate(recognise(text, _catalogue(request))))
+        words = "" if text in _SUBJECTS else text
+        _invite(request, origin, sig, _immediate(recognise(words, _catalogue(request))))
         return
     members.require_access(request.deps.clock, caller)
     request = replace(request, known_caller=caller)
+    if view := _SUBJECTS.get(text):
+        request.reply(view(request.read(home.read, offsets={})))
+        return
     context = _context(request, text) if text else None
     if context is not None:
         context = offers.with_open_actions(request, context)

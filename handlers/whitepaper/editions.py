@@ -8,6 +8,7 @@ from slack_sdk.models.views import View
 
 from bot.domain.common.permissions import Permission
 from bot.domain.whitepaper import Snapshot
+from bot.domain.whitepaper.changes import with_titles
 from bot.domain.whitepaper.editions import (
     ExportFormat,
     PublicationKind,
@@ -81,7 +82,7 @@ def draft_command(request: Request, text: str) -> None:
         comment = draft_views.file_comment(edition)
         outcome = upload_publication(uploader, files | draft.files(), comment=comment)
         is_first = not snapshot.editions or snapshot.editions[0].id == edition.id
-        changes = "" if is_first else edition.summary
+        changes = "" if is_first else with_titles(edition.summary, snapshot)
         uploader.show(draft_views.draft_ready(draft, outcome, changes, error))
         if pending := inbox_views.waiting_for_draft(request.read(inbox.read)):
             request.reply(pending)

@@ -19,6 +19,7 @@ from bot.slack.router import Request, Router
 from bot.uploads import whitepaper as paper_uploads
 from bot.uploads.whitepaper import FileVersion, PaperUpload
 from handlers.group.names import slack_names
+from templates import inbox as inbox_views
 from templates.common import forms
 from templates.common.messages import Post
 from templates.whitepaper import import_conflicts
@@ -45,7 +46,10 @@ def bind(on: Router) -> None:
     on.action(paper_import_views.UNDO, handler=_undo)
     on.action(paper_import_views.DISCARD, handler=_discard)
     on.action(paper_import_views.SAVE_AS_COMMENTS, handler=_save_as_comments)
-    on.action(import_conflicts.RESOLVE, handler=_open_conflict)
+    on.action(inbox_views.OPEN_FILE, handler=_open_file)
+    on.action(
+        import_conflicts.RESOLVE, inbox_views.OPEN_CONFLICT, handler=_open_conflict
+    )
     on.action(
         import_conflicts.KEEP_SAVED, import_conflicts.USE_FILE, handler=_choose_side
     )
@@ -256,6 +260,12 @@ def conflicts_command(request: Request, _: str) -> None:
             request.read(paper_imports.list_conflicts), request.caller.sig.id
         )
     )
+
+
+def _open_file(request: Request) -> None:
+    request, target = _button_target(request)
+    preview = request.read(paper_imports.get_preview, import_id=target.id)
+    request.reply(suggestions_message((preview, target.sig_id)))
 
 
 def _open_conflict(request: Request) -> None:

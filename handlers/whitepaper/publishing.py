@@ -87,7 +87,9 @@ def _explain_blockers(request: Request, readiness: Readiness) -> None:
 
 def _pending(request: Request) -> list[Block]:
     """Return the open decisions that affect the paper and that the check omits."""
-    pending = replace(request.read(inbox.read), clusters=(), overdue_actions=())
+    pending = request.read(inbox.read)
+    files = tuple(item for item in pending.paper_requests if item.is_file)
+    pending = replace(pending, clusters=(), overdue_actions=(), paper_requests=files)
     return inbox_views.blocks(pending)
 
 

@@ -10,8 +10,8 @@ to run it, so each statement is built once per combination of filters:
 from collections import defaultdict, namedtuple
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import is_dataclass
-from functools import cache, cached_property, partial
-from typing import Any, Generic, TypeVar
+from functools import cache, cached_property, partial, wraps
+from typing import Any, Concatenate, Generic, ParamSpec, TypeVar
 
 import sqlalchemy as sa
 from sqlmodel import Session
@@ -23,6 +23,7 @@ from storage.common.statements import lock_rows
 
 R = TypeVar("R")
 K = TypeVar("K")
+P = ParamSpec("P")
 # A named tuple of a table's columns and any that its query adds.
 Row = Any
 # The session.info key of the result cache, set for transactions that read a single
@@ -181,6 +182,22 @@ class Repository(Generic[R]):
         """
         lock_rows(session, self.table, shared=False, sig_id=sig_id, **{self._key: key})
         return self.get(session, sig_id, key)
+
+
+def cached_in_reads(
+    load: Callable[Concatenate[Session, P], R],
+) -> Callable[Concatenate[Session, P], R]:
+    """Cache a loader's result, which must be immutable, for a read transaction."""
+
+    @wraps(load)
+    def cached(session: Session, *args: P.args, **kwargs: P.kwargs) -> R:
+        results: dict[object, R] = session.info.get(RESULT_CACHE, {})
+        key = (load, repr(args), repr(kwargs))
+        if key not in results:
+            results[key] = load(session, *args, **kwargs)
+        return results[key]
+
+    return cached
 
 
 def linked(link: Any, name: R) -> TableQuery[R]:

@@ -20,7 +20,7 @@ from storage.common.conditions import Not
 from storage.common.mapping import record_of, values_of
 from storage.common.queries import Repository, TableQuery, column, linked
 from storage.common.statements import add_links, delete_rows, insert_record, update_rows
-from storage.group.directory import KEY, directory, person_key
+from storage.group.directory import CLUSTERS, KEY, directory, person_key
 from storage.group.members import MEMBERS
 from storage.group.networks import network_ids
 from storage.group.registers import require_new
@@ -37,9 +37,6 @@ from storage.tables import (
 )
 
 _UNCOUNTED = (PracticeStatus.WITHDRAWN, PracticeStatus.REJECTED)
-_CLUSTERS = TableQuery(
-    Cluster, ClusterRow, organisation=(ClusterRow.organisation_id, OrganisationRow)
-)
 _NETWORKS = linked(ClusterNetworkRow.network_id, NetworkRow.slug)
 _SOURCES = TableQuery(FactSource, SourceRow, "position")
 _EXTERNALS = TableQuery(
@@ -56,7 +53,7 @@ _EXTERNALS = TableQuery(
 
 def clusters(session: Session, sig_id: int, **where: Any) -> tuple[Cluster, ...]:
     """Return a group's clusters, optionally filtered, oldest first."""
-    rows = _CLUSTERS.rows(session, sig_id=sig_id, **where)
+    rows = CLUSTERS.rows(session, sig_id=sig_id, **where)
     slugs = _NETWORKS.by(session, "cluster_id", sig_id=sig_id) if rows else {}
     return tuple(
         record_of(Cluster, r, r.organisation, networks=slugs[r.id]) for r in rows
@@ -76,7 +73,7 @@ def active(session: Session, sig_id: int) -> tuple[Cluster, ...]:
 
 def regions(session: Session, sig_id: int) -> tuple[str, ...]:
     """Return the NUTS codes of the active clusters' regions."""
-    organisations = (row.organisation for row in _CLUSTERS.rows(session, sig_id=sig_id))
+    organisations = (row.organisation for row in CLUSTERS.rows(session, sig_id=sig_id))
     codes = {
         org.nuts for org in organisations if org.status == OrganisationStatus.ACTIVE
     }

@@ -72,6 +72,7 @@ CLUSTERS = TableQuery(
     key=KEY,
     name=NAME,
     status=(ClusterRow.organisation_id, OrganisationRow.status),
+    organisation=(ClusterRow.organisation_id, OrganisationRow),
 )
 
 

@@ -11,6 +11,7 @@ from sqlmodel import Session
 from bot.domain.common.errors import NotFoundError, StaleVersionError
 from bot.domain.common.references import RecordKind
 from bot.domain.meetings import AgendaItem, Attendance, Decision, Meeting, Votes
+from bot.domain.meetings.reminders import MINUTES_FLAGGED_FOR
 from storage.common.conditions import After
 from storage.common.mapping import record_of, values_of
 from storage.common.queries import Row, TableQuery, column, pairs
@@ -79,6 +80,20 @@ def between(
     later = {"sig_id": sig_id, "starts_at": After(after)}
     starts = pairs(session, MeetingRow.id, MeetingRow.starts_at, **later)
     return all_meetings(session, sig_id, id=[n for n in starts if starts[n] <= until])
+
+
+def recent_and_future(session: Session, sig_id: int, now: datetime) -> list[Meeting]:
+    """Return the meetings that can still need something, by date, without agendas."""
+    since = After(now - MINUTES_FLAGGED_FOR)
+    meetings = MEETINGS.all(session, sig_id=sig_id, starts_at=since)
+    return sorted(meetings, key=lambda meeting: meeting.starts_at)
+
+
+def with_agenda(session: Session, sig_id: int, meeting: Meeting) -> Meeting:
+    """Add a meeting's agenda, but not its decisions or attendance."""
+    parties = directory(session, sig_id)
+    items = _ITEMS.rows(session, meeting_id=meeting.id)
+    return replace(meeting, agenda=tuple(_to_item(item, parties) for item in items))
 
 
 def last(session: Session, sig_id: int) -> Meeting | None:

@@ -37,7 +37,8 @@ def answer(session: Session, meeting_id: int, reply: StoredRsvp) -> bool:
 
 def of_person(session: Session, meeting_id: int, person_id: int) -> StoredRsvp | None:
     """Return a person's reply, if any."""
-    return _REPLIES.first(session, meeting_id=meeting_id, person_id=person_id)
+    replies = of_meeting(session, meeting_id)
+    return next((reply for reply in replies if reply.person_id == person_id), None)
 
 
 def of_meeting(session: Session, meeting_id: int) -> tuple[StoredRsvp, ...]:

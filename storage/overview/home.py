@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
-from datetime import date, datetime, timedelta
+from datetime import date, datetime
 from typing import Any, TypeVar
 
 import sqlalchemy as sa
@@ -11,9 +11,8 @@ from sqlmodel import Session, col, select
 from bot.domain.actions import FINISHED
 from bot.domain.group.models import PersonState
 from bot.domain.meetings import MeetingStatus, MinutesStatus
-from bot.domain.meetings.reminders import MINUTES_DUE, MINUTES_FLAGGED_FOR
+from bot.domain.meetings.reminders import MINUTES_DUE
 from bot.domain.overview.home import (
-    PAGE_SIZES,
     ActionInvolvement,
     HomeList,
     HomePage,
@@ -21,7 +20,7 @@ from bot.domain.overview.home import (
     OpenAction,
     OwnSection,
     PageOffsets,
-    page_start,
+    page_of,
 )
 from bot.domain.practices import (
     Practice,
@@ -32,11 +31,11 @@ from storage.common.conditions import After, Not
 from storage.common.mapping import column_bindings, record_of
 from storage.common.queries import TableQuery, through
 from storage.common.statements import lock_rows, upsert
+from storage.meetings.records import recent_and_future
 from storage.tables import (
     ActionItemRow,
     AuditEventRow,
     HomeTabRow,
-    MeetingRow,
     PersonRow,
     PracticeRevisionRow,
     PracticeRow,
@@ -47,13 +46,6 @@ from storage.waiting import Owner
 
 T = TypeVar("T")
 _UPCOMING = (MeetingStatus.PLANNED, MeetingStatus.SCHEDULED, MeetingStatus.IN_PROGRESS)
-# No meeting lasts longer, so one that started before that is over.
-_MAX_DURATION = timedelta(days=1)
-_MEETINGS = TableQuery(
-    lambda row: (row.number, row.starts_at + timedelta(minutes=row.duration_minutes)),
-    MeetingRow,
-    "starts_at number",
-)
 _WITHOUT_MINUTES = (MinutesStatus.NONE, MinutesStatus.DRAFT)
 # Practices that need their author's attention come first.
 _PRACTICE_ORDER = (
@@ -101,12 +93,11 @@ class OwnerFilter(Owner):
 
 def upcoming_meetings(session: Session, sig_id: int, now: datetime) -> tuple[int, ...]:
     """Return the numbers of the current and upcoming meetings, earliest first."""
-    where = {
-        "sig_id": sig_id,
-        "status": _UPCOMING,
-        "starts_at": After(now - _MAX_DURATION),
-    }
-    return tuple(number for number, end in _MEETINGS.all(session, **where) if end > now)
+    return tuple(
+        meeting.number
+        for meeting in recent_and_future(session, sig_id, now)
+        if meeting.status in _UPCOMING and meeting.ends_at > now
+    )
 
 
 def actions(
@@ -158,20 +149,14 @@ def sections(session: Session, owner_filter: OwnerFilter) -> HomePage[OwnSection
 
 def without_minutes(session: Session, sig_id: int, now: datetime) -> tuple[int, ...]:
     """Return the numbers of the meetings whose minutes are due, latest first."""
-    held = {
-        "status": Not(MeetingStatus.CANCELLED),
-        "starts_at": After(now - MINUTES_FLAGGED_FOR),
-    }
-    ends = _MEETINGS.all(
-        session,
-        sig_id=sig_id,
-        minutes_status=_WITHOUT_MINUTES,
-        minutes_waived=False,
-        **held,
+    numbers = (
+        meeting.number
+        for meeting in recent_and_future(session, sig_id, now)
+        if meeting.minutes_status in _WITHOUT_MINUTES
+        and not (meeting.is_cancelled or meeting.minutes_waived)
+        and meeting.ends_at + MINUTES_DUE <= now
     )
-    return tuple(
-        sorted((n for n, end in ends if end + MINUTES_DUE <= now), reverse=True)
-    )
+    return tuple(sorted(numbers, reverse=True))
 
 
 def find(session: Session, person_id: int) -> HomeTabState | None:
@@ -219,14 +204,11 @@ def _page(
     owner_filter: OwnerFilter,
     make: Callable[..., T],
 ) -> HomePage[T]:
-    """Return the user's current page of a list, always in two queries."""
-    run = session.connection().execute
-    count = sa.select(sa.func.count()).select_from(query.order_by(None).subquery())
-    total = run(count).scalar_one()
-    offset = page_start(part, owner_filter.places.get(part, 0), total)
-    rows = run(query.limit(PAGE_SIZES[part]).offset(offset)).mappings()
-    items = tuple(make(**row) for row in rows)
-    return HomePage(part=part, total=total, offset=offset, items=items)
+    """Return the user's current page of a list."""
+    rows = session.connection().execute(query).all()
+    page = page_of(part, rows, owner_filter.places)
+    items = tuple(make(**row._asdict()) for row in page.items)
+    return HomePage(part=part, total=page.total, offset=page.offset, items=items)
 
 
 def _fields(record: type[Any], table: type[Any]) -> Any:

@@ -32,7 +32,7 @@ from bot.domain.overview.status import (
 from bot.domain.whitepaper import Snapshot
 from bot.domain.whitepaper.outline import initial_paper
 from storage import recommendations as recommendation_rows
-from storage.common.conditions import Not
+from storage.common.conditions import After, Not
 from storage.common.mapping import record_of
 from storage.common.queries import Row, column, columns, pairs
 from storage.group import clusters as cluster_rows
@@ -153,6 +153,16 @@ def delivery(session: Session, sig_id: int, now: datetime) -> DeliveryStats:
     is_problem = _STATE.in_((*_LOST, *_UNSENT)) | _IS_LATE
     problems = latest(session, sig_id, now, is_problem, limit=_MAX_PROBLEMS)
     return replace(stats, problems=problems)
+
+
+def lost_messages(
+    session: Session, sig_id: int, now: datetime
+) -> Counter[MessageState]:
+    """Count the last 30 days' missed and failed messages."""
+    since = After(now - DELIVERY_WINDOW)
+    return Counter(
+        column(session, OutboxRow.state, sig_id=sig_id, state=_LOST, due_at=since)
+    )
 
 
 def people(

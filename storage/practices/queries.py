@@ -10,7 +10,9 @@ import sqlalchemy as sa
 from sqlalchemy.orm import aliased
 from sqlmodel import Session, col
 
+from bot.domain.common.errors import NotFoundError
 from bot.domain.common.records import NestedRecord
+from bot.domain.practices import IN_REVIEW
 from bot.domain.practices.content import FIELDS, PracticeContent
 from bot.domain.practices.models import (
     BEING_REVISED,
@@ -21,7 +23,7 @@ from bot.domain.practices.models import (
 from storage import tables
 from storage.common.conditions import FilterShape, conditions, one_of, split_filters
 from storage.common.mapping import read
-from storage.common.queries import first_or_raise
+from storage.common.queries import cached_in_reads, first_or_raise
 from storage.tables import ConsentRow, PersonRow, PracticeRevisionRow, PracticeRow
 
 # Columns that map to attributes of ``Practice`` with the same name.
@@ -68,6 +70,13 @@ def load(
     )
 
 
+@cached_in_reads
+def undecided(session: Session, sig_id: int) -> tuple[Practice, ...]:
+    """Return the group's ideas and its practices in review."""
+    statuses = (*sorted(IN_REVIEW), PracticeStatus.IDEA)
+    return load(session, sig_id=sig_id, status=statuses)
+
+
 def load_by_revision(
     session: Session, ids: Collection[int]
 ) -> Mapping[tuple[int, int], Practice]:
@@ -97,6 +106,22 @@ def revision_content(
     return first_or_raise(
         practices, f"{practice.ref} has no version {revision}; {newest}."
     ).content
+
+
+def with_change(
+    session: Session, practice_id: int, revision: int
+) -> tuple[Practice, PracticeContent, PracticeContent]:
+    """Return a practice, and its content before and after one revision.
+
+    Raises:
+        NotFoundError: There is no such revision, or none before it.
+    """
+    found = _load(session, _Revisions.ALL, {"id": practice_id})
+    versions = {practice.revision: practice for practice in found}
+    if not {revision - 1, revision} <= versions.keys():
+        raise NotFoundError("That version of the practice no longer exists.")
+    newest = versions[max(versions)]
+    return newest, versions[revision - 1].content, versions[revision].content
 
 
 def shown_revision(*, printable: bool) -> sa.ColumnElement[Any]:

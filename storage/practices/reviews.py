@@ -21,7 +21,7 @@ from storage.common.conditions import one_of
 from storage.common.mapping import record_of, values_of
 from storage.common.queries import Repository, TableQuery
 from storage.common.statements import insert_new, revise_rows, update_versioned
-from storage.practices.queries import load
+from storage.practices.queries import undecided
 from storage.tables import MembershipRow, PersonRow, ReviewRow
 
 
@@ -66,17 +66,11 @@ def queue(
 ) -> tuple[tuple[Review, Practice], ...]:
     """Return a person's pending reviews, oldest first."""
     filters = {"sig_id": sig_id, "reviewer_id": person_id, "state": ReviewState.OPEN}
-    pending = sorted(
-        _REVIEWS.all(session, **filters), key=lambda review: review.asked_at
-    )
-    ids = [review.practice_id for review in pending]
-    waiting = load(session, id=ids, status=IN_REVIEW) if ids else ()
-    by_revision = {(practice.id, practice.revision): practice for practice in waiting}
-    pairs = (
-        (review, by_revision.get((review.practice_id, review.revision)))
-        for review in pending
-    )
-    return tuple((review, practice) for review, practice in pairs if practice)
+    pending = sorted(_REVIEWS.rows(session, **filters), key=lambda row: row.asked_at)
+    practices = undecided(session, sig_id) if pending else ()
+    waiting = {(p.id, p.revision): p for p in practices if p.status in IN_REVIEW}
+    pairs = ((row, waiting.get((row.practice_id, row.revision))) for row in pending)
+    return tuple((_review(row), practice) for row, practice in pairs if practice)
 
 
 def candidates(

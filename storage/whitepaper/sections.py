@@ -19,7 +19,7 @@ from bot.domain.whitepaper.sections import (
     state_after,
 )
 from storage.common.mapping import record_of, values_of
-from storage.common.queries import TableQuery, column
+from storage.common.queries import TableQuery, cached_in_reads, column
 from storage.common.statements import (
     delete_rows,
     insert_record,
@@ -45,9 +45,6 @@ _CHANGED = ErrorMessage(
     "the latest version with /whitepaper outline.",
     next_step="/whitepaper outline",
 )
-_SECTIONS = TableQuery(
-    Section, SectionRow, "position", sig_id=(SectionRow.paper_id, WhitePaperRow.sig_id)
-)
 _REVISIONS = TableQuery(Revision, SectionRevisionRow, "-revision")
 _UNSAVED = TableQuery(UnsavedText, SectionDraftRow)
 
@@ -60,6 +57,7 @@ def of_paper(
     return tuple(_section(row, body, parties=parties) for row, body in rows)
 
 
+@cached_in_reads
 def list_sections(
     session: Session, sig_id: int, *, is_removed: bool = False
 ) -> tuple[StoredSection, ...]:
@@ -103,17 +101,13 @@ def owned_by(
 ) -> tuple[Section, ...]:
     """Return the sections owned by this person or cluster."""
 
-    def is_owned(row: SectionRow) -> bool:
-        if person_id is not None and row.owner_person_id == person_id:
+    def is_owned(stored: StoredSection) -> bool:
+        if person_id is not None and stored.owner_person_id == person_id:
             return True
-        return cluster_id is not None and row.owner_cluster_id == cluster_id
+        return cluster_id is not None and stored.owner_cluster_id == cluster_id
 
-    sections = _SECTIONS.rows(session, sig_id=sig_id, removed_at=None)
-    rows = [row for row in sections if is_owned(row)]
-    if not rows:
-        return ()
-    parties = directory(session, sig_id)
-    return tuple(_section(row, _text(session, row), parties=parties) for row in rows)
+    owned = filter(is_owned, list_sections(session, sig_id))
+    return tuple(stored.section for stored in owned)
 
 
 def write(

@@ -14,6 +14,12 @@ INVITE = "home_invite_channel"
 
 
 def checklist(steps: FirstSteps, sig_id: int) -> list[Block]:
+    """Return the steps under their heading; empty once all are done."""
+    rows = step_rows(steps, sig_id)
+    return [section("*Get started*"), *rows] if rows else []
+
+
+def step_rows(steps: FirstSteps, sig_id: int) -> list[Block]:
     """Return the steps, with a button for each open one; empty once all are done."""
     if steps.is_done:
         return []
@@ -22,7 +28,6 @@ def checklist(steps: FirstSteps, sig_id: int) -> list[Block]:
     ask = buttons.button("Ask", buttons.ASK_FOR_PRACTICES, sig_id)
     cluster = button("Add", member_views.CHOOSE_CLUSTER, sig_id)
     return [
-        section("*Get started*"),
         _step("Schedule the monthly meeting", schedule, is_done=steps.has_meeting),
         _step("Invite the people in the channel", invite, is_done=steps.has_invited),
         _step(

@@ -40,12 +40,12 @@ _LIST = 600
 _LINE = 400
 
 
-def buttons(meeting: Meeting) -> ActionsBlock:
-    """Return the RSVP buttons for a meeting."""
-    value = meeting.id
-    elements = [
-        button(_WORDING[reply][0], action, value) for action, reply in ANSWERS.items()
-    ]
+def buttons(meeting: Meeting, chosen: Rsvp | None = None) -> ActionsBlock:
+    """Return the RSVP buttons for a meeting, with the reader's reply highlighted."""
+    elements = []
+    for action, reply in ANSWERS.items():
+        style = "primary" if reply is chosen else None
+        elements.append(button(_WORDING[reply][0], action, meeting.id, style=style))
     return ActionsBlock(block_id=f"rsvp_{meeting.id}", elements=elements)
 
 

@@ -26,7 +26,7 @@ from templates.common.words import count, deadline, long_date
 from templates.meetings import rsvps as rsvp_views
 from templates.minutes.buttons import OpenMinutesButton
 from templates.minutes.live import MINUTES
-from templates.overview.home import summary
+from templates.overview.home import rows
 from templates.polls import messages as poll_messages
 from templates.practices import buttons as practice_buttons
 from templates.practices.buttons import button as practice_button
@@ -166,14 +166,14 @@ def _rounds(data: Digest) -> Iterator[Content]:
 
 def _sections(data: Digest) -> Iterator[Content]:
     for part in data.sections[:DIGEST_OTHERS_LIMIT]:
-        yield summary.unwritten_section(part, data.today)
+        yield rows.unwritten_section(part, data.today)
     if len(data.sections) > DIGEST_OTHERS_LIMIT:
         yield f"… and {len(data.sections) - DIGEST_OTHERS_LIMIT} more sections."
 
 
 def _practices(data: Digest) -> Iterator[Content]:
     practices = (*data.revisions, *data.ideas)
-    yield from map(summary.practice, practices[:DIGEST_OTHERS_LIMIT])
+    yield from map(rows.practice, practices[:DIGEST_OTHERS_LIMIT])
     if more := len(practices[DIGEST_OTHERS_LIMIT:]):
         yield f"… and {count(more, 'more practice')}."
 

@@ -145,6 +145,14 @@ def test_generated_usage_hints_are_up_to_date(name):
     assert path.read_text("utf-8") == expected
 
 
+@pytest.mark.parametrize(("command", "hints"), reference_pages.HINTS.items())
+def test_hint_names_at_most_five_existing_uses(command, hints):
+    subcommands = {hint for hint in hints if " " not in hint}
+
+    assert len([*hints, "help"]) <= 5
+    assert subcommands <= set(HELP.subcommands(command))
+
+
 @pytest.mark.parametrize("name", MANIFESTS)
 def test_manifest_subscribes_to_handled_events(name):
     events = manifest(name)["settings"]["event_subscriptions"]["bot_events"]

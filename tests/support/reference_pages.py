@@ -4,7 +4,7 @@ import json
 from collections import defaultdict
 
 from bot.domain.common.permissions import Permission, Role
-from bot.features.registry import DECLARED_COMMANDS, HELP
+from bot.features.registry import HELP
 from templates.group.labels import ROLES
 
 _GENERATED = '<!-- Generated: UPDATE_GOLDEN=1 make test ARGS="-k docs" -->'
@@ -25,11 +25,14 @@ Rejected and withdrawn practices are visible to their authors, editors, the chai
 the secretariat; those returned for changes, to reviewers too. Members can write only
 the sections assigned to them or their cluster.
 """
-# What a bare command takes instead of a subcommand.
-_FREE_TEXT = {
-    "/practice": "a description or link",
-    "/decision": "the decision",
-    "/action": "@someone task by 3 December",
+# What members need most often; `help` makes five.
+HINTS = {
+    "/practice": ("a description or link", "list", "search", "mine"),
+    "/sig": ("status", "search", "members", "deadlines"),
+    "/meeting": ("next", "agenda", "minutes", "schedule"),
+    "/decision": ("the decision", "list", "show"),
+    "/action": ("@someone task by 3 December", "mine", "list", "done"),
+    "/whitepaper": ("status", "draft", "export", "recommend"),
 }
 
 
@@ -43,25 +46,11 @@ def commands() -> str:
 
 
 def with_usage_hints(manifest: str) -> str:
-    """Return a manifest whose hints list the declared subcommands."""
+    """Return a manifest whose hints list the commonest subcommands."""
     for command in json.loads(manifest)["features"]["slash_commands"]:
-        hint = _usage_hint(command["command"])
+        hint = f"[{' | '.join(HINTS[command['command']])} | help]"
         manifest = manifest.replace(command["usage_hint"], hint)
     return manifest
-
-
-def _usage_hint(name: str) -> str:
-    uses = {"": _FREE_TEXT[name]} if name in _FREE_TEXT else {}
-    for command in sorted(DECLARED_COMMANDS, key=lambda command: command.rank):
-        if command.slash_command == name and command.subcommand and command.help:
-            uses.setdefault(command.subcommand, _short_use(command))
-    return f"[{' | '.join([*uses.values(), 'help'])}]"
-
-
-def _short_use(command) -> str:
-    """Return the subcommand, with its example if that is short."""
-    example = command.example if len(command.example.split()) <= 2 else ""
-    return f"{command.subcommand} {example}".strip()
 
 
 def roles() -> str:

@@ -9,7 +9,6 @@ import argparse
 import gc
 import random
 import tempfile
-import time
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import partial
@@ -18,26 +17,22 @@ from pathlib import Path
 from bot.domain.common.clock import system_clock
 from bot.domain.common.permissions import Actor, Role
 from bot.domain.exchange import ExchangeDocument, ExchangeEntry, PracticeRecord
-from bot.domain.group.models import Person, Sig
+from bot.domain.group.models import Person
 from bot.domain.practices import LIMITS, Practice
 from bot.services import exchange, practices
-from bot.services.group.members import Caller, Origin
+from bot.services.group.members import Caller
 from bot.services.group.unit_of_work import UserUnitOfWork
-from bot.services.overview import home
 from bot.services.overview.search import refresh_index, search
 from bot.services.whitepaper import editions as whitepaper
 from storage import migrate
 from storage.common.database import open_database
 from storage.common.mapping import record_of
 from storage.exchange import documents as exchange_rows
-from storage.group import sigs
-from templates.overview.home import page
 
 from support import postgres
-from support.groups import TEAM, add_caller, onboard
-from support.home_group import add_workload
 from support.paths import DATA
 from tools import (
+    bench_home,
     bench_meaning,
     bench_papers,
     bench_pictures,
@@ -71,17 +66,17 @@ GUEST_SEARCH = "search: health, by an external member"
 DUPLICATES = "practices that a new one looks like"
 SLOW_ROUNDS = 20
 
-CHANNEL = "CSIG"
-CHAIR = "UCHAIR"
-
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--rounds", type=int, default=100)
     parser.add_argument("--only", choices=PARTS, nargs="+", default=tuple(PARTS))
-    parser.add_argument("--before", help="an earlier checkout, for the preview")
+    parser.add_argument("--before", help="an earlier checkout to compare with")
     arguments = parser.parse_args()
-    parts = PARTS | {"preview": partial(PARTS["preview"], before=arguments.before)}
+    parts = PARTS | {
+        name: partial(PARTS[name], before=arguments.before)
+        for name in ("preview", "home")
+    }
     with tempfile.TemporaryDirectory() as name:
         for part in arguments.only:
             parts[part](Path(name), arguments.rounds)
@@ -175,36 +170,6 @@ def generate_practices(samples: Sequence[Practice]) -> Iterator[Practice]:
         yield replace(model, id=0, key=None, number=number, content=content)
 
 
-def bench_home_tab(folder: Path, rounds: int) -> None:
-    """Time loading and rendering a very busy member's Home tab."""
-    figures = percentiles(home_times(folder, rounds))
-    print(f"{'Home: 500 actions, 200 practices, ms (p50 / p99)':<62}{figures:>18}\n")
-
-
-def home_times(folder: Path, rounds: int) -> list[float]:
-    """Return the render times for a chair with 500 actions and 200 practices."""
-    url = f"sqlite:///{folder}/home.db"
-    migrate.upgrade(url)
-    database = open_database(url)
-    with database.begin() as session:
-        sig = sigs.add(session, Sig(name="Group"))
-        sigs.bind(session, sig.id, team_id=TEAM, channel_id=CHANNEL)
-    chair = add_caller(database, sig, Role.CHAIR, CHAIR)
-    onboard(database, CHANNEL, CHAIR)
-    with database.begin() as session:
-        add_workload(session, chair, actions=625, practices=200, polls=5)
-    origin = Origin(team_id=TEAM, user_id=CHAIR)
-    durations = []
-    for _ in range(rounds):
-        start = time.perf_counter()
-        screen = home.screen(database, system_clock, origin=origin)
-        page.view(screen).to_dict()
-        durations.append(time.perf_counter() - start)
-    assert screen.home.actions.total == 500
-    database.close()
-    return durations
-
-
 PARTS = {
     "acknowledging": bench_requests.bench_acks,
     "starting": bench_requests.bench_startup,
@@ -215,7 +180,7 @@ PARTS = {
     "pictures": bench_pictures.bench_pictures,
     "paper": bench_papers.bench_formats,
     "growth": bench_papers.bench_scaling,
-    "home": bench_home_tab,
+    "home": bench_home.bench_home,
     "search": bench_search,
     "meaning": bench_meaning.bench_meaning,
     "publications": bench_records.bench_publications,

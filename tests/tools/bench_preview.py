@@ -59,11 +59,11 @@ def bench_preview(folder, _rounds, before=None):
         print_row(label, *medians, AIM)
 
 
-def run_in(checkout, step, folder):
+def run_in(checkout, step, folder, script=__file__):
     root = Path(checkout).resolve()
     path = os.pathsep.join(map(str, (root, root / "tests")))
-    command = [sys.executable, "-P", __file__, step, str(folder)]
-    return subprocess.check_output(command, env=os.environ | {"PYTHONPATH": path})  # noqa: S603 - this file
+    command = [sys.executable, "-P", script, step, str(folder)]
+    return subprocess.check_output(command, env=os.environ | {"PYTHONPATH": path})  # noqa: S603 - our script
 
 
 def prepare(folder):

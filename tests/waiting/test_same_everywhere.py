@@ -14,6 +14,7 @@ from bot.domain.actions import ActionStatus
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Role
 from bot.domain.meetings import Rsvp
+from bot.domain.overview.home import HomeList
 from bot.domain.polls import PollAnswer
 from bot.domain.recommendations.rounds import RoundReply, Stance
 from bot.domain.whitepaper import Paper, Section, SectionMode
@@ -53,6 +54,7 @@ TITLE = re.compile(r"Item[A-Z][a-z]+\d*")
 # How Home marks what is the reader's own, but is not waiting for them.
 NOT_WAITING = re.compile(
     r"snoozed|blocked|passed to the chair|You're attending|ItemPractice\n(?!Requested)"
+    r"|Still to write"
 )
 # Each example is a new group in the same database.
 CHANNELS = itertools.count()
@@ -170,11 +172,11 @@ class Group(ReviewGroup):
         )
 
     def on_home(self, name):
-        data = replace(self.do(home.read, name, offsets={}), is_expanded=True)
+        data = self.do(home.read, name, offsets={HomeList.REST: 1})
         view = page.view(home.HomeScreen(groups=(self.sig,), sig=self.sig, home=data))
         texts = [b.get("text", {}).get("text", "") for b in view.to_dict()["blocks"]]
-        # The details of the next meeting repeat the line that shows the reply.
-        rows = [text for text in texts if not text.startswith("*Next meeting*\n")]
+        # The reply belongs to the meeting in the block above it.
+        rows = "\0".join(texts).replace("\0*You're", "You're").split("\0")
         return titles(" ".join(row for row in rows if not NOT_WAITING.search(row)))
 
     def in_digest(self, name):

@@ -38,8 +38,7 @@ class HomeList(StrEnum):
     REST = "rest"
 
 
-# Home may have at most 100 blocks in all, and an action takes two
-# (https://docs.slack.dev/surfaces/app-home).
+# Home may have at most 100 blocks in all (https://docs.slack.dev/surfaces/app-home).
 PAGE_SIZES: Mapping[HomeList, int] = {
     HomeList.ACTIONS: 10,
     HomeList.PRACTICES: 10,
@@ -175,8 +174,9 @@ class Home:
 
     ``reviews``, ``polls`` and ``rounds`` are pages of what is ``waiting``. The other
     lists hold all of their records, and ``surveys`` all open surveys. ``has_finished``:
-    they completed an action, or one of theirs is done. ``is_expanded``: they clicked
-    *More*.
+    they have no open action, but have completed one. ``is_expanded``: they clicked
+    *More*; only then are ``practices`` and ``sections`` loaded. ``unwritten`` has the
+    titles of the sections that the paper needs, or is None if they may not read it.
     """
 
     sig: Sig
@@ -195,6 +195,9 @@ class Home:
     alerts: ChairAlerts | None = None
     inbox: Inbox = field(default_factory=Inbox)
     first_steps: FirstSteps = field(default_factory=FirstSteps)
+    unwritten: tuple[str, ...] | None = None
+    may_draft: bool = False
+    may_schedule: bool = False
     may_submit: bool = False
     may_record: bool = False
     has_finished: bool = False

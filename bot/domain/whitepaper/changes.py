@@ -10,8 +10,9 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from html import unescape
 
+from bot.domain.common.text import shorten
 from bot.domain.whitepaper.markers import FRONT_MATTER, Region, short_sha, split_regions
-from bot.domain.whitepaper.models import THEME_PREFIX
+from bot.domain.whitepaper.models import THEME_PREFIX, Snapshot
 from bot.domain.whitepaper.numbering import with_group_numbers
 
 _HEADING = re.compile(r"^#{1,6} (?P<title>.*?) ?\{#(?P<id>[A-Za-z0-9_-]+)\}$")
@@ -39,6 +40,8 @@ _FORMER_LABELS = {
     ", in meeting M-": ", at meeting M-",
 }
 _MAX_NAMES = 6
+_LISTED_REFERENCE = re.compile(r"(?<=[:,] )[PR]-\d+(?=[,.])")
+_TITLE_LIMIT = 80
 
 
 class PartKind(StrEnum):
@@ -138,6 +141,21 @@ class EditionDiff:
         if self.changes:
             return "Only lists and figures changed."
         return "No changes."
+
+
+def with_titles(summary: str, snapshot: Snapshot) -> str:
+    """Add titles to the references in a summary.
+
+    They are not stored with it, because consent to publish one can be withdrawn.
+    """
+    titles = {p.ref: p.content.title for p in snapshot.practices if p.is_printable}
+    titles |= {item.ref: item.title for item in snapshot.recommendations}
+
+    def titled(match: re.Match[str]) -> str:
+        title = titles.get(match[0])
+        return f"{match[0]} “{shorten(title, _TITLE_LIMIT)}”" if title else match[0]
+
+    return _LISTED_REFERENCE.sub(titled, summary)
 
 
 def compare_editions(

@@ -13,7 +13,7 @@ from bot.domain.actions.lists import (
     matches,
     parse_filter,
 )
-from bot.domain.actions.overdue import is_escalated
+from bot.domain.actions.overdue import ASKED_AFTER, is_escalated
 from bot.domain.actions.reminders import ACTIVE
 from bot.domain.actions.rules import ActionDetails, RelatedRecords
 from bot.domain.common.errors import NotFoundError
@@ -221,7 +221,10 @@ def load_unowned(work: UnitOfWork, _: OutboxMessage) -> EscalatedActions | None:
 def long_overdue(work: UnitOfWork) -> tuple[ActionView, ...]:
     """Return the overdue actions that the chair must decide on, oldest first."""
     overdue = action_rows.all_actions(
-        work.session, work.sig.id, status=ACTIVE, due_on=Before(work.today)
+        work.session,
+        work.sig.id,
+        status=ACTIVE,
+        due_on=Before(work.today - ASKED_AFTER),
     )
     escalated = [action for action in overdue if is_escalated(action, work.today)]
     if not escalated:

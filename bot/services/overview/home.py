@@ -10,13 +10,16 @@ from sqlmodel import Session
 from bot.domain.common import privacy
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import NotAllowedError
+from bot.domain.common.outbox import MessageState
 from bot.domain.common.permissions import Permission
 from bot.domain.group.members import needs_cluster
 from bot.domain.group.settings import FirstSteps
+from bot.domain.meetings.rsvps import is_open
 from bot.domain.overview.home import (
     ChairAlerts,
     Home,
     HomeList,
+    HomePage,
     HomeScreen,
     HomeTabState,
     NextMeeting,
@@ -24,6 +27,7 @@ from bot.domain.overview.home import (
     ReviewTask,
     page_of,
 )
+from bot.domain.whitepaper.outline import initial_paper
 from bot.services import surveys
 from bot.services.group import checklist as checklist_service
 from bot.services.group.callers import groups_of
@@ -41,6 +45,7 @@ from storage.meetings import rsvps as rsvp_rows
 from storage.overview import home as home_rows
 from storage.overview import status as status_rows
 from storage.overview.home import OwnerFilter
+from storage.whitepaper import sections as section_rows
 
 # Changes within this interval cause only one republish.
 MIN_REFRESH_INTERVAL = timedelta(seconds=3)
@@ -227,24 +232,25 @@ def _read(work: UserUnitOfWork, offsets: PageOffsets) -> Home:
     sig_id = work.sig.id
     actor = work.caller.actor
     owner = record_of(OwnerFilter, actor, places=offsets)
-    waiting = waiting_queries.for_caller(work)
+    waiting = waiting_queries.without_actions(work)
     reviews = [
         ReviewTask(practice=practice, asked_at=waiting.asked_at[practice.id])
         for practice in waiting.reviews
     ]
     is_leader = work.may(Permission.MANAGE_MEMBERS)
-    return Home(
+    actions = home_rows.actions(session, owner, work.today)
+    home = Home(
         sig=work.sig,
         as_of=work.now,
         today=work.today,
         next=_next_meeting(work),
-        actions=home_rows.actions(session, owner, work.today),
-        practices=home_rows.practices(session, owner),
+        actions=actions,
+        practices=HomePage(part=HomeList.PRACTICES),
         waiting=waiting,
         reviews=page_of(HomeList.REVIEWS, reviews, offsets),
         polls=page_of(HomeList.POLLS, waiting.polls, offsets),
         rounds=page_of(HomeList.ROUNDS, waiting.rounds, offsets),
-        sections=home_rows.sections(session, owner),
+        sections=HomePage(part=HomeList.SECTIONS),
         edition=status_rows.last_edition(session, sig_id),
         surveys=surveys.open_survey_views(work, actor)
         if work.may(Permission.READ_STATUS)
@@ -252,11 +258,30 @@ def _read(work: UserUnitOfWork, offsets: PageOffsets) -> Home:
         alerts=_chair_alerts(work) if is_leader else None,
         inbox=waiting.inbox,
         first_steps=checklist_service.progress(work) if is_leader else FirstSteps(),
-        has_finished=action_rows.has_finished(session, sig_id, actor.person_id),
+        has_finished=not actions.total
+        and action_rows.has_finished(session, sig_id, actor.person_id),
         may_submit=work.may(Permission.SUBMIT_PRACTICE),
         may_record=work.may(Permission.RECORD_ACTION),
-        is_expanded=bool(offsets.get(HomeList.REST)),
+        may_draft=work.may(Permission.DRAFT_WHITEPAPER),
+        may_schedule=work.may(Permission.SCHEDULE_MEETINGS),
+        unwritten=_unwritten(work),
     )
+    if not offsets.get(HomeList.REST):
+        return home
+    return replace(
+        home,
+        practices=home_rows.practices(session, owner),
+        sections=home_rows.sections(session, owner),
+        is_expanded=True,
+    )
+
+
+def _unwritten(work: UserUnitOfWork) -> tuple[str, ...] | None:
+    if not work.may(Permission.READ_WHITEPAPER):
+        return None
+    stored = section_rows.list_sections(work.session, work.sig.id)
+    sections = [part.section for part in stored] or initial_paper(work.sig).sections
+    return tuple(part.title for part in sections if part.is_wanted)
 
 
 def _next_meeting(work: UserUnitOfWork) -> NextMeeting | None:
@@ -264,12 +289,15 @@ def _next_meeting(work: UserUnitOfWork) -> NextMeeting | None:
     sig_id = work.sig.id
     numbers = home_rows.upcoming_meetings(session, sig_id, work.now)
     invited = [n for n in numbers if work.caller.actor.may_attend(n)]
-    meeting = meeting_rows.find(session, sig_id, invited[0]) if invited else None
-    if meeting is None:
+    if not invited:
         return None
+    meetings = meeting_rows.recent_and_future(session, sig_id, work.now)
+    meeting = next(meeting for meeting in meetings if meeting.number == invited[0])
+    if not is_open(meeting, now=work.now):
+        return NextMeeting(meeting=meeting)
     rsvp = rsvp_rows.of_person(session, meeting.id, work.caller.person.id)
     return NextMeeting(
-        meeting=meeting,
+        meeting=meeting_rows.with_agenda(session, sig_id, meeting),
         forecast=rsvps.forecast_of(work, meeting),
         reply=rsvp.answer if rsvp else None,
         represented_by=rsvp.represented_by if rsvp else "",
@@ -278,10 +306,10 @@ def _next_meeting(work: UserUnitOfWork) -> NextMeeting | None:
 
 def _chair_alerts(work: UserUnitOfWork) -> ChairAlerts:
     group = work.session, work.sig.id
-    delivery = status_rows.delivery(*group, work.now)
+    lost = status_rows.lost_messages(*group, work.now)
     return ChairAlerts(
         without_owner=tuple(sorted(member_rows.unowned_actions(*group))),
         without_minutes=home_rows.without_minutes(*group, work.now),
-        failed=delivery.failed,
-        missed=delivery.missed,
+        failed=lost[MessageState.FAILED],
+        missed=lost[MessageState.MISSED],
     )

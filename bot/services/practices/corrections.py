@@ -32,7 +32,7 @@ from bot.services.practices.queries import lock_editable, may_accept
 from storage.group import members as member_rows
 from storage.practices import corrections as correction_rows
 from storage.practices import records as practice_rows
-from storage.practices.queries import revision_content
+from storage.practices.queries import revision_content, with_change
 
 _DECIDED = {CorrectionState.RESTORED, CorrectionState.UPHELD}
 
@@ -228,12 +228,11 @@ def open_objections(work: UnitOfWork) -> tuple[CorrectionView, ...]:
 
 
 def _view(work: UnitOfWork, correction: Correction) -> CorrectionView:
-    practice = practice_rows.by_id(work.session, correction.practice_id)
+    practice, before, after = with_change(
+        work.session, correction.practice_id, correction.revision
+    )
     return CorrectionView(
-        correction=correction,
-        practice=practice,
-        before=revision_content(work.session, practice, correction.revision - 1),
-        after=revision_content(work.session, practice, correction.revision),
+        correction=correction, practice=practice, before=before, after=after
     )
 
 

@@ -1,6 +1,7 @@
 """The one query behind Home, digests, email, `/sig deadlines` and `/sig pending`."""
 
 from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from datetime import date, datetime
 
 from bot.domain.actions import ActionView, overdue
@@ -42,11 +43,21 @@ def for_caller(work: UserUnitOfWork, *, with_ignored: bool = False) -> Waiting:
     Ideas are left out once their author keeps ignoring the questions about them, except
     ``with_ignored``.
     """
+    actions, helping = _actions(work)
+    return replace(
+        without_actions(work, with_ignored=with_ignored),
+        actions=actions,
+        helping=helping,
+        comment_periods=_comment_periods(work),
+    )
+
+
+def without_actions(work: UserUnitOfWork, *, with_ignored: bool = False) -> Waiting:
+    """Return the part that Home needs: no comment periods, and it pages its actions."""
     seats = seats_of(work)
     requests = list(open_requests(work, seats))
     awaited = [r.record for r in requests if _awaits_caller(work, r, seats)]
     reviews, asked_at = _reviews(work)
-    actions, helping = _actions(work)
     practices = _own_practices(work)
     returned = PracticeStatus.CHANGES_REQUESTED
     return Waiting(
@@ -56,14 +67,11 @@ def for_caller(work: UserUnitOfWork, *, with_ignored: bool = False) -> Waiting:
         meeting=next((r for r in awaited if isinstance(r, Meeting)), None),
         reviews=reviews,
         asked_at=asked_at,
-        actions=actions,
-        helping=helping,
         sections=_sections(work),
         revisions=tuple(p for p in practices if p.status is returned),
         ideas=_ideas(work, practices, with_ignored=with_ignored),
         inbox=inbox.for_caller(work),
         requests=_visible_requests(work, requests, seats),
-        comment_periods=_comment_periods(work),
     )
 
 

@@ -12,7 +12,7 @@ from bot.domain.waiting.models import RequestRecord
 from bot.services import surveys
 from bot.services.group.unit_of_work import UserUnitOfWork
 from bot.services.meetings import rsvps
-from bot.services.meetings.lookup import COMING, VotingClusters
+from bot.services.meetings.lookup import VotingClusters
 from storage import polls as poll_rows
 from storage import recommendations as recommendation_rows
 from storage.common.conditions import After
@@ -73,13 +73,11 @@ def _consultations(work: UserUnitOfWork, seats: VotingClusters) -> Iterator[Requ
 
 def _next_invitation(work: UserUnitOfWork) -> Meeting | None:
     """Return the next meeting to which the caller is invited and can still reply."""
-    upcoming = meeting_rows.MEETINGS.all(
-        work.session, sig_id=work.sig.id, status=COMING, starts_at=After(work.now)
-    )
+    meetings = meeting_rows.recent_and_future(work.session, work.sig.id, work.now)
     invited = [
         meeting
-        for meeting in upcoming
+        for meeting in meetings
         if is_open(meeting, now=work.now)
         and work.caller.actor.may_attend(meeting.number)
     ]
-    return min(invited, key=lambda m: (m.starts_at, m.number), default=None)
+    return invited[0] if invited else None

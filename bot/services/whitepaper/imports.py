@@ -203,9 +203,10 @@ def compare_with(
         _require_undecided(edition_rows.lock(session, sig.id, import_id))
         edition_rows.update_import(session, stored, state=ImportState.DISCARDED)
         new = replace(new, id=edition_rows.add_import(session, sig.id, new))
-        return _preview_for(
-            UserUnitOfWork.for_caller(caller, session, clock()), new, plan
-        )
+        work = UserUnitOfWork.for_caller(caller, session, clock())
+        if new.person_id != work.actor_id:  # it takes the file's place in the inbox
+            work.audit("suggested", "paper_import", new.id)
+        return _preview_for(work, new, plan)
 
 
 def _require_undecided(stored: PaperImport) -> None:
@@ -327,6 +328,7 @@ def discard(work: UserUnitOfWork, *, import_id: int) -> str:
         if is_outline and stored.person_id != work.actor_id:
             work.require(Permission.OUTLINE_WHITEPAPER)
         import_decisions.tell_sender(work, stored, is_outline=is_outline)
+        work.audit("discarded", "paper_import", stored.id)
     edition_rows.update_import(work.session, stored, state=ImportState.DISCARDED)
     return stored.name
 

@@ -17,7 +17,7 @@ pytestmark = pytest.mark.slow
 
 MAX_CLICKS = 3
 MAX_FIELDS = 3
-SCREEN = "*Next meeting:*"
+SCREEN = "Next meeting\n"
 
 
 class CountingUser:
@@ -91,7 +91,7 @@ def find_a_practice(user):
 
 
 def view_my_tasks(user):
-    user.type("/sig", "*Needs your attention*")
+    user.type("/sig", "Your actions")
 
 
 def complete_action(user):

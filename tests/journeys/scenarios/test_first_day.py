@@ -231,7 +231,9 @@ def test_home_and_review_command_show_same_inbox(day):
         assert part in str(home)
     day.chair.press(home, "Confirm cluster")
     day.slack.wait_until(lambda: "no vote yet" not in str(day.chair.home))
-    day.chair.press(day.chair.home, "Accept")
+    day.chair.press(day.chair.home, "Review")
+    day.slack.wait_until(lambda: day.chair.view)
+    day.chair.press(day.chair.view, "Accept")
     day.direct_message(day.bruno, "has been accepted")
 
 

@@ -22,6 +22,7 @@ from storage import scheduling as agendas
 from storage.common import audit
 from storage.group import members, sigs
 from storage.tables import RecommendationRoundRow
+from templates.overview.home import summary
 from templates.recommendations import messages as cards
 
 from support.factories import NOW
@@ -45,6 +46,10 @@ def sig(database):
         return sigs.get(session, sig.id)
 
 
+def expand(database):
+    home.turn_page(database, clock, origin=origin(), part=HomeList.REST, offset=1)
+
+
 def count_statements(database, work):
     """Return how many SQL statements ``work`` executes."""
     sent = []
@@ -65,6 +70,7 @@ def count_statements(database, work):
 def test_busy_home_needs_constant_number_of_queries(database, sig):
     chair = add_member(database, sig, Role.CHAIR, country="EE")
     add_meeting(database, sig.id)
+    expand(database)
     counts = []
     for first, size in ((1, 5), (6, 495)):
         with database.begin() as session:
@@ -124,6 +130,7 @@ def test_home_omits_other_peoples_items(database, sig):
     add_member(database, sig, Role.MEMBER, country="DK")
     with database.begin() as session:
         add_workload(session, other, actions=4, practices=4)
+    expand(database)
 
     data = screen(database).home
 
@@ -433,3 +440,21 @@ def test_unfinished_action_does_not_set_has_finished(database, sig, status):
         )
 
     assert not screen(database).home.has_finished
+
+
+@pytest.mark.parametrize(
+    ("role", "reads", "drafts"),
+    [
+        (Role.EDITOR, True, True),
+        (Role.MEMBER, True, False),
+        (Role.EXTERNAL, False, False),
+    ],
+)
+def test_paper_panel_follows_the_role(database, sig, role, reads, drafts):
+    add_member(database, sig, role)
+
+    state = screen(database)
+
+    for text in (str(render_home(state)), str(summary.paper(state.home).content())):
+        assert ("No draft yet" in text) is reads
+        assert ("Create draft" in text) is drafts

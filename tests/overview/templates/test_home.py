@@ -94,10 +94,10 @@ def test_practice_renders_in_every_status(status):
     practice = make_practice(
         status=status, content=make_content(title=EVIL), label=PracticeLabel.PROMISING
     )
-    tasks = page_of(HomeList.REVIEWS, ReviewTask(practice=practice, asked_at=NOW))
+    waiting = Waiting(reviews=(practice,), asked_at={practice.id: NOW})
 
     text = render(
-        make_home(practices=page_of(HomeList.PRACTICES, practice), reviews=tasks)
+        make_home(practices=page_of(HomeList.PRACTICES, practice), waiting=waiting)
     )
 
     assert "<!channel>" not in text.split('"home_notice"')[1].partition("divider")[2]
@@ -111,9 +111,9 @@ def test_pending_round_has_button_and_escaped_title():
         round=Round(number=1, opened_at=NOW, closes_at=NOW + timedelta(days=7)),
     )
 
-    text = render(make_home(rounds=page_of(HomeList.ROUNDS, record)))
+    text = render(make_home(waiting=Waiting(rounds=(record,))))
 
-    _, _, part = text.partition("Waiting for your cluster's response")
+    _, _, part = text.partition("Needs your attention")
     assert "recommendation_open" in part
     assert "*R-4* &lt;!channel&gt;" in part
     assert "<!channel>" not in part
@@ -124,7 +124,7 @@ def test_praise_requires_finished_action():
     worker = render(make_home(has_finished=True))
 
     assert "Well done" not in newcomer
-    assert "No open actions." in newcomer
+    assert "Your actions" not in newcomer
     assert "No open actions. Well done!" in worker
 
 
@@ -157,37 +157,66 @@ def test_unanswered_invitation_needs_attention(reply):
 
     text = summary.screen(home).text
 
-    assert ("Nothing needs your attention" in text) is bool(reply)
-    assert ("*Needs your attention*:\n*Next meeting:*" in text) is not bool(reply)
+    assert ("You're all caught up" in text) is bool(reply)
+    assert ("*You haven't replied yet.*" in text) is not bool(reply)
 
 
 def test_chair_alert_is_not_headed_by_all_clear():
     text = summary.screen(make_home(alerts=ChairAlerts(without_minutes=(2,)))).text
 
     assert "The minutes of M-2 are due" in text
-    assert "Nothing needs your attention" not in text
+    assert "You're all caught up" not in text
 
 
-def test_home_starts_with_summary_and_expands():
-    upcoming = NextMeeting(
-        meeting=make_meeting(),
-        forecast=AttendanceForecast(needed=1, silent=frozenset("a")),
+def blocks_on(home):
+    return page.view(HomeScreen(groups=(SIG,), sig=SIG, home=home)).to_dict()["blocks"]
+
+
+def test_home_has_sections_and_marks_the_reply():
+    action = OpenAction(number=1, title="Call", status=ActionStatus.OPEN)
+    home = make_home(
+        next=NextMeeting(meeting=make_meeting(), reply=Rsvp.MAYBE),
+        inbox=Inbox(sig_id=3, submitted=(make_practice(),)),
+        alerts=ChairAlerts(without_minutes=(2,)),
+        actions=page_of(HomeList.ACTIONS, action),
+        unwritten=(),
+        is_expanded=False,
     )
-    home = make_home(next=upcoming, may_submit=True, is_expanded=False)
-    message = summary.screen(home).content()["blocks"]
 
-    collapsed, expanded = (
-        page.view(HomeScreen(groups=(SIG,), sig=SIG, home=data)).to_dict()["blocks"]
-        for data in (home, replace(home, is_expanded=True))
-    )
+    blocks = blocks_on(home)
 
-    assert collapsed[1:-2] == message[1:-1]
-    assert expanded[: len(collapsed) - 2] == collapsed[:-2]
-    labels = [
-        [element["text"]["text"] for element in blocks[len(collapsed) - 2]["elements"]]
-        for blocks in (message, collapsed, expanded)
+    headers = [block["text"]["text"] for block in blocks if block["type"] == "header"]
+    assert headers[1:] == [
+        "Needs your decision",
+        "Needs your attention",
+        "Next meeting",
+        "Your actions",
+        "White paper",
     ]
-    assert labels == [["Share a practice", "More"]] * 2 + [["Share a practice", "Less"]]
+    beside = [b["accessory"]["text"]["text"] for b in blocks if "accessory" in b]
+    assert beside == ["Review", "Add notes", "Agenda", "Done"]
+    elements = [element for block in blocks for element in block.get("elements", ())]
+    assert [e["text"]["text"] for e in elements if "style" in e] == ["Maybe"]
+
+
+@pytest.mark.parametrize("is_expanded", [False, True])
+def test_sixth_task_is_behind_show_more(is_expanded):
+    waiting = Waiting(revisions=tuple(make_practice(number=n) for n in range(1, 7)))
+
+    text = render(make_home(waiting=waiting, is_expanded=is_expanded))
+
+    assert ("P-6" in text) is is_expanded
+    assert ("Show more" in text) is not is_expanded
+
+
+def test_paper_shows_edition_and_missing_sections():
+    edition = LastEdition(version="0.3", as_of=TODAY)
+
+    text = render(make_home(edition=edition, unwritten=("Q&A", "Outlook")))
+
+    assert "*Edition 0.3*" in text
+    assert "Still to write: Q&amp;A, Outlook" in text
+    assert "/whitepaper export pdf" in text
 
 
 @pytest.mark.slow
@@ -235,6 +264,8 @@ def test_full_home_fits_slack_limits():
         polls=many(HomeList.POLLS, poll),
         rounds=many(HomeList.ROUNDS, record),
         sections=many(HomeList.SECTIONS, section),
+        waiting=Waiting(polls=(poll,) * 15, rounds=(record,) * 500),
+        unwritten=("x" * 9000,) * 50,
         edition=LastEdition(version=EVIL, as_of=TODAY),
         alerts=ChairAlerts(
             without_owner=tuple(range(1, 500)),
@@ -243,7 +274,7 @@ def test_full_home_fits_slack_limits():
             missed=4,
         ),
         inbox=Inbox(sig_id=3, submitted=(practice,) * 500),
-        first_steps=FirstSteps(has_meeting=False, has_invited=False, has_cluster=False),
+        first_steps=FirstSteps(has_invited=False, has_cluster=False),
         may_submit=True,
         may_record=True,
     )
@@ -252,6 +283,9 @@ def test_full_home_fits_slack_limits():
     screen = HomeScreen(groups=others, sig=replace(SIG, id=3), home=home)
     view = page.view(screen, notice="x" * 9000).to_dict()
     playground_validation.check_view(view, kind="home")
+
+    for reply in (summary.screen, summary.meetings, summary.paper):
+        playground_validation.check_blocks(reply(home).content()["blocks"])
 
     assert len(view["blocks"]) <= 100
     assert len(json.dumps(view)) < 100_000

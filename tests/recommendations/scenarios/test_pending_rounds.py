@@ -83,7 +83,7 @@ def test_cluster_replies_from_home(slack, convenor, member):
     member.fill({"reason": "Who pays for it?"})
     assert member.submit().errors == {}
 
-    slack.wait_until(lambda: "Nothing needs your attention" in str(member.home))
+    slack.wait_until(lambda: "all caught up" in str(member.home))
     assert position(convenor).reason == "Who pays for it?"
     assert slack.complaints == []
 

@@ -25,7 +25,9 @@ def test_changes_appear_in_draft_diff_and_history(slack, convenor):
     draft(slack, chair)
     accept_practice(slack, member, chair)
     draft(slack, chair)
-    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*What changed:* New: P-1."))
+    slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "*What changed:* New: P-1 “")
+    )
 
     reply = run_command(slack, member, "diff", "Changes from edition 0.1 to 0.2")
     channel = slack.workspace.direct_channel(member.id).id

@@ -42,7 +42,7 @@ def test_mention_gets_ephemeral_summary_with_buttons(slack, bot, sig, meeting):
     slack.wait_until(lambda: messages_with(member, CHANNEL, "your attention"))
     answer = messages_with(member, CHANNEL, "your attention")[-1]
     assert answer.ephemeral
-    assert "*Next meeting:* *M-1: Monthly meeting*" in answer.text
+    assert "Next meeting\n*M-1: Monthly meeting*" in answer.text
     assert member.press(answer, "More").ok
     slack.wait_until(lambda: messages_with(member, CHANNEL, "I look after *"))
     more = messages_with(member, CHANNEL, "I look after *")[-1]

@@ -15,7 +15,8 @@ from bot.slack.home_tabs import HomeTabs
 from storage.group import sigs
 from templates.overview.home import page
 
-from support.clocks import RunningClock
+from support.clocks import Clock, RunningClock
+from support.factories import NOW
 from support.groups import TEAM, assign_role
 from support.home_group import add_workload
 from support.meeting_group import add_meeting, seat_members
@@ -112,14 +113,15 @@ def test_rsvp_from_home(slack, sig, meeting):
     assert slack.complaints == []
 
 
+@pytest.mark.parametrize("clock", [Clock(NOW)])  # the workload is due in that month
 def test_action_is_completed_from_home(slack, convenor, sig):
     add_work(convenor, "UMEMBER", actions=3)
     member = open_expanded(slack, "UMEMBER")
-    assert "*Your actions* (3)" in view_text(member.home)
+    assert "*A-2* 2 A title" in view_text(member.home)
 
     assert member.press(member.home, "Done", value=f"{sig.id}:2").ok
 
-    wait_for_home(slack, member, "*Your actions* (2)")
+    slack.wait_until(lambda: f"'{sig.id}:2'" not in str(member.home))
     slack.wait_until(lambda: notice(member.home) or member.view)
     assert "A-2" in notice(member.home)
     assert slack.complaints == []
@@ -128,11 +130,9 @@ def test_action_is_completed_from_home(slack, convenor, sig):
 @pytest.mark.slow
 def test_cards_and_forms_open_from_home(slack, sig, meeting):
     member = open_expanded(slack, "UMEMBER")
-    assert member.press(member.home, "Next meeting").ok
+    assert member.press(member.home, "Agenda").ok
     slack.wait_until(lambda: member.view is not None)
-    assert "M-1: Monthly meeting" in view_text(member.view)
-    assert member.press(member.view, "Not attending").ok
-    slack.wait_until(lambda: "You're not attending" in view_text(member.view))
+    assert "M-1" in view_text(member.view)
     member.close_view()
 
     for button, form in (
@@ -166,8 +166,8 @@ def test_home_is_refreshed_after_others_changes(slack, convenor, clock, sig, mee
 
     convenor.tick()
 
-    wait_for_home(slack, other, "*Attending: 1 of 2 clusters*")
-    wait_for_home(slack, watcher, "*Attending: 1 of 2 clusters*")
+    wait_for_home(slack, other, "Confirmed so far: 1 of 2 clusters")
+    wait_for_home(slack, watcher, "Confirmed so far: 1 of 2 clusters")
     assert publish_count(slack, "UWATCH") == before + 1
     assert "Thank you." in notice(member.home)
 
@@ -259,16 +259,14 @@ def test_rate_limited_publish_falls_back_to_direct_message(
 def test_long_list_keeps_its_page(slack, convenor, clock, sig):
     add_work(convenor, "UMEMBER", actions=30)
     member = open_expanded(slack, "UMEMBER")
-    assert "*Your actions*, 1 to 10 of 24" in view_text(member.home)
+    assert "1 to 10 of 24" in view_text(member.home)
 
-    member.press(member.home, "More (14)")
+    member.press(member.home, "Next")
 
-    wait_for_home(slack, member, "*Your actions*, 11 to 20 of 24")
-    assert "*Your actions*" not in view_text(open_home(slack, "UMEMBER").home)
-    member.press(member.home, "More")
-    wait_for_home(slack, member, "*Your actions*, 11 to 20 of 24")
-    member.press(member.home, "Back")
-    wait_for_home(slack, member, "*Your actions*, 1 to 10 of 24")
+    wait_for_home(slack, member, "11 to 20 of 24")
+    assert "11 to 20 of 24" in view_text(open_home(slack, "UMEMBER").home)
+    member.press(member.home, "Previous")
+    wait_for_home(slack, member, "1 to 10 of 24")
 
 
 def test_member_of_several_groups_switches_group(slack, convenor, sig, meeting):

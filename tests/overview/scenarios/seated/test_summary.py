@@ -12,14 +12,18 @@ from support.groups import TEAM
 from support.home_group import add_workload
 
 CHANNEL = "CSIG"
-BARE_COMMANDS = ("/sig", "/meeting", "/whitepaper")
+MEETING = ["Agenda", "Attending", "Maybe", "Not attending", "Send a substitute"]
 
 
 def summary_for(slack, person, command):
     """Type a bare command and return the summary."""
 
     def screens():
-        return [m for m in person.messages(CHANNEL) if "home_more" in str(m.blocks)]
+        return [
+            m
+            for m in person.messages(CHANNEL)
+            if m.ephemeral and "header" in str(m.blocks)
+        ]
 
     before = len(screens())
     person.command(command, channel=CHANNEL)
@@ -37,27 +41,36 @@ def labels(message):
     ]
 
 
-@pytest.mark.parametrize("command", BARE_COMMANDS)
-def test_bare_command_shows_summary_with_buttons(
-    slack, convenor, sig, meeting, command
-):
+@pytest.mark.parametrize(
+    ("command", "expected", "press"),
+    [
+        (
+            "/sig",
+            [*MEETING, "Share a practice", "More"],
+            ("Attending", "You're attending."),
+        ),
+        (
+            "/meeting",
+            [*MEETING, "All meetings", "All commands"],
+            ("All commands", "/meeting next"),
+        ),
+        (
+            "/whitepaper",
+            ["Share a practice", "All commands"],
+            ("All commands", "/whitepaper status"),
+        ),
+    ],
+)
+@pytest.mark.usefixtures("meeting")
+def test_bare_command_shows_its_own_subject(slack, command, expected, press):
     member = slack.person("UMEMBER")
+    label, answer = press
 
     message = summary_for(slack, member, command)
 
-    assert message.ephemeral
-    assert len(message.text.splitlines()) <= 5
-    expected = [
-        "Attending",
-        "Maybe",
-        "Not attending",
-        "Send a substitute",
-        "Share a practice",
-        "More",
-    ]
     assert labels(message) == expected
-    member.press(message, "Attending")
-    slack.wait_until(lambda: messages_with(member, CHANNEL, "You're attending."))
+    member.press(message, label)
+    slack.wait_until(lambda: messages_with(member, CHANNEL, answer))
 
 
 @pytest.mark.slow
@@ -71,10 +84,10 @@ def test_pending_action_is_completed_with_one_click(slack, convenor, sig):
 
     message = summary_for(slack, member, "/sig")
 
-    assert "(plus 2 other items under *More*)" in message.text
-    member.press(message, "Done")
+    assert labels(message).count("Done") == 3
+    member.press(message, "Done", value=f"{sig.id}:1")
     slack.wait_until(lambda: messages_with(member, CHANNEL, "A-1 is done"))
-    assert "(plus 1 other item under *More*)" in summary_for(slack, member, "/sig").text
+    assert labels(summary_for(slack, member, "/sig")).count("Done") == 2
 
 
 def test_only_chair_sees_alert_line(slack, convenor, sig, meeting):
@@ -85,8 +98,8 @@ def test_only_chair_sees_alert_line(slack, convenor, sig, meeting):
     with convenor.deps.db.begin() as session:
         add_workload(session, caller, actions=1, first=5)  # every fifth has no owner
 
-    assert "without an owner" in summary_for(slack, chair, "/meeting").text
-    assert "without an owner" not in summary_for(slack, member, "/meeting").text
+    assert "without an owner" in summary_for(slack, chair, "/sig").text
+    assert "without an owner" not in summary_for(slack, member, "/sig").text
 
 
 def test_newcomer_is_invited_to_join(slack, convenor, sig):

@@ -1,0 +1,130 @@
+"""The titled parts of Home, which the replies to bare commands share."""
+
+from collections.abc import Iterator, Sequence
+from itertools import islice
+from typing import NamedTuple
+
+from slack_sdk.models.blocks import Block
+
+from bot.domain.meetings.rsvps import is_open
+from bot.domain.overview.home import (
+    Home,
+    ReviewTask,
+)
+from templates import inbox as inbox_views
+from templates.common import buttons
+from templates.common.forms import note
+from templates.common.messages import (
+    Content,
+    blocks_of,
+    section,
+    truncate_list,
+)
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import count, long_date
+from templates.group.checklist import step_rows
+from templates.meetings import cards as meeting_cards
+from templates.meetings import rsvps as rsvp_views
+from templates.overview.home import rows
+
+ATTENTION = "Needs your attention"
+PREVIEW_ROWS = 5
+_MAX_TITLES = 4
+_TITLE = 80
+
+
+class Panel(NamedTuple):
+    """A title and the blocks below it; without blocks it is not shown."""
+
+    title: str
+    blocks: Sequence[Block]
+
+
+def needs(home: Home, *, limit: int, more: Content) -> list[Panel]:
+    """Return what needs the user; ``more`` follows if tasks exceed the ``limit``."""
+    tasks = [*islice(_tasks(home), limit + 1)]
+    shown = blocks_of(tasks[:limit], more if len(tasks) > limit else None)
+    steps = step_rows(home.first_steps, home.sig.id)
+    # Invitations and actions have their own panels, but they do need attention.
+    if not (shown or steps or home.inbox or home.waiting.meeting or home.actions.total):
+        shown = [section("You're all caught up.")]
+    return [
+        Panel("Get started", steps),
+        Panel(inbox_views.HEADING, inbox_views.rows(home.inbox)),
+        Panel(ATTENTION, shown),
+    ]
+
+
+def _tasks(home: Home) -> Iterator[Block]:
+    """Yield the user's tasks, first those with a deadline."""
+    waiting = home.waiting
+    yield from rows.open_surveys(home)
+    yield from (rows.poll(poll, home.sig.id) for poll in waiting.polls)
+    yield from map(rows.recommendation, waiting.rounds)
+    if home.alerts:
+        yield from rows.chair_alerts(home, home.alerts)
+    yield from (rows.unwritten_section(part, home.today) for part in waiting.sections)
+    for item in waiting.reviews:
+        yield rows.review(ReviewTask(practice=item, asked_at=waiting.asked_at[item.id]))
+    yield from map(rows.practice, (*waiting.revisions, *waiting.ideas))
+
+
+def meeting(home: Home) -> Panel:
+    """Show the next meeting, with the user's reply marked."""
+    title = "Next meeting"
+    if home.next is None:
+        schedule = buttons.button("Schedule", buttons.SCHEDULE, home.sig.id)
+        text = "You have no upcoming meetings."
+        return Panel(title, [section(text, schedule if home.may_schedule else None)])
+    upcoming = home.next.meeting
+    command = f"/meeting agenda {upcoming.ref}"
+    agenda = buttons.button("Agenda", buttons.OPEN, home.sig.id, argument=command)
+    details = section(meeting_cards.summary(upcoming), agenda)
+    if not is_open(upcoming, now=home.as_of):
+        return Panel("Current meeting", [details])
+    status = f"*{rsvp_views.own_reply(home.next.reply, home.next.represented_by)}*"
+    forecast = home.next.forecast
+    if forecast.coming:
+        clusters = count(forecast.seats, "cluster")
+        status += f" Confirmed so far: {len(forecast.coming)} of {clusters}."
+    replies = rsvp_views.buttons(upcoming, home.next.reply)
+    return Panel(title, [details, section(status), replies])
+
+
+def actions(home: Home, *footer: Content, limit: int | None = None) -> Panel:
+    """Show the user's open actions, or the first of them."""
+    page = home.actions
+    lines: list[Block] = [rows.action_row(home, item) for item in page.items[:limit]]
+    if len(lines) < page.total:
+        last = page.offset + len(lines)
+        lines.append(note(f"{page.offset + 1} to {last} of {page.total}"))
+    return Panel("Your actions", blocks_of(lines, footer))
+
+
+def paper(home: Home) -> Panel:
+    """Show the latest edition and the sections that are missing."""
+    title = "White paper"
+    if home.unwritten is None:
+        return Panel(title, ())
+    sig_id = home.sig.id
+    first, second = buttons.INTENT_ACTIONS
+    lines = ["No draft yet. It will be built from the practices that members share."]
+    steps = []
+    if edition := home.edition:
+        lines = [f"*Edition {mrkdwn(edition.version)}* · {long_date(edition.as_of)}"]
+        export = "/whitepaper export pdf"
+        steps.append(buttons.button("Open", first, sig_id, argument=export))
+    if home.may_draft:
+        steps.append(buttons.button("Create draft", buttons.DRAFT, sig_id))
+    if edition or home.may_draft:
+        status = "/whitepaper status"
+        steps.append(buttons.button("View status", second, sig_id, argument=status))
+        lines.append(_missing(home.unwritten))
+    return Panel(title, blocks_of("\n".join(lines), steps))
+
+
+def _missing(unwritten: Sequence[str]) -> str:
+    if not unwritten:
+        return "All required sections have been written."
+    titles = [mrkdwn(truncate(title, _TITLE)) for title in unwritten]
+    return f"Still to write: {', '.join(truncate_list(titles, _MAX_TITLES))}"
