@@ -18,6 +18,7 @@ from templates.meetings import formatting as meeting_formatting
 from templates.overview import digests as digest_views
 from templates.overview.home import summary
 
+_MAX_BLOCKS = 50
 _MAX_ROWS = 5
 _TITLE = 200
 _NAMES = 1500
@@ -92,7 +93,8 @@ def recap(
     if not rows:
         head = f"No meetings, decisions or new practices since {long_date(since)}."
     more = buttons.button("More", buttons.MORE, home.sig.id)
-    return _listing(home.sig, head, rows, *summary.lines(home, more))
+    room = _MAX_BLOCKS - len([head, *rows])
+    return _listing(home.sig, head, rows, *summary.lines(home, more)[:room])
 
 
 def without_practice(sig: Sig, names: Sequence[str], *, has_clusters: bool) -> Post:

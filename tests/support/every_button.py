@@ -233,6 +233,9 @@ def _unseen_buttons(sig_id):
                 "untracked",
             )
         },
+        **dict.fromkeys(
+            (inbox.OPEN_FILE, inbox.OPEN_CONFLICT), f'{{"i": 1, "g": {sig_id}}}'
+        ),
         "whitepaper_settle_saved": f"{sig_id}:1:stored:0123",
         "whitepaper_settle_file": f"{sig_id}:1:file:0123",
         "edition_publish": f'{{"g": {sig_id}}}',

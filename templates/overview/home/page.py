@@ -96,18 +96,23 @@ def _group_menu(groups: Sequence[Sig], selected: Sig) -> Block:
 
 def _home(home: Home) -> Iterator[Content]:
     yield rows.share_button(home)
-    yield buttons.button("Help", buttons.HELP, home.sig.id)
     for title, blocks in _panels(home):
         if blocks:
             yield DividerBlock(), HeaderBlock(text=title), blocks
-    yield DividerBlock(), search_views.field(home.sig.id)
+    yield DividerBlock(), _footer(home), search_views.field(home.sig.id)
+
+
+def _footer(home: Home) -> Iterator[Content]:
     if not home.is_expanded:
-        yield _expand_button("More")
+        yield section("Your practices, your data and help", _expand_button("More"))
         return
-    yield button("Less", buttons.BEFORE, HomePageButton(part=HomeList.REST, offset=0))
+    if home.actions.total:
+        yield buttons.button("Manage actions", buttons.ACTIONS, home.sig.id)
     if home.may_record:
         yield buttons.button("New action", buttons.NEW_ACTION, home.sig.id)
     yield button("My data", privacy_views.MINE, home.sig.id)
+    yield buttons.button("Help", buttons.HELP, home.sig.id)
+    yield button("Less", buttons.BEFORE, HomePageButton(part=HomeList.REST, offset=0))
 
 
 def _expand_button(label: str) -> ButtonElement:
@@ -123,17 +128,11 @@ def _panels(home: Home) -> Iterator[Panel]:
         yield from panels.needs(home, limit=panels.PREVIEW_ROWS, more=more)
     if home.first_steps.has_meeting:  # until then, the checklist offers to schedule one
         yield panels.meeting(home)
-    yield panels.actions(home, _below_actions(home))
+    praise = "No open actions. Well done!" if home.has_finished else None
+    yield panels.actions(home, _pager(home.actions), praise)
     yield panels.paper(home)
     if home.is_expanded:
         yield from _other_records(home)
-
-
-def _below_actions(home: Home) -> Content:
-    if home.actions.total:
-        manage = buttons.button("Manage actions", buttons.ACTIONS, home.sig.id)
-        return *_pager(home.actions), manage
-    return "No open actions. Well done!" if home.has_finished else None
 
 
 def _other_records(home: Home) -> Iterator[Panel]:

@@ -60,7 +60,7 @@ def _tasks(home: Home) -> Iterator[Block]:
     waiting = home.waiting
     yield from rows.open_surveys(home)
     yield from (rows.poll(poll, home.sig.id) for poll in waiting.polls)
-    yield from map(rows.recommendation, waiting.rounds)
+    yield from (rows.recommendation(item, home.sig.zone) for item in waiting.rounds)
     if home.alerts:
         yield from rows.chair_alerts(home, home.alerts)
     yield from (rows.unwritten_section(part, home.today) for part in waiting.sections)
@@ -83,12 +83,12 @@ def meeting(home: Home) -> Panel:
     if not is_open(upcoming, now=home.as_of):
         return Panel("Current meeting", [details])
     status = f"*{rsvp_views.own_reply(home.next.reply, home.next.represented_by)}*"
+    blocks = blocks_of(details, status, rsvp_views.buttons(upcoming, home.next.reply))
     forecast = home.next.forecast
     if forecast.coming:
         clusters = count(forecast.seats, "cluster")
-        status += f" Confirmed so far: {len(forecast.coming)} of {clusters}."
-    replies = rsvp_views.buttons(upcoming, home.next.reply)
-    return Panel(title, [details, section(status), replies])
+        blocks.append(note(f"Attending: {len(forecast.coming)} of {clusters}"))
+    return Panel(title, blocks)
 
 
 def actions(home: Home, *footer: Content, limit: int | None = None) -> Panel:

@@ -166,11 +166,11 @@ def poll(item: Poll, sig_id: int) -> SectionBlock:
     return _row(text, open_button)
 
 
-def recommendation(record: RecommendationRecord) -> SectionBlock:
+def recommendation(record: RecommendationRecord, zone: str = "UTC") -> SectionBlock:
     """Show a recommendation that the user's cluster has not responded to."""
     text = recommendation_modals.ref_and_title(record)
     if record.round is not None:
-        until = reader_time(record.round.closes_at)
+        until = wording.deadline(record.round.closes_at, zone)
         text += f"\nRespond by {until}"
     return _row(text, recommendation_messages.open_button(record))
 

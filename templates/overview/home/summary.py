@@ -58,7 +58,7 @@ def paper(home: Home) -> Post:
         text = "Only the group's members can read drafts of the white paper."
         return _post(home, text, rows.share_button(home))
     waiting = home.waiting
-    tasks = [rows.recommendation(record) for record in waiting.rounds]
+    tasks = [rows.recommendation(record, home.sig.zone) for record in waiting.rounds]
     tasks += [rows.unwritten_section(part, home.today) for part in waiting.sections]
     inbox = replace(home.inbox, clusters=(), overdue_actions=())
     decisions = Panel(inbox_views.HEADING, inbox_views.rows(inbox))

@@ -226,7 +226,8 @@ def test_home_and_review_command_show_same_inbox(day):
 
     inbox = day.stage.ephemeral(day.chair, "Needs your decision")
     home = day.home(day.chair, "Calls after discharge")
-    for part in ("(2)", "Calls after discharge", "Example Health Porto", "no vote yet"):
+    assert "(2)" in inbox.text
+    for part in ("Calls after discharge", "Example Health Porto", "no vote yet"):
         assert part in inbox.text
         assert part in str(home)
     day.chair.press(home, "Confirm cluster")

@@ -194,7 +194,7 @@ def test_home_has_sections_and_marks_the_reply():
         "White paper",
     ]
     beside = [b["accessory"]["text"]["text"] for b in blocks if "accessory" in b]
-    assert beside == ["Review", "Add notes", "Agenda", "Done"]
+    assert beside == ["Review", "Add notes", "Agenda", "Done", "More"]
     elements = [element for block in blocks for element in block.get("elements", ())]
     assert [e["text"]["text"] for e in elements if "style" in e] == ["Maybe"]
 

@@ -214,3 +214,39 @@ def test_unreadable_place_has_a_button_to_its_form(slack, scene):
     slack.wait_until(lambda: chair.view is not None)
     chair.fill({"nuts": "Tartu"})
     assert chair.submit().errors == {}
+
+
+def review_on_home(scene, words):
+    """Open the only item in the chair's inbox, and return its modal."""
+    chair = scene.chair
+    chair.open_home()
+    scene.slack.wait_until(lambda: words in str(chair.home))
+    chair.press(chair.home, "Review")
+    scene.slack.wait_until(lambda: chair.view)
+    return chair.view
+
+
+def test_suggestions_are_applied_from_home(scene):
+    other = scene.slack.person("UOTHER")
+    scene.send(other, scene.draft().replace("Nurses was", "Nurses were"))
+    other.press(scene.message(other, "1 changed practice"), "Send to the editors")
+    scene.message(scene.chair, "<@UOTHER> suggests")
+
+    scene.chair.press(review_on_home(scene, "Suggested changes"), "Apply suggestions")
+
+    scene.slack.wait_until(lambda: "Imported:" in str(scene.chair.view))
+    assert "Nurses were" in scene.content(1).description
+
+
+def test_conflict_is_opened_from_home(scene, editor):
+    markdown = scene.draft()
+    for person, words in ((scene.chair, "state pays"), (editor, "city pays")):
+        scene.send(person, markdown.replace("region pays", words))
+        person.press(
+            scene.message(person, "whitepaper_import_take"), "whitepaper_import_take"
+        )
+        scene.message(
+            person, "Imported" if person is scene.chair else "whitepaper_settle"
+        )
+
+    assert "city" in str(review_on_home(scene, "Conflicting versions"))

@@ -9,16 +9,19 @@ from bot.cli.application import app
 from bot.domain.common.errors import InvalidInputError, NotAllowedError
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Role
+from bot.domain.inbox import PaperRequestKind
 from bot.domain.recommendations.amendments import ChangeKind, Wording
 from bot.domain.whitepaper import PUBLISHED
 from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
 from bot.domain.whitepaper.markers import parse_draft
 from bot.domain.whitepaper.tracking import KnownNames
-from bot.services import practices
+from bot.services import inbox, practices
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.recommendations.amendments import amend
 from bot.services.whitepaper import editions as whitepaper
-from bot.services.whitepaper import import_bases, imports
+from bot.services.whitepaper import import_bases, import_suggestions, imports
+from storage.common.statements import delete_rows, update_rows
+from storage.tables import AuditEventRow, PaperImportRow
 from storage.whitepaper import comments as comment_rows
 from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents.template_sources import CustomTemplates
@@ -31,6 +34,7 @@ from support.corrected_paper import (
     STATEMENT,
     seed_records,
 )
+from support.factories import NOW
 
 TABLE_LAYOUT = """{% set c = box.content %}
 #### {{ box.ref }}: {{ c.title }} {{ box.number | string | anchor("p") }}
@@ -406,6 +410,50 @@ def test_editors_new_purpose_goes_to_the_chair(paper):
         resolve(paper, ConflictSide.FROM_FILE)
     resolve(paper, ConflictSide.FROM_FILE, paper.chair)
     assert paper.purpose() == f"{PURPOSE}\n\nWe meet monthly."
+
+
+def in_inbox(paper, caller):
+    pending = inbox.read(paper.group.database, paper.group.clock, caller)
+    return [request.kind for request in pending.paper_requests]
+
+
+def test_new_purpose_and_title_wait_only_for_the_chair(paper):
+    editor = paper.group.add(Role.EDITOR, "UTWO")
+    text = paper.draft().replace("paper together.", "paper jointly.")
+    paper.import_draft(text.replace("\n# ", "\n# New ", 1), editor)
+
+    assert in_inbox(paper, editor) == []
+    assert in_inbox(paper, paper.chair) == [
+        PaperRequestKind.OUTLINE,
+        PaperRequestKind.PURPOSE,
+    ]
+    resolve(paper, ConflictSide.FROM_FILE, paper.chair)
+    assert in_inbox(paper, paper.chair) == [PaperRequestKind.OUTLINE]
+
+
+def test_members_file_waits_for_editors_only_once_it_is_sent(paper):
+    editor = paper.group.add(Role.EDITOR, "UTWO")
+    member = paper.group.add(Role.MEMBER, "UTHREE")
+    given = paper.group.database, paper.group.clock
+    data = paper.draft().replace("Nurses was", "Nurses were").encode()
+
+    # The second file takes the id of the first, which has expired.
+    for _ in range(2):
+        file = import_suggestions.preview_suggestions(
+            *given, member, file_name="a.md", data=data
+        )
+        assert in_inbox(paper, editor) == []
+        import_suggestions.send_suggestions(*given, member, import_id=file.import_id)
+        assert in_inbox(paper, editor) == [PaperRequestKind.SUGGESTIONS]
+        assert in_inbox(paper, member) == []
+        with paper.group.database.begin() as session:
+            delete_rows(session, PaperImportRow, id=file.import_id)
+            update_rows(
+                session,
+                AuditEventRow,
+                {"created_at": NOW.replace(year=2000)},
+                verb="suggested",
+            )
 
 
 @pytest.mark.parametrize(

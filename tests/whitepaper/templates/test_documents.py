@@ -24,6 +24,7 @@ from bot.domain.practices import (
     TransferReadiness,
 )
 from bot.domain.whitepaper import Edition, EditionState, Paper
+from bot.domain.whitepaper.changes import with_titles
 from templates.whitepaper.documents import drafts as documents
 
 from support.factories_paper import (
@@ -443,6 +444,9 @@ def test_change_creates_next_edition(corpus):
 
     assert (draft.version, draft.as_of) == ("0.2", LATER)
     assert draft.edition.summary == "Removed: P-1. Updated: R-9."
+    title = next(r.title for r in snapshot.recommendations if r.number == 9)
+    titled = with_titles(draft.edition.summary, updated)
+    assert titled == f"Removed: P-1. Updated: R-9 “{title}”."
     assert "Earlier editions" not in draft.markdown  # 0.1 was only a draft
     assert redraft.files() == draft.files()
 

@@ -1,10 +1,14 @@
 """Messages to the bot in a channel, a thread or a direct message."""
 
 import pytest
+from slack_sdk import WebClient
+from slack_sdk.models.views import View
 
 from bot.domain.common.permissions import Role
 from bot.domain.group.models import Sig
 from storage.group import sigs
+from templates.common import buttons
+from templates.common.messages import row
 
 from support.forms import messages_with
 from support.groups import TEAM, assign_role
@@ -239,8 +243,12 @@ def test_reply_buttons_keep_their_group(slack, convenor, sig):
     slack.wait_until(lambda: member.home is not None)
     member.choose(member.home, "home_group", str(second.id))
     slack.wait_until(lambda: member.home["private_metadata"].startswith('{"g":2'))
-    member.press(member.home, "More")
-    slack.wait_until(lambda: "'Less'" in str(member.home))
+    # Home no longer has this button, but a tab that was published earlier does.
+    earlier = row(buttons.button("Next meeting", buttons.MEETING, second.id))
+    metadata = member.home["private_metadata"]
+    view = View(type="home", blocks=earlier, private_metadata=metadata)
+    client = WebClient(slack.bot_token, base_url=slack.api_url)
+    client.views_publish(user_id=member.id, view=view)
     slack.faults.refuse("fatal_error", method="views.open")
     member.press(member.home, "Next meeting")
     card = wait_for_dm(slack, member, "Of the second")

@@ -17,6 +17,7 @@ from templates.overview.home import page
 
 from support.clocks import Clock, RunningClock
 from support.factories import NOW
+from support.forms import messages_with
 from support.groups import TEAM, assign_role
 from support.home_group import add_workload
 from support.meeting_group import add_meeting, seat_members
@@ -166,8 +167,8 @@ def test_home_is_refreshed_after_others_changes(slack, convenor, clock, sig, mee
 
     convenor.tick()
 
-    wait_for_home(slack, other, "Confirmed so far: 1 of 2 clusters")
-    wait_for_home(slack, watcher, "Confirmed so far: 1 of 2 clusters")
+    wait_for_home(slack, other, "Attending: 1 of 2 clusters")
+    wait_for_home(slack, watcher, "Attending: 1 of 2 clusters")
     assert publish_count(slack, "UWATCH") == before + 1
     assert "Thank you." in notice(member.home)
 
@@ -305,3 +306,18 @@ def test_newcomer_joins_from_home(slack, convenor, sig, meeting):
 def submit_welcome(slack, person):
     assert person.view["callback_id"] == "members_welcome"
     assert person.submit().errors == {}
+
+
+@pytest.mark.slow
+def test_paper_is_drafted_and_opened_from_home(slack, sig):
+    chair = open_home(slack, "UCHAIR")
+    chair.press(chair.home, "Create draft")
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "*Edition 0.1*"))
+
+    member = open_home(slack, "UMEMBER")
+    member.press(member.home, "Open")
+
+    slack.wait_until(lambda: any(m.files for m in member.direct_messages()))
+    member.press(member.home, "View status")
+    slack.wait_until(lambda: "0.1" in str(member.view))
+    assert slack.complaints == []
