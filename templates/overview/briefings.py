@@ -18,7 +18,6 @@ from templates.meetings import formatting as meeting_formatting
 from templates.overview import digests as digest_views
 from templates.overview.home import summary
 
-_MAX_BLOCKS = 50
 _MAX_ROWS = 5
 _TITLE = 200
 _NAMES = 1500
@@ -93,8 +92,9 @@ def recap(
     if not rows:
         head = f"No meetings, decisions or new practices since {long_date(since)}."
     more = buttons.button("More", buttons.MORE, home.sig.id)
-    room = _MAX_BLOCKS - len([head, *rows])
-    return _listing(home.sig, head, rows, *summary.lines(home, more)[:room])
+    return summary.fit_blocks(
+        _listing(home.sig, head, rows, *summary.lines(home, more))
+    )
 
 
 def without_practice(sig: Sig, names: Sequence[str], *, has_clusters: bool) -> Post:

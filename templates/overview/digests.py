@@ -1,9 +1,8 @@
 """The weekly digest: everything that needs one person's attention, with buttons."""
 
-from collections.abc import Iterable, Iterator, Sequence
-from dataclasses import replace
+from collections.abc import Iterable, Iterator
 
-from slack_sdk.models.blocks import Block, ButtonElement
+from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.actions.reminders import DIGEST_OTHERS_LIMIT
 from bot.domain.group.models import Sig
@@ -12,7 +11,6 @@ from bot.domain.overview.digests import Digest
 from templates import inbox as inbox_views
 from templates.actions import formatting as action_formatting
 from templates.actions import reminders as action_reminders
-from templates.common.combined import MAX_BLOCKS, fits
 from templates.common.messages import (
     Content,
     Post,
@@ -27,6 +25,7 @@ from templates.meetings import rsvps as rsvp_views
 from templates.minutes.buttons import OpenMinutesButton
 from templates.minutes.live import MINUTES
 from templates.overview.home import rows
+from templates.overview.home.summary import fit_blocks
 from templates.polls import messages as poll_messages
 from templates.practices import buttons as practice_buttons
 from templates.practices.buttons import button as practice_button
@@ -74,25 +73,13 @@ def digest(data: Digest) -> Post:
         setting_buttons(data.sig, PAUSE, STOP),
         text=f"{head}\n{_summary_line(data)}",
     )
-    return _fit_blocks(post, ())
+    return fit_blocks(post)
 
 
 def with_deferred(summary: Post, deferred: Iterable[Post | None]) -> Post:
     """Add the messages that were deferred to this digest, without duplicates."""
     distinct = {post.text: post for post in deferred if post}
-    return _fit_blocks(summary, [b for post in distinct.values() for b in post.blocks])
-
-
-def _fit_blocks(summary: Post, added: Sequence[Block]) -> Post:
-    """Insert blocks above the last row, leaving any overflow to the Home tab."""
-    *blocks, last = summary.blocks
-    fitting = list(blocks)
-    while fitting and not fits((*fitting, *added, last)):
-        fitting.pop()
-    if len(fitting) < len(blocks):
-        blocks = [*fitting, section("There's more on my Home tab.")]
-    order = (*blocks, *added, last) if blocks else (last, *added)
-    return replace(summary, blocks=order[: MAX_BLOCKS + 1])
+    return fit_blocks(summary, [b for post in distinct.values() for b in post.blocks])
 
 
 def _missed(data: Digest) -> Iterator[Content]:

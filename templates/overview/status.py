@@ -173,7 +173,7 @@ def _head(status: GroupStatus) -> _Part:
 def _meeting(status: GroupStatus) -> _Part:
     meeting = status.meeting
     if meeting is None:
-        yield "*Next meeting:* none scheduled."
+        yield "No meeting is scheduled."
         if status.leaders is not None:
             yield _button(status, "Schedule a meeting", "/meeting schedule")
         return
@@ -202,7 +202,7 @@ def _practices(status: GroupStatus) -> _Part:
 def _actions(status: GroupStatus) -> _Part:
     actions = status.actions
     if not actions.open:
-        yield "*Action items:* none open."
+        yield "There are no open action items."
         return
     stuck = {"overdue": actions.overdue, "blocked": actions.blocked}
     problems = tally(stuck | {"without an owner": actions.without_owner})
@@ -264,7 +264,7 @@ def _clusters(status: GroupStatus) -> _Part:
 
 def _networks(status: GroupStatus) -> _Part:
     if not status.networks:
-        yield "*Networks:* none listed."
+        yield "No networks have been added yet."
         yield f"{_ADVICE_PREFIX} Add the ones you work with."
         yield _button(status, "Show networks", "/sig networks")
         return

@@ -10,6 +10,7 @@ from bot.domain.overview.home import (
 )
 from templates import inbox as inbox_views
 from templates.common import buttons
+from templates.common.combined import MAX_BLOCKS, fits
 from templates.common.forms import note
 from templates.common.help import ALL
 from templates.common.messages import (
@@ -18,6 +19,7 @@ from templates.common.messages import (
     blocks_of,
     button,
     fallback_text,
+    section,
 )
 from templates.common.text import mrkdwn
 from templates.overview.home import panels, rows
@@ -67,6 +69,18 @@ def paper(home: Home) -> Post:
     return _post(home, content, rows.share_button(home), every)
 
 
+def fit_blocks(summary: Post, added: Sequence[Block] = ()) -> Post:
+    """Insert blocks above the last row, leaving any overflow to the Home tab."""
+    *blocks, last = summary.blocks
+    fitting = list(blocks)
+    while fitting and not fits((*fitting, *added, last)):
+        fitting.pop()
+    if len(fitting) < len(blocks):
+        blocks = [*fitting, section(_MORE)]
+    order = (*blocks, *added, last) if blocks else (last, *added)
+    return replace(summary, blocks=order[: MAX_BLOCKS + 1])
+
+
 def _attention(tasks: Sequence[Block]) -> Panel:
     more = note(_MORE) if len(tasks) > PREVIEW_ROWS else None
     return Panel(panels.ATTENTION, blocks_of(tasks[:PREVIEW_ROWS], more))
@@ -83,4 +97,4 @@ def _post(home: Home, *content: Content) -> Post:
     blocks = blocks_of(content)
     texts = (b.text for b in blocks if isinstance(b, SectionBlock | HeaderBlock))
     text = fallback_text(name, *(t.text for t in texts if t and t.text))
-    return Post(text=text, blocks=[note(name), *blocks])
+    return fit_blocks(Post(text=text, blocks=[note(name), *blocks]))

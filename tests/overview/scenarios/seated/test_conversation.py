@@ -43,8 +43,8 @@ def test_mention_gets_ephemeral_summary_with_buttons(slack, bot, sig, meeting):
     member = slack.person("UMEMBER")
     member.say(CHANNEL, f"{bot} hello there")
 
-    slack.wait_until(lambda: messages_with(member, CHANNEL, "your attention"))
-    answer = messages_with(member, CHANNEL, "your attention")[-1]
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "Next meeting\n"))
+    answer = messages_with(member, CHANNEL, "Next meeting\n")[-1]
     assert answer.ephemeral
     assert "Next meeting\n*M-1: Monthly meeting*" in answer.text
     assert member.press(answer, "More").ok
@@ -52,7 +52,7 @@ def test_mention_gets_ephemeral_summary_with_buttons(slack, bot, sig, meeting):
     more = messages_with(member, CHANNEL, "I look after *")[-1]
     assert member.press(more, "Next meeting").ok
     slack.wait_until(lambda: messages_with(member, CHANNEL, "1 h 30 min"))
-    assert not messages_with(slack.person("UOTHER"), CHANNEL, "your attention")
+    assert not messages_with(slack.person("UOTHER"), CHANNEL, "Next meeting\n")
     assert slack.complaints == []
 
 
@@ -70,9 +70,9 @@ def test_direct_messages_get_expected_replies(slack, sig, meeting):
         ("/meeting list", "Upcoming meetings"),
         ("practice import", "Import a completed practice form?"),
         ("help practice", "`/practice`"),
-        ("help", "your attention"),
+        ("help", "Next meeting\n"),
         ("<!channel> & <b>", "not sure what you mean"),
-        ("?", "your attention"),
+        ("?", "Next meeting\n"),
     )
 
     for number, (text, answer) in enumerate(expected, start=1):
@@ -98,11 +98,11 @@ def test_duplicate_event_is_answered_once(slack, sig):
     member = slack.person("UMEMBER")
 
     send_dm(slack, member, "hello")
-    wait_for_dm(slack, member, "your attention")
+    wait_for_dm(slack, member, "Next meeting\n")
     send_dm(slack, member, "next meeting")
 
     wait_for_dm(slack, member, "meeting")
-    assert len(_bot_dms(slack, member, "your attention")) == 1
+    assert len(_bot_dms(slack, member, "Next meeting\n")) == 1
 
 
 def test_bot_messages_edits_and_uploads_get_no_summary(slack, sig):
@@ -129,7 +129,7 @@ def test_bot_messages_edits_and_uploads_get_no_summary(slack, sig):
 
     send_dm(slack, member, "next meeting")
     wait_for_dm(slack, member, "meeting")
-    assert not _bot_dms(slack, member, "your attention")
+    assert not _bot_dms(slack, member, "Next meeting\n")
 
 
 def test_guest_and_outsider_get_polite_refusal(slack, bot, sig):
@@ -163,7 +163,7 @@ def test_newcomer_joins_from_reply(slack, bot, sig, meeting):
     assert newcomer.view["callback_id"] == "members_welcome"
     newcomer.fill({"cluster": "none"})
     assert newcomer.submit().errors == {}
-    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "your attention"))
+    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "Next meeting\n"))
 
 
 def test_newcomer_question_is_answered_after_joining(slack, sig, meeting):
@@ -191,7 +191,7 @@ def test_newcomer_change_request_is_not_run_after_joining(
     newcomer.fill({"cluster": "none"})
     assert newcomer.submit().errors == {}
 
-    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "your attention"))
+    slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "Next meeting\n"))
     assert not messages_with(newcomer, CHANNEL, "data protection")
 
 
