@@ -11,7 +11,7 @@ from collections import defaultdict, namedtuple
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import is_dataclass
 from functools import cache, cached_property, partial, wraps
-from typing import Any, Concatenate, Generic, ParamSpec, TypeVar
+from typing import Any, Generic, TypeVar, cast
 
 import sqlalchemy as sa
 from sqlmodel import Session
@@ -23,7 +23,7 @@ from storage.common.statements import lock_rows
 
 R = TypeVar("R")
 K = TypeVar("K")
-P = ParamSpec("P")
+Loader = TypeVar("Loader", bound=Callable[..., object])
 # A named tuple of a table's columns and any that its query adds.
 Row = Any
 # The session.info key of the result cache, set for transactions that read a single
@@ -184,20 +184,18 @@ class Repository(Generic[R]):
         return self.get(session, sig_id, key)
 
 
-def cached_in_reads(
-    load: Callable[Concatenate[Session, P], R],
-) -> Callable[Concatenate[Session, P], R]:
+def cached_in_reads(load: Loader) -> Loader:
     """Cache a loader's result, which must be immutable, for a read transaction."""
 
     @wraps(load)
-    def cached(session: Session, *args: P.args, **kwargs: P.kwargs) -> R:
-        results: dict[object, R] = session.info.get(RESULT_CACHE, {})
+    def cached(session: Session, *args: object, **kwargs: object) -> object:
+        results = session.info.get(RESULT_CACHE, {})
         key = (load, repr(args), repr(kwargs))
         if key not in results:
             results[key] = load(session, *args, **kwargs)
         return results[key]
 
-    return cached
+    return cast("Loader", cached)
 
 
 def linked(link: Any, name: R) -> TableQuery[R]:
