@@ -54,7 +54,7 @@ TITLE = re.compile(r"Item[A-Z][a-z]+\d*")
 # How Home marks what is the reader's own, but is not waiting for them.
 NOT_WAITING = re.compile(
     r"snoozed|blocked|passed to the chair|You're attending|ItemPractice\n(?!Requested)"
-    r"|Still to write"
+    r"|Not written yet"
 )
 # Each example is a new group in the same database.
 CHANNELS = itertools.count()

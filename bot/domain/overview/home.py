@@ -176,7 +176,7 @@ class Home:
     lists hold all of their records, and ``surveys`` all open surveys. ``has_finished``:
     they have no open action, but have completed one. ``is_expanded``: they clicked
     *More*; only then are ``practices`` and ``sections`` loaded. ``unwritten`` has the
-    titles of the sections that the paper needs, or is None if they may not read it.
+    titles of the paper's empty sections, or is None if they may not read it.
     """
 
     sig: Sig

@@ -116,15 +116,14 @@ def paper(home: Home) -> Panel:
         steps.append(buttons.button("Open", first, sig_id, argument=export))
     if home.may_draft:
         steps.append(buttons.button("Create draft", buttons.DRAFT, sig_id))
-    if edition or home.may_draft:
+    if edition:
         status = "/whitepaper status"
         steps.append(buttons.button("View status", second, sig_id, argument=status))
+    if edition and home.unwritten:
         lines.append(_missing(home.unwritten))
     return Panel(title, blocks_of("\n".join(lines), steps))
 
 
 def _missing(unwritten: Sequence[str]) -> str:
-    if not unwritten:
-        return "All required sections have been written."
     titles = [mrkdwn(truncate(title, _TITLE)) for title in unwritten]
-    return f"Still to write: {', '.join(truncate_list(titles, _MAX_TITLES))}"
+    return f"Not written yet: {', '.join(truncate_list(titles, _MAX_TITLES))}"

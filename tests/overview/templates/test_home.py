@@ -215,7 +215,7 @@ def test_paper_shows_edition_and_missing_sections():
     text = render(make_home(edition=edition, unwritten=("Q&A", "Outlook")))
 
     assert "*Edition 0.3*" in text
-    assert "Still to write: Q&amp;A, Outlook" in text
+    assert "Not written yet: Q&amp;A, Outlook" in text
     assert "/whitepaper export pdf" in text
 
 
