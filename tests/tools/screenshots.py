@@ -19,7 +19,7 @@ from support.processes import run_process
 
 HOME = ROOT / "docs" / "home.png"
 PAPER = ROOT / "docs" / "paper.png"
-SIZE = {"width": 1100, "height": 760}
+SIZE = {"width": 1100, "height": 1080}
 # The cover, the summary and a page of practices.
 PAGES = (0, 2, 7)
 GAP = 12
