@@ -72,12 +72,24 @@ _COMMANDS = (
         "/sig members change",
         use_case=members.change,
         help="change someone's role or cluster",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES,
+                "Change someone's role or cluster",
+                arguments="[{person}]",
+            ),
+        ),
     ),
     Command(
         "/sig members remove",
         "@name",
         use_case=members.remove,
         help="remove someone from the group",
+        intents=(
+            IntentSpec(
+                Effect.CHANGES, "Remove a member[: {person}]", arguments="[{person}]"
+            ),
+        ),
     ),
     Command(
         "/sig members invite",

@@ -14,6 +14,7 @@ from bot.services.group import setup
 from bot.services.meetings import queries as meeting_queries
 from bot.services.overview import (
     backups,
+    contacts,
     delivery,
     digests,
     heartbeat,
@@ -101,8 +102,24 @@ _COMMANDS = (
             IntentSpec(
                 Effect.READS,
                 "Search for “{text}”",
-                arguments="[in:{source} ]{text}",
+                arguments="[{filters} ]{text}",
                 name="/sig search …",
+            ),
+        ),
+    ),
+    Command(
+        "/sig contacts",
+        "telemedicine",
+        handler=search_handlers.contacts_command,
+        use_case=contacts.find,
+        needs=Permission.READ_MEMBERS,
+        help="see which clusters work on a topic, and who to contact",
+        intents=(
+            IntentSpec(
+                Effect.READS,
+                "Show who works on “{text}”",
+                arguments="{text}",
+                name="/sig contacts …",
             ),
         ),
     ),

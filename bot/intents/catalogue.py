@@ -74,6 +74,8 @@ UNCLEAR = "unclear"
 OTHER_LANGUAGE = "other language"
 # A request to undo something that it does not name.
 UNDO = "undo"
+# A request for what the Home tab lists.
+WAITING = "waiting"
 # Intents that answer much the same question, so a doubt between them is harmless.
 INTERCHANGEABLE = (
     {"/meeting next", "/meeting show", "/meeting list"},
@@ -83,6 +85,9 @@ INTERCHANGEABLE = (
     {"/whitepaper coverage", "/whitepaper status"},
     {"/whitepaper coverage", "/sig pending practices"},
     {"/sig pending", "/sig pending practices"},
+    {"/practice search …", "/sig contacts …"},
+    {WAITING, "/action mine"},
+    {WAITING, "/practice review"},
     {GREETING, THANKS, GOODBYE},
 )
 _OPTIONAL = re.compile(r"\[([^][]*)\]")

@@ -15,11 +15,22 @@ from bot.intents import classifier, slots
 from bot.intents.catalogue import Intent
 
 Slots = dict[str, str]
-_ABOUT_THE_PAST = ("/meeting minutes", "/meeting attendance")
+_ABOUT_THE_PAST = ("/meeting minutes", "/meeting attendance", "/decision list")
+# Further back, the name of a month is more likely to mean the coming one.
+_RECENT = timedelta(days=180)
+_ONE_MEETING = re.compile(
+    rf"(?<!since )\b(?:{'|'.join(slots.MONTHS)}|last (?:meeting|call|time))\b"
+)
 # In these a date does not say which meeting is meant.
 _UNDATED = ("/meeting calendar", "/meeting start", "/meeting end", "/action list")
 # The reason or evidence for these runs to the end of the request.
 _WITH_REASON = ("/meeting cancel", "/action cancel", "/action block", "/action done")
+# A reason that comes first must not swallow the request, which names the meeting.
+_REQUEST_TO_CANCEL = re.compile(
+    r"(?:^|[.,;!] )[^.,;!]*"
+    r"\b(?:cancela?r?|call off|ann?ull?(?:a|ar|er?|eer)|absagen)\b.*",
+    re.IGNORECASE,
+)
 _STATEMENTS = (
     "/action …",
     "/decision …",
@@ -32,10 +43,11 @@ _LAST_WORDS = re.compile(
     r"|da |para |à |bitte|svp|stp|por |per |graag)"
     r"\w+){1,2}(?=[.,;!?]|$)"
 )
-# With a topic, these lists become a search in this source.
+# With a topic, these lists become a search with these filters. The decision that adopts
+# a recommendation gives only its number, so its topic is in the recommendation.
 _SEARCHES = {
-    "/decision list": "decisions",
-    "/whitepaper recommendations": "recommendations",
+    "/decision list": "in:decisions in:recommendations",
+    "/whitepaper recommendations": "in:recommendations",
 }
 # If the title turns out to be no action's, the user picks one from their list.
 _STAND_INS = {"/action done …": "/action mine"}
@@ -53,6 +65,8 @@ _VOTE_COUNT = re.compile(
 )
 _QUOTED = re.compile(r'["“„«] ?([^"“”«»]+?) ?["”“»]')
 _PREPOSITION = re.compile(r"^(?:about|sobre|sur|über|de(?:i|l|gli|ll[aeo])|su[il]) ")
+# Search ignores only English articles, and would look for these.
+_ARTICLE = re.compile(r"^(?:(?:l[aeo]s?|[ei]l|de[mnr]?|die|das|het) |l['\u2019])")
 _TARGET = re.compile(r"\b(?:to|until|auf|au|al?|naar|na|para)(?: (?:den|el|the))? $")
 _SECTIONS = {
     "introduction": r"intro|einleitung|inleiding|wstep",
@@ -101,7 +115,8 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
     english = slots.in_english(line.replace(values.get("text") or "\0", " _ "))
     values |= _simple_slots(intent, line, values.get("text", ""))
     values |= _time_slots(intent, english, values, context)
-    if "{M}" in intent.line or intent.name == "/meeting rsvp":
+    is_of_meeting = intent.name == "/decision list" and _ONE_MEETING.search(english)
+    if "{M}" in intent.line or is_of_meeting:
         values |= _meeting_slots(intent, english, values, context)
     if "{cluster}" in intent.line:
         values["cluster"] = _cluster(line, context) or (
@@ -120,6 +135,8 @@ def _free_text(intent: Intent, line: str) -> str:
     text = classifier.tag(line, intent.name, is_required=intent.needs_text)
     if "search" in intent.name:
         text = _PREPOSITION.sub("", text)
+    if intent.name in {"/sig contacts …", *_SEARCHES}:
+        text = _ARTICLE.sub("", text)
     if slots.REFERENCE.fullmatch(text) and not intent.needs_text:
         return ""
     if (quoted := _QUOTED.search(line)) and text and text in quoted[0]:
@@ -132,7 +149,10 @@ def _free_text(intent: Intent, line: str) -> str:
         owner = text if label.endswith(text) else label
         prefix = f"{owner}: " if is_owner and intent.name == "/action …" else ""
         text = prefix + statement[:end]
-    return _extend_text(intent, line, text)
+    text = _extend_text(intent, line, text)
+    if intent.name == "/meeting cancel":
+        return _REQUEST_TO_CANCEL.sub("", text)
+    return text
 
 
 def _content_words(text: str) -> list[str]:
@@ -164,8 +184,8 @@ def _extend_text(intent: Intent, line: str, text: str) -> str:
 
 def _narrow_intent(intent: Intent, values: Slots) -> str:
     name = intent.name
-    if name in _SEARCHES and values["text"]:
-        return "/sig search …"
+    if name in _SEARCHES:
+        return _narrow_list(name, values)
     if name == "/meeting rsvp" and values["reply"] and "meeting_day" in values:
         return "/meeting reply"
     if name == "/sig pause" and values.get("when"):
@@ -176,6 +196,15 @@ def _narrow_intent(intent: Intent, values: Slots) -> str:
         return "/whitepaper outline"
     is_nameless = name == "/sig networks contact" and not values["text"]
     return "/sig networks" if is_nameless else _STAND_INS.get(name, name)
+
+
+def _narrow_list(name: str, values: Slots) -> str:
+    """Search for a topic; the decisions of one meeting are in its minutes."""
+    if values["text"]:
+        return "/sig search …"
+    if "M" in values and "unmatched" not in values:
+        return "/meeting minutes"
+    return name
 
 
 def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
@@ -209,7 +238,7 @@ def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
     )
     return values | {
         "section": next(sections, text),
-        "source": _SEARCHES.get(intent.name, ""),
+        "filters": _SEARCHES.get(intent.name, ""),
         "posting": "an offer" if values.get("side") == "new" else "a request",
         "person": mention[0] if mention else "",
         "url": next(iter(slots.URL.findall(line)), ""),
@@ -269,6 +298,8 @@ def _meeting_slots(
     if "M" in values:
         candidates = [meeting for meeting in candidates if meeting.ref == values["M"]]
     elif matches and context:
+        if intent.name == "/meeting agenda":
+            candidates = [*candidates, *_recent_meetings(context)]
         if dated := _meetings_on(matches[0][0], candidates, context):
             candidates = dated
         else:
@@ -289,6 +320,11 @@ def _candidates(intent: Intent, context: Context | None) -> Sequence[Meeting]:
     if intent.name == "/meeting reopen":
         return context.cancelled
     return context.past if intent.name in _ABOUT_THE_PAST else context.upcoming
+
+
+def _recent_meetings(context: Context) -> list[Meeting]:
+    since = context.today - _RECENT
+    return [meeting for meeting in context.past if meeting.starts_local.date() > since]
 
 
 def _meetings_on(

@@ -1,7 +1,7 @@
 """Intent recognition: turns a request in plain words into a command."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from functools import lru_cache, partial
 from typing import NamedTuple
 
@@ -13,6 +13,7 @@ from bot.intents.catalogue import (
     OFF_TOPIC,
     OTHER_LANGUAGE,
     UNCLEAR,
+    WAITING,
     Catalogue,
     Effect,
     Intent,
@@ -21,12 +22,13 @@ from bot.intents.catalogue import (
 from bot.intents.classifier import Prediction
 from bot.intents.context import Context, read_slots
 from bot.intents.slots import REFERENCE
+from bot.intents.spelling import corrected
 from bot.intents.titles import find_named
 
 _MAX_LENGTH = 300
 # The probability above which an intent is acted on, and above which it is offered.
 _ACT_THRESHOLD = {Effect.READS: 0.55, Effect.CHANGES: 0.6, Effect.DESTROYS: 0.8}
-_OFFER_THRESHOLD = {Effect.READS: 0.02, Effect.CHANGES: 0.05, Effect.DESTROYS: 0.5}
+_OFFER_THRESHOLD = {Effect.READS: 0.05, Effect.CHANGES: 0.2, Effect.DESTROYS: 0.5}
 # Only where a request follows it.
 _SALUTATION = re.compile(
     r"^(?:@convenor[,:]?|(?:dear|sehr geehrte|liebe|ch[eè]re?s?|estimad|gentil|beste"
@@ -45,6 +47,10 @@ _NEGATED = re.compile(
 _REFUSAL = re.compile(
     r"not\b|n['\u2019]t\b|\b(?:nicht|pas|no|non|niet|nie)\b", re.IGNORECASE
 )
+# "Remove me from the May meeting" has all the words of a request to leave the group.
+_FROM_MEETING = re.compile(
+    r"\b(?:from|off?|leave) (?:\w\S* ){0,2}(?:meeting|call|poll)\b", re.IGNORECASE
+)
 _LOOSE_REFERENCE = r"(?<![\w/=-])([PMADR]){}0*([1-9]\d{{0,8}})\b(?![:.]\d)"
 _SPELLED_REFERENCE = re.compile(
     r"\b(practice|action|decision|recommendation) (?:number |no\.? ?|#)?(\d{1,3})"
@@ -52,8 +58,18 @@ _SPELLED_REFERENCE = re.compile(
     re.IGNORECASE,
 )
 _SHORT_REQUEST = 4
+_CLAUSE_END = re.compile(r"(?<=\?) |[.!,;] ")
+# Higher than for a whole request, because the other clauses are ignored.
+_CLAUSE_THRESHOLD = 0.8
+# The words that decide most requests, and so are worth correcting.
+_KEYWORDS = (
+    *("meeting", "minutes", "agenda", "decision", "decisions", "decided", "decide"),
+    *("practice", "practices", "recommendation", "recommendations", "whitepaper"),
+    *("actions", "cluster", "clusters", "members", "deadline", "deadlines", "survey"),
+    *("waiting", "pending", "overdue", "reminders", "calendar", "attend", "schedule"),
+)
 _DONE_BY_TITLE = "/action done …"
-_MISTAKEN_FOR_DONE = frozenset({"/meeting end", "/action mine", OFF_TOPIC})
+_MISTAKEN_FOR_DONE = frozenset({"/meeting end", "/action mine", WAITING, OFF_TOPIC})
 # On its own, such a word does not say what the question is about.
 _QUESTION_WORD = re.compile(
     r"wh(?:en|ere|o|at|y|ich)|how|wann|wer|was|wie|wo|wanneer|wat|waar|[cq]uando?"
@@ -145,7 +161,7 @@ def _finished_action(
 
 def _classify(line: str, catalogue: Catalogue, context: Context | None) -> Recognition:
     intents = catalogue.intents
-    words = classifier.words_of(line)
+    words = _words_of(line)
     if not any(len(word) > 1 for word in words):
         return Recognition(GREETING)
     kinds = frozenset(reference[0] for reference in REFERENCE.findall(line))
@@ -160,7 +176,7 @@ def _classify(line: str, catalogue: Catalogue, context: Context | None) -> Recog
         )
         predictions = [Prediction(name, 1.0)]
     else:
-        predictions = classifier.classify(words, possible)
+        predictions = _predict(line, possible, intents)
     predictions = [
         p for p in predictions if not _is_denied(intents.get(p.intent), line)
     ]
@@ -183,10 +199,40 @@ def _classify(line: str, catalogue: Catalogue, context: Context | None) -> Recog
     return Recognition(UNCLEAR, _nearest_choices(predictions, line, catalogue, context))
 
 
+def _words_of(text: str) -> list[str]:
+    """Return the classifier's words, with mistyped keywords corrected."""
+    vocabulary = classifier.model().vocabulary
+    return [
+        word if word in vocabulary else corrected(word, _KEYWORDS)
+        for word in classifier.words_of(text)
+    ]
+
+
+def _predict(
+    line: str, is_possible: Callable[[str], bool], intents: Mapping[str, Intent]
+) -> list[Prediction]:
+    """Classify a request; if in doubt, let its only clear clause decide.
+
+    Background such as "My director asked me." dilutes the request itself.
+    """
+    predictions = classifier.classify(_words_of(line), is_possible)
+    if _is_likely(predictions, intents):
+        return predictions
+    candidates = {p.intent for p in predictions[:2]} & {WAITING, *intents}
+    clear = []
+    for clause in _CLAUSE_END.split(line):
+        ranked = classifier.classify(_words_of(clause), is_possible)
+        if ranked[0].intent in candidates and ranked[0].probability > _CLAUSE_THRESHOLD:
+            clear.append(ranked)
+    return clear[0] if len(clear) == 1 else predictions
+
+
 def _is_denied(intent: Intent | None, line: str) -> bool:
-    """Whether a negation rules out an intent that would be hard to undo."""
+    """Whether the wording rules out an intent that would be hard to undo."""
     if intent is None:
         return False
+    if intent.name == "/sig leave":
+        return bool(_FROM_MEETING.search(line))
     if intent.name == "/practice accept":
         return bool(_REFUSAL.search(line))
     return intent.effect is Effect.DESTROYS and bool(_NEGATED.search(line))
@@ -275,7 +321,7 @@ def _is_familiar(line: str, intent: Intent | None) -> bool:
         slot = classifier.tag(line, intent.name, is_required=False)
         texts.append(line.replace(slot, "", 1))
     for text in texts:
-        words = [word for word in classifier.words_of(text) if len(word) > 1]
+        words = [word for word in _words_of(text) if len(word) > 1]
         known = sum(word in classifier.model().vocabulary for word in words)
         if words and 2 * known >= len(words):
             return True
@@ -289,12 +335,14 @@ def _nearest_choices(
     context: Context | None,
 ) -> list[Choice]:
     """Return up to two different commands that are probable enough to offer."""
-    distinct = {}
+    distinct: dict[str, Choice] = {}
     for prediction in predictions[:4]:
+        if prediction.intent == OFF_TOPIC:
+            break  # anything less likely would be a wild guess
         intent = catalogue.intents.get(prediction.intent)
         if intent and prediction.probability > _OFFER_THRESHOLD[intent.effect]:
             choice = _choice(intent.name, line, catalogue, context)
-            distinct[choice.invocation] = choice
+            distinct.setdefault(choice.label, choice)
     return list(distinct.values())[:2]
 
 

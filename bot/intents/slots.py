@@ -16,6 +16,7 @@ from dateutil.relativedelta import relativedelta
 from bot.domain.common import dates
 from bot.domain.common.countries import CONTINENTS, COUNTRIES
 from bot.domain.common.folding import fold
+from bot.intents.spelling import corrected
 
 REFERENCE = re.compile(r"(?<![\w-])[PMADR]-[1-9]\d{0,8}\b", re.IGNORECASE)
 URL = re.compile(r"<https?://[^<>]*>|https?://[^\s<>]+")
@@ -84,6 +85,12 @@ last: last letzte[nr]? dernier ultimo laatste ostatni
 30: thirty dreissig trente treinta trenta dertig trzydziesci
 half: half halbe demi media mezz pol
 """)
+# Without Friday and Monday, which are one letter away from names such as Frida.
+_OFTEN_MISTYPED = (
+    *(month.lower() for month in MONTHS),
+    *("septembre", "octobre", "oktober", "novembre", "decembre", "dezember"),
+    *("tuesday", "wednesday", "thursday"),
+)
 _UNITS = ("minute", "hour", "day", "week", "month")
 _MONTH, _WEEKDAY, _UNIT = ("|".join(names) for names in (MONTHS, WEEKDAYS, _UNITS))
 # Applied in order, after the translation.
@@ -110,7 +117,8 @@ _DATE = re.compile(
     r"|\d\d?[./]\d\d?[./](?:20)?\d\d|\d\d?\.\d\d?\.(?!\d)|\d\d?/\d\d?"
     rf"|(?:1st|2nd|3rd|4th|last) (?:{_WEEKDAY}) (?:in )?(?:{_MONTH})"
     rf"|end (?:next )?(?:week|month|{_MONTH})|(?:{_WEEKDAY}) next week"
-    rf"|(?:next )?(?:{_WEEKDAY})|next (?:week|month)|the \d\d?(?:st|nd|rd|th)"
+    rf"|(?:next )?(?:{_WEEKDAY})|next (?:week|month)|last month"
+    r"|the \d\d?(?:st|nd|rd|th)"
     rf"|today|tomorrow|yesterday|Easter|Christmas|{_MONTH})(?!\w)"
 )
 _CLOCK = r"\d\d?(?:[:hu]\d\d(?: ?(?:[ap]m|h|uhr))?|(?:\.\d\d)? ?(?:[ap]m|h|uhr))\b"
@@ -205,6 +213,7 @@ _DEADLINE = re.compile(
 
 @lru_cache(maxsize=65536)
 def _translate(word: str) -> str:
+    word = corrected(word, _OFTEN_MISTYPED)
     return next((name for name, words in _CALENDAR.items() if words.match(word)), word)
 
 
@@ -297,6 +306,8 @@ def with_english_deadline(text: str) -> str:
 
 def resolve(phrase: str, today: date, *, is_past: bool = False) -> date | None:
     """Return the day that a phrase of ``find_dates`` means; of a month, the first."""
+    if is_past and phrase == "last month":
+        return today + relativedelta(months=-1, day=1)
     if is_past:
         days = (today - timedelta(days=back) for back in range(366))
         phrase = f"1 {phrase}" if phrase in MONTHS else phrase
@@ -330,6 +341,8 @@ def describes(phrase: str, day: date, today: date) -> bool:
         return (day - timedelta(weeks=1)).isocalendar()[:2] == today.isocalendar()[:2]
     if phrase == "next month":
         return day.replace(day=1) == today + relativedelta(months=1, day=1)
+    if phrase == "last month":
+        return day.replace(day=1) == today + relativedelta(months=-1, day=1)
     words = set(re.findall(r"[A-Z]\w+|\d+", phrase)) - {"Easter", "Christmas"}
     if words and not re.search(r"\d[./-]", phrase):
         return words <= set(f"{day:%A %-d %d %B %Y}".split())

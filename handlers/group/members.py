@@ -147,7 +147,8 @@ def _ask_to_leave(request: Request) -> None:
     except NotAllowedError:
         request.reply(roles.must_hand_over(sig))
     else:
-        request.reply(member_views.confirm_leaving(sig))
+        has_cluster = request.caller.actor.cluster_id is not None
+        request.reply(member_views.confirm_leaving(sig, has_cluster=has_cluster))
 
 
 def _leave(request: Request) -> None:

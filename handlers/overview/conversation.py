@@ -7,7 +7,6 @@ from typing import ParamSpec, TypeVar
 
 from bot.domain.common.content import is_content
 from bot.domain.common.errors import (
-    InvalidInputError,
     NotAllowedError,
     NotFoundError,
     UnavailableError,
@@ -30,16 +29,14 @@ from bot.services.group.callers import today
 from bot.services.group.members import Origin
 from bot.services.group.unit_of_work import UseCase
 from bot.services.meetings import queries as meeting_queries
-from bot.services.overview import home, search
+from bot.services.overview import home
 from bot.slack.callers import profile_of
 from bot.slack.router import Request, Router
 from handlers.group.setup import explain_no_group
 from handlers.imports import uploads
 from handlers.overview import offers
 from templates.common import buttons
-from templates.common.messages import Post
 from templates.overview import conversation
-from templates.overview import search as search_views
 from templates.overview.home import summary
 
 P = ParamSpec("P")
@@ -166,13 +163,10 @@ def _answer_in(request: Request, sig: Sig, text: str) -> None:
             # For this user it opens a form, and only a button press can do that.
             request.reply(conversation.confirmation(sig, recognition.choices[0]))
     elif not recognition.is_sure or recognition.intent == catalogue.OFF_TOPIC:
-        results = _search(
-            request, text, only_exact=recognition.intent != catalogue.UNCLEAR
-        )
-        request.reply(conversation.not_understood(sig, recognition, results))
+        request.reply(conversation.clarification(sig, recognition, text))
     elif recognition.choices:
         request.reply(conversation.confirmation(sig, recognition.choices[0]))
-    elif recognition.intent == catalogue.GREETING:
+    elif recognition.intent in {catalogue.GREETING, catalogue.WAITING}:
         request.reply(summary.screen(request.read(home.read, offsets={})))
     else:
         request.reply(conversation.small_talk(sig, recognition.intent))
@@ -245,17 +239,6 @@ def _context(request: Request, text: str) -> Context:
         ],
         due_dates=due_dates,
     )
-
-
-def _search(request: Request, text: str, *, only_exact: bool) -> Post | None:
-    try:
-        results = request.read(search.search, words=decode_slack(MENTION.sub("", text)))
-    except InvalidInputError:  # nothing to search for, or too much
-        return None
-    is_useful = any(
-        hit.is_exact if only_exact else not hit.is_weak for hit in results.hits
-    )
-    return search_views.results(results) if is_useful else None
 
 
 def _invite(

@@ -1,9 +1,11 @@
 """Search from a command, the field on Home or a button."""
 
 from bot.domain.overview.search import RecordKind
+from bot.services.overview import contacts
 from bot.services.overview.search import search
 from bot.slack.router import Request, Router
 from templates.common.messages import Post
+from templates.overview import contacts as contact_views
 from templates.overview import search as search_views
 from templates.practices import lists as practice_lists
 
@@ -43,6 +45,11 @@ def search_command(request: Request, text: str) -> None:
 
 def practice_search_command(request: Request, text: str) -> None:
     search_command(request, f"{_IN_PRACTICES} {text}")
+
+
+def contacts_command(request: Request, text: str) -> None:
+    clusters = request.read(contacts.find, topic=text)
+    request.reply(contact_views.listing(request.caller.sig, text, clusters))
 
 
 def _on_enter(request: Request) -> None:

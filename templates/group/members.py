@@ -291,7 +291,7 @@ def card(member_card: MemberCard) -> Post:
     entry = member_card.entry
     membership = entry.member.membership
     person = entry.member.person
-    lines = [f"*{_name(entry.member)}* — {_role(entry)}"]
+    lines = [f"*{member_name(entry.member)}* — {_role(entry)}"]
     if entry.cluster is not None:
         lines.append(f"Cluster: {mrkdwn(entry.cluster.name)}")
     lines.append(f"Joined on {long_date(entry.member.joined_at.date())}")
@@ -314,7 +314,7 @@ def card(member_card: MemberCard) -> Post:
 
 def changed(entry: MemberEntry) -> Post:
     """Confirm a member's new role and cluster."""
-    text = f"{_name(entry.member)} now has the role *{_role(entry)}*"
+    text = f"{member_name(entry.member)} now has the role *{_role(entry)}*"
     text += f" ({mrkdwn(entry.cluster.name)})." if entry.cluster else "."
     if entry.cluster is not None and not entry.is_voting:
         text += " Someone else votes for that cluster."
@@ -324,7 +324,10 @@ def changed(entry: MemberEntry) -> Post:
 def invitation_sent(entry: MemberEntry) -> Post:
     """Confirm an invitation to its sender."""
     text = "\n".join(
-        [f"{_name(entry.member)} has been invited. I'll let them know.", *_terms(entry)]
+        [
+            f"{member_name(entry.member)} has been invited. I'll let them know.",
+            *_terms(entry),
+        ]
     )
     text += "\nA week before their access ends, I'll ask whether to extend it."
     return paragraph(text)
@@ -332,28 +335,32 @@ def invitation_sent(entry: MemberEntry) -> Post:
 
 def confirm_removal(entry: MemberEntry) -> Post:
     """Ask for confirmation before removing a member."""
-    text = (
-        f"Remove {_name(entry.member)} ({_role(entry)}) from the group? {_CONSEQUENCES}"
-    )
+    name = member_name(entry.member)
+    text = f"Remove {name} ({_role(entry)}) from the group? {_CONSEQUENCES}"
     return paragraph(text, _remove_button(entry))
 
 
 def removed(member: Member) -> Post:
     """Confirm a removal, with a button to undo it."""
     text = (
-        f"{_name(member)} has been removed from the group. Their practices have been "
-        "kept."
+        f"{member_name(member)} has been removed from the group. Their practices have "
+        "been kept."
     )
     return paragraph(text, button("Undo", RESTORE, member.person.id))
 
 
-def confirm_leaving(sig: Sig) -> Post:
+def confirm_leaving(sig: Sig, *, has_cluster: bool = False) -> Post:
     """Ask for confirmation before leaving the group."""
     text = (
         f"Leave *{mrkdwn(sig.name)}*? You'll lose your role and I'll stop messaging "
         "you. I'll tell the chair. The group will keep your practices under your "
         "organisation's name. To rejoin, just use any Convenor command here."
     )
+    if has_cluster:
+        text += (
+            f"\n*Do you have a successor?* Add them to <#{sig.channel_id}> before you "
+            "leave. They can then join the group and select your cluster."
+        )
     return paragraph(text, button("Leave group", LEAVE, sig.id, style="danger"))
 
 
@@ -382,7 +389,7 @@ def _line(entry: MemberEntry) -> str:
     facts = [_role(entry)] if is_named else []
     if entry.member.membership.role is Role.EXTERNAL:
         facts += filter(None, _affiliation(entry))
-    line = " — ".join(filter(None, (_name(entry.member), ", ".join(facts))))
+    line = " — ".join(filter(None, (member_name(entry.member), ", ".join(facts))))
     return line if entry.member.is_active else f"{line} (account deactivated)"
 
 
@@ -435,7 +442,8 @@ def _remove_button(entry: MemberEntry) -> ButtonElement:
     )
 
 
-def _name(member: Member) -> str:
+def member_name(member: Member) -> str:
+    """Return a mention, or else what the member list calls them."""
     if member.person.user_id:
         return f"<@{member.person.user_id}>"
     if name := member.person.display_name:

@@ -8,6 +8,7 @@ from slack_sdk.models.blocks import ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.common.text import MENTION, decode_slack
+from bot.domain.common.words import is_query
 from bot.domain.group.models import Sig
 from bot.intents import catalogue
 from bot.intents.recognition import Choice, Invocation, Recognition
@@ -24,6 +25,7 @@ _MAX_LABEL = 75
 _MAX_OPTIONS = 100
 _MAX_BUTTONS = 20
 _MAX_TEXT = 200
+_MAX_TOPIC_WORDS = 4
 # Slack allows 2,000 characters in a button's value.
 _MAX_VALUE = 1900
 _WELCOME = (
@@ -115,8 +117,8 @@ def confirmation(sig: Sig, choice: Choice) -> Post:
     )
 
 
-def not_understood(sig: Sig, recognition: Recognition, results: Post | None) -> Post:
-    """Offer the nearest choices, followed by the results of searching for the words."""
+def clarification(sig: Sig, recognition: Recognition, request: str) -> Post:
+    """Offer the nearest choices and, if the request may be a topic, a search for it."""
     text = _NOT_UNDERSTOOD[recognition.intent]
     elements = [
         _choice_button(
@@ -129,10 +131,14 @@ def not_understood(sig: Sig, recognition: Recognition, results: Post | None) -> 
     if elements:
         text += " Is it one of these?" if elements[1:] else " Is it this?"
     elements = elements or _shortcuts(sig)[:2]
+    topic = decode_slack(MENTION.sub("", request)).strip(" ?!.")
+    if is_query(topic) and len(topic.split()) <= _MAX_TOPIC_WORDS:
+        label = truncate(f"Search for “{topic}”", _MAX_LABEL)
+        search = Choice(Invocation("/sig", f"search {topic}"), label)
+        if all(choice.label != label for choice in recognition.choices):
+            elements.append(_choice_button(sig, label, buttons.OPEN, search))
     elements.append(buttons.button("Something else", buttons.MORE, sig.id))
-    if results is None:
-        return paragraph(text, *elements)
-    return Post.of(text, elements, results.blocks, text=f"{text}\n{results.text}")
+    return paragraph(text, *elements)
 
 
 def _choice_button(

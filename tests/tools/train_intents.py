@@ -25,6 +25,7 @@ from bot.intents.catalogue import (
     OTHER_LANGUAGE,
     THANKS,
     UNCLEAR,
+    WAITING,
 )
 from bot.intents.classifier import TOKEN, Model, features, words_of
 
@@ -117,7 +118,7 @@ def variations(data, rng):
         rng.shuffle(data)
         for intent, language, before, slot, after in data:
             swap = 0.5 if slot and intent != "/action …" else 0
-            is_request = intent in INTENTS or intent in {OFF_TOPIC, UNCLEAR}
+            is_request = intent in INTENTS or intent in {OFF_TOPIC, UNCLEAR, WAITING}
             opening, closing = (
                 sometimes(pools[courtesy, language], COURTESY * is_request)
                 or sometimes(fillers(language, position), FILLER * is_request)

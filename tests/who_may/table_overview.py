@@ -25,6 +25,9 @@ RULES: Table = {
     ),
     "group.form_drafts.discard": (Case(_FORM_DRAFT, given(view="V")),),
     "overview.search.search": (Case(READABLE, given(words="accepted about")),),
+    "overview.contacts.find": (
+        requires(Permission.READ_MEMBERS, arguments=given(topic="accepted")),
+    ),
     "inbox.read": (Case(_INBOX),),
     "overview.home.read": (
         Case(OwnData(reason="their own records"), given(offsets={})),

@@ -6,15 +6,19 @@ from sqlmodel import Session
 
 from bot.domain.common.clock import Clock
 from bot.domain.common.words import SearchQuery, Span, excerpt, parse_query
+from bot.domain.group.models import Sig
 from bot.domain.overview.search import MAX_COUNT
 from bot.domain.practices import Practice
 from bot.domain.practices.search import PracticeLabels
+from bot.intents.recognition import Recognition
 from bot.services.group.callers import Caller
 from bot.services.overview.search import search
 from storage.common.database import Database
 from storage.group import networks as network_rows
 from storage.group import themes as theme_rows
 from storage.overview.search import indexing
+from templates.common.messages import Post
+from templates.overview.conversation import clarification
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -80,3 +84,13 @@ def labels_of(session: Session, sig_id: int) -> PracticeLabels:
 
 def excerpt_for(text: str, query: SearchQuery) -> tuple[Span, ...]:
     return excerpt(text, set(query.words))
+
+
+def not_understood(sig: Sig, recognition: Recognition, results: Post | None) -> Post:
+    """Offer the nearest choices, followed by the results of a search."""
+    post = clarification(sig, recognition, "")
+    if results is None:
+        return post
+    return Post(
+        blocks=[*post.blocks, *results.blocks], text=f"{post.text}\n{results.text}"
+    )

@@ -15,7 +15,7 @@ _LONG_WORDS = 60
 _PASTED_LINES = 3
 LINK = re.compile(r"(?:https?://|www\.)\S+", re.IGNORECASE)
 _REQUEST = re.compile(
-    r"\?\s*$|\b(?:please|(?:can|could|would) you|bitte|s'il vous pla|por favor)",
+    r"\?(?!\S)|\b(?:please|(?:can|could|would) you|bitte|s'il vous pla|por favor)",
     re.IGNORECASE,
 )
 

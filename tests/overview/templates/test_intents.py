@@ -242,6 +242,22 @@ def outcome(text):
         ("Anna will come instead of me", "/meeting rsvp M-5 substitute"),
         ("who is coming?", "/meeting rsvp M-5"),
         ("show me the minutes from October", "/meeting minutes M-2"),
+        ("minuts from novmber?", "/meeting minutes M-3"),
+        ("minutes of last month", "/meeting minutes M-3"),
+        ("what did I miss last month", "/sig recap since 1 November 2026"),
+        ("I can't come in Ferbuary", "/meeting rsvp M-6 no"),
+        ("agnda of the October meeting", "/meeting agenda M-2"),
+        ("what did we decide in November?", "/meeting minutes M-3"),
+        ("what did we decide since November?", "/decision list"),
+        (
+            "what did we decide about vouchers?",
+            "/sig search in:decisions in:recommendations vouchers",
+        ),
+        ("who works on telemedicine?", "/sig contacts telemedicine"),
+        ("qui travaille sur la robotique ?", "/sig contacts robotique"),
+        ("what is waiting for me?", "waiting"),
+        ("I change job next month, please remove me from group", "/sig leave"),
+        ("remove <@U123ABC> from the group", "/sig members remove <@U123ABC>"),
         ("no messages for three weeks", "/sig pause until 16 January 2027"),
         ("I'm away next week, no reminders", "/sig pause until 1 January 2027"),
         ("what did I miss since November", "/sig recap since 1 November 2026"),
@@ -314,6 +330,27 @@ def test_regression_sets_with_slots_accuracy(name, least_right):
     ]
 
     assert len(rows) - len(misses) >= least_right, misses
+
+
+@pytest.mark.parametrize(
+    "reason", ["Half of people are at a conference.", "The speaker is ill,"]
+)
+def test_reason_before_request_keeps_named_meeting(reason):
+    assert outcome(f"{reason} Cancel the february meeting").startswith(
+        "/meeting cancel M-6"
+    )
+
+
+def test_missing_one_meeting_is_not_leaving():
+    assert (
+        outcome("remove me from the january meeting, i am travelling") != "/sig leave"
+    )
+
+
+def test_choices_have_different_labels():
+    choices = recognise("do we have somthing on nutrition", ALL_COMMANDS).choices
+
+    assert len({choice.label for choice in choices}) == len(choices) > 0
 
 
 def test_trained_intents_are_in_catalogue_with_commands():

@@ -274,7 +274,7 @@ def test_request_needing_form_opens_it_with_one_click(slack, sig):
 
 def test_ambiguous_request_offers_choices(slack, sig, meeting):
     member = slack.person("UMEMBER")
-    send_dm(slack, member, "progress")
+    send_dm(slack, member, "draft status")
     question = wait_for_dm(slack, member, "Is it one of these?")
 
     member.press(question, "Show the white paper's status")

@@ -197,7 +197,37 @@ def test_decision_is_found_by_topic(slack, chair, meeting):
     assert "D-1" in chair.say("what did we decide about the licence?").text
     assert "D-1" not in chair.say("what did we decide about the logo?").text
     assert "D-1" in chair.say("what did I miss?").text
-    assert "D-1" in chair.say("licence").text
+
+
+def test_unclear_request_offers_search_instead_of_hits(slack, chair, meeting):
+    chair.form("we agreed that the paper appears under an open licence")
+    assert chair.person.submit().errors == {}
+    slack.wait_until(lambda: messages_with(chair.person, CHANNEL, "D-1"))
+
+    question = chair.say("licence")
+
+    assert "D-1" not in str(question.blocks)
+    assert "D-1" in chair.press(question, "Search for “licence”").text
+
+
+def test_what_is_waiting_is_more_than_actions(member, meeting):
+    assert "M-1" in member.say("what is waiting for me?").text
+
+
+def test_question_with_background_is_not_pasted_text(member):
+    answer = member.say(
+        "Hi, hope you are fine. I prepare a report for my board. Did we adopt anything "
+        "on regional calls? Thanks"
+    )
+
+    assert "“regional calls”" in str(answer.blocks)
+
+
+def test_leaving_mentions_successor(chair, member):
+    text = "I change job next month, please remove me from group"
+
+    assert "successor" in member.say(text).text
+    assert "hand over" in chair.say(text).text
 
 
 def test_join_link_request(convenor, chair, sig, meeting):
@@ -240,6 +270,7 @@ def test_who_has_not_answered_covers_everything_open(slack, chair, meeting):
         ("what is the deadline?", "no deadlines", "Next meeting", "meeting"),
         ("who has not answered yet", "No survey, poll", "Show the surveys", "survey"),
         ("who has not contributed?", "No practice in", "All contributions", "coverage"),
+        ("who works on drones?", "no cluster", "Search everything", "No results"),
         ("book me a hotel in Riga", "can't help", "Something else", "I look after"),
         ("millal on järgmine koosolek?", "in English", "Next meeting", "meeting"),
     ],
