@@ -20,7 +20,7 @@ from bot.domain.decisions import (
 from bot.domain.group.clusters import Cluster
 from bot.domain.meetings import Decision, DecisionStatus, Meeting
 from bot.domain.meetings.decisions import DecisionKind, RecordedDecision, VoteChoice
-from templates.common import fields, forms, pagination
+from templates.common import fields, forms, pagination, requirements
 from templates.common.expandable import ExpandableModal
 from templates.common.forms import RecordModalState
 from templates.common.messages import Confirm, Content, Post, button, paragraph
@@ -252,7 +252,9 @@ def new_form(
     view = forms.modal(
         NEW_FORM, state, blocks, title="Record a decision", submit="Record"
     )
-    return ExpandableModal(view, Decision)
+    return requirements.require_if(
+        ExpandableModal(view, Decision), ends_on={"kind": DecisionKind.WRITTEN}
+    )
 
 
 def read_new(values: Mapping[str, Any]) -> DecisionProposal:

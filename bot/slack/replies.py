@@ -257,14 +257,17 @@ def _replace_loading_view(args: Args, view: View) -> None:
         reply(args, messages.sentence(_CLOSED))
 
 
-def update_view(args: Args, view: AnyView) -> bool:
+def update_view(args: Args, view: AnyView, *, view_hash: str | None = None) -> bool:
     """Update the current modal; return whether it was still open.
 
-    The input has been saved by then, so a closed modal is not an error.
+    The input has been saved by then, so a closed modal is not an error. With
+    ``view_hash``, a modal that has changed since is left as it is.
     """
     payload = with_origin(args.body, view)
     try:
-        args.client.views_update(view_id=args.body["view"]["id"], view=payload)
+        args.client.views_update(
+            view_id=args.body["view"]["id"], view=payload, hash=view_hash
+        )
     except SlackApiError as error:
         code = error.response.get("error")
         if code not in {"not_found", "hash_conflict", "unknown_method"}:

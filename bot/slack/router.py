@@ -364,7 +364,7 @@ class Router:
         the group.
         """
         if expand is not None:
-            on_submit = self._expandable(callback_ids, on_submit, expand)
+            self._bind_expansion(callback_ids, expand)
 
         def run(args: Args) -> None:
             request = self.request(args)
@@ -372,7 +372,7 @@ class Router:
                 request = replace(
                     request, known_caller=enrol(request) if enrol else request.caller
                 )
-            outcome = on_submit(request)
+            outcome = _submit(request, on_submit, expand)
             if (
                 isinstance(outcome, Post)
                 and is_from_home(args.body)
@@ -400,21 +400,10 @@ class Router:
         for callback_id in callback_ids:
             self.listeners.view(callback_id, on_submit=run, after_ack=follow)
 
-    def _expandable(
-        self,
-        callback_ids: Iterable[str],
-        on_submit: Callable[[Request], SubmitOutcome],
-        full_view: Callable[[Request], View],
-    ) -> Callable[[Request], SubmitOutcome]:
-        """Expand the modal on request, or when a hidden field has an error."""
-
-        def run(request: Request) -> SubmitOutcome:
-            try:
-                return on_submit(request)
-            except InvalidInputError as error:
-                if not expandable.needs_rerender(request.view, error.fields):
-                    raise
-                return expandable.expand(full_view(request), request.view, error.fields)
+    def _bind_expansion(
+        self, callback_ids: Iterable[str], full_view: Callable[[Request], View]
+    ) -> None:
+        """Register the buttons that expand a modal and restore its draft."""
 
         def show_all(request: Request) -> None:
             request.update_modal(expandable.expand(full_view(request), request.view))
@@ -436,7 +425,22 @@ class Router:
             f"{expandable.RESTORE}:{callback_id}" for callback_id in callback_ids
         )
         self.action(*restore_ids, handler=restore)
-        return run
+
+
+def _submit(
+    request: Request,
+    on_submit: Callable[[Request], SubmitOutcome],
+    full_view: Callable[[Request], View] | None,
+) -> SubmitOutcome:
+    """Submit a modal, or ask for what a hidden or optional input still needs."""
+    try:
+        return on_submit(request)
+    except InvalidInputError as error:
+        if not expandable.needs_rerender(request.view, error.fields):
+            raise
+        if full_view and expandable.hides_any(request.view, error.fields):
+            return expandable.expand(full_view(request), request.view, error.fields)
+        return expandable.with_notes(request.view, error.fields)
 
 
 def save_form_draft(ask: Request, typed: Mapping[str, Any]) -> None:
@@ -450,6 +454,11 @@ def _finish_submission(request: Request, post: Post | None) -> None:
     """Reply to a submission and delete its draft."""
     if post is not None:
         request.reply(post)
+    discard_form_draft(request)
+
+
+def discard_form_draft(request: Request) -> None:
+    """Delete a modal's autosaved input, once it has been stored elsewhere."""
     with suppress(ConvenorError):
         request.run(form_drafts.discard, view=str(request.view.get("root_view_id")))
 

@@ -15,7 +15,7 @@ from bot.services import practices
 from bot.services.practices import ContentCheck, PracticeEditResult, reviews
 from bot.slack.files import fetch
 from bot.slack.lookups import MentionResolver
-from bot.slack.router import Request, Router
+from bot.slack.router import Request, Router, discard_form_draft
 from handlers.practices.lookup import find_practice, read_button
 from templates.common import forms
 from templates.common.messages import Post
@@ -207,6 +207,7 @@ def _resume(request: Request) -> None:
     draft = request.read(practices.read, practice_id=request.number)
     if content != validation.tidy(defaults) and draft.nonce != state.nonce:
         save_step(request, state, answers)
+        discard_form_draft(request)
     state = replace(state, nonce=draft.nonce or "", turn=state.turn + 1)
     request.update_modal(first_step(request, _draft_form(request, state, draft)))
 

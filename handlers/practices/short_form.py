@@ -30,7 +30,7 @@ from bot.services.group import members
 from bot.services.group.callers import Caller, require_permission
 from bot.services.group.members.onboarding import JoinResult
 from bot.slack.callers import NewcomerError, newcomer_origin
-from bot.slack.router import Request, Router
+from bot.slack.router import Request, Router, discard_form_draft
 from handlers.practices import long_form as long_form_handlers
 from handlers.practices.lookup import COMMAND, read_button
 from templates.common.forms import pack_metadata
@@ -48,7 +48,7 @@ def bind(on: Router) -> None:
     on.action(practice_buttons.CONTINUE, practice_buttons.COMPLETE, handler=_continue)
     on.action(practice_buttons.CONFIRM, handler=_allow_publication)
     on.action(short_form.MORE, handler=_switch_to_long_form)
-    on.form(form.IDEA, on_submit=_submit)
+    on.form(form.IDEA, on_submit=_submit, expand=_current_form)
     on.form(form.FIRST_IDEA, on_submit=_submit_as_newcomer, enrol=_join)
 
 
@@ -105,7 +105,9 @@ def open_draft(
     else:
         _open(
             request,
-            PracticeModalState(nonce=draft.nonce or "", sig_id=draft.sig_id),
+            PracticeModalState(
+                nonce=draft.nonce or "", sig_id=draft.sig_id, draft=draft.nonce
+            ),
             draft.content,
             omissions,
         )
@@ -199,6 +201,14 @@ def _allow_publication(request: Request) -> None:
     )
 
 
+def _current_form(request: Request) -> View:
+    """Return the open form without its answers, which a restored draft fills in."""
+    state = form.read_state(request.view)
+    return short_form.view(
+        state, ShortFormAnswers(), licence=request.caller.sig.licence
+    )
+
+
 def _switch_to_long_form(request: Request) -> None:
     """Switch to the long form, keeping the values entered so far."""
     state, answers = long_form_handlers.read_submission(request)
@@ -216,6 +226,7 @@ def _switch_to_long_form(request: Request) -> None:
         view = long_form_handlers.first_step(
             request, long_form_handlers.save_step(request, state, answers)
         )
+        discard_form_draft(request)
     else:
         view = form.step_1(state, context.defaults, context)
     if not request.update_modal(view):

@@ -11,19 +11,26 @@ from datetime import date
 from itertools import dropwhile, starmap, takewhile
 from typing import Any
 
-from slack_sdk.models.blocks import InputBlock, PlainTextInputElement
+from slack_sdk.models.blocks import (
+    InputBlock,
+    PlainTextInputElement,
+    RichTextInputElement,
+)
 from slack_sdk.models.blocks.basic_components import DispatchActionConfig
 from slack_sdk.models.views import View
 
 from bot.domain.common.records import FormOptions, form_options
-from templates.common import forms, prefill
-from templates.common.messages import button, row, section
+from bot.domain.common.rich_text import from_slack, to_plain_text
+from templates.common import forms, prefill, requirements
+from templates.common.messages import button, row, section, with_blocks
 from templates.common.text import mrkdwn, truncate, utf16_length
 from templates.common.words import long_date
 
 MORE = "form_more"
 RESTORE = "form_again"
 RESTORED_VALUE = f"{forms.VALUE}_again"
+# For an input whose contents Slack must not carry into the next view.
+SEPARATE_VALUE = f"{forms.VALUE}_separate"
 # Block id prefix for notices that disappear when the modal is next rendered.
 _TRANSIENT_PREFIX = "once_"
 _DRAFT_BANNER = f"{_TRANSIENT_PREFIX}unsent"
@@ -50,7 +57,9 @@ class ExpandableModal(View):
                 block.to_dict()["element"]
             ):
                 block.dispatch_action = True
-                if isinstance(block.element, PlainTextInputElement):
+                if isinstance(
+                    block.element, PlainTextInputElement | RichTextInputElement
+                ):
                     block.element.dispatch_action_config = _ON_KEYSTROKE
         self.asks = {
             name: options
@@ -74,6 +83,8 @@ def changed_inputs(view: Mapping[str, Any]) -> dict[str, Any]:
     changed = {}
     for block in view["blocks"]:
         state = values.get(block.get("block_id"))
+        if requirements.CHOICE in (state or ()):
+            continue
         if state and not _is_display_block(block) and block["block_id"] != _EMAIL_FIELD:
             value = forms.read_state(next(iter(state.values())))
             if (value or None) != (prefill.initial_value(block) or None):
@@ -84,11 +95,7 @@ def changed_inputs(view: Mapping[str, Any]) -> dict[str, Any]:
 def with_draft_banner(view: View, draft: Mapping[str, Any]) -> View:
     """Add a banner that offers to restore an unsent draft."""
     states = [next(iter(state.values())) for state in draft.values()]
-    values = [
-        (state.get("selected_option") or {}).get("text", {}).get("text")
-        or forms.read_state(state)
-        for state in states
-    ]
+    values = map(_readable, states)
     summary = ", ".join(
         mrkdwn(truncate(value, _VALUE_LIMIT))
         for value in values
@@ -104,6 +111,14 @@ def with_draft_banner(view: View, draft: Mapping[str, Any]) -> View:
     return result
 
 
+def _readable(state: Mapping[str, Any]) -> Any:
+    if option := state.get("selected_option"):
+        return option["text"]["text"]
+    if rich_text := state.get("rich_text_value"):
+        return " ".join(to_plain_text(from_slack(rich_text)).split())
+    return forms.read_state(state)
+
+
 def collapse(view: View) -> View:
     """Return the collapsed modal, or the view itself if nothing can be hidden."""
     if not isinstance(view, ExpandableModal):
@@ -113,7 +128,7 @@ def collapse(view: View) -> View:
     filled = {block["block_id"]: prefill.initial_value(block) for block in hidden}
     meta_values = forms.unpack_metadata({"private_metadata": view.private_metadata})
     meta_values[forms.FILLED] = filled
-    meta = forms.pack_metadata(meta_values)
+    meta = forms.pack_metadata(requirements.with_hidden(meta_values, hidden))
     if not hidden or utf16_length(meta) > _METADATA_LIMIT:
         return view
     summaries = [
@@ -157,9 +172,21 @@ def expand(
         for block in takewhile(_is_display_block, before["blocks"])
         if not str(block.get("block_id")).startswith(_TRANSIENT_PREFIX)
     ]
-    return expanded | {
-        "blocks": [*head, *starmap(_error_block, errors.items()), *blocks]
-    }
+    expanded["blocks"] = [*head, *starmap(_error_block, errors.items()), *blocks]
+    return expanded | {"blocks": requirements.current_blocks(expanded)}
+
+
+def with_notes(view: Mapping[str, Any], problems: Mapping[str, str]) -> dict[str, Any]:
+    """Return a submitted modal with each problem as a note above its input."""
+    errors = dict(problems)
+    blocks = []
+    for block in requirements.current_blocks(view):
+        name = block["block_id"]
+        if name in errors:
+            blocks.append(_error_block(name, errors.pop(name)))
+        if not name.startswith(_TRANSIENT_PREFIX):
+            blocks.append(block)
+    return with_blocks(view, [*starmap(_error_block, errors.items()), *blocks])
 
 
 def restore_draft(
@@ -189,11 +216,18 @@ def carry_over_state(view: View, before: Mapping[str, Any]) -> View:
 def needs_rerender(view: Mapping[str, Any], problems: Mapping[str, str]) -> bool:
     """Return whether showing these errors requires re-rendering the modal."""
     names = {str(block.get("block_id")) for block in view["blocks"]}
-    is_collapsed = forms.FILLED in forms.unpack_metadata(view)
     has_older = any(
         name.startswith(_TRANSIENT_PREFIX) for name in names - {_DRAFT_BANNER}
     )
-    return has_older or (is_collapsed and not problems.keys() <= names)
+    is_optional = bool(problems.keys() & requirements.empty_optional_inputs(view))
+    return has_older or is_optional or hides_any(view, problems)
+
+
+def hides_any(view: Mapping[str, Any], problems: Mapping[str, str]) -> bool:
+    """Return whether an error concerns an input under *More options*."""
+    names = {str(block.get("block_id")) for block in view["blocks"]}
+    is_collapsed = forms.FILLED in forms.unpack_metadata(view)
+    return is_collapsed and not problems.keys() <= names
 
 
 def _error_block(name: str, message: str) -> dict[str, Any]:
@@ -236,7 +270,7 @@ def _summaries(
 
 def _reports_changes(element: Mapping[str, Any]) -> bool:
     """Return whether the input reports changes; a search of our data has its own id."""
-    return element.get("action_id") == forms.VALUE
+    return element.get("action_id") in {forms.VALUE, SEPARATE_VALUE}
 
 
 def _is_display_block(block: Mapping[str, Any]) -> bool:

@@ -242,7 +242,14 @@ def with_error(view: Mapping[str, Any], text: str) -> dict[str, Any]:
     Inputs keep their ids, so Slack preserves what was typed
     (https://docs.slack.dev/surfaces/modals).
     """
-    properties = {name: view[name] for name in _UPDATABLE_KEYS if view.get(name)}
     blocks = [block for block in view["blocks"] if block["block_id"] != PROBLEM]
     note = section(f":warning: {mrkdwn(text)}", block_id=PROBLEM).to_dict()
-    return properties | {"blocks": [note, *blocks]}
+    return with_blocks(view, [note, *blocks])
+
+
+def with_blocks(
+    view: Mapping[str, Any], blocks: list[dict[str, Any]]
+) -> dict[str, Any]:
+    """Return a modal received from Slack with other blocks."""
+    properties = {name: view[name] for name in _UPDATABLE_KEYS if view.get(name)}
+    return properties | {"blocks": blocks}

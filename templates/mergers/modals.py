@@ -18,7 +18,7 @@ from bot.domain.mergers import (
     SuccessionPreview,
     normalise_plan,
 )
-from templates.common import forms
+from templates.common import forms, requirements
 from templates.common.expandable import ExpandableModal
 from templates.common.forms import ModalState, StateKey
 from templates.common.messages import SECTION_LIMIT, Content, button, row
@@ -109,7 +109,6 @@ def step_1(state: MergerModalState, clusters: Sequence[Cluster]) -> View:
         ),
         forms.country(
             plan.country,
-            placeholder="Same as before",
             hint=(
                 "Only needed if a new cluster is formed from clusters in different "
                 "countries."
@@ -124,7 +123,13 @@ def step_1(state: MergerModalState, clusters: Sequence[Cluster]) -> View:
         ),
     )
     view = _modal(STEP_1, state, blocks, title="Change clusters", submit="Preview")
-    return ExpandableModal(view, SuccessionPlan)
+    cross_border = {
+        "predecessors": requirements.SEVERAL_OPTION_GROUPS,
+        "new": requirements.ANY_VALUE,
+    }
+    return requirements.require_if(
+        ExpandableModal(view, SuccessionPlan), country=cross_border
+    )
 
 
 def _by_country(clusters: Iterable[Cluster]) -> OptionGroups:

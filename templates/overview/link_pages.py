@@ -8,6 +8,7 @@ from bot.domain.common.privacy import PrivacyChoices
 from bot.domain.meetings.rsvps import RsvpView
 from bot.domain.polls import VoterAnswers
 from bot.domain.practices import Practice, PracticeStatus, offline_form
+from bot.domain.practices.content import LABELS, PLACE_LABEL
 from bot.domain.practices.corrections import TEXT_FIELDS
 from bot.domain.practices.follow_ups import FollowUpQuestion
 from bot.domain.surveys import SurveyView
@@ -199,9 +200,9 @@ def survey(view: SurveyView) -> WebPage:
         return WebPage(view.survey.text, [until], buttons, inputs, typed=before)
     inputs = [
         WebInput("title", "Title", rows=1),
-        WebInput("what", "What do you do?"),
-        WebInput("where", "Where?", rows=1),
-        WebInput("result", "What was the result?"),
+        WebInput("what", LABELS["description"]),
+        WebInput("where", PLACE_LABEL, rows=1),
+        WebInput("result", LABELS["evidence"]),
     ]
     lines = [until, "Please don't include anything that could identify a patient."]
     return WebPage(f"Practices about {view.survey.text}", lines, buttons, inputs)

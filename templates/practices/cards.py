@@ -191,9 +191,9 @@ def _missing_note(practice: Practice) -> str:
     if not missing:
         return "It only needs its author's permission to go in the white paper."
     headings = (
-        f"{formatting.heading(name)} (not known to the author)"
+        f"{formatting.field(name)} (not known to the author)"
         if name in practice.unknown
-        else formatting.heading(name)
+        else formatting.field(name)
         for name in missing
     )
     return f"Still needed for the white paper: {', '.join(headings)}."

@@ -193,6 +193,7 @@ def consent_inputs(
                 if getattr(declaration, attribute)
             ],
             hint="You can withdraw the practice later with /practice withdraw.",
+            required=True,
         ),
     ]
 

@@ -84,7 +84,7 @@ def question_modal(
 
 def _question(question: FollowUpQuestion, head: str) -> Post:
     label = FIELDS[question.name or ""].label
-    text = f"{head}\n*{label.asks or label.text}*\n{label.hint or ''}".strip()
+    text = f"{head}\n*{label.text}*\n{label.hint or ''}".strip()
     return paragraph(
         text,
         _button("Answer", ANSWER, question, style="primary"),

@@ -20,11 +20,16 @@ from bot.domain.practices import (
     PracticeContent,
     ShortFormAnswers,
 )
-from bot.domain.practices.content import DETAIL_FIELDS, STEP_1_FIELDS, STEP_2_FIELDS
+from bot.domain.practices.content import (
+    DETAIL_FIELDS,
+    STEP_1_FIELDS,
+    STEP_2_FIELDS,
+    Attribution,
+)
 from bot.domain.practices.reviews import WHOLE_PRACTICE
 from bot.domain.practices.texts import with_document
 from bot.domain.practices.validation import with_region, without_other_region
-from templates.common import forms
+from templates.common import forms, requirements
 from templates.common.forms import ModalState, StateKey, note
 from templates.common.messages import Confirm, Content, blocks_of, button, row, section
 from templates.common.options import MAX_OPTIONS, option
@@ -95,6 +100,7 @@ class PracticeModalState(ModalState):
     ``declared`` the boxes ticked so far. ``turn`` distinguishes drafts shown one after
     another in the same modal. ``team`` and ``zone`` come from the Slack account of a
     user who has not joined yet. ``call_id`` is the survey that the practice answers.
+    ``draft`` keeps the autosaved edits of a stored draft apart from a new practice.
     """
 
     nonce: Annotated[str, StateKey("n")] = ""
@@ -108,6 +114,7 @@ class PracticeModalState(ModalState):
     team: Annotated[str | None, StateKey("e")] = None
     zone: Annotated[str | None, StateKey("z")] = None
     call_id: Annotated[int | None, StateKey("l")] = None
+    draft: Annotated[str | None, StateKey("o")] = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -151,7 +158,7 @@ def step_1(
         *fields.inputs_for(STEP_1_FIELDS, content, context),
         *row(
             button(_SAVE, SAVE_FOR_LATER),
-            button("Upload description", UPLOAD),
+            button("Upload the approach", UPLOAD),
             *(
                 [button("Discard", DISCARD, confirm=_CONFIRM_DISCARD)]
                 if is_draft
@@ -188,7 +195,10 @@ def step_2(
     ]
     blocks = fields.with_remarks(blocks, context)
     submit = "Save" if state.number else "Submit"
-    return modal(STEP_2, state, blocks, title=_title(state), submit=submit)
+    return requirements.require_if(
+        modal(STEP_2, state, blocks, title=_title(state), submit=submit),
+        printed_name={"attribution": Attribution.NAME_AND_ORGANISATION},
+    )
 
 
 def details_view(state: PracticeModalState, content: PracticeContent) -> View:
@@ -342,8 +352,5 @@ def draft_picker(drafts: Sequence[Practice]) -> list[Block]:
     menu = StaticSelectElement(
         action_id=RESUME, placeholder="Continue a draft…", options=options
     )
-    text = (
-        f"*You have {amount}.* Pick up where you left off, or start a new practice "
-        "below."
-    )
+    text = f"*You have {amount}.*"
     return [section(text, menu, block_id="drafts")]

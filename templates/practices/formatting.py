@@ -61,11 +61,6 @@ def field(name: str) -> str:
     return label or name.replace("_", " ").capitalize()
 
 
-def heading(name: str) -> str:
-    """Return a field's heading in read-only views."""
-    return FIELDS[name].label.heading or field(name)
-
-
 def field_options(name: str) -> dict[str, str]:
     """Return a practice field's options as a mapping of value to label."""
     if name in _OPTIONS:
@@ -158,7 +153,7 @@ def _funding_text(funding: Funding) -> str:
 
 
 def _section(content: PracticeContent, name: str) -> PracticeSection:
-    label = heading(name)
+    label = field(name)
     level = LEVELS.get(name)
     if level and getattr(content, level):
         label += f" ({value(content, level, {})})"

@@ -99,18 +99,16 @@ def upload_modal(state: PracticeModalState) -> View:
     limit = LIMITS["description"]
     hint = (
         f"Up to {limit:,} characters. Markdown lists, bold text and links are kept. "
-        "This replaces the current description."
+        "This replaces the current text."
     )
     blocks = (
-        "Upload the *description* from a file. Your other answers won't change.",
+        "Upload *the approach* from a file. Your other answers won't change.",
         forms.file_input(
             FILE, "Text file (.md or .txt)", ("md", "txt"), hint=hint, required=True
         ),
         row(messages.button("Back", TO_FIRST), block_id="from_file_actions"),
     )
-    return modal(
-        FROM_FILE, state, blocks, title="Upload a description", submit="Upload"
-    )
+    return modal(FROM_FILE, state, blocks, title="Upload the approach", submit="Upload")
 
 
 def upload_note(name: str, document: RichDocument) -> str:
@@ -118,7 +116,7 @@ def upload_note(name: str, document: RichDocument) -> str:
     length = len(to_plain_text(document))
     file_name = mrkdwn(truncate(name, _NAME_LIMIT))
     return (
-        f":page_facing_up: I've loaded the *description* from {file_name} ({length:,} "
+        f":page_facing_up: I've loaded *the approach* from {file_name} ({length:,} "
         "characters). Please check it before you continue."
     )
 

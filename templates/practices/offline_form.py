@@ -119,7 +119,7 @@ def _question(name: str, themes: Mapping[str, str]) -> FormQuestion:
     field = FIELDS[name]
     kind = field.kind
     hint = field.label.hint or ""
-    label = field.label.asks or field.label.text
+    label = field.label.text
     question = FormQuestion(name=name, label=label, is_required=name in REQUIRED)
     if isinstance(kind, TextList):
         return replace(question, kind=AnswerKind.LINKS, help=hint)

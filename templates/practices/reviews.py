@@ -21,7 +21,7 @@ from bot.domain.practices.reviews import (
     ReviewKind,
     Verdict,
 )
-from templates.common import forms
+from templates.common import forms, requirements
 from templates.common.messages import (
     Content,
     Post,
@@ -300,7 +300,6 @@ def step_1(practice: Practice, review: Review, *, is_changed: bool = False) -> V
             "Privacy",
             {_NO_PATIENT: "No patient can be identified from the text"},
             [_NO_PATIENT] if opinion.names_no_patient else (),
-            hint="Only required if you recommend accepting it.",
         ),
         forms.text(
             "comment",
@@ -308,15 +307,17 @@ def step_1(practice: Practice, review: Review, *, is_changed: bool = False) -> V
             opinion.comment,
             limit=MAX_COMMENT,
             lines=True,
-            hint=(
-                "Only required if you recommend rejecting it. The author won't see "
-                "this."
-            ),
+            hint="The author won't see this.",
         ),
     )
     meta = {"g": review.sig_id, "r": review.id}
     title = f"Review {practice.ref}"
-    return forms.modal(STEP_1, meta, blocks, title=title, submit="Continue")
+    return requirements.require_if(
+        forms.modal(STEP_1, meta, blocks, title=title, submit="Continue"),
+        names_no_patient={"verdict": Verdict.ACCEPT},
+        parts={"verdict": Verdict.CHANGES},
+        comment={"verdict": Verdict.DECLINE},
+    )
 
 
 def step_2(practice: Practice, review: Review) -> View:

@@ -14,10 +14,12 @@ from slack_sdk.models.views import View
 from bot.domain.common.rich_text import to_slack
 from bot.domain.group.clusters import Cluster
 from bot.domain.practices import LIMITS, Practice, PracticeContent, ShortFormAnswers
+from bot.domain.practices.content import LABELS, PLACE_LABEL
 from bot.domain.practices.short_form import is_ready_to_print, missing_answers
 from bot.domain.practices.texts import plain_document
-from templates.common import forms
-from templates.common.messages import Post, button, paragraph, row
+from templates.common import forms, requirements
+from templates.common.expandable import SEPARATE_VALUE, ExpandableModal
+from templates.common.messages import Content, Post, button, paragraph, row
 from templates.common.text import mrkdwn, prefilled, truncate
 from templates.common.words import series
 from templates.group import labels as group_labels
@@ -47,19 +49,12 @@ _DETAILS = (
 )
 _ANSWERS = {
     "title": "a title",
-    "what": "a description",
-    "where": "a location",
+    "what": "the approach",
+    "where": "a place",
     "result": "a result",
 }
-_DECLARATION = (
-    "I have the right to share this, and no patient can be identified from it."
-)
-# Slack adds "(optional)" to these labels, which is only true of an idea.
-_NEEDED = "Required for the white paper. You can leave it empty to share an idea."
-_NOTE = (
-    "To be published, it needs all four answers. If you don't tick this box, it's "
-    "shared as an idea that only the group can read."
-)
+_DECLARATION = "I have the right to share this. It identifies no patient."
+_NOTE = "Otherwise, only the group sees it."
 _CONTACT_DETAILS = (
     ":warning: *Please check.* This looks like contact details or a personal ID "
     "number: {}. {} Remove it, or select *Share* again to keep it."
@@ -94,7 +89,8 @@ def view(
         _permission(idea, licence),
         row(button("More questions", MORE), block_id="idea_actions"),
     )
-    return modal(IDEA, state, blocks, title="Share a practice", submit="Share")
+    # Wrapped last, so that the consent is never autosaved and restored.
+    return ExpandableModal(_modal(IDEA, state, blocks))
 
 
 def newcomer_view(
@@ -116,7 +112,13 @@ def newcomer_view(
         privacy_notice.short_notice(state.sig_id or 0),
         forms.note(f"By sharing this, you'll join {mrkdwn(group)}.") if group else None,
     )
-    return modal(FIRST_IDEA, state, blocks, title="Share a practice", submit="Share")
+    return _modal(FIRST_IDEA, state, blocks)
+
+
+def _modal(callback_id: str, state: PracticeModalState, blocks: Content) -> View:
+    form = modal(callback_id, state, blocks, title="Share a practice", submit="Share")
+    consent = {MAY_PRINT: requirements.ANY_VALUE}
+    return requirements.require_if(form, title=consent, where=consent, result=consent)
 
 
 def shared_as_idea(practice: Practice, licence: str) -> Post:
@@ -201,33 +203,31 @@ def _inputs(idea: ShortFormAnswers) -> list[Block]:
     editor = RichTextInputElement(
         action_id=forms.VALUE,
         initial_value=to_slack(document) if document else None,
-        placeholder="A few sentences, or paste a description you already have",
+        placeholder="What do you do? Type or paste.",
     )
     # With the action id of the long form, Slack would carry an empty title into it.
     title = PlainTextInputElement(
-        action_id="title",
+        action_id=SEPARATE_VALUE,
         placeholder="For example: Remote heart checks in villages",
         **prefilled(idea.title, LIMITS["title"]),
     )
     return [
-        forms.field("title", "Title", title, hint=_NEEDED),
-        forms.field("what", "What do you do?", editor, required=True),
+        forms.field("title", LABELS["title"], title),
+        forms.field("what", LABELS["description"], editor, required=True),
         forms.text(
             "where",
-            "Where?",
+            PLACE_LABEL,
             idea.where,
             limit=_PLACE_LIMIT,
-            placeholder="A town or region, and its country",
-            hint=_NEEDED,
+            placeholder="Town or region, and country",
         ),
         forms.text(
             "result",
-            "What was the result?",
+            LABELS["evidence"],
             idea.result,
             limit=_RESULT_LIMIT,
             lines=True,
-            placeholder="One sentence, with a figure if you have one",
-            hint=_NEEDED,
+            placeholder="One sentence, ideally with a figure",
         ),
     ]
 
@@ -250,7 +250,7 @@ def _details(content: PracticeContent) -> Block | None:
         name: " ".join(formatting.value(content, name, {}).split()) for name in _DETAILS
     }
     lines = [
-        f"*{formatting.heading(name)}:* {mrkdwn(truncate(value, _DETAIL_LIMIT))}"
+        f"*{formatting.field(name)}:* {mrkdwn(truncate(value, _DETAIL_LIMIT))}"
         for name, value in values.items()
         if value
     ]

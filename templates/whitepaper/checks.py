@@ -9,6 +9,7 @@ from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.common.permissions import Permission
+from bot.domain.practices.content import LABELS
 from bot.domain.whitepaper import Document, Section, colours
 from bot.domain.whitepaper.checks import EditorFinding, GroupPurpose, PaperProblem
 from bot.domain.whitepaper.coverage import Readiness
@@ -119,7 +120,11 @@ _TEXTS: Mapping[PaperProblem, tuple[str, str]] = {
         "View outline",
     ),
 }
-_FIELDS = {"evidence": "result", "transfer": "advice for others", "": "text"}
+_FIELDS = {name: f"text under “{label}”" for name, label in LABELS.items()} | {
+    "": "text",
+    "title": "title",
+    "summary": "summary",
+}
 # The command that fixes each paper-wide problem.
 _COMMANDS = {
     PaperProblem.NO_RECOMMENDATION: "/whitepaper recommend",

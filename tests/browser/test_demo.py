@@ -51,8 +51,8 @@ def find_message(tab, text):
 def fill_first_step(form):
     form.get_by_label("Title", exact=True).fill(TITLE)
     form.get_by_label("Summary").fill("A nurse, a tablet and a doctor on call.")
-    form.get_by_label("What problem does it solve?").fill("Long ways.")
-    form.get_by_label("Description").fill("A nurse records an ECG.")
+    form.get_by_label("The challenge").fill("Long ways.")
+    form.get_by_label("The approach").fill("A nurse records an ECG.")
     form.get_by_label("Lead organisation").fill("County hospital")
     form.get_by_label("Country").fill("Eston")
     form.get_by_role("button", name="Estonia", exact=True).click()
@@ -76,8 +76,8 @@ def test_shared_practice_is_accepted_and_printed_in_paper(sign_in):
     send(member, "/practice")
     form = member.get_by_role("dialog")
     expect(form.get_by_text("Your data:")).to_be_visible()
-    expect(form.get_by_label("Where?")).to_have_value("Estonia")
-    form.get_by_label("What do you do?").fill("A nurse checks hearts in villages")
+    expect(form.get_by_label("Place")).to_have_value("Estonia")
+    form.get_by_label("The approach").fill("A nurse checks hearts in villages")
     form.get_by_role("button", name="Share").click()
     expect(form).to_be_hidden()
     expect(find_message(chair, "has been shared as an idea")).to_be_visible()
@@ -92,8 +92,8 @@ def test_shared_practice_is_accepted_and_printed_in_paper(sign_in):
     form.get_by_role("button", name="Next").click()
 
     expect(form.get_by_text("2 of 2")).to_be_visible()
-    form.get_by_label("How do you know it works?").fill("412 checks in 2025.")
-    form.get_by_label("What could others adopt?").fill("The weekly rhythm.")
+    form.get_by_label("Results").fill("412 checks in 2025.")
+    form.get_by_label("Lessons for others").fill("The weekly rhythm.")
     form.get_by_label("permission to share this text").check()
     form.get_by_label("It may be published").check()
     form.get_by_label("No patient can be identified").check()
@@ -122,7 +122,7 @@ def test_draft_is_saved_and_resumed_on_phone(sign_in):
     form.get_by_label("Which cluster do you represent?").select_option(
         label="Life-sciences cluster, Lithuania"
     )
-    form.get_by_label("What do you do?").fill("Our first idea")
+    form.get_by_label("The approach").fill("Our first idea")
     form.get_by_role("button", name="Share").click()
     expect(
         find_message(member, "Our first idea” has been saved as an idea")
@@ -146,14 +146,14 @@ def test_rich_text_is_restored_and_imported_from_file(sign_in, tmp_path):
     member = sign_in("Cluster manager Denmark")
     send(member, "/practice")
     form = member.get_by_role("dialog")
-    form.get_by_label("What do you do?").fill("Come in with this")
+    form.get_by_label("The approach").fill("Come in with this")
     form.get_by_role("button", name="Share").click()
     expect(find_message(member, "has been saved as an idea")).to_be_visible()
     send(member, "/practice")
     form.get_by_role("button", name="More questions").click()
     form.get_by_label("Title", exact=True).fill("Formatted in the demo")
     text = "Two steps:\n1. a *nurse* comes\n  - with a tablet"
-    form.get_by_label("Description").fill(text)
+    form.get_by_label("The approach").fill(text)
     form.get_by_role("button", name="Save and finish later").click()
     expect(form.get_by_text("has been saved")).to_be_visible()
     form.get_by_role("button", name="Close").first.click()
@@ -161,9 +161,9 @@ def test_rich_text_is_restored_and_imported_from_file(sign_in, tmp_path):
     send(member, "/practice")
     expect(form.get_by_text("You have an unfinished draft")).to_be_visible()
     form.get_by_role("combobox").first.select_option(label="Formatted in the demo")
-    expect(form.get_by_label("Description")).to_have_value(text)
+    expect(form.get_by_label("The approach")).to_have_value(text)
 
-    form.get_by_role("button", name="Upload description").click()
+    form.get_by_role("button", name="Upload the approach").click()
     forged = tmp_path / "forged.md"
     forged.write_bytes(b"%PDF-1.7")
     form.get_by_label("Text file").set_input_files(forged)
@@ -178,7 +178,7 @@ def test_rich_text_is_restored_and_imported_from_file(sign_in, tmp_path):
     expect(form.get_by_text("story.md")).to_be_visible()
     form.get_by_role("button", name="Upload", exact=True).click()
     expect(form.get_by_text("description from story.md")).to_be_visible()
-    expect(form.get_by_label("Description")).to_have_value("- *one*\n- two")
+    expect(form.get_by_label("The approach")).to_have_value("- *one*\n- two")
     expect(form.get_by_label("Title", exact=True)).to_have_value(
         "Formatted in the demo"
     )

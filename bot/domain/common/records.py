@@ -243,8 +243,8 @@ class FieldLabel:
     """A field's display text.
 
     Its menu lists the labels of its enum, or those of ``offers`` if files may contain
-    other values. ``asks`` overrides the label in forms, and ``heading`` is a shorter
-    one for display. ``needed`` completes the error for a missing value. A register's
+    other values. ``asks`` overrides the label in forms, and ``heading`` is no longer
+    read. ``needed`` completes the error for a missing value. A register's
     form includes every labelled field unless it is display-only (``shown``).
     """
 

@@ -185,7 +185,6 @@ class PracticeContent:
         FieldLabel(
             "Original title",
             "The name it goes by in its own language.",
-            heading="Original title",
         ),
     ] = None
     language: Annotated[
@@ -200,9 +199,8 @@ class PracticeContent:
         str,
         LongText(rich=500),
         FieldLabel(
-            "What problem does it solve?",
-            "Two or three sentences.",
-            heading="Problem",
+            "The challenge",
+            "What problem does it solve? Two or three sentences.",
         ),
     ] = ""
     description: Annotated[
@@ -210,11 +208,10 @@ class PracticeContent:
         # The maximum length of a Slack message, so that pasted text always fits.
         LongText(rich=40_000),
         FieldLabel(
-            "Description",
+            "The approach",
             "How it works, who is involved and what is new. Leave out anything that "
             "could identify a patient.",
-            heading="Description",
-            needed="a description",
+            needed="the approach",
         ),
     ] = ""
     organisation: Annotated[
@@ -265,21 +262,19 @@ class PracticeContent:
         FieldLabel(
             "Stakeholders",
             "Types of organisation, such as hospitals, companies or patient groups.",
-            asks="Who is involved?",
         ),
     ] = ""
     target_groups: Annotated[
         tuple[str, ...],
         MultiChoiceField(TARGET_GROUPS),
-        FieldLabel("Target groups", heading="Target groups"),
+        FieldLabel("Target groups"),
     ] = ()
     resources: Annotated[
         str,
         LongText(300),
         FieldLabel(
-            "Resources needed",
+            "Resources",
             "Budget (with currency), staff and time.",
-            heading="Resources",
         ),
     ] = ""
     funding: Annotated[Funding | None, NestedRecord(Funding), FieldLabel("Funding")] = (
@@ -289,32 +284,29 @@ class PracticeContent:
         str,
         LongText(rich=500),
         FieldLabel(
-            "How do you know it works?",
+            "Results",
             "At least one sentence, ideally with a figure and its year.",
-            heading="Evidence",
-            needed="one sentence of evidence",
+            needed="one sentence about the results",
         ),
     ] = ""
     evidence_level: Annotated[
-        EvidenceLevel | None, EnumField(EvidenceLevel), FieldLabel("Type of evidence")
+        EvidenceLevel | None, EnumField(EvidenceLevel), FieldLabel("Level of evidence")
     ] = None
     difficulties: Annotated[
         str,
         LongText(300),
         FieldLabel(
-            "What was difficult?",
+            "Difficulties",
             "Others can learn from what went wrong, too.",
-            heading="Difficulties",
         ),
     ] = ""
     transfer: Annotated[
         str,
         LongText(rich=1000),
         FieldLabel(
-            "What could others adopt?",
+            "Lessons for others",
             "What would work elsewhere, what would not, and what others would need "
             "first.",
-            heading="Transferability",
         ),
     ] = ""
     transfer_readiness: Annotated[
@@ -330,20 +322,15 @@ class PracticeContent:
     twinning_role: Annotated[
         TwinningRole | None,
         EnumField(TwinningRole, nothing="none"),
-        FieldLabel(
-            "Are you offering or seeking experience?",
-            heading="Offering or seeking experience",
-        ),
+        FieldLabel("Twinning"),
     ] = None
     looking_for: Annotated[
         str,
         ShortText(200),
         FieldLabel(
-            "What is offered or sought",
+            "Offers and requests",
             "For example: a hospital to trial it for six months. Please leave out "
             "contact details.",
-            asks="What are you offering or looking for?",
-            heading="Offered or sought",
         ),
     ] = ""
     networks: Annotated[
@@ -398,6 +385,9 @@ class PracticeContent:
 
 
 FIELDS = {spec.attribute: spec for spec in declared_fields(PracticeContent)}
+# What each part is called in forms, messages, previews and publications.
+LABELS = {name: spec.label.text for name, spec in FIELDS.items()}
+PLACE_LABEL = "Place"  # the region and the country together
 # The form's fields in order: two steps, and the optional details.
 STEP_1_FIELDS = (
     *("title", "summary", "problem", "description", "organisation", "country"),

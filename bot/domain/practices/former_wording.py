@@ -9,9 +9,13 @@ from collections.abc import Mapping
 LABELS: Mapping[str, tuple[str, ...]] = {
     "title_original": ("Title in its own language",),
     "language": ("Language of that title",),
-    "problem": ("Which problem does it solve?",),
-    "description": ("What is done?",),
-    "stakeholders": ("Who takes part", "Who takes part?"),
+    "problem": (
+        "Which problem does it solve?",
+        "What problem does it solve?",
+        "Problem",
+    ),
+    "description": ("What is done?", "Description"),
+    "stakeholders": ("Who takes part", "Who takes part?", "Who is involved?"),
     "target_groups": ("Whom it is for",),
     "organisation": ("Organisation in charge",),
     "scope": ("How wide it reaches",),
@@ -20,15 +24,34 @@ LABELS: Mapping[str, tuple[str, ...]] = {
     "funding_total": ("Money in total",),
     "funding_eu": ("Part of it from the EU",),
     "funding_programme": ("Programme that paid",),
-    "evidence": ("How do you know that it works?",),
-    "evidence_level": ("What is this based on?",),
-    "transfer": ("What can others take over?",),
+    "evidence": (
+        "How do you know that it works?",
+        "How do you know it works?",
+        "Evidence",
+    ),
+    "evidence_level": ("What is this based on?", "Type of evidence"),
+    "transfer": (
+        "What can others take over?",
+        "What could others adopt?",
+        "Transferability",
+    ),
     "transfer_readiness": ("How ready is it for others?",),
-    "twinning_role": ("Does it offer or look for experience?",),
-    "looking_for": ("What it looks for or offers", "What does it look for or offer?"),
+    "twinning_role": (
+        "Does it offer or look for experience?",
+        "Are you offering or seeking experience?",
+    ),
+    "looking_for": (
+        "What it looks for or offers",
+        "What does it look for or offer?",
+        "What is offered or sought",
+        "What are you offering or looking for?",
+        "Offered or sought",
+    ),
     "valid_as_of": ("Facts as of",),
     "submitter_role": ("Role of who submitted it",),
     "funding": ("Money",),
+    "resources": ("Resources needed",),
+    "difficulties": ("What was difficult?",),
 }
 # Field -> stored value -> the option's former label.
 OPTIONS: Mapping[str, Mapping[str, str]] = {
@@ -58,6 +81,7 @@ HINTS: Mapping[str, tuple[str, ...]] = {
         ),
     ),
     "title_original": ("As people call it at home. Up to 150 characters.",),
+    "problem": ("Two or three sentences. Up to 500 characters.",),
     "summary": ("One sentence: what is it and who gains? Up to 160 characters.",),
     "description": (
         (

@@ -7,7 +7,7 @@ from typing import Any
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.file_positions import FilePosition, RawAnswer
 from bot.domain.common.text import normalise, normalise_line
-from bot.domain.practices.content import PracticeContent
+from bot.domain.practices.content import PLACE_LABEL, PracticeContent
 from bot.domain.practices.offline_form.answers import (
     AnswerKind,
     FormQuestion,
@@ -16,7 +16,7 @@ from bot.domain.practices.offline_form.answers import (
 from bot.domain.practices.reviews import COMMENTABLE_FIELDS
 from bot.domain.practices.short_form import place_of, with_place
 
-_PLACE = FormQuestion(name="where", label="Place and country", kind=AnswerKind.LINE)
+_PLACE = FormQuestion(name="where", label=PLACE_LABEL, kind=AnswerKind.LINE)
 
 
 def editable(questions: Iterable[FormQuestion]) -> list[FormQuestion]:

@@ -17,7 +17,7 @@ from bot.domain.common.text import length_error, normalise_line, shorten
 from bot.domain.group.settings import OBJECTIVES_LIMIT
 from bot.domain.practices import PracticeContent
 from bot.domain.practices.content import FIELDS as PRACTICE_FIELDS
-from bot.domain.practices.content import FORMATTABLE
+from bot.domain.practices.content import FORMATTABLE, PLACE_LABEL
 from bot.domain.practices.corrections import TEXT_FIELDS
 from bot.domain.practices.texts import (
     document_of,
@@ -90,7 +90,7 @@ class TextField:
 def _practice_field(name: str) -> TextField:
     spec = PRACTICE_FIELDS[name]
     return TextField(
-        label=spec.label.heading or spec.label.text,
+        label=spec.label.text,
         limit=LIMITS.get(name) or spec.kind.limit,
         is_long=isinstance(spec.kind, LongText),
         is_rich=name in FORMATTABLE,
@@ -122,7 +122,7 @@ FIELDS: Mapping[str, Mapping[str, TextField]] = {
 }
 # What a draft prints from several fields, and reads back from that form.
 FACTS: Mapping[str, TextField] = {
-    PLACE: TextField(label="Place", limit=200, is_long=False, is_required=True),
+    PLACE: TextField(label=PLACE_LABEL, limit=200, is_long=False, is_required=True),
     FUNDING: TextField(label="Funding", limit=500, is_long=False),
     ADDRESSED_TO: TextField(label="Addressed to", limit=500, is_long=False),
 }
@@ -178,7 +178,7 @@ class FieldKey(NamedTuple):
 
     @property
     def title(self) -> str:
-        """The name to show, such as ``P-7 (Description)``."""
+        """The name to show, such as ``P-7 (Results)``."""
         label = self.field.label
         return f"{self.record.ref} ({label})" if self.record.ref else label
 

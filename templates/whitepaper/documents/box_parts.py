@@ -9,7 +9,7 @@ from xml.etree import ElementTree as ET
 
 RESULT = "result"
 DETAILS = "details"
-# The booklet calls the result "Evidence."; a recommendation lists its "Evidence:".
+# Older booklets call the result "Evidence."; a recommendation lists its "Evidence:".
 _RESULT_LABEL = re.compile(r"(?:Results(?: \(.*\))?|Evidence)\.")
 _DETAIL_LABEL = re.compile(
     r"(?:Stakeholders|Target groups|Resources|Funding|Level of evidence|Twinning"

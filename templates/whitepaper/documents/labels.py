@@ -1,5 +1,6 @@
 """What groups' own templates see as ``labels``; these names are fixed."""
 
+from bot.domain.practices.content import LABELS as PARTS
 from templates.group.labels import LICENCES, ROLES
 from templates.practices.labels import (
     ACCEPTED_AS,

@@ -192,7 +192,7 @@ def main_texts(box: CaseBox, limit: int, summary: str = "") -> Mapping[str, str]
         limit -= len(texts[name])
     if is_covered(texts["evidence"], texts["description"], summary):
         del texts["evidence"]
-    return {FIELDS[name].label.heading: text for name, text in texts.items() if text}
+    return {FIELDS[name].label.text: text for name, text in texts.items() if text}
 
 
 def _truncate(text: str, limit: int) -> str:

@@ -1,4 +1,6 @@
+import logging
 import shutil
+import threading
 
 import pytest
 
@@ -28,3 +30,20 @@ def months(new_demo_folder):
     with demo.running_empty(new_demo_folder(), clock=SimulatedClock(clock)) as stage:
         yield Months(stage, clock)
         assert stage.slack.complaints == []
+
+
+@pytest.fixture
+def finished(caplog):
+    """A semaphore that is released whenever a handler ends, which the bot logs."""
+    semaphore = threading.Semaphore(0)
+
+    def count(record):
+        if record.msg.startswith("request="):
+            semaphore.release()
+        return False
+
+    logger = logging.getLogger("bot.metrics")
+    caplog.set_level(logging.DEBUG, logger.name)
+    logger.addFilter(count)
+    yield semaphore
+    logger.removeFilter(count)

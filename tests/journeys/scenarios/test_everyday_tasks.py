@@ -71,7 +71,7 @@ def share_an_idea(user):
     user.press(user.type("/sig", SCREEN), "Share a practice")
     user.send(
         "has been shared as an idea",
-        **{"What do you do?": "Nurses call patients at home"},
+        **{"The approach": "Nurses call patients at home"},
     )
 
 

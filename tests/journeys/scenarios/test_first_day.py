@@ -406,7 +406,7 @@ def test_longest_description_is_uploaded_in_the_form(day, language):
     bruno.press(day.form(bruno, "practice_idea"), "More questions")
     day.form(bruno, "practice_step_1")
     bruno.fill({name: STEP_1[name] for name in STEP_1 if name != "description"})
-    bruno.press(bruno.view, "Upload description")
+    bruno.press(bruno.view, "Upload the approach")
 
     file = bruno.new_file("flyer.txt", text.encode())
     day.submit(bruno, "practice_from_file", {"file": [file]})

@@ -2,7 +2,6 @@
 
 import json
 import logging
-import threading
 from dataclasses import replace
 
 import pytest
@@ -48,23 +47,6 @@ def _malformed_json(payload):
         yield json.dumps({key: payload[key] for key in payload if key != name})
         for bad in BAD_FIELDS:
             yield json.dumps(payload | {name: bad})
-
-
-@pytest.fixture
-def finished(caplog):
-    """A semaphore that is released whenever a handler ends, which the bot logs."""
-    semaphore = threading.Semaphore(0)
-
-    def count(record):
-        if record.msg.startswith("request="):
-            semaphore.release()
-        return False
-
-    logger = logging.getLogger("bot.metrics")
-    caplog.set_level(logging.DEBUG, logger.name)
-    logger.addFilter(count)
-    yield semaphore
-    logger.removeFilter(count)
 
 
 @pytest.fixture

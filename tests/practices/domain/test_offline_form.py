@@ -210,9 +210,9 @@ def test_missing_answers_are_listed_but_not_errors():
 
     assert form.is_valid
     assert form.practices[0].missing == (
-        "Description",
+        "The approach",
         "Country",
-        "How do you know it works?",
+        "Results",
     )
 
 

@@ -159,7 +159,7 @@ def test_concurrent_edit_warns_and_keeps_both_texts(slack, convenor):
 
     warning = str(chair.view["blocks"][0])
     assert "Someone else changed P-1 while you were editing" in warning
-    assert "How do you know it works?" in warning
+    assert "Results" in warning
     assert field_text(chair.view, "evidence") == "What the chair says."
     assert load_practice(convenor, 1).content.evidence == "What the author says."
 

@@ -116,7 +116,7 @@ def test_incomplete_form_can_be_imported(slack, convenor):
     member.press(post, "Import")
     slack.wait_until(lambda: direct_messages(member, "*1 draft has been saved.*"))
 
-    assert "Half. Still needed: Description; Country" in post.text
+    assert "Half. Still needed: The approach; Country" in post.text
 
 
 def test_ambiguous_encoding_is_chosen_by_button(slack, convenor):

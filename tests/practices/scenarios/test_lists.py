@@ -211,5 +211,7 @@ def test_card_fallback_text_is_complete(slack, convenor):
     assert "accepted" in head
     assert "correct as of" in head
     for block in card.blocks:
-        if block["type"] == "section" and block["text"]["text"].startswith("*Problem"):
+        if block["type"] == "section" and block["text"]["text"].startswith(
+            "*The challenge"
+        ):
             assert block["text"]["text"].split("\n", 1)[1][:60] in card.text

@@ -226,7 +226,7 @@ def test_stacked_accents_are_stored_and_displayed(slack, convenor, member, field
 
 def upload_description(slack, member, name, data):
     """Upload a description file; return the form's errors."""
-    press(slack, member, "Upload description", "practice_from_file")
+    press(slack, member, "Upload the approach", "practice_from_file")
     member.fill({"file": [member.new_file(name, data)]})
     outcome = member.submit()
     assert outcome.error is None
@@ -278,7 +278,7 @@ def test_non_text_upload_is_rejected_inline(slack, member, name, data, message):
 def test_foreign_deleted_or_missing_file_is_rejected(slack, member):
     theirs = slack.person("UOTHER").new_file("theirs.txt", b"Their text.")
     open_form(slack, member, channel=CHANNEL)
-    press(slack, member, "Upload description", "practice_from_file")
+    press(slack, member, "Upload the approach", "practice_from_file")
 
     member.fill({"file": [theirs]})
     assert "belongs to someone else" in member.submit().errors["file"]
@@ -292,7 +292,7 @@ def test_upload_without_read_scope_names_scope(slack, convenor, member):
     open_form(slack, member, channel=CHANNEL)
     slack.installation.scopes.discard("files:read")
 
-    member.press(member.view, "Upload description")
+    member.press(member.view, "Upload the approach")
 
     slack.wait_until(lambda: "files:read" in str(member.view))
     assert member.view["callback_id"] == "practice_step_1"

@@ -10,7 +10,7 @@ from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.practices import PracticeStatus
 from storage.common import outbox
 from storage.group import members
-from storage.tables import PracticeRow
+from storage.tables import PracticeRow, UnsentFormRow
 
 from support.forms import STEP_1, STEP_2, field_text, messages_with, open_short_form
 from support.groups import assign_role
@@ -172,7 +172,7 @@ def test_untitled_idea_needs_title_for_publication(slack, convenor, member):
     slack.wait_until(lambda: member.view is not None)
     member.fill({"publish": ["publish"]})
 
-    assert list(member.submit().errors) == ["title"]
+    slack.wait_until(lambda: "title" in required_inputs(member))
     member.fill({"title": "Calls after discharge"})
     assert member.submit().errors == {}
 
@@ -239,7 +239,7 @@ def test_follow_up_answer_leads_to_next_question(slack, convenor, member):
     share_idea(slack, member)
 
     question = trigger_follow_up(slack, convenor, member)
-    assert "Resources needed" in question.text
+    assert "Resources" in question.text
     member.press(question, "Answer")
     slack.wait_until(lambda: member.view is not None)
     member.fill({"resources": "Two people"})
@@ -247,11 +247,9 @@ def test_follow_up_answer_leads_to_next_question(slack, convenor, member):
     slack.wait_until(lambda: len(member.direct_messages()) > 1)
     next_question = member.direct_messages()[1]
     assert "*Thank you!*" in next_question.text
-    assert "What could others adopt?" in next_question.text
+    assert "Lessons for others" in next_question.text
     member.press(next_question, "I don't know")
-    slack.wait_until(
-        lambda: "What problem does it solve?" in member.direct_messages()[1].text
-    )
+    slack.wait_until(lambda: "The challenge" in member.direct_messages()[1].text)
     member.press(member.direct_messages()[1], "Not now")
     slack.wait_until(lambda: "next week" in member.direct_messages()[1].text)
 
@@ -291,7 +289,7 @@ def test_author_consents_after_editor_completes_idea(slack, convenor, member):
             {"what": "We call each of them on day one at home", "where": "Tartu"},
             "a title and",
         ),
-        ({"title": "Calls", "where": "", "result": ""}, "a location, a result and"),
+        ({"title": "Calls", "where": "", "result": ""}, "a place, a result and"),
     ],
 )
 def test_idea_is_told_only_what_it_lacks(slack, convenor, answers, needed):
@@ -302,3 +300,44 @@ def test_idea_is_told_only_what_it_lacks(slack, convenor, answers, needed):
     reply = share_idea(slack, author, **answers)
 
     assert f"it needs {needed} your permission." in reply.text
+
+
+def required_inputs(person):
+    inputs = [block for block in person.view["blocks"] if block["type"] == "input"]
+    return [block["block_id"] for block in inputs if not block.get("optional")]
+
+
+@pytest.mark.parametrize("user", ["UMEMBER", "UNEW"])
+def test_answers_are_required_while_consent_is_ticked(slack, member, user):
+    person = slack.person(user)
+    open_short_form(slack, person, channel=CHANNEL)
+    before = required_inputs(person)
+
+    person.fill({"what": "We call.", "publish": ["publish"]})
+    slack.wait_until(lambda: {"title", "where", "result"} < {*required_inputs(person)})
+    person.fill({"publish": []})
+    slack.wait_until(lambda: required_inputs(person) == before)
+
+    assert field_text(person.view, "what") == "We call."
+
+
+def test_closed_form_is_restored_without_consent(slack, convenor, member):
+    def saved():
+        with convenor.deps.db.read() as session:
+            return session.scalar(sa.select(UnsentFormRow.typed)) or {}
+
+    typed = {"title": "Calls"} | ANSWERS
+    open_short_form(slack, member, channel=CHANNEL)
+    member.fill({"publish": ["publish"]} | typed)
+    member.close_view()
+    slack.wait_until(lambda: saved().keys() == typed.keys())
+
+    open_short_form(slack, member, channel=CHANNEL)
+    assert "We call every patient." in str(member.view["blocks"][0])
+    member.press(member.view, "Restore draft")
+    slack.wait_until(lambda: field_text(member.view, "title"))
+
+    assert {name: field_text(member.view, name) for name in typed} == typed
+    assert member.submit().errors == {}
+    assert load_practice(convenor).consent is None
+    slack.wait_until(lambda: not saved())

@@ -71,7 +71,7 @@ def test_contact_warning_is_shown_once_and_keeps_input(slack, convenor, member):
 
     warning = str(member.view["blocks"][0])
     assert "Please check before you continue" in warning
-    assert "*What problem does it solve?*: doctor@example.org, +372 5123" in warning
+    assert "*The challenge*: doctor@example.org, +372 5123" in warning
     assert "Submit* again" in warning
     assert field_text(member.view, "evidence") == STEP_2["evidence"]
     ticked = member.view["state"]["values"]["consent"]["value"]["selected_options"]

@@ -141,7 +141,7 @@ def test_missing_answers_and_encoding_note_are_listed(run, database, tmp_path):
 
     result = run("practice", "import", path, "--sponsor", "cl-ee", "--yes")
 
-    assert "  Pôle santé (still needed: Description, " in result.stdout
+    assert "  Pôle santé (still needed: The approach, " in result.stdout
     assert (
         "please check: This file isn't UTF-8, so I read it as Windows-1252 "
         "(Western Europe)."

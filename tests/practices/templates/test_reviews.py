@@ -152,7 +152,7 @@ def test_deletions_are_struck_and_additions_bold():
     view = comparison_of("The nurse comes weekly.", "The nurse comes daily.")
 
     assert texts_of(view) == [
-        ("Description\n", ("italic",)),
+        ("The approach\n", ("italic",)),
         ("The nurse comes ", ()),
         ("weekly. ", ("strike",)),
         ("daily.", ("bold",)),
