@@ -22,13 +22,13 @@ from bot.domain.overview.search import (
     Results,
     SearchRecord,
 )
+from bot.domain.practices.content import LABELS
 from templates.common import buttons, pagination
 from templates.common.button_values import read_number, read_text
 from templates.common.messages import Post, button, fallback_text, read_value, section
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date
 from templates.practices import buttons as practice_buttons
-from templates.practices.formatting import heading
 from templates.surveys import messages as survey_messages
 
 FIELD = "search_field"
@@ -146,7 +146,7 @@ def _hit(hit: Hit, zone: str) -> SectionBlock:
     lines = [f"*{record.ref}* {_highlight(hit.title) or '(untitled)'}", facts]
     if hit.passage:
         is_form_field = record.practice and hit.field not in _LABELS
-        label = heading(hit.field) if is_form_field else _LABELS.get(hit.field)
+        label = LABELS.get(hit.field) if is_form_field else _LABELS.get(hit.field)
         lines.append(f"_{label or hit.field.capitalize()}:_ {_highlight(hit.passage)}")
     return section("\n".join(lines), _open_button(record))
 

@@ -7,6 +7,7 @@ from itertools import pairwise
 
 from bot.domain.common.diff import similarity
 from bot.domain.common.merging import merge_texts
+from bot.domain.practices import former_wording
 from bot.domain.recommendations.amendments import Wording, needs_kind, with_wording
 from bot.domain.whitepaper.prose import is_answer
 from bot.domain.whitepaper.record_fields import (
@@ -145,6 +146,9 @@ def _known_labels(
         kind: {f"{fields[name].label}.": name for name in _paragraph_fields(kind)}
         for kind, fields in FIELDS.items()
     }
+    for name in _paragraph_fields(PRACTICE):
+        for former in former_wording.LABELS.get(name, ()):
+            labels[PRACTICE][f"{former}."] = name
     for key, passage in examples.items():
         if key in records:
             lines = printed_lines(passage)

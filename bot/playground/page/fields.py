@@ -114,7 +114,17 @@ def _dispatch_trigger(widget: SurfaceElement) -> str | None:
 
 def _rich_text(widget: SurfaceElement) -> Iterable[Tree]:
     text = markup.to_markup(widget.value) or None
-    return [el("textarea", text, rows=4, dir="auto", **widget.single_attributes())]
+    return [
+        el(
+            "textarea",
+            text,
+            rows=4,
+            dir="auto",
+            placeholder=_placeholder(widget),
+            data_live=_dispatch_trigger(widget),
+            **widget.single_attributes(),
+        )
+    ]
 
 
 # Menus, dates and times

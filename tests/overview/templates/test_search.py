@@ -39,7 +39,7 @@ def test_hit_is_highlighted_with_field_name():
 
     assert "*P-7* Digital prescriptions" in row.text.text
     assert f"{NOW:%-d %B %Y} · accepted" in row.text.text
-    assert "_Evidence:_ Now (2019) *\u200ball* *drugs*, mostly." in row.text.text
+    assert "_Results:_ Now (2019) *\u200ball* *drugs*, mostly." in row.text.text
     assert row.accessory.text.text == "Read"
 
 
