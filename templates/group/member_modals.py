@@ -101,7 +101,6 @@ def change(
             str(cluster.id) if cluster else "0",
             action_id=CLUSTER_FIND,
             hint="The secretariat and observers don't represent a cluster.",
-            required=True,
         ),
     )
     return forms.modal(CHANGE, state, blocks, title="Change role or cluster")

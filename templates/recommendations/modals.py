@@ -143,7 +143,7 @@ def edit_modal(
         _kind_input() if record and is_wording_agreed(record) else None,
         fields.input_for(FIELDS["rationale"], initial.rationale, required=False),
         forms.multi_select(
-            "addressees", "Addressed to", addressees, initial.addressees
+            "addressees", "Addressed to", addressees, initial.addressees, required=True
         ),
         forms.multi_select("evidence", "Supporting practices", practices, evidence),
         forms.multi_select("themes", "Themes", themes, initial.themes),

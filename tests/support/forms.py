@@ -111,3 +111,20 @@ def fill(slack, person, values):
     if is_collapsed and not values.keys() <= {*input_names(person.view)}:
         expand_form(slack, person)
     person.fill(values)
+
+
+def required_inputs(person):
+    """Return the names of the open form's inputs that are shown as required."""
+    inputs = [block for block in person.view["blocks"] if block["type"] == "input"]
+    return [block["block_id"] for block in inputs if not block.get("optional")]
+
+
+def submit_for_notes(person):
+    """Submit a form that asks for more; return its notes by input."""
+    assert person.submit().errors == {}
+    notes = {}
+    for block in person.view["blocks"]:
+        if block["block_id"].startswith("once_"):
+            text = block["elements"][0]["text"].removeprefix(":warning: ")
+            notes[block["block_id"].removeprefix("once_")] = text.strip("*")
+    return notes

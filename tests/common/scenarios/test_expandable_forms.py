@@ -5,12 +5,13 @@ from datetime import timedelta
 import pytest
 from sqlmodel import select
 
+from bot.domain.meetings.decisions import DecisionKind
 from bot.services.group.form_drafts import delete_expired
 from storage.group import sigs
 from storage.meetings import records as meetings
 from storage.tables import UnsentFormRow
 
-from support.forms import expand_form, input_names
+from support.forms import expand_form, input_names, required_inputs
 from support.groups import TEAM
 from support.scenarios_meetings import add_meeting_now, posted
 
@@ -127,6 +128,19 @@ def test_poll_form_shows_only_title_and_times(slack, convenor, chair):
     question = posted(slack, chair, "Poll 1: Kick-off")
     (table,) = (block for block in question.blocks if block["type"] == "table")
     assert len(table["rows"][1:]) == 4
+
+
+def test_written_vote_shows_its_last_day_as_required(slack, chair):
+    chair.command("/decision", "We adopt the plan.", channel=CHANNEL)
+    slack.wait_until(lambda: chair.view is not None)
+
+    chair.fill({"kind": DecisionKind.WRITTEN})
+
+    slack.wait_until(lambda: "ends_on" in required_inputs(chair))
+    assert input_names(chair.view) == ["text", "kind", "ends_on"]
+    chair.fill({"ends_on": "2026-12-01"})
+    assert chair.submit().errors == {}
+    assert chair.view is None
 
 
 def input_value(person, name):

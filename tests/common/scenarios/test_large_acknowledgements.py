@@ -123,7 +123,7 @@ def test_every_field_keeps_its_error(on, chair):
         raise InvalidInputError(dict.fromkeys(NAMES, GREEK))
 
     on.form("small", on_submit=reject)
-    chair.fill({"title": "Typed"})
+    chair.fill(dict.fromkeys([*NAMES, "title"], "Typed"))
 
     errors = chair.submit().errors
 

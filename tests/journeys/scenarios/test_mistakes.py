@@ -125,7 +125,7 @@ def test_decisions_on_a_recommendation_are_undone(group):
     group.type(chair, "/whitepaper amend R-1")
     group.stage.wait_for_modal(chair, "Kind of change")
     chair.fill({"statement": "Regions should report where vouchers are spent."})
-    assert "change_kind" in chair.submit().errors
+    assert "change_kind" in submit_for_notes(chair)
     group.submit(chair, "recommendation_form", {"change_kind": "substance"})
     saved = group.sees(chair, "Saved as", "haven't been consulted on it")
     assert "across borders" not in str(saved.blocks)

@@ -11,7 +11,7 @@ from storage.group import members
 
 from support import danish_merger
 from support.danish_merger import CLUSTERS, SUCCESSOR
-from support.forms import fill, messages_with
+from support.forms import fill, messages_with, required_inputs
 
 CHANNEL = "CSIG"
 SINCE = "(since 2021 part of Danish Life Science Cluster)"
@@ -125,6 +125,18 @@ def without_version(text):
     """Strip the edition number and the list of earlier editions."""
     text = re.sub(r"\*\*Earlier editions\*\*\n\n(\|.*\n)+", "", text)
     return [line for line in text.splitlines() if line and "ersion" not in line]
+
+
+def test_cross_border_merger_shows_country_as_required(slack, chair):
+    open_form(slack, chair)
+    (menu,) = [b for b in chair.view["blocks"] if b["block_id"] == "predecessors"]
+    countries = menu["element"]["option_groups"][:2]
+    clusters = [country["options"][0] for country in countries]
+
+    chair.fill({"predecessors": clusters, "new": SUCCESSOR})
+    slack.wait_until(lambda: "country" in required_inputs(chair))
+    chair.fill({"predecessors": NAMES})
+    slack.wait_until(lambda: "country" not in required_inputs(chair))
 
 
 def test_field_errors_keep_input(slack, chair):

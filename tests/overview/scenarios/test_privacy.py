@@ -13,7 +13,11 @@ from bot.services.group import members
 from storage.group.members import add_person, set_membership
 
 from support.clocks import Clock, tick
-from support.forms import messages_with, open_short_form
+from support.forms import (
+    messages_with,
+    open_short_form,
+    submit_for_notes,
+)
 from support.groups import TEAM
 from support.processes import wait_for
 from who_may.checker import dump
@@ -133,7 +137,7 @@ def test_erasure_by_chair_is_finished_after_restart(slack, start):
     assign_action(convenor, "UOTHER", "Call Island Officer")
     slack.faults.refuse("service_unavailable", 100, method="conversations.history")
     click_privacy(slack, chair, "Delete someone's data")
-    assert [*chair.submit().errors] == ["account"]
+    assert [*submit_for_notes(chair)] == ["account"]
     chair.fill({"account": "UMEMBER", "names": "Island Officer, Call"})
     preview = wait_for_reply(slack, chair, "What will be deleted", chair.submit)
     wait_for_reply(

@@ -13,7 +13,12 @@ from storage.group import members, sigs
 from storage.practices import records as practice_rows
 
 from support.filled_forms import ANSWERS, TEXTS, as_markdown, as_table
-from support.forms import STEP_2, complete_welcome, messages_with
+from support.forms import (
+    STEP_2,
+    complete_welcome,
+    messages_with,
+    submit_for_notes,
+)
 from support.groups import TEAM, assign_role, onboard
 from support.paths import DATA
 
@@ -57,7 +62,7 @@ def test_form_sent_by_dm_becomes_draft_then_practice(slack, convenor):
     member.press(direct_messages(member, "*1 draft has been saved.*")[-1], "Continue")
     slack.wait_until(lambda: member.view is not None)
     assert member.submit().errors == {}
-    assert "permission to share this text" in member.submit().errors["consent"]
+    assert "required field" in member.submit().errors["consent"]
     member.fill(STEP_2)
     assert member.submit().errors == {}
     slack.wait_until(
@@ -217,7 +222,9 @@ def test_modal_validation_error_causes_no_failure_notice(slack, convenor, caplog
     slack.wait_until(lambda: member.view is not None)
     complete_welcome(slack, member)
 
-    assert member.submit().errors == {"file": "Please upload a file or paste a table."}
+    assert submit_for_notes(member) == {
+        "file": "Please upload a file or paste a table."
+    }
     member.fill({"file": [member.new_file("form.md", FORM)]})
     member.submit()
     slack.wait_until(lambda: messages_with(member, CHANNEL, "*form.md*: 1 practice"))

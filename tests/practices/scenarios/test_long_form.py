@@ -15,6 +15,7 @@ from support.forms import (
     messages_with,
     open_form,
     share_practice,
+    submit_for_notes,
 )
 from support.groups import assign_role
 from support.scenarios_reviews import load_practice
@@ -115,7 +116,7 @@ def test_invalid_detail_is_reported_inline(slack, member, values, field, message
     press(slack, member, "Add details", "practice_details")
     member.fill({"looking_for": "A partner."} | values)
 
-    errors = member.submit().errors
+    errors = member.submit().errors if field in values else submit_for_notes(member)
 
     assert list(errors) == [field]
     assert message in errors[field]

@@ -9,7 +9,14 @@ from bot.domain.common.permissions import Role
 from bot.domain.practices import PracticeStatus
 
 from support import scenarios_reviews
-from support.forms import STEP_1, STEP_2, messages_with, open_form, share_practice
+from support.forms import (
+    STEP_1,
+    STEP_2,
+    messages_with,
+    open_form,
+    required_inputs,
+    share_practice,
+)
 from support.groups import assign_role
 from support.scenarios_reviews import (
     ALL_YES,
@@ -354,6 +361,7 @@ def test_queue_lists_pending_reviews_and_opens_form(slack, convenor, people):
     denmark.command("/practice", "review P-2", channel=CHANNEL)
     slack.wait_until(lambda: denmark.view is not None)
     denmark.fill(ALL_YES | {"verdict": "accept"})
+    slack.wait_until(lambda: "names_no_patient" in required_inputs(denmark))
 
     errors = denmark.submit().errors
 

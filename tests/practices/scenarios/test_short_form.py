@@ -5,14 +5,24 @@ from datetime import timedelta
 
 import pytest
 import sqlalchemy as sa
+from slack_sdk import WebClient
 
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.practices import PracticeStatus
 from storage.common import outbox
 from storage.group import members
 from storage.tables import PracticeRow, UnsentFormRow
+from templates.common import forms
 
-from support.forms import STEP_1, STEP_2, field_text, messages_with, open_short_form
+from support.forms import (
+    STEP_1,
+    STEP_2,
+    field_text,
+    messages_with,
+    open_short_form,
+    required_inputs,
+    submit_for_notes,
+)
 from support.groups import assign_role
 from support.scenarios_reviews import load_practice
 
@@ -302,11 +312,6 @@ def test_idea_is_told_only_what_it_lacks(slack, convenor, answers, needed):
     assert f"it needs {needed} your permission." in reply.text
 
 
-def required_inputs(person):
-    inputs = [block for block in person.view["blocks"] if block["type"] == "input"]
-    return [block["block_id"] for block in inputs if not block.get("optional")]
-
-
 @pytest.mark.parametrize("user", ["UMEMBER", "UNEW"])
 def test_answers_are_required_while_consent_is_ticked(slack, member, user):
     person = slack.person(user)
@@ -341,3 +346,22 @@ def test_closed_form_is_restored_without_consent(slack, convenor, member):
     assert member.submit().errors == {}
     assert load_practice(convenor).consent is None
     slack.wait_until(lambda: not saved())
+
+
+def test_form_of_earlier_release_asks_for_the_rest(slack, convenor, member):
+    open_short_form(slack, member, channel=CHANNEL)
+    blocks = (
+        forms.text("title", "Title", "", limit=100),
+        forms.text("what", "What do you do?", "We call.", limit=100),
+        forms.text("result", "What was the result?", "Fewer come back", limit=100),
+        forms.checkboxes("publish", "White paper", {"publish": "Yes"}, ["publish"]),
+    )
+    view = forms.modal("practice_idea", {"n": "old", "g": 1}, blocks, title="Share")
+    client = WebClient(slack.bot_token, base_url=slack.api_url)
+    client.views_update(view_id=member.view["id"], view=view)
+
+    assert list(submit_for_notes(member)) == ["title"]
+    member.fill({"title": "Calls"})
+    assert member.submit().errors == {}
+
+    assert load_practice(convenor).status is PracticeStatus.SUBMITTED

@@ -11,6 +11,7 @@ from support.forms import (
     field_text,
     messages_with,
     open_form,
+    required_inputs,
     share_practice,
 )
 from support.groups import onboard
@@ -86,7 +87,7 @@ def test_missing_consent_is_reported_inline(slack, convenor):
     member.fill(STEP_1)
     member.submit()
 
-    member.fill(STEP_2 | {"consent": []})
+    member.fill(STEP_2 | {"consent": ["publish"]})
     missing = member.submit().errors["consent"]
     assert "permission to share this text" in missing
     assert "could identify a patient" in missing
@@ -100,8 +101,9 @@ def test_missing_consent_is_reported_inline(slack, convenor):
             "consent": ["rights", "publish", "patients"],
         }
     )
-    assert "your name" in member.submit().errors["printed_name"]
+    slack.wait_until(lambda: "printed_name" in required_inputs(member))
     member.fill({"visibility": "sig_only", "attribution": "organisation"})
+    slack.wait_until(lambda: "printed_name" not in required_inputs(member))
     member.fill({"consent": ["rights", "patients"]})
     assert member.submit().errors == {}
 

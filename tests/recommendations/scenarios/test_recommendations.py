@@ -108,7 +108,7 @@ def test_missing_addressee_keeps_modal_open(slack, convenor):
 
     errors = chair.submit().errors
 
-    assert errors == {"addressees": "Select at least one addressee."}
+    assert errors == {"addressees": "Please complete this required field."}
     assert chair.view is not None
 
 

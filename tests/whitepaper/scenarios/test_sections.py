@@ -6,7 +6,7 @@ from bot.domain.common.permissions import Role
 from storage.group import sigs
 from storage.whitepaper import sections
 
-from support.forms import field_text, messages_with
+from support.forms import field_text, messages_with, submit_for_notes
 from support.groups import TEAM, assign_role
 
 CHANNEL = "CSIG"
@@ -155,7 +155,7 @@ def test_comment_position_and_reply_flow(slack, convenor, chair, member):
         member,
         lambda: member.command("/whitepaper", "comment analysis", channel=CHANNEL),
     )
-    assert member.submit().errors.keys() == {"text"}
+    assert submit_for_notes(member).keys() == {"text"}
     member.fill({"text": "Say more about costs.", "proposal": "Costs fell."})
     assert member.submit().errors == {}
     slack.wait_until(lambda: messages_with(member, CHANNEL, "Thanks. Your comment"))

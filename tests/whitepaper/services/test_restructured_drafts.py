@@ -350,6 +350,17 @@ def test_saved_edit_is_not_listed_as_not_imported(paper, old, new):
     assert plan.generated == ()
 
 
+def test_former_label_still_fills_its_field(paper):
+    def records(label):
+        old = "fell by 21 %.\n"
+        text = markdown.replace(old, f"{old}\n**{label}.** Start small.\n", 1)
+        return paper.preview_import(text).plan.records
+
+    markdown = draft(paper)
+
+    assert records("Transferability") == records("Lessons for others") != ()
+
+
 def test_edit_to_a_practice_that_was_left_out_since_is_saved(paper):
     markdown = draft(paper)
     paper.import_draft(without_part(markdown, "p-1"))

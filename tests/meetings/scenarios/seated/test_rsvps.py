@@ -15,7 +15,7 @@ from templates.common.messages import Post, section
 from templates.meetings import rsvps
 
 from support.clocks import tick
-from support.forms import messages_with
+from support.forms import messages_with, submit_for_notes
 from support.meeting_group import change, invite_guest
 from support.processes import wait_for
 from who_may.checker import dump
@@ -85,12 +85,12 @@ def test_substitute_is_validated_and_counts_as_attending(slack, db, card, meetin
     (message,) = [m for m in member.messages(CHANNEL) if m.text == "Come?"]
     member.press(message, "Send a substitute")
     slack.wait_until(lambda: member.view is not None)
-    errors = member.submit().errors
+    errors = submit_for_notes(member)
     assert errors == {
         "represented_by": "Select your substitute above, or enter their name."
     }
     member.fill({"person": "UMEMBER"})
-    assert "That's you." in member.submit().errors["person"]
+    assert "That's you." in submit_for_notes(member)["person"]
     member.fill({"person": None, "represented_by": "our <!channel> manager"})
     assert member.submit().errors == {}
     slack.wait_until(lambda: messages_with(member, CHANNEL, "as your substitute"))
