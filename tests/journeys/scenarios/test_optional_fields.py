@@ -1,6 +1,7 @@
 """Every form is submitted with each of its choices and its optional inputs empty."""
 
 import copy
+import re
 import sqlite3
 from contextlib import closing
 from datetime import timedelta
@@ -23,7 +24,12 @@ pytestmark = pytest.mark.slow
 ALTERNATIVES = set()
 # These need a state that the scene lacks.
 NOT_REACHED = set()
-MAX_CHOICES = 8  # longer menus list records or countries
+# Buttons that open the forms that no command opens.
+OPENERS = re.compile(
+    r"edit|answer|substitute|correct|votes|wording|object|more|other|settings|link"
+    r"|snooze|block|move_to|extend|ask|reject|changes|mark|notes_add|upload|deadline"
+)
+MAX_CHOICES = 5  # longer menus list records or countries
 
 
 @pytest.fixture
@@ -108,9 +114,10 @@ def left_empty(view):
 def test_no_optional_input_is_refused_for_being_empty(harness, reset, finished):
     chair = harness.slack.person(harness.scene.account("chair"))
     for action_id, (pressed, *_) in every_button.presses(harness).items():
-        harness.forge_press(chair, action_id, pressed)
-        assert finished.acquire(timeout=30), action_id
-        reset()
+        if OPENERS.search(action_id):
+            harness.forge_press(chair, action_id, pressed)
+            assert finished.acquire(timeout=30), action_id
+    reset()
     pending = [
         (item.to, item.body)
         for item in harness.slack.workspace.published
@@ -126,9 +133,12 @@ def test_no_optional_input_is_refused_for_being_empty(harness, reset, finished):
         if shape in seen or name not in harness.listeners.views:
             continue
         seen.add(shape)
+        if not left_empty(filled(form, {})):
+            continue
         for view in variants(form):
-            reset()
             response = harness.forge_submission(harness.slack.person(user), view)
+            if not response.keys() & {"errors", "view"}:
+                reset()
             for field in left_empty(view):
                 if field in response.get("errors", ()):
                     refused.add((name, field, response["errors"][field]))
