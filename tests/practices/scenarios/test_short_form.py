@@ -359,6 +359,7 @@ def test_form_of_earlier_release_asks_for_the_rest(slack, convenor, member):
     view = forms.modal("practice_idea", {"n": "old", "g": 1}, blocks, title="Share")
     client = WebClient(slack.bot_token, base_url=slack.api_url)
     client.views_update(view_id=member.view["id"], view=view)
+    member.fill(ANSWERS)
 
     assert list(submit_for_notes(member)) == ["title"]
     member.fill({"title": "Calls"})
