@@ -59,7 +59,15 @@ def text_form(
         name = f"{_PART}{number}"
         label = label if part else "New section"
         blocks.append(
-            forms.text(name, label, part, limit=MAX_PART, lines=True, hint=hint)
+            forms.text(
+                name,
+                label,
+                part,
+                limit=MAX_PART,
+                lines=True,
+                hint=hint,
+                required=number == 0,
+            )
         )
     return _form(TEXT_FORM, base, blocks, reason)
 

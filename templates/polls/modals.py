@@ -229,8 +229,10 @@ def _details(draft: PollDraft) -> list[Block]:
 
 def _deadline(day: str, time: str) -> list[Block]:
     return [
-        forms.date_picker("deadline_day", "Voting deadline: date", day),
-        forms.time_picker("deadline_time", "Voting deadline: time", time),
+        forms.date_picker("deadline_day", "Voting deadline: date", day, required=True),
+        forms.time_picker(
+            "deadline_time", "Voting deadline: time", time, required=True
+        ),
     ]
 
 

@@ -236,7 +236,8 @@ def inputs_for(
     for name in names:
         match name:
             case "country":
-                needed = not content.nuts_name
+                # A place can replace the country, but a coded region goes with it.
+                needed = bool(content.nuts) or not content.nuts_name
                 blocks += [forms.country(content.country, required=needed)]
             case "cluster":
                 blocks += _cluster(context)

@@ -11,8 +11,7 @@ from bot.cli import doctor
 from bot.domain.common.errors import ConvenorError
 from bot.domain.whitepaper import SectionMode
 from bot.settings import load
-from templates.practices import labels
-from templates.whitepaper.documents import custom_templates, words
+from templates.whitepaper.documents import custom_templates, labels, words
 from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents.paper_markdown import FOLDER
 from templates.whitepaper.documents.template_sources import NO_CUSTOM_TEMPLATES
