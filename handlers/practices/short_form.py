@@ -202,11 +202,9 @@ def _allow_publication(request: Request) -> None:
 
 
 def _current_form(request: Request) -> View:
-    """Return the open form without its answers, which a restored draft fills in."""
-    state = form.read_state(request.view)
-    return short_form.view(
-        state, ShortFormAnswers(), licence=request.caller.sig.licence
-    )
+    state, answers = long_form_handlers.read_submission(request)
+    idea = answers.idea or ShortFormAnswers()
+    return short_form.view(state, idea, licence=request.caller.sig.licence)
 
 
 def _switch_to_long_form(request: Request) -> None:

@@ -42,6 +42,11 @@ _CHANGED = (
     ":warning: Something in the group changed while this was open, so nothing has "
     "been saved. Please check the updated preview."
 )
+# The menu groups clusters by country.
+_CROSS_BORDER = {
+    "predecessors": requirements.SEVERAL_OPTION_GROUPS,
+    "new": requirements.ANY_VALUE,
+}
 _PLAN_KEYS = {
     "kind": "k",
     "predecessors": "p",
@@ -109,10 +114,7 @@ def step_1(state: MergerModalState, clusters: Sequence[Cluster]) -> View:
         ),
         forms.country(
             plan.country,
-            hint=(
-                "Only needed if a new cluster is formed from clusters in different "
-                "countries."
-            ),
+            hint="Needed if the new cluster is formed across a border.",
         ),
         forms.date_picker(
             "effective_on",
@@ -123,13 +125,8 @@ def step_1(state: MergerModalState, clusters: Sequence[Cluster]) -> View:
         ),
     )
     view = _modal(STEP_1, state, blocks, title="Change clusters", submit="Preview")
-    cross_border = {
-        "predecessors": requirements.SEVERAL_OPTION_GROUPS,
-        "new": requirements.ANY_VALUE,
-    }
-    return requirements.require_if(
-        ExpandableModal(view, SuccessionPlan), country=cross_border
-    )
+    modal = ExpandableModal(view, SuccessionPlan)
+    return requirements.require_if(modal, country=_CROSS_BORDER)
 
 
 def _by_country(clusters: Iterable[Cluster]) -> OptionGroups:

@@ -226,7 +226,7 @@ def _inputs(idea: ShortFormAnswers) -> list[Block]:
             LABELS["evidence"],
             idea.result,
             limit=_RESULT_LIMIT,
-            lines=True,
+            lines=bool(idea.result),  # one line keeps the blank form on one screen
             placeholder="One sentence, ideally with a figure",
         ),
     ]
