@@ -30,7 +30,7 @@ _TABLE_ACTIONS = (
 # These reply with files and have no buttons.
 SLOW = (
     *("/sig report", "/practice export", "/action export"),
-    *("/practice accept", "/whitepaper", "/sig"),
+    *("/practice accept", "/whitepaper"),
 )
 STRANGER = "USTRANGER"
 VISITOR = "UVISITOR"
