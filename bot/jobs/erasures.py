@@ -96,9 +96,7 @@ class _Redactor:
         text = message.get("text") or ""
         blocks = message.get("blocks")
         before = [text, blocks]
-        rest = erased_quotes.remove(
-            text, blocks, self.identifiers.account, self._is_erased
-        )
+        rest = erased_quotes.remove(text, blocks, self.identifiers, self._is_erased)
         text, blocks = after = self.identifiers.redact(rest)
         if after != before:
             content = Post(text=text).content() | {"blocks": blocks}

@@ -7,8 +7,11 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import Any
 
+from bot.domain.common.privacy import PersonIdentifiers
+from bot.domain.whitepaper.word_authors import without_author
 from templates.common import combined
 from templates.common.messages import section
+from templates.practices import buttons as practice_buttons
 from templates.practices import corrections as correction_views
 from templates.practices.comparison import DIFF_LEGEND
 from templates.whitepaper import imports as paper_import_views
@@ -24,15 +27,17 @@ _IsErased = Callable[[correction_views.CorrectionTarget], bool]
 
 
 def remove(
-    text: str, blocks: _Blocks | None, account: str, is_erased: _IsErased
+    text: str, blocks: _Blocks | None, person: PersonIdentifiers, is_erased: _IsErased
 ) -> list[Any]:
     """Return a message's text and blocks; other notifications in it are kept."""
     kept = list[Mapping[str, Any]]()
     for _, group in groupby(blocks or (), key=combined.is_divider):
         part = [*group]
-        if _is_suggested_by(account, part):
+        if _is_suggested_by(person.account, part):
             kept.append(section(_REMOVED).to_dict())
         else:
+            if any(_button_values(part, practice_buttons.EDIT)):
+                part = [_without_comments(block, person) for block in part]
             kept += _without_objections(part, is_erased)
     return [_REMOVED, kept] if blocks and kept != blocks else [text, blocks]
 
@@ -44,15 +49,23 @@ def _is_suggested_by(account: str, blocks: _Blocks) -> bool:
     return is_preview and f"<@{account}>" in str(blocks[0])
 
 
+def _without_comments(
+    block: Mapping[str, Any], person: PersonIdentifiers
+) -> Mapping[str, Any]:
+    """Remove a person's Word comments from a message to a practice's author."""
+    if block["type"] != "section" or "text" not in block:
+        return block
+    rest = without_author(block["text"]["text"], "", person.is_named)
+    return {**block, "text": {**block["text"], "text": rest or _REMOVED}}
+
+
 def _without_objections(blocks: _Blocks, is_erased: _IsErased) -> _Blocks:
     kept = list[Mapping[str, Any]]()
     for block in blocks:
         values = _button_values([block], correction_views.RESTORE)
         if any(is_erased(correction_views.read_target(value)) for value in values):
-            kept[-1] = {
-                **kept[-1],
-                **section(_OBJECTION).to_dict(),
-            }  # above its buttons
+            # The quote is above its buttons.
+            kept[-1] = {**kept[-1], **section(_OBJECTION).to_dict()}
         kept.append(block)
     return kept
 

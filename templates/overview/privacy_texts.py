@@ -174,7 +174,8 @@ def preview(erasure: ErasurePreview, retention: RetentionPeriods) -> TextByHeadi
         "Kept without the name": erasure.retained
         and (
             f"{_format_counts(erasure.retained)}. These are part of the group's "
-            "records. The audit log will use a pseudonym."
+            "records, but Word comments and reasons for objecting to "
+            "editors' changes are deleted. The audit log will use a pseudonym."
         ),
         "Already published": erasure.published
         and (

@@ -158,8 +158,14 @@ def objection_message(view: CorrectionView) -> Post:
 def decision(view: CorrectionView) -> Post:
     """Report the decision on an objection, to the author or to the chair."""
     name = f"*{_name(view.practice)}*"
-    if view.correction.state is CorrectionState.RESTORED:
+    is_restored = view.correction.state is CorrectionState.RESTORED
+    if is_restored and view.is_reversed:
         text = f"The earlier wording of {name} has been restored."
+    elif is_restored:
+        text = (
+            f"The earlier wording of {name} has been restored where possible. Later "
+            "edits have been kept, so please check the text."
+        )
     else:
         text = f"The chair has decided to keep the editors' changes in {name}."
     return paragraph(

@@ -14,6 +14,7 @@ from bot.domain.practices.corrections import (
     CorrectionState,
     CorrectionView,
     with_texts_of,
+    without_correction,
 )
 from bot.domain.practices.models import EDITABLE
 from bot.services.group.unit_of_work import (
@@ -162,8 +163,8 @@ def _require_may_object(work: UserUnitOfWork, view: CorrectionView) -> None:
         raise NotAllowedError(f"Only the author of {ref} can object to these changes.")
     if view.correction.state in _DECIDED:
         raise InvalidTransitionError(
-            "The chair has already decided on your objection. You can still edit the "
-            f"text with /practice edit {ref}"
+            "The chair has already decided on your objection. You can still edit "
+            f"{ref} from the message about that decision."
         )
     if view.is_reversed:
         raise InvalidTransitionError(f"These changes to {ref} have been reversed.")
@@ -177,7 +178,7 @@ def decide(
     restores: bool,
     needed: int = DEFAULT_REVIEWS,
 ) -> CorrectionView:
-    """Decide on an objection: restore the corrected fields, or keep the changes.
+    """Decide on an objection: reverse the correction, or keep it; later edits stay.
 
     If it has been decided already, that decision is returned.
     """
@@ -187,8 +188,11 @@ def decide(
         return view
     if restores:
         practice = lock_editable(work, correction.practice_id)
-        content = with_texts_of(practice.content, view.before, view.fields)
-        _revise(work, practice, content, needed=needed)
+        content, _ = without_correction(
+            practice.content, before=view.before, after=view.after
+        )
+        if content != practice.content:
+            _revise(work, practice, content, needed=needed)
     state = CorrectionState.RESTORED if restores else CorrectionState.UPHELD
     correction_rows.update(work.session, correction, state=state)
     work.audit("settled", "practice", correction.practice_id)

@@ -16,6 +16,7 @@ from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.practices import Attribution, ShortFormAnswers
 from bot.domain.practices.images import Picture, image_name
 from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
+from bot.domain.whitepaper.reimport import GeneratedEdit
 from bot.jobs import erasures
 from bot.services import decisions, inbox, practices, surveys
 from bot.services.actions import commands as action_commands
@@ -662,3 +663,43 @@ def test_objection_to_a_change_that_was_reversed_is_not_passed_on(subscribed):
 
     with pytest.raises(InvalidTransitionError, match="reversed"):
         run(subscribed, author, object_to, correction_id=1, reason="No.")
+
+
+def test_upheld_objection_keeps_what_was_written_since(subscribed):
+    author = email_member(subscribed)
+    subscribed.do(practices.accept, practice_id=share(subscribed, author).id)
+    reword_in_draft(subscribed, "Nurses", "Doctors")
+    view = run(subscribed, author, object_to, correction_id=1, reason="No.")
+    disputed = view.after.description
+    reword_in_draft(subscribed, disputed, f"{disputed} It runs daily.")
+
+    decided = subscribed.do(corrections.decide, correction_id=1, restores=True)
+
+    expected = f"{view.before.description} It runs daily."
+    assert decided.practice.content.description == expected
+    assert "Later edits have been kept" in body(subscribed.mails()[-1])
+
+
+def test_forwarded_word_comment_goes_when_its_author_is_erased(subscribed, slack):
+    group = subscribed
+    commenter = email_member(group)
+    group.do(practices.accept, practice_id=share(group, group.chair).id)
+    edition = group.do(editions.save_edition, edition=draft(group))
+    notes = [
+        GeneratedEdit(anchor="p-1", by=name, said=said, is_thread=True)
+        for name, said in (
+            (commenter.person.display_name, "Too cold."),
+            ("Odile Example", "Too warm."),
+        )
+    ]
+    data = edition.markdown.encode()
+    preview = group.do(imports.preview_import, file_name="a.md", data=data, notes=notes)
+    group.do(imports.save_as_comments, import_id=preview.import_id)
+    assert told(group, slack, "UCHAIR", "Too cold.")
+
+    run(group, commenter, privacy.erase, person_id=commenter.person.id)
+    erasures.finish(group.deps)
+
+    messages = str(slack.person("UCHAIR").direct_messages())
+    assert "Too cold." not in messages
+    assert "Too warm." in messages
