@@ -52,16 +52,29 @@ def _text_fields() -> tuple[str, ...]:
 
 _TEXTS = _text_fields()
 _TITLES = ("title", "title_original", "summary")
+# People's spreadsheets refer to these headings, so they do not follow the labels.
+_FIXED_HEADINGS = {
+    "problem": "What problem does it solve?",
+    "description": "Description",
+    "resources": "Resources needed",
+    "evidence": "How do you know it works?",
+    "evidence_level": "Type of evidence",
+    "difficulties": "What was difficult?",
+    "transfer": "What could others adopt?",
+    "twinning_role": "Are you offering or seeking experience?",
+    "looking_for": "What is offered or sought",
+}
 # Maps each CSV column heading to its field.
 FIELDS: Mapping[str, str] = {
-    formatting.field(name): name for name in (*_TITLES, *_FACTS, *_TEXTS, "links")
+    _FIXED_HEADINGS.get(name) or formatting.field(name): name
+    for name in (*_TITLES, *_FACTS, *_TEXTS, "links")
 }
 COLUMNS = ("Practice", "State", "Cluster", *FIELDS, VERSION)
-# Headings in exports from earlier releases, and what they are called now.
+# Labels and the headings of earlier releases, with the column that each stands for.
 _RENAMED = {
     former: column
     for column, name in FIELDS.items()
-    for former in former_wording.LABELS.get(name, ())
+    for former in (formatting.field(name), *former_wording.LABELS.get(name, ()))
     if former != column
 }
 

@@ -157,7 +157,7 @@ def test_edited_cell_changes_action(column, text, values):
         ("Country", "Czech Republic", {"country": "CZ"}),
         ("Start", "March 2023", {"start": "2023-03"}),
         ("Themes", "Skills and workforce", {"themes": ("skills",)}),
-        ("The challenge", "*", {"problem": "*", "formatted": ()}),
+        ("What problem does it solve?", "*", {"problem": "*", "formatted": ()}),
         (
             "Funding",
             "2.000.000 €, of which EUR 500,000 from the EU, Horizon, grant 101",
