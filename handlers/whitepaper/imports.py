@@ -112,7 +112,8 @@ def _preview_file(request: Request, file: SharedFile) -> None:
     is_unchanged = plan.changes_nothing and not (
         plan.generated or plan.losses or plan.previous
     )
-    is_in_channel = "file_id" in request.args.body and request.channel
+    body = request.args.body
+    is_in_channel = "file_id" in body and request.channel and "actions" not in body
     # An unedited draft that is shared in the channel needs no answer.
     if not (is_unchanged and (is_in_channel or upload.suggested)):
         request.reply(_preview_message(request, preview, target))

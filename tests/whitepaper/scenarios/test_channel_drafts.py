@@ -6,6 +6,7 @@ import pytest
 import sqlalchemy as sa
 
 from bot.domain.common.content import MAX_BYTES
+from bot.domain.common.privacy import NOTICE_VERSION
 from templates.whitepaper.documents.word import render_docx
 
 from support.forms import messages_with
@@ -124,3 +125,18 @@ def test_editor_who_has_not_seen_the_notice_is_asked_to_join(slack, convenor, pa
             "Join and continue" in str(m.blocks) for m in chair.messages(CHANNEL)
         )
     )
+
+
+def test_unedited_draft_is_answered_once_its_sender_has_joined(slack, convenor, paper):
+    chair = slack.person("UCHAIR")
+    with convenor.deps.db.begin() as session:
+        session.execute(sa.text("UPDATE person SET notice_version = NULL"))
+    chair.upload(CHANNEL, "final.md", paper.encode())
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Please join"))
+    with convenor.deps.db.begin() as session:
+        seen = sa.text("UPDATE person SET notice_version = :version")
+        session.execute(seen, {"version": NOTICE_VERSION})
+
+    chair.press(*messages_with(chair, CHANNEL, "Please join"), "Join and continue")
+
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "no changes"))
