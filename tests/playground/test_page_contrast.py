@@ -25,7 +25,7 @@ PAIRS = [
     ("accent", "paper", TEXT),
     ("accent", "soft", TEXT),
     ("accent", "private", TEXT),
-    ("accent-ink", "accent", TEXT),
+    ("primary-ink", "primary", TEXT),
     ("danger", "paper", TEXT),
     ("danger", "soft", TEXT),
     ("danger-ink", "danger", TEXT),

@@ -57,6 +57,7 @@ EXPORTED: Mapping[str, Mapping[str, str]] = {
         "preview": "only a draft that waits for a yes needs it",
         "notes": "only a draft that waits for a yes needs them",
         "journal": "an import can be undone only where it was made",
+        "previous_id": "the texts that it compares are not exported",
     },
     "person": _VERSIONED
     | {

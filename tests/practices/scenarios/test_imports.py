@@ -146,7 +146,7 @@ def test_ambiguous_encoding_is_chosen_by_button(slack, convenor):
         ("form.docx", b"PK\x03\x04", "This file is damaged"),
         ("form.pdf", b"%PDF-1.7 broken", "PDF"),
         ("form.md", b"PK\x03\x04" + bytes(50), "This file is damaged"),
-        ("form.csv", b"\x89PNG\r\n\x1a\n" + bytes(50), "this is an image"),
+        ("form.csv", b"\x89PNG\r\n\x1a\n" + bytes(50), "This is an image"),
         ("form.md", bytes(range(128)) * 9, "This isn't a text file"),
         ("form.md", bytes(range(256)) * 9, "I can't read the characters in this"),
         ("form.md", b"x" * (MAX_BYTES + 1), "What is this?"),
