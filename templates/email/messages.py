@@ -109,10 +109,12 @@ def request_email(
     lines = [introduction.strip() or normalise_line(content.sig.name)]
     zone = content.sig.zone
     for request in content.requests:
+        is_data = request.purpose is LinkPurpose.DATA
+        until = "This link works until" if is_data else "Please respond by"
         lines += [
             "",
             _prompt(request),
-            f"Please respond by {deadline(request.until, request.zone or zone)}:",
+            f"{until} {deadline(request.until, request.zone or zone)}:",
             links.url_for(content.to.link(request)),
         ]
     link = partial(links.lasting, now=head["date"])

@@ -21,6 +21,7 @@ from templates.common.words import deadline, long_date
 from templates.email import plain_text
 from templates.overview.link_pages import SEND, WebInput, WebPage
 from templates.practices import corrections as correction_views
+from templates.recommendations import labels as recommendation_labels
 
 _OUTDATED = (
     "The text has changed since you opened this page, so your answer hasn't been "
@@ -48,6 +49,9 @@ def position(view: RecommendationView) -> WebPage:
     record = view.record
     recommendation = record.recommendation
     lines = [recommendation.statement, recommendation.rationale]
+    if recommendation.addressees:
+        addressees = recommendation_labels.addressees(recommendation.addressees)
+        lines.append(f"Addressed to: {addressees}.")
     typed = {"is_printed": "no"}
     if own := view.own_stance:
         lines.append(f"Your cluster's position: {own.stance.word}.")

@@ -177,7 +177,7 @@ def test_rich_text_is_restored_and_imported_from_file(sign_in, tmp_path):
     form.get_by_label("Text file").set_input_files(story)
     expect(form.get_by_text("story.md")).to_be_visible()
     form.get_by_role("button", name="Upload", exact=True).click()
-    expect(form.get_by_text("description from story.md")).to_be_visible()
+    expect(form.get_by_text("the approach from story.md")).to_be_visible()
     expect(form.get_by_label("The approach")).to_have_value("- *one*\n- two")
     expect(form.get_by_label("Title", exact=True)).to_have_value(
         "Formatted in the demo"

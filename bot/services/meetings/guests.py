@@ -148,6 +148,8 @@ def _store(
         person = member_rows.add_person(session, Person(display_name=name))
     else:
         person = member_rows.rename_person(session, existing.member.person.id, name)
+    if existing is None or existing.member.person.display_name != name:
+        work.audit("named", "person", person.id)
     invited_by = existing.member.membership.invited_by if existing else None
     membership = Membership(
         sig_id=sig_id,

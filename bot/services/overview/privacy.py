@@ -46,6 +46,10 @@ from storage.overview.privacy.redaction import RowVersion
 from storage.whitepaper import editions as edition_rows
 from storage.whitepaper import redacted_editions
 
+_UNCONFIRMED_NAME = (
+    "Comments in Word files are matched by name, and I can't confirm yours. If you've "
+    "made any, please ask the chair for them."
+)
 _NO_DATA = "This group hasn't stored any data about {}."
 
 
@@ -84,15 +88,23 @@ def copy(
     """
     person = work.caller.person
     data = {**privacy_queries.load_personal_data(work.session, work.sig.id, person)}
-    if not work.may(Permission.COMMENT_WHITEPAPER):
+    if not work.may(Permission.COMMENT_WHITEPAPER) and not _has_name_from_inviter(work):
         # Otherwise a guest could read a member's comments by entering their name.
         person = replace(person, display_name="")
+        if not person.user_id:
+            data["not included"] = [{"note": _UNCONFIRMED_NAME}]
     identifiers = _identifiers(work, person, names, member_names)
     in_files = word_files.written_by(work.session, work.sig.id, person.id, identifiers)
     for category, rows in in_files.items():
         if rows:
             data[category] = [*data.get(category, ()), *rows]
     return data
+
+
+def _has_name_from_inviter(work: UserUnitOfWork) -> bool:
+    person = {"object_kind": "person", "object_id": work.caller.person.id}
+    given = audit.last_event_id(work.session, work.sig.id, ["named"], **person)
+    return given > audit.last_event_id(work.session, work.sig.id, ["renamed"], **person)
 
 
 @command(None, after_access=True)
@@ -127,6 +139,8 @@ def choose(
     member_rows.save_person(
         work.session, replace(person, display_name=name, is_reminded=is_reminded)
     )
+    if name != person.display_name:
+        work.audit("renamed", "person", person.id)
     subject_key = work.session, work.sig.id, person.id
     for consent, before in privacy_queries.consents_of(*subject_key).items():
         if consents.get(consent, before) == before:

@@ -34,6 +34,8 @@ from bot.services.recommendations import commands as recommendations
 from bot.services.recommendations import rounds
 from bot.services.scheduling import creation
 from bot.services.whitepaper import editions, imports, publishing
+from storage.group import members as member_rows
+from storage.meetings import calendars as calendar_rows
 from storage.practices import images as image_rows
 from templates.common.forms import RecordModalState
 from templates.common.words import long_date
@@ -71,6 +73,15 @@ def run(group, caller, use_case, **arguments):
 def email_member(group):
     token = group.link("agree").rpartition("/")[2]
     return subscriptions.verify_link(*group.deps.db_and_clock, token)[1]
+
+
+def email_guest(group):
+    sig = group.chair.sig
+    with group.deps.db.read() as session:
+        (guest,) = calendar_rows.guests(session, sig.id)
+        person = guest.member.person
+        actor = member_rows.actor(session, sig.id, person.id)
+    return replace(group.chair, person=person, actor=actor)
 
 
 def guest_terms(group):
@@ -703,3 +714,22 @@ def test_forwarded_word_comment_goes_when_its_author_is_erased(subscribed, slack
     messages = str(slack.person("UCHAIR").direct_messages())
     assert "Too cold." not in messages
     assert "Too warm." in messages
+
+
+def test_email_guest_gets_the_word_comments_of_their_invited_name_only(group):
+    values = guest_terms(group) | {"name": "Sara Sample", "email": "sara@example.org"}
+    group.do(guests.invite, values=values)
+    guest = email_guest(group)
+    data = group.do(editions.save_edition, edition=draft(group)).markdown.encode()
+    notes = [
+        GeneratedEdit(by="Sara Sample", said="Too cold.", is_thread=True),
+        GeneratedEdit(by="Odile Example", said="Too warm.", is_thread=True),
+    ]
+    group.do(imports.preview_import, file_name="a.md", data=data, notes=notes)
+    assert "Too cold." in str(run(group, guest, privacy.copy))
+
+    run(group, guest, privacy.choose, name="Odile Example", consents={})
+
+    copy = str(privacy_texts.stored(run(group, email_guest(group), privacy.copy)))
+    assert "Too warm." not in copy
+    assert "ask the chair" in copy
