@@ -232,7 +232,7 @@ def _is_denied(intent: Intent | None, line: str) -> bool:
     if intent is None:
         return False
     if intent.name == "/sig leave":
-        return bool(_FROM_MEETING.search(line))
+        return bool(_FROM_MEETING.search(line) or _NEGATED.search(line))
     if intent.name == "/practice accept":
         return bool(_REFUSAL.search(line))
     return intent.effect is Effect.DESTROYS and bool(_NEGATED.search(line))

@@ -7,6 +7,7 @@ from enum import StrEnum
 from typing import Generic, TypeVar
 
 from bot.domain.actions import ActionStatus
+from bot.domain.decisions import Decision
 from bot.domain.group.models import Sig
 from bot.domain.group.settings import FirstSteps
 from bot.domain.inbox import Inbox
@@ -177,6 +178,7 @@ class Home:
     they have no open action, but have completed one. ``is_expanded``: they clicked
     *More*; only then are ``practices`` and ``sections`` loaded. ``unwritten`` has the
     titles of the paper's empty sections, or is None if they may not read it.
+    ``votes`` are the written procedures in which their cluster has yet to vote.
     """
 
     sig: Sig
@@ -196,6 +198,7 @@ class Home:
     inbox: Inbox = field(default_factory=Inbox)
     first_steps: FirstSteps = field(default_factory=FirstSteps)
     unwritten: tuple[str, ...] | None = None
+    votes: tuple[Decision, ...] = ()
     may_draft: bool = False
     may_schedule: bool = False
     may_submit: bool = False

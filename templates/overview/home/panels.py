@@ -58,6 +58,7 @@ def needs(home: Home, *, limit: int, more: Content) -> list[Panel]:
 def _tasks(home: Home) -> Iterator[Block]:
     """Yield the user's tasks, first those with a deadline."""
     waiting = home.waiting
+    yield from (rows.vote(home, decision) for decision in home.votes)
     yield from rows.open_surveys(home)
     yield from (rows.poll(poll, home.sig.id) for poll in waiting.polls)
     yield from (rows.recommendation(item, home.sig.zone) for item in waiting.rounds)

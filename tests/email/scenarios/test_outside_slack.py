@@ -26,7 +26,7 @@ from bot.services.email import subscriptions
 from bot.services.group import members
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
 from bot.services.meetings import guests, rsvps
-from bot.services.overview import privacy
+from bot.services.overview import home, privacy
 from bot.services.practices import corrections
 from bot.services.practices import decisions as practice_decisions
 from bot.services.practices.corrections import object_to, open_objections
@@ -43,6 +43,7 @@ from templates.decisions import new_form
 from templates.email.messages import build_email
 from templates.inbox import listing
 from templates.overview import privacy_texts
+from templates.overview.home import summary
 from templates.whitepaper.documents.drafts import build_draft
 from templates.whitepaper.import_previews import outcome
 
@@ -733,3 +734,15 @@ def test_email_guest_gets_the_word_comments_of_their_invited_name_only(group):
     copy = str(privacy_texts.stored(run(group, email_guest(group), privacy.copy)))
     assert "Too warm." not in copy
     assert "ask the chair" in copy
+
+
+def test_home_lists_a_written_vote_until_the_cluster_has_voted(subscribed):
+    member = email_member(subscribed)
+    open_vote(subscribed)
+
+    def shown():
+        return summary.screen(run(subscribed, member, home.read, offsets={})).text
+
+    assert "D-1" in shown()
+    answer(subscribed.link("vote"), "for")
+    assert "D-1" not in shown()

@@ -347,6 +347,10 @@ def test_missing_one_meeting_is_not_leaving():
     )
 
 
+def test_asking_not_to_be_removed_is_not_leaving():
+    assert outcome("dont remove me from group, I only miss one meeting") != "/sig leave"
+
+
 def test_choices_have_different_labels():
     choices = recognise("do we have somthing on nutrition", ALL_COMMANDS).choices
 
