@@ -7,11 +7,10 @@ from enum import StrEnum
 from typing import Generic, TypeVar
 
 from bot.domain.actions import ActionStatus
-from bot.domain.decisions import Decision
 from bot.domain.group.models import Sig
 from bot.domain.group.settings import FirstSteps
 from bot.domain.inbox import Inbox
-from bot.domain.meetings import Meeting, Rsvp
+from bot.domain.meetings import Decision, Meeting, Rsvp
 from bot.domain.meetings.agendas import has_vote
 from bot.domain.meetings.quorum import AttendanceForecast
 from bot.domain.overview.status import LastEdition

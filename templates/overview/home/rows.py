@@ -8,7 +8,7 @@ from slack_sdk.models.blocks import Block, ButtonElement, SectionBlock
 from bot.domain.actions import ActionStatus
 from bot.domain.actions.overdue import is_escalated, is_in_question
 from bot.domain.common.references import RecordKind, label
-from bot.domain.decisions import Decision
+from bot.domain.meetings import Decision
 from bot.domain.overview.home import (
     ActionInvolvement,
     ChairAlerts,
