@@ -243,7 +243,7 @@ def test_uploaded_description_keeps_other_inputs(slack, convenor, member):
     assert upload_description(slack, member, "story.md", story.encode("utf-16")) == {}
 
     assert member.view["callback_id"] == "practice_step_1"
-    assert "loaded the *description* from story.md" in str(member.view["blocks"][0])
+    assert "loaded *the approach* from story.md" in str(member.view["blocks"][0])
     assert field_text(member.view, "title") == STEP_1["title"]
     assert "1. A nurse comes" in field_text(member.view, "description")
     assert member.submit().errors == {}

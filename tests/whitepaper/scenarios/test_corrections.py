@@ -242,6 +242,8 @@ def test_conflict_is_opened_from_home(scene, editor):
     markdown = scene.draft()
     for person, words in ((scene.chair, "state pays"), (editor, "city pays")):
         scene.send(person, markdown.replace("region pays", words))
+        if person is editor:  # the files' only edits are to the same word
+            person.press(scene.message(person, "a new version"), "It's a separate file")
         person.press(
             scene.message(person, "whitepaper_import_take"), "whitepaper_import_take"
         )
