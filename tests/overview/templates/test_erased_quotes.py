@@ -2,6 +2,7 @@
 
 from functools import reduce
 
+from bot.domain.common.privacy import PersonIdentifiers
 from templates.common import combined
 from templates.common.messages import Post, button
 from templates.overview import erased_quotes
@@ -21,7 +22,9 @@ CONTENT = reduce(combined.join, POSTS).content()
 
 
 def test_only_their_parts_are_removed():
-    rest = str(erased_quotes.remove(*CONTENT.values(), "U1", lambda t: t.id == 1))
+    person = PersonIdentifiers("U1")
+
+    rest = str(erased_quotes.remove(*CONTENT.values(), person, lambda t: t.id == 1))
 
     assert "bold" not in rest
     assert all(text in rest for text in ("Be brief.", "Too brief.", "has left."))
@@ -29,5 +32,6 @@ def test_only_their_parts_are_removed():
 
 def test_other_messages_are_unchanged():
     before = [*CONTENT.values()]
+    person = PersonIdentifiers("U3")
 
-    assert erased_quotes.remove(*before, "U3", lambda _: False) == before
+    assert erased_quotes.remove(*before, person, lambda _: False) == before
