@@ -20,7 +20,7 @@ from templates.common.messages import Confirm, Post, button, pack_lines, paragra
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, inside, long_date
 from templates.whitepaper import checks
-from templates.whitepaper.documents.diff import render_differences
+from templates.whitepaper.documents.diff import readable_changes, render_differences
 from templates.whitepaper.outline import STATES
 from templates.whitepaper.proofs import PublishButton
 
@@ -63,11 +63,12 @@ def comparison(changes: EditionDiff, *, has_file: bool) -> Post:
     )
     if has_file:
         head += " I'll send you the full comparison in a direct message."
-    more = len(changes.changes) - _MAX_ITEMS
+    readable = readable_changes(changes)
+    more = len(readable) - _MAX_ITEMS
     rest = (
         f"_and {count(more, 'more change')} in the full comparison_" if more > 0 else ""
     )
-    return Post.of(head, map(_change, changes.changes[:_MAX_ITEMS]), rest)
+    return Post.of(head, map(_change, readable[:_MAX_ITEMS]), rest)
 
 
 def comparison_file(changes: EditionDiff, title: str) -> OutgoingFile:
@@ -195,7 +196,7 @@ def _edition(edition: Edition) -> str:
 def _change(change: PartChange) -> str:
     title = f"*{mrkdwn(truncate(change.part.title, _TEXT_LIMIT))}*"
     if change.is_new:
-        text = " ".join(change.after.split())
+        text = " ".join(change.after.removeprefix(f"{change.part.title}\n").split())
         return f"{title} is new: _{mrkdwn(truncate(text, _TEXT_LIMIT))}_"
     if change.is_removed:
         return f"{title} has been removed."

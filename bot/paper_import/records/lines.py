@@ -58,7 +58,7 @@ class Line:
         at = 0
         for span in self.block.spans:
             if piece := span.text[max(start - at, 0) : max(end - at, 0)]:
-                spans.append(replace(span, text=piece))
+                spans.append(span.with_text(piece))
             at += len(span.text)
         return self._with_spans(spans)
 

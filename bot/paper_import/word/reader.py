@@ -95,12 +95,15 @@ class ImageCollector:
 
     def name_of(self, data: bytes, alt: str) -> str:
         """Return an image's name, which is empty if it cannot be printed."""
+        name = self.charts.get(letters(alt), "")
+        # Two practices may show the same file, so its content alone does not name it.
+        if name in self.looks:
+            if looks_like(data, *self._looks_under(name)):
+                return name
+            alt = ""  # it described the old picture
+            name = ""
         key = sha256(data).digest()
         if key not in self.seen:
-            name = self.charts.get(letters(alt), "")
-            if name in self.looks and not looks_like(data, *self._looks_under(name)):
-                alt = ""  # it described the old picture
-                name = ""
             self.seen[key] = name or self.add(data, alt)
         if self.seen[key] in self.placed:
             # Images with the same alt text get the same name in both files.

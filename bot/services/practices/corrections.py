@@ -63,6 +63,7 @@ def correct(
     """
     if isinstance(work, UserUnitOfWork):
         work.require(Permission.ACCEPT_PRACTICE)
+    told = set[int | None]()
     for before, content in changes:
         if content == before.content:
             continue
@@ -75,7 +76,10 @@ def correct(
             editor_id=work.actor_id,
         )
         correction_id = correction_rows.add(work.session, correction)
-        # The key is the same for all of an author's practices, so one message is sent.
+        # One message lists all of an author's practices in the batch.
+        if practice.author_id in told:
+            continue
+        told.add(practice.author_id)
         key = f"correction:{work.sig.id}:{batch}:{practice.author_id}"
         if reports_unreached or reachable_author(work, practice):
             _tell_author(

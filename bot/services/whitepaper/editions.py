@@ -16,6 +16,7 @@ from bot.services.whitepaper.sections import ensure_paper
 from storage.common.database import Database
 from storage.whitepaper import editions as edition_rows
 from storage.whitepaper import papers as paper_rows
+from storage.whitepaper.redacted_editions import as_redacted
 
 
 @query(Permission.DRAFT_WHITEPAPER)
@@ -133,7 +134,10 @@ def compare(work: UserUnitOfWork, *, text: str) -> tuple[EditionDiff, Edition]:
     if len(chosen) < _TWO:
         all_editions = edition_rows.all_editions(work.session, work.sig.id)
         chosen.append(_previous_edition(chosen[0], all_editions))
-    older, newer = sorted(chosen, key=lambda edition: edition.id)
+    older, newer = (
+        as_redacted(work.session, work.sig.id, edition)
+        for edition in sorted(chosen, key=lambda edition: edition.id)
+    )
     labels = (older.version, newer.version)
     return compare_editions(older.markdown, newer.markdown, names=labels), newer
 

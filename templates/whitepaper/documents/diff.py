@@ -1,11 +1,13 @@
 """Renders the changes between two editions as a self-contained HTML page."""
 
+from dataclasses import replace
 from html import escape
 from string import Template
 
 from bot.domain.common.diff import diff_texts
 from bot.domain.common.text import normalise_line
 from bot.domain.whitepaper.changes import EditionDiff, PartChange
+from templates.whitepaper.documents.plain_text import plain_lines
 
 _STYLE = """
 body { font: 1rem/1.6 system-ui, sans-serif; max-width: 46rem; margin: 2rem auto;
@@ -39,6 +41,24 @@ $parts
 """)
 
 
+def readable_changes(changes: EditionDiff) -> list[PartChange]:
+    """Return the changes as readers see them, without markup or prompts."""
+    readable = []
+    for change in changes.changes:
+        before = _plain(change.before, change.part.title)
+        after = _plain(change.after, change.part.title)
+        if before != after:
+            readable.append(replace(change, before=before, after=after))
+    return readable
+
+
+def _plain(markdown: str, title: str) -> str:
+    lines = plain_lines(markdown)
+    written = [line for line in lines if not line.startswith("To be written")]
+    is_empty_section = written != lines and written == [title]
+    return "" if is_empty_section else "\n\n".join(written)
+
+
 def render_differences(changes: EditionDiff, *, title: str) -> bytes:
     """Return an HTML page with a word-level diff of every changed part."""
     heading = f"{title}: changes from {changes.old} to {changes.new}"
@@ -46,7 +66,7 @@ def render_differences(changes: EditionDiff, *, title: str) -> bytes:
         title=escape(normalise_line(heading)),
         style=_STYLE,
         summary=escape(changes.summary),
-        parts="\n".join(_part(change) for change in changes.changes),
+        parts="\n".join(map(_part, readable_changes(changes))),
     )
     return page.encode()
 

@@ -22,7 +22,7 @@ CONTENT = reduce(combined.join, POSTS).content()
 
 
 def test_only_their_parts_are_removed():
-    person = PersonIdentifiers("U1")
+    person = PersonIdentifiers(account="U1")
 
     rest = str(erased_quotes.remove(*CONTENT.values(), person, lambda t: t.id == 1))
 
@@ -32,6 +32,6 @@ def test_only_their_parts_are_removed():
 
 def test_other_messages_are_unchanged():
     before = [*CONTENT.values()]
-    person = PersonIdentifiers("U3")
+    person = PersonIdentifiers(account="U3")
 
     assert erased_quotes.remove(*before, person, lambda _: False) == before

@@ -11,6 +11,7 @@ from bot.domain.whitepaper.tracking import KnownNames
 from bot.services.group import form_drafts
 from bot.services.overview import privacy
 from bot.services.whitepaper import (
+    editions,
     import_suggestions,
     import_undo,
     imports,
@@ -168,6 +169,18 @@ def test_published_edition_alone_keeps_the_name(named, form):
     assert named.body("outlook") == "We thank […] for the visits.\n"
     assert tables_with(named) == ["edition"]
     assert NAME not in named.draft()
+
+
+def test_comparison_with_a_published_edition_lacks_the_name(named):
+    publish(named)
+    erase(named)
+    take(named, named.draft().replace("for the visits", "for the tours"))
+    named.draft()
+
+    changes, _ = named.do(editions.compare, text="1.0 1.2")
+
+    assert "for the visits" in str(changes)
+    assert NAME not in str(changes)
 
 
 def test_gap_in_a_later_draft_can_be_filled(named):

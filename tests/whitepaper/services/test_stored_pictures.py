@@ -124,6 +124,18 @@ def test_pictures_with_the_same_description_import_as_no_change(paper):
     assert_no_change(paper, exported(paper))
 
 
+@pytest.mark.parametrize("number", [1, 2])
+def test_same_picture_in_two_practices_is_two_pictures(paper, number):
+    paper.do(images.save, paper.chair, number=2, alt="A clinic", content=FIRST)
+    next_draft(paper)
+    word_file = exported(paper)
+    assert_no_change(paper, word_file)
+
+    set_picture(paper, SECOND, number=number)
+
+    assert_no_change(paper, word_file)
+
+
 def test_draft_from_the_command_line_brings_no_replaced_picture_back(paper):
     paper.write("outlook", "This draft is no edition.")
     draft = built(paper)

@@ -14,6 +14,8 @@ from bot.domain.common.text import clean
 # Slack's editor allows up to eight levels of list indentation.
 MAX_DEPTH = 8
 _SAFE_URL = re.compile(r"(?:https?://|mailto:)[^\s<>]+", re.IGNORECASE)
+# Any whitespace within a line other than a single space.
+_SPACES = re.compile(r"[^\S\n]{2,}|[^\S\n ]")
 _EMPTY_LINES = re.compile(r"\n[^\S\n]*(?:\n[^\S\n]*)+")
 # The largest list number that Markdown allows (CommonMark 0.31.2, section 5.2).
 _LAST_NUMBER = 999_999_999
@@ -45,6 +47,10 @@ class TextSpan:
     strike: bool = False
     code: bool = False
     url: str | None = None
+
+    def with_text(self, text: str) -> "TextSpan":
+        """Return a span of the same style with this text."""
+        return self if text == self.text else replace(self, text=text)
 
     def has_same_style(self, other: "TextSpan") -> bool:
         """Return whether two spans have the same formatting."""
@@ -93,9 +99,7 @@ def _split_paragraphs(block: RichBlock) -> Iterator[RichBlock]:
         for text in _EMPTY_LINES.split(clean(block.text)):
             yield replace(block, spans=_trim([TextSpan(text)]))
     else:
-        spans = [
-            _defuse_link(replace(span, text=clean(span.text))) for span in block.spans
-        ]
+        spans = [_defuse_link(span.with_text(clean(span.text))) for span in block.spans]
         for part in _split(spans):
             yield replace(block, spans=_trim(_merge_spans(_unstyle_spaces(part))))
 
@@ -120,7 +124,7 @@ def _split(spans: list[TextSpan]) -> Iterator[list[TextSpan]]:
         for span in spans:
             piece = span.text[max(begin - at, 0) : max(end - at, 0)]
             if piece:
-                part.append(replace(span, text=piece))
+                part.append(span.with_text(piece))
             at += len(span.text)
         yield part
 
@@ -136,9 +140,12 @@ def _unstyle_spaces(spans: Iterable[TextSpan]) -> Iterator[TextSpan]:
         if not core:
             yield TextSpan(text)
             continue
+        if core == text:
+            yield span
+            continue
         before, _, after = text.partition(core)
         yield TextSpan(before)
-        yield replace(span, text=core)
+        yield span.with_text(core)
         yield TextSpan(after)
 
 
@@ -160,13 +167,12 @@ def _trim(spans: list[TextSpan]) -> tuple[TextSpan, ...]:
     for index, span in enumerate(spans):
         text = span.text
         if not span.code:
-            # The opposite order would take quadratic time on a run of spaces.
-            text = re.sub(r" ?\n ?", "\n", re.sub(r"[^\S\n]+", " ", text))
+            text = _SPACES.sub(" ", text).replace(" \n", "\n").replace("\n ", "\n")
         if index == 0:
             text = text.lstrip()
         if index == len(spans) - 1:
             text = text.rstrip()
-        trimmed.append(replace(span, text=text))
+        trimmed.append(span.with_text(text))
     return tuple(span for span in trimmed if span.text)
 
 
