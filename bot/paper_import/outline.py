@@ -27,7 +27,8 @@ _HEADING = re.compile(r"(?P<marks>#{1,6}) +(?P<words>\S.*)")
 _ANCHOR = re.compile(r" *\{#(?P<id>[\w-]+)\} *")
 _FENCE = re.compile(r" {0,3}(?P<marks>`{3,}(?!.*`)|~{3,})")
 # Markup that differs between programs for the same text.
-_MARKUP = re.compile(r"\]\([^()\n]*\)|\{#[^{}\n]*\}|\[\^[^\[\]\s]*\]|[^\w\[\]{]+|[\W_]")
+_MARKUP = re.compile(r"\]\([^()\n]*\)|\{#[^{}\n]*\}|\[\^[^\[\]\s]*\]")
+_NO_LETTER = re.compile(r"[\W_]")
 
 
 class PartKind(Enum):
@@ -156,7 +157,9 @@ class Outline:
 
 def letters_of(markdown: str) -> str:
     """Return a text without markup, spaces and punctuation, in lower case."""
-    return _MARKUP.sub("", html.unescape(markdown)).casefold()
+    text = _MARKUP.sub("", html.unescape(markdown))
+    # Most matches would be spaces, which ``replace`` removes several times faster.
+    return _NO_LETTER.sub("", text.replace(" ", "")).casefold()
 
 
 def is_prompt(block: str) -> bool:

@@ -9,6 +9,7 @@ from string import ascii_lowercase
 
 from bot.documents.archive import W, Xml
 from bot.documents.word.package import (
+    VAL,
     WordPackage,
     add,
     child,
@@ -46,12 +47,8 @@ _SUPPORTED_FORMATS |= {
 def write_labels(package: WordPackage) -> Iterator[Loss]:
     """Mark every heading and list item of the file."""
     for story in package.stories:
-        lists = _ListCounter(package)
-        for paragraph in [*story.iter(f"{W}p")]:
-            if (properties := child(paragraph, "pPr")) is None:
-                continue
-            item = lists.count(paragraph)
-            heading = _heading_level(paragraph, package)
+        for properties, heading, item in _headings_and_items(story, package):
+            paragraph = properties.getparent()
             level, label, form = item or (0, "", "none")
             if form not in _SUPPORTED_FORMATS:
                 yield Loss(LossKind.NUMBERING, f"{label} {text_of(paragraph)}")
@@ -68,6 +65,27 @@ def write_labels(package: WordPackage) -> Iterator[Loss]:
                 properties.addnext(
                     make_run(story, f"{_DELIMITER}{level}{label}{_DELIMITER}")
                 )
+
+
+def _headings_and_items(
+    story: Xml, package: WordPackage
+) -> Iterator[tuple[Xml, int, tuple[int, str, str] | None]]:
+    """Yield the properties, heading level and list position of such paragraphs."""
+    lists = _ListCounter(package)
+    # Looking up a style's ancestors is slow, and most paragraphs are formatted alike.
+    body_formats = set[object]()
+    for paragraph in [*story.iter(f"{W}p")]:
+        if (properties := child(paragraph, "pPr")) is None:
+            continue
+        formatting = tuple((node.tag, node.get(VAL)) for node in properties.iter())
+        if formatting in body_formats:
+            continue
+        item = lists.count(paragraph)
+        heading = _heading_level(paragraph, package)
+        if item or heading:
+            yield properties, heading, item
+        else:
+            body_formats.add(formatting)
 
 
 def _level_of_style(paragraph: Xml, package: WordPackage) -> int:

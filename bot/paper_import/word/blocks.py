@@ -93,7 +93,7 @@ class WordText:
 
 def letters(text: str) -> str:
     """Reduce a text to case-folded letters and digits, which editors do not alter."""
-    return _NO_LETTER.sub("", text).casefold()
+    return _NO_LETTER.sub("", text.replace(" ", "")).casefold()
 
 
 class _ListItem(NamedTuple):
