@@ -2,45 +2,35 @@
 
 import re
 
-from bot.domain.common.diff import similarity
 from bot.domain.recommendations import Recommendation
 from bot.domain.recommendations.amendments import ChangeKind
+from bot.domain.recommendations.rules import title_from
 
-_WORD = re.compile(r"[0-9]+|[^\W\d_]+")
-# Adding or removing one of these does not change what is asked of whom.
-_FUNCTION_WORDS = frozenset(
-    (
-        *("a", "an", "the", "of", "to", "that", "which", "their", "its", "they", "it"),
-        *("is", "are", "be", "in", "on", "at", "for", "and", "s"),
-    )
-)
-_MIN_SPELLING_SIMILARITY = 82  # per cent
-_SAME_START = 2
+# Spacing counts between words ("no table", "notable") and within numbers ("1, 5").
+_TOKEN = re.compile(r"(?:[.,-]?\d)+|[^\W\d]+(?:-[^\W\d]+)*|\S")
+_STRAIGHT_QUOTES = str.maketrans("\u2018\u2019\u201c\u201d", "''\"\"")
 
 
 def suggested_kind(before: Recommendation, after: Recommendation) -> ChangeKind:
-    """Return the answer to preselect; in doubt it is a change of substance.
+    """Return the answer to preselect: editorial only if the meaning cannot differ.
 
-    Clusters endorse the statement. A change to it counts as editorial only if it is
-    limited to spelling, punctuation, word endings and words such as "the".
+    That leaves spacing, the shape of quotes, a capital at the start and a full stop at
+    the end. One letter or sign is enough to turn "employers" into "employees", or "<50"
+    into ">50", so only a person can call a spelling fix editorial.
     """
-    if set(before.addressees) != set(after.addressees):
-        return ChangeKind.SUBSTANCE
-    old = _words(before.statement)
-    new = _words(after.statement)
-    if len(old) == len(new) and all(map(_is_same_word, old, new)):
-        return ChangeKind.EDITORIAL
-    return ChangeKind.SUBSTANCE
+    is_same = (
+        set(before.addressees) == set(after.addressees)
+        and _tokens(before.statement) == _tokens(after.statement)
+        and _tokens(_heading(before)) == _tokens(_heading(after))
+    )
+    return ChangeKind.EDITORIAL if is_same else ChangeKind.SUBSTANCE
 
 
-def _words(text: str) -> list[str]:
-    words = _WORD.findall(text.casefold())
-    return [word for word in words if word not in _FUNCTION_WORDS]
+def _heading(item: Recommendation) -> str:
+    """Return the title, or the whole statement if the title only shortens it."""
+    return item.statement if item.title == title_from(item.statement) else item.title
 
 
-def _is_same_word(old: str, new: str) -> bool:
-    if old.isdecimal() or new.isdecimal():
-        return old == new
-    # A prefix can reverse the meaning, as in "unpaid".
-    has_same_start = old[:_SAME_START] == new[:_SAME_START]
-    return has_same_start and similarity(old, new) >= _MIN_SPELLING_SIMILARITY
+def _tokens(text: str) -> list[str]:
+    text = text.translate(_STRAIGHT_QUOTES).strip().removesuffix(".")
+    return _TOKEN.findall(text[:1].upper() + text[1:])
