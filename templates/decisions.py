@@ -18,12 +18,13 @@ from bot.domain.decisions import (
     parse_superseded,
 )
 from bot.domain.group.clusters import Cluster
+from bot.domain.group.models import Sig
 from bot.domain.meetings import Decision, DecisionStatus, Meeting
 from bot.domain.meetings.decisions import DecisionKind, RecordedDecision, VoteChoice
-from templates.common import fields, forms, pagination, requirements
+from templates.common import buttons, fields, forms, pagination, requirements
 from templates.common.expandable import ExpandableModal
 from templates.common.forms import RecordModalState
-from templates.common.messages import Confirm, Content, Post, button, paragraph
+from templates.common.messages import Confirm, Content, Post, button, paragraph, section
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import (
     count,
@@ -149,6 +150,15 @@ def _buttons(recorded: RecordedDecision, *, is_public: bool) -> Iterator[ButtonE
     elif recorded.decision.status is DecisionStatus.ADOPTED and not is_public:
         yield button("Edit wording", REWORD, value)
         yield button("Supersede", SUPERSEDE, value)
+
+
+def pending_row(sig: Sig, decision: Decision) -> Block:
+    """Show a written procedure in which the reader's cluster has not voted."""
+    text = f"*{decision.ref}* {mrkdwn(truncate(decision.text, _LINE))}"
+    if decision.due_at:
+        text += f"\nVoting closes {deadline(decision.due_at, sig.zone)}"
+    command = f"/decision show {decision.ref}"
+    return section(text, buttons.button("Vote", buttons.OPEN, sig.id, argument=command))
 
 
 def decided(view: DecisionView) -> Post:

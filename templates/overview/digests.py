@@ -8,6 +8,7 @@ from bot.domain.actions.reminders import DIGEST_OTHERS_LIMIT
 from bot.domain.group.models import Sig
 from bot.domain.meetings import DecisionStatus
 from bot.domain.overview.digests import Digest
+from templates import decisions as decision_views
 from templates import inbox as inbox_views
 from templates.actions import formatting as action_formatting
 from templates.actions import reminders as action_reminders
@@ -64,6 +65,7 @@ def digest(data: Digest) -> Post:
         f"… and {data.more} more. Type `/action mine` in {where} to see them all."
         if data.more
         else "",
+        _votes(data),
         _polls(data),
         _reviews(data),
         _rounds(data),
@@ -116,6 +118,13 @@ def _actions(data: Digest) -> Iterator[Content]:
         else:
             yield action_formatting.line(view, data.today, with_owner=False)
             yield action_formatting.buttons(view)
+
+
+def _votes(data: Digest) -> Iterator[Content]:
+    for decision in data.votes[:DIGEST_OTHERS_LIMIT]:
+        yield decision_views.pending_row(data.sig, decision)
+    if more := len(data.votes[DIGEST_OTHERS_LIMIT:]):
+        yield f"… and {count(more, 'more written vote')}."
 
 
 def _polls(data: Digest) -> Iterator[Content]:
@@ -174,6 +183,7 @@ def _summary_line(data: Digest) -> str:
         (len(data.reviews), "review"),
         (len(data.rounds), "recommendation"),
         (len(data.surveys), "question"),
+        (len(data.votes), "written vote"),
         (len(data.polls), "poll"),
         (0 if data.meeting is None else 1, "invitation"),
         (len(data.sections), "section"),

@@ -13,12 +13,14 @@ from hypothesis import strategies as st
 from bot.domain.actions import ActionStatus
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Role
+from bot.domain.decisions import DecisionProposal
 from bot.domain.meetings import Rsvp
+from bot.domain.meetings.decisions import DecisionKind, VoteChoice
 from bot.domain.overview.home import HomeList
 from bot.domain.polls import PollAnswer
 from bot.domain.recommendations.rounds import RoundReply, Stance
 from bot.domain.whitepaper import Paper, Section, SectionMode
-from bot.services import surveys
+from bot.services import decisions, surveys
 from bot.services.email import notifications as emails
 from bot.services.email import subscriptions
 from bot.services.meetings import rsvps
@@ -126,6 +128,14 @@ class Group(ReviewGroup):
             reply = RoundReply(stance=Stance.SUPPORT)
             self.do(rounds.record_reply, replier, number=number, reply=reply)
 
+    def written_vote(self, replier):
+        proposal = DecisionProposal(
+            text="ItemVote", kind=DecisionKind.WRITTEN, ends_on=day(5)
+        )
+        self.do(decisions.record, "chair", nonce=self.sig.name, proposal=proposal)
+        if replier:
+            self.do(decisions.vote, replier, number=1, choice=VoteChoice.FOR)
+
     def invite(self, replier):
         starts = datetime.combine(day(10), NOW.time())
         with self.database.begin() as session:
@@ -217,7 +227,7 @@ def titles(text):
 )
 @given(
     reader=st.sampled_from(["author", "reviewer", "alternate", "observer"]),
-    repliers=st.tuples(REPLIERS, REPLIERS, REPLIERS, REPLIERS),
+    repliers=st.tuples(REPLIERS, REPLIERS, REPLIERS, REPLIERS, REPLIERS),
     writer=st.sampled_from(["author", "cl-dk"]),
     actions=st.lists(ACTIONS, max_size=6),
 )
@@ -225,9 +235,8 @@ def test_home_digest_and_email_list_the_same_items(
     sqlite_database, *, reader, repliers, writer, actions
 ):
     group = Group(sqlite_database, f"C{next(CHANNELS)}", CAST)
-    for ask, replier in zip(
-        (group.poll, group.survey, group.consult, group.invite), repliers, strict=True
-    ):
+    asks = (group.poll, group.survey, group.consult, group.written_vote, group.invite)
+    for ask, replier in zip(asks, repliers, strict=True):
         ask(replier)
     group.assign_section(writer)
     group.submit(title="ItemPractice")
@@ -246,14 +255,17 @@ def test_home_digest_and_email_list_the_same_items(
     assert group.in_email(reader) == expected
 
 
-def test_colleagues_vote_settles_a_poll_everywhere(database):
+@pytest.mark.parametrize(
+    ("ask", "title"), [(Group.poll, "ItemPoll"), (Group.written_vote, "ItemVote")]
+)
+def test_colleagues_vote_settles_a_request_everywhere(database, ask, title):
     group = Group(database, cast=CAST)
-    group.poll("alternate")
+    ask(group, "alternate")
     for name in ("author", "reviewer"):
         add_action(database, group.sig, group.key_of(name), day(-1), now=NOW)
 
     for listed in (group.on_home, group.in_digest, group.in_email):
-        assert listed("author") == {"ItemPoll"}
+        assert listed("author") == {title}
         assert listed("reviewer") == set()
 
 
@@ -262,6 +274,7 @@ def test_deadlines_and_pending_render_the_same_query(database):
     group.poll("alternate")
     group.survey(None)
     group.consult("author")
+    group.written_vote("author")
     group.assign_section("cl-dk")
     waiting = group.do(queries.read, "reviewer")
 
@@ -270,11 +283,13 @@ def test_deadlines_and_pending_render_the_same_query(database):
 
     assert [line.partition(": ")[2] for line in deadlines.splitlines()[1:]] == [
         "write the white paper section “ItemSection”",
+        "vote in the written procedure on *D-1* ItemVote",
         "the poll *ItemPoll* closes",
         "reply to the consultation on *R-1* ItemRound",
         "reply to the survey “ItemSurvey”",
     ]
     assert "*ItemPoll*\nNo reply yet: Cluster BE, Cluster EE\n" in pending
+    assert "ItemVote\nNo reply yet: Cluster BE, Cluster DK" in pending
     assert "“ItemSurvey”\nNo reply yet: 3 clusters\n" in pending
 
 

@@ -9,7 +9,7 @@ from zoneinfo import ZoneInfo
 from bot.domain.actions import ActionView, overdue
 from bot.domain.common.deadlines import local_deadline
 from bot.domain.inbox import Inbox
-from bot.domain.meetings import Meeting
+from bot.domain.meetings import Decision, Meeting
 from bot.domain.polls import Poll
 from bot.domain.practices import Practice
 from bot.domain.recommendations.rounds import RecommendationRecord
@@ -17,7 +17,7 @@ from bot.domain.surveys import Survey, SurveyView
 from bot.domain.whitepaper import Section
 from bot.domain.whitepaper.comments import CommentPeriod
 
-RequestRecord = SurveyView | Poll | RecommendationRecord | Meeting
+RequestRecord = SurveyView | Poll | RecommendationRecord | Decision | Meeting
 
 
 class ItemKind(StrEnum):
@@ -26,6 +26,7 @@ class ItemKind(StrEnum):
     SURVEY = "survey"
     POLL = "poll"
     RECOMMENDATION = "recommendation"
+    VOTE = "vote"
     INVITATION = "invitation"
     REVIEW = "review"
     ACTION = "action"
@@ -36,7 +37,9 @@ class ItemKind(StrEnum):
 
 
 # One reply per cluster is enough for these.
-CLUSTER_KINDS = frozenset({ItemKind.SURVEY, ItemKind.POLL, ItemKind.RECOMMENDATION})
+CLUSTER_KINDS = frozenset(
+    {ItemKind.SURVEY, ItemKind.POLL, ItemKind.RECOMMENDATION, ItemKind.VOTE}
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -75,6 +78,7 @@ class Waiting:
         surveys: Open surveys that no one has answered for their cluster.
         polls: Likewise, date polls.
         rounds: Likewise, consultations on recommendations.
+        votes: Likewise, written procedures.
         meeting: The next meeting, if they have not replied to the invitation.
         reviews: Practices that they were asked to review.
         asked_at: When they were asked for each review, by practice id.
@@ -91,6 +95,7 @@ class Waiting:
     surveys: tuple[SurveyView, ...] = ()
     polls: tuple[Poll, ...] = ()
     rounds: tuple[RecommendationRecord, ...] = ()
+    votes: tuple[Decision, ...] = ()
     meeting: Meeting | None = None
     reviews: tuple[Practice, ...] = ()
     asked_at: Mapping[int, datetime] = field(default_factory=dict)
@@ -105,7 +110,12 @@ class Waiting:
 
     def items(self, zone: ZoneInfo) -> Iterator[WaitingItem]:
         """Yield the person's items, apart from the inbox, with dates in this zone."""
-        records: list[RequestRecord] = [*self.surveys, *self.polls, *self.rounds]
+        records: list[RequestRecord] = [
+            *self.surveys,
+            *self.polls,
+            *self.rounds,
+            *self.votes,
+        ]
         for record in records:
             yield request_item(record, zone)
         if self.meeting:
@@ -156,6 +166,14 @@ def request_item(record: RequestRecord, zone: ZoneInfo) -> WaitingItem:
                 due_on=_last_day(consultation.closes_at, zone)
                 if consultation
                 else None,
+            )
+        case Decision():
+            return WaitingItem(
+                kind=ItemKind.VOTE,
+                record_id=record.id,
+                ref=record.ref,
+                title=record.text,
+                due_on=_last_day(record.due_at, zone) if record.due_at else None,
             )
         case Meeting():
             return WaitingItem(

@@ -20,7 +20,6 @@ from bot.domain.group.mailboxes import GRACE_PERIOD, EmailRequest, LinkPurpose, 
 from bot.domain.group.models import Sig
 from bot.domain.waiting.models import Waiting, survey_title
 from bot.domain.waiting.policy import Notice, wants
-from bot.services import decisions
 from bot.services.email import upcoming as upcoming_service
 from bot.services.group.callers import Caller
 from bot.services.group.members import queries as member_queries
@@ -210,7 +209,7 @@ def _requests(work: UserUnitOfWork, waiting: Waiting) -> Iterator[EmailRequest]:
                 f"{record.ref} {record.recommendation.title}",
                 consultation.number,
             )
-    for decision in decisions.awaiting_vote(work):
+    for decision in waiting.votes:
         if decision.due_at:
             title = f"{decision.ref} {decision.text}"
             yield EmailRequest(

@@ -6,7 +6,7 @@ from datetime import date, datetime
 
 from bot.domain.actions import ActionView, overdue
 from bot.domain.common.permissions import REPRESENTATIVE_ROLES, Permission
-from bot.domain.meetings import Meeting
+from bot.domain.meetings import Decision, Meeting
 from bot.domain.polls import Poll
 from bot.domain.practices import Practice, PracticeStatus
 from bot.domain.practices.follow_ups import MAX_UNANSWERED, is_question_age
@@ -64,6 +64,7 @@ def without_actions(work: UserUnitOfWork, *, with_ignored: bool = False) -> Wait
         surveys=tuple(r for r in awaited if isinstance(r, SurveyView)),
         polls=tuple(r for r in awaited if isinstance(r, Poll)),
         rounds=tuple(r for r in awaited if isinstance(r, RecommendationRecord)),
+        votes=tuple(r for r in awaited if isinstance(r, Decision)),
         meeting=next((r for r in awaited if isinstance(r, Meeting)), None),
         reviews=reviews,
         asked_at=asked_at,

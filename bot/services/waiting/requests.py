@@ -3,8 +3,9 @@
 from collections.abc import Collection, Iterator
 from typing import NamedTuple
 
+from bot.domain import decisions as decision_rules
 from bot.domain.common.permissions import Permission
-from bot.domain.meetings import Meeting
+from bot.domain.meetings import DecisionStatus, Meeting
 from bot.domain.meetings.rsvps import is_open
 from bot.domain.polls import PollState, tally
 from bot.domain.recommendations.rounds import tally_round
@@ -16,6 +17,7 @@ from bot.services.meetings.lookup import VotingClusters
 from storage import polls as poll_rows
 from storage import recommendations as recommendation_rows
 from storage.common.conditions import After
+from storage.meetings import decisions as decision_rows
 from storage.meetings import records as meeting_rows
 
 
@@ -39,6 +41,7 @@ def open_requests(work: UserUnitOfWork, seats: VotingClusters) -> Iterator[Reque
         )
     yield from _polls(work, seats)
     yield from _consultations(work, seats)
+    yield from _written_votes(work, seats)
     if meeting := _next_invitation(work):
         silent = rsvps.forecast_of(work, meeting).silent
         yield Request(meeting, silent, Permission.ANSWER_MEETING, Permission.READ_RSVP)
@@ -69,6 +72,21 @@ def _consultations(work: UserUnitOfWork, seats: VotingClusters) -> Iterator[Requ
     for _, record in sorted(by_deadline.items()):
         silent = tally_round(record, seats.voting, seats.lineage).silent
         yield Request(record, silent, Permission.VOTE, Permission.RULE_RECOMMENDATIONS)
+
+
+def _written_votes(work: UserUnitOfWork, seats: VotingClusters) -> Iterator[Request]:
+    proposed = decision_rows.all_decisions(
+        work.session,
+        work.sig.id,
+        status=DecisionStatus.PROPOSED,
+        due_at=After(work.now),
+    )
+    for recorded in sorted(proposed, key=lambda each: each.decision.due_at or work.now):
+        votes = decision_rules.tally(recorded.ballots, seats.lineage.vote_holder)
+        silent = [key for key in seats.voting if key not in votes.voters]
+        yield Request(
+            recorded.decision, silent, Permission.VOTE, Permission.READ_DECISIONS
+        )
 
 
 def _next_invitation(work: UserUnitOfWork) -> Meeting | None:
