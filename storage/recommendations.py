@@ -1,6 +1,6 @@
 """Storage for recommendations, their evidence and themes, and their rounds."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 from typing import Any
@@ -10,7 +10,12 @@ from sqlmodel import Session
 from bot.domain.common.errors import ErrorMessage, InvalidInputError, StaleVersionError
 from bot.domain.common.references import RecordKind
 from bot.domain.recommendations import Recommendation
-from bot.domain.recommendations.rounds import ClusterStance, RecommendationRecord, Round
+from bot.domain.recommendations.rounds import (
+    OPEN,
+    ClusterStance,
+    RecommendationRecord,
+    Round,
+)
 from storage.common.mapping import record_of, values_of
 from storage.common.queries import (
     Repository,
@@ -59,7 +64,12 @@ def all_recommendations(session: Session, sig_id: int) -> tuple[Recommendation, 
 
 def with_rows(session: Session, **where: Any) -> list[tuple[Row, Recommendation]]:
     """Return the matching recommendations by number, each with its row."""
-    rows = _ROWS.rows(session, **where)
+    return _with_links(session, _ROWS.rows(session, **where))
+
+
+def _with_links(
+    session: Session, rows: Sequence[Row]
+) -> list[tuple[Row, Recommendation]]:
     ids = [row.id for row in rows]
     evidence = _EVIDENCE.by(session, "recommendation_id", recommendation_id=ids)
     themes = _THEMES.by(session, "recommendation_id", recommendation_id=ids)
@@ -121,14 +131,39 @@ def _load_records(
     session: Session, sig_id: int, **where: Any
 ) -> tuple[RecommendationRecord, ...]:
     """Return recommendations by number, each with its last round."""
-    pairs = with_rows(session, sig_id=sig_id, **where)
-    ids = [row.id for row, _ in pairs]
+    rows = _ROWS.rows(session, sig_id=sig_id, **where)
+    ids = [row.id for row in rows]
     scope: dict[str, Any] = {"recommendation_id": ids} if where else {"sig_id": sig_id}
     rounds = _ROUNDS.by(session, "recommendation_id", **scope)
+    return _records_of(session, rows, rounds)
+
+
+@cached_in_reads
+def unsettled(session: Session, sig_id: int) -> tuple[RecommendationRecord, ...]:
+    """Return the recommendations that are undecided, reworded or in consultation."""
+    consulting = _in_consultation(session, sig_id)
+    rows = [
+        row
+        for row in _ROWS.rows(session, sig_id=sig_id)
+        if row.status in OPEN or row.has_outdated_replies or row.id in consulting
+    ]
+    rounds = _ROUNDS.by(session, "recommendation_id", sig_id=sig_id)
+    return _records_of(session, rows, rounds)
+
+
+def _in_consultation(session: Session, sig_id: int) -> set[int]:
+    rounds = _ROUNDS.rows(session, sig_id=sig_id)
+    return {row.recommendation_id for row in rounds if row.ended_at is None}
+
+
+def _records_of(
+    session: Session, rows: Sequence[Row], rounds: Mapping[int, Sequence[Round]]
+) -> tuple[RecommendationRecord, ...]:
+    ids = [row.id for row in rows if row.id in rounds]
     positions = _POSITIONS.by(session, "recommendation_id", recommendation_id=ids)
     last = {id_: history[-1] for id_, history in rounds.items()}
     records = []
-    for row, recommendation in pairs:
+    for row, recommendation in _with_links(session, rows):
         latest = last.get(row.id)
         stances = []
         if latest:
@@ -253,7 +288,6 @@ def overdue(session: Session, now: datetime) -> list[tuple[int, int]]:
 def open_rounds(session: Session, sig_id: int) -> tuple[RecommendationRecord, ...]:
     """Return the recommendations whose round has not been tallied yet."""
     # Filtered here, so that the chair's inbox reuses the cached results.
-    rounds = _ROUNDS.rows(session, sig_id=sig_id)
-    ids = {row.recommendation_id for row in rounds if row.ended_at is None}
-    records = _load_records(session, sig_id) if ids else ()
+    ids = _in_consultation(session, sig_id)
+    records = unsettled(session, sig_id) if ids else ()
     return tuple(record for record in records if record.id in ids)

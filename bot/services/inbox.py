@@ -31,7 +31,7 @@ def pending(work: UnitOfWork) -> Inbox:
     ideas = [p for p in practices if p.status is PracticeStatus.IDEA]
     cutoff = work.now - STALLED_AFTER
     stalled = tuple(p for p in ideas if (p.submitted_at or cutoff) <= cutoff)
-    records = recommendation_rows.list_records(session, sig_id)
+    records = recommendation_rows.unsettled(session, sig_id)
     return Inbox(
         sig_id=sig_id,
         submitted=tuple(p for p in in_review if not p.has_pending_revision),
