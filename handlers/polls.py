@@ -8,7 +8,7 @@ from slack_sdk.models.views import View
 from bot.domain.common.dates.times import day_and_time
 from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, is_reference
-from bot.domain.polls import Poll
+from bot.domain.polls import Poll, PollAnswer
 from bot.domain.polls.drafts import TITLE_LIMIT, PollDraft
 from bot.services.group.callers import today
 from bot.services.group.unit_of_work import UseCase
@@ -25,6 +25,10 @@ _CHAIR_ACTIONS = {
     poll_messages.CLOSE: poll_commands.close,
     poll_messages.CANCEL: poll_commands.cancel,
 }
+_VIEWS = {
+    poll_messages.SHOW: poll_messages.card,
+    poll_messages.SHOW_ANSWERS: poll_messages.answers,
+}
 _FORMS = {
     poll_messages.DEADLINE: poll_modals.deadline,
     poll_messages.ZONE: poll_modals.zone,
@@ -37,7 +41,8 @@ def bind(on: Router) -> None:
     on.form(poll_modals.NEW_DEADLINE, poll_modals.NEW_ZONE, on_submit=_submit_change)
     on.action(poll_modals.SUGGEST, poll_modals.MORE, handler=_redraw)
     on.action(poll_messages.ANSWER, handler=_open_ballot)
-    on.action(poll_messages.SHOW, handler=_show)
+    on.action(*_VIEWS, handler=_show)
+    on.action(poll_messages.EDIT, handler=_offer_changes)
     on.action(*_CHAIR_ACTIONS, handler=_close_or_cancel)
     on.action(poll_messages.DECIDE, handler=_decide)
     on.action(poll_messages.SET_MEETING, handler=_set_meeting)
@@ -133,22 +138,26 @@ def _submit_new(request: Request) -> Post:
 
 def _open_ballot(request: Request) -> None:
     button = request.value_as(poll_messages.PollButton)
-    ballot = request.for_group(button.sig_id).read(
-        poll_commands.voter_answers, poll_id=button.poll_id
-    )
+    request = request.for_group(button.sig_id)
+    ballot = request.read(poll_commands.voter_answers, poll_id=button.poll_id)
     state = _form_state(button.sig_id, ballot.poll)
-    request.open_modal(poll_modals.ballot(state, ballot))
+    request.open_modal(poll_modals.ballot(state, ballot, request.zone))
 
 
 def _submit_ballot(request: Request) -> Post | View:
     state, values = poll_modals.read(request.view)
     answers = poll_modals.read_answers(values)
+    if set(answers.values()) == {PollAnswer.NO} and not state.was_empty:
+        saved = request.read(poll_commands.voter_answers, poll_id=state.poll_id)
+        state = replace(state, was_empty=True)
+        return poll_modals.ballot(state, replace(saved, answers={}), request.zone)
     ballot = request.save(
         poll_commands.answer, poll_id=state.poll_id, zone=state.zone, answers=answers
     )
     if ballot.is_saved:
         return poll_messages.answered(ballot.poll)
-    return poll_modals.ballot(replace(state, zone=ballot.poll.zone), ballot)
+    state = replace(state, zone=ballot.poll.zone, was_empty=False)
+    return poll_modals.ballot(state, ballot, request.zone)
 
 
 def _show(request: Request) -> None:
@@ -156,7 +165,15 @@ def _show(request: Request) -> None:
     view = request.for_group(button.sig_id).read(
         poll_commands.get_poll, poll_id=button.poll_id
     )
-    request.reply(poll_messages.card(view))
+    request.reply(_VIEWS[request.action_id](view))
+
+
+def _offer_changes(request: Request) -> None:
+    button = request.value_as(poll_messages.PollButton)
+    poll = request.for_group(button.sig_id).read(
+        poll_commands.get_editable, poll_id=button.poll_id
+    )
+    request.reply(poll_messages.edit_choices(poll, button.sig_id))
 
 
 def _close_or_cancel(request: Request) -> None:

@@ -52,7 +52,7 @@ _WELCOME = (
     "white paper together, so try anything you like:\n"
     "• Type /practice to share what works in your region.\n"
     "• Type /practice list to see what others are doing.\n"
-    "• Select “Vote” above to help us find a date.\n"
+    "• Scroll up to vote on a date for our workshop.\n"
     "• Open Convenor's Home tab to see what needs your attention."
 )
 _PAPER_COMMENT = (

@@ -14,6 +14,7 @@ _REPLIES = {**{rsvp.value: rsvp for rsvp in Rsvp}, "substitute": Rsvp.REPRESENTE
 
 def bind(on: Router) -> None:
     on.action(*rsvp_views.ANSWERS, handler=_answer)
+    on.action(rsvp_views.CHANGE, handler=_change_answer)
     on.form(rsvp_views.SUBSTITUTE_FORM, on_submit=_submit_substitute)
     on.action(
         rsvp_views.PEOPLE,
@@ -42,6 +43,11 @@ def remind_command(request: Request, text: str) -> None:
 
 def _answer(request: Request) -> None:
     _reply(request, rsvp_views.ANSWERS[request.action_id], request.number)
+
+
+def _change_answer(request: Request) -> None:
+    chosen = request.value_as(rsvp_views.ReplyOption)
+    _reply(request, chosen.reply, chosen.meeting_id)
 
 
 def _reply(request: Request, reply: Rsvp, meeting_id: int) -> None:

@@ -36,7 +36,7 @@ from handlers.group.setup import explain_no_group
 from handlers.imports import uploads
 from handlers.overview import offers
 from templates.common import buttons
-from templates.overview import conversation
+from templates.overview import conversation, group_card
 from templates.overview.home import summary
 
 P = ParamSpec("P")
@@ -45,7 +45,7 @@ _MAX_GROUPS = 20
 # Events with these fields are files, edits, deletions or joins, not requests.
 _IGNORED_FIELDS = ("subtype", "edited", "hidden")
 _SUBJECTS = {
-    "/sig": summary.screen,
+    "/sig": summary.screen,  # for guests, who may not see who is in the group
     "/meeting": summary.meetings,
     "/whitepaper": summary.paper,
 }
@@ -147,8 +147,8 @@ def _answer_in(request: Request, sig: Sig, text: str) -> None:
         return
     members.require_access(request.deps.clock, caller)
     request = replace(request, known_caller=caller)
-    if view := _SUBJECTS.get(text):
-        request.reply(view(request.read(home.read, offsets={})))
+    if text in _SUBJECTS:
+        _show_subject(request, text)
         return
     context = _context(request, text) if text else None
     if context is not None:
@@ -170,6 +170,15 @@ def _answer_in(request: Request, sig: Sig, text: str) -> None:
         request.reply(summary.screen(request.read(home.read, offsets={})))
     else:
         request.reply(conversation.small_talk(sig, recognition.intent))
+
+
+def _show_subject(request: Request, command: str) -> None:
+    if command == "/sig" and (
+        roster := _read_if_allowed(request, members.list_members)
+    ):
+        request.reply(group_card.card(request.caller.sig, roster))
+    else:
+        request.reply(_SUBJECTS[command](request.read(home.read, offsets={})))
 
 
 def _run(request: Request, invocation: Invocation) -> None:

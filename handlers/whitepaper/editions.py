@@ -29,6 +29,7 @@ from bot.slack.files import FileUpload
 from bot.slack.router import Request, Router
 from handlers.whitepaper.building import build, start_in_channel, upload_publication
 from templates import inbox as inbox_views
+from templates.common.files import UploadOutcome
 from templates.common.messages import Post, paragraph
 from templates.whitepaper import checks, coverage, editions
 from templates.whitepaper import drafts as draft_views
@@ -187,7 +188,10 @@ def export_command(request: Request, text: str) -> None:
     def send(uploader: FileUpload, form: ExportFormat) -> None:
         exported = export(edition, form, pictures=images)
         uploader.show(draft_views.export_uploading(edition, form))
-        outcome = uploader.upload([draft_views.file_of(edition, form, exported)])
+        file = draft_views.file_of(edition, form, exported)
+        outcome = uploader.upload([file], comment=file.title)
+        if outcome is UploadOutcome.DONE:
+            uploader.move_to(file.name)
         uploader.show(
             draft_views.export_result(edition, form, outcome=outcome, exported=exported)
         )
@@ -215,8 +219,6 @@ def export_command(request: Request, text: str) -> None:
         if not uploader.open(draft_views.export_started(edition, requested)):
             request.reply(draft_views.no_direct_message())
             return
-        if not (request.channel or "").startswith("D"):
-            request.reply(draft_views.sending_by_dm(edition, requested))
         request.run_guarded(
             lambda: make(uploader),
             lambda reason: uploader.show(
@@ -224,6 +226,9 @@ def export_command(request: Request, text: str) -> None:
             ),
         )
 
+    # Before the job, so that Home can show it: later, it would be a direct message too.
+    if not (request.channel or "").startswith("D"):
+        request.reply(draft_views.sending_by_dm(edition, requested))
     request.run_job(run)
 
 

@@ -13,7 +13,7 @@ from templates.whitepaper.documents.canvas import canvas_text
 
 _MAX_ACTIONS = 20
 _TAKING_PART = (
-    "## How to take part\n\n- Type `/sig` to see what needs your attention.\n- Type "
+    "## How to take part\n\n- Type `/sig` to see the group and your tasks.\n- Type "
     "`/practice` to share what works in your region. There are only four questions."
     "\n- Type `/whitepaper export pdf` to read the white paper.\n\n*Convenor keeps "
     "this page up to date and will overwrite any edits.*\n"

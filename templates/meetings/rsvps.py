@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator, Mapping
 
-from slack_sdk.models.blocks import ActionsBlock
+from slack_sdk.models.blocks import ActionsBlock, StaticSelectElement
 from slack_sdk.models.views import View
 
 from bot.domain.meetings import Meeting, Rsvp
@@ -14,13 +14,16 @@ from bot.domain.meetings.rsvps import (
     substitute_user_id,
 )
 from templates.common import forms, pagination
+from templates.common.button_values import ButtonValue
 from templates.common.forms import RecordModalState
 from templates.common.messages import Content, Post, button, fallback_text, paragraph
+from templates.common.options import option
 from templates.common.pagination import RecordPageButton
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count
 
 YES = "rsvp_yes"
+CHANGE = "rsvp_change"
 SUBSTITUTE_FORM = "rsvp_who"
 FEATURE = "rsvps"
 PEOPLE = "rsvp_people"
@@ -40,13 +43,31 @@ _LIST = 600
 _LINE = 400
 
 
-def buttons(meeting: Meeting, chosen: Rsvp | None = None) -> ActionsBlock:
-    """Return the RSVP buttons for a meeting, with the reader's reply highlighted."""
-    elements = []
-    for action, reply in ANSWERS.items():
-        style = "primary" if reply is chosen else None
-        elements.append(button(_WORDING[reply][0], action, meeting.id, style=style))
+class ReplyOption(ButtonValue, template="{meeting_id}:{reply}"):
+    """A reply to an invitation, in a menu."""
+
+    meeting_id: int
+    reply: Rsvp
+
+
+def buttons(meeting: Meeting) -> ActionsBlock:
+    """Return the RSVP buttons for a meeting."""
+    elements = [
+        button(_WORDING[reply][0], action, meeting.id)
+        for action, reply in ANSWERS.items()
+    ]
     return ActionsBlock(block_id=f"rsvp_{meeting.id}", elements=elements)
+
+
+def change_menu(meeting: Meeting) -> StaticSelectElement:
+    """Return the menu that replaces those buttons once the reader has replied."""
+    options = [
+        option(str(ReplyOption(meeting_id=meeting.id, reply=reply)), _WORDING[reply][0])
+        for reply in Rsvp
+    ]
+    return StaticSelectElement(
+        action_id=CHANGE, placeholder="Change reply", options=options
+    )
 
 
 def attendance_line(forecast: AttendanceForecast) -> str:

@@ -34,7 +34,7 @@ class _Job(NamedTuple):
 
 # Readers see the first few that they may do, so the leaders' jobs come first.
 _JOBS = (
-    _Job("See what needs your attention", "Overview", "/sig"),
+    _Job("See the group and your tasks", "Overview", "/sig"),
     _Job(
         "Schedule a meeting",
         "Schedule",

@@ -35,6 +35,8 @@ from templates.meetings.formatting import duration
 
 ANSWER = "poll_answer"
 SHOW = "poll_show"
+SHOW_ANSWERS = "poll_show_answers"
+EDIT = "poll_edit"
 CLOSE = "poll_close"
 DEADLINE = "poll_deadline"
 ZONE = "poll_zone"
@@ -151,9 +153,7 @@ _CANCEL = Confirm(
 
 def question(view: PollView) -> Post:
     """Render the channel post: the best time, the votes so far and the vote button."""
-    buttons = [*_answer(view)]
-    if view.tally.answered:
-        buttons.append(button("View answers", SHOW, value(view.poll, view.sig_id)))
+    buttons = [*_answer(view), *_view_answers(view)]
     headings = ["Your local time", *(answer.word for answer in PollAnswer)]
     table = tables.table(headings, (_row(view, count) for count in view.tally.counts))
     plain = _poll_post(view, _slot_list(view), buttons)
@@ -161,10 +161,36 @@ def question(view: PollView) -> Post:
 
 
 def card(view: PollView) -> Post:
-    """Show a poll to one reader, with each cluster's answers and their own buttons."""
+    """Show a poll to one reader, with their own buttons."""
     if view.may_lead and view.poll.state is PollState.CLOSED:
         return result(view)
-    return _poll_post(view, _slot_list(view), _by_cluster(view), _buttons(view))
+    # Once there are votes, the best time is enough: *View answers* has the others.
+    times = None if view.tally.answered else _slot_list(view)
+    return _poll_post(view, times, _buttons(view))
+
+
+def answers(view: PollView) -> Post:
+    """Show the times that suit each cluster, and how votes are counted."""
+    times = [
+        f"*{_letter(view, count)}.* {_slot_text(view, count)}"
+        for count in view.tally.counts
+    ]
+    manage = None
+    if view.may_lead and not view.poll.is_ended:
+        manage = button("Manage poll", SHOW, value(view.poll, view.sig_id))
+    rules = forms.note(f"{RULE} {TIE_RULE}")
+    return Post.of(bold_title(view.poll), times, _by_cluster(view), rules, manage)
+
+
+def edit_choices(poll: Poll, sig_id: int) -> Post:
+    """Offer the changes that a chair seldom needs."""
+    button_value = value(poll, sig_id)
+    return paragraph(
+        f"What would you like to change in {bold_title(poll)}?",
+        button("Change deadline", DEADLINE, button_value),
+        button("Change time zone", ZONE, button_value),
+        button("Cancel poll", CANCEL, button_value, confirm=_CANCEL),
+    )
 
 
 def _poll_post(view: PollView, *content: Content) -> Post:
@@ -192,7 +218,7 @@ def _row(view: PollView, count: SlotCount) -> list[tables.Cell]:
 
 
 def _slot_list(view: PollView) -> list[str]:
-    return [_slot_text(view, count) for count in _in_order(view)]
+    return [_slot_text(view, count) for count in view.tally.counts]
 
 
 def _by_cluster(view: PollView) -> list[str]:
@@ -211,7 +237,7 @@ def _cluster_line(view: PollView, key: str) -> str:
     ):
         letters = [
             _letter(view, count)
-            for count in _in_order(view)
+            for count in view.tally.counts
             if key in count.by_answer[answer]
         ]
         if letters:
@@ -222,12 +248,7 @@ def _cluster_line(view: PollView, key: str) -> str:
 
 def _letter(view: PollView, count: SlotCount) -> str:
     """Return a slot's label; a number could be mistaken for a day or a count."""
-    return ascii_uppercase[_in_order(view).index(count)]
-
-
-def _in_order(view: PollView) -> Sequence[SlotCount]:
-    """Return the slots as proposed or, once voting has ended, best first."""
-    return view.tally.counts if view.poll.is_open else view.tally.ranked
+    return ascii_uppercase[view.tally.counts.index(count)]
 
 
 def result(view: PollView) -> Post:
@@ -247,12 +268,9 @@ def result(view: PollView) -> Post:
         head += f" Select a time and I'll move {view.meeting_ref} and announce it."
     else:
         head += " Select a time and I'll schedule and announce the meeting."
-        if view.movable:
-            head += " To move an existing meeting instead, choose it from the menu."
     slots = [_choice(view, count) for count in view.tally.ranked]
     top = section(head, _purpose_menu(view))
-    rules = forms.note(TIE_RULE)
-    return Post.of("", top, slots, _by_cluster(view), _buttons(view), rules, text=head)
+    return Post.of("", top, slots, _buttons(view), text=head)
 
 
 def purposes(movable: Iterable[Meeting], selected: str = "") -> dict[str, str]:
@@ -358,15 +376,14 @@ def _head(view: PollView) -> str:
 
 
 def _slot_text(view: PollView, count: SlotCount) -> str:
-    """Describe a slot: its time, its votes and where it is outside working hours."""
-    line = f"*{_letter(view, count)}.* {reader_time(count.starts_at)}"
-    totals = {
-        answer.word.lower(): len(keys) for answer, keys in count.by_answer.items()
-    }
-    if votes := wording.tally(totals):
-        line += f"\n{votes}"
-    note = _hours_note(view, count)
-    return f"{line}\n_{note}_" if note else line
+    """Describe a slot: its time, who can attend and where it is early or late."""
+    parts = [reader_time(count.starts_at)]
+    if view.tally.answered:
+        totals = {"yes": len(count.yes), "if need be": len(count.if_need_be)}
+        parts.append(wording.tally(totals) or f"{len(count.no)} no")
+    if note := _hours_note(view, count):
+        parts.append(f"_{note}_")
+    return "\n".join(parts)
 
 
 def _hours_note(view: PollView, count: SlotCount) -> str:
@@ -381,13 +398,11 @@ def _choice(view: PollView, count: SlotCount) -> SectionBlock:
     is_winner = count == view.tally.ranked[0] and bool(view.tally.answered)
     text = _slot_text(view, count)
     if is_winner:
-        text = f":trophy: *{_winner_reason(view)}*\n{text}"
+        text = f":trophy: *Best time*\n{text}\n_{_winner_reason(view)}_"
     if count not in _choosable(view):
         return section(f"{text}\n_This time has passed._")
     choose = button(
-        f"Move {view.meeting_ref} to this time"
-        if view.meeting_ref
-        else "Schedule this time",
+        "Select",
         DECIDE,
         value(view.poll, view.sig_id, count.slot_id),
         style="primary" if is_winner else None,
@@ -414,14 +429,19 @@ def _buttons(view: PollView) -> Iterator[ButtonElement]:
     button_value = value(view.poll, view.sig_id)
     if view.may_answer:
         yield from _answer(view)
+    yield from _view_answers(view)
     if not view.may_lead or poll.is_ended:
         return
     if poll.is_open:
         yield button("Close now", CLOSE, button_value, confirm=_CLOSE)
-    more = "Change deadline" if poll.is_open else "Extend deadline"
-    yield button(more, DEADLINE, button_value)
-    yield button("Change time zone", ZONE, button_value)
-    yield button("Cancel poll", CANCEL, button_value, confirm=_CANCEL)
+    elif not view.tally.answered:
+        yield button("Extend deadline", DEADLINE, button_value)
+    yield button("Edit poll", EDIT, button_value)
+
+
+def _view_answers(view: PollView) -> Iterator[ButtonElement]:
+    if view.tally.answered:
+        yield button("View answers", SHOW_ANSWERS, value(view.poll, view.sig_id))
 
 
 def _answer(view: PollView) -> Iterator[ButtonElement]:

@@ -9,6 +9,7 @@ from slack_sdk.models.blocks import Block, CheckboxesElement, MarkdownTextObject
 from slack_sdk.models.views import View
 
 from bot.domain.common.form_input import URL_LIMIT, FormReader, FormValues
+from bot.domain.common.zones import place_of
 from bot.domain.polls import Poll, PollAnswer, Slot, VoterAnswers
 from bot.domain.polls.drafts import (
     DURATIONS,
@@ -34,6 +35,10 @@ SUGGEST = "poll_suggest"
 MORE = "poll_more"
 _SLOT = "slot_"
 _TIMES = "times"
+_NONE_SELECTED = (
+    ":warning: You haven't selected a time. If you can't attend any of them, select "
+    "*Save* again."
+)
 _ZONE_CHANGED = (
     ":warning: The poll's time zone was changed while you were voting, so your "
     "answers haven't been saved yet. Please check the times again and select *Save*."
@@ -46,7 +51,8 @@ class PollModalState(ModalState):
 
     ``nonce`` makes repeated submissions idempotent. ``zone`` is the time zone that the
     times were shown in. ``shown`` is the number of time fields, and ``generation``
-    changes their ids when they are refilled.
+    changes their ids when they are refilled. ``was_empty``: the voter has been warned
+    that their ballot is empty.
     """
 
     sig_id: Annotated[int, StateKey("g")] = 0
@@ -56,6 +62,7 @@ class PollModalState(ModalState):
     zone: Annotated[str, StateKey("z")] = ""
     shown: Annotated[int, StateKey("s")] = 0
     generation: Annotated[int, StateKey("k")] = 0
+    was_empty: Annotated[bool, StateKey("e")] = False
 
 
 def read(view: Mapping[str, Any]) -> tuple[PollModalState, FormValues]:
@@ -67,13 +74,13 @@ def read(view: Mapping[str, Any]) -> tuple[PollModalState, FormValues]:
 
 
 def _ticked_answers(view: Mapping[str, Any], values: FormValues) -> dict[str, str]:
-    """Return an answer for each time on a ballot; of two ticks, yes counts."""
+    """Return an answer for each time on a ballot; "if need be" qualifies a tick."""
     answers = {}
     for block in view.get("blocks", ()):
         if block.get("block_id") == PollAnswer.YES:
             for option in block["element"]["options"]:
                 answers[option["value"]] = PollAnswer.NO
-    for answer in (PollAnswer.IF_NEED_BE, PollAnswer.YES):
+    for answer in (PollAnswer.YES, PollAnswer.IF_NEED_BE):
         for slot_id in values.get(answer) or ():
             answers[slot_id] = answer
     return {f"{_SLOT}{slot_id}": answer.value for slot_id, answer in answers.items()}
@@ -129,29 +136,45 @@ def expanded(state: PollModalState, draft: PollDraft) -> View:
     return _new_poll_modal(state, [*blocks, _fairness(draft)])
 
 
-def ballot(state: PollModalState, voter: VoterAnswers) -> View:
+def ballot(
+    state: PollModalState, voter: VoterAnswers, reader_zone: str | None = None
+) -> View:
     """Return the voting modal."""
     poll = voter.poll
     blocks = (
         None if voter.is_saved else _ZONE_CHANGED,
+        _NONE_SELECTED if state.was_empty else None,
         f"{poll_messages.bold_title(poll)}\n{poll_messages.facts(poll)}",
-        forms.note("Times that you leave unticked count as *No*."),
-        _time_boxes(voter, PollAnswer.YES, "Yes, we can attend"),
-        _time_boxes(voter, PollAnswer.IF_NEED_BE, "Only if need be"),
-        forms.note(poll_messages.RULE),
+        _time_boxes(voter),
+        _if_need_be_menu(voter, reader_zone or poll.zone),
     )
     return forms.modal(BALLOT, state, blocks, title=poll.ref)
 
 
-def _time_boxes(voter: VoterAnswers, answer: PollAnswer, label: str) -> Block:
+def _time_boxes(voter: VoterAnswers) -> Block:
     options = {slot.id: _time_option(slot) for slot in voter.poll.slots}
-    ticked = [options[id_] for id_ in options if voter.answers.get(id_) is answer]
+    ticked = [
+        options[id_] for id_ in options if voter.answers.get(id_) is PollAnswer.YES
+    ]
     element = CheckboxesElement(
         action_id=forms.VALUE,
         options=list(options.values()),
         initial_options=ticked or None,
     )
-    return forms.field(answer.value, label, element)
+    return forms.field(PollAnswer.YES.value, "When can your cluster attend?", element)
+
+
+def _if_need_be_menu(voter: VoterAnswers, reader_zone: str) -> Block:
+    # Slack doesn't convert the times in a menu, so each option names its time zone.
+    labels = {}
+    selected = []
+    for slot in voter.poll.slots:
+        local = slot.starts_at.astimezone(ZoneInfo(reader_zone))
+        labels[str(slot.id)] = f"{local:%a %-d %B, %H:%M} {place_of(reader_zone)} time"
+        if voter.answers.get(slot.id) is PollAnswer.IF_NEED_BE:
+            selected.append(str(slot.id))
+    label = "Any times that work only if need be?"
+    return forms.multi_select(PollAnswer.IF_NEED_BE.value, label, labels, selected)
 
 
 def _time_option(slot: Slot) -> Option:

@@ -65,6 +65,7 @@ def test_demo_opens_on_welcome_with_its_own_emoji(sign_in, width):
     tab = sign_in("Cluster manager France", viewport={"width": width, "height": 844})
 
     expect(tab.get_by_text("Welcome to our group!")).to_be_in_viewport()
+    expect(tab.get_by_role("table")).not_to_be_in_viewport()
     loaded = "document.fonts.load('1em Demo Emoji', '👋').then(fonts => fonts.length)"
     assert tab.evaluate(loaded) == 1
 

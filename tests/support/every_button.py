@@ -57,7 +57,8 @@ def running(scene, database_url, posts):
 def presses(harness):
     """Return, for every registered action, the presses that a member could make."""
     seen = harness.buttons()
-    seen.pop("poll_set_meeting", None)  # a menu, whose value is in its options
+    for menu in ("poll_set_meeting", "rsvp_change"):  # their values are in the options
+        seen.pop(menu, None)
     forged = _unseen_buttons(harness.scene.sig.id)
     forged |= dict.fromkeys(previews.SAVES_FOR, seen["action_save"])
     found = {
@@ -198,6 +199,11 @@ def _unseen_buttons(sig_id):
             f'{{"f": "F1", "g": {sig_id}}}',
         ),
         "minutes_restore": "1:1",
+        "rsvp_change": "1:yes",
+        **dict.fromkeys(
+            ("poll_show_answers", "poll_deadline", "poll_zone", "poll_cancel"),
+            f"1:{sig_id}:0",
+        ),
         "poll_set_meeting": f"1:{sig_id}:new",
         "minutes_undo_circulate": f"{sig_id}:1:1",
         "minutes_undo_notes": f"{sig_id}:1:1",

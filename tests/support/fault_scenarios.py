@@ -100,6 +100,7 @@ def poll(simulation):
     member = ScenarioUser(simulation, "member")
     member.press("Vote")
     member.submit()
+    member.submit()  # confirms that no time suits
 
 
 def survey(simulation):

@@ -43,16 +43,13 @@ class Panel(NamedTuple):
 def needs(home: Home, *, limit: int, more: Content) -> list[Panel]:
     """Return what needs the user; ``more`` follows if tasks exceed the ``limit``."""
     tasks = [*islice(_tasks(home), limit + 1)]
-    shown = blocks_of(tasks[:limit], more if len(tasks) > limit else None)
+    decisions = inbox_views.rows(home.inbox)
+    shown = blocks_of(decisions, tasks[:limit], more if len(tasks) > limit else None)
     steps = step_rows(home.first_steps, home.sig.id)
     # Invitations and actions have their own panels, but they do need attention.
-    if not (shown or steps or home.inbox or home.waiting.meeting or home.actions.total):
+    if not (shown or steps or home.waiting.meeting or home.actions.total):
         shown = [section("You're all caught up.")]
-    return [
-        Panel("Get started", steps),
-        Panel(inbox_views.HEADING, inbox_views.rows(home.inbox)),
-        Panel(ATTENTION, shown),
-    ]
+    return [Panel("Get started", steps), Panel(ATTENTION, shown)]
 
 
 def _tasks(home: Home) -> Iterator[Block]:
@@ -71,7 +68,7 @@ def _tasks(home: Home) -> Iterator[Block]:
 
 
 def meeting(home: Home) -> Panel:
-    """Show the next meeting, with the user's reply marked."""
+    """Show the next meeting, with the user's reply or the buttons to give one."""
     title = "Next meeting"
     if home.next is None:
         schedule = buttons.button("Schedule", buttons.SCHEDULE, home.sig.id)
@@ -84,7 +81,10 @@ def meeting(home: Home) -> Panel:
     if not is_open(upcoming, now=home.as_of):
         return Panel("Current meeting", [details])
     status = f"*{rsvp_views.own_reply(home.next.reply, home.next.represented_by)}*"
-    blocks = blocks_of(details, status, rsvp_views.buttons(upcoming, home.next.reply))
+    if home.next.reply is None:
+        blocks = blocks_of(details, status, rsvp_views.buttons(upcoming))
+    else:
+        blocks = blocks_of(details, section(status, rsvp_views.change_menu(upcoming)))
     forecast = home.next.forecast
     if forecast.coming:
         clusters = count(forecast.seats, "cluster")
@@ -103,7 +103,7 @@ def actions(home: Home, *footer: Content, limit: int | None = None) -> Panel:
 
 
 def paper(home: Home) -> Panel:
-    """Show the latest edition and the sections that are missing."""
+    """Show the latest edition and what the paper still lacks."""
     title = "White paper"
     if home.unwritten is None:
         return Panel(title, ())
@@ -120,11 +120,15 @@ def paper(home: Home) -> Panel:
     if edition:
         status = "/whitepaper status"
         steps.append(buttons.button("View status", second, sig_id, argument=status))
-    if edition and home.unwritten:
-        lines.append(_missing(home.unwritten))
+        lines += _missing(home)
     return Panel(title, blocks_of("\n".join(lines), steps))
 
 
-def _missing(unwritten: Sequence[str]) -> str:
-    titles = [mrkdwn(truncate(title, _TITLE)) for title in unwritten]
-    return f"Not written yet: {', '.join(truncate_list(titles, _MAX_TITLES))}"
+def _missing(home: Home) -> Iterator[str]:
+    if home.unwritten:
+        titles = [mrkdwn(truncate(title, _TITLE)) for title in home.unwritten]
+        yield f"Not written yet: {', '.join(truncate_list(titles, _MAX_TITLES))}"
+    else:
+        yield "No sections are missing."
+    if submitted := home.inbox.submitted:
+        yield f"Not included yet: {count(len(submitted), 'practice')} awaiting approval"

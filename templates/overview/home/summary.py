@@ -63,8 +63,7 @@ def paper(home: Home) -> Post:
     tasks = [rows.recommendation(record, home.sig.zone) for record in waiting.rounds]
     tasks += [rows.unwritten_section(part, home.today) for part in waiting.sections]
     inbox = replace(home.inbox, clusters=(), overdue_actions=())
-    decisions = Panel(inbox_views.HEADING, inbox_views.rows(inbox))
-    content = _titled(panels.paper(home), decisions, _attention(tasks))
+    content = _titled(panels.paper(home), _attention(tasks, inbox_views.rows(inbox)))
     every = button("All commands", ALL, "/whitepaper")
     return _post(home, content, rows.share_button(home), every)
 
@@ -81,9 +80,9 @@ def fit_blocks(summary: Post, added: Sequence[Block] = ()) -> Post:
     return replace(summary, blocks=order[: MAX_BLOCKS + 1])
 
 
-def _attention(tasks: Sequence[Block]) -> Panel:
+def _attention(tasks: Sequence[Block], decisions: Sequence[Block] = ()) -> Panel:
     more = note(_MORE) if len(tasks) > PREVIEW_ROWS else None
-    return Panel(panels.ATTENTION, blocks_of(tasks[:PREVIEW_ROWS], more))
+    return Panel(panels.ATTENTION, blocks_of(decisions, tasks[:PREVIEW_ROWS], more))
 
 
 def _titled(*shown: Panel) -> Iterator[Content]:

@@ -6,6 +6,7 @@ from datetime import date
 import pytest
 
 from bot.domain.matching import OfferFilter
+from bot.domain.meetings import Rsvp
 from bot.domain.meetings.views import MeetingFilter
 from bot.domain.overview.home import HomeList
 from bot.domain.whitepaper.conflicts import ConflictSide
@@ -23,6 +24,7 @@ from templates.matching.offers import MatchButton, OfferButton, OfferPageButton
 from templates.meetings.calendars import FeedButton
 from templates.meetings.cards import MeetingButton, MeetingPageButton
 from templates.meetings.guests import GuestButton
+from templates.meetings.rsvps import ReplyOption
 from templates.mergers.messages import MergerButton, MergerPageButton
 from templates.minutes.buttons import (
     MinutesButton,
@@ -94,6 +96,7 @@ WRITTEN = [
     ),
     ("2:ab12:0:3", PlacesButton(sig_id=2, token="ab12", places=(0, 3))),
     ("2:ab12", PlacesButton(sig_id=2, token="ab12")),
+    ("5:maybe", ReplyOption(meeting_id=5, reply=Rsvp.MAYBE)),
     ("5:2:0", PollButton(poll_id=5, sig_id=2, slot_id=0)),
     ("5:2:M-4", PollPurposeOption(poll_id=5, sig_id=2, meeting="M-4")),
     ("7:3:2", UndoButton(practice_id=7, version=3, sig_id=2)),

@@ -67,8 +67,12 @@ class CountingUser:
         return [m for m in messages if (m.ts, m.text) not in before]
 
 
+def open_tasks(user):
+    return user.press(user.type("/sig", "*Members:*"), "My tasks", SCREEN)
+
+
 def share_an_idea(user):
-    user.press(user.type("/sig", SCREEN), "Share a practice")
+    user.press(open_tasks(user), "Share a practice")
     user.send(
         "has been shared as an idea",
         **{"The approach": "Nurses call patients at home"},
@@ -76,14 +80,14 @@ def share_an_idea(user):
 
 
 def answer_a_poll(user):
-    user.press(user.type("/sig", SCREEN), "Vote")
+    user.press(user.type("/meeting", SCREEN), "Vote")
     first = next(b for b in user.person.view["blocks"] if b["type"] == "input")
     time = first["element"]["options"][0]["value"]
     user.send("Thank you", **{first["label"]["text"]: [time]})
 
 
 def accept_invitation(user):
-    user.press(user.type("/sig", SCREEN), "Attending", "You're attending")
+    user.press(user.type("/meeting", SCREEN), "Attending", "You're attending")
 
 
 def find_a_practice(user):
@@ -91,11 +95,11 @@ def find_a_practice(user):
 
 
 def view_my_tasks(user):
-    user.type("/sig", "Your actions")
+    assert "Your actions" in open_tasks(user).text
 
 
 def complete_action(user):
-    screen = user.type("/sig", SCREEN)
+    screen = open_tasks(user)
     first = next(block for block in screen.blocks if "'Done'" in str(block))
     user.press(screen, "Done", "is done", block_id=first["block_id"])
 

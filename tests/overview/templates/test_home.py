@@ -146,7 +146,7 @@ def test_next_meeting_renders_with_every_rsvp(answer):
 
     text = render(make_home(next=upcoming, may_submit=True, may_record=True))
 
-    assert "rsvp_yes" in text
+    assert ("rsvp_change" if answer else "rsvp_yes") in text
 
 
 @pytest.mark.parametrize("reply", [None, Rsvp.YES])
@@ -172,7 +172,7 @@ def blocks_on(home):
     return page.view(HomeScreen(groups=(SIG,), sig=SIG, home=home)).to_dict()["blocks"]
 
 
-def test_home_has_sections_and_marks_the_reply():
+def test_home_has_sections_and_collapses_the_reply():
     action = OpenAction(number=1, title="Call", status=ActionStatus.OPEN)
     home = make_home(
         next=NextMeeting(meeting=make_meeting(), reply=Rsvp.MAYBE),
@@ -187,16 +187,16 @@ def test_home_has_sections_and_marks_the_reply():
 
     headers = [block["text"]["text"] for block in blocks if block["type"] == "header"]
     assert headers[1:] == [
-        "Needs your decision",
         "Needs your attention",
         "Next meeting",
         "Your actions",
         "White paper",
     ]
-    beside = [b["accessory"]["text"]["text"] for b in blocks if "accessory" in b]
-    assert beside == ["Review", "Add notes", "Agenda", "Done", "More"]
-    elements = [element for block in blocks for element in block.get("elements", ())]
-    assert [e["text"]["text"] for e in elements if "style" in e] == ["Maybe"]
+    controls = [block["accessory"] for block in blocks if "accessory" in block]
+    beside = [(c.get("text") or c["placeholder"])["text"] for c in controls]
+    assert beside == ["Review", "Add notes", "Agenda", "Change reply", "Done", "More"]
+    assert "You might attend." in str(blocks)
+    assert "rsvp_yes" not in str(blocks)
 
 
 @pytest.mark.parametrize("is_expanded", [False, True])
@@ -217,6 +217,16 @@ def test_paper_shows_edition_and_missing_sections():
     assert "*Edition 0.3*" in text
     assert "Not written yet: Q&amp;A, Outlook" in text
     assert "/whitepaper export pdf" in text
+
+
+def test_written_paper_says_what_is_not_included():
+    edition = LastEdition(version="0.3", as_of=TODAY)
+    inbox = Inbox(sig_id=3, submitted=(make_practice(),))
+
+    text = render(make_home(edition=edition, unwritten=(), inbox=inbox))
+
+    assert "No sections are missing." in text
+    assert "Not included yet: 1 practice awaiting approval" in text
 
 
 @pytest.mark.slow

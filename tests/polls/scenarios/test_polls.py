@@ -135,6 +135,15 @@ def tick_times(person, *choices):
         person.fill({name: [box["value"] for box, choice in pairs if choice == word]})
 
 
+def edit_poll(slack, chair, label):
+    before = len(messages_with(chair, CHANNEL, "like to change"))
+    chair.press(command(slack, chair, "poll 1", "When can your"), "Edit poll")
+    new = slack.wait_until(
+        lambda: messages_with(chair, CHANNEL, "like to change")[before:]
+    )
+    chair.press(new[0], label)
+
+
 def wait_for_post(slack, person, words):
     slack.wait_until(lambda: words in str(posted(person).blocks))
 
@@ -183,7 +192,6 @@ def test_poll_leads_to_scheduled_meeting(slack, convenor, clock, people):
     winner = result.blocks[1]
     assert "Suits the most clusters" in winner["text"]["text"]
     assert "8 December 2026, 13:00 UTC" in winner["text"]["text"]
-    assert "Ties go to" in str(result.blocks)
     assert dms(member, "has closed") == []
 
     chair.press(result, "poll_decide", block_id=winner["block_id"])
@@ -288,7 +296,7 @@ def test_zone_change_notifies_voters(slack, convenor, chair, member):
     create_poll(slack, chair)
     vote(slack, member, "Yes", "No")
     wait_for_post(slack, member, "1 of 2")
-    chair.press(command(slack, chair, "poll 1", "Poll 1: "), "Change time zone")
+    edit_poll(slack, chair, "Change time zone")
     slack.wait_until(lambda: chair.view is not None)
 
     fill(slack, chair, {"zone": "Europe/Lisbon"})
@@ -306,7 +314,7 @@ def test_vote_during_zone_change_must_be_confirmed(slack, chair, member):
     member.press(posted(member), "Vote")
     slack.wait_until(lambda: member.view is not None)
     tick_times(member, "Yes")
-    chair.press(command(slack, chair, "poll 1", "Poll 1: "), "Change time zone")
+    edit_poll(slack, chair, "Change time zone")
     slack.wait_until(lambda: chair.view is not None)
     fill(slack, chair, {"zone": "Europe/Lisbon"})
     chair.submit()
@@ -321,8 +329,7 @@ def test_vote_during_zone_change_must_be_confirmed(slack, chair, member):
 @pytest.mark.slow
 def test_chair_extends_and_cancels_poll(slack, convenor, chair, member):
     create_poll(slack, chair)
-    card = command(slack, chair, "poll 1", "Poll 1: ")
-    chair.press(card, "Change deadline")
+    edit_poll(slack, chair, "Change deadline")
     slack.wait_until(lambda: chair.view is not None)
     fill(slack, chair, {"deadline_day": "2026-12-09"})
     assert "before the first proposed time" in chair.submit().errors["deadline_day"]
@@ -330,7 +337,7 @@ def test_chair_extends_and_cancels_poll(slack, convenor, chair, member):
     assert chair.submit().errors == {}
     wait_for_post(slack, member, "2 December 2026, 17:00 Brussels time")
 
-    chair.press(command(slack, chair, "poll 1", "Poll 1: "), "Cancel poll")
+    edit_poll(slack, chair, "Cancel poll")
     wait_for_post(slack, member, "This poll has been cancelled")
 
     assert "Vote" not in str(posted(member).blocks)
@@ -385,7 +392,7 @@ def test_poll_from_meeting_card_moves_it(slack, convenor, chair, member, meeting
     vote(slack, member, "Yes")
     result = close_poll(slack, chair)
 
-    chair.press(result, "Move M-1 to this time", block_id=result.blocks[1]["block_id"])
+    chair.press(result, "Select", block_id=result.blocks[1]["block_id"])
 
     slack.wait_until(lambda: dms(chair, "scheduled as *M-1*"))
     (moved,) = all_meetings(convenor)
@@ -414,9 +421,20 @@ def test_rejected_table_is_sent_as_plain_lines(slack, chair, member):
     slack.faults.refuse("invalid_blocks", method="chat.postMessage", channel=CHANNEL)
     slack.faults.refuse("invalid_blocks", method="chat.update")
 
-    assert "*B.* <!date^" in str(create_poll(slack, chair).blocks)
-    vote(slack, member)
+    assert str(create_poll(slack, chair).blocks).count("<!date^") == 2
+    vote(slack, member, "Yes")
 
     wait_for_post(slack, member, "1 no")
     posts = messages_with(member, CHANNEL, "When can your cluster attend?")
     assert len(posts) == 1
+
+
+def test_empty_ballot_must_be_confirmed(slack, chair, member):
+    create_poll(slack, chair)
+
+    vote(slack, member)
+
+    assert "You haven't selected a time" in str(member.view["blocks"][0])
+    assert "0 of 2" in str(command(slack, chair, "poll 1", "When can your").blocks)
+    assert member.submit().errors == {}
+    wait_for_post(slack, member, "1 of 2 clusters have voted")

@@ -95,6 +95,7 @@ def test_largest_poll_fits_slack_limits(state):
     for render in (
         cards.question,
         cards.card,
+        cards.answers,
         cards.result,
         cards.reminder,
         cards.zone_corrected,
@@ -137,12 +138,20 @@ def test_votes_name_clusters():
         names={"ee": "Estonia", "lv": "Latvia"},
     )
 
-    text = text_of(cards.card(poll_view))
+    text = text_of(cards.answers(poll_view))
 
     assert "Estonia: yes to A" in text
     assert "Latvia: if need be A" in text
     assert text.count("Estonia") == 1
-    assert "2 of 2 clusters have voted" in text
+    assert "Ties go to the time with more yes votes" in text
+    assert "Estonia" not in text_of(cards.card(poll_view))
+
+
+@pytest.mark.parametrize("state", PollState)
+def test_letters_keep_their_meaning(state):
+    view = make_view(make_poll(state=state), make_vote(2, "ee"))
+
+    assert "ee: yes to B" in text_of(cards.answers(view))
 
 
 @pytest.mark.parametrize(
@@ -163,7 +172,6 @@ def test_result_explains_winner(ballots, expected):
     post = cards.result(make_view(make_poll(state=PollState.CLOSED), *ballots))
 
     assert expected in post.blocks[1].to_dict()["text"]["text"]
-    assert "Ties go to the time with more yes votes" in text_of(post)
 
 
 def test_no_winner_without_votes():
@@ -209,6 +217,10 @@ def submitted(view):
                 "datepicker": ("selected_date", element.get("initial_date")),
                 "timepicker": ("selected_time", element.get("initial_time")),
                 "checkboxes": ("selected_options", element.get("initial_options", [])),
+                "multi_static_select": (
+                    "selected_options",
+                    element.get("initial_options", []),
+                ),
                 "plain_text_input": ("value", element.get("initial_value")),
             }
             option = ("selected_option", element.get("initial_option"))
@@ -280,7 +292,7 @@ def test_longest_date_fits_a_checkbox():
     slot = replace(make_poll().slots[0], starts_at=NOW.replace(month=9, day=30))
     voter = VoterAnswers(poll=replace(make_poll(), slots=(slot,)))
 
-    box = poll_modals.ballot(STATE, voter).to_dict()["blocks"][2]["element"]
+    box = poll_modals.ballot(STATE, voter).to_dict()["blocks"][1]["element"]
 
     assert len(box["options"][0]["text"]["text"]) <= 75
 
@@ -300,3 +312,15 @@ def test_no_best_time_if_none_suits():
     view = make_view(make_poll(), make_vote(1, "ee", PollAnswer.NO))
 
     assert "Best" not in text_of(cards.question(view))
+
+
+def test_if_need_be_menu_uses_readers_zone_and_qualifies_a_tick():
+    voter = VoterAnswers(poll=make_poll(), answers={1: PollAnswer.YES})
+    view = submitted(poll_modals.ballot(STATE, voter, "Europe/Tallinn"))
+    first = view["blocks"][-1]["element"]["options"][0]
+    view["state"]["values"]["if_need_be"]["value"]["selected_options"] = [first]
+
+    _, values = poll_modals.read(view)
+
+    assert first["text"]["text"] == "Fri 11 December, 14:00 Tallinn time"
+    assert poll_modals.read_answers(values) == {1: "if_need_be", 2: "no"}

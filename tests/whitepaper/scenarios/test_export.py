@@ -47,7 +47,7 @@ def export(slack, person, text, channel=CHANNEL):
     assert person.command("/whitepaper", f"export {text}", channel=channel).ok
     slack.wait_until(lambda: len(received_files(person)) == before + 1)
     slack.wait_until(
-        lambda: any(DONE.match(message.text) for message in dms_with(person, ""))
+        lambda: all(DONE.match(m.text) for m in person.direct_messages() if m.files)
     )
     return received_files(person)[-1]
 
@@ -68,10 +68,7 @@ def test_member_gets_every_format_by_dm(slack, convenor, edition):
     assert contents[ExportFormat.PDF].startswith(b"%PDF-1.7")
     assert zipfile.ZipFile(BytesIO(contents[ExportFormat.DOCX])).testzip() is None
     assert dms_with(member, "so I wrote 🚀 as [rocket]")
-    # One progress message per export, updated in place.
-    assert (
-        len([message for message in member.direct_messages() if not message.files]) == 4
-    )
+    assert len(member.direct_messages()) == len(FILES)
     assert received_files(other) == []
     assert all(message.ephemeral for message in member.messages(CHANNEL))
     assert slack.complaints == []
@@ -213,3 +210,16 @@ def test_disabled_dms_are_reported(slack, convenor, edition, caplog):
         lambda: messages_with(member, CHANNEL, "I can't send you a direct message")
     )
     assert received_files(member) == []
+
+
+@pytest.mark.slow
+def test_open_on_home_sends_one_message(slack, convenor, edition):
+    member = slack.person("UMEMBER")
+    member.open_home()
+
+    member.press(slack.wait_until(lambda: member.home), "Open")
+
+    slack.wait_until(lambda: dms_with(member, "as PDF."))
+    (message,) = member.direct_messages()
+    assert message.files
+    slack.wait_until(lambda: "on its way to you" in str(member.home))

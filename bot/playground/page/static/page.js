@@ -102,10 +102,24 @@ function drawTabs() {
 function fill(log, items) {
   const hasNavigated = log.at !== location.hash;
   const isAtEnd = hasNavigated || log.scrollHeight - log.scrollTop - log.clientHeight < 80;
+  const isFirst = !log.at;
+  if (hasNavigated || items.length !== log.children.length) log.style.paddingBottom = "";
   log.at = location.hash;
   log.setAttribute("aria-live", hasNavigated ? "off" : "polite");
   sync(log, items);
   if (isAtEnd) log.scrollTop = log.scrollHeight;
+  if (isFirst) document.fonts.ready.then(() => startAtWholeMessage(log));
+}
+
+/** Add space below a log, so that the message at its top isn't cut off. */
+function startAtWholeMessage(log) {
+  log.scrollTop = log.scrollHeight;
+  const { top } = log.getBoundingClientRect();
+  const offsets = [...log.children].map((item) => item.getBoundingClientRect().top - top);
+  const gap = offsets.find((offset) => offset >= 0);
+  if (!log.scrollTop || !gap) return;
+  log.style.paddingBottom = `calc(${getComputedStyle(log).paddingBottom} + ${gap}px)`;
+  log.scrollTop = log.scrollHeight;
 }
 
 function drawThread() {

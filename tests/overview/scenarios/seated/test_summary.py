@@ -2,13 +2,14 @@
 
 import pytest
 
+from bot.domain.common.permissions import Role
 from bot.services.group import members
 from bot.services.group.members import Origin
 
 from support.clocks import Clock
 from support.factories import NOW
 from support.forms import messages_with
-from support.groups import TEAM
+from support.groups import TEAM, assign_role
 from support.home_group import add_workload
 
 CHANNEL = "CSIG"
@@ -31,6 +32,15 @@ def summary_for(slack, person, command):
     return screens()[-1]
 
 
+def tasks_of(slack, person):
+    card = summary_for(slack, person, "/sig")
+    before = len(messages_with(person, CHANNEL, "Next meeting"))
+    person.press(card, "My tasks")
+    return slack.wait_until(
+        lambda: messages_with(person, CHANNEL, "Next meeting")[before:]
+    )[0]
+
+
 def labels(message):
     """Return the labels of a message's buttons."""
     return [
@@ -46,8 +56,8 @@ def labels(message):
     [
         (
             "/sig",
-            [*MEETING, "Share a practice", "More"],
-            ("Attending", "You're attending."),
+            ["Members", "Clusters", "My tasks", "Help"],
+            ("My tasks", "You haven't replied yet."),
         ),
         (
             "/meeting",
@@ -82,12 +92,12 @@ def test_pending_action_is_completed_with_one_click(slack, convenor, sig):
     with convenor.deps.db.begin() as session:
         add_workload(session, caller, actions=3)
 
-    message = summary_for(slack, member, "/sig")
+    message = tasks_of(slack, member)
 
     assert labels(message).count("Done") == 3
     member.press(message, "Done", value=f"{sig.id}:1")
     slack.wait_until(lambda: messages_with(member, CHANNEL, "A-1 is done"))
-    assert labels(summary_for(slack, member, "/sig")).count("Done") == 2
+    assert labels(tasks_of(slack, member)).count("Done") == 2
 
 
 def test_only_chair_sees_alert_line(slack, convenor, sig, meeting):
@@ -98,8 +108,8 @@ def test_only_chair_sees_alert_line(slack, convenor, sig, meeting):
     with convenor.deps.db.begin() as session:
         add_workload(session, caller, actions=1, first=5)  # every fifth has no owner
 
-    assert "without an owner" in summary_for(slack, chair, "/sig").text
-    assert "without an owner" not in summary_for(slack, member, "/sig").text
+    assert "without an owner" in tasks_of(slack, chair).text
+    assert "without an owner" not in tasks_of(slack, member).text
 
 
 def test_newcomer_is_invited_to_join(slack, convenor, sig):
@@ -108,3 +118,12 @@ def test_newcomer_is_invited_to_join(slack, convenor, sig):
     newcomer.command("/meeting", channel=CHANNEL)
 
     slack.wait_until(lambda: messages_with(newcomer, CHANNEL, "Select *Start*"))
+
+
+def test_guest_is_not_shown_the_members(slack, convenor, sig):
+    assign_role(convenor.deps.db, CHANNEL, "UOTHER", Role.EXTERNAL)
+
+    assert (
+        "*Chair:* <@UCHAIR>" in summary_for(slack, slack.person("UMEMBER"), "/sig").text
+    )
+    assert "UCHAIR" not in summary_for(slack, slack.person("UOTHER"), "/sig").text
