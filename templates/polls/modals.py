@@ -21,7 +21,7 @@ from bot.domain.polls.drafts import (
 from templates.common import forms
 from templates.common.expandable import ExpandableModal
 from templates.common.forms import ModalState, StateKey
-from templates.common.messages import button, row, section
+from templates.common.messages import Content, button, row, section
 from templates.common.words import reader_time
 from templates.group import modals as group_modals
 from templates.meetings.formatting import duration
@@ -164,7 +164,7 @@ def _time_boxes(voter: VoterAnswers) -> Block:
     return forms.field(PollAnswer.YES.value, "When can your cluster attend?", element)
 
 
-def _if_need_be_menu(voter: VoterAnswers, reader_zone: str) -> Block:
+def _if_need_be_menu(voter: VoterAnswers, reader_zone: str) -> Content:
     # Slack doesn't convert the times in a menu, so each option names its time zone.
     labels = {}
     selected = []

@@ -129,7 +129,7 @@ def draft_the_paper(user):
 TASKS = {
     share_an_idea: "UFRANCE",
     answer_a_poll: "UFRANCE",
-    accept_invitation: "UDENMARK",
+    accept_invitation: "UFRANCE",
     find_a_practice: "UDENMARK",
     view_my_tasks: "USECRETARIAT",
     complete_action: "USECRETARIAT",
