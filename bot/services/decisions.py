@@ -47,7 +47,6 @@ from bot.services.meetings import threads
 from bot.services.meetings.lookup import quorum_count, seats_of, voting_cluster_of
 from bot.services.meetings.unreached_voters import report_unreached_voters
 from storage.common import outbox
-from storage.common.conditions import After
 from storage.group.successions import lineage
 from storage.meetings import decisions as decision_rows
 from storage.meetings import records as meeting_rows
@@ -100,24 +99,6 @@ def decision_view(work: UnitOfWork, recorded: RecordedDecision) -> DecisionView:
         count=quorum_count(work, (*present, *tally.voters)),
         zone=work.sig.zone,
     )
-
-
-def awaiting_vote(work: UserUnitOfWork) -> list[Decision]:
-    """Return the written procedures in which the caller's cluster has yet to vote."""
-    proposed = decision_rows.all_decisions(
-        work.session,
-        work.sig.id,
-        status=DecisionStatus.PROPOSED,
-        due_at=After(work.now),
-    )
-    if not proposed or not work.may(Permission.VOTE):
-        return []
-    seats = seats_of(work)
-    own = seats.voting_key_of(work.caller.actor.cluster_id)
-    if own not in seats.voting:
-        return []
-    views = (decision_view(work, recorded) for recorded in proposed)
-    return [view.decision for view in views if own not in view.tally.voters]
 
 
 def meeting_of(work: UnitOfWork, recorded: RecordedDecision) -> Meeting | None:

@@ -10,7 +10,7 @@ from bot.domain.actions import ActionStatus
 from bot.domain.group.models import Sig
 from bot.domain.group.settings import FirstSteps
 from bot.domain.inbox import Inbox
-from bot.domain.meetings import Decision, Meeting, Rsvp
+from bot.domain.meetings import Meeting, Rsvp
 from bot.domain.meetings.agendas import has_vote
 from bot.domain.meetings.quorum import AttendanceForecast
 from bot.domain.overview.status import LastEdition
@@ -177,7 +177,6 @@ class Home:
     they have no open action, but have completed one. ``is_expanded``: they clicked
     *More*; only then are ``practices`` and ``sections`` loaded. ``unwritten`` has the
     titles of the paper's empty sections, or is None if they may not read it.
-    ``votes`` are the written procedures in which their cluster has yet to vote.
     """
 
     sig: Sig
@@ -197,7 +196,6 @@ class Home:
     inbox: Inbox = field(default_factory=Inbox)
     first_steps: FirstSteps = field(default_factory=FirstSteps)
     unwritten: tuple[str, ...] | None = None
-    votes: tuple[Decision, ...] = ()
     may_draft: bool = False
     may_schedule: bool = False
     may_submit: bool = False

@@ -29,7 +29,6 @@ from bot.domain.overview.home import (
 )
 from bot.domain.whitepaper.outline import initial_paper
 from bot.services import surveys
-from bot.services.decisions import awaiting_vote
 from bot.services.group import checklist as checklist_service
 from bot.services.group.callers import groups_of
 from bot.services.group.members import Caller, Origin, require_access
@@ -265,7 +264,6 @@ def _read(work: UserUnitOfWork, offsets: PageOffsets) -> Home:
         may_record=work.may(Permission.RECORD_ACTION),
         may_draft=work.may(Permission.DRAFT_WHITEPAPER),
         may_schedule=work.may(Permission.SCHEDULE_MEETINGS),
-        votes=tuple(awaiting_vote(work)),
         unwritten=_unwritten(work),
     )
     if not offsets.get(HomeList.REST):

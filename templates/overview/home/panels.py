@@ -11,6 +11,7 @@ from bot.domain.overview.home import (
     Home,
     ReviewTask,
 )
+from templates import decisions as decision_views
 from templates import inbox as inbox_views
 from templates.common import buttons
 from templates.common.forms import note
@@ -55,7 +56,7 @@ def needs(home: Home, *, limit: int, more: Content) -> list[Panel]:
 def _tasks(home: Home) -> Iterator[Block]:
     """Yield the user's tasks, first those with a deadline."""
     waiting = home.waiting
-    yield from (rows.vote(home, decision) for decision in home.votes)
+    yield from (decision_views.pending_row(home.sig, vote) for vote in waiting.votes)
     yield from rows.open_surveys(home)
     yield from (rows.poll(poll, home.sig.id) for poll in waiting.polls)
     yield from (rows.recommendation(item, home.sig.zone) for item in waiting.rounds)

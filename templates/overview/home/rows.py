@@ -8,7 +8,6 @@ from slack_sdk.models.blocks import Block, ButtonElement, SectionBlock
 from bot.domain.actions import ActionStatus
 from bot.domain.actions.overdue import is_escalated, is_in_question
 from bot.domain.common.references import RecordKind, label
-from bot.domain.meetings import Decision
 from bot.domain.overview.home import (
     ActionInvolvement,
     ChairAlerts,
@@ -165,17 +164,6 @@ def poll(item: Poll, sig_id: int) -> SectionBlock:
         "Vote", poll_messages.ANSWER, poll_messages.value(item, sig_id)
     )
     return _row(text, open_button)
-
-
-def vote(home: Home, decision: Decision) -> SectionBlock:
-    """Show a written procedure in which the user's cluster has not voted."""
-    text = f"*{decision.ref}* {mrkdwn(truncate(decision.text, _TITLE))}"
-    if decision.due_at:
-        text += f"\nVoting closes {wording.deadline(decision.due_at, home.sig.zone)}"
-    command = f"/decision show {decision.ref}"
-    return _row(
-        text, buttons.button("Vote", buttons.OPEN, home.sig.id, argument=command)
-    )
 
 
 def recommendation(record: RecommendationRecord, zone: str = "UTC") -> SectionBlock:
