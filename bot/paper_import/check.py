@@ -82,7 +82,12 @@ def differences(
     """
     if not any(part.heading for part in versions.base.parts):
         return []  # single sections, which are no draft
-    check = _Check(versions=versions, current=current, following=following)
+    check = _Check(
+        versions=versions,
+        current=current,
+        following=following,
+        awaiting_approval={r.anchor for r in plan.records if r.needs_approval},
+    )
     found = [*check.text_differences(), *check.order_differences()]
     return [*_without_listed(found, plan)]
 
@@ -92,6 +97,7 @@ class _Check:
     versions: Versions
     current: Outline
     following: Outline
+    awaiting_approval: set[str]
 
     def text_differences(self) -> Iterator[GeneratedEdit]:
         outlines = (
@@ -168,7 +174,9 @@ class _Check:
             # Renumbering shows in the list of references, which is named once.
             if _without_citations(current) != _without_citations(base):
                 yield replace(location, finding=Finding.KEPT)
-                yield from self._kept_wording(location, base, file, following)
+                # An edit that awaits approval is not something that others reversed.
+                sent = base if anchor in self.awaiting_approval else file
+                yield from self._kept_wording(location, base, sent, following)
             if _word_changes(base, file) == _word_changes(current, following):
                 return
             merged = merge_texts(*("\n".join(text) for text in (base, current, file)))

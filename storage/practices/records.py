@@ -143,6 +143,15 @@ def revise(session: Session, before: Practice, after: Practice) -> Practice:
     return _insert_revision(session, after)
 
 
+def revise_accepted(
+    session: Session, practice: Practice, content: PracticeContent
+) -> Practice:
+    """Add a revision and make it the printed one, without changing the status."""
+    revised = revise(session, practice, replace(practice, content=content))
+    set_accepted_revision(session, revised.id, revised.revision)
+    return replace(revised, accepted_revision=revised.revision)
+
+
 def by_nonce(session: Session, sig_id: int, nonce: str) -> Practice | None:
     """Return the practice that a form with this nonce made or submitted."""
     return next(iter(load(session, sig_id=sig_id, form=nonce)), None)

@@ -10,6 +10,7 @@ from bot.domain.practices import Practice, PracticeContent
 from bot.domain.practices.corrections import (
     OBJECTION_LIMIT,
     TEXT_FIELDS,
+    UNDO_BATCH,
     CorrectionState,
     CorrectionView,
 )
@@ -17,7 +18,14 @@ from bot.domain.practices.texts import readable_text
 from templates.common import forms
 from templates.common.button_values import read_number, split
 from templates.common.forms import RecordModalState, note
-from templates.common.messages import Content, Post, button, paragraph, section
+from templates.common.messages import (
+    Content,
+    Post,
+    button,
+    pack_lines,
+    paragraph,
+    section,
+)
 from templates.common.text import mrkdwn, truncate
 from templates.practices import buttons as practice_buttons
 from templates.practices import formatting
@@ -54,11 +62,22 @@ def read_target(value: str) -> CorrectionTarget:
 def author_message(views: Sequence[CorrectionView]) -> Post:
     """Show an author everything that one file changed in their practices."""
     what = f"{len(views)} of your practices" if views[1:] else "your practice"
+    if views and views[0].correction.batch.startswith(UNDO_BATCH):
+        head = (
+            f"The white paper's editors have undone a set of changes to {what}. "
+            "Any later edits have been kept."
+        )
+        return Post.of(head, pack_lines(map(_undone_line, views)))
     head = (
         f"The white paper's editors have changed the wording of {what}. If you're "
         "happy with it, there's nothing to do."
     )
     return Post.of(head, note(DIFF_LEGEND), _author_rows(views))
+
+
+def _undone_line(view: CorrectionView) -> str:
+    suffix = " (an edit awaits approval)" if view.practice.has_pending_revision else ""
+    return f"• *{_name(view.practice)}*{suffix}"
 
 
 def _author_rows(views: Sequence[CorrectionView]) -> Iterator[Content]:

@@ -100,8 +100,8 @@ def undone_text(undone: UndoneImport) -> str:
     text = f"The import of {undone.name} has been undone."
     if undone.left:
         text += (
-            " These have been changed again or locked since, so I couldn't undo "
-            f"everything in them. Please check: {series([*undone.left])}."
+            " These have been changed again, approved or locked since, so I couldn't "
+            f"undo everything in them. Please check: {series([*undone.left])}."
         )
     return text
 

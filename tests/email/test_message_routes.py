@@ -16,7 +16,6 @@ TO_A_CHANNEL = {
     MessageKind.ROUND_REMINDER,
     MessageKind.ROUND_ENDED,
     MessageKind.ROUND_DISPUTED,
-    MessageKind.RECOMMENDATION_RULED,
     MessageKind.CLUSTERS_CHANGED,
     MessageKind.CLUSTERS_RESTORED,
     MessageKind.MEETING_ANNOUNCED,

@@ -27,6 +27,7 @@ EMAILED = frozenset(
         MessageKind.ACTION_CHANGED,
         MessageKind.ACTIONS_ASSIGNED,
         MessageKind.MINUTES_WITHDRAWN,
+        MessageKind.RECOMMENDATION_RULED,
         MessageKind.PAPER_SELECTION,
         MessageKind.COMMENT_ANSWERED,
         MessageKind.EDITION_PUBLISHED,

@@ -11,6 +11,8 @@ from bot.domain.practices.models import Practice
 from bot.domain.practices.validation import LIMITS, changed_fields
 
 OBJECTION_LIMIT = 1000
+# The start of the batch name of corrections that undo an import.
+UNDO_BATCH = "undo-"
 # The fields that hold the author's own words.
 TEXT_FIELDS = (*LIMITS, "nuts_name")
 

@@ -14,7 +14,6 @@ from bot.domain.practices.corrections import (
     CorrectionState,
     CorrectionView,
     with_texts_of,
-    without_correction,
 )
 from bot.domain.practices.models import EDITABLE
 from bot.services.group.unit_of_work import (
@@ -30,6 +29,7 @@ from bot.services.practices.notifications import (
     store_version,
 )
 from bot.services.practices.queries import lock_editable, may_accept
+from bot.services.practices.reversals import reverse
 from storage.group import members as member_rows
 from storage.practices import corrections as correction_rows
 from storage.practices import records as practice_rows
@@ -63,11 +63,38 @@ def correct(
     """
     if isinstance(work, UserUnitOfWork):
         work.require(Permission.ACCEPT_PRACTICE)
+    revised = [
+        _revise(work, before, content, needed=needed)
+        for before, content in changes
+        if content != before.content
+    ]
+    _record(work, revised, batch=batch, reports_unreached=reports_unreached)
+
+
+def record_undo(
+    work: UnitOfWork, practice: Practice, revisions: range, *, batch: str
+) -> None:
+    """Tell the author that these revisions were undone, and close their objections."""
+    for correction in correction_rows.ROWS.all(
+        work.session,
+        work.sig.id,
+        practice_id=practice.id,
+        revision=tuple(revisions),
+        state=CorrectionState.OBJECTED,
+    ):
+        correction_rows.update(work.session, correction, state=CorrectionState.RESTORED)
+    _record(work, [practice], batch=batch, reports_unreached=True)
+
+
+def _record(
+    work: UnitOfWork,
+    revised: Sequence[Practice],
+    *,
+    batch: str,
+    reports_unreached: bool,
+) -> None:
     told = set[int | None]()
-    for before, content in changes:
-        if content == before.content:
-            continue
-        practice = _revise(work, before, content, needed=needed)
+    for practice in revised:
         correction = Correction(
             sig_id=work.sig.id,
             practice_id=practice.id,
@@ -192,11 +219,8 @@ def decide(
         return view
     if restores:
         practice = lock_editable(work, correction.practice_id)
-        content, _ = without_correction(
-            practice.content, before=view.before, after=view.after
-        )
-        if content != practice.content:
-            _revise(work, practice, content, needed=needed)
+        revision = correction.revision
+        reverse(work, practice, since=revision - 1, until=revision, needed=needed)
     state = CorrectionState.RESTORED if restores else CorrectionState.UPHELD
     correction_rows.update(work.session, correction, state=state)
     work.audit("settled", "practice", correction.practice_id)

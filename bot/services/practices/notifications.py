@@ -429,15 +429,23 @@ def store_version(
     needed: int,
     is_accepted: bool,
     tells_author: bool = True,
+    printed: PracticeContent | None = None,
 ) -> Practice:
-    """Store a new revision, which is either accepted at once or sent for review."""
+    """Store a new revision, which is either accepted at once or sent for review.
+
+    ``printed`` replaces the accepted content while the new revision is in review.
+    """
     event = edit_event(before.status)
-    if content == before.content and event is not PracticeEvent.RESUBMIT:
+    latest = before
+    if printed:
+        latest = practice_rows.revise_accepted(work.session, before, printed)
+    is_same = content == latest.content and event is not PracticeEvent.RESUBMIT
+    if is_same and not printed:
         return before
-    after = before.revise(content)
+    after = latest.revise(content)
     if is_accepted:
         after = replace(after, status=PracticeStatus.ACCEPTED)
-    practice = practice_rows.revise(work.session, before, after)
+    practice = practice_rows.revise(work.session, latest, after)
     cancel_reminders(work, before)
     log_and_notify(work, event, practice, tells_author=tells_author)
     if practice.status is PracticeStatus.IDEA:

@@ -7,6 +7,7 @@ from bot.domain.common.keys import RefreshKey
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import LEADERS, Permission
 from bot.domain.common.text import digest
+from bot.domain.group.models import Person
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations import rules as recommendation_rules
 from bot.domain.recommendations.amendments import as_editorial
@@ -33,13 +34,14 @@ from bot.services.group.unit_of_work import (
     earlier_message_loader,
     message_loader,
 )
-from bot.services.meetings.lookup import voting_cluster_of
+from bot.services.meetings.lookup import seats_of, voting_cluster_of
 from bot.services.meetings.unreached_voters import report_unreached_voters
 from bot.services.recommendations import decision_log
 from bot.services.recommendations.commands import stale_result, success, view_of
 from storage import recommendations as recommendation_rows
 from storage.common import outbox
 from storage.common.database import Database
+from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
 
 _QUESTIONS = {MessageKind.ROUND_OPENED, MessageKind.ROUND_REMINDER}
@@ -188,8 +190,30 @@ def decide(
     saved = recommendation_rows.update(work.session, logged)
     key = f"recommendation:{saved.id}:v{saved.version}:{kind}"
     work.post_announcement(kind, saved.id, key=key)
+    if kind is MessageKind.RECOMMENDATION_RULED:
+        for person in _objectors_outside_slack(work, saved):
+            work.notify_user(person, kind, saved.id, key=f"{key}:{person.id}")
     work.audit(verb, "recommendation", saved.id)
     return saved
+
+
+def _objectors_outside_slack(
+    work: UnitOfWork, record: RecommendationRecord
+) -> list[Person]:
+    """Return the voters of objecting clusters who cannot read the channel."""
+    objecting = {p.cluster for p in record.positions if p.stance is Stance.OBJECT}
+    if not objecting:
+        return []
+    seats = seats_of(work)
+    holders = {*map(seats.lineage.vote_holder, objecting)}
+    return [
+        member.person
+        for member in member_rows.roster(work.session, work.sig.id)
+        if member.membership.role in Permission.VOTE.roles
+        and seats.voting_key_of(member.membership.cluster_id) in holders
+        and not member.person.user_id
+        and work.can_reach(member.person)
+    ]
 
 
 def _announce(work: UnitOfWork, record: RecommendationRecord) -> None:

@@ -15,7 +15,7 @@ from bot.domain.common.merging import merge, merge_order
 from bot.domain.common.permissions import Permission
 from bot.domain.group.models import Sig
 from bot.domain.practices import DEFAULT_REVIEWS
-from bot.domain.practices.corrections import without_correction
+from bot.domain.practices.corrections import UNDO_BATCH
 from bot.domain.practices.models import EDITABLE
 from bot.domain.recommendations.amendments import ChangeKind, as_editorial
 from bot.domain.whitepaper.conflicts import (
@@ -37,6 +37,7 @@ from bot.paper_import.records.planning import wording_of
 from bot.services.group.setup.settings import change_objectives
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
 from bot.services.practices import corrections
+from bot.services.practices.reversals import reverse
 from bot.services.recommendations.amendments import amend
 from bot.services.whitepaper import import_outline
 from bot.services.whitepaper.import_outline import PaperState
@@ -50,7 +51,6 @@ from storage.common import audit
 from storage.common.database import Database
 from storage.group import themes as theme_rows
 from storage.practices import records as practice_rows
-from storage.practices.queries import revision_content
 from storage.whitepaper import editions as edition_rows
 
 _ORDERS = {Aspect.CHAPTER_ORDER, Aspect.THEME_ORDER, Aspect.RECORD_ORDER}
@@ -125,7 +125,7 @@ def _undo(work: UnitOfWork, stored: PaperImport, needed: int) -> UndoneImport:
     state = import_outline.read_state(
         work, {*filter(None, map(RecordKey.parse, anchors))}
     )
-    undo = _Undo(work, state, batch=f"undo-{import_id}", needed=needed)
+    undo = _Undo(work, state, batch=f"{UNDO_BATCH}{import_id}", needed=needed)
     undo.run(journal, reason=f"Import undone: {stored.name}"[:REASON_LIMIT])
     for conflict in edition_rows.conflicts_of(work.session, work.sig.id, import_id):
         if conflict.state is ConflictState.TAKEN and conflict.is_about_purpose:
@@ -262,19 +262,18 @@ class _Undo:
         number = int(change.key.partition("-")[2])
         found = practice_rows.get(session, self._work.sig.id, number)
         practice = practice_rows.lock(session, found.id)
-        content, is_whole = without_correction(
-            practice.content,
-            before=revision_content(session, practice, int(change.before)),
-            after=revision_content(session, practice, int(change.after)),
+        if practice.status not in EDITABLE:
+            self.left.append(practice.ref)
+            return
+        since = int(change.before)
+        until = int(change.after)
+        revised, is_whole = reverse(
+            self._work, practice, since=since, until=until, needed=self._needed
         )
-        if practice.status in EDITABLE:
-            corrections.correct(
-                self._work,
-                [(practice, content)],
-                batch=self._batch,
-                needed=self._needed,
-            )
-        if not is_whole or practice.status not in EDITABLE:
+        if revised.revision != practice.revision:
+            undone = range(since + 1, until + 1) if is_whole else range(0)
+            corrections.record_undo(self._work, revised, undone, batch=self._batch)
+        if not is_whole:
             self.left.append(practice.ref)
 
     def _restore_records(

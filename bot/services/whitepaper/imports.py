@@ -10,6 +10,7 @@ from bot.domain.common.clock import Clock, system_clock
 from bot.domain.common.errors import InvalidTransitionError, StaleVersionError
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
+from bot.domain.common.privacy import REDACTED
 from bot.domain.group.models import Sig
 from bot.domain.practices import DEFAULT_REVIEWS
 from bot.domain.recommendations.amendments import ChangeKind
@@ -63,6 +64,7 @@ from bot.services.whitepaper.sections import (
 )
 from storage.common.database import Database
 from storage.group import members as member_rows
+from storage.whitepaper import comments as comment_rows
 from storage.whitepaper import editions as edition_rows
 
 # The retention period for unconfirmed imports: long enough for a holiday.
@@ -556,12 +558,30 @@ def _store_comments(
         # A section that has since been removed cannot take comments.
         parent = "practices" if edit.section.startswith(THEME_PREFIX) else TITLE_PAGE
         target = by_key.get(edit.section) or by_key.get(parent) or present[0]
-        comment = store_comment(
+        content = comment_for_edit(edit, file_name=paper_import.name)
+        comment = _redacted_copy(work, target.id, edit.by, content) or store_comment(
             work,
             target,
-            content=comment_for_edit(edit, file_name=paper_import.name),
+            content=content,
             nonce=comment_nonce(edit, version=version),
             author_id=paper_import.person_id,
         )
         saved.append((comment, target.section.title))
     return saved
+
+
+def _redacted_copy(
+    work: UnitOfWork, section_id: int, author: str, content: tuple[str, str]
+) -> Comment | None:
+    """Find a comment whose idempotency key was made before a name in it was erased."""
+    text, proposal = content
+    # The first line names the file, which may have been renamed.
+    body = text.partition("\n")[2]
+    if REDACTED not in body + proposal:
+        return None
+    for old in comment_rows.list_comments(
+        work.session, work.sig.id, section_id=section_id, proposal=proposal
+    ):
+        if old.text.startswith(author) and old.text.partition("\n")[2] == body:
+            return old
+    return None

@@ -15,6 +15,8 @@ from bot.domain.decisions import DecisionProposal
 from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.practices import Attribution, ShortFormAnswers
 from bot.domain.practices.images import Picture, image_name
+from bot.domain.recommendations import RecommendationStatus
+from bot.domain.recommendations.rounds import ChairDecision
 from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
 from bot.domain.whitepaper.reimport import GeneratedEdit
 from bot.jobs import erasures
@@ -234,6 +236,21 @@ def test_position_is_given_from_the_link(subscribed):
 
     tally = subscribed.do(recommendations.get_recommendation, text=1).tally
     assert (tally.silent, tally.dissent) == ((), "Too dear.")
+
+
+@pytest.mark.parametrize(("stance", "emails"), [("object", 1), ("support", 0)])
+def test_objector_is_told_the_chairs_decision(subscribed, stance, emails):
+    consult(subscribed)
+    answer(subscribed.link("position"), stance, reason="Too dear.")
+    record = subscribed.do(recommendations.get_recommendation, text=1).record
+    ruling = ChairDecision(
+        status=RecommendationStatus.ADOPTED, reason="Worth it.", version=record.version
+    )
+
+    subscribed.do(rounds.decide_as_chair, number=1, ruling=ruling)
+
+    texts = [mail.get_body(["plain"]).get_content() for mail in subscribed.mails()]
+    assert sum("adopted: Worth it." in text for text in texts) == emails
 
 
 def test_vote_is_cast_from_the_link_on_the_wording_that_was_read(subscribed, clock):

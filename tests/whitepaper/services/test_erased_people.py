@@ -391,3 +391,18 @@ def test_name_is_removed_from_the_key_of_a_chapter(paper, form):
     assert tables_with(paper) == []
     assert take(paper, file).changes_nothing
     assert tables_with(paper) == []
+
+
+def test_comment_that_named_them_is_not_saved_twice(paper):
+    word = paper.word()
+    word.comment("Nurses was", f"Ask {NAME} about it.", author="Paul Rossi")
+
+    def save_comments(name):
+        (preview,) = upload(paper, word, name=name)
+        paper.do(imports.save_as_comments, import_id=preview.import_id)
+
+    save_comments("draft")
+    erase(paper)
+    save_comments("draft again")
+
+    assert len(dump(paper.group.database)["section_comment"]) == 1

@@ -1,0 +1,56 @@
+"""Takes editors' corrections out of a practice again, keeping later edits."""
+
+from typing import NamedTuple
+
+from bot.domain.common.permissions import Permission
+from bot.domain.practices import Practice
+from bot.domain.practices.corrections import without_correction
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
+from bot.services.practices.notifications import store_version
+from bot.services.practices.queries import may_accept
+from storage.practices.queries import revision_content
+
+
+class Reversal(NamedTuple):
+    """The practice afterwards, and whether nothing of the corrections is left."""
+
+    practice: Practice
+    is_whole: bool
+
+
+def reverse(
+    work: UnitOfWork, practice: Practice, *, since: int, until: int, needed: int
+) -> Reversal:
+    """Reverse the changes between two revisions of a locked practice.
+
+    While an edit is pending there are two texts, and both may have the corrections.
+    """
+    before = revision_content(work.session, practice, since)
+    after = revision_content(work.session, practice, until)
+    content, is_whole = without_correction(practice.content, before=before, after=after)
+    accepted = printed = None
+    if revision := practice.accepted_revision:
+        accepted = printed = revision_content(work.session, practice, revision)
+        if revision > since and _may_change_print(work, practice):
+            printed, _ = without_correction(accepted, before=before, after=after)
+        elif revision > since:
+            is_whole = False
+    if content == practice.content and printed == accepted:
+        return Reversal(practice, is_whole)
+    is_reprinted = practice.has_pending_revision and printed != accepted
+    revised = store_version(
+        work,
+        practice,
+        content,
+        needed=needed,
+        is_accepted=content == printed,
+        tells_author=False,
+        printed=printed if is_reprinted else None,
+    )
+    return Reversal(revised, is_whole)
+
+
+def _may_change_print(work: UnitOfWork, practice: Practice) -> bool:
+    if not isinstance(work, UserUnitOfWork):
+        return True  # the operator acts as the secretariat
+    return work.may(Permission.REJECT_PRACTICE) or may_accept(work, practice)
