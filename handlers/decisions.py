@@ -6,7 +6,8 @@ from slack_sdk.models.views import View
 
 from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, is_reference, parse
-from bot.domain.meetings.decisions import VoteChoice
+from bot.domain.decisions import split_method
+from bot.domain.meetings.decisions import DecisionKind, VoteChoice
 from bot.services import decisions
 from bot.services.actions import queries as action_queries
 from bot.slack.router import Request, Router
@@ -54,10 +55,11 @@ def list_command(request: Request, _: str) -> None:
 
 
 def new_command(request: Request, text: str) -> None:
+    kind, text = split_method(text)
     if is_reference(text, RecordKind.DECISION):
         show_command(request, text)
     else:
-        _open(request, text=text)
+        _open(request, text=text, kind=kind)
 
 
 def _list(request: Request) -> None:
@@ -96,17 +98,34 @@ def supersede_command(request: Request, names: str) -> None:
         request.reply(decision_views.superseded(linked))
 
 
-def _open(request: Request, *, text: str = "", supersedes: str = "") -> None:
+def _open(
+    request: Request,
+    *,
+    text: str = "",
+    kind: DecisionKind | None = None,
+    supersedes: str = "",
+) -> None:
     request.open_modal(
-        _new_form(request, request.new_modal_state(), text=text, supersedes=supersedes)
+        _new_form(
+            request,
+            request.new_modal_state(),
+            text=text,
+            kind=kind,
+            supersedes=supersedes,
+        )
     )
 
 
 def _new_form(
-    request: Request, state: RecordModalState, *, text: str = "", supersedes: str = ""
+    request: Request,
+    state: RecordModalState,
+    *,
+    text: str = "",
+    kind: DecisionKind | None = None,
+    supersedes: str = "",
 ) -> View:
     choices = request.read(decisions.form_options, supersedes=supersedes)
-    return decision_views.new_form(state, choices, text=text)
+    return decision_views.new_form(state, choices, text=text, kind=kind)
 
 
 def _submit_new(request: Request) -> Post:

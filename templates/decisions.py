@@ -239,7 +239,11 @@ def superseded(new: RecordedDecision) -> Post:
 
 
 def new_form(
-    state: RecordModalState, options: DecisionOptions, *, text: str = ""
+    state: RecordModalState,
+    options: DecisionOptions,
+    *,
+    text: str = "",
+    kind: DecisionKind | None = None,
 ) -> View:
     """Return the modal for recording a decision."""
     meeting = options.meeting
@@ -249,11 +253,13 @@ def new_form(
         if meeting
         else "No meeting is in progress."
     )
+    if kind is DecisionKind.VOTE and meeting is None:
+        kind = DecisionKind.WRITTEN
     kinds = {k.value: _KIND_LABELS.get(k, k.word) for k in options.kinds}
     blocks = (
         forms.note(where),
         fields.input_for(_FIELDS["text"], text),
-        fields.input_for(_FIELDS["kind"], options.kinds[0], words=kinds),
+        fields.input_for(_FIELDS["kind"], kind or options.kinds[0], words=kinds),
         fields.input_for(_FIELDS["ends_on"], None),
         *(agenda_item_menu(meeting, None) if meeting else ()),
         fields.input_for(_FIELDS["supersedes"], old.ref if old else None, limit=10),

@@ -1,5 +1,6 @@
 """Decisions: how they are taken, how votes are counted and how they are superseded."""
 
+import re
 from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
@@ -37,6 +38,12 @@ _DEADLINE_HINT = (
 _SUPERSEDES_HINT = "The number of an earlier decision, such as D-5."
 _DISSENT_HINT = "Anything that those who disagree want on record, in their own words."
 _NO_TEXT = "Enter the decision as a full sentence."
+
+# "Vote counting is secret" is a decision's text, so a capital needs "on" or a colon.
+_METHOD = re.compile(
+    r"(?:(?P<written>[Ww]ritten (?:vote|procedure))|vote|Vote(?=:| on |$))"
+    r"(?::| on | |$)"
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -180,6 +187,15 @@ def parse_votes(
         message = "Select the clusters that voted."
         raise InvalidInputError({VoteChoice.FOR.value: message})
     return votes
+
+
+def split_method(text: str) -> tuple[DecisionKind | None, str]:
+    """Return the kind of vote that a command's text starts with, and the rest."""
+    match = _METHOD.match(text)
+    if match is None:
+        return None, text
+    kind = DecisionKind.WRITTEN if match["written"] else DecisionKind.VOTE
+    return kind, text[match.end() :].strip()
 
 
 def parse_superseded(text: str) -> int | None:

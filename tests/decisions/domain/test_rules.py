@@ -190,3 +190,10 @@ def test_parse_superseded_rejects_other_text(text):
 @pytest.mark.parametrize("text", ["D-5", "d5", "5", " D-005 "])
 def test_parse_superseded_accepts_variants(text):
     assert decision_rules.parse_superseded(text) == 5
+
+
+@pytest.mark.parametrize(
+    "text", ["Vote counting is secret", "voters sign in", "written reports are due"]
+)
+def test_ordinary_text_names_no_method(text):
+    assert decision_rules.split_method(text) == (None, text)
