@@ -4,7 +4,7 @@ These are pure functions of the meeting and the time. Planning is idempotent, be
 each message's key identifies its subject and the meeting's start.
 """
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime, time, timedelta
 from enum import StrEnum
@@ -70,11 +70,25 @@ class ReminderMeeting:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class PlannedMessage:
-    """A planned message: its key, when it is due and when it expires."""
+    """A planned message: its key, when it is due and when it expires.
+
+    ``fallback_at`` is a second chance for a meeting scheduled after ``due_at``.
+    """
 
     key: str
     due_at: datetime
     not_after: datetime
+    fallback_at: datetime | None = None
+
+    def or_fallback(
+        self, queued: Mapping[str, datetime], now: datetime
+    ) -> "PlannedMessage":
+        """Use the fallback time if the usual one passed before it was ``queued``."""
+        is_on_its_way = queued.get(self.key) not in {None, self.fallback_at}
+        is_missed = self.due_at < now and not is_on_its_way
+        if is_missed and self.fallback_at and self.fallback_at < self.not_after:
+            return replace(self, due_at=self.fallback_at)
+        return self
 
     def message(
         self, kind: MessageKind, sig: Sig, object_id: int, to: str | None
@@ -148,16 +162,20 @@ def plan_reminders(
         # A reminder that was brought forward replaces those that it has overtaken.
         if due < end:
             key = reminder_key(meeting.id, minutes, meeting.starts_at)
-            planned.append(PlannedMessage(key=key, due_at=due, not_after=end))
+            is_early = meeting.starts_at - due > timedelta(minutes=minutes)
+            fallback = _morning_of(meeting) if is_early else None
+            planned.append(
+                PlannedMessage(key=key, due_at=due, not_after=end, fallback_at=fallback)
+            )
             end = due
     yield from reversed(planned)
 
 
 def email_reminder(
-    meeting: ReminderMeeting, sig: Sig, *, reader_id: int
+    meeting: ReminderMeeting, holiday_places: Collection[str], *, reader_id: int
 ) -> PlannedMessage | None:
     """Plan one person's copy of the reminder on the day before, if there is one."""
-    for planned in plan_reminders(meeting, sig.holiday_countries):
+    for planned in plan_reminders(meeting, holiday_places):
         if planned.key == reminder_key(meeting.id, _DAY, meeting.starts_at):
             key = reminder_key(meeting.id, _DAY, meeting.starts_at, reader_id)
             return replace(planned, key=key)
@@ -171,6 +189,14 @@ def _due_at(
     if minutes != _DAY:
         return meeting.starts_at - timedelta(minutes=minutes)
     return working_day_before(meeting.starts_at, meeting.zone, holiday_places)
+
+
+def _morning_of(meeting: ReminderMeeting) -> datetime:
+    """Return the morning of a meeting's day, at least two hours before it starts."""
+    zone = zone_of(meeting.zone)
+    day = meeting.starts_at.astimezone(zone).date()
+    morning = datetime.combine(day, _MORNING, zone).astimezone(UTC)
+    return min(morning, meeting.starts_at - timedelta(minutes=_TWO_HOURS))
 
 
 def working_day_before(

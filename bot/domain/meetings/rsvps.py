@@ -9,7 +9,6 @@ from bot.domain.meetings.models import Meeting, MeetingStatus, Rsvp
 from bot.domain.meetings.quorum import AttendanceForecast
 
 REPRESENTED_LIMIT = 120
-_NO_SUBSTITUTE = "Select your substitute above, or enter their name."
 _PERSON_AND_NAME = "Select a person or enter a name, not both."
 _SELF_AS_SUBSTITUTE = "That's you. If you're going yourself, select Attending instead."
 
@@ -77,12 +76,12 @@ def require_open(meeting: Meeting, *, now: datetime) -> None:
 
 
 def parse_substitute(text: str, *, person: str | None, own_user_id: str | None) -> str:
-    """Return the substitute as a Slack mention or as free text.
+    """Return the substitute as a Slack mention or as free text, which may be empty.
 
     ``own_user_id`` is the Slack user id of the person replying.
 
     Raises:
-        InvalidInputError: It is empty, too long or the person replying.
+        InvalidInputError: It is too long or the person replying.
     """
     name = normalise_line(text)
     if person and name:
@@ -94,7 +93,7 @@ def parse_substitute(text: str, *, person: str | None, own_user_id: str | None) 
         )
     if user_id is not None:
         return f"<@{user_id}>"
-    if problem := length_error(name, REPRESENTED_LIMIT) if name else _NO_SUBSTITUTE:
+    if problem := length_error(name, REPRESENTED_LIMIT):
         raise InvalidInputError({"represented_by": problem})
     return name
 

@@ -12,6 +12,7 @@ from bot.domain.group.clusters import Cluster, OrganisationStatus
 from bot.domain.group.members import Member, reachable_representatives
 from bot.domain.group.successions import Lineage
 from bot.domain.meetings import Meeting, MeetingStatus
+from bot.domain.meetings.holidays import places
 from bot.domain.meetings.quorum import QuorumCount, count_quorum
 from bot.domain.meetings.recurrence import Series
 from bot.services.group.unit_of_work import (
@@ -197,3 +198,14 @@ def _require_invited(
             next_step="/meeting list",
         )
     return meeting
+
+
+def holiday_places(work: UnitOfWork) -> tuple[str, ...]:
+    """Return the places whose public holidays the group avoids.
+
+    The countries come from the group's settings or else its clusters. The clusters'
+    regional holidays count too.
+    """
+    clusters = work.active_clusters()
+    countries = work.sig.holiday_countries or sorted({c.country for c in clusters})
+    return places(countries, (c.nuts for c in clusters))

@@ -5,8 +5,9 @@ therefore idempotent, a restart loses nothing and a rescheduled meeting gets new
 reminders.
 """
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
+from datetime import datetime
 from itertools import product
 
 from bot.domain.common.clock import Clock
@@ -25,7 +26,7 @@ from bot.domain.meetings.reminders import (
 )
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.meetings import rsvps
-from bot.services.meetings.lookup import meeting_loader
+from bot.services.meetings.lookup import holiday_places, meeting_loader
 from storage.common.database import Database
 from storage.common.outbox_plans import (
     OutboxPlan,
@@ -135,35 +136,45 @@ def _plan(
     wanted = [
         message for m in meetings for message in _wanted_messages(work, m, roster)
     ]
-    wanted += _wanted_emails(work, meetings)
     planned = pending_rows(session, sig.id, series_rows.KINDS, [m.id for m in meetings])
+    queued = {row.key: row.due_at for row in planned}
+    wanted = [*_wanted_reminders(work, meetings, queued), *wanted]
     return diff(session, wanted, planned, change=changes, now=now)
 
 
-def _wanted_emails(
-    work: UnitOfWork, meetings: Collection[ReminderMeeting]
+def _wanted_reminders(
+    work: UnitOfWork,
+    meetings: Collection[ReminderMeeting],
+    queued: Mapping[str, datetime],
 ) -> Iterator[OutboxMessage]:
-    """Yield the reminders for members who cannot see the channel."""
+    """Yield the reminders for the channel, and for members who cannot see it."""
     sig = work.sig
+    places = holiday_places(work) if meetings else ()
+    for meeting in meetings if sig.channel_id else ():
+        for reminder in meeting_reminders.plan_reminders(meeting, places):
+            timed = reminder.or_fallback(queued, work.now)
+            yield timed.message(
+                MessageKind.MEETING_REMINDER, sig, meeting.id, sig.channel_id
+            )
     # Guests may be invited to certain meetings only.
     people = [
         m.person for m in work.email_members() if m.membership.role is not Role.EXTERNAL
     ]
     for meeting, person in product(meetings, people):
-        if due := meeting_reminders.email_reminder(meeting, sig, reader_id=person.id):
+        if due := meeting_reminders.email_reminder(
+            meeting, places, reader_id=person.id
+        ):
             kind = MessageKind.MEETING_EMAIL_REMINDER
-            yield due.message(kind, sig, meeting.id, person.recipient)
+            timed = due.or_fallback(queued, work.now)
+            yield timed.message(kind, sig, meeting.id, person.recipient)
 
 
 def _wanted_messages(
     work: UnitOfWork, meeting: ReminderMeeting, roster: Collection[Member]
 ) -> Iterator[OutboxMessage]:
-    """Yield the channel's reminders, the link warning and the requests for notes."""
+    """Yield the link warning and the requests for notes."""
     sig = work.sig
     now = work.now
-    reminders = meeting_reminders.plan_reminders(meeting, sig.holiday_countries)
-    for due in reminders if sig.channel_id else ():
-        yield due.message(MessageKind.MEETING_REMINDER, sig, meeting.id, sig.channel_id)
     if meeting.status in UPCOMING and lacks_link(meeting):
         for person in first_by_role(roster, *_HOSTS):
             due = meeting_reminders.link_warning(

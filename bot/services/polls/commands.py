@@ -17,14 +17,13 @@ from bot.domain.common.permissions import Permission
 from bot.domain.common.records import reusable_values
 from bot.domain.group.settings import zones as known_zones
 from bot.domain.meetings import Meeting, Rsvp
-from bot.domain.meetings.holidays import places
 from bot.domain.polls import Poll, PollAnswer, PollState, PollView, Slot, VoterAnswers
 from bot.domain.polls import drafts as poll_drafts
 from bot.domain.polls.drafts import PollDraft
 from bot.domain.scheduling.planning import new_meeting, shared_fields, start_fields
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
 from bot.services.meetings.lookup import get_by_number as get_meeting
-from bot.services.meetings.lookup import resolve_meeting
+from bot.services.meetings.lookup import holiday_places, resolve_meeting
 from bot.services.polls.notifications import (
     announce,
     movable_meetings,
@@ -316,17 +315,9 @@ def answer(
 
 
 def _with_suggestions(work: UnitOfWork, draft: PollDraft) -> PollDraft:
-    """Suggest times, avoiding public holidays.
-
-    The countries come from the group's settings or else its clusters. The clusters'
-    regional holidays count too.
-    """
-    sig = work.sig
-    clusters = work.active_clusters()
-    countries = sig.holiday_countries or sorted({c.country for c in clusters})
-    regions = places(countries, (c.nuts for c in clusters))
+    """Suggest times, avoiding public holidays."""
     return poll_drafts.with_suggestions(
-        draft, zone=sig.zone, countries=regions, now=work.now
+        draft, zone=work.sig.zone, countries=holiday_places(work), now=work.now
     )
 
 

@@ -28,7 +28,6 @@ ALTERNATIVES = {
     ("practice_import", "file"),  # or a pasted table
     ("privacy_other", "account"),  # or a person without Slack
     ("recommendation_form", "change_kind"),  # unless the wording is unchanged
-    ("rsvp_who", "represented_by"),  # or a member
     ("succession_step_1", "new"),  # or an existing cluster
 }
 MIN_FORMS = 63  # the others need a state that the scene lacks

@@ -18,7 +18,7 @@ from storage.tables import MeetingRow, MeetingSeriesRow, OutboxRow
 from templates.scheduling import messages as meeting_views
 
 from support.factories_meetings import make_meeting
-from support.groups import TEAM, add_caller
+from support.groups import TEAM, add_caller, assign_role
 from support.planned_meetings import (
     CHANNEL,
     LEASE,
@@ -295,3 +295,34 @@ def test_sunday_reminder_of_earlier_release_is_not_doubled(
     meeting_reminders.plan_all(database, lambda: sunday - timedelta(days=1))
 
     assert len(claim_due(database, sunday)) == expected
+
+
+MONDAY = datetime.fromisoformat("2027-01-11T14:00")
+
+
+def test_monday_meeting_from_friday_evening_is_recalled_that_morning(database, sig):
+    new = make_meeting(MONDAY)
+    friday_evening = new.starts_at - timedelta(days=2, hours=20)
+    morning = new.starts_at - timedelta(hours=5)
+
+    schedule(database, sig, new, now=friday_evening)
+
+    for now in (friday_evening, morning + LEASE):
+        meeting_reminders.plan_all(database, lambda now=now: now)
+        assert planned(database)[0] == (CHANNEL, morning)
+
+
+def test_fridays_reminder_is_not_postponed_while_it_awaits_delivery(database, sig):
+    friday = schedule(database, sig, make_meeting(MONDAY)).starts_at - timedelta(days=3)
+
+    meeting_reminders.plan_all(database, lambda: friday + LEASE)
+
+    assert planned(database)[2] == (CHANNEL, friday)
+
+
+def test_reminder_avoids_the_clusters_holidays_by_default(database, sig):
+    assign_role(database, CHANNEL, "UMEMBER", "member", "BE")
+
+    meeting = schedule(database, sig, make_meeting(MONDAY - timedelta(weeks=1)))
+
+    assert (CHANNEL, meeting.starts_at - timedelta(days=4)) in planned(database)

@@ -15,7 +15,7 @@ from templates.common.messages import Post, section
 from templates.meetings import rsvps
 
 from support.clocks import tick
-from support.forms import messages_with, submit_for_notes
+from support.forms import messages_with
 from support.meeting_group import change, invite_guest
 from support.processes import wait_for
 from who_may.checker import dump
@@ -80,17 +80,25 @@ def test_reply_can_be_changed_until_meeting_starts(db, card, sig, meeting):
     assert list(answers(db).values()) == [Rsvp.NO]
 
 
+def test_substitute_need_not_be_named(slack, db, card, meeting):
+    member = slack.person("UMEMBER")
+    (message,) = [m for m in member.messages(CHANNEL) if m.text == "Come?"]
+    member.press(message, "Send a substitute")
+    slack.wait_until(lambda: member.view is not None)
+
+    assert member.submit().errors == {}
+
+    assert list(answers(db).values()) == [Rsvp.REPRESENTED]
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "a colleague as your"))
+
+
 def test_substitute_is_validated_and_counts_as_attending(slack, db, card, meeting):
     member = slack.person("UMEMBER")
     (message,) = [m for m in member.messages(CHANNEL) if m.text == "Come?"]
     member.press(message, "Send a substitute")
     slack.wait_until(lambda: member.view is not None)
-    errors = submit_for_notes(member)
-    assert errors == {
-        "represented_by": "Select your substitute above, or enter their name."
-    }
     member.fill({"person": "UMEMBER"})
-    assert "That's you." in submit_for_notes(member)["person"]
+    assert "That's you." in member.submit().errors["person"]
     member.fill({"person": None, "represented_by": "our <!channel> manager"})
     assert member.submit().errors == {}
     slack.wait_until(lambda: messages_with(member, CHANNEL, "as your substitute"))
