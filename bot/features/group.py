@@ -150,6 +150,7 @@ _COMMANDS = (
         "/sig clusters add",
         use_case=clusters.add,
         help="add a cluster",
+        button="Add cluster",
         intents=(
             IntentSpec(
                 Effect.CHANGES, "Add a cluster[: “{text}”]", arguments="[{text}]"

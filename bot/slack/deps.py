@@ -10,6 +10,7 @@ from bot.domain.practices import DEFAULT_REVIEWS
 from bot.metrics import Metrics
 from bot.slack.durable_jobs.leases import JobLeases
 from bot.slack.names import NameCache
+from bot.slack.newcomer_drafts import NewcomerDrafts
 from bot.slack.workspaces import Workspaces
 from storage.common.database import Database
 from templates.whitepaper.documents.template_sources import (
@@ -41,6 +42,7 @@ class Deps:
     retention: RetentionPeriods = field(default_factory=RetentionPeriods)
     metrics: Metrics = field(default_factory=Metrics)
     names: NameCache = field(default_factory=NameCache)
+    newcomer_drafts: NewcomerDrafts = field(default_factory=NewcomerDrafts)
 
     @property
     def has_links(self) -> bool:

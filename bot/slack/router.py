@@ -176,16 +176,12 @@ class Request:
 
     def open_modal(self, view: View) -> None:
         """Open a modal; an expandable one starts collapsed and offers any draft."""
-        modal = expandable.collapse(view)
-        if isinstance(view, expandable.ExpandableModal):
-            draft = self.read(
-                form_drafts.find, form=expandable.draft_key(view.to_dict())
-            )
-            modal = expandable.with_draft_banner(modal, draft) if draft else modal
-        open_view(self.args, modal)
+        open_view(self.args, expandable.collapse(_with_drafts(self, view)))
 
     def update_modal(self, view: AnyView) -> bool:
         """Replace the current modal; False if it has been closed."""
+        if isinstance(view, View):
+            view = _with_drafts(self, view)
         return update_view(self.args, view)
 
     def require(self, permission: Permission) -> None:
@@ -352,7 +348,7 @@ class Router:
         on_submit: Callable[[Request], SubmitOutcome],
         push: bool = False,
         closes_all: bool = False,
-        expand: Callable[[Request], View] | None = None,
+        expand: Callable[[Request], AnyView] | None = None,
         enrol: Callable[[Request], Caller] | None = None,
         anybody: bool = False,
     ) -> None:
@@ -381,6 +377,8 @@ class Router:
                 outcome = in_same_modal(
                     args, partial(_finish_submission, self.request(args), outcome)
                 )
+            if isinstance(outcome, View):
+                outcome = _with_drafts(request, outcome)
             if isinstance(outcome, View | dict):
                 args.ack(**_view_ack(outcome, request.callback_id, above=push))
                 return
@@ -401,7 +399,7 @@ class Router:
             self.listeners.view(callback_id, on_submit=run, after_ack=follow)
 
     def _bind_expansion(
-        self, callback_ids: Iterable[str], full_view: Callable[[Request], View]
+        self, callback_ids: Iterable[str], full_view: Callable[[Request], AnyView]
     ) -> None:
         """Register the buttons that expand a modal and restore its draft."""
 
@@ -409,10 +407,13 @@ class Router:
             request.update_modal(expandable.expand(full_view(request), request.view))
 
         def restore(request: Request) -> None:
-            draft = request.read(
-                form_drafts.find, form=expandable.draft_key(request.view)
-            )
+            # The buttons of earlier releases have no key.
+            key = request.value or expandable.draft_key(request.view)
+            draft = request.read(form_drafts.find, form=key)
+            if not draft:  # already restored or discarded
+                return
             save_form_draft(request, draft)
+            request.run(form_drafts.discard_offered, keys=[key])
             request.update_modal(
                 expandable.restore_draft(full_view(request), request.view, draft)
             )
@@ -430,7 +431,7 @@ class Router:
 def _submit(
     request: Request,
     on_submit: Callable[[Request], SubmitOutcome],
-    full_view: Callable[[Request], View] | None,
+    full_view: Callable[[Request], AnyView] | None,
 ) -> SubmitOutcome:
     """Submit a modal, or ask for what a hidden or optional input still needs."""
     try:
@@ -443,9 +444,22 @@ def _submit(
         return expandable.with_notes(request.view, error.fields)
 
 
+def _with_drafts(request: Request, view: View) -> View:
+    """Offer what the caller typed into this form before, if it is autosaved."""
+    if not isinstance(view, expandable.ExpandableModal):
+        return view
+    current = request.args.body.get("view") or {}
+    drafts = request.read(
+        form_drafts.offered,
+        form=expandable.draft_key(view.to_dict()),
+        view=current.get("root_view_id", ""),
+    )
+    return expandable.with_drafts(view, drafts)
+
+
 def save_form_draft(ask: Request, typed: Mapping[str, Any]) -> None:
     """Save a modal's input as a draft until it is submitted."""
-    form = expandable.draft_key(ask.view)
+    form = expandable.autosave_key(ask.view)
     view = str(ask.view["root_view_id"])
     ask.run(form_drafts.save_draft, form=form, view=view, values=typed)
 

@@ -3,6 +3,7 @@
 from contextlib import suppress
 
 from bot.domain.common.errors import ConvenorError
+from bot.services.group import form_drafts
 from bot.slack.replies import update_view
 from bot.slack.router import Request, Router, SelectOptions, save_form_draft
 from templates.common import expandable, forms, requirements
@@ -15,17 +16,25 @@ def bind(on: Router) -> None:
         forms.VALUE,
         expandable.RESTORED_VALUE,
         expandable.SEPARATE_VALUE,
+        expandable.RESUMED_VALUE,
         handler=_autosave,
     )
+    on.action(expandable.DISCARD, handler=_discard)
     # Newcomers fill in forms too, and this reads only the form itself.
     on.action(requirements.CHOICE, handler=_update_requirements, anybody=True)
-    on.options(forms.VALUE, handler=_search_menu)
+    for action_id in (forms.VALUE, expandable.RESTORED_VALUE, expandable.RESUMED_VALUE):
+        on.options(action_id, handler=_search_menu)
 
 
 def _autosave(request: Request) -> None:
     with suppress(ConvenorError):  # never interrupt someone who is typing
         save_form_draft(request, expandable.changed_inputs(request.view))
     _update_requirements(request)
+
+
+def _discard(request: Request) -> None:
+    request.run(form_drafts.discard_offered, keys=expandable.offered_keys(request.view))
+    request.update_modal(expandable.without_drafts(request.view))
 
 
 def _update_requirements(request: Request) -> None:

@@ -15,9 +15,10 @@ from bot.services import practices
 from bot.services.practices import ContentCheck, PracticeEditResult, reviews
 from bot.slack.files import fetch
 from bot.slack.lookups import MentionResolver
+from bot.slack.replies import AnyView
 from bot.slack.router import Request, Router, discard_form_draft
 from handlers.practices.lookup import find_practice, read_button
-from templates.common import forms
+from templates.common import expandable, forms
 from templates.common.messages import Post
 from templates.practices import buttons as practice_buttons
 from templates.practices import form, modals, notifications
@@ -34,12 +35,14 @@ def bind(on: Router) -> None:
     on.form(
         form.STEP_1,
         on_submit=lambda request: _second_step(_save_current(request, _check_step_1)),
+        expand=_current_step,
     )
     on.form(
         form.DETAILS,
         on_submit=lambda request: _second_step(
             _save_current(request, validation.check_details)
         ),
+        expand=_current_step,
     )
     on.form(modals.FROM_FILE, on_submit=_submit_file)
     on.action(form.BACK, handler=_back)
@@ -48,7 +51,7 @@ def bind(on: Router) -> None:
     on.action(modals.TO_FIRST, handler=_back_to_step_1)
     on.action(form.DISCARD, handler=_discard)
     on.action(form.SAVE_FOR_LATER, handler=_save_for_later)
-    on.form(form.STEP_2, on_submit=_submit_step_2)
+    on.form(form.STEP_2, on_submit=_submit_step_2, expand=_current_step)
     on.form(modals.DUPLICATE_FORM, on_submit=_submit_duplicate_choice)
 
 
@@ -82,6 +85,7 @@ def save_step(
     check: ContentCheck = validation.check_lengths,
 ) -> SavedForm:
     """Save one step's values to the draft, or to the caller's working copy."""
+    state = replace(state, saves=state.saves + 1)
     if state.practice_id:
         result = request.save(
             practices.save_edit,
@@ -90,6 +94,7 @@ def save_step(
             change=answers.apply_to,
             check=check,
         )
+        discard_form_draft(request)
         return _edit_form(request, state, result)
     draft = request.save(
         practices.save_draft,
@@ -99,12 +104,14 @@ def save_step(
         survey_id=state.call_id,
         check=check,
     )
+    discard_form_draft(request)
     return _draft_form(request, state, draft)
 
 
 def _draft_form(
     request: Request, state: PracticeModalState, draft: Practice
 ) -> SavedForm:
+    state = replace(state, draft=state.nonce)
     return SavedForm(state, draft.content, base_context(request, draft, state), draft)
 
 
@@ -161,6 +168,10 @@ def first_step(request: Request, saved: SavedForm, *, note: str = "") -> View:
     return form.step_1(saved.state, saved.content, context)
 
 
+def _current_step(request: Request) -> AnyView:
+    return expandable.without_drafts(request.view)
+
+
 def _second_step(saved: SavedForm) -> View:
     return form.step_2(saved.state, saved.content, saved.context)
 
@@ -207,7 +218,6 @@ def _resume(request: Request) -> None:
     draft = request.read(practices.read, practice_id=request.number)
     if content != validation.tidy(defaults) and draft.nonce != state.nonce:
         save_step(request, state, answers)
-        discard_form_draft(request)
     state = replace(state, nonce=draft.nonce or "", turn=state.turn + 1)
     request.update_modal(first_step(request, _draft_form(request, state, draft)))
 
@@ -271,6 +281,7 @@ def _save_for_later(request: Request) -> None:
 
 def _discard(request: Request) -> None:
     request.save(practices.discard, nonce=form.read_state(request.view).nonce)
+    discard_form_draft(request)
     request.update_modal(modals.discarded())
 
 

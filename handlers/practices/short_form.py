@@ -30,7 +30,7 @@ from bot.services.group import members
 from bot.services.group.callers import Caller, require_permission
 from bot.services.group.members.onboarding import JoinResult
 from bot.slack.callers import NewcomerError, newcomer_origin
-from bot.slack.router import Request, Router, discard_form_draft
+from bot.slack.router import Request, Router
 from handlers.practices import long_form as long_form_handlers
 from handlers.practices.lookup import COMMAND, read_button
 from templates.common.forms import pack_metadata
@@ -48,6 +48,7 @@ def bind(on: Router) -> None:
     on.action(practice_buttons.CONTINUE, practice_buttons.COMPLETE, handler=_continue)
     on.action(practice_buttons.CONFIRM, handler=_allow_publication)
     on.action(short_form.MORE, handler=_switch_to_long_form)
+    on.action(short_form.NEWCOMER_VALUE, handler=_save_newcomer_draft, anybody=True)
     on.form(form.IDEA, on_submit=_submit, expand=_current_form)
     on.form(form.FIRST_IDEA, on_submit=_submit_as_newcomer, enrol=_join)
 
@@ -90,6 +91,8 @@ def open_new(
         nonce=request.new_modal_state().nonce, sig_id=sig.id, call_id=call_id
     )
     idea = ShortFormAnswers.of(with_defaults(content, options.defaults))
+    if content == PracticeContent():
+        idea = _newcomer_draft(request, sig.id) or idea
     request.open_modal(
         short_form.view(state, idea, licence=sig.licence, drafts=options.drafts)
     )
@@ -148,14 +151,35 @@ def _open_for_newcomer(request: Request, error: NewcomerError, text: str) -> Non
     )
     idea = ShortFormAnswers.of(content)
     description = text.removeprefix(idea.title).strip() if "\n" in text else text
+    idea = replace(idea, what=description, document=None)
+    if not text:
+        idea = _newcomer_draft(request, arrival.sig.id) or idea
     view = short_form.newcomer_view(
         state,
-        replace(idea, what=description, document=None),
+        idea,
         licence=arrival.sig.licence,
         group=arrival.sig.name if arrival.is_new else None,
         clusters=arrival.clusters if arrival.asks_cluster else None,
     )
     request.open_modal(view)
+
+
+def _newcomer_draft(request: Request, sig_id: int) -> ShortFormAnswers | None:
+    key = (sig_id, request.origin.user_id)
+    return request.deps.newcomer_drafts.get(key, request.deps.clock())
+
+
+def _save_newcomer_draft(request: Request) -> None:
+    state, answers = long_form_handlers.read_submission(request)
+    if state.sig_id and answers.idea:
+        key = (state.sig_id, request.origin.user_id)
+        idea = replace(answers.idea, may_print=False)
+        request.deps.newcomer_drafts.save(key, idea, request.deps.clock())
+
+
+def _discard_newcomer_draft(request: Request) -> None:
+    key = (request.caller.sig.id, request.origin.user_id)
+    request.deps.newcomer_drafts.discard(key, request.deps.clock())
 
 
 def _continue(request: Request) -> None:
@@ -224,7 +248,7 @@ def _switch_to_long_form(request: Request) -> None:
         view = long_form_handlers.first_step(
             request, long_form_handlers.save_step(request, state, answers)
         )
-        discard_form_draft(request)
+        _discard_newcomer_draft(request)
     else:
         view = form.step_1(state, context.defaults, context)
     if not request.update_modal(view):
@@ -275,6 +299,7 @@ def _submit(request: Request) -> Post | View:
     outcome = _share(request)
     if isinstance(outcome, View):
         return outcome
+    _discard_newcomer_draft(request)
     post = _confirmation(request, outcome)
     if outcome.cluster_id is None and can_represent_cluster(request.caller.actor.role):
         return short_form.with_cluster_request(post, outcome.sig_id)
@@ -287,6 +312,7 @@ def _submit_as_newcomer(request: Request) -> Post | View:
     joined: JoinResult = request.args.context["joined"]
     if isinstance(outcome, View):
         return outcome
+    _discard_newcomer_draft(request)
     post = _confirmation(request, outcome)
     if (
         member_modals.read_selection(request.view).is_unlisted

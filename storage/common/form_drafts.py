@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
-from sqlmodel import Session
+from sqlmodel import Session, col, select
 
 from storage.common.conditions import Before
 from storage.common.statements import delete_rows, update_rows, upsert
@@ -21,6 +21,22 @@ def find(
     return (row.view, row.typed) if row else ("", {})
 
 
+def of_other_views(
+    session: Session, person_id: int, sig_id: int, form: str, view: str
+) -> dict[str, DraftValues]:
+    """Return a form's drafts by key, the latest first, except those of one modal."""
+    key = col(UnsentFormRow.form)
+    rows = session.exec(
+        select(UnsentFormRow)
+        .filter_by(person_id=person_id, sig_id=sig_id)
+        # Earlier releases stored one draft per form, without a suffix.
+        .where((key == form) | key.startswith(f"{form}@", autoescape=True))
+        .where(UnsentFormRow.view != view)
+        .order_by(col(UnsentFormRow.updated_at).desc(), key.desc())
+    )
+    return {row.form: row.typed for row in rows if row.typed}
+
+
 def save(
     session: Session, person_id: int, sig_id: int, form: str, **values: Any
 ) -> None:
@@ -32,6 +48,18 @@ def save(
 def clear(session: Session, person_id: int, view: str) -> None:
     """Clear the draft of a modal that has been submitted."""
     update_rows(session, UnsentFormRow, {"typed": {}}, person_id=person_id, view=view)
+
+
+def clear_keys(session: Session, person_id: int, sig_id: int, keys: list[str]) -> None:
+    """Clear the drafts with these keys."""
+    update_rows(
+        session,
+        UnsentFormRow,
+        {"typed": {}},
+        person_id=person_id,
+        sig_id=sig_id,
+        form=keys,
+    )
 
 
 def delete_before(session: Session, moment: datetime) -> None:

@@ -28,9 +28,14 @@ from templates.common.words import long_date
 
 MORE = "form_more"
 RESTORE = "form_again"
+DISCARD = "form_discard"
 RESTORED_VALUE = f"{forms.VALUE}_again"
 # For an input whose contents Slack must not carry into the next view.
 SEPARATE_VALUE = f"{forms.VALUE}_separate"
+# For the inputs of a stored draft that is loaded into an open modal.
+RESUMED_VALUE = f"{forms.VALUE}1"
+# Metadata key: how often a modal has stored its input and stayed open.
+SAVES = "saves"
 # Block id prefix for notices that disappear when the modal is next rendered.
 _TRANSIENT_PREFIX = "once_"
 _DRAFT_BANNER = f"{_TRANSIENT_PREFIX}unsent"
@@ -38,7 +43,7 @@ _DRAFT_BANNER = f"{_TRANSIENT_PREFIX}unsent"
 _METADATA_LIMIT = 2700
 _VALUE_LIMIT = 80
 _SUMMARY_LIMIT = 400
-_EMAIL_FIELD = "email"
+_NEVER_SAVED = {"email", "consent", "visibility", "printed_name"}
 _ON_KEYSTROKE = DispatchActionConfig(trigger_actions_on=["on_character_entered"])
 
 
@@ -56,16 +61,19 @@ class ExpandableModal(View):
             if isinstance(block, InputBlock) and _reports_changes(
                 block.to_dict()["element"]
             ):
-                block.dispatch_action = True
-                if isinstance(
-                    block.element, PlainTextInputElement | RichTextInputElement
-                ):
-                    block.element.dispatch_action_config = _ON_KEYSTROKE
+                report_changes(block)
         self.asks = {
             name: options
             for record in records
             for name, options in form_options(record).items()
         }
+
+
+def report_changes(block: InputBlock) -> None:
+    """Make an input send an action whenever its value changes."""
+    block.dispatch_action = True
+    if isinstance(block.element, PlainTextInputElement | RichTextInputElement):
+        block.element.dispatch_action_config = _ON_KEYSTROKE
 
 
 def draft_key(view: Mapping[str, Any]) -> str:
@@ -74,10 +82,16 @@ def draft_key(view: Mapping[str, Any]) -> str:
     return f"{view['callback_id']}:{meta.get('i') or meta.get('o') or ''}"
 
 
+def autosave_key(view: Mapping[str, Any]) -> str:
+    """Return the key for an open modal's input, which replaces no earlier draft."""
+    saves = forms.unpack_metadata(view).get(SAVES, 0)
+    return f"{draft_key(view)}@{view['root_view_id']}:{saves}"
+
+
 def changed_inputs(view: Mapping[str, Any]) -> dict[str, Any]:
     """Return the state of the inputs that the user has changed.
 
-    Email addresses are left out: they are stored only on submission.
+    Email addresses and consent are left out: they are stored only on submission.
     """
     values = view["state"]["values"]
     changed = {}
@@ -85,14 +99,49 @@ def changed_inputs(view: Mapping[str, Any]) -> dict[str, Any]:
         state = values.get(block.get("block_id"))
         if requirements.CHOICE in (state or ()):
             continue
-        if state and not _is_display_block(block) and block["block_id"] != _EMAIL_FIELD:
+        if (
+            state
+            and not _is_display_block(block)
+            and block["block_id"] not in _NEVER_SAVED
+        ):
             value = forms.read_state(next(iter(state.values())))
             if (value or None) != (prefill.initial_value(block) or None):
                 changed[block["block_id"]] = state
     return changed
 
 
-def with_draft_banner(view: View, draft: Mapping[str, Any]) -> View:
+def with_drafts(view: View, drafts: Mapping[str, Mapping[str, Any]]) -> View:
+    """Offer to restore or discard these drafts, given by key."""
+    if not drafts:
+        return view
+    label = "Discard draft" if len(drafts) == 1 else "Discard drafts"
+    result = copy.copy(view)
+    result.blocks = [
+        *row(button(label, DISCARD), block_id=f"{_DRAFT_BANNER}_actions"),
+        *(view.blocks or ()),
+    ]
+    for key, draft in reversed(list(drafts.items())):
+        result = with_draft_banner(result, draft, key)
+    return result
+
+
+def offered_keys(view: Mapping[str, Any]) -> list[str]:
+    """Return the keys of the drafts that a modal offers."""
+    banners = filter(_is_draft_banner, view["blocks"])
+    return [block["accessory"]["value"] for block in banners if "accessory" in block]
+
+
+def without_drafts(view: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a copy of a modal that offers no drafts."""
+    blocks = [block for block in view["blocks"] if not _is_draft_banner(block)]
+    return with_blocks(view, copy.deepcopy(blocks))
+
+
+def _is_draft_banner(block: Mapping[str, Any]) -> bool:
+    return str(block.get("block_id")).startswith(_DRAFT_BANNER)
+
+
+def with_draft_banner(view: View, draft: Mapping[str, Any], key: str = "") -> View:
     """Add a banner that offers to restore an unsent draft."""
     states = [next(iter(state.values())) for state in draft.values()]
     values = map(_readable, states)
@@ -102,10 +151,10 @@ def with_draft_banner(view: View, draft: Mapping[str, Any]) -> View:
         if isinstance(value, str)
     )
     text = f"You have an unsaved draft: {truncate(summary, _SUMMARY_LIMIT)}"
-    restore = button("Restore draft", f"{RESTORE}:{view.callback_id}")
+    restore = button("Restore draft", f"{RESTORE}:{view.callback_id}", key)
     result = copy.copy(view)
     result.blocks = [
-        section(text, restore, block_id=_DRAFT_BANNER),
+        section(text, restore, block_id=_DRAFT_BANNER + key),
         *(view.blocks or ()),
     ]
     return result
@@ -146,7 +195,9 @@ def collapse(view: View) -> View:
 
 
 def expand(
-    view: View, before: Mapping[str, Any], problems: Mapping[str, str] | None = None
+    view: View | dict[str, Any],
+    before: Mapping[str, Any],
+    problems: Mapping[str, str] | None = None,
 ) -> dict[str, Any]:
     """Return the expanded modal with the entered values and any errors.
 
@@ -158,7 +209,7 @@ def expand(
         forms.unpack_metadata(before).get(forms.FILLED, {}) | before["state"]["values"]
     )
     errors = dict(problems or {})
-    expanded = view.to_dict()
+    expanded = view.to_dict() if isinstance(view, View) else view
     blocks: list[dict[str, Any]] = []
     for block in dropwhile(_is_display_block, expanded["blocks"]):
         name = str(block.get("block_id"))
@@ -190,7 +241,7 @@ def with_notes(view: Mapping[str, Any], problems: Mapping[str, str]) -> dict[str
 
 
 def restore_draft(
-    view: View, before: Mapping[str, Any], draft: Mapping[str, Any]
+    view: View | dict[str, Any], before: Mapping[str, Any], draft: Mapping[str, Any]
 ) -> dict[str, Any]:
     """Return the expanded modal with a saved draft restored."""
     values = {**before["state"]["values"], **draft}
@@ -215,10 +266,12 @@ def carry_over_state(view: View, before: Mapping[str, Any]) -> View:
 
 def needs_rerender(view: Mapping[str, Any], problems: Mapping[str, str]) -> bool:
     """Return whether showing these errors requires re-rendering the modal."""
-    names = {str(block.get("block_id")) for block in view["blocks"]}
-    has_older = any(
-        name.startswith(_TRANSIENT_PREFIX) for name in names - {_DRAFT_BANNER}
-    )
+    names = {
+        str(block.get("block_id"))
+        for block in view["blocks"]
+        if not _is_draft_banner(block)
+    }
+    has_older = any(name.startswith(_TRANSIENT_PREFIX) for name in names)
     is_optional = bool(problems.keys() & requirements.empty_optional_inputs(view))
     return has_older or is_optional or hides_any(view, problems)
 
@@ -270,7 +323,7 @@ def _summaries(
 
 def _reports_changes(element: Mapping[str, Any]) -> bool:
     """Return whether the input reports changes; a search of our data has its own id."""
-    return element.get("action_id") in {forms.VALUE, SEPARATE_VALUE}
+    return element.get("action_id") in {forms.VALUE, SEPARATE_VALUE, RESUMED_VALUE}
 
 
 def _is_display_block(block: Mapping[str, Any]) -> bool:

@@ -30,6 +30,7 @@ from bot.domain.practices.reviews import WHOLE_PRACTICE
 from bot.domain.practices.texts import with_document
 from bot.domain.practices.validation import with_region, without_other_region
 from templates.common import forms, requirements
+from templates.common.expandable import SAVES, ExpandableModal
 from templates.common.forms import ModalState, StateKey, note
 from templates.common.messages import Confirm, Content, blocks_of, button, row, section
 from templates.common.options import MAX_OPTIONS, option
@@ -100,7 +101,8 @@ class PracticeModalState(ModalState):
     ``declared`` the boxes ticked so far. ``turn`` distinguishes drafts shown one after
     another in the same modal. ``team`` and ``zone`` come from the Slack account of a
     user who has not joined yet. ``call_id`` is the survey that the practice answers.
-    ``draft`` keeps the autosaved edits of a stored draft apart from a new practice.
+    ``draft`` keeps the autosaved edits of a stored draft apart from a new practice,
+    and ``saves`` from what this modal has already stored.
     """
 
     nonce: Annotated[str, StateKey("n")] = ""
@@ -115,6 +117,7 @@ class PracticeModalState(ModalState):
     zone: Annotated[str | None, StateKey("z")] = None
     call_id: Annotated[int | None, StateKey("l")] = None
     draft: Annotated[str | None, StateKey("o")] = None
+    saves: Annotated[int, StateKey(SAVES)] = 0
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -168,7 +171,9 @@ def step_1(
         ),
     ]
     blocks = fields.with_remarks(blocks, context)
-    return modal(STEP_1, state, blocks, title=_title(state), submit="Next")
+    return ExpandableModal(
+        modal(STEP_1, state, blocks, title=_title(state), submit="Next")
+    )
 
 
 def step_2(
@@ -195,17 +200,20 @@ def step_2(
     ]
     blocks = fields.with_remarks(blocks, context)
     submit = "Save" if state.number else "Submit"
-    return requirements.require_if(
+    view = requirements.require_if(
         modal(STEP_2, state, blocks, title=_title(state), submit=submit),
         printed_name={"attribution": Attribution.NAME_AND_ORGANISATION},
     )
+    return ExpandableModal(view)
 
 
 def details_view(state: PracticeModalState, content: PracticeContent) -> View:
     """Return the optional details view, opened from the second step."""
     inputs = fields.inputs_for(DETAIL_FIELDS, content, PracticeFormContext())
     blocks = [note(_DETAILS_NOTE), *inputs]
-    return modal(DETAILS, state, blocks, title=_title(state), submit="Done")
+    return ExpandableModal(
+        modal(DETAILS, state, blocks, title=_title(state), submit="Done")
+    )
 
 
 def initial_step(

@@ -2,10 +2,12 @@
 
 from collections.abc import Mapping, Sequence
 from itertools import chain
+from typing import Any
 
 from slack_sdk.models.blocks import (
     Block,
     ButtonElement,
+    InputBlock,
     PlainTextInputElement,
     RichTextInputElement,
 )
@@ -18,7 +20,7 @@ from bot.domain.practices.content import LABELS, PLACE_LABEL
 from bot.domain.practices.short_form import is_ready_to_print, missing_answers
 from bot.domain.practices.texts import plain_document
 from templates.common import forms, requirements
-from templates.common.expandable import SEPARATE_VALUE, ExpandableModal
+from templates.common.expandable import SEPARATE_VALUE, ExpandableModal, report_changes
 from templates.common.messages import Content, Post, button, paragraph, row
 from templates.common.text import mrkdwn, prefilled, truncate
 from templates.common.words import series
@@ -37,6 +39,7 @@ from templates.practices.form import (
 )
 
 MORE = "practice_more_questions"
+NEWCOMER_VALUE = "practice_first_value"
 # Slack's limit for a plain text input
 # (https://docs.slack.dev/reference/block-kit/block-elements/plain-text-input-element).
 _RESULT_LIMIT = 3000
@@ -105,8 +108,13 @@ def newcomer_view(
 
     ``group`` is None for an existing member who has not seen the current notice.
     """
+    inputs = _inputs(idea)
+    for block in inputs:
+        element: Any = block.element
+        element.action_id = NEWCOMER_VALUE
+        report_changes(block)
     blocks = (
-        _inputs(idea),
+        inputs,
         _permission(idea, licence),
         None if clusters is None else member_modals.cluster_input(clusters),
         privacy_notice.short_notice(state.sig_id or 0),
@@ -197,7 +205,7 @@ def _omissions_note(omissions: Sequence[str]) -> Block | None:
     return forms.note("\n".join(map(mrkdwn, omissions))) if omissions else None
 
 
-def _inputs(idea: ShortFormAnswers) -> list[Block]:
+def _inputs(idea: ShortFormAnswers) -> list[InputBlock]:
     # A rich text input holds more than the 3,000 characters of a plain one.
     document = idea.document or plain_document(idea.what)
     editor = RichTextInputElement(

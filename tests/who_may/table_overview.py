@@ -20,6 +20,8 @@ RULES: Table = {
     "overview.reports.read": (requires(Permission.READ_STATUS),),
     "overview.status.read": (requires(Permission.READ_STATUS),),
     "group.form_drafts.find": (Case(_FORM_DRAFT, given(form="form:")),),
+    "group.form_drafts.offered": (Case(_FORM_DRAFT, given(form="form:", view="V")),),
+    "group.form_drafts.discard_offered": (Case(_FORM_DRAFT, given(keys=["form:"])),),
     "group.form_drafts.save_draft": (
         Case(_FORM_DRAFT, given(form="form:", view="V", values={})),
     ),

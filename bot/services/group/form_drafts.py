@@ -1,6 +1,7 @@
 """Stores unsubmitted input from larger forms."""
 
 from datetime import timedelta
+from itertools import islice
 
 from bot.domain.common.clock import Clock
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
@@ -9,6 +10,7 @@ from storage.common.database import Database
 from storage.common.form_drafts import DraftValues
 
 _RETENTION = timedelta(days=30)
+_MAX_OFFERED = 3
 
 
 @query(None)
@@ -16,6 +18,21 @@ def find(work: UserUnitOfWork, *, form: str) -> DraftValues:
     """Return the caller's unsubmitted input for a form."""
     _, values = form_drafts.find(work.session, work.caller.person.id, work.sig.id, form)
     return values
+
+
+@query(None)
+def offered(work: UserUnitOfWork, *, form: str, view: str) -> dict[str, DraftValues]:
+    """Return the latest drafts that the modal ``view`` can restore, by key."""
+    drafts = form_drafts.of_other_views(
+        work.session, work.caller.person.id, work.sig.id, form, view
+    )
+    return dict(islice(drafts.items(), _MAX_OFFERED))
+
+
+@command(None)
+def discard_offered(work: UserUnitOfWork, *, keys: list[str]) -> None:
+    """Discard drafts that the caller has restored or does not want."""
+    form_drafts.clear_keys(work.session, work.caller.person.id, work.sig.id, keys)
 
 
 @command(None)

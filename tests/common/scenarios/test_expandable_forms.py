@@ -143,6 +143,15 @@ def test_written_vote_shows_its_last_day_as_required(slack, chair):
     assert chair.view is None
 
 
+@pytest.mark.parametrize("method", ["vote", "written vote:", "Written procedure on"])
+def test_asking_for_a_vote_presets_the_method(slack, chair, method):
+    chair.command("/decision", f"{method} the new logo", channel=CHANNEL)
+    slack.wait_until(lambda: chair.view is not None)
+
+    assert input_value(chair, "text") == "the new logo"
+    assert "ends_on" in required_inputs(chair)
+
+
 def input_value(person, name):
     (state,) = person.view["state"]["values"][name].values()
     return state.get("value") or state.get("selected_date")
@@ -169,7 +178,7 @@ def test_closed_form_offers_draft_restore(slack, convenor, chair):
     slack.wait_until(lambda: chair.view["title"]["text"] == "Preview")
     assert chair.submit().errors == {}
     posted(slack, chair, "has been scheduled")
-    slack.wait_until(lambda: saved_drafts(convenor) == [{}])
+    slack.wait_until(lambda: saved_drafts(convenor) == [{}, {}])
     assert "an unsaved draft" not in str(open_modal(slack, chair, "schedule"))
 
 

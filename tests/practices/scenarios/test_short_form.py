@@ -8,7 +8,7 @@ import sqlalchemy as sa
 from slack_sdk import WebClient
 
 from bot.domain.common.outbox import MessageKind, OutboxMessage
-from bot.domain.practices import PracticeStatus
+from bot.domain.practices import PracticeStatus, ShortFormAnswers
 from storage.common import outbox
 from storage.group import members
 from storage.tables import PracticeRow, UnsentFormRow
@@ -19,6 +19,8 @@ from support.forms import (
     STEP_2,
     field_text,
     messages_with,
+    open_form,
+    open_more_questions,
     open_short_form,
     required_inputs,
     submit_for_notes,
@@ -329,7 +331,9 @@ def test_answers_are_required_while_consent_is_ticked(slack, member, user):
 def test_closed_form_is_restored_without_consent(slack, convenor, member):
     def saved():
         with convenor.deps.db.read() as session:
-            return session.scalar(sa.select(UnsentFormRow.typed)) or {}
+            return max(
+                session.scalars(sa.select(UnsentFormRow.typed)), key=len, default={}
+            )
 
     typed = {"title": "Calls"} | ANSWERS
     open_short_form(slack, member, channel=CHANNEL)
@@ -346,6 +350,116 @@ def test_closed_form_is_restored_without_consent(slack, convenor, member):
     assert member.submit().errors == {}
     assert load_practice(convenor).consent is None
     slack.wait_until(lambda: not saved())
+
+
+def type_and_close(slack, convenor, person, name, text):
+    def saved():
+        with convenor.deps.db.read() as session:
+            return str(session.scalars(sa.select(UnsentFormRow.typed)).all())
+
+    person.fill({name: text})
+    person.close_view()
+    slack.wait_until(lambda: text in saved())
+
+
+def restore(slack, person, name):
+    person.press(person.view, "Restore draft")
+    slack.wait_until(lambda: "Restore draft" not in str(person.view))
+    return field_text(person.view, name)
+
+
+def test_typing_keeps_an_earlier_draft_until_it_is_discarded(slack, convenor, member):
+    for text in ("Lifting", "Feeding"):
+        open_short_form(slack, member, channel=CHANNEL)
+        type_and_close(slack, convenor, member, "what", text)
+    open_short_form(slack, member, channel=CHANNEL)
+    share_idea(slack, member)
+
+    open_short_form(slack, member, channel=CHANNEL)
+    assert "draft: Lifting" in str(member.view)
+    assert "draft: Feeding" in str(member.view)
+
+    member.press(member.view, "Discard drafts")
+    slack.wait_until(lambda: "Restore draft" not in str(member.view))
+    member.close_view()
+    open_short_form(slack, member, channel=CHANNEL)
+    assert "Restore draft" not in str(member.view)
+
+
+def test_closed_blank_long_form_is_restored(slack, convenor, member):
+    open_form(slack, member, channel=CHANNEL)
+    type_and_close(slack, convenor, member, "problem", "Back pain")
+
+    for _ in range(2):
+        open_form(slack, member, channel=CHANNEL)
+        assert str(member.view).count("Restore draft") == 1
+        assert restore(slack, member, "problem") == "Back pain"
+        member.close_view()
+
+
+def test_each_step_of_a_long_form_is_restored_without_consent(slack, convenor, member):
+    def resume():
+        open_short_form(slack, member, channel=CHANNEL)
+        member.choose(member.view, "practice_resume", "1")
+        slack.wait_until(lambda: member.view["callback_id"] == "practice_step_1")
+
+    open_short_form(slack, member, channel=CHANNEL)
+    member.fill({"title": "Robots"})
+    open_more_questions(slack, member)
+    type_and_close(slack, convenor, member, "problem", "Back pain")
+
+    resume()
+    assert restore(slack, member, "problem") == "Back pain"
+    member.fill(STEP_1)
+    assert member.submit().errors == {}
+    member.press(member.view, "Back")
+    slack.wait_until(lambda: member.view["callback_id"] == "practice_step_1")
+    type_and_close(slack, convenor, member, "problem", "Knee pain")
+
+    resume()
+    assert restore(slack, member, "problem") == "Knee pain"
+    assert member.submit().errors == {}
+    member.fill({"consent": STEP_2["consent"]})
+    type_and_close(slack, convenor, member, "evidence", "Less pain")
+
+    resume()
+    assert member.submit().errors == {}
+    assert restore(slack, member, "evidence") == "Less pain"
+    assert not forms.read_values(member.view)["consent"]
+
+
+@pytest.mark.parametrize("joins_first", [False, True])
+def test_newcomer_gets_a_closed_form_back(slack, convenor, joins_first):
+    deps = convenor.deps
+    newcomer = slack.person("UNEW")
+    open_short_form(slack, newcomer, channel=CHANNEL)
+    newcomer.fill({"publish": ["publish"], "what": "Feeding"})
+    newcomer.close_view()
+    slack.wait_until(lambda: deps.newcomer_drafts.get((1, "UNEW"), deps.clock()))
+    with deps.db.read() as session:
+        assert not members.in_group(session, 1, user_id="UNEW")
+    if joins_first:
+        assign_role(deps.db, CHANNEL, "UNEW", "member", "EE")
+
+    open_short_form(slack, newcomer, channel=CHANNEL)
+
+    assert field_text(newcomer.view, "what") == "Feeding"
+    assert not forms.read_values(newcomer.view)["publish"]
+    if "cluster" in required_inputs(newcomer):
+        newcomer.fill({"cluster": "none"})
+    share_idea(slack, newcomer)
+    open_short_form(slack, newcomer, channel=CHANNEL)
+    assert not field_text(newcomer.view, "what")
+
+
+def test_newcomers_text_is_forgotten_after_a_day(convenor):
+    drafts = convenor.deps.newcomer_drafts
+    now = convenor.deps.clock()
+    drafts.save((1, "UNEW"), ShortFormAnswers(what="Feeding"), now)
+
+    assert drafts.get((1, "UNEW"), now + timedelta(hours=23))
+    assert not drafts.get((1, "UOTHER"), now)
+    assert not drafts.get((1, "UNEW"), now + timedelta(hours=25))
 
 
 def test_form_of_earlier_release_asks_for_the_rest(slack, convenor, member):

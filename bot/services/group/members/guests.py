@@ -134,6 +134,12 @@ def _sponsors(group: GroupSnapshot, caller: Caller) -> tuple[Cluster, ...]:
         NotAllowedError: There are none.
     """
     clusters = sort_clusters(group.active)
+    if caller.actor.role in LEADERS and not clusters:
+        raise NotAllowedError(
+            "Guests are invited on behalf of a cluster, and this group has none yet. "
+            "Add one first with /sig clusters add.",
+            next_step="/sig clusters add",
+        )
     if caller.actor.role not in LEADERS:
         clusters = tuple(c for c in clusters if c.id == caller.actor.cluster_id)
     if not clusters:

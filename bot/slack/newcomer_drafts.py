@@ -1,0 +1,50 @@
+"""Holds what newcomers type into the practice form.
+
+Nothing is written to the database before someone joins, so it is kept in memory only.
+"""
+
+import threading
+from datetime import datetime, timedelta
+from typing import NamedTuple
+
+from bot.domain.practices import ShortFormAnswers
+
+_MAX_AGE = timedelta(days=1)
+# A group's id and a Slack user id.
+_Key = tuple[int, str]
+
+
+class _Entry(NamedTuple):
+    """``answers`` is None once shared, so that input which arrives late is ignored."""
+
+    answers: ShortFormAnswers | None
+    saved_at: datetime
+
+
+class NewcomerDrafts:
+    """Unsubmitted answers by group and user; thread-safe."""
+
+    def __init__(self) -> None:
+        self._entries: dict[_Key, _Entry] = {}
+        self._lock = threading.Lock()
+
+    def get(self, key: _Key, now: datetime) -> ShortFormAnswers | None:
+        """Return a user's answers, and forget everyone's expired ones."""
+        with self._lock:
+            for other, stored in list(self._entries.items()):
+                if now - stored.saved_at > _MAX_AGE:
+                    del self._entries[other]
+            entry = self._entries.get(key)
+        return entry.answers if entry else None
+
+    def save(self, key: _Key, answers: ShortFormAnswers, now: datetime) -> None:
+        """Replace a user's answers, unless they have been discarded."""
+        with self._lock:
+            entry = self._entries.get(key)
+            if entry is None or entry.answers is not None:
+                self._entries[key] = _Entry(answers, now)
+
+    def discard(self, key: _Key, now: datetime) -> None:
+        """Forget answers that have been stored as a practice."""
+        with self._lock:
+            self._entries[key] = _Entry(None, now)
