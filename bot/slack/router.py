@@ -369,6 +369,8 @@ class Router:
                     request, known_caller=enrol(request) if enrol else request.caller
                 )
             outcome = _submit(request, on_submit, expand)
+            if expand and isinstance(outcome, View):  # the next step may have drafts
+                outcome = _with_drafts(request, outcome)
             if (
                 isinstance(outcome, Post)
                 and is_from_home(args.body)
@@ -377,8 +379,6 @@ class Router:
                 outcome = in_same_modal(
                     args, partial(_finish_submission, self.request(args), outcome)
                 )
-            if isinstance(outcome, View):
-                outcome = _with_drafts(request, outcome)
             if isinstance(outcome, View | dict):
                 args.ack(**_view_ack(outcome, request.callback_id, above=push))
                 return

@@ -164,7 +164,9 @@ def columns_form(
     for at, column in enumerate(table.columns):
         label = plain(column.heading, _MAX_HEADING) or f"Column {at + 1}"
         chosen = EXTRA_PREFIX if column.is_kept else column.field
-        blocks.append(forms.menu(str(at), label, options, chosen or _SKIP))
+        blocks.append(
+            forms.menu(str(at), label, options, chosen or _SKIP, required=True)
+        )
     meta = {"f": source["f"], "g": source["g"], "k": table.kind, "c": channel}
     return forms.modal(COLUMNS, meta, blocks, title="Match columns", submit="Preview")
 

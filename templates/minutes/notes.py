@@ -16,7 +16,7 @@ from bot.domain.minutes.drafts import (
     NotesPreview,
 )
 from templates.actions.formatting import ASSIGN, ActionButton
-from templates.common import forms
+from templates.common import forms, requirements
 from templates.common.forms import ModalState, StateKey
 from templates.common.messages import Post, button, paragraph, section
 from templates.common.text import mrkdwn, truncate
@@ -127,7 +127,7 @@ def meeting_form(state: NotesState, preview: NotesPreview) -> View:
     chosen = str(draft.meeting or _OTHER_DAY)
     keys = (*preview.clusters, *draft.attendance.present, *draft.attendance.apologies)
     clusters = {key: preview.names.get(key, key) for key in keys}
-    return forms.modal(
+    view = forms.modal(
         MEETING_FORM,
         state,
         forms.menu("meeting", "Meeting", meetings, chosen, required=True),
@@ -143,6 +143,7 @@ def meeting_form(state: NotesState, preview: NotesPreview) -> View:
         title="Meeting and attendance",
         submit="Done",
     )
+    return requirements.require_if(view, day={"meeting": _OTHER_DAY})
 
 
 def saved(result: ImportedNotes) -> Post:

@@ -299,7 +299,7 @@ def _unseen_buttons(sig_id):
             "practice_discard",
         ),
         *("form_more", "form_again", "value", "value_again", "value_separate"),
-        "form_choice",
+        *("form_choice", "form_discard", "value1", "practice_first_value"),
         *("poll_more", "poll_suggest"),
         *("practice_back", "practice_more", "practice_to_first"),
         *("practice_compare_before", "practice_compare_after"),

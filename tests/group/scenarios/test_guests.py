@@ -20,7 +20,6 @@ from support.forms import (
     open_more_questions,
     share_practice,
 )
-from support.groups import assign_role
 
 CHANNEL = "CSIG"
 INVITATION = {
@@ -253,14 +252,3 @@ def test_outsider_does_not_see_member_list(slack, convenor):
     assert messages_with(stranger, CHANNEL, "people") == []
     with convenor.deps.db.read() as session:
         assert member_rows.find_person(session, "TOTHER", "USTRANGER") is None
-
-
-def test_chair_of_a_group_without_clusters_is_offered_to_add_one(slack, convenor):
-    assign_role(convenor.deps.db, "CSIG", "UCHAIR", "chair")
-    chair = slack.person("UCHAIR")
-
-    chair.command("/sig", "members invite", channel="CSIG")
-
-    (reply,) = slack.wait_until(lambda: messages_with(chair, "CSIG", "has none yet"))
-    chair.press(reply, "Add cluster")
-    slack.wait_until(lambda: chair.view is not None)

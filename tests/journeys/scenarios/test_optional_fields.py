@@ -1,6 +1,7 @@
 """Forms are submitted with each of their choices and their optional inputs empty."""
 
 import copy
+import json
 import re
 import sqlite3
 from contextlib import closing
@@ -9,12 +10,19 @@ from datetime import timedelta
 import pytest
 
 from bot.domain.common.rich_text import to_slack
+from bot.domain.group.settings import form_values
 from bot.domain.practices.texts import plain_document
 from bot.playground.schema import choices
+from bot.services import mergers
 from storage.common.database import open_database
 from templates.common import forms, prefill, requirements
+from templates.group import member_modals
+from templates.group import modals as group_modals
+from templates.mergers import modals as merger_modals
+from templates.practices import imports as practice_imports
 
 from support import every_button, every_message
+from support.interactions import CHANNEL, ButtonPress
 from who_may.scene import Scene, clock
 from who_may.seed import seed_scene
 
@@ -24,13 +32,22 @@ pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
 ALTERNATIVES = {
     ("comment_new", "text"),  # or suggested wording
     ("comment_position", "text"),
+    ("decision_votes", "for"),  # or enough other votes for a quorum
+    ("outline_new", "title"),  # or a standard section
     ("poll_new", "day_1"),  # or any two other options
     ("practice_import", "file"),  # or a pasted table
     ("privacy_other", "account"),  # or a person without Slack
     ("recommendation_form", "change_kind"),  # unless the wording is unchanged
     ("succession_step_1", "new"),  # or an existing cluster
 }
-MIN_FORMS = 63  # the others need a state that the scene lacks
+# Every other form must be reached: add its button to `_record_buttons`.
+WITHOUT_OPTIONAL_INPUTS = {
+    *("action_which_group", "home_which_group", "call_send", "edition_withdraw"),
+    *("mail_other", "mail_own", "meeting_rule_preview", "poll_new_zone"),
+    *("practice_alike", "spreadsheet_columns"),
+}
+# Only modals that an earlier release opened submit these.
+RETIRED = {"sig_setup_2", "sig_setup_3", "sig_setup_4"}
 # Buttons that open the forms that no command opens.
 OPENERS = re.compile(
     r"edit|answer|substitute|correct|votes|wording|object|more|other|settings|link"
@@ -71,7 +88,8 @@ def inputs(blocks):
 def answers(block):
     """Return values that an input accepts."""
     kind = block["element"]["type"]
-    options = [option["value"] for option in choices(block["element"])][:MAX_CHOICES]
+    options = [option["value"] for option in choices(block["element"])]
+    del options[MAX_CHOICES:-1]  # the last one may be "not listed"
     if options and (kind == "checkboxes" or "multi" in kind):
         return [options, options[:1]]
     examples = {
@@ -79,7 +97,7 @@ def answers(block):
         "rich_text_input": to_slack(plain_document("Some text")),
         "datepicker": str(clock().date() + timedelta(days=7)),
         "timepicker": "14:00",
-        "users_select": "UCHAIR",
+        "users_select": "UMEMBER",
     }
     return options or [examples.get(kind)]
 
@@ -118,19 +136,87 @@ def left_empty(view):
     return {name for name, value in values.items() if not value}
 
 
+def _record_buttons(scene):
+    """Yield the buttons that open a form only for a certain record."""
+    ids = scene.ids
+    group = scene.sig.id
+    yield "action_due", f"{group}:{ids.action_open}"
+    yield "action_evidence", f"{group}:{ids.action_done}"
+    yield "agenda_edit", ids.agenda_item
+    yield "comments_open", 1
+    yield "decision_enter", ids.decision_open
+    yield "decision_reword", ids.decision_first
+    yield "meeting_note_change", ids.minutes_note_of["UCHAIR"]
+    yield "members_change_one", "UMEMBER"
+    yield "minutes_withdraw", ids.circulated_meeting
+    yield "notes_new_item", f"{group}:draft{group}:0"
+    yield "notes_meeting", f"{group}:draft{group}:0"
+    yield "outline_add", 1
+    yield "poll_deadline", f"{ids.poll_open}:{group}:0"
+    yield "privacy_choose", group
+    yield "whitepaper_settle", json.dumps({"i": ids.conflict, "g": group})
+    for verb in ("adopt", "merge", "supersede"):
+        for number in (1, ids.consulted):
+            yield f"recommendation_{verb}", json.dumps({"r": number, "g": group})
+
+
+def _open_as_newcomer(harness):
+    slack = harness.slack
+    slack.workspace.add_user(id="UFIRST", name="first", is_admin=True)
+    slack.workspace.add_channel(id="CNEW", name="new", members=["UFIRST"])
+    newcomer = slack.person("UFIRST")
+    for text in ("", "mine"):
+        harness.forge_command(newcomer, "/practice", text)
+        slack.wait_until(lambda: newcomer.view)
+        newcomer.close_view()
+    newcomer.command("/sig", "setup", channel="CNEW")
+    slack.wait_until(lambda: newcomer.view)
+
+
+def _built_forms(scene):
+    """Yield the forms that take several steps, or a second group, to open."""
+    sig = scene.sig
+    settings = group_modals.SettingsModalState(
+        channel=CHANNEL, typed=form_values(sig), version=sig.version
+    )
+    for step, _ in enumerate(group_modals.SETTINGS, 1):
+        yield group_modals.settings(settings.at(step))
+    preview = scene.do(mergers.preview, "chair", plan=scene.ids.plan)
+    merger = merger_modals.MergerModalState(
+        nonce="rename", sig_id=sig.id, plan=scene.ids.plan
+    )
+    yield merger_modals.step_2(merger, preview)
+    yield member_modals.not_listed(member_modals.MemberModalState(sig_id=sig.id))
+    yield practice_imports.group_modal([sig], document=plain_document("Some text"))
+
+
 @pytest.fixture
 def opened(harness, reset, finished):
     """The forms that commands and buttons open, each with its user."""
+
+    def press(person, action_id, pressed):
+        harness.forge_press(person, action_id, pressed)
+        assert finished.acquire(timeout=30), action_id
+        reset()
+
     chair = harness.slack.person(harness.scene.account("chair"))
     for action_id, (pressed, *_) in every_button.presses(harness).items():
         if OPENERS.search(action_id):
-            harness.forge_press(chair, action_id, pressed)
-            assert finished.acquire(timeout=30), action_id
-            reset()
+            press(chair, action_id, pressed)
+    for action_id, value in _record_buttons(harness.scene):
+        press(chair, action_id, ButtonPress(str(value)))
+    correction = f"{harness.scene.ids.correction}:{harness.scene.sig.id}"
+    author = harness.slack.person(harness.scene.account("author"))
+    press(author, "practice_correction_object", ButtonPress(correction))
     planned = f"M-{harness.scene.ids.planned}"
     lines = [f"/meeting move {planned}", f"/meeting cancel {planned}"]
-    harness.type_as("chair", [*lines, "/whitepaper import"])
-    return [
+    harness.type_as(
+        "chair",
+        [*lines, "/whitepaper import", "/whitepaper title", "/whitepaper credit"],
+    )
+    _open_as_newcomer(harness)
+    built = [(chair.id, view.to_dict()) for view in _built_forms(harness.scene)]
+    return built + [
         (item.to, item.body)
         for item in harness.slack.workspace.published
         if item.kind == "modal" and item.body["title"]["text"] != "Forged"
@@ -167,4 +253,4 @@ def test_no_optional_input_is_refused_for_being_empty(harness, reset, opened):
     # The scene's later commands outdate some forms, which says nothing about an input.
     assert [error for error in refused if "has just changed" not in error[-1]] == []
     assert asked == ALTERNATIVES
-    assert len(reached) >= MIN_FORMS
+    assert harness.listeners.views.keys() - reached == WITHOUT_OPTIONAL_INPUTS | RETIRED
