@@ -28,6 +28,7 @@ PREVIEW = 6
 FULL_REPORT = 25
 _NAME_LIMIT = 80
 _ENDING_LIMIT = 40
+_SENTENCE_LIMIT = 300
 _MAX_REFS = 10
 _EDIT_PURPOSE = "/sig setup"
 # The message for each problem, and the label of the button that fixes it.
@@ -87,6 +88,10 @@ _TEXTS: Mapping[PaperProblem, tuple[str, str]] = {
     ),
     PaperProblem.NO_THEME: ("No theme has been set for {records}.", "Set themes"),
     PaperProblem.WRONG_COUNT: ("{name} says {detail}.", "Edit"),
+    PaperProblem.OUTDATED_PLAN: (
+        "{name} has a plan for a year that has passed: “{sentence}”",
+        "Edit",
+    ),
     PaperProblem.NO_EVIDENCE: (
         "{name} has no supporting practices in the paper.",
         "Add evidence",
@@ -120,6 +125,7 @@ _TEXTS: Mapping[PaperProblem, tuple[str, str]] = {
         "View outline",
     ),
 }
+_DIFFERENT_FIGURE = "{name} says “{detail}”, but {sources} says: “{original}”"
 _FIELDS = {name: f"text under “{label}”" for name, label in LABELS.items()} | {
     "": "text",
     "title": "title",
@@ -250,10 +256,14 @@ def _blockers(readiness: Readiness) -> Iterator[_Item]:
 
 def _finding(finding: EditorFinding) -> _Item:
     template, label = _TEXTS[finding.problem]
+    if finding.original:
+        template = _DIFFERENT_FIGURE
     title, ref = _title_and_ref(finding)
     detail = truncate(finding.detail, _NAME_LIMIT)
     values = {
         "detail": detail,
+        "sentence": truncate(finding.detail, _SENTENCE_LIMIT),
+        "original": truncate(finding.original, _SENTENCE_LIMIT),
         "ending": " ".join(finding.detail[-_ENDING_LIMIT:].split()[-5:]),
         "field": _FIELDS.get(finding.detail, detail),
         "sources": " or ".join(finding.refs[:PREVIEW]),

@@ -10,7 +10,6 @@ from bot.domain.common.privacy import REDACTED
 from bot.domain.practices.content import FIELDS, FORMATTABLE
 from bot.domain.practices.images import image_name
 from bot.domain.whitepaper import claims, printed_texts, prose
-from bot.domain.whitepaper.claims import Source
 from bot.domain.whitepaper.document import (
     CaseBox,
     Document,
@@ -20,6 +19,7 @@ from bot.domain.whitepaper.document import (
 from bot.domain.whitepaper.models import SUMMARY, Section, opening_key
 from bot.domain.whitepaper.numbering import CONSECUTIVE_NUMBER, references_in
 from bot.domain.whitepaper.outline import INTERNAL
+from bot.domain.whitepaper.sources import Source, SourceIndex
 
 # About two printed pages.
 LONG_DESCRIPTION = 6000
@@ -54,6 +54,7 @@ class PaperProblem(Enum):
     NOT_PRINTED = auto()
     FIXED_NUMBER = auto()
     WRONG_COUNT = auto()
+    OUTDATED_PLAN = auto()
     NO_SUPPORT = auto()
     NO_EVIDENCE = auto()
     NO_THEME = auto()
@@ -80,17 +81,19 @@ class EditorFinding:
     """A problem with a practice, recommendation, section or the whole paper.
 
     ``detail`` is the field or text in question, and ``refs`` the records concerned.
+    ``original`` is what the record says instead.
     """
 
     problem: PaperProblem
     subject: Subject | None = None
     detail: str = ""
     refs: tuple[str, ...] = ()
+    original: str = ""
 
 
 def check(paper: Document) -> tuple[EditorFinding, ...]:
     """Return the problems to review before publishing, most important first."""
-    sources = printed_texts.sources(paper)
+    sources = SourceIndex(printed_texts.sources(paper))
     findings = [*_check_paper(paper)]
     for box in paper.register:
         texts = printed_texts.of_practice(box)
@@ -168,10 +171,12 @@ def _check_printed(
         yield EditorFinding(PaperProblem.CONTACT_DETAILS, subject, ", ".join(details))
     if REDACTED in _QUOTED.sub("", text):  # in a quotation, it is an omission
         yield EditorFinding(PaperProblem.DELETED_NAME, subject)
-    if unprinted := sorted(set(references_in(text)) - sources.keys()):
+    if unprinted := sorted({ref for ref in references_in(text) if ref not in sources}):
         yield EditorFinding(PaperProblem.NOT_PRINTED, subject, ", ".join(unprinted))
     if isinstance(subject, Section) and (number := CONSECUTIVE_NUMBER.search(text)):
         yield EditorFinding(PaperProblem.FIXED_NUMBER, subject, number[0])
+    for plan in prose.outdated_plans(text, paper.as_of.year):
+        yield EditorFinding(PaperProblem.OUTDATED_PLAN, subject, plan)
 
 
 def _private_details(text: str, contact: str) -> list[str]:
@@ -198,7 +203,9 @@ def _check_claims(
         problem = PaperProblem.WRONG_FIGURE
         if mismatch.is_quotation:
             problem = PaperProblem.WRONG_QUOTATION
-        yield EditorFinding(problem, subject, mismatch.text, mismatch.cited)
+        yield EditorFinding(
+            problem, subject, mismatch.text, mismatch.cited, mismatch.original
+        )
 
 
 def _introduced(section: Section, paper: Document) -> list[str]:
@@ -290,5 +297,6 @@ def _check_section(
         yield EditorFinding(PaperProblem.NOTE_TO_SELF, section, note[0])
     for gap in paper.missing:
         if gap.kind is GapKind.CONTRADICTION and gap.subject == section.title:
-            detail = f"“{gap.detail}”, but the paper has {gap.count}"
+            scope = "theme" if gap.names else "paper"
+            detail = f"“{gap.detail}”, but the {scope} has {gap.count}"
             yield EditorFinding(PaperProblem.WRONG_COUNT, section, detail)

@@ -12,9 +12,16 @@ from bot.domain.common.permissions import Permission
 from bot.domain.practices.images import PASTED
 from bot.domain.recommendations import Recommendation
 from bot.domain.whitepaper.checks import EditorFinding
-from bot.domain.whitepaper.document import CaseBox, Document, Gap, GapKind, PaperCounts
+from bot.domain.whitepaper.document import (
+    CaseBox,
+    Document,
+    Gap,
+    GapKind,
+    PaperCounts,
+    ThemeGroup,
+)
 from bot.domain.whitepaper.editions import CHART_FILES
-from bot.domain.whitepaper.models import Edition, Section, SectionState
+from bot.domain.whitepaper.models import Edition, Section, SectionState, opening_key
 from bot.domain.whitepaper.prose import NUMBER_WORDS, SPELLED_NUMBER
 from bot.domain.whitepaper.reimport import UNPLACED
 from bot.domain.whitepaper.sections import StoredSection
@@ -63,13 +70,13 @@ class Readiness:
 
     @property
     def not_agreed(self) -> tuple[StoredSection, ...]:
-        """The written sections that the group has not agreed yet."""
-        return tuple(
-            stored
-            for stored in self.sections
-            if stored.section.is_protected
-            and stored.section.state not in {SectionState.AGREED, SectionState.EMPTY}
-        )
+        """The written sections that are waiting for the group's agreement."""
+        written = [stored for stored in self.sections if stored.section.is_protected]
+        waiting = {SectionState.IN_REVIEW}
+        # Many groups never mark sections as agreed, so all of theirs stay drafts.
+        if any(stored.section.state is SectionState.AGREED for stored in written):
+            waiting.add(SectionState.DRAFT)
+        return tuple(stored for stored in written if stored.section.state in waiting)
 
     @property
     def unplaced(self) -> bool:
@@ -162,8 +169,7 @@ def _section_gaps(paper: Document) -> Iterator[Gap]:
                 due_on=section.due_on,
             )
         yield from structure_warnings(section)
-        text = paper.written_text(section)
-        yield from _contradictions(section.title, text, paper.counts)
+        yield from _contradictions(section, paper)
 
 
 def _recommendation_gaps(
@@ -219,6 +225,7 @@ _CLAIMED_COUNT = (
 )
 # "one practice a year" or "two clusters merged" rarely refer to the whole paper.
 _MIN_CLAIMED_COUNT = 3
+_MEETING_VERB = re.compile(r"\b(?:met|meets?|convened|together)\b")
 
 
 def structure_warnings(section: Section) -> Iterator[Gap]:
@@ -268,13 +275,49 @@ def _fence_after(line: str, fence: str | None) -> str | None:
     return None if closes else fence
 
 
-def _is_about_the_paper(body: str, position: int) -> bool:
-    """Whether the sentence up to a position speaks of the paper's own contents."""
-    opening = body[body.rfind(".", 0, position) + 1 : position].lower()
+def _is_about_the_paper(opening: str) -> bool:
+    """Whether the start of a sentence speaks of the paper's own contents."""
     return "paper " in opening and not opening.endswith(("of the ", "of our ", "of "))
 
 
-def _contradictions(title: str, body: str, counts: PaperCounts) -> Iterator[Gap]:
+def _contradictions(section: Section, paper: Document) -> Iterator[Gap]:
+    """Yield the wrong counts; ``names`` holds the theme if one was counted."""
+    body = paper.written_text(section)
+    themes = {opening_key(group.theme): group for group in paper.themes if group.theme}
+    for match in re.finditer(_CLAIMED_COUNT, body, re.IGNORECASE):
+        word = match["number"].lower().replace(" ", "-")
+        noun = match["noun"].lower()
+        number = NUMBER_WORDS.get(word) or int(word)
+        opening = body[body.rfind(".", 0, match.start()) + 1 : match.start()].lower()
+        allowed = _paper_counts(noun, opening, paper.counts)
+        group = None if _is_about_the_paper(opening) else themes.get(section.key)
+        if group:
+            allowed = _theme_counts(noun, group, allowed)
+        if allowed and number >= _MIN_CLAIMED_COUNT and number not in allowed:
+            yield Gap(
+                kind=GapKind.CONTRADICTION,
+                subject=section.title,
+                names=(section.title,) if group else (),
+                detail=re.sub(r"\W+", " ", match[0]),
+                count=allowed[0],
+            )
+
+
+def _theme_counts(noun: str, group: ThemeGroup, in_paper: list[int]) -> list[int]:
+    """Return the numbers that a theme's introduction may give, or none if unknown."""
+    selections = (group.boxes, (*group.boxes, *group.elsewhere))
+    if noun == "practices":
+        return [*map(len, selections), *in_paper]
+    if noun == "countries":
+        countries = ({box.content.country for box in boxes} for boxes in selections)
+        return [*map(len, countries), *in_paper]
+    return []
+
+
+def _paper_counts(noun: str, opening: str, counts: PaperCounts) -> list[int]:
+    """Return the numbers that are right for the whole paper, or none if unknown."""
+    if noun == "times" and not _MEETING_VERB.search(opening):
+        return []  # "each gown is washed 75 times"
     actual = {
         "times": counts.meetings_held,
         "meetings": counts.meetings_held,
@@ -290,19 +333,7 @@ def _contradictions(title: str, body: str, counts: PaperCounts) -> Iterator[Gap]
         "practices": counts.practices_accepted,
         "recommendations": counts.recommendations + counts.recommendations_left_out,
     }
-    for match in re.finditer(_CLAIMED_COUNT, body, re.IGNORECASE):
-        word = match["number"].lower().replace(" ", "-")
-        noun = match["noun"].lower()
-        number = NUMBER_WORDS.get(word) or int(word)
-        expected = actual[noun]
-        allowed = {expected}
-        # The group may have adopted five, of which "this paper" makes only four.
-        if noun == "countries" or not _is_about_the_paper(body, match.start()):
-            allowed.add(alternatives.get(noun, expected))
-        if number >= _MIN_CLAIMED_COUNT and number not in allowed:
-            yield Gap(
-                kind=GapKind.CONTRADICTION,
-                subject=title,
-                detail=re.sub(r"\W+", " ", match[0]),
-                count=expected,
-            )
+    # The group may have adopted five, of which "this paper" makes only four.
+    if noun != "countries" and _is_about_the_paper(opening):
+        return [actual[noun]]
+    return [actual[noun], alternatives.get(noun, actual[noun])]

@@ -64,13 +64,14 @@ DRAFTING = "drafting"
 PUBLISHED = "published"
 TITLE_PAGE = "title_page"
 SUMMARY = "executive_summary"
+UNPLACED = "unplaced"
 # The key prefix of a theme's introduction; no other key has a hyphen there.
 THEME_PREFIX = "theme-"
 _KEY_LIMIT = 80
 # Drafts prompt for these, but a paper is complete without them.
 _SUGGESTED = {"introduction", "analysis", "outlook", "annex_glossary"}
 # These appear in the paper only once they have been written.
-_OPTIONAL = {"foreword", "annex_instruments"}
+_OPTIONAL = {"foreword", "annex_instruments", UNPLACED}
 
 
 def opening_key(theme: Theme) -> str:

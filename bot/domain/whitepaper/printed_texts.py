@@ -2,8 +2,8 @@
 
 from bot.domain.practices.content import FORMATTABLE
 from bot.domain.practices.texts import readable_text
-from bot.domain.whitepaper.claims import Source
 from bot.domain.whitepaper.document import CaseBox, Document, PrintedRecommendation
+from bot.domain.whitepaper.sources import Source
 
 PROSE_FIELDS = (
     *("summary", *FORMATTABLE, "difficulties", "stakeholders", "resources"),
@@ -31,12 +31,7 @@ def of_recommendation(item: PrintedRecommendation) -> dict[str, str]:
 
 def sources(paper: Document) -> dict[str, Source]:
     """Return what written text can cite, by reference."""
-    by_ref = {
-        box.ref: Source(
-            box.ref, box.content.title, (*of_practice(box).values(), *_facts(box))
-        )
-        for box in paper.register
-    }
+    by_ref = {box.ref: _practice_source(box) for box in paper.register}
     for item in paper.recommendations:
         texts = of_recommendation(item)
         # A dissent often repeats a figure that the group has since dropped.
@@ -45,9 +40,24 @@ def sources(paper: Document) -> dict[str, Source]:
             text for box in paper.boxes(item.evidence) for text in by_ref[box.ref].texts
         ]
         by_ref[item.ref] = Source(
-            item.ref, texts["title"], (*texts.values(), *evidence), dissent
+            item.ref,
+            texts["title"],
+            (*texts.values(), *evidence),
+            dissent,
+            needs_citation=True,
         )
     return by_ref
+
+
+def _practice_source(box: CaseBox) -> Source:
+    texts = of_practice(box)
+    return Source(
+        box.ref,
+        box.content.title,
+        (*texts.values(), *_facts(box)),
+        origin=f"{texts['organisation']} {texts['nuts_name']} {box.cluster}",
+        country=box.content.country or "",
+    )
 
 
 def _facts(box: CaseBox) -> list[str]:

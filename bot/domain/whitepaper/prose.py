@@ -1,7 +1,8 @@
-"""Heuristics for short texts: non-answers, sentences, truncation and language."""
+"""Heuristics for short texts: non-answers, sentences, stems, plans and language."""
 
 import re
-from collections import Counter
+from collections.abc import Iterable, Iterator
+from functools import lru_cache
 
 # What people type to get past a field, in lower case and without punctuation.
 _NON_ANSWERS = re.compile(
@@ -21,27 +22,35 @@ _MAX_NON_ANSWER_LENGTH = 40
 _WORD = re.compile(r"[^\W\d_]+")
 _PUNCTUATION = re.compile(r"[\W_]+")
 _APOSTROPHES = str.maketrans("", "", "'\u2019")
-_SENTENCE_END = re.compile(r"[.!?][\u201d\u2019\")]? (?=[\w\u201c\"(])")
+_SENTENCE_END = re.compile(r"[.!?][\u201c\u201d\u2019»\")]? (?=[\w\u201c\u201e«\"(])")
 _ABBREVIATION = re.compile(
     r"(?:\b(?:approx|appr|ca|cf|dr|prof|mr|mrs|ms|st|no|nr|vs|incl|excl|fig|art|etc|"
-    r"mio|bn|inc|ltd|co|jan|feb|aug|sept?|oct|nov|dec|al|[^\W\d])|(?:^| )\d{1,2})\Z",
+    r"mio|bn|inc|ltd|co|jan|feb|aug|sept?|oct|nov|dec|al|[^\W\d]))\Z",
     re.IGNORECASE,
 )
+# "3. Oktober" and "1. Plan" continue, but "rose to 65. The" does not.
+_ORDINAL = re.compile(r"(?<!\b(?:to|of))(?<!\bover)(?:^| )\d{1,2}\Z")
 _DANGLING = re.compile(
     "a|an|the|and|or|but|of|to|for|with|by|from|than|that|which|because"
     "|into|between|their|our|its|is|are|was|were|has|have"
 )
 _LINK = re.compile(r"(?:https?://|www\.)\S", re.IGNORECASE)
 _FILE_NAME = re.compile(r"\.(?:docx?|pdf|pptx?|xlsx?|eml|txt)\Z", re.IGNORECASE)
-# Frequent words by language (ISO 639-1); those that are also English are left out.
+# Frequent words by language (ISO 639-1).
 _FREQUENT = {
     "en": "the and of to for with is are was were that by from has have their in on it",
-    "de": "der das und ist für mit von den ein eine wir werden nicht auf im zu sich",
-    "fr": "le la les des et est pour une dans du avec nous sont sur aux qui de un",
-    "es": "el la los las y es para una con del que por se en de un",
-    "it": "il la di che è per una con del della gli sono nel delle un e le",
+    "de": "der die das und ist für mit von den ein eine wir werden nicht auf im zu "
+    "sich in was dem des einen einem einer sind wird wurde wurden hat haben kann können "
+    "muss müssen soll sollen sollten auch aber oder als bei nach aus durch über um "
+    "zum zur vom seit noch nur sehr mehr dass wenn wie es sie diese dieser dieses "
+    "alle keine ohne unsere viele dabei damit jetzt bereits deutlich",
+    "fr": "le la les des et est pour une dans du avec nous sont sur aux qui de un "
+    "on ont été ce cette ces au pas que leur",
+    "es": "el la los las y es para una con del que por se en de un han más este esta",
+    "it": "il la di che è per una con del della gli sono nel delle un e le in dei più",
     "pt": "os uma para com não são dos das que foi em de um da e",
-    "nl": "het een van en voor zijn wordt niet op de te worden bij naar",
+    "nl": "het een van en voor zijn wordt niet op de te worden bij naar in is was "
+    "dat deze ook heeft hebben",
     "da": "og af til er med på det som en ikke har der fra et",
     "no": "og av til er med på det som en ikke har fra et å",
     "sv": "och av till är med på det som en inte har för att ett",
@@ -56,10 +65,8 @@ _FREQUENT = {
     "hr": "je u na se za su koji od da sa",
     "sl": "je v na se za ki od da ter z",
 }
-_LANGUAGES_OF: dict[str, list[str]] = {}
-for _code, _words in _FREQUENT.items():
-    for _word in _words.split():
-        _LANGUAGES_OF.setdefault(_word, []).append(_code)
+_VOCABULARIES = {code: set(words.split()) for code, words in _FREQUENT.items()}
+_ALL_FREQUENT = set[str]().union(*_VOCABULARIES.values())
 _SAMPLE_LENGTH = 600
 _MIN_HITS = 2
 _MIN_WORDS = 4
@@ -80,6 +87,61 @@ NUMBER_WORDS |= {
 SPELLED_NUMBER = "|".join(sorted(NUMBER_WORDS, key=len, reverse=True)).replace(
     "-", "[- ]"
 )
+_STEM_LENGTH = 5
+_ENDING = re.compile(r"(?<=...)(?:ies|ings?|ed|es|[esy])$")
+_COMMON_WORDS = re.compile(
+    r".{1,3}|about|after|also|been|before|between|both|each|from|have|into|more|most|"
+    r"only|other|over|since|than|that|their|them|there|these|they|this|under|were|"
+    r"what|when|where|which|while|will|with|would|years?|health|euro\w*|digital|"
+    r"main|different|further|such|first|some|around|nearly|almost|every|within|"
+    rf"across|cent|percent|hundred|thousand|[mb]illion|{SPELLED_NUMBER}"
+)
+PAST_TENSE = (
+    r"\w+[^\We]ed|agreed|was|were|had|fell|rose|went|took|began|grew|made|met|held|ran|"
+    r"cut|paid|spent|brought|got|gave|saw|won|built|sent|came"
+)
+_FUTURE = (
+    r"\b(?:will|shall|(?:plans?|intends?|aims?|expects?|hopes?|wants?) to"
+    r"|(?:is|are) (?:planned|planning|scheduled|expected|due|going to))\b"
+)
+_WHEN = (
+    r"\b(?:in|by|for|during|until|before|from|throughout) "
+    r"(?:(?:the )?(?:\w+ ){1,2}of |(?!the )\w+[ -])?20\d\d\b"
+)
+# A verb in the past takes the year for itself: "will extend what began in 2022".
+_SAME_TENSE = rf"(?:(?!(?<!\bbe )(?<!\ba )(?<!\ban )\b(?:{PAST_TENSE})\b)[^;]){{0,200}}"
+_PLAN = re.compile(
+    rf"^{_SAME_TENSE}{_WHEN}{_SAME_TENSE}{_FUTURE}|{_FUTURE}{_SAME_TENSE}{_WHEN}",
+    re.IGNORECASE,
+)
+_YEAR = re.compile(r"\b20\d\d\b")
+_EMPHASIS = str.maketrans("", "", "*_")
+
+
+def stems(text: str) -> set[str]:
+    """Return the stems of a text's significant words."""
+    return set(map(_stem, _WORD.findall(text.casefold()))) - {""}
+
+
+@lru_cache(maxsize=8192)
+def _stem(word: str) -> str:
+    return "" if _COMMON_WORDS.fullmatch(word) else _ENDING.sub("", word)[:_STEM_LENGTH]
+
+
+def outdated_plans(text: str, this_year: int) -> list[str]:
+    """Return the sentences that announce something for a year that has passed."""
+    lines = (line for line in text.split("\n") if _YEAR.search(line))
+    return [
+        sentence
+        for sentence in _plain_sentences(lines)
+        if max(map(int, _YEAR.findall(sentence)), default=this_year) < this_year
+        and _PLAN.search(sentence)
+    ]
+
+
+def _plain_sentences(lines: Iterable[str]) -> Iterator[str]:
+    for line in lines:
+        yield from sentences(line.translate(_EMPHASIS))
 
 
 def is_answer(text: str) -> bool:
@@ -111,7 +173,9 @@ def sentences(text: str) -> list[str]:
     start = 0
     for end in _SENTENCE_END.finditer(text):
         before = text[max(start, end.start() - 12) : end.start()]
-        is_short_form = end[0][0] == "." and _ABBREVIATION.search(before)
+        is_short_form = end[0][0] == "." and (
+            _ABBREVIATION.search(before) or _ORDINAL.search(before)
+        )
         if not is_short_form and not text[end.end()].islower():
             result.append(text[start : end.end() - 1])
             start = end.end()
@@ -133,8 +197,7 @@ def is_link(title: str) -> bool:
 
 def foreign_sentences(text: str, language: str) -> list[str]:
     """Return the sentences that are clearly in another language."""
-    lines = text.split("\n")
-    all_sentences = (sentence for line in lines for sentence in sentences(line))
+    all_sentences = _plain_sentences(text.split("\n"))
     return [sentence for sentence in all_sentences if is_foreign(sentence, language)]
 
 
@@ -148,12 +211,21 @@ def is_foreign(text: str, language: str) -> bool:
         return True
     # Skip capitalised words after the first: they are names ("La Paz") or acronyms.
     common = [words[0].lower(), *(word for word in words[1:] if word.islower())]
-    hits = Counter(code for word in common for code in _LANGUAGES_OF.get(word, ()))
-    own_hits = hits.pop(language, 0)
-    other_hits = max(hits.values(), default=0)
+    own = _VOCABULARIES[language]
+    foreign = [word for word in common if word in _ALL_FREQUENT and word not in own]
+    other = _likeliest_vocabulary(foreign)
+    other_hits = len(other.intersection(foreign))
+    # A word of both languages, such as "in", counts for neither.
+    own_hits = sum(word in own and word not in other for word in common)
     if other_hits >= _MIN_HITS and other_hits > 2 * own_hits:
         return True
     # Finnish, Estonian or Hungarian have few short words, but many accents.
     accented = sum(not word.isascii() for word in common)
     is_english = language == "en" and len(words) >= _MIN_WORDS
     return is_english and not own_hits and accented + other_hits >= _MIN_HITS
+
+
+def _likeliest_vocabulary(words: list[str]) -> set[str]:
+    if not words:
+        return set()
+    return max(_VOCABULARIES.values(), key=lambda known: len(known.intersection(words)))

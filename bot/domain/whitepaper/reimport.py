@@ -7,10 +7,11 @@ from typing import Annotated, NamedTuple, Self
 
 from bot.domain.common.records import EnumField
 from bot.domain.recommendations.amendments import ChangeKind
+from bot.domain.whitepaper import models
 from bot.domain.whitepaper.models import TITLE_PAGE, Section
 from bot.domain.whitepaper.outline_changes import OutlineChange
 
-UNPLACED = "unplaced"
+UNPLACED = models.UNPLACED
 # Earlier releases put this before the unplaced text at the end of a stored upload.
 UNPLACED_MARK = "<!-- unplaced -->"
 _SECTION = "sec-"

@@ -96,6 +96,9 @@ def test_practice_problems_are_found(changes, problem):
         ("Visits fell by 13% (P-1).", PaperProblem.WRONG_FIGURE),
         ("P-1 says “nobody has to travel”.", PaperProblem.WRONG_QUOTATION),
         ("Phone 030 1234567 for more.", PaperProblem.CONTACT_DETAILS),
+        ("In 2020 the group will meet buyers.", PaperProblem.OUTDATED_PLAN),
+        ("A guide will be published by June 2020.", PaperProblem.OUTDATED_PLAN),
+        ("A survey is planned for the end of 2020.", PaperProblem.OUTDATED_PLAN),
         ("See Recommendation 2.", PaperProblem.FIXED_NUMBER),
         (
             "Good.\n\nNous avons testé la solution dans les hôpitaux.",
@@ -113,11 +116,63 @@ def test_section_text_problems_are_found(body, problem):
         "Write to office@example.org.",
         "It serves 10 000 000 people under grant 101095654.",
         "It ran in the last period (2014-2020).",
+        "In 2021 the group will meet buyers.",
+        "From 2020 to 2023 the group will grow.",
+        "Founded in 2019, the group will grow.",
+        "We will repeat the survey carried out in 2019.",
+        "Each gown is washed 75 times.",
+        "Patients die in transit, and few die in bed.",
         "It follows Recommendation 2019/243.",
     ],
 )
 def test_harmless_numbers_and_the_papers_contact_pass(body):
     assert problems(finished_snapshot(body)) == []
+
+
+@pytest.mark.parametrize(
+    "sentence",
+    [
+        "Die Ergebnisse wurden in drei Kliniken bestätigt.",
+        "*Diese Lösung spart Zeit und Geld.*",
+        "„Krankenhäuser müssen mehr in Schulungen investieren.“",
+    ],
+)
+def test_german_sentence_in_an_english_paragraph_is_found(sentence):
+    english = "It is one of the best ways to care for the people that are over 65."
+    body = f"{english} {sentence} {english}"
+
+    assert problems(finished_snapshot(body)) == [PaperProblem.FOREIGN_SENTENCE]
+
+
+def with_section(snapshot, section):
+    sections = (*snapshot.paper.sections, section)
+    return replace(snapshot, paper=replace(snapshot.paper, sections=sections))
+
+
+def test_emptied_unplaced_text_need_not_be_written():
+    section = make_section("unplaced", body="")
+
+    assert problems(with_section(finished_snapshot(), section)) == []
+
+
+@pytest.mark.parametrize(
+    ("body", "details"),
+    [
+        ("Three practices show how.", []),
+        ("Three of the five practices show how.", []),
+        ("Four practices show how.", ["“Four practices”, but the theme has 3"]),
+        ("This paper has three practices.", ["“three practices”, but the paper has 5"]),
+    ],
+)
+def test_count_in_a_theme_is_compared_with_the_theme(body, details):
+    practices = tuple(
+        themed_practice(number, themes=(theme,))
+        for number, theme in enumerate(["t1", "t1", "t1", "t2", "t2"], start=1)
+    )
+    section = make_section("theme-t1", body=body)
+    snapshot = with_section(finished_snapshot(practices=practices), section)
+
+    assert [item.detail for item in check(assemble(snapshot, as_of=AS_OF))] == details
 
 
 def test_findings_are_sorted_by_importance():

@@ -5,6 +5,9 @@ from hypothesis import given
 from hypothesis import strategies as st
 
 from bot.domain.whitepaper.claims import Source, mismatches
+from bot.domain.whitepaper.figures import figures_in
+
+from support import figure_sets
 
 WARDS = (
     "Since 2023, 4 hospitals open their wards to start-ups for 12 weeks.",
@@ -16,7 +19,13 @@ SENSORS = (
     "Falls went down 53 %. Readmissions fell from 22% to 19%.",
     "17 of 20 homes kept them. The nurses say that the nights are calmer now.",
 )
+CATHETERS = (
+    "The LoopCath scheme started in 2025.",
+    "In 2026 it reprocessed 5,200 catheters.",
+    "It saved EUR 310,000. Packaging waste fell from 41% to 24%.",
+)
 SOURCES = {
+    "P-6": Source("P-6", "A second life", CATHETERS, origin="Freiburg", country="DE"),
     "P-1": Source("P-1", "A ward for testing", WARDS),
     "P-2": Source("P-2", "Sensor floors", SENSORS),
     "R-1": Source(
@@ -53,6 +62,14 @@ def found(text):
         "P-1 crosses the “valley of death”.",
         "See “A ward for testing” and P-2.",
         "P-9 reached 77 people.",
+        "Freiburg reprocessed about 5,000 catheters. It saved €0.3m.",
+        "Launched in 2025, LoopCath reprocessed 5.200 catheters.",
+        "Freiburg aims to reprocess 8,000 catheters.",
+        "Freiburg has 12,000 inhabitants aged 80.",
+        "Packaging is 30% of all waste.",
+        "Sweden reprocessed 9,000 catheters.",
+        "Freiburg did well. The NHS spent £400,000.",
+        "A nurse in Freiburg said “we would never go back”.",
     ],
 )
 def test_true_statement_raises_no_alarm(text):
@@ -63,6 +80,14 @@ def test_true_statement_raises_no_alarm(text):
     ("text", "wrong"),
     [
         ("Falls went down 35% (P-2).", "35%"),
+        ("Freiburg reprocessed 52,000 catheters.", "52,000 catheters"),
+        ("LoopCath handled seven thousand.", "seven thousand"),
+        ("The German scheme saved €500,000.", "500,000"),
+        ("Waste went from 41% to 14%.", "14%"),
+        ("Packaging waste fell to 41%.", "41%"),
+        ("It reprocessed 5,200 catheters in 2025 (P-6).", "2025"),
+        ("Freiburg did well. It also gained €500,000.", "500,000"),
+        ("P-2 cut falls by 53%, while Freiburg cut waste to 19%.", "19%"),
         ("Sensors are in 14,000 apartments (P-2).", "14,000 apartments"),
         ("Seven municipalities took part (P-2).", "Seven municipalities took"),
         ("P-1 involves 12 hospitals.", "12 hospitals"),
@@ -83,6 +108,42 @@ def test_true_statement_raises_no_alarm(text):
 )
 def test_false_statement_is_found(text, wrong):
     assert found(text) == [wrong]
+
+
+def test_finding_has_the_sentence_of_the_practice():
+    (mismatch,) = mismatches("Freiburg reprocessed 52,000 catheters.", SOURCES)
+
+    assert (mismatch.cited, mismatch.original) == (("P-6",), CATHETERS[1])
+
+
+@pytest.mark.parametrize(
+    ("text", "values"),
+    [
+        ("five thousand two hundred and sixty-one", [5261]),
+        ("a hundred and ten or two dozen", [110, 24]),
+        ("half a million or two and a half million", [500_000, 2_500_000]),
+        ("three quarters, a fifth, half, 9 out of 10", [75, 20, 50, 90]),
+        ("a third hospital in the first half of the year", []),
+    ],
+)
+def test_numbers_in_words_are_read(text, values):
+    assert [figure.value for figure in figures_in(text)] == values
+
+
+@pytest.mark.parametrize(
+    ("name", "missed"),
+    [
+        ("hospitals", ["80"]),
+        ("care", ["50 000"]),
+        ("skills", ["Sixty"]),
+        ("data", []),
+        ("ageing", []),
+        ("companies", []),
+        ("prevention", ["seventeen"]),
+    ],
+)
+def test_false_figures_in_an_introduction_are_found(name, missed):
+    assert figure_sets.score(name) == (missed, [])
 
 
 @given(st.text(alphabet='P-12 .,%“”"|\n0km€to\u0663\u00a0', max_size=60))

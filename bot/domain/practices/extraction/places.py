@@ -65,7 +65,7 @@ def find(title: str, sections: Sequence[TextSection]) -> tuple[str | None, str |
         *labelled_values(sections, "region"),
         *labelled_values(sections, "place"),
     ][:_MAX_NAME_WORDS]
-    stated = {code for line in labelled for code in _countries(line)}
+    stated = {code for line in labelled for code in countries_in(line)}
     if len(stated) > 1:
         return None, None
     parts = sentences.split(as_text(sections)[:_SEARCH_LIMIT])
@@ -100,7 +100,13 @@ def _winner(votes: Iterable[tuple[str, float]], lead: int = 2) -> str | None:
     )
 
 
-def _countries(line: str) -> set[str]:
+def is_country_word(word: str) -> bool:
+    """Whether a word is a country's name or adjective."""
+    return country_names.is_country(word) or bool(_adjectives().fullmatch(fold(word)))
+
+
+def countries_in(line: str) -> set[str]:
+    """Return the codes of the countries mentioned by name, adjective or place."""
     if country_names.is_country(line):
         return {*country_names.find_codes(line)}
     return {mention.country for mention in _mentions(line, 1)}

@@ -15,7 +15,7 @@ from bot.domain.common.permissions import Role
 from bot.domain.group.models import Sig
 from bot.domain.whitepaper import SectionMode, SectionState
 from bot.domain.whitepaper.outline import DEFAULT_SECTIONS, OutlineTemplate
-from bot.services.whitepaper import outline, sections
+from bot.services.whitepaper import outline, publishing, sections
 from storage.group import members, sigs
 from storage.whitepaper import papers as whitepaper
 from storage.whitepaper import sections as section_rows
@@ -241,6 +241,22 @@ def test_stale_settings_are_rejected(group):
             version=stored.version,
             values=settings_form(stored, title="Two"),
         )
+
+
+def test_drafts_await_agreement_only_if_the_group_agrees_sections(group):
+    def waiting():
+        readiness = group.do(publishing.status, "chair")
+        return [stored.section.key for stored in readiness.not_agreed]
+
+    write(group, "analysis")
+    write(group, "introduction")
+    assert waiting() == []
+
+    set_state(group, "analysis", SectionState.IN_REVIEW)
+    assert waiting() == ["analysis"]
+
+    set_state(group, "analysis", SectionState.AGREED)
+    assert waiting() == ["introduction"]
 
 
 def test_editing_agreed_section_reopens_review(group):
