@@ -225,6 +225,10 @@ _CLAIMED_COUNT = (
 )
 # "one practice a year" or "two clusters merged" rarely refer to the whole paper.
 _MIN_CLAIMED_COUNT = 3
+_CHANGE_VERB = re.compile(
+    r"\b(?:adds|added|drops|dropped|(?:revis|updat|chang|remov)e[sd]) "
+    r"(?:\w+ \w+ and )?$"
+)
 _MEETING_VERB = re.compile(r"\b(?:met|meets?|convened|together)\b")
 
 
@@ -291,7 +295,7 @@ def _contradictions(section: Section, paper: Document) -> Iterator[Gap]:
         opening = body[body.rfind(".", 0, match.start()) + 1 : match.start()].lower()
         allowed = _paper_counts(noun, opening, paper.counts)
         group = None if _is_about_the_paper(opening) else themes.get(section.key)
-        if group:
+        if group and allowed:
             allowed = _theme_counts(noun, group, allowed)
         if allowed and number >= _MIN_CLAIMED_COUNT and number not in allowed:
             yield Gap(
@@ -318,6 +322,8 @@ def _paper_counts(noun: str, opening: str, counts: PaperCounts) -> list[int]:
     """Return the numbers that are right for the whole paper, or none if unknown."""
     if noun == "times" and not _MEETING_VERB.search(opening):
         return []  # "each gown is washed 75 times"
+    if _CHANGE_VERB.search(opening):
+        return []  # "this edition adds three practices"
     actual = {
         "times": counts.meetings_held,
         "meetings": counts.meetings_held,

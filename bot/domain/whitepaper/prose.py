@@ -40,10 +40,10 @@ _FILE_NAME = re.compile(r"\.(?:docx?|pdf|pptx?|xlsx?|eml|txt)\Z", re.IGNORECASE)
 _FREQUENT = {
     "en": "the and of to for with is are was were that by from has have their in on it",
     "de": "der die das und ist für mit von den ein eine wir werden nicht auf im zu "
-    "sich in was dem des einen einem einer sind wird wurde wurden hat haben kann können "
+    "sich in was dem des einen einem einer sind wird wurde wurden hat haben kann "
     "muss müssen soll sollen sollten auch aber oder als bei nach aus durch über um "
     "zum zur vom seit noch nur sehr mehr dass wenn wie es sie diese dieser dieses "
-    "alle keine ohne unsere viele dabei damit jetzt bereits deutlich",
+    "alle keine ohne unsere viele dabei damit jetzt bereits deutlich können",
     "fr": "le la les des et est pour une dans du avec nous sont sur aux qui de un "
     "on ont été ce cette ces au pas que leur",
     "es": "el la los las y es para una con del que por se en de un han más este esta",
@@ -135,7 +135,7 @@ def outdated_plans(text: str, this_year: int) -> list[str]:
         sentence
         for sentence in _plain_sentences(lines)
         if max(map(int, _YEAR.findall(sentence)), default=this_year) < this_year
-        and _PLAN.search(sentence)
+        and _PLAN.search(sentence[:_SAMPLE_LENGTH])
     ]
 
 

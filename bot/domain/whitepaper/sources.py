@@ -29,6 +29,8 @@ _GENERIC_NAME = re.compile(
 # A word that one in five practices use, such as "patients", identifies none of them.
 _MAX_SHARE = 0.2
 _ALWAYS_RARE = 3
+# Figures are compared in pairs, which would take minutes for a pasted row of data.
+_MAX_FIGURES = 30
 
 
 @dataclass(frozen=True)
@@ -45,7 +47,7 @@ class Statement:
     @cached_property
     def figures(self) -> list[Figure]:
         """Its figures, in order."""
-        return figures_in(self.text)
+        return figures_in(self.text)[:_MAX_FIGURES]
 
 
 @dataclass(frozen=True)

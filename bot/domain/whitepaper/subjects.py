@@ -16,7 +16,8 @@ _REFERS_BACK = re.compile(
     re.IGNORECASE,
 )
 _PAST_TENSE = re.compile(rf"(?<!\bis )(?<!\bare )\b(?:{prose.PAST_TENSE})\b")
-_OTHER_NAME = re.compile(r" (?![A-Z]{3} ?\d)[A-Z]")
+# Not "EUR 500", "AI" or "SMEs".
+_OTHER_NAME = re.compile(r" (?![A-Z]{3} ?\d|[A-Z]{2}\b|[A-Z]+s\b)[A-Z]")
 _MIN_OVERLAP = 2
 # Reading a practice's figures is the slow part, so only the likeliest are read.
 _MAX_CANDIDATES = 5
@@ -82,9 +83,11 @@ def mentioned_in(
 
 def _continued(text: str, previous: Mapping[str, Link]) -> dict[str, Link]:
     """Return the previous sentence's subjects, as far as this one continues it."""
-    is_same_story = _PAST_TENSE.search(text) and not _OTHER_NAME.search(text)
-    if not is_same_story and not _REFERS_BACK.match(text):
-        return dict.fromkeys(previous, Link.SETTING)
+    if not _REFERS_BACK.match(text):
+        if _OTHER_NAME.search(text):
+            return {}
+        if not _PAST_TENSE.search(text):
+            return dict.fromkeys(previous, Link.SETTING)
     return {
         ref: Link.NAME if link >= Link.NAME else Link.PRONOUN
         for ref, link in previous.items()

@@ -120,6 +120,7 @@ def test_section_text_problems_are_found(body, problem):
         "From 2020 to 2023 the group will grow.",
         "Founded in 2019, the group will grow.",
         "We will repeat the survey carried out in 2019.",
+        "This edition adds three practices and four recommendations.",
         "Each gown is washed 75 times.",
         "Patients die in transit, and few die in bed.",
         "It follows Recommendation 2019/243.",

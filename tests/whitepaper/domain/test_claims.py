@@ -110,6 +110,10 @@ def test_false_statement_is_found(text, wrong):
     assert found(text) == [wrong]
 
 
+def test_pasted_row_of_data_is_checked_only_at_its_start():
+    assert len(found("P-1: " + " x ".join(map(str, range(3000, 6000))))) == 30
+
+
 def test_finding_has_the_sentence_of_the_practice():
     (mismatch,) = mismatches("Freiburg reprocessed 52,000 catheters.", SOURCES)
 
