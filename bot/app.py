@@ -19,6 +19,7 @@ from bot.domain.common.errors import ConvenorError, NotSavedError
 from bot.domain.common.outbox import LATE
 from bot.embeddings.model import search_model
 from bot.features import registry
+from bot.intents import classifier
 from bot.jobs.clocks import ClockGuard
 from bot.jobs.maintenance import MaintenanceJobs
 from bot.jobs.periodic import PeriodicJobs
@@ -212,6 +213,7 @@ class Convenor:
             logger.warning("The channels could not be checked: %s", error)
 
     def _warm_up(self) -> None:
+        classifier.model()
         with suppress(ConvenorError):  # the first form will load it instead
             practices.warm_duplicate_cache(self.deps.db)
 

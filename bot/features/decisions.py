@@ -21,7 +21,7 @@ _COMMANDS = (
         intents=(
             IntentSpec(
                 Effect.CHANGES,
-                "Record the decision “{text}”",
+                "{deciding} “{subject}”",
                 arguments="{text}",
                 name="/decision …",
             ),

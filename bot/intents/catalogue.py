@@ -86,6 +86,8 @@ INTERCHANGEABLE = (
     {"/whitepaper coverage", "/sig pending practices"},
     {"/sig pending", "/sig pending practices"},
     {"/practice search …", "/sig contacts …"},
+    {"/sig recap", "/meeting minutes"},
+    {"/sig members", "/sig clusters", "/sig clusters show"},
     {WAITING, "/action mine"},
     {WAITING, "/practice review"},
     {GREETING, THANKS, GOODBYE},

@@ -17,7 +17,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from bot.domain.common.folding import fold
-from bot.intents.slots import REFERENCE, URL, word_class
+from bot.intents.slots import REFERENCE, URL, find_country, word_class
 
 HERE = Path(__file__).parent
 MODEL_FILE = HERE / "learned.gz"
@@ -89,6 +89,14 @@ def words_of(sentence: str) -> list[str]:
     return [normalise(token[0]) for token in tokens]
 
 
+@lru_cache(maxsize=65536)
+def _stem(word: str) -> str:
+    """Return a word's class or else its first letters; all countries are alike."""
+    if find_country(word):
+        return "<country>"
+    return word_class(word) or word[:_STEM]
+
+
 def features(words: Sequence[str]) -> dict[str, float]:
     """Return the classifier's features: words, stems, bigrams and word fragments."""
     values: dict[str, float] = {}
@@ -96,7 +104,7 @@ def features(words: Sequence[str]) -> dict[str, float]:
         padded = f"_{word}_"
         for start in range(len(word) - 1 if len(word) > _STEM else 0):
             values[f"~{padded[start : start + _STEM]}"] = _FRAGMENT_VALUE
-    stems = [word_class(word) or word[:_STEM] for word in words if word != ","]
+    stems = [_stem(word) for word in words if word != ","]
     bigrams = map(" ".join, pairwise(["^", *stems, "$"]))
     return values | dict.fromkeys([*words, *(f"{s}*" for s in stems), *bigrams], 1.0)
 

@@ -57,6 +57,8 @@ _REPLIES = {
     "maybe": "Reply “maybe” to",
     "substitute": "Send a substitute to",
 }
+# If the request names a cluster, its profile answers better than these lists.
+_DIRECTORIES = ("/sig members", "/sig clusters")
 _CALL_FOR_PRACTICES = re.compile(
     r"^(?:(?:their|some|good|best) )*(?:practices|examples|cases) (?:about|on|of) "
 )
@@ -89,7 +91,8 @@ class Context:
 
     ``due_dates`` are those of the action items that the request mentions.
     ``own_actions`` and ``managed_actions`` are the titles, by reference, of the user's
-    open actions and of all others that they may mark as done.
+    open actions and of all others that they may mark as done. ``other_actions`` are
+    those that they can only see or take on.
     """
 
     today: date
@@ -100,6 +103,7 @@ class Context:
     due_dates: Mapping[str, date] = field(default_factory=dict)
     own_actions: Mapping[str, str] = field(default_factory=dict)
     managed_actions: Mapping[str, str] = field(default_factory=dict)
+    other_actions: Mapping[str, str] = field(default_factory=dict)
 
 
 def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str, Slots]:
@@ -118,10 +122,14 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
     is_of_meeting = intent.name == "/decision list" and _ONE_MEETING.search(english)
     if "{M}" in intent.line or is_of_meeting:
         values |= _meeting_slots(intent, english, values, context)
+    if intent.name == "/decision …":
+        values |= _decision_slots(line, values["text"])
     if "{cluster}" in intent.line:
         values["cluster"] = _cluster(line, context) or (
             "" if slots.find_country(line) else values.get("text", "")
         )
+    if intent.name in _DIRECTORIES:
+        values["cluster"] = _cluster(line, context)
     if intent.name.endswith(" supersede") and len(references) > 1:
         order = -1 if slots.keyword("reversed", slots.REFERENCE.split(line)[1]) else 1
         old, values["successor"] = references[:2][::order]
@@ -188,6 +196,8 @@ def _narrow_intent(intent: Intent, values: Slots) -> str:
         return _narrow_list(name, values)
     if name == "/meeting rsvp" and values["reply"] and "meeting_day" in values:
         return "/meeting reply"
+    if name in _DIRECTORIES and values["cluster"]:
+        return "/sig clusters show"
     if name == "/sig pause" and values.get("when"):
         return "/sig pause until"
     if name == "/meeting cancel" and "unmatched" in values:
@@ -229,9 +239,11 @@ def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
         values["text"] = _CALL_FOR_PRACTICES.sub("practices about ", values["text"])
     if intent.name == "/action …":
         # In "remind me to ...", the owner comes just before the task.
-        before = re.findall(r"\w+", line.partition(text)[0]) if text else []
+        opening = line.partition(text)[0] if text else ""
+        before = re.findall(r"\w+", opening)
         if owner := slots.keyword("owner", " ".join(before[-4:])):
             values["text"] = f"{owner}: {values['text']}"
+        values["text"] += _leading_deadline(opening, text)
     mention = MENTION.search(line)
     sections = (
         name for name, words in _SECTIONS.items() if re.match(words, folding.fold(text))
@@ -246,6 +258,25 @@ def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
         "year": next(iter(re.findall(r"\b20\d\d\b", line)), ""),
         "editions": " ".join(re.findall(r"\b\d+\.\d+\b", line)[:2]),
     }
+
+
+def _decision_slots(line: str, text: str) -> Slots:
+    """Tell a request for a written vote from a decision that has been taken."""
+    method = slots.keyword("method", line.replace(text or "\0", " "))
+    return {
+        "deciding": "Start a written vote on" if method else "Record the decision",
+        "subject": text,
+        "text": f"{method} {text}",
+    }
+
+
+def _leading_deadline(opening: str, task: str) -> str:
+    """Return " by Friday" for "remind me on Friday to", unless the task has a date."""
+    clause = re.split(r"[.,;:!] ", opening)[-1]
+    days = slots.find_dates(slots.in_english(clause))
+    if not days or slots.find_dates(slots.in_english(task)):
+        return ""
+    return f" by {days[-1][0].replace('end ', 'end of ')}"
 
 
 def _time_slots(

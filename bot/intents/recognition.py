@@ -29,6 +29,10 @@ _MAX_LENGTH = 300
 # The probability above which an intent is acted on, and above which it is offered.
 _ACT_THRESHOLD = {Effect.READS: 0.55, Effect.CHANGES: 0.6, Effect.DESTROYS: 0.8}
 _OFFER_THRESHOLD = {Effect.READS: 0.05, Effect.CHANGES: 0.2, Effect.DESTROYS: 0.5}
+# A wrong answer that only shows something costs no more than a question back.
+_GUESS_THRESHOLD = 0.35
+# These need no confirmation, but would be alarming as a wrong answer.
+_NEVER_GUESSED = frozenset({"/sig leave", "/sig pause", "/sig privacy"})
 # Only where a request follows it.
 _SALUTATION = re.compile(
     r"^(?:@convenor[,:]?|(?:dear|sehr geehrte|liebe|ch[eè]re?s?|estimad|gentil|beste"
@@ -53,7 +57,8 @@ _FROM_MEETING = re.compile(
 )
 _LOOSE_REFERENCE = r"(?<![\w/=-])([PMADR]){}0*([1-9]\d{{0,8}})\b(?![:.]\d)"
 _SPELLED_REFERENCE = re.compile(
-    r"\b(practice|action|decision|recommendation) (?:number |no\.? ?|#)?(\d{1,3})"
+    r"\b(practi[cs]e|action|decision|recc?omm?[ea]ndation)"
+    r" (?:number |no\.? ?|#)?(\d{1,3})"
     r"(?=[ ?.!]*$| (?:is|done|to|please)\b)",
     re.IGNORECASE,
 )
@@ -61,15 +66,16 @@ _SHORT_REQUEST = 4
 _CLAUSE_END = re.compile(r"(?<=\?) |[.!,;] ")
 # Higher than for a whole request, because the other clauses are ignored.
 _CLAUSE_THRESHOLD = 0.8
-# The words that decide most requests, and so are worth correcting.
-_KEYWORDS = (
-    *("meeting", "minutes", "agenda", "decision", "decisions", "decided", "decide"),
-    *("practice", "practices", "recommendation", "recommendations", "whitepaper"),
-    *("actions", "cluster", "clusters", "members", "deadline", "deadlines", "survey"),
-    *("waiting", "pending", "overdue", "reminders", "calendar", "attend", "schedule"),
-)
 _DONE_BY_TITLE = "/action done …"
-_MISTAKEN_FOR_DONE = frozenset({"/meeting end", "/action mine", WAITING, OFF_TOPIC})
+_BY_TITLE = (
+    *("/action done", "/action show", "/action take", "/action due"),
+    *("/action assign", "/action block", "/action start"),
+)
+# What a request about an action is taken for when it has no reference.
+_MAY_NAME_ACTION = (
+    *(_DONE_BY_TITLE, "/action mine", "/action list", "/sig deadlines"),
+    *("/meeting end", WAITING, OFF_TOPIC),
+)
 # On its own, such a word does not say what the question is about.
 _QUESTION_WORD = re.compile(
     r"wh(?:en|ere|o|at|y|ich)|how|wann|wer|was|wie|wo|wanneer|wat|waar|[cq]uando?"
@@ -105,11 +111,13 @@ class Choice(NamedTuple):
 class Recognition(NamedTuple):
     """The intent of a request and its command, if it has one.
 
-    If the intent is ``UNCLEAR``, the choices are the nearest ones.
+    If the intent is ``UNCLEAR``, the choices are the nearest ones, and ``guess`` is
+    the first one's intent if that is worth answering for want of anything better.
     """
 
     intent: str
     choices: Sequence[Choice] = ()
+    guess: str = ""
 
     @property
     def is_sure(self) -> bool:
@@ -135,28 +143,40 @@ def recognise(
         catalogue = catalogue._replace(commands={command: catalogue.commands[command]})
     line = _SALUTATION.sub("", line)
     recognition = _classify(line, catalogue, context)
-    if context is None or REFERENCE.search(line):
-        return recognition
-    return _finished_action(line, recognition, catalogue, context) or recognition
+    if context and not REFERENCE.search(line):
+        recognition = (
+            _named_action(line, recognition, catalogue, context) or recognition
+        )
+    if recognition.guess:
+        return Recognition(recognition.guess, recognition.choices[:1])
+    return recognition
 
 
-def _finished_action(
+def _named_action(
     line: str, recognition: Recognition, catalogue: Catalogue, context: Context
 ) -> Recognition | None:
-    """Recognise a report that an action, named by its title, has been done."""
+    """Recognise a request about an action that it names by its title."""
     own = find_named(line, context.own_actions)
-    named = own or find_named(line, context.managed_actions)
-    if named is None or line.endswith("?") or _REFUSAL.search(line):
+    finishable = own or find_named(line, context.managed_actions)
+    named = finishable or find_named(line, context.other_actions)
+    if named is None:
         return None
-    if recognition.intent != _DONE_BY_TITLE:
-        # With its reference in place of its title, the wording may be clearer.
-        if recognition.is_sure and recognition.intent not in _MISTAKEN_FOR_DONE:
-            return None
-        if _classify(named.line, catalogue, context).intent != "/action done":
-            return None
-    invocation = Invocation("/action", f"done {named.ref}", asks_first=True)
-    label = f"Mark {named.ref} (“{named.title}”) as done"
-    return Recognition("/action done", [Choice(invocation, label)])
+    if recognition.is_sure and recognition.intent not in _MAY_NAME_ACTION:
+        return None
+    # With its reference in place of its title, the wording is clearer.
+    is_done = recognition.intent == _DONE_BY_TITLE
+    name = (
+        "/action done" if is_done else _classify(named.line, catalogue, context).intent
+    )
+    is_report = not line.endswith("?") and not _REFUSAL.search(line)
+    if name == "/action done" and not (finishable and is_report):
+        name = "/action show"
+    if name not in _BY_TITLE or (named.is_vague and name != "/action done"):
+        return None
+    request = named.ref if name == "/action done" else named.line
+    choice = _choice(name, request, catalogue, context)
+    label = choice.label.replace(named.ref, f"{named.ref} (“{named.title}”)", 1)
+    return Recognition(name, [choice._replace(label=label)])
 
 
 def _classify(line: str, catalogue: Catalogue, context: Context | None) -> Recognition:
@@ -184,7 +204,8 @@ def _classify(line: str, catalogue: Catalogue, context: Context | None) -> Recog
     best = predictions[0]
     if best.intent == OTHER_LANGUAGE or _is_foreign(line, words):
         return Recognition(OTHER_LANGUAGE)
-    if _QUESTION_WORD.fullmatch(" ".join(words).removesuffix(" ?")):
+    is_bare = _QUESTION_WORD.fullmatch(" ".join(words).removesuffix(" ?"))
+    if is_bare:
         predictions = [p for p in predictions if not p.intent.endswith("…")]
     elif _is_likely(predictions, intents) and _is_familiar(
         line, intents.get(best.intent)
@@ -196,16 +217,49 @@ def _classify(line: str, catalogue: Catalogue, context: Context | None) -> Recog
         )
     if not any(word in classifier.model().vocabulary for word in words):
         return Recognition(UNCLEAR)
-    return Recognition(UNCLEAR, _nearest_choices(predictions, line, catalogue, context))
+    choices = _nearest_choices(predictions, line, catalogue, context)
+    is_harmless = choices and not choices[0].invocation.asks_first
+    is_fair = is_harmless and not is_bare and _is_fair_guess(predictions, line, intents)
+    return Recognition(UNCLEAR, choices, guess=best.intent if is_fair else "")
+
+
+def _is_fair_guess(
+    predictions: Sequence[Prediction], line: str, intents: Mapping[str, Intent]
+) -> bool:
+    """Whether the best intent only shows something, and is fairly probable."""
+    best, second, *_ = predictions
+    intent = intents.get(best.intent)
+    return (
+        intent is not None
+        and intent.effect is Effect.READS
+        and intent.name not in _NEVER_GUESSED
+        and best.probability > _GUESS_THRESHOLD
+        and (second.intent != OFF_TOPIC or best.probability > 3 * second.probability)
+        and _is_familiar(line, intent)
+    )
 
 
 def _words_of(text: str) -> list[str]:
-    """Return the classifier's words, with mistyped keywords corrected."""
-    vocabulary = classifier.model().vocabulary
+    """Return the classifier's words, with typing mistakes corrected."""
+    model = classifier.model()
     return [
-        word if word in vocabulary else corrected(word, _KEYWORDS)
+        word
+        if word in model.vocabulary or word in model.foreign
+        else corrected(word, _keywords(word[:1]))
         for word in classifier.words_of(text)
     ]
+
+
+@lru_cache(maxsize=64)
+def _keywords(initial: str) -> list[str]:
+    """Return the words that the classifier relies on, the most influential first."""
+    model = classifier.model()
+    influence = {
+        word: sum(abs(weight) for _, weight in model.weights[word])
+        for word in model.vocabulary
+        if word.startswith(initial) and word in model.weights
+    }
+    return sorted(influence, key=lambda word: (-influence[word], word))
 
 
 def _predict(

@@ -137,20 +137,26 @@ _KEYWORDS = {
     # The first value that matches wins.
     "reply": _table("""
 : who whos whom how_many quorum wer wie_viele qui combien quien* cuant* chi ^wie kto
+  : ^(am|did|have)_i ^how
  : ^(is|are|will|does|has)(?=_(?!i_|be_|not_|attend|join|come|miss|skip|it_|try))
 substitute: instead replac* stand_in substitut* my_place deputy vertr[ei]t* remplac*
+substitute  : represents?
 substitute : sustitu* mio_posto sostitu* vervang* mijn_plaats zastap* zastep*
 maybe: maybe perhaps might not_sure probably vielleicht peut-etre quizas? tal_vez forse
-maybe : misschien moze
+maybe : misschien moze try_to
 no: no(?!_problem) not cant cannot wont unable miss skip decline out off absen* nicht
+no    : dont_count
 no : nein absage* fehle pas non assente salto niet verhinderd afmelden afwezig af nie
 yes: yes me_(in|up|down) there attend* com(e|ing) join* participat* accept confirm* ja
 yes : dabei komme teil oui viens serai present* si ire voy asistire conmigo saro vengo
 yes  : partecip* conferm* erbij bij kom aanwezig deel mee bede przyjde wezme potwierdzam
+yes   : assist count_on_me (ok|fine|works|good)_for_me is_(ok|fine) register presence
+no   : impossible (am|im)_ill sick clash conflict trip travel* holidays? vacation busy
 no  : sorry apolog* excuse* unfortunately leider siento helaas niestety
 """),
     "overdue": _table("""
 overdue: overdue late behind past_due uberfallig* retard atrasad* vencid* ritardo
+overdue  : delay*
 overdue : scadut* te_laat achter* over_tijd zalegl* przeterminowan* po_terminie opozni*
 """),
     "format": _table("""
@@ -178,6 +184,11 @@ everyone: *
     "owner": _table("""
 all: everyone everybody all each every tous alle todos tutti iedereen wszystkich
 me: me my myself i_(will|ll|must|promised) moi mich recuerdame ricordami mi
+"""),
+    "method": _table("""
+: decided agreed voted adopted approved rejected result
+written vote: written_(vote|procedure) vote_(by|in|per)_(writing|e?-?mail) to_the_vote
+written vote : (open|start|launch)_a_vote
 """),
     "earlier": _table("""
 earlier: earlier before forward sooner fruher vorzieh* vorverleg* plus_tot avance*

@@ -16,11 +16,15 @@ _MIN_SHARE = 1 / 3
 
 
 class NamedAction(NamedTuple):
-    """An action item, and the request with its reference in place of its title."""
+    """An action item, and the request with its reference in place of its title.
+
+    ``is_vague`` says that they have only one word in common.
+    """
 
     ref: str
     title: str
     line: str
+    is_vague: bool = False
 
 
 def find_named(line: str, titles: Mapping[str, str]) -> NamedAction | None:
@@ -35,8 +39,9 @@ def find_named(line: str, titles: Mapping[str, str]) -> NamedAction | None:
     best = [ref for ref, score in scores.items() if score == max(scores.values())]
     if len(best) != 1:
         return None
-    title = titles[best[0]]
-    return NamedAction(best[0], title, _with_reference(line, title, best[0]))
+    (ref,) = best
+    reworded = _with_reference(line, titles[ref], ref)
+    return NamedAction(ref, titles[ref], reworded, is_vague=scores[ref] == 1)
 
 
 def _with_reference(line: str, title: str, ref: str) -> str:

@@ -17,14 +17,15 @@ from bot.slack.router import Request
 
 
 def with_open_actions(request: Request, context: Context) -> Context:
-    """Add the titles of the open actions that the caller can mark as done."""
+    """Add the titles of the open actions that the caller can see."""
     clock = request.deps.clock
     if not request.caller.may(clock, Permission.WORK_ACTION):
         return context
     own = _titles(request, is_mine=True)
-    may_manage = request.caller.may(clock, Permission.MANAGE_ACTIONS)
-    others = _titles(request, is_mine=False) if may_manage else {}
-    return replace(context, own_actions=own, managed_actions=others)
+    others = _titles(request, is_mine=False)
+    if request.caller.may(clock, Permission.MANAGE_ACTIONS):
+        return replace(context, own_actions=own, managed_actions=others)
+    return replace(context, own_actions=own, other_actions=others)
 
 
 def _titles(request: Request, *, is_mine: bool) -> dict[str, str]:

@@ -36,6 +36,9 @@ COURTESY = 0.03
 FILLER = 0.07
 SYNONYM = 0.25
 TYPO = 0.03
+OMISSION = 0.15
+# Words that hurried and non-native writers of English leave out.
+OFTEN_OMITTED = frozenset({"a", "an", "the", "do", "does"})
 TOPIC_WEIGHT = 15
 SMALLEST_WEIGHT = 5
 SMALLEST_ERROR = 0.005
@@ -81,18 +84,26 @@ def fillers(language, position):
 
 
 def reword(text, language, rng):
-    """Return the text with a few synonyms and typing mistakes."""
+    """Return the text with a few synonyms, omissions and typing mistakes."""
     words = text.split()
     for index, word in enumerate(words):
         chance = rng.random()
         alternatives = synonyms(language).get(word.lower())
         if alternatives and chance > 1 - SYNONYM:
             words[index] = rng.choice(alternatives)
+        elif chance < OMISSION and language == "english" and word in OFTEN_OMITTED:
+            words[index] = ""
         elif chance < TYPO and len(word) > 4 and word.isalpha():
             at = rng.randrange(1, len(word) - 1)
             typo = rng.choice((word[at], word[at + 1], word[at + 1] + word[at]))
             words[index] = word[:at] + typo + word[at + 2 :]
     return " ".join(words)
+
+
+def _is_topic(intent, before):
+    """Whether any topic could fill a slot: tasks and stories are not topics."""
+    is_story = intent == "/practice new" and not before
+    return intent != "/action …" and not is_story
 
 
 def variations(data, rng):
@@ -105,7 +116,7 @@ def variations(data, rng):
     for intent, language, before, slot, _ in data:
         if intent in {GREETING, THANKS}:
             pools[intent, language].append(before)
-        elif slot and intent not in {"/action …", "/sig ask"}:
+        elif slot and intent != "/sig ask" and _is_topic(intent, before):
             pools["topic", language].append(slot)
 
     for language in VARIATIONS:
@@ -117,7 +128,7 @@ def variations(data, rng):
     for _ in range(EPOCHS):
         rng.shuffle(data)
         for intent, language, before, slot, after in data:
-            swap = 0.5 if slot and intent != "/action …" else 0
+            swap = 0.5 if slot and _is_topic(intent, before) else 0
             is_request = intent in INTENTS or intent in {OFF_TOPIC, UNCLEAR, WAITING}
             opening, closing = (
                 sometimes(pools[courtesy, language], COURTESY * is_request)

@@ -216,6 +216,7 @@ CONTEXT = Context(
         "A-8": "Invite speakers for the spring workshop",
     },
     managed_actions={"A-9": "Send the newsletter", "A-10": "Plan the spring workshop"},
+    other_actions={"A-11": "Find a venue for the summit"},
 )
 
 
@@ -279,6 +280,16 @@ def outcome(text):
         ("I pressed the wrong button", "undo"),
         ("I finished the reimbursement overview", "/action done A-7"),
         ("the newsletter is done", "/action done A-9"),
+        ("I can take the summit venue", "/action take A-11"),
+        ("the summit venue is done", "/action show A-11"),
+        ("is the reimbursement overview done?", "/action show A-7"),
+        ("ok for me, I will assist", "/meeting rsvp M-5 yes"),
+        ("did I confirm for Tuesday?", "/meeting rsvp M-5"),
+        ("remind me friday to call Eva", "/action me: call Eva by Friday"),
+        ("start a written vote on the logo", "/decision written vote the logo"),
+        ("somebody from Denmark in the group?", "/sig clusters show DanHealth"),
+        ("unsubscibe from notifcations", "/sig pause"),
+        ("recomendation 5", "/whitepaper recommend R-5"),
         ("I finished the budget table", "/action mine"),
         ("I want to step down as chair, Maria Lopez takes over", "/sig handover"),
         ("hand over the chair to <@U123ABC>", "/sig handover <@U123ABC>"),
@@ -349,6 +360,28 @@ def test_missing_one_meeting_is_not_leaving():
 
 def test_asking_not_to_be_removed_is_not_leaving():
     assert outcome("dont remove me from group, I only miss one meeting") != "/sig leave"
+
+
+def test_one_word_of_a_title_does_not_name_the_action():
+    assert "A-11" not in outcome("I can't find my glasses")
+
+
+@pytest.mark.parametrize(
+    ("best", "second", "is_answered"),
+    [
+        ("/sig members", "/sig status", True),
+        ("/sig members", "off topic", False),
+        ("/sig leave", "/sig status", False),
+        ("/meeting move", "/sig status", False),
+    ],
+)
+def test_only_a_harmless_guess_is_answered(best, second, is_answered):
+    predictions = [
+        classifier.Prediction(best, 0.45),
+        classifier.Prediction(second, 0.2),
+    ]
+
+    assert recogniser._is_fair_guess(predictions, "the group", INTENTS) is is_answered
 
 
 def test_choices_have_different_labels():
