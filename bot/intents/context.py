@@ -57,14 +57,16 @@ _REPLIES = {
     "maybe": "Reply “maybe” to",
     "substitute": "Send a substitute to",
 }
-# If the request names a cluster, its profile answers better than these lists.
-_DIRECTORIES = ("/sig members", "/sig clusters")
+# If the request names a cluster, these become its contacts or its profile.
+_DIRECTORIES = ("/sig members", "/sig clusters", "/sig clusters show")
 _CALL_FOR_PRACTICES = re.compile(
     r"^(?:(?:their|some|good|best) )*(?:practices|examples|cases) (?:about|on|of) "
 )
 _VOTE_COUNT = re.compile(
     r"\b\d\d? (?:to \d|(?:votes? )?(?:for|in favour|yes|no|against|abstentions?)\b)"
 )
+# The sentences around a question can hide its topic from the tagger.
+_QUESTION = re.compile(r"([^.!?]+)\?")
 _QUOTED = re.compile(r'["“„«] ?([^"“”«»]+?) ?["”“»]')
 _PREPOSITION = re.compile(r"^(?:about|sobre|sur|über|de(?:i|l|gli|ll[aeo])|su[il]) ")
 # Search ignores only English articles, and would look for these.
@@ -128,8 +130,11 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
         values["cluster"] = _cluster(line, context) or (
             "" if slots.find_country(line) else values.get("text", "")
         )
-    if intent.name in _DIRECTORIES:
-        values["cluster"] = _cluster(line, context)
+    if intent.name in _DIRECTORIES and (cluster := _cluster(line, context)):
+        name = (
+            "/sig contacts …" if slots.keyword("people", line) else "/sig clusters show"
+        )
+        return name, {"cluster": cluster, "text": cluster}
     if intent.name.endswith(" supersede") and len(references) > 1:
         order = -1 if slots.keyword("reversed", slots.REFERENCE.split(line)[1]) else 1
         old, values["successor"] = references[:2][::order]
@@ -141,6 +146,8 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
 def _free_text(intent: Intent, line: str) -> str:
     """Return the tagged text, or the quotation that it is part of."""
     text = classifier.tag(line, intent.name, is_required=intent.needs_text)
+    if not text and intent.name in _SEARCHES and (question := _QUESTION.search(line)):
+        text = classifier.tag(question[1], intent.name, is_required=False)
     if "search" in intent.name:
         text = _PREPOSITION.sub("", text)
     if intent.name in {"/sig contacts …", *_SEARCHES}:
@@ -196,8 +203,6 @@ def _narrow_intent(intent: Intent, values: Slots) -> str:
         return _narrow_list(name, values)
     if name == "/meeting rsvp" and values["reply"] and "meeting_day" in values:
         return "/meeting reply"
-    if name in _DIRECTORIES and values["cluster"]:
-        return "/sig clusters show"
     if name == "/sig pause" and values.get("when"):
         return "/sig pause until"
     if name == "/meeting cancel" and "unmatched" in values:

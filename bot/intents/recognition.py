@@ -31,6 +31,8 @@ _ACT_THRESHOLD = {Effect.READS: 0.55, Effect.CHANGES: 0.6, Effect.DESTROYS: 0.8}
 _OFFER_THRESHOLD = {Effect.READS: 0.05, Effect.CHANGES: 0.2, Effect.DESTROYS: 0.5}
 # A wrong answer that only shows something costs no more than a question back.
 _GUESS_THRESHOLD = 0.35
+# It must also be this many times as probable as the next intent.
+_GUESS_LEAD = 2.5
 # These need no confirmation, but would be alarming as a wrong answer.
 _NEVER_GUESSED = frozenset({"/sig leave", "/sig pause", "/sig privacy"})
 # Only where a request follows it.
@@ -226,15 +228,15 @@ def _classify(line: str, catalogue: Catalogue, context: Context | None) -> Recog
 def _is_fair_guess(
     predictions: Sequence[Prediction], line: str, intents: Mapping[str, Intent]
 ) -> bool:
-    """Whether the best intent only shows something, and is fairly probable."""
-    best, second, *_ = predictions
+    """Whether the best intent only shows something, and is clearly ahead."""
+    best, second, *_ = _pooled(predictions)
     intent = intents.get(best.intent)
     return (
         intent is not None
         and intent.effect is Effect.READS
         and intent.name not in _NEVER_GUESSED
         and best.probability > _GUESS_THRESHOLD
-        and (second.intent != OFF_TOPIC or best.probability > 3 * second.probability)
+        and best.probability > _GUESS_LEAD * second.probability
         and _is_familiar(line, intent)
     )
 
@@ -296,14 +298,18 @@ def _is_likely(
     predictions: Sequence[Prediction], intents: Mapping[str, Intent]
 ) -> bool:
     """Whether the best intent is probable enough, with any that would do as well."""
-    best, *others = predictions
+    best, *_ = _pooled(predictions)
     intent = intents.get(best.intent)
-    probability = best.probability
-    if others:
-        pair = {best.intent, others[0].intent}
-        if any(pair <= group for group in INTERCHANGEABLE):
-            probability += others[0].probability
-    return probability > _ACT_THRESHOLD[intent.effect if intent else Effect.READS]
+    return best.probability > _ACT_THRESHOLD[intent.effect if intent else Effect.READS]
+
+
+def _pooled(predictions: Sequence[Prediction]) -> Sequence[Prediction]:
+    """Count the second intent towards the best one, if either would do."""
+    pair = {p.intent for p in predictions[:2]}
+    if not any(pair <= group for group in INTERCHANGEABLE):
+        return predictions
+    probability = sum(p.probability for p in predictions[:2])
+    return [Prediction(predictions[0].intent, probability), *predictions[2:]]
 
 
 def with_references(line: str) -> str:

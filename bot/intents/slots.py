@@ -185,6 +185,10 @@ everyone: *
 all: everyone everybody all each every tous alle todos tutti iedereen wszystkich
 me: me my myself i_(will|ll|must|promised) moi mich recuerdame ricordami mi
 """),
+    "people": _table("""
+yes: who whom contact* kontakt* person* people (some|any)(one|body) reach e?mail
+yes : manager represent* ansprech* wer qui quien chi kto
+"""),
     "method": _table("""
 : decided agreed voted adopted approved rejected result
 written vote: written_(vote|procedure) vote_(by|in|per)_(writing|e?-?mail) to_the_vote

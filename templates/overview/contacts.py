@@ -24,6 +24,8 @@ def listing(sig: Sig, topic: str, clusters: Sequence[ClusterContacts]) -> Post:
     subject = f"to contact about “{mrkdwn(topic)}”"
     if not clusters:
         return paragraph(f"I found no cluster {subject}.", search)
+    if clusters[0].cluster.name == topic:
+        return paragraph(_entry(clusters[0]))
     head = f"I found *{count(len(clusters), 'cluster')}* {subject}."
     if len(clusters) > _MAX_CLUSTERS:
         head += f" Here are the first {_MAX_CLUSTERS}."

@@ -22,7 +22,7 @@ def find(
     """Return the clusters that work on a topic, those with most practices first.
 
     The contacts come from the member list, so they don't reveal who wrote a practice
-    or posted an offer.
+    or posted an offer. A cluster's name as the topic finds only that cluster.
     """
     roster = members.list_members(db, clock, caller)
     people = [entry.member for entry in roster.entries if entry.member.is_active]
@@ -33,8 +33,10 @@ def find(
         for entry in list_offers(db, clock, caller, offer_filter=OfferFilter.OFFERS)
         if is_about(f"{entry.offer.theme_label} {entry.offer.text}", query)
     ]
+    register = clusters.list_clusters(db, clock, caller).clusters
+    named = [cluster for cluster in register if cluster.name == topic]
     found = []
-    for cluster in clusters.list_clusters(db, clock, caller).clusters:
+    for cluster in named or register:
         contacts = ClusterContacts(
             cluster=cluster,
             people=[p for p in people if p.membership.cluster_id == cluster.id],
@@ -43,7 +45,7 @@ def find(
             priorities=[p for p in cluster.s3_priorities if is_about(p, query)],
         )
         is_relevant = contacts.practices or contacts.offers or contacts.priorities
-        if is_relevant and not is_former(cluster):
+        if (named or is_relevant) and not is_former(cluster):
             found.append(contacts)
     return sorted(found, key=lambda contacts: -len(contacts.practices))
 

@@ -40,6 +40,8 @@ def test_topic_leads_to_clusters_and_their_people(database, member):
     assert "nurse-led" not in text  # a request, not an offer
     assert "P-5" not in text  # personalised medicine
     assert "no cluster" in answer("quantum hospitals")
+    name = "Connected-health cluster, Estonia"
+    assert answer(name).endswith("Contact: <@UESTONIA>")
 
 
 def test_guest_gets_no_contacts(database, member):

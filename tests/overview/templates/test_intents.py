@@ -287,7 +287,8 @@ def outcome(text):
         ("did I confirm for Tuesday?", "/meeting rsvp M-5"),
         ("remind me friday to call Eva", "/action me: call Eva by Friday"),
         ("start a written vote on the logo", "/decision written vote the logo"),
-        ("somebody from Denmark in the group?", "/sig clusters show DanHealth"),
+        ("contact person of danish cluster?", "/sig contacts DanHealth"),
+        ("tell me about the Danish cluster", "/sig clusters show DanHealth"),
         ("unsubscibe from notifcations", "/sig pause"),
         ("recomendation 5", "/whitepaper recommend R-5"),
         ("I finished the budget table", "/action mine"),
@@ -369,16 +370,16 @@ def test_one_word_of_a_title_does_not_name_the_action():
 @pytest.mark.parametrize(
     ("best", "second", "is_answered"),
     [
-        ("/sig members", "/sig status", True),
-        ("/sig members", "off topic", False),
-        ("/sig leave", "/sig status", False),
-        ("/meeting move", "/sig status", False),
+        ("/sig members", 0.1, True),
+        ("/sig members", 0.3, False),
+        ("/sig leave", 0.1, False),
+        ("/meeting move", 0.1, False),
     ],
 )
 def test_only_a_harmless_guess_is_answered(best, second, is_answered):
     predictions = [
         classifier.Prediction(best, 0.45),
-        classifier.Prediction(second, 0.2),
+        classifier.Prediction("off topic", second),
     ]
 
     assert recogniser._is_fair_guess(predictions, "the group", INTENTS) is is_answered
