@@ -27,7 +27,7 @@ from bot.intents.titles import find_named
 
 _MAX_LENGTH = 300
 # The probability above which an intent is acted on, and above which it is offered.
-_ACT_THRESHOLD = {Effect.READS: 0.55, Effect.CHANGES: 0.6, Effect.DESTROYS: 0.8}
+_ACT_THRESHOLD = {Effect.READS: 0.6, Effect.CHANGES: 0.6, Effect.DESTROYS: 0.8}
 _OFFER_THRESHOLD = {Effect.READS: 0.05, Effect.CHANGES: 0.2, Effect.DESTROYS: 0.5}
 # A wrong answer that only shows something costs no more than a question back.
 _GUESS_THRESHOLD = 0.35

@@ -41,7 +41,7 @@ def test_topic_leads_to_clusters_and_their_people(database, member):
     assert "P-5" not in text  # personalised medicine
     assert "no cluster" in answer("quantum hospitals")
     name = "Connected-health cluster, Estonia"
-    assert answer(name).endswith("Contact: <@UESTONIA>")
+    assert answer(name).startswith(f"*{name}*\nContact: <@UESTONIA>")
 
 
 def test_guest_gets_no_contacts(database, member):
