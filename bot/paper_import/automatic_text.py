@@ -7,11 +7,15 @@ from datetime import date
 
 from bot.domain.common.diff import changed_ranges, pair_paragraphs
 from bot.domain.common.merging import merge
-from bot.domain.whitepaper import Snapshot, assemble
+from bot.domain.whitepaper import Snapshot, assemble, summary_edits
+from bot.domain.whitepaper.editions import editions_before
+from bot.domain.whitepaper.models import SUMMARY
 from bot.domain.whitepaper.reimport import GeneratedEdit
+from bot.domain.whitepaper.sections import FORM_LIMIT
 from bot.paper_import.sections import SectionText
+from templates.common.text import utf16_length
+from templates.whitepaper.documents import summaries
 from templates.whitepaper.documents.plain_text import plain_line
-from templates.whitepaper.documents.summaries import default_texts
 
 _TOKEN = re.compile(r"\w+|\S")
 _Replacements = set[tuple[str, str]]
@@ -23,7 +27,8 @@ def with_current_facts(
     """Bring the edited lines of automatic texts up to date.
 
     A line stays automatic if its edits only repeat those to the records' ``passages``,
-    as after Replace All. Any other is merged with what it would say today.
+    as after Replace All. Any other in a theme's introduction is merged with what it
+    would say today.
     """
     edited = [t for t in texts if t.is_automatic and t.edited != t.region.body]
     if not edited:
@@ -31,13 +36,60 @@ def with_current_facts(
     in_records = _Replacements()
     for passage in passages:
         in_records |= _replacements(passage.before, passage.after)
-    today = default_texts(assemble(snapshot, as_of=date.max))
+    today = summaries.default_texts(assemble(snapshot, as_of=date.max))
     return [
         _updated(text, today.get(text.region.key, ""), in_records)
         if text in edited
         else text
         for text in texts
     ]
+
+
+def with_current_summary(
+    text: SectionText, snapshot: Snapshot, version: str
+) -> SectionText:
+    """Return an edited summary as if the edits had been made in today's draft.
+
+    Otherwise, what was added since draft ``version`` would count as deleted.
+    """
+    base = text.region.body
+    if text.region.key != SUMMARY or text.edited == base or not base.strip():
+        return text
+    paper = assemble(snapshot, as_of=date.max)
+    before = paper.summary_edits
+    if version:
+        earlier = editions_before(snapshot.editions, version)
+        versions = {"", *(edition.version for edition in earlier)}
+        before = replace(
+            before, is_news_outdated=paper.previous_version not in versions
+        )
+    after = summary_edits.after_edit(before, shown=base, saved=text.edited)
+    if before.is_news_outdated:
+        after = after.with_outdated_news()
+    if before.deleted is None:
+        after = replace(after, deleted=None)
+    return replace(
+        text,
+        region=replace(text.region, body=summaries.refreshed(paper, base, before)),
+        edited=summaries.refreshed(paper, text.edited, after),
+        printed=summaries.printed_summary(paper),
+    )
+
+
+def summary_to_save(
+    snapshot: Snapshot, body: str, *, is_from_form: bool
+) -> tuple[str, set[str]]:
+    """Return an edit of today's summary as it is stored, and what to remember of it."""
+    paper = assemble(snapshot, as_of=date.max)
+    section = paper.summary_section
+    stored = (section.body or "") if section else ""
+    shown = summaries.printed_summary(paper)
+    if is_from_form and utf16_length(shown) > FORM_LIMIT:
+        shown = stored
+    if body == stored and body != shown:
+        body += "\n"  # deleting only what was added automatically is a revision too
+    entries = summary_edits.new_entries(paper, stored=stored, shown=shown, saved=body)
+    return body, entries | summaries.new_checksums(paper)
 
 
 def _updated(text: SectionText, today: str, in_records: _Replacements) -> SectionText:
@@ -47,7 +99,7 @@ def _updated(text: SectionText, today: str, in_records: _Replacements) -> Sectio
         own = _replacements(old, new)
         if own and own <= in_records:
             updated[new] = old
-        elif not old.startswith("- "):  # an item may have given way to another record's
+        elif text.region.key != SUMMARY:
             updated[new] = merge(old, current.get(old, old), new) or new
     lines = (updated.get(line, line) for line in text.edited.split("\n"))
     return replace(text, edited="\n".join(lines))

@@ -139,6 +139,7 @@ def _plan(
         themes=themes,
         purpose=section_texts.purpose_blocks(base.parts, purposes),
         is_exact=is_exact,
+        version=incoming.version,
     )
     plan = texts.plan()
     plan = replace(plan, losses=(*plan.losses, *changed_levels(base, found)))

@@ -29,13 +29,17 @@ class DividedText(NamedTuple):
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class SectionText:
-    """A section's text in the draft and in the file; ``section`` is None if removed."""
+    """A section's text in the draft and in the file; ``section`` is None if removed.
+
+    ``printed`` is what a draft would show today, if the others are as up to date.
+    """
 
     region: Region
     edited: str
     section: Section | None
     is_new: bool = False
     printed_title: str = ""
+    printed: str = ""
 
     @property
     def is_automatic(self) -> bool:
@@ -48,6 +52,8 @@ class SectionText:
         """The text now. The draft may show more: a default text, or live lines."""
         if self.section is None:
             return self.region.body
+        if self.printed:
+            return self.printed
         stored = self.section.body or ""
         is_same = self.is_automatic or short_sha(stored) == self.region.sha
         return self.region.body if is_same else stored

@@ -18,7 +18,7 @@ from bot.domain.whitepaper.reimport import (
 )
 from bot.paper_import import sections as section_texts
 from bot.paper_import import structure
-from bot.paper_import.automatic_text import with_current_facts
+from bot.paper_import.automatic_text import with_current_facts, with_current_summary
 from bot.paper_import.markdown_files import (
     MarkdownFile,
 )
@@ -44,6 +44,7 @@ class TextPlanner:
     themes: Sequence[Theme]
     purpose: Sequence[Block]
     is_exact: bool
+    version: str = ""
     written: dict[str, SectionText] = field(default_factory=dict)
     _passages: list[GeneratedEdit] = field(default_factory=list)
     _unplaced: list[str] = field(default_factory=list)
@@ -67,6 +68,8 @@ class TextPlanner:
         unseen = (s for s in sections.values() if s.has_words and s.key not in seen)
         texts += map(section_texts.unseen_text, unseen)
         texts = with_current_facts(texts, self._passages, self.versions.shortened)
+        snapshot = self.versions.snapshot
+        texts = [with_current_summary(t, snapshot, self.version) for t in texts]
         # An empty section always shows its default text, and the check says so.
         texts = [t for t in texts if t.edited.strip() or not t.region.has_default_text]
         stored = sections[UNPLACED].body if UNPLACED in sections else ""

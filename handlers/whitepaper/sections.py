@@ -236,9 +236,9 @@ def _default_text(request: Request, section: Section) -> str:
     remember_automatic_text(request, paper)
     if not section.has_words:
         return summaries.default_texts(paper).get(section.key, "")
-    if paper.written_text(section) == section.body:
-        return ""
     text = summaries.printed_text(paper, section)
+    if text == paper.written_text(section) == section.body:
+        return ""
     return text if utf16_length(text) <= FORM_LIMIT else ""
 
 

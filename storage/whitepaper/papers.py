@@ -27,6 +27,7 @@ from storage.practices import records as practice_rows
 from storage.tables import SectionRow, WhitePaperRow
 from storage.whitepaper import credit as credit_rows
 from storage.whitepaper import editions as edition_rows
+from storage.whitepaper import redacted_editions
 from storage.whitepaper import sections as section_rows
 
 
@@ -38,6 +39,7 @@ def snapshot(session: Session, sig_id: int, *, with_pictures: bool = True) -> Sn
     """
     sig = sig_rows.get(session, sig_id)
     parties = directory(session, sig_id)
+    editions = edition_rows.all_editions(session, sig_id)
     snapshot = Snapshot(
         group_name=sig.name,
         objectives=sig.objectives,
@@ -59,7 +61,8 @@ def snapshot(session: Session, sig_id: int, *, with_pictures: bool = True) -> Sn
             if entry.meeting_id is None
         ),
         sources=cluster_rows.sources(session, sig_id),
-        editions=edition_rows.all_editions(session, sig_id),
+        editions=editions,
+        redacted=redacted_editions.all_texts(session, sig_id, editions),
         offers=matching_rows.offers(session, sig_id),
         schemes=funding_rows.ROWS.all(session, sig_id),
         successions=succession_rows.all_successions(session, sig_id),

@@ -4,9 +4,10 @@ A published edition never changes, so a file made from it is compared with the c
 Like an exported draft, the copy is a row of ``paper_import``, where erasure redacts it.
 """
 
+from collections.abc import Sequence
 from dataclasses import replace
 
-from sqlmodel import Session
+from sqlmodel import Session, select
 
 from bot.domain.common.privacy import PersonIdentifiers
 from bot.domain.whitepaper import Edition, EditionState
@@ -35,6 +36,18 @@ def as_redacted(session: Session, sig_id: int, edition: Edition) -> Edition:
     return replace(
         edition, markdown=_text(session, sig_id, edition) or edition.markdown
     )
+
+
+def all_texts(
+    session: Session, sig_id: int, editions: Sequence[Edition]
+) -> dict[str, str]:
+    """Return the texts of the group's copies, by version."""
+    if all(edition.state is EditionState.DRAFT for edition in editions):
+        return {}
+    query = select(PaperImportRow.name, PaperImportRow.text).where(
+        PaperImportRow.sig_id == sig_id, PaperImportRow.preview == REDACTED_COPY
+    )
+    return dict(session.exec(query).all())
 
 
 def _text(session: Session, sig_id: int, edition: Edition) -> str:

@@ -55,6 +55,8 @@ from bot.domain.whitepaper.selection import (
     printable,
     submitted_by,
 )
+from bot.domain.whitepaper.summary_edits import stored_edits
+from bot.domain.whitepaper.whats_new import whats_new
 
 _ROLES = {"chair": "the chair", "secretariat": "the secretariat"}
 _ANNEX_LETTER = re.compile(r"Annex ([A-Y])\b", re.IGNORECASE)
@@ -122,15 +124,16 @@ def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
         chair=chairing_cluster(snapshot),
         has_default_title=is_default,
         automatic_text=known_checksums(paper, snapshot.editions),
+        whats_new=whats_new(snapshot, attributed),
     )
+    document = replace(document, summary_edits=stored_edits(snapshot, document))
     return _with_gaps(_in_reading_order(document, snapshot), snapshot)
 
 
 def _in_reading_order(document: Document, snapshot: Snapshot) -> Document:
     """Let the register, and so the publications made from it, follow the paper."""
     boxes = tuple(box for group in document.themes for box in group.boxes)
-    refs = {record.ref for record in boxes}
-    refs |= {item.ref for item in snapshot.printed_recommendations}
+    refs = document.refs
     order = tuple(ref for ref in snapshot.paper.order if ref in refs)
     document = replace(document, order=order)
     if snapshot.paper.is_published:

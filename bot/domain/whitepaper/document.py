@@ -21,9 +21,10 @@ from bot.domain.practices.repeats import is_result_repeated
 from bot.domain.recommendations import Recommendation
 from bot.domain.whitepaper.arrangement import RecordOrder
 from bot.domain.whitepaper.credit import CreditRole
-from bot.domain.whitepaper.live_text import written_part
+from bot.domain.whitepaper.live_text import SummaryEdits, refresh, written_part
 from bot.domain.whitepaper.models import SUMMARY, Section, SectionMode, opening_key
 from bot.domain.whitepaper.numbering import Numbering
+from bot.domain.whitepaper.whats_new import WhatsNew
 
 # A handful of recommendations reads best as one list.
 _MAX_UNGROUPED = 4
@@ -349,7 +350,7 @@ class Document:
     images by file name.
     ``automatic_text`` holds the checksums of the automatic summaries. ``numbering`` is
     empty unless the paper is published. ``order`` is the stored order of the printed
-    records, which need not list them all.
+    records, which need not list them all. ``whats_new`` is None in a first edition.
     """
 
     title: str
@@ -386,6 +387,24 @@ class Document:
     automatic_text: frozenset[str] = frozenset()
     numbering: Numbering = field(default_factory=Numbering)
     order: tuple[str, ...] = ()
+    whats_new: WhatsNew | None = None
+    summary_edits: SummaryEdits = field(default_factory=SummaryEdits)
+
+    @property
+    def previous_version(self) -> str:
+        """The number of the last publication, if there is one."""
+        return self.whats_new.version if self.whats_new else ""
+
+    @property
+    def refs(self) -> set[str]:
+        """The references of the printed practices and recommendations."""
+        practices = {box.ref for box in self.register}
+        return practices | {item.ref for item in self.recommendations}
+
+    @property
+    def summary_section(self) -> Section | None:
+        """The summary, if the outline has one."""
+        return next((part for part in self.sections if part.key == SUMMARY), None)
 
     @property
     def groups_recommendations(self) -> bool:
@@ -404,9 +423,18 @@ class Document:
     def written_text(self, section: Section) -> str:
         """Return a section's text without the lines that are kept up to date."""
         body = section.body or ""
-        if section.key == SUMMARY:
-            return written_part(body, self.automatic_text)
-        return body
+        if section.key != SUMMARY:
+            return body
+        known = self.automatic_text
+        kept = refresh(
+            body,
+            known,
+            automatic="",
+            lines=(),
+            edits=self.summary_edits,
+            printed=self.refs,
+        )
+        return written_part(kept, known)
 
     @property
     def printed_themes(self) -> list[ThemeGroup]:

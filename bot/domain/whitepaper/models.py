@@ -1,7 +1,7 @@
 """The paper's own records, and the snapshot that a document is built from."""
 
-from collections.abc import Sequence
-from dataclasses import dataclass
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
 from datetime import date, datetime
 from enum import StrEnum
 from functools import cached_property
@@ -158,7 +158,10 @@ class Paper:
     """The paper's title page details and its ordered sections.
 
     ``automatic_text`` holds checksums, separated by spaces, of the automatic summaries
-    that editors have been shown (see ``live_text.py``). ``accent`` is a colour's name
+    that editors have been shown (see ``live_text.py``), and what they deleted (see
+    ``summary_edits.py``).
+
+    ``accent`` is a colour's name
     or code, as typed. ``order`` and ``left_out`` hold references such as ``P-3`` and
     ``R-2``: the order in which records are printed, and those that are not printed
     although they could be.
@@ -227,6 +230,7 @@ class Snapshot:
     and counts. Lists have a stable order (number, position). ``decisions`` are those
     taken outside meetings. ``pictures`` are the uploaded images to print.
     ``unconfirmed`` are the ids of newcomers' clusters that await the chair's decision.
+    ``redacted`` has, by version, the published texts without names erased since.
     """
 
     group_name: str
@@ -248,6 +252,11 @@ class Snapshot:
     contributors: tuple[Contributor, ...] = ()
     pictures: tuple[Picture, ...] = ()
     unconfirmed: frozenset[int] = frozenset()
+    redacted: Mapping[str, str] = field(default_factory=dict)
+
+    def redacted_text(self, edition: Edition) -> str:
+        """Return an edition's Markdown without the names that were erased since."""
+        return self.redacted.get(edition.version, edition.markdown)
 
     @cached_property
     def lineage(self) -> Lineage:

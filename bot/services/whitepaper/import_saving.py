@@ -21,6 +21,7 @@ from bot.services.whitepaper.import_outline import PaperState
 from bot.services.whitepaper.sections import (
     ensure_paper,
     list_sections,
+    record_edit,
     reorder_sections,
     sections_by_key,
     set_title,
@@ -103,15 +104,18 @@ def save_changes(
         StaleVersionError: A text has changed since it was planned.
     """
     paper_id = ensure_paper(work.session, work.sig)
+    edits = [edit for edit in plan.bodies if edit.is_saved]
+    # First, since the edits were planned against the paper as it is now.
+    bodies = {e.key: record_edit(work, e.key, e.result) for e in edits if not e.chapter}
     _add_sections(work, paper_id, plan)
     import_outline.apply_changes(work, plan.changes, batch=f"import-{upload.id}")
-    edits = [edit for edit in plan.bodies if edit.is_saved]
     ensure_paper(work.session, work.sig, [e.key for e in edits if not e.chapter])
     by_key = {stored.section.key: stored for stored in list_sections(work)}
     source = f"Edited draft {plan.version}:" if plan.version else "Imported from"
     reason = f"{source} {upload.name}"[:REASON_LIMIT]
     for edit in edits:
-        write_revision(work, by_key[edit.key], edit.result, edit.revision, reason)
+        body = bodies.get(edit.key, edit.result)
+        write_revision(work, by_key[edit.key], body, edit.revision, reason)
     if plan.unplaced:
         unplaced = _unplaced_section(work, paper_id)
         text = "\n\n".join(filter(None, [unplaced.body, plan.unplaced]))

@@ -25,6 +25,7 @@ from bot.domain.whitepaper.conflicts import (
     PaperImport,
     UndoneImport,
 )
+from bot.domain.whitepaper.models import SUMMARY
 from bot.domain.whitepaper.outline_changes import (
     Aspect,
     OutlineChange,
@@ -252,7 +253,9 @@ class _Undo:
             is_held = key in versions.locked or key not in versions.stored
             if is_held or not merged.is_clean:
                 self.left.append(section.title)
-            if not is_held and merged.ours.strip() != stored.body.strip():
+            is_same = merged.ours.strip() == stored.body.strip()
+            # A final line break can mark a deletion of the summary's automatic text.
+            if not is_held and (key == SUMMARY or not is_same):
                 write_revision(
                     self._work, stored, merged.ours, section.revision, reason
                 )

@@ -60,6 +60,7 @@ from bot.services.whitepaper.import_saving import NO_KINDS
 from bot.services.whitepaper.sections import (
     ensure_paper,
     list_sections,
+    record_edit,
     write_revision,
 )
 from storage.common.database import Database
@@ -505,6 +506,7 @@ def resolve_conflict(
         with import_saving.added_to_journal(work, view.conflict):
             if view.stored:
                 reason = "Import conflict resolved"
+                body = record_edit(work, view.stored.section.key, body)
                 write_revision(work, view.stored, body, view.revision, reason)
             else:
                 import_records.save_resolution(work, view, resolution, needed=needed)

@@ -21,7 +21,7 @@ from bot.domain.group.models import Sig
 from bot.domain.whitepaper import Section, SectionMode, SectionState
 from bot.domain.whitepaper import outline as outlines
 from bot.domain.whitepaper.coverage import structure_warnings
-from bot.domain.whitepaper.models import opening_key
+from bot.domain.whitepaper.models import SUMMARY, opening_key
 from bot.domain.whitepaper.outline import (
     DEFAULT_SECTIONS,
     OutlineTemplate,
@@ -41,6 +41,7 @@ from bot.domain.whitepaper.sections import (
     may_write,
     require_writable,
 )
+from bot.paper_import.automatic_text import summary_to_save
 from bot.services.group.callers import Caller, require_permission
 from bot.services.group.unit_of_work import (
     P,
@@ -56,6 +57,7 @@ from bot.services.group.unit_of_work import (
 from storage.common.database import Database
 from storage.group import sigs as sig_rows
 from storage.group import themes as theme_rows
+from storage.whitepaper import automatic_text
 from storage.whitepaper import papers as paper_rows
 from storage.whitepaper import sections as section_rows
 
@@ -201,6 +203,19 @@ def write_revision(
     )
 
 
+def record_edit(
+    work: UnitOfWork, key: str, body: str, *, is_from_form: bool = False
+) -> str:
+    """Record what an edit deletes from the printed summary; return the text to save."""
+    if key != SUMMARY or not body.strip():
+        return body
+    paper_id = ensure_paper(work.session, work.sig)
+    snapshot = paper_rows.snapshot(work.session, work.sig.id, with_pictures=False)
+    body, known = summary_to_save(snapshot, body, is_from_form=is_from_form)
+    automatic_text.add(work.session, paper_id, known)
+    return body
+
+
 def is_writer(work: UserUnitOfWork, section: StoredSection) -> bool:
     """Whether the caller may write this section."""
     return work.may(Permission.WRITE_SECTION) and may_write(work.caller.actor, section)
@@ -324,11 +339,14 @@ def save(
 
 
 def _write(
-    work: UserUnitOfWork, section_id: int, text: UnsavedText
+    work: UserUnitOfWork, section_id: int, text: UnsavedText, *, is_edit: bool = True
 ) -> SectionSaveResult:
     before = find(work, section_id)
     _require_writable(work, before)
-    number = write_revision(work, before, text.body, text.base_revision, text.reason)
+    body = text.body
+    if is_edit and text.base_revision == before.section.revision and is_storable(body):
+        body = record_edit(work, before.section.key, body, is_from_form=True)
+    number = write_revision(work, before, body, text.base_revision, text.reason)
     section_rows.delete_unsaved(work.session, section_id, work.caller.person.id)
     stored = find(work, section_id)
     is_new = number != before.section.revision
@@ -408,7 +426,7 @@ def restore(
     old = section_rows.revision(work.session, section_id, number)
     reason = f"Revision {number} restored"
     text = UnsavedText(body=old.body, reason=reason, base_revision=base_revision)
-    return _write(work, section_id, text)
+    return _write(work, section_id, text, is_edit=False)
 
 
 @query(Permission.READ_WHITEPAPER)

@@ -128,6 +128,12 @@ def build_draft(
         # The content has changed since publication, so this is a new draft.
         reopened = replace(snapshot, paper=replace(paper, status=DRAFTING))
         return build_draft(reopened, as_of=as_of, custom=custom, draw=draw)
+    if newest and is_changed and is_being_published:
+        # An unchanged paper differs only in having nothing new to report.
+        again = replace(snapshot, paper=replace(paper, version=newest.version))
+        write_again = _writer(assemble(again, as_of=as_of), custom)
+        if digest(write_again(BLANK)) == newest.fingerprint:
+            return build_draft(again, as_of=as_of, custom=custom, draw=draw)
     new_stamp = stamp(snapshot.editions, fingerprint, first=paper.version, as_of=as_of)
     text = write(new_stamp)
     pictures = (
@@ -135,7 +141,7 @@ def build_draft(
         *(picture for picture in snapshot.pictures if picture.name in text),
     )
     summary = (
-        compare_editions(newest.markdown, text).summary
+        compare_editions(snapshot.redacted_text(newest), text).summary
         if newest
         else _first_summary(document)
     )

@@ -10,6 +10,7 @@ import re
 import traceback
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
+from dataclasses import replace
 from datetime import date
 from functools import cache
 from pathlib import Path
@@ -108,21 +109,21 @@ def markdown_writer(
             else name in _STAMPED
         )
     }
-    rendered = {
-        key: _render_template(name, custom, paper=document)
-        for key, name in names.items()
-        if key not in stamped
-    }
-
     texts = summaries.default_texts(document) | {
         section.key: summaries.printed_text(document, section)
         for section in document.sections
         if section.has_words
     }
+    paper = _with_printed_summary(document, texts[SUMMARY])
+    rendered = {
+        key: _render_template(name, custom, paper=paper)
+        for key, name in names.items()
+        if key not in stamped
+    }
 
     def write(stamp: Stamp) -> str:
         parts = {
-            key: _render_template(names[key], custom, paper=document, stamp=stamp)
+            key: _render_template(names[key], custom, paper=paper, stamp=stamp)
             for key in stamped
         }
         body = "\n\n".join(layout.sections(document, rendered | parts, texts))
@@ -130,6 +131,18 @@ def markdown_writer(
         return f"{head}\n\n{document.numbering.apply(body)}\n"
 
     return write
+
+
+def _with_printed_summary(document: Document, text: str) -> Document:
+    """Let templates see which recommendations the summary names, other than as news."""
+    body = text.replace(document.summary_edits.news_in(text), "")
+    sections = tuple(
+        replace(section, body=body)
+        if section.key == SUMMARY and section.has_words
+        else section
+        for section in document.sections
+    )
+    return replace(document, sections=sections)
 
 
 def front_matter(document: Document, stamp: Stamp, **extra: str) -> str:

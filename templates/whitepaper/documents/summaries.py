@@ -5,12 +5,13 @@ count, a name or a quotation. ``live_text.py`` recognises the summary's lines by
 wording.
 """
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from bot.domain.recommendations import Recommendation
 from bot.domain.whitepaper import Document, highlights, live_text, prose
 from bot.domain.whitepaper.document import CaseBox, ThemeGroup
 from bot.domain.whitepaper.highlights import MAX_QUOTE_LENGTH, QuotedResult
+from bot.domain.whitepaper.live_text import SummaryEdits
 from bot.domain.whitepaper.models import SUMMARY, Section, opening_key
 from bot.domain.whitepaper.sections import FORM_LIMIT
 from templates.common import words as wording
@@ -22,13 +23,16 @@ _MAX_RESULTS = 3
 _MAX_TOPICS = 3
 _MAX_NAMES = 5
 _MAX_COUNTRIES = 8
+_MAX_NEWS_TITLES = 3
+# Readers take in fewer practices at a glance, so an overview would only repeat them.
+_MIN_FOR_OVERVIEW = 4
 
 
 def default_texts(paper: Document) -> dict[str, str]:
     """Return the default texts by section key."""
     ranked = highlights.ranked_results(paper.register)
     openings = {
-        opening_key(group.theme): _theme_introduction(group, ranked, paper.language)
+        opening_key(group.theme): _theme_introduction(group)
         for group in paper.themes
         if group.theme and group.boxes
     }
@@ -39,30 +43,58 @@ def new_checksums(paper: Document) -> set[str]:
     """Return the checksums of the summary's automatic parts that are not stored yet."""
     ranked = highlights.ranked_results(paper.register)
     checksums = live_text.checksums(_summary(paper, ranked))
-    for section in paper.sections:
-        if section.key == SUMMARY:
-            printed = set(printed_text(paper, section).split("\n"))
-            stored = set((section.body or "").split("\n"))
-            checksums |= live_text.line_checksums(printed - stored)
+    printed = printed_summary(paper)
+    listed = live_text.listed_records(printed)
+    lines = _lines(paper, ranked)
+    checksums |= live_text.line_checksums(lines[ref] for ref in listed & lines.keys())
+    checksums |= live_text.checksums(_further_messages(paper, printed))
     return checksums - paper.automatic_text
 
 
 def printed_text(paper: Document, section: Section) -> str:
     """Return a section's written text, with the summary's unedited parts updated."""
     body = section.body or ""
-    if paper.written_text(section) == body:
+    if section.key != SUMMARY:
+        return body
+    return refreshed(paper, body, paper.summary_edits)
+
+
+def printed_summary(paper: Document) -> str:
+    """Return the summary as it is printed, whether written or automatic."""
+    section = paper.summary_section
+    if section and section.has_words:
+        return printed_text(paper, section)
+    return _summary(paper, highlights.ranked_results(paper.register))
+
+
+def refreshed(paper: Document, body: str, edits: SummaryEdits) -> str:
+    """Return a version of the summary with its automatic parts brought up to date."""
+    if not body.strip():
         return body
     ranked = highlights.ranked_results(paper.register)
-    messages = [
-        _message_line(item.recommendation, paper.language)
-        for item in paper.recommendations
-    ]
-    return live_text.refresh(
+    automatic = _summary(paper, ranked)
+    text = live_text.refresh(
         body,
         paper.automatic_text,
-        automatic=_summary(paper, ranked),
-        lines=[*messages, *map(_result_line, ranked)],
+        automatic=automatic,
+        lines=[*_lines(paper, ranked).values()],
+        edits=edits,
+        printed=paper.refs,
     )
+    if further := _further_messages(paper, automatic):
+        # An edited list can be longer or shorter than the automatic one.
+        recounted = _further_messages(paper, text)
+        text = text.replace(f"\n\n{further}", f"\n\n{recounted}".rstrip())
+    return text
+
+
+def _lines(paper: Document, ranked: Sequence[QuotedResult]) -> dict[str, str]:
+    """Return every record's key message or result, by reference."""
+    messages = {
+        item.ref: _message_line(item.recommendation, paper.language)
+        for item in paper.recommendations
+    }
+    return messages | {result.box.ref: _result_line(result) for result in ranked}
 
 
 def _summary(paper: Document, ranked: Sequence[QuotedResult]) -> str:
@@ -77,6 +109,7 @@ def _summary(paper: Document, ranked: Sequence[QuotedResult]) -> str:
         parts = [
             introduction(paper),
             "" if results else _examples(paper.register),
+            _whats_new(paper),
             *_key_messages(paper),
             *_results(results[:count]),
             markdown_inline(_difficulties(paper.register)),
@@ -153,6 +186,41 @@ def _contributors(paper: Document) -> str:
     return words.full_stop(f"{subject} contributed by {names}")
 
 
+def _whats_new(paper: Document) -> str:
+    news = paper.whats_new
+    if news is None or news.is_empty:
+        return ""
+    printed = paper.refs
+    names = {
+        ref: f"“{title}” ({ref})" if ref in printed else f"“{title}”"
+        for ref, title in news.titles.items()
+    }
+    changes = {"adds": news.added, "revises": news.revised, "drops": news.dropped}
+    sentences = []
+    for verb, refs in changes.items():
+        if refs:
+            in_order = sorted(refs, key=paper.numbering.position)
+            sentences.append(
+                f"This edition {verb} {_named_or_counted(in_order, names)}."
+            )
+    label = (
+        f"What is new since version {news.version} ({wording.long_date(news.as_of)})."
+    )
+    return f"**{markdown_inline(label)}** {markdown_inline(' '.join(sentences))}"
+
+
+def _named_or_counted(refs: Sequence[str], names: Mapping[str, str]) -> str:
+    phrases = []
+    for prefix, noun in (("P-", "practice"), ("R-", "recommendation")):
+        own = [ref for ref in refs if ref.startswith(prefix)]
+        if len(own) > _MAX_NEWS_TITLES or not all(ref in names for ref in own):
+            phrases.append(wording.spelled(len(own), noun))
+        elif own:
+            nouns = f"{noun}s" if own[1:] else noun
+            phrases.append(f"the {nouns} {wording.series([names[ref] for ref in own])}")
+    return " and ".join(phrases)
+
+
 def _key_messages(paper: Document) -> Iterator[str]:
     items = [item.recommendation for item in paper.recommendations]
     if not items:
@@ -161,11 +229,25 @@ def _key_messages(paper: Document) -> Iterator[str]:
     # If there are too many to list, select those with the most evidence.
     ranked = sorted(paper.recommendations, key=lambda item: -len(item.evidence))
     chosen = {item.ref for item in ranked[:_MAX_MESSAGES]}
-    yield "\n".join(
+    messages = "\n".join(
         _message_line(item, paper.language) for item in items if item.ref in chosen
     )
-    if more := len(items) - len(chosen):
-        yield f"The group makes {wording.spelled(more, 'further recommendation')}."
+    yield messages
+    yield _further_messages(paper, messages)
+
+
+def _further_messages(paper: Document, summary: str) -> str:
+    """Return a sentence on the recommendations that a summary does not list."""
+    unlisted = {item.ref for item in paper.recommendations}
+    unlisted -= live_text.listed_records(summary)
+    if not unlisted:
+        return ""
+    # If an editor has removed all references, the list is taken to be full.
+    if len(unlisted) == paper.counts.recommendations > _MAX_MESSAGES:
+        more = len(unlisted) - _MAX_MESSAGES
+    else:
+        more = len(unlisted)
+    return f"The group makes {wording.spelled(more, 'further recommendation')}."
 
 
 def _message_line(item: Recommendation, language: str) -> str:
@@ -218,37 +300,16 @@ def _difficulties(boxes: Sequence[CaseBox]) -> str:
     return f"{opening}: contributors mention {mentions}."
 
 
-def _theme_introduction(
-    group: ThemeGroup, ranked: Sequence[QuotedResult], language: str
-) -> str:
+def _theme_introduction(group: ThemeGroup) -> str:
+    """Return only what the theme's practices do not say themselves."""
     boxes = group.boxes
     parts = []
-    # A single practice follows directly and speaks for itself.
-    if len(boxes) > 1:
+    if len(boxes) >= _MIN_FOR_OVERVIEW:
         amount = wording.sentence_case(wording.spelled(len(boxes), "practice"))
         origin = _origin(boxes)
         if origin.startswith(","):
             origin += ","
-        parts = [f"{amount}{origin} address this theme."]
-        numbers = {box.number for box in boxes}
-        results = [result for result in ranked if result.box.number in numbers]
-        best = highlights.top_results(results, language=language, limit=1)
-        parts += (
-            (
-                f"In {_title_and_ref(box)}, the contributor reports: "
-                f"“{words.full_stop(quote)}”"
-            )
-            for box, quote in best
-        )
-        parts.append(_difficulties(boxes))
-    supported = {item.number: item for box in boxes for item in box.carries}
-    if supported and len(boxes) > 1:
-        names = [
-            f"“{item.title}” ({item.ref})" for _, item in sorted(supported.items())
-        ]
-        noun = "recommendations" if names[1:] else "recommendation"
-        listed = wording.first_of(names, 2)
-        parts.append(f"This work provides evidence for the {noun} {listed}.")
+        parts = [f"{amount}{origin} address this theme.", _difficulties(boxes)]
     if group.elsewhere:
         others = wording.first_of([*map(_title_and_ref, group.elsewhere)], 2)
         parts.append(f"See also {others}.")

@@ -1,0 +1,117 @@
+"""Finds the records that were added, revised or dropped since the last publication."""
+
+import re
+import unicodedata
+from collections.abc import Iterable, Mapping
+from dataclasses import dataclass
+from datetime import date
+from html import unescape
+
+from bot.domain.practices import Practice
+from bot.domain.practices.texts import readable_text
+from bot.domain.whitepaper.changes import PartKind, parts
+from bot.domain.whitepaper.models import Edition, Snapshot
+from bot.domain.whitepaper.numbering import Numbering
+
+_PRACTICE_FIELDS = (
+    *("title", "summary", "problem", "description"),
+    *("evidence", "difficulties", "transfer"),
+)
+_ALWAYS_PRINTED = ("title", "statement")
+# Links, footnote marks, list numbers and references are not printed as they are stored.
+_REFORMATTED = re.compile(
+    r"\n|^[ \t]*\d+[.)]|\S*(?:://|@|www\.)\S*|\[\^?\w+\]"
+    r"|(?:the )?(?:(?:practice|recommendation)s? )?\b[PR]\W\d+",
+    re.IGNORECASE | re.MULTILINE,
+)
+_PUNCTUATION = re.compile(r"[^\w<>%]+|_")
+_RECOGNISABLE = 15  # letters
+# Each record's texts by field, by reference.
+_Texts = Mapping[str, Mapping[str, str]]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class WhatsNew:
+    """The references of the records that differ from those of a published edition.
+
+    ``titles`` has none for a dropped practice, which may have lost its consent.
+    """
+
+    version: str
+    as_of: date
+    added: tuple[str, ...]
+    revised: tuple[str, ...]
+    dropped: tuple[str, ...]
+    titles: Mapping[str, str]
+
+    @property
+    def is_empty(self) -> bool:
+        """Whether the records are as they were published."""
+        return not (self.added or self.revised or self.dropped)
+
+
+def whats_new(snapshot: Snapshot, practices: Iterable[Practice]) -> WhatsNew | None:
+    """Compare the printed records with the last publication, if there is one."""
+    paper = snapshot.paper
+    published = [edition for edition in snapshot.editions if edition.is_published]
+    texts = _texts(snapshot, practices) if published else {}
+    for edition in reversed(published):
+        news = _compare(snapshot, edition, texts)
+        is_this_edition = paper.is_published and paper.version == edition.version
+        if not (is_this_edition and news.is_empty):
+            return news
+    return None
+
+
+def _texts(snapshot: Snapshot, practices: Iterable[Practice]) -> _Texts:
+    texts = {}
+    for practice in practices:
+        texts[practice.ref] = {
+            name: readable_text(practice.content, name) for name in _PRACTICE_FIELDS
+        }
+    for item in snapshot.printed_recommendations:
+        texts[item.ref] = {"title": item.title, "statement": item.statement}
+    return texts
+
+
+def _compare(snapshot: Snapshot, edition: Edition, texts: _Texts) -> WhatsNew:
+    before = {
+        part.name: _letters(part.text)
+        for part in parts(snapshot.redacted_text(edition)).values()
+        if part.kind in {PartKind.PRACTICE, PartKind.RECOMMENDATION}
+    }
+    titles = {ref: fields["title"] for ref, fields in texts.items()}
+    for item in snapshot.recommendations:
+        if _letters(item.title) in before.get(item.ref, ""):
+            titles[item.ref] = item.title
+    # A custom template may print a record without a heading id.
+    known = {*before, *Numbering.of_edition(edition.markdown).order}
+    return WhatsNew(
+        version=edition.version,
+        as_of=edition.as_of,
+        added=tuple(ref for ref in texts if ref not in known),
+        revised=_revised(before, texts),
+        dropped=tuple(sorted(known.difference(texts))),
+        titles=titles,
+    )
+
+
+def _revised(before: Mapping[str, str], texts: _Texts) -> tuple[str, ...]:
+    """Return the records with new wording in a field that the edition printed.
+
+    Comparing stored texts keeps a change of layout from counting as a revision.
+    """
+    printed = set(_ALWAYS_PRINTED)
+    reworded = []
+    for ref in filter(before.__contains__, texts):
+        for name, text in texts[ref].items():
+            pieces = [*filter(None, map(_letters, _REFORMATTED.split(text)))]
+            if any(piece not in before[ref] for piece in pieces):
+                reworded.append((ref, name))
+            if pieces and pieces[0][:_RECOGNISABLE] in before[ref]:
+                printed.add(name)
+    return tuple(dict.fromkeys(ref for ref, name in reworded if name in printed))
+
+
+def _letters(text: str) -> str:
+    return _PUNCTUATION.sub("", unicodedata.normalize("NFC", unescape(text))).casefold()

@@ -1,0 +1,315 @@
+"""An edited summary follows the records, and a later edition says what is new."""
+
+from dataclasses import replace
+
+import pytest
+
+from bot.domain.practices import PracticeStatus
+from bot.domain.whitepaper import assemble
+from bot.domain.whitepaper.markers import Region, split_regions, with_bodies
+from bot.domain.whitepaper.models import SUMMARY
+from bot.services.overview import privacy
+from bot.services.whitepaper import (
+    automatic_text,
+    editions,
+    import_undo,
+    publishing,
+    sections,
+)
+from storage import recommendations as recommendation_rows
+from templates.whitepaper.documents import drafts, summaries
+
+from support.corrected_paper import NIGHT_LINE, seed_records
+from support.factories_paper import make_recommendation
+
+NEWS = "What is new"
+DAY_LINE = replace(NIGHT_LINE, title="Day line", evidence="Waiting times fell by 12%.")
+REWRITTEN = "We are proud that Day line has joined us this year."
+
+
+@pytest.fixture
+def paper(database):
+    return seed_records(database)
+
+
+def summary_of(markdown):
+    regions = (part for part in split_regions(markdown) if isinstance(part, Region))
+    return next(region.body for region in regions if region.key == SUMMARY)
+
+
+def shown(paper):
+    document = paper.do(editions.current_document)
+    paper.do(automatic_text.remember, checksums=summaries.new_checksums(document))
+    return summaries.printed_summary(document)
+
+
+def draft(paper):
+    shown(paper)
+    return paper.draft()
+
+
+def in_form(paper, change):
+    stored = paper.stored(SUMMARY)
+    paper.do(
+        sections.save,
+        section_id=stored.id,
+        base_revision=stored.section.revision,
+        body=change(shown(paper)),
+    )
+
+
+def in_file(paper, change, markdown=None):
+    markdown = markdown or draft(paper)
+    result = paper.import_draft(
+        with_bodies(markdown, {SUMMARY: change(summary_of(markdown))})
+    )
+    assert not result.plan.generated
+    assert not result.plan.conflicts
+    return result
+
+
+def in_earlier_release(paper, change):
+    paper.write(SUMMARY, change(summary_of(draft(paper))))
+
+
+def reword(text):
+    return text.replace("agree a payer", "find a payer")
+
+
+def replacing(words, *new):
+    """Return an edit that replaces or deletes the line with these words."""
+
+    def change(text):
+        lines = text.split("\n")
+        (at,) = [at for at, line in enumerate(lines) if words in line]
+        lines[at : at + 1] = new
+        return "\n".join(lines).replace("\n\n\n", "\n\n")
+
+    return change
+
+
+def adopt(paper, title="Share data"):
+    item = make_recommendation(title=title, statement=f"{title} across regions.")
+    with paper.group.database.begin() as session:
+        recommendation_rows.add(
+            session,
+            paper.group.sig.id,
+            item,
+            source=title,
+            author_id=paper.chair.person.id,
+            cluster_id=None,
+        )
+
+
+def publish(paper):
+    snapshot, as_of, _ = paper.do(publishing.prepare_publication, paper.chair)
+    built = drafts.build_draft(snapshot, as_of=as_of)
+    numbers = {box.number for box in built.document.register}
+    request = publishing.PublishRequest(edition=built.edition, practices=numbers)
+    return paper.do(publishing.publish, paper.chair, publication=request)
+
+
+def without(paper, ref):
+    """Return the summary with a practice withdrawn or a recommendation left out."""
+    snapshot, as_of = paper.do(editions.load_snapshot)
+    practices = tuple(
+        replace(item, status=PracticeStatus.WITHDRAWN) if item.ref == ref else item
+        for item in snapshot.practices
+    )
+    record = replace(snapshot.paper, left_out=(ref,))
+    snapshot = replace(snapshot, practices=practices, paper=record)
+    return summaries.printed_summary(assemble(snapshot, as_of=as_of))
+
+
+@pytest.mark.parametrize("edit", [in_form, in_file, in_earlier_release])
+def test_edited_list_gains_records_and_keeps_edits(paper, edit):
+    edit(paper, lambda text: replacing("(R-2)")(reword(text)))
+    adopt(paper)
+
+    text = draft(paper)
+
+    assert "find a payer before they fund a pilot (R-1).\n- Share data" in text
+    assert "(R-2)" not in summary_of(text)
+    assert draft(paper) == text
+    assert paper.preview_import(text).plan.changes_nothing
+
+
+def test_edited_items_leave_with_their_records(paper):
+    in_form(paper, lambda text: reword(text).replace("%.”", "%.” Stronger than P-2."))
+
+    assert "Stronger than" in shown(paper)
+    assert "payer" not in without(paper, "R-1")
+    assert "Night line" not in without(paper, "P-1")
+
+
+@pytest.mark.parametrize("edit", [in_form, in_file])
+def test_added_item_can_be_deleted(paper, edit):
+    edit(paper, reword)
+    adopt(paper)
+
+    edit(paper, replacing("(R-3)"))
+
+    assert "(R-3)" not in shown(paper)
+
+
+def test_undo_brings_an_added_item_back(paper):
+    in_form(paper, lambda _: "### Key messages\n\n- Find a payer (R-1).")
+    adopt(paper)
+    result = in_file(paper, replacing("(R-3)"))
+    assert "(R-3)" not in shown(paper)
+
+    paper.do(import_undo.undo_import, paper.chair, import_id=result.import_id)
+
+    assert "(R-3)" in shown(paper)
+
+
+def test_older_draft_does_not_delete_what_it_never_had(paper):
+    older = draft(paper)
+    adopt(paper)
+
+    in_file(paper, reword, older)
+
+    assert "(R-3)" in shown(paper)
+    assert "find a payer" in shown(paper)
+
+
+def test_full_list_counts_the_rest(paper):
+    in_form(paper, replacing("(R-2)"))
+    for number in range(5):
+        adopt(paper, f"Share data set {number}")
+
+    assert "(R-6).\n\nThe group makes two further recommendations." in shown(paper)
+
+
+@pytest.mark.parametrize(
+    "words", ["Hello. This paper describes", "This paper presents", "Our report has"]
+)
+def test_edited_opening_is_recounted(paper, words):
+    in_file(paper, lambda text: text.replace("This paper describes", words))
+    adopt(paper)
+    paper.add(replace(DAY_LINE, country="NL"))
+
+    text = shown(paper)
+
+    assert f"{words} three practices from Estonia, Latvia and the Netherlands," in text
+    assert "makes three recommendations." in text
+
+
+def test_own_counts_are_not_recounted(paper):
+    own = (
+        "This paper stresses two practices in particular. We like two recommendations."
+    )
+    in_form(paper, lambda _: own)
+    adopt(paper)
+    paper.add(DAY_LINE)
+
+    assert shown(paper) == own
+
+
+def test_untouched_item_follows_its_recommendation(paper):
+    in_form(paper, lambda text: text.replace("pay for outcomes", "pay for results"))
+    snapshot, as_of = paper.do(editions.load_snapshot)
+    first, second = snapshot.recommendations
+    items = (replace(first, statement="Name a payer."), second)
+
+    document = assemble(replace(snapshot, recommendations=items), as_of=as_of)
+
+    text = summaries.printed_summary(document)
+    assert "- Name a payer (R-1).\n- Regions should pay for results" in text
+
+
+def test_erased_name_in_a_removed_chapter_stays_out_of_the_history(paper):
+    name = "Anna Quistberg"
+    paper.update_section("outlook", title=f"Interview with {name}")
+    publish(paper)
+    paper.do(
+        privacy.erase, paper.author, person_id=paper.author.person.id, names=[name]
+    )
+    paper.update_section("outlook", removed_at=paper.group.clock())
+
+    assert name not in draft(paper)
+
+    newest = paper.do(editions.list_editions)[0]
+    assert "Text removed: Interview with" in newest.summary
+    assert name not in newest.summary
+
+
+def test_second_edition_says_what_is_new(paper):
+    in_form(paper, reword)
+    assert NEWS not in publish(paper).markdown
+    paper.group.clock.advance(days=365)
+    paper.add(DAY_LINE)
+    paper.import_draft(draft(paper).replace("The region pays", "The state pays"))
+    adopt(paper)
+
+    second = publish(paper)
+
+    assert (
+        "This edition adds the practice “Day line” (Practice 3) and the recommendation "
+        "“Share data” (Recommendation 3). This edition revises the practice “Night line"
+    ) in second.markdown
+    assert draft(paper) == second.markdown
+    assert publish(paper).version == "2.0"
+
+
+def test_dropped_practice_is_only_counted(paper):
+    publish(paper)
+
+    assert "drops one practice." in without(paper, "P-1")
+    assert "drops the recommendation “No pilot without payer”." in without(paper, "R-1")
+
+
+@pytest.mark.parametrize("edit", [in_form, in_file])
+@pytest.mark.parametrize("new", [(), (REWRITTEN,)])
+def test_edit_to_the_news_lasts_for_one_edition(paper, edit, new):
+    publish(paper)
+    paper.add(DAY_LINE)
+    edit(paper, replacing(NEWS, *new))
+
+    second = publish(paper).markdown
+    adopt(paper)
+    third = publish(paper).markdown
+
+    assert NEWS not in second
+    assert (REWRITTEN in second) == bool(new)
+    assert REWRITTEN not in third
+    assert f"{NEWS} since version 2.0" in third
+
+
+def test_rewritten_news_does_not_name_a_withdrawn_practice(paper):
+    publish(paper)
+    paper.add(DAY_LINE)
+    in_form(paper, replacing(NEWS, REWRITTEN))
+
+    assert "Day line" not in without(paper, "P-3")
+
+
+def test_withdrawn_edition_is_not_the_last_publication(paper):
+    publish(paper)
+    adopt(paper)
+    publish(paper)
+
+    paper.do(publishing.withdraw, paper.chair, version="2.0", reason="A mistake.")
+
+    assert f"{NEWS} since version 1.0" in draft(paper)
+
+
+def test_news_does_not_replace_the_list_below_an_own_summary(paper):
+    in_form(paper, lambda _: "Europe lacks buyers.")
+    publish(paper)
+    adopt(paper)
+    in_form(paper, lambda text: text.replace("edition adds", "edition brings"))
+
+    assert "**The group recommends**" in draft(paper)
+
+
+@pytest.mark.slow
+def test_news_and_added_items_survive_word(paper):
+    in_form(paper, reword)
+    publish(paper)
+    adopt(paper)
+    shown(paper)
+
+    untouched = paper.read(paper.word()).plain
+
+    assert paper.preview_import(untouched.data.decode()).plan.changes_nothing
