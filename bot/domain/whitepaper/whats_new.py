@@ -84,12 +84,13 @@ def _compare(snapshot: Snapshot, edition: Edition, texts: _Texts) -> WhatsNew:
     for item in snapshot.recommendations:
         if _letters(item.title) in before.get(item.ref, ""):
             titles[item.ref] = item.title
-    # A custom template may print a record without a heading id.
+    # A custom template may print a record without a heading id. An imported edition
+    # may have no text at all, and then nothing is known to be new.
     known = {*before, *Numbering.of_edition(edition.markdown).order}
     return WhatsNew(
         version=edition.version,
         as_of=edition.as_of,
-        added=tuple(ref for ref in texts if ref not in known),
+        added=tuple(ref for ref in texts if known and ref not in known),
         revised=_revised(before, texts),
         dropped=tuple(sorted(known.difference(texts))),
         titles=titles,

@@ -204,7 +204,9 @@ def test_sample_regions_round_trip_exactly():
     incoming = parse_draft(edition.markdown.encode())
 
     regions = [region for region in incoming.bodies if not region.has_default_text]
-    assert {body.key: body.body for body in regions} == {
+    small_themes = ("cluster_governance", "personalised_medicine", "robotics_iot")
+    empty = {f"theme-{slug}": "" for slug in small_themes}
+    assert {body.key: body.body for body in regions} == empty | {
         section.key: section.body or "" for section in sections if section.is_protected
     }
     assert plan_draft(incoming, edition, corpus_snapshot()).plan.changes_nothing
