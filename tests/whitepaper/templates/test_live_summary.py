@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.domain.whitepaper import assemble
+from bot.domain.whitepaper import EditionState, assemble
 from bot.domain.whitepaper.checks import PaperProblem, check
 from bot.domain.whitepaper.markers import Region, split_regions
 from bot.domain.whitepaper.models import SUMMARY
@@ -12,7 +12,7 @@ from bot.domain.whitepaper.outline import DEFAULT_SECTIONS
 from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import publications, summaries
 
-from support.factories_paper import AS_OF, make_recommendation
+from support.factories_paper import AS_OF, corpus_snapshot, make_recommendation
 from support.young_group import short_practice, young_group
 
 OPENING = "Europe lacks buyers."
@@ -143,3 +143,16 @@ def test_theme_introduction_does_not_repeat_its_practices(practices, sentences):
     paper = assemble(replace(young_group(), practices=themed), as_of=AS_OF)
 
     assert summaries.default_texts(paper)["theme-t1"].count(".") == sentences
+
+
+@pytest.mark.parametrize(
+    "group", [young_group, pytest.param(corpus_snapshot, marks=pytest.mark.slow)]
+)
+def test_unchanged_records_are_no_news(group):
+    snapshot = group()
+    edition = documents.build_draft(snapshot, as_of=AS_OF).edition
+    editions = (replace(edition, state=EditionState.PUBLISHED),)
+
+    assert assemble(
+        replace(snapshot, editions=editions), as_of=AS_OF
+    ).whats_new.is_empty
