@@ -27,7 +27,8 @@ def with_current_facts(
     """Bring the edited lines of automatic texts up to date.
 
     A line stays automatic if its edits only repeat those to the records' ``passages``,
-    as after Replace All. Any other is merged with what it would say today.
+    as after Replace All. Any other in a theme's introduction is merged with what it
+    would say today.
     """
     edited = [t for t in texts if t.is_automatic and t.edited != t.region.body]
     if not edited:
@@ -98,7 +99,7 @@ def _updated(text: SectionText, today: str, in_records: _Replacements) -> Sectio
         own = _replacements(old, new)
         if own and own <= in_records:
             updated[new] = old
-        elif not old.startswith("- "):  # an item may have given way to another record's
+        elif text.region.key != SUMMARY:
             updated[new] = merge(old, current.get(old, old), new) or new
     lines = (updated.get(line, line) for line in text.edited.split("\n"))
     return replace(text, edited="\n".join(lines))

@@ -14,6 +14,7 @@ from bot.domain.common.diff import pair_paragraphs, similarity
 from bot.domain.common.merging import merge_order, merge_texts, moved_items
 from bot.domain.whitepaper import DRAFTING, Edition, Snapshot, Stamp, assemble
 from bot.domain.whitepaper.editions import editions_before
+from bot.domain.whitepaper.models import SUMMARY
 from bot.domain.whitepaper.record_fields import FACTS, FieldKey, RecordKey
 from bot.domain.whitepaper.reimport import (
     UNPLACED,
@@ -412,6 +413,7 @@ def _without_listed(
             yield replace(finding, finding=Finding.KEPT)
         elif (
             finding.before in recounted
+            or (finding.before and finding.after in recounted)
             or _is_restyled(finding, fields)
             or _is_relabelled(finding, saved)
         ):
@@ -428,7 +430,7 @@ def _edited_automatic_lines(plan: PaperImportPlan) -> set[str]:
     """Return the lines that are saved with the editor's words and today's figures."""
     lines = set[str]()
     for edit in plan.clean_edits:
-        if edit.was_automatic:
+        if edit.was_automatic or edit.key == SUMMARY:
             lines |= set(plain_lines(edit.result)) - set(plain_lines(edit.current))
     return lines
 

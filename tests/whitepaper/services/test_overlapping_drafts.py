@@ -444,3 +444,13 @@ def test_check_knows_that_a_cut_record_is_not_in_the_paper(paper, opening, is_wr
 
     details = [gap.detail for gap in assemble(snapshot, as_of=as_of).missing]
     assert ("four recommendations" in details) == is_wrong
+
+
+def test_recount_of_a_summary_that_is_edited_again_is_no_refusal(paper):
+    paper.import_draft(draft(paper).replace("paper describes", "paper presents"))
+    text = without_part(draft(paper), "r-2").replace("paper presents", "paper has")
+
+    plan = paper.import_draft(text, paper.chair).plan
+
+    assert "three recommendations" in draft(paper)
+    assert not plan.unmapped
