@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
+from html import unescape
 from itertools import groupby
 
 from bot.domain.common import names
@@ -260,7 +261,7 @@ def picture_changes(versions: Versions) -> Iterator[OutlineChange]:
         )
         # A practice has one picture, so a second one is left for the check to list.
         if added and not has_own:
-            alt = re.sub(r"\\(.)", r"\1", new[added[0]])
+            alt = unescape(re.sub(r"\\(.)", r"\1", new[added[0]]))
             if alt in {"", "Picture"}:  # what Word pictures without alt text are called
                 alt = part.title.rpartition(" (")[0] or original.title
             yield replace(change, after=added[0], details=(alt,))

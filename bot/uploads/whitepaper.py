@@ -162,7 +162,8 @@ def _read_word_draft(
     db: Database, sig_id: int, data: bytes, draft: str, *, name: str, names: KnownNames
 ) -> PaperUpload:
     looks = edition_service.picture_looks(db, sig_id, draft)
-    compare = partial(_compare_word, data, name=name, looks=looks)
+    stored = image_service.checksums(db, sig_id) if looks else ()
+    compare = partial(_compare_word, data, name=name, looks=looks, stored=stored)
     if base := import_bases.redacted_base(db, sig_id, draft):
         # Paragraphs are located by their letters, so a gap on its own needs some.
         first, _ = compare(base.markdown.replace(REDACTED, "gap"), everyone())
@@ -208,7 +209,13 @@ def _without_erased(
 
 
 def _compare_word(
-    data: bytes, draft: str, names: KnownNames, *, name: str, looks: Mapping[str, bytes]
+    data: bytes,
+    draft: str,
+    names: KnownNames,
+    *,
+    name: str,
+    looks: Mapping[str, bytes],
+    stored: Sequence[str],
 ) -> tuple[PaperUpload, Sequence[Picture]]:
     """Return the versions of a Word file, and its new pictures."""
     from bot.paper_import.word import drafts as word_drafts  # noqa: PLC0415 - not at the start
@@ -217,7 +224,7 @@ def _compare_word(
     # Two sandbox calls, so that each step of a very long paper has its own time limit.
     base = sandbox.run(word_drafts.parse_original, draft)
     versions = sandbox.run(
-        tracking.read_versions, data, draft, base, (), names, looks=looks
+        tracking.read_versions, data, draft, base, (), names, looks=looks, stored=stored
     )
     untracked = versions.untracked
     losses = [*map(as_note, untracked.losses)]

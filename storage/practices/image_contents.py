@@ -47,6 +47,11 @@ def find(session: Session, sig_id: int, checksum_start: str) -> bytes | None:
     return session.scalar(query.where(_STORED.c.sha256.startswith(checksum_start)))
 
 
+def all_checksums(session: Session, sig_id: int) -> Sequence[str]:
+    """Return the checksums of a group's images, including those that left a look."""
+    return session.scalars(sa.select(_STORED.c.sha256).filter_by(sig_id=sig_id)).all()
+
+
 def select_from(table: Any, sig_id: int | sa.ScalarSelect[int]) -> sa.Select[Any]:
     """Return the query for ``pictures`` and ``looks``, on a table that names images."""
     # Only a row that the previous release wrote in a rolling update has its own bytes.

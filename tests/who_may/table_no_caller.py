@@ -86,6 +86,7 @@ NO_CALLER = {
     "overview.heartbeat.beat": PERIODIC_JOB,
     "practices.images.save_all": CHECKED,
     "practices.images.for_publication": CHECKED,
+    "practices.images.checksums": CHECKED,
     "whitepaper.editions.picture_looks": CHECKED,
     "overview.privacy.subject": "any user, member or not, about their own data",
     "overview.privacy.erase_group": OPERATOR,

@@ -180,6 +180,10 @@ class LossKind(StrEnum):
     LARGE_PICTURE = (
         "Pictures that are too large (over 10 MB or 25 megapixels) are left out"
     )
+    SIMILAR_PICTURE = (
+        "A picture that looks almost the same as before is taken to be compressed, and "
+        "the original is kept. If you edited it, upload it with /practice picture"
+    )
     MANY_PICTURES = "Only 30 new pictures are imported from one file. Left out"
     PICTURE_LINKED = "Pictures that are not in the file become links"
     SHAPE = "Drawn shapes are left out"

@@ -16,7 +16,7 @@ from bot.documents.word.numbering import ITEM
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.html_tree import HtmlElement
 from bot.domain.common.text import clean
-from bot.domain.practices.image_looks import looks_like
+from bot.domain.practices.image_looks import looks_like, removed_image
 from bot.domain.practices.images import (
     PASTED,
     PLACED,
@@ -72,7 +72,8 @@ class ImageCollector:
 
     Charts, the logo and the images of practices are recognised by their alt text, other
     images by their content. Word keeps the alt text when a picture is exchanged, so
-    those of practices must also have the ``looks`` that they had.
+    those of practices must also have the ``looks`` that they had. ``stored`` are the
+    checksums of the group's images.
     """
 
     markdown: str = ""
@@ -82,6 +83,7 @@ class ImageCollector:
     losses: list[Loss] = field(default_factory=list)
     placed: set[str] = field(default_factory=lambda: set(CHART_FILES))
     looks: Mapping[str, bytes] = field(default_factory=dict)
+    stored: Collection[str] = ()
 
     def placeholders(self) -> Sequence[Picture]:
         """Return a placeholder for each of the edition's images, to re-export it."""
@@ -99,6 +101,7 @@ class ImageCollector:
         # Two practices may show the same file, so its content alone does not name it.
         if name in self.looks:
             if looks_like(data, *self._looks_under(name)):
+                self._report_if_altered(data, name)
                 return name
             alt = ""  # it described the old picture
             name = ""
@@ -109,6 +112,13 @@ class ImageCollector:
             # Images with the same alt text get the same name in both files.
             return self.charts.setdefault(letters(alt), self.seen[key])
         return self.seen[key]
+
+    def _report_if_altered(self, data: bytes, name: str) -> None:
+        """Report a lookalike, since a blurred face cannot be told from compression."""
+        is_ours = original_name(data) or data == removed_image()
+        if not is_ours and sha256(data).hexdigest() not in self.stored:
+            ref = name.removesuffix(".jpg").upper()
+            self.losses.append(Loss(LossKind.SIMILAR_PICTURE, ref))
 
     def _looks_under(self, name: str) -> list[bytes]:
         """Return an image's look, and those of images that repeat an alt text."""

@@ -53,16 +53,18 @@ def read_versions(
     names: KnownNames,
     *,
     looks: Mapping[str, bytes] | None = None,
+    stored: Collection[str] = (),
 ) -> WordVersions:
     """Compare a Word file with its edition, with and without its tracked changes.
 
-    ``looks`` are those of the practices' pictures, by name.
+    ``looks`` are those of the practices' pictures, by name, and ``stored`` the
+    checksums of the group's images.
 
     Raises:
         ImportRejectedError: The file cannot be read.
     """
     base, charts = original
-    images = ImageCollector(markdown, dict(charts), looks=looks or {})
+    images = ImageCollector(markdown, dict(charts), looks=looks or {}, stored=stored)
     struck = struck_words(base)
     file = read_word(data, images, struck=struck)
     draft = WordDraft(markdown, base)

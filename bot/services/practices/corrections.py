@@ -35,8 +35,6 @@ from storage.practices import corrections as correction_rows
 from storage.practices import records as practice_rows
 from storage.practices.queries import revision_content, with_change
 
-_DECIDED = {CorrectionState.RESTORED, CorrectionState.UPHELD}
-
 
 def needs_approval(work: UnitOfWork, practice: Practice) -> bool:
     """Whether a correction is printed only once someone has accepted it.
@@ -128,7 +126,7 @@ def _revise(
 
 
 def notify_of_picture(work: UnitOfWork, number: int, *, batch: str) -> None:
-    """Tell an author that an import has changed their practice's picture."""
+    """Tell an author that an editor has changed their practice's picture."""
     practice = practice_rows.get(work.session, work.sig.id, number)
     key = f"practice:{practice.id}:picture:{batch}"
     _tell_author(work, practice, MessageKind.PRACTICE_PICTURE, practice.id, key)
@@ -192,12 +190,12 @@ def _require_may_object(work: UserUnitOfWork, view: CorrectionView) -> None:
     ref = view.practice.ref
     if view.practice.author_id != work.actor_id:
         raise NotAllowedError(f"Only the author of {ref} can object to these changes.")
-    if view.correction.state in _DECIDED:
+    if view.correction.state is CorrectionState.UPHELD:
         raise InvalidTransitionError(
             "The chair has already decided on your objection. You can still edit "
             f"{ref} from the message about that decision."
         )
-    if view.is_reversed:
+    if view.is_reversed or view.correction.state is CorrectionState.RESTORED:
         raise InvalidTransitionError(f"These changes to {ref} have been reversed.")
 
 

@@ -1,13 +1,20 @@
 """Practice images and the group's logo; number 0 means the logo."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from sqlmodel import Session
 
 from bot.domain.common.permissions import Permission
-from bot.domain.practices.images import PASTED, Picture, image_name, pasted_checksum
+from bot.domain.practices.images import (
+    PASTED,
+    Picture,
+    image_name,
+    pasted_checksum,
+    pasted_name,
+)
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
+from bot.services.practices.corrections import notify_of_picture
 from bot.services.practices.queries import require_editable
 from storage.common.database import Database
 from storage.practices import image_contents
@@ -26,6 +33,7 @@ def get_image(work: UserUnitOfWork, *, number: int) -> Picture | None:
 def save(work: UserUnitOfWork, *, number: int, alt: str, content: bytes) -> None:
     """Store an image, replacing the current one."""
     picture = Picture(name=_name(work, number), alt=alt, content=content)
+    _tell_author(work, number, content)
     image_rows.remove_pasted_copy(work.session, work.sig.id, picture.name)
     image_rows.save(work.session, work.sig.id, picture)
 
@@ -34,8 +42,16 @@ def save(work: UserUnitOfWork, *, number: int, alt: str, content: bytes) -> None
 def remove(work: UserUnitOfWork, *, number: int) -> None:
     """Remove an image, so that future documents leave it out."""
     name = _name(work, number)
+    _tell_author(work, number, b"")
     image_rows.remove_pasted_copy(work.session, work.sig.id, name)
     image_rows.remove(work.session, work.sig.id, name)
+
+
+def _tell_author(work: UserUnitOfWork, number: int, new: bytes) -> None:
+    """Tell a practice's author if someone else is about to change its image."""
+    old = image_rows.get_by_names(work.session, work.sig.id, [image_name(number)])
+    if number and new != (old[0].content if old else b""):
+        notify_of_picture(work, number, batch=f"{work.today}:{pasted_name(new)}")
 
 
 def save_all(db: Database, sig_id: int, pictures: Iterable[Picture]) -> None:
@@ -52,6 +68,12 @@ def _in_full_size(session: Session, sig_id: int, picture: Picture) -> Picture:
         return picture
     original = image_contents.find(session, sig_id, pasted_checksum(picture.name))
     return replace(picture, content=original or picture.content)
+
+
+def checksums(db: Database, sig_id: int) -> Sequence[str]:
+    """Return the checksums of the images that a draft of the group may show."""
+    with db.read() as session:
+        return image_contents.all_checksums(session, sig_id)
 
 
 def for_publication(

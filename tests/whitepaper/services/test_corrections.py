@@ -17,6 +17,7 @@ from bot.domain.whitepaper.markers import parse_draft
 from bot.domain.whitepaper.tracking import KnownNames
 from bot.services import inbox, practices
 from bot.services.group.unit_of_work import UnitOfWork
+from bot.services.practices import images
 from bot.services.recommendations.amendments import amend
 from bot.services.whitepaper import editions as whitepaper
 from bot.services.whitepaper import import_bases, import_suggestions, imports
@@ -580,3 +581,16 @@ def test_command_line_applies_tracked_changes(paper, sqlite_url, tmp_path):
     assert "+ Start with one ward. Then grow." in result.output
     assert paper.practice(1).content.transfer == "Start with one ward. Then grow."
     assert paper.purpose() == f"{PURPOSE} Every year."
+
+
+def test_author_is_told_when_someone_else_changes_the_picture(paper):
+    def save(by, content):
+        paper.do(images.save, by, number=1, alt="A ward", content=content)
+
+    save(paper.author, b"first")
+    for _ in range(2):
+        save(paper.chair, b"second")
+    for _ in range(2):
+        paper.do(images.remove, paper.chair, number=1)
+
+    assert len(paper.group.messages(MessageKind.PRACTICE_PICTURE)) == 2

@@ -2,6 +2,7 @@
 
 import pytest
 
+from bot.domain.common.errors import InvalidTransitionError
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Role
 from bot.services import inbox, practices
@@ -101,3 +102,12 @@ def test_edit_that_awaits_approval_is_not_shown_as_reversed_by_others(paper):
 
     assert "porters" in kept
     assert "Nurses were" not in kept
+
+
+def test_undo_is_not_called_the_chairs_decision(paper):
+    correct(paper, paper.chair)
+    object_to(paper)
+    undo(paper)
+
+    with pytest.raises(InvalidTransitionError, match="have been reversed"):
+        object_to(paper)

@@ -9,9 +9,11 @@ from zipfile import ZipFile
 import docx
 import pytest
 import sqlalchemy as sa
+from PIL import Image
 
 from bot.domain.practices.images import pasted_name
 from bot.domain.whitepaper.editions import ExportFormat
+from bot.domain.whitepaper.reimport import Loss, LossKind
 from bot.services.practices import images
 from bot.services.whitepaper import editions, import_undo, imports, publishing
 from bot.uploads.whitepaper import save_export_base
@@ -186,6 +188,28 @@ def test_exchange_of_a_deleted_picture_is_noticed(paper):
     import_picture(paper, word_file, SECOND)
 
     assert current(paper) == shrink_image(SECOND)
+
+
+def test_retouched_picture_is_not_dropped_in_silence(paper):
+    image = Image.open(BytesIO(FIRST))
+    image.putpixel((5, 5), (0, 0, 0))
+    retouched = BytesIO()
+    image.save(retouched, "JPEG")
+    word_file = with_picture(exported(paper), retouched.getvalue())
+
+    plan = preview_file(paper, "draft.docx", word_file).plan
+
+    assert plan.losses == (Loss(LossKind.SIMILAR_PICTURE, "P-1"),)
+
+
+def test_exchanged_picture_keeps_its_description(paper):
+    alt = "R&D team_1 [left] *2* &amp;"
+    paper.do(images.save, paper.chair, number=1, alt=alt, content=FIRST)
+    next_draft(paper)
+
+    import_picture(paper, exported(paper), SECOND)
+
+    assert paper.do(images.get_image, paper.chair, number=1).alt == alt
 
 
 def test_large_pictures_are_reduced_only_in_the_word_draft(paper):
