@@ -7,7 +7,7 @@ from datetime import date
 
 from bot.domain.common.diff import changed_ranges, pair_paragraphs
 from bot.domain.common.merging import merge
-from bot.domain.whitepaper import Snapshot, assemble, summary_edits
+from bot.domain.whitepaper import Snapshot, assemble, edited_lines, summary_edits
 from bot.domain.whitepaper.editions import editions_before
 from bot.domain.whitepaper.models import SUMMARY
 from bot.domain.whitepaper.reimport import GeneratedEdit
@@ -89,6 +89,8 @@ def summary_to_save(
     if body == stored and body != shown:
         body += "\n"  # deleting only what was added automatically is a revision too
     entries = summary_edits.new_entries(paper, stored=stored, shown=shown, saved=body)
+    if is_from_form:  # a file may reword the records too, so its baselines come later
+        entries |= edited_lines.new_baselines(paper, body)
     return body, entries | summaries.new_checksums(paper)
 
 

@@ -3,6 +3,7 @@
 A message is recognised by its buttons, whose ids stay the same in every release.
 """
 
+import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import Any
@@ -22,6 +23,7 @@ _OBJECTION = (
     "including their reason, has since been deleted."
 )
 _PREVIEW_ACTIONS = (paper_import_views.APPLY, paper_import_views.SAVE_AS_COMMENTS)
+_COMMENT_HEADING = re.compile(r"\*(?:Comment|Suggestion) by (?P<author>.+?) on ")
 _Blocks = Sequence[Mapping[str, Any]]
 _IsErased = Callable[[correction_views.CorrectionTarget], bool]
 
@@ -38,6 +40,7 @@ def remove(
         else:
             if any(_button_values(part, practice_buttons.EDIT)):
                 part = [_without_comments(block, person) for block in part]
+            part = [*_without_previewed_comments(part, person)]
             kept += _without_objections(part, is_erased)
     return [_REMOVED, kept] if blocks and kept != blocks else [text, blocks]
 
@@ -57,6 +60,20 @@ def _without_comments(
         return block
     rest = without_author(block["text"]["text"], "", person.is_named)
     return {**block, "text": {**block["text"], "text": rest or _REMOVED}}
+
+
+def _without_previewed_comments(
+    blocks: _Blocks, person: PersonIdentifiers
+) -> Iterator[Mapping[str, Any]]:
+    """Remove a person's Word comments from the preview of someone else's file."""
+    is_theirs = False
+    for block in blocks:
+        if block["type"] != "rich_text":
+            heading = _COMMENT_HEADING.match(block.get("text", {}).get("text", ""))
+            is_theirs = bool(heading and person.is_named(heading["author"]))
+            yield section(_REMOVED).to_dict() if is_theirs else block
+        elif not is_theirs:
+            yield block
 
 
 def _without_objections(blocks: _Blocks, is_erased: _IsErased) -> _Blocks:

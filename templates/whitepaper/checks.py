@@ -88,6 +88,14 @@ _TEXTS: Mapping[PaperProblem, tuple[str, str]] = {
     ),
     PaperProblem.NO_THEME: ("No theme has been set for {records}.", "Set themes"),
     PaperProblem.WRONG_COUNT: ("{name} says {detail}.", "Edit"),
+    PaperProblem.OUTDATED_LINE: (
+        "{name} says “{sentence}”, but {sources} has since been reworded: “{original}”",
+        "Edit",
+    ),
+    PaperProblem.OUTDATED_NEWS: (
+        "{name}: more has changed since the paragraph on what is new was edited.",
+        "Edit",
+    ),
     PaperProblem.OUTDATED_PLAN: (
         "{name} has a plan for a year that has passed: “{sentence}”",
         "Edit",
@@ -256,7 +264,7 @@ def _blockers(readiness: Readiness) -> Iterator[_Item]:
 
 def _finding(finding: EditorFinding) -> _Item:
     template, label = _TEXTS[finding.problem]
-    if finding.original:
+    if finding.original and finding.problem is PaperProblem.WRONG_FIGURE:
         template = _DIFFERENT_FIGURE
     title, ref = _title_and_ref(finding)
     detail = truncate(finding.detail, _NAME_LIMIT)

@@ -4,12 +4,13 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
+from html import unescape
 
 from bot.domain.common.contact_details import contact_details
 from bot.domain.common.privacy import REDACTED
 from bot.domain.practices.content import FIELDS, FORMATTABLE
 from bot.domain.practices.images import image_name
-from bot.domain.whitepaper import claims, printed_texts, prose
+from bot.domain.whitepaper import claims, edited_lines, printed_texts, prose
 from bot.domain.whitepaper.document import (
     CaseBox,
     Document,
@@ -41,6 +42,8 @@ class PaperProblem(Enum):
     """The kinds of problem, most important first."""
 
     CONTACT_DETAILS = auto()
+    OUTDATED_LINE = auto()
+    OUTDATED_NEWS = auto()
     WRONG_FIGURE = auto()
     WRONG_QUOTATION = auto()
     DEFAULT_TITLE = auto()
@@ -94,7 +97,7 @@ class EditorFinding:
 def check(paper: Document) -> tuple[EditorFinding, ...]:
     """Return the problems to review before publishing, most important first."""
     sources = SourceIndex(printed_texts.sources(paper))
-    findings = [*_check_paper(paper)]
+    findings = [*_check_paper(paper), *_check_edited_lines(paper)]
     for box in paper.register:
         texts = printed_texts.of_practice(box)
         findings += _check_practice(box, texts, paper.language)
@@ -157,6 +160,17 @@ def _check_paper(paper: Document) -> Iterator[EditorFinding]:
     unthemed = tuple(box.ref for box in paper.register if not box.themes)
     if unthemed and counts.themes:
         yield EditorFinding(PaperProblem.NO_THEME, refs=unthemed)
+
+
+def _check_edited_lines(paper: Document) -> Iterator[EditorFinding]:
+    summary = paper.summary_section
+    for line in edited_lines.outdated(paper):
+        if line.ref:
+            text = unescape(line.text).lstrip("-*+ ")
+            problem = PaperProblem.OUTDATED_LINE
+            yield EditorFinding(problem, summary, text, (line.ref,), line.source)
+        else:
+            yield EditorFinding(PaperProblem.OUTDATED_NEWS, summary)
 
 
 def _check_printed(

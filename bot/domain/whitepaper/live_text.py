@@ -105,12 +105,16 @@ def blocks(text: str) -> list[str]:
 
 def listed_records(text: str) -> set[str]:
     """Return the references of the records in the key messages and reported results."""
+    return {ref for ref, _ in listed_items(text)}
+
+
+def listed_items(text: str) -> Iterator[tuple[str, str]]:
+    """Yield each of those references with the list item that has it."""
     parts = blocks(text)
-    refs = set[str]()
     for block, kind in zip(parts, _list_kinds(parts), strict=True):
-        if kind:
-            refs.update(_records(block, kind))
-    return refs
+        for item in _NEXT_ITEM.split(block) if kind else ():
+            for ref in _records(item, kind):
+                yield ref, item
 
 
 def checksums(automatic: str) -> set[str]:

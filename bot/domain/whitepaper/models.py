@@ -159,7 +159,7 @@ class Paper:
 
     ``automatic_text`` holds checksums, separated by spaces, of the automatic summaries
     that editors have been shown (see ``live_text.py``), and what they deleted (see
-    ``summary_edits.py``).
+    ``summary_edits.py``) or reworded (see ``edited_lines.py``).
 
     ``accent`` is a colour's name
     or code, as typed. ``order`` and ``left_out`` hold references such as ``P-3`` and

@@ -38,7 +38,8 @@ _LINK = re.compile(r"(?:https?://|www\.)\S", re.IGNORECASE)
 _FILE_NAME = re.compile(r"\.(?:docx?|pdf|pptx?|xlsx?|eml|txt)\Z", re.IGNORECASE)
 # Frequent words by language (ISO 639-1).
 _FREQUENT = {
-    "en": "the and of to for with is are was were that by from has have their in on it",
+    "en": "the and of to for with is are was were that by from has have their in on it "
+    "per",
     "de": "der die das und ist für mit von den ein eine wir werden nicht auf im zu "
     "sich in was dem des einen einem einer sind wird wurde wurden hat haben kann "
     "muss müssen soll sollen sollten auch aber oder als bei nach aus durch über um "
@@ -102,6 +103,7 @@ PAST_TENSE = (
 )
 _FUTURE = (
     r"\b(?:will|shall|(?:plans?|intends?|aims?|expects?|hopes?|wants?) to"
+    r"|we plan|plans an?|takes place|our next|upcoming|forthcoming"
     r"|(?:is|are) (?:planned|planning|scheduled|expected|due|going to))\b"
 )
 _WHEN = (

@@ -8,9 +8,10 @@ from types import MappingProxyType
 from bot.domain.common.merging import merge_texts
 from bot.domain.practices import DEFAULT_REVIEWS
 from bot.domain.recommendations.amendments import ChangeKind
-from bot.domain.whitepaper import Section, SectionMode
+from bot.domain.whitepaper import Section, SectionMode, edited_lines
+from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.conflicts import Conflict, PaperImport
-from bot.domain.whitepaper.models import THEME_PREFIX
+from bot.domain.whitepaper.models import SUMMARY, THEME_PREFIX
 from bot.domain.whitepaper.outline_changes import YES, Aspect, OutlineChange
 from bot.domain.whitepaper.record_fields import RecordKey
 from bot.domain.whitepaper.reimport import UNPLACED, PaperImportPlan
@@ -27,6 +28,7 @@ from bot.services.whitepaper.sections import (
     set_title,
     write_revision,
 )
+from storage.whitepaper import automatic_text
 from storage.whitepaper import editions as edition_rows
 from storage.whitepaper import papers as paper_rows
 from storage.whitepaper import sections as section_rows
@@ -123,6 +125,10 @@ def save_changes(
     import_records.save_records(
         work, plan.records, kinds=kinds, batch=str(upload.id), needed=needed
     )
+    if SUMMARY in bodies:
+        snapshot = paper_rows.snapshot(work.session, work.sig.id, with_pictures=False)
+        baselines = edited_lines.new_baselines(assemble(snapshot, as_of=work.today))
+        automatic_text.add(work.session, paper_id, baselines)
 
 
 def _add_sections(work: UnitOfWork, paper_id: int, plan: PaperImportPlan) -> None:

@@ -8,7 +8,7 @@ wording.
 from collections.abc import Iterator, Mapping, Sequence
 
 from bot.domain.recommendations import Recommendation
-from bot.domain.whitepaper import Document, highlights, live_text, prose
+from bot.domain.whitepaper import Document, edited_lines, highlights, live_text, prose
 from bot.domain.whitepaper.document import CaseBox, ThemeGroup
 from bot.domain.whitepaper.highlights import MAX_QUOTE_LENGTH, QuotedResult
 from bot.domain.whitepaper.live_text import SummaryEdits
@@ -48,6 +48,7 @@ def new_checksums(paper: Document) -> set[str]:
     lines = _lines(paper, ranked)
     checksums |= live_text.line_checksums(lines[ref] for ref in listed & lines.keys())
     checksums |= live_text.checksums(_further_messages(paper, printed))
+    checksums |= edited_lines.new_baselines(paper)
     return checksums - paper.automatic_text
 
 

@@ -99,6 +99,8 @@ def test_practice_problems_are_found(changes, problem):
         ("In 2020 the group will meet buyers.", PaperProblem.OUTDATED_PLAN),
         ("A guide will be published by June 2020.", PaperProblem.OUTDATED_PLAN),
         ("A survey is planned for the end of 2020.", PaperProblem.OUTDATED_PLAN),
+        ("We plan a survey for spring 2020.", PaperProblem.OUTDATED_PLAN),
+        ("Our next conference is in June 2020.", PaperProblem.OUTDATED_PLAN),
         ("See Recommendation 2.", PaperProblem.FIXED_NUMBER),
         (
             "Good.\n\nNous avons testé la solution dans les hôpitaux.",
@@ -224,3 +226,7 @@ def test_sentences_do_not_end_at_abbreviations_or_decimals():
         "Approx. 3.5 days were saved, e.g. By Dr. Example.",
         *("It rose in 2020.", "4 left."),
     ]
+
+
+def test_place_with_an_accent_does_not_make_a_sentence_foreign():
+    assert not prose.is_foreign("Kraków treats 130 tonnes per month.", "en")

@@ -6,6 +6,7 @@ from datetime import timedelta
 import pytest
 
 from bot.domain.common.errors import InvalidTransitionError
+from bot.domain.common.privacy import PersonIdentifiers
 from bot.domain.whitepaper.reimport import LossKind
 from bot.domain.whitepaper.tracking import KnownNames
 from bot.services.group import form_drafts
@@ -20,6 +21,9 @@ from bot.services.whitepaper import (
 from bot.uploads.whitepaper import everyone, parse_upload, read_upload
 from storage.group import fingerprints
 from storage.tables import SigRow
+from templates.common.messages import Post
+from templates.overview import erased_quotes
+from templates.whitepaper import import_changes
 from templates.whitepaper.documents.drafts import build_draft
 from templates.whitepaper.documents.word import render_docx
 
@@ -406,3 +410,17 @@ def test_comment_that_named_them_is_not_saved_twice(paper):
     save_comments("draft again")
 
     assert len(dump(paper.group.database)["section_comment"]) == 1
+
+
+def test_their_comment_is_removed_from_the_preview_of_an_editors_file(paper):
+    word = reviewed(paper)
+    word.comment("Our method", "Keep it.", author="Paul Rossi")
+    plan = upload(paper, word, names=everyone)[-1].plan
+    content = Post.of("draft", import_changes.pages(plan, lambda _: None)).content()
+    assert "Too timid." in str(content)
+    person = PersonIdentifiers(account="UAUTHOR", names=[NAME])
+
+    rest = str(erased_quotes.remove(*content.values(), person, lambda _: False))
+
+    assert "Too timid." not in rest
+    assert "Keep it." in rest

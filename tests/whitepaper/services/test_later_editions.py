@@ -6,6 +6,7 @@ import pytest
 
 from bot.domain.practices import PracticeStatus
 from bot.domain.whitepaper import assemble
+from bot.domain.whitepaper.checks import PaperProblem, check
 from bot.domain.whitepaper.markers import Region, split_regions, with_bodies
 from bot.domain.whitepaper.models import SUMMARY
 from bot.services.overview import privacy
@@ -313,3 +314,64 @@ def test_news_and_added_items_survive_word(paper):
     untouched = paper.read(paper.word()).plain
 
     assert paper.preview_import(untouched.data.decode()).plan.changes_nothing
+
+
+def findings(paper, problem=PaperProblem.OUTDATED_LINE):
+    found = check(paper.do(editions.current_document))
+    return [finding for finding in found if finding.problem is problem]
+
+
+def negate_recommendation(paper, markdown):
+    paper.import_draft("should not agree".join(markdown.rsplit("should agree", 1)))
+
+
+@pytest.mark.parametrize("edit", [in_form, in_file])
+def test_edited_line_is_flagged_until_it_follows_its_record(paper, edit):
+    earlier = draft(paper)
+    edit(paper, reword)
+    assert not findings(paper)
+
+    negate_recommendation(paper, earlier)
+    draft(paper)
+
+    (finding,) = findings(paper)
+    assert "should find a payer" in finding.detail
+    assert "should not agree" in finding.original
+    edit(paper, lambda text: text.replace("should find", "should not find"))
+    assert not findings(paper)
+
+
+def test_line_of_an_earlier_release_is_watched_from_the_next_draft(paper):
+    in_earlier_release(paper, reword)
+
+    negate_recommendation(paper, draft(paper))
+
+    assert findings(paper)
+
+
+def test_line_and_record_that_are_edited_together_are_not_flagged(paper):
+    markdown = draft(paper).replace("should agree", "must never agree", 1)
+
+    negate_recommendation(paper, markdown)
+
+    assert "must never" in shown(paper)
+    assert not findings(paper)
+
+
+def test_unedited_line_is_not_flagged(paper):
+    in_form(paper, lambda text: f"Welcome.\n\n{text}")
+
+    negate_recommendation(paper, draft(paper))
+
+    assert not findings(paper)
+
+
+def test_edited_news_is_flagged_when_more_has_changed(paper):
+    publish(paper)
+    paper.add(DAY_LINE)
+    in_form(paper, lambda text: text.replace("adds", "introduces"))
+    assert not findings(paper, PaperProblem.OUTDATED_NEWS)
+
+    adopt(paper)
+
+    assert findings(paper, PaperProblem.OUTDATED_NEWS)
