@@ -21,10 +21,6 @@ from templates.polls import messages as poll_messages
 from templates.polls import modals as poll_modals
 from templates.polls.modals import PollModalState
 
-_CHAIR_ACTIONS = {
-    poll_messages.CLOSE: poll_commands.close,
-    poll_messages.CANCEL: poll_commands.cancel,
-}
 _VIEWS = {
     poll_messages.SHOW: poll_messages.card,
     poll_messages.SHOW_ANSWERS: poll_messages.answers,
@@ -43,8 +39,9 @@ def bind(on: Router) -> None:
     on.action(poll_messages.ANSWER, handler=_open_ballot)
     on.action(*_VIEWS, handler=_show)
     on.action(poll_messages.EDIT, handler=_offer_changes)
-    on.action(*_CHAIR_ACTIONS, handler=_close_or_cancel)
-    on.action(poll_messages.DECIDE, handler=_decide)
+    on.action(poll_messages.CLOSE, handler=_close)
+    on.action(poll_messages.CANCEL, handler=_cancel)
+    on.action(poll_messages.DECIDE, poll_messages.DECIDE_OTHER, handler=_decide)
     on.action(poll_messages.SET_MEETING, handler=_set_meeting)
     on.action(*_FORMS, handler=_open_change)
     on.action(*pagination.paging_action_ids(poll_messages.FEATURE), handler=_turn_page)
@@ -131,9 +128,8 @@ def _expanded_form(
 
 def _submit_new(request: Request) -> Post:
     state, values = poll_modals.read(request.view)
-    return poll_messages.opened(
-        request.save(poll_commands.open_poll, nonce=state.nonce, values=values)
-    )
+    poll = request.save(poll_commands.open_poll, nonce=state.nonce, values=values)
+    return poll_messages.opened(poll, state.sig_id)
 
 
 def _open_ballot(request: Request) -> None:
@@ -155,7 +151,7 @@ def _submit_ballot(request: Request) -> Post | View:
         poll_commands.answer, poll_id=state.poll_id, zone=state.zone, answers=answers
     )
     if ballot.is_saved:
-        return poll_messages.answered(ballot.poll)
+        return poll_messages.answered(ballot.poll, ballot.answers)
     state = replace(state, zone=ballot.poll.zone, was_empty=False)
     return poll_modals.ballot(state, ballot, request.zone)
 
@@ -176,10 +172,18 @@ def _offer_changes(request: Request) -> None:
     request.reply(poll_messages.edit_choices(poll, button.sig_id))
 
 
-def _close_or_cancel(request: Request) -> None:
+def _close(request: Request) -> None:
+    button = request.value_as(poll_messages.PollButton)
+    request = request.for_group(button.sig_id)
+    view = request.save(poll_commands.close, poll_id=button.poll_id)
+    post = poll_messages.closed(view.poll, request.caller.sig.chairs_channel_id)
+    request.reply(post, instead=request.is_private)
+
+
+def _cancel(request: Request) -> None:
     button = request.value_as(poll_messages.PollButton)
     view = request.for_group(button.sig_id).save(
-        _CHAIR_ACTIONS[request.action_id], poll_id=button.poll_id
+        poll_commands.cancel, poll_id=button.poll_id
     )
     request.reply(poll_messages.card(view), instead=request.is_private)
 

@@ -44,9 +44,7 @@ _MORNING = time(10)
 _ACK_SECONDS = 5
 _SITE_PATH = "/convenor"
 _MAIL_FROM = "convenor@example.org"
-_FIRST_STEP = (
-    f"The workspace is empty. Choose {first_day.PEOPLE[0].name} and type /sig setup."
-)
+_FIRST_STEP = "The workspace is empty. Start as chair and type /sig setup."
 _WELCOME = (
     "👋 Welcome to our group! We're eight fictional health clusters writing a "
     "white paper together, so try anything you like:\n"
@@ -139,7 +137,8 @@ def running(
     folder: Path, *, port: int = 0, clock: SimulatedClock
 ) -> Iterator[DemoStage]:
     """Run the local Slack, with the sample group, and the bot connected to it."""
-    with _local_services(port, clock, demo_steps.SAMPLE_STEPS) as services:
+    roles = {"member": demo_group.MEMBER, "chair": CHAIR}
+    with _local_services(port, clock, demo_steps.SAMPLE_STEPS, roles) as services:
         slack = services.slack
         _populate(slack)
         meets_at, paper = _prepare(slack, folder, clock.now)
@@ -163,7 +162,8 @@ def running_empty(
     folder: Path, *, port: int = 0, clock: SimulatedClock
 ) -> Iterator[DemoStage]:
     """Run the local Slack with its people, a channel and the bot, but no group."""
-    with _local_services(port, clock, demo_steps.EMPTY_STEPS) as services:
+    roles = {"chair": first_day.PEOPLE[0].user_id}
+    with _local_services(port, clock, demo_steps.EMPTY_STEPS, roles) as services:
         slack = services.slack
         first_day.populate(slack)
         migrate.upgrade(_database_url(folder))
@@ -176,14 +176,18 @@ def running_empty(
 
 @contextlib.contextmanager
 def _local_services(
-    port: int, clock: SimulatedClock, steps: Sequence[str]
+    port: int, clock: SimulatedClock, steps: Sequence[str], roles: Mapping[str, str]
 ) -> Iterator[_LocalServices]:
     slack = Playground(
         port=port, commands=HELP.commands, events=scopes.EVENTS, clock=clock.now
     )
     mailbox = LocalMailbox(on_receive=slack.workspace.touch)
     slack.extra_routes += endpoints.routes(
-        slack, manifest=manifest.load_manifest(), steps=steps, mailbox=mailbox
+        slack,
+        manifest=manifest.load_manifest(),
+        steps=steps,
+        roles=roles,
+        mailbox=mailbox,
     )
     # Empty for now: the bot can be built only when the server's address is known.
     site = Router()

@@ -82,6 +82,7 @@ def _shift_value(key: str, value: Any, weeks: int) -> Any:
 SAMPLE = Path(__file__).with_name("sample_group.json")
 CHANNEL = "CSIG"
 CHAIR = "UCHAIR"
+MEMBER = "UESTONIA"
 ZONE = "Europe/Brussels"
 _FORTNIGHT = timedelta(days=14)
 _HALF_YEAR = timedelta(days=180)
@@ -101,8 +102,8 @@ _OFFERS = (
     ),
     ("need", "cl-dk", "ai", "Data for testing a triage model."),
 )
-# This user has not replied yet, so there is something to try in the demo.
-_UNANSWERED_USER = "UFRANCE"
+# These users have not replied yet, so there is something to try in the demo.
+_UNANSWERED_USERS = (MEMBER, "UFRANCE")
 
 
 class DemoUser(NamedTuple):
@@ -143,7 +144,11 @@ CAST = (
         "USECRETARIAT", "Secretariat", ZONE, {"key": "secretariat"}, is_known=True
     ),
     DemoUser(
-        "UESTONIA", "Cluster manager Estonia", "Europe/Tallinn", {"cluster": "cl-ee"}
+        MEMBER,
+        "Cluster manager Estonia",
+        "Europe/Tallinn",
+        {"cluster": "cl-ee"},
+        is_known=True,
     ),
     DemoUser(
         "UDENMARK",
@@ -196,7 +201,7 @@ def seed(db: Database, clock: Clock, *, team_id: str) -> datetime | None:
     scheduled = _schedule_calls(db, clock, chair)
     poll = _open_poll(db, clock, chair)
     for user in CAST:
-        has_answered = user.is_known and user.user_id != _UNANSWERED_USER
+        has_answered = user.is_known and user.user_id not in _UNANSWERED_USERS
         caller = callers.find(db, user.origin(team_id)) if has_answered else None
         if caller is not None and caller.actor.cluster_id is not None:
             _answer(db, clock, caller, scheduled.meetings[0], poll)

@@ -6,7 +6,7 @@ from datetime import date, datetime
 from operator import attrgetter
 from typing import Any
 
-from sqlmodel import Session
+from sqlmodel import Session, col, select
 
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.permissions import Actor, Role
@@ -278,6 +278,15 @@ def open_actions_of(
 
 def unowned_actions(session: Session, sig_id: int) -> frozenset[int]:
     """Return the numbers of the open actions without an owner."""
-    nobody = {"owner_person_id": None, "owner_cluster_id": None}
-    where = {"sig_id": sig_id, "status": Not(FINISHED), **nobody}
-    return frozenset(column(session, ActionItemRow.number, **where))
+    return frozenset(unowned_action_titles(session, sig_id))
+
+
+def unowned_action_titles(session: Session, sig_id: int) -> dict[int, str]:
+    """Return the titles of the open actions without an owner, by number."""
+    query = select(ActionItemRow.number, ActionItemRow.title).where(
+        ActionItemRow.sig_id == sig_id,
+        col(ActionItemRow.status).not_in(FINISHED),
+        col(ActionItemRow.owner_person_id).is_(None),
+        col(ActionItemRow.owner_cluster_id).is_(None),
+    )
+    return dict(session.exec(query).all())

@@ -41,4 +41,7 @@ def _people(roster: Roster) -> Iterator[str]:
     for role, label in _CONTACTS.items():
         if names := [member_name(m) for m in members if m.membership.role is role]:
             yield f"*{label}:* {', '.join(names)}"
-    yield f"*Members:* {len(members)}"
+    guests = sum(m.membership.role is Role.EXTERNAL for m in members)
+    yield f"*Members:* {len(members) - guests}"
+    if guests:
+        yield f"*Guests:* {guests}"

@@ -3,11 +3,16 @@
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
-from string import ascii_uppercase
 
-from slack_sdk.models.blocks import ButtonElement, SectionBlock, StaticSelectElement
+from slack_sdk.models.blocks import (
+    ActionsBlock,
+    ButtonElement,
+    ConfirmObject,
+    SectionBlock,
+    StaticSelectElement,
+)
 
-from bot.domain.common.zones import place_of
+from bot.domain.common.zones import place_of, zone_of
 from bot.domain.meetings import Meeting
 from bot.domain.polls import Poll, PollAnswer, PollState, PollView, Slot, SlotCount
 from bot.domain.polls.drafts import NEW_MEETING
@@ -42,20 +47,13 @@ DEADLINE = "poll_deadline"
 ZONE = "poll_zone"
 CANCEL = "poll_cancel"
 DECIDE = "poll_decide"
+DECIDE_OTHER = "poll_decide_other"
 SET_MEETING = "poll_set_meeting"
 MODES: Mapping[str, str] = {
     "online": "Online",
     "in_person": "In person",
     "hybrid": "Hybrid",
 }
-RULE = (
-    "Each cluster counts once. If several of its members vote, the most positive "
-    "answer for each time counts."
-)
-TIE_RULE = (
-    "Times are ranked by how many clusters can attend (yes or if need be). Ties go to "
-    "the time with more yes votes, then to the earlier one."
-)
 _TITLE = 600
 _NAMES = 500
 _NAME = 80
@@ -127,7 +125,7 @@ def turnout(view: PollView) -> str:
     """Return how many clusters have voted."""
     seats = len(view.tally.seats)
     answered = len(view.tally.answered)
-    return f"{answered} of {seats} clusters have voted."
+    return f"{answered} of {wording.count(seats, 'cluster')} voted."
 
 
 def city(zone: str) -> str:
@@ -153,6 +151,8 @@ _CANCEL = Confirm(
 
 def question(view: PollView) -> Post:
     """Render the channel post: the best time, the votes so far and the vote button."""
+    if view.poll.is_ended:
+        return _outcome(view)
     buttons = [*_answer(view), *_view_answers(view)]
     headings = ["Your local time", *(answer.word for answer in PollAnswer)]
     table = tables.table(headings, (_row(view, count) for count in view.tally.counts))
@@ -162,6 +162,8 @@ def question(view: PollView) -> Post:
 
 def card(view: PollView) -> Post:
     """Show a poll to one reader, with their own buttons."""
+    if view.poll.is_ended:
+        return _outcome(view)
     if view.may_lead and view.poll.state is PollState.CLOSED:
         return result(view)
     # Once there are votes, the best time is enough: *View answers* has the others.
@@ -169,17 +171,33 @@ def card(view: PollView) -> Post:
     return _poll_post(view, times, _buttons(view))
 
 
+def _outcome(view: PollView) -> Post:
+    """Say how a poll ended, starting with the chosen date."""
+    title = bold_title(view.poll)
+    if view.poll.state is PollState.CANCELLED:
+        return paragraph(f"{title}\nThis poll has been cancelled.")
+    text = f"{title} was scheduled as *{view.meeting_ref}*."
+    if view.meets_at:
+        text = f":white_check_mark: *{reader_time(view.meets_at)}*\n{text}"
+    return paragraph(text, *_view_answers(view))
+
+
 def answers(view: PollView) -> Post:
-    """Show the times that suit each cluster, and how votes are counted."""
-    times = [
-        f"*{_letter(view, count)}.* {_slot_text(view, count)}"
-        for count in view.tally.counts
-    ]
-    manage = None
-    if view.may_lead and not view.poll.is_ended:
-        manage = button("Manage poll", SHOW, value(view.poll, view.sig_id))
-    rules = forms.note(f"{RULE} {TIE_RULE}")
-    return Post.of(bold_title(view.poll), times, _by_cluster(view), rules, manage)
+    """Show the best time, each cluster's dates, and who has not voted."""
+    poll = view.poll
+    voters = sorted(_cluster_answers(view, key) for key in view.tally.answered)
+    choose = None
+    if view.may_lead and poll.state is PollState.CLOSED:
+        choose = button("Select a time", SHOW, value(poll, view.sig_id))
+    return Post.of(
+        bold_title(poll),
+        _best_time(view),
+        pack_lines(truncate_list(voters, _MAX_CLUSTERS)),
+        _non_voters(view),
+        forms.note(f"Each cluster's dates are in {city(poll.zone)} time."),
+        choose,
+        _chair_buttons(view),
+    )
 
 
 def edit_choices(poll: Poll, sig_id: int) -> Post:
@@ -194,11 +212,15 @@ def edit_choices(poll: Poll, sig_id: int) -> Post:
 
 
 def _poll_post(view: PollView, *content: Content) -> Post:
-    lead = ""
-    if best := _best(view):
-        label = "Best so far" if view.poll.is_open else "Best time"
-        lead = f":star: *{label}: {reader_time(best.starts_at)}*\n{counts(view, best)}."
-    return Post.of(_head(view), lead, content, forms.note(turnout(view)))
+    return Post.of(_head(view), _best_time(view), content, forms.note(turnout(view)))
+
+
+def _best_time(view: PollView) -> str:
+    best = _best(view)
+    if best is None:
+        return ""
+    label = "Best so far" if view.poll.is_open else "Best time"
+    return f":star: *{label}: {reader_time(best.starts_at)}*\n{counts(view, best)}."
 
 
 def _best(view: PollView) -> SlotCount | None:
@@ -221,34 +243,42 @@ def _slot_list(view: PollView) -> list[str]:
     return [_slot_text(view, count) for count in view.tally.counts]
 
 
-def _by_cluster(view: PollView) -> list[str]:
-    """List each cluster once with the options that suit it, never naming people."""
-    lines = sorted(_cluster_line(view, key) for key in view.tally.answered)
-    if not lines:
-        return []
-    return pack_lines(["*Who can attend*", *truncate_list(lines, _MAX_CLUSTERS)])
+def _non_voters(view: PollView) -> list[str]:
+    names = sorted(_cluster_name(view, key) for key in view.tally.silent)
+    lines = [f"• {name}" for name in truncate_list(names, _MAX_CLUSTERS)]
+    return pack_lines(["*No vote from*", *lines]) if lines else []
 
 
-def _cluster_line(view: PollView, key: str) -> str:
-    parts = []
-    for answer, label in (
-        (PollAnswer.YES, "yes to"),
-        (PollAnswer.IF_NEED_BE, "if need be"),
-    ):
-        letters = [
-            _letter(view, count)
+def _cluster_answers(view: PollView, key: str) -> str:
+    """List the dates that suit a cluster, never naming people."""
+    best = _best(view)
+    lines = []
+    for answer in (PollAnswer.YES, PollAnswer.IF_NEED_BE):
+        dates = [
+            _short_date(view, count) + (" :star:" if count == best else "")
             for count in view.tally.counts
             if key in count.by_answer[answer]
         ]
-        if letters:
-            parts.append(f"{label} {', '.join(letters)}")
-    name = truncate(mrkdwn(view.names.get(key, key)), _NAME)
-    return f"• {name}: {'; '.join(parts) or 'none of these times'}"
+        if dates:
+            lines.append(f"{answer.word}: {', '.join(dates)}")
+    summary = "\n".join(lines) or "None of these times"
+    return f"*{_cluster_name(view, key)}*\n{summary}"
 
 
-def _letter(view: PollView, count: SlotCount) -> str:
-    """Return a slot's label; a number could be mistaken for a day or a count."""
-    return ascii_uppercase[view.tally.counts.index(count)]
+def _cluster_name(view: PollView, key: str) -> str:
+    return truncate(mrkdwn(view.names.get(key, key)), _NAME)
+
+
+def _local(view: PollView, count: SlotCount) -> datetime:
+    return count.starts_at.astimezone(zone_of(view.poll.zone))
+
+
+def _short_date(view: PollView, count: SlotCount) -> str:
+    """Return a slot's day, with its time only if that day has several slots."""
+    local = _local(view, count)
+    days = [slot.starts_local.date() for slot in view.poll.slots]
+    day = f"{local:%a %-d %b}"
+    return f"{day} {local:%H:%M}" if days.count(local.date()) > 1 else day
 
 
 def result(view: PollView) -> Post:
@@ -268,9 +298,7 @@ def result(view: PollView) -> Post:
         head += f" Select a time and I'll move {view.meeting_ref} and announce it."
     else:
         head += " Select a time and I'll schedule and announce the meeting."
-    slots = [_choice(view, count) for count in view.tally.ranked]
-    top = section(head, _purpose_menu(view))
-    return Post.of("", top, slots, _buttons(view), text=head)
+    return Post.of(head, _choices(view), _purpose_menu(view), _buttons(view))
 
 
 def purposes(movable: Iterable[Meeting], selected: str = "") -> dict[str, str]:
@@ -284,7 +312,7 @@ def purposes(movable: Iterable[Meeting], selected: str = "") -> dict[str, str]:
     return labels
 
 
-def _purpose_menu(view: PollView) -> StaticSelectElement | None:
+def _purpose_menu(view: PollView) -> SectionBlock | None:
     """Let the chair say, before selecting a time, that it is for another meeting."""
     if not (view.movable or view.meeting_ref):
         return None
@@ -294,11 +322,12 @@ def _purpose_menu(view: PollView) -> StaticSelectElement | None:
             poll_id=view.poll.id, sig_id=view.sig_id, meeting=choice
         )
         options[choice] = option(str(purpose), label)
-    return StaticSelectElement(
+    menu = StaticSelectElement(
         action_id=SET_MEETING,
         options=list(options.values()),
         initial_option=options[view.meeting_ref or NEW_MEETING],
     )
+    return section("What is the poll for?", menu)
 
 
 def reminder(view: PollView) -> Post:
@@ -321,21 +350,33 @@ def zone_corrected(view: PollView) -> Post:
     return _with_buttons("\n".join((text, *map(when, poll.slots))), view)
 
 
-def opened(poll: Poll) -> Post:
+def opened(poll: Poll, sig_id: int | None = None) -> Post:
     """Confirm a new poll to its creator."""
-    return paragraph(
+    return Post.of(
         f"I'm posting {bold_title(poll)} in the channel. I'll privately remind anyone "
-        f"who hasn't voted and send you the result when it closes ({deadline(poll)}). "
-        f"To check progress, use `/meeting poll {poll.number}`."
+        f"who hasn't voted and send you the result when it closes ({deadline(poll)}).",
+        button("Manage poll", SHOW, value(poll, sig_id)) if sig_id else None,
     )
 
 
-def answered(poll: Poll) -> Post:
-    """Confirm a vote."""
-    return paragraph(
-        f"Thank you for voting in {bold_title(poll)}. You can change your answers "
-        f"until {deadline(poll)} by selecting *Vote* again."
-    )
+def closed(poll: Poll, chairs_channel_id: str | None) -> Post:
+    """Tell the chair who closed a poll where its result is sent."""
+    place = f"<#{chairs_channel_id}>" if chairs_channel_id else "my direct message"
+    return paragraph(f"{bold_title(poll)} is now closed. Select a time in {place}.")
+
+
+def answered(poll: Poll, votes: Mapping[int, PollAnswer] | None = None) -> Post:
+    """Confirm a vote, repeating the times that suit the voter."""
+    lines = [f"Thank you for voting in {bold_title(poll)}."]
+    if votes:
+        suitable = [
+            f"• {votes[slot.id].word}: {reader_time(slot.starts_at)}"
+            for slot in poll.slots
+            if votes.get(slot.id, PollAnswer.NO) is not PollAnswer.NO
+        ]
+        lines += suitable or ["None of the times suit you."]
+    lines.append("To change your answers, select *Vote* again before the poll closes.")
+    return paragraph("\n".join(lines))
 
 
 def listing(
@@ -361,16 +402,10 @@ def listing(
 
 def _head(view: PollView) -> str:
     poll = view.poll
-    status = {
-        PollState.OPEN: f"When can your cluster attend? Vote by {deadline(poll)}.",
-        PollState.CLOSED: "Voting has closed. The chair will now select a time.",
-        PollState.CANCELLED: "This poll has been cancelled.",
-        PollState.DECIDED: (
-            f"The meeting has been scheduled as *{view.meeting_ref}*. For details, "
-            f"or to change it, use `/meeting show {view.meeting_ref}`."
-        ),
-    }[poll.state]
-    if poll.meeting and not poll.is_ended:
+    status = "Voting has closed. The chair will now select a time."
+    if poll.is_open:
+        status = f"When can your cluster attend? Vote by {deadline(poll)}."
+    if poll.meeting:
         status = f"This poll is for a new date for *{view.meeting_ref}*. {status}"
     return f"{bold_title(poll)}\n{facts(poll)}\n{status}"
 
@@ -393,31 +428,48 @@ def _hours_note(view: PollView, count: SlotCount) -> str:
     return wording.sentence_case(note)
 
 
-def _choice(view: PollView, count: SlotCount) -> SectionBlock:
-    """Return a slot with the button that schedules the meeting."""
-    is_winner = count == view.tally.ranked[0] and bool(view.tally.answered)
-    text = _slot_text(view, count)
-    if is_winner:
-        text = f":trophy: *Best time*\n{text}\n_{_winner_reason(view)}_"
-    if count not in _choosable(view):
-        return section(f"{text}\n_This time has passed._")
-    choose = button(
-        "Select",
-        DECIDE,
-        value(view.poll, view.sig_id, count.slot_id),
-        style="primary" if is_winner else None,
+def _choices(view: PollView) -> Iterator[Content]:
+    """Offer the best time as a button, and the other future times in a menu."""
+    controls: list[ButtonElement | StaticSelectElement] = []
+    best = _best(view)
+    if best:
+        parts = (_best_time(view), _tie_break(view), _hours_note(view, best))
+        yield " ".join(filter(None, parts))
+        verb = "Move to" if view.poll.meeting else "Schedule"
+        label = f"{verb} {_short_date(view, best)}"
+        chosen = value(view.poll, view.sig_id, best.slot_id)
+        controls.append(button(label, DECIDE, chosen, style="primary"))
+    if others := [count for count in _choosable(view) if count != best]:
+        label = "Another time" if best else "Select a time"
+        controls.append(_time_menu(view, label, others))
+    if controls:
+        yield ActionsBlock(elements=controls)
+
+
+def _time_menu(
+    view: PollView, label: str, times: Iterable[SlotCount]
+) -> StaticSelectElement:
+    options = []
+    for count in times:
+        time = f"{_local(view, count):%a %-d %b %H:%M} {place_of(view.poll.zone)}"
+        chosen = value(view.poll, view.sig_id, count.slot_id)
+        options.append(option(chosen, f"{time} · {count.available} can attend"))
+    confirm = ConfirmObject(
+        title="Use this time?", text="I'll announce it in the channel."
     )
-    return section(text, choose)
+    return StaticSelectElement(
+        action_id=DECIDE_OTHER, placeholder=label, options=options, confirm=confirm
+    )
 
 
-def _winner_reason(view: PollView) -> str:
-    """Explain why the top slot won, including any tie-break."""
-    first, *others = view.tally.ranked
+def _tie_break(view: PollView) -> str:
+    """Explain why the top slot won, if another suits as many clusters."""
+    first, *others = _choosable(view)
     if not others or first.available > others[0].available:
-        return "Suits the most clusters"
+        return ""
     if len(first.yes) > len(others[0].yes):
-        return "Tied on availability, but has more yes votes"
-    return "The earliest of the best times"
+        return "Tied on availability, but has more yes votes."
+    return "The earliest of the best times."
 
 
 def _choosable(view: PollView) -> Sequence[SlotCount]:
@@ -425,11 +477,15 @@ def _choosable(view: PollView) -> Sequence[SlotCount]:
 
 
 def _buttons(view: PollView) -> Iterator[ButtonElement]:
-    poll = view.poll
-    button_value = value(view.poll, view.sig_id)
     if view.may_answer:
         yield from _answer(view)
     yield from _view_answers(view)
+    yield from _chair_buttons(view)
+
+
+def _chair_buttons(view: PollView) -> Iterator[ButtonElement]:
+    poll = view.poll
+    button_value = value(poll, view.sig_id)
     if not view.may_lead or poll.is_ended:
         return
     if poll.is_open:

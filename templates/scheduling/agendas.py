@@ -103,7 +103,7 @@ def listing(agenda: Agenda, *, offset: int = 0, notice: str = "") -> Post:
         )
         buttons = _buttons(agenda, item, value)
         content += [lines[-1], row(*buttons, block_id=f"agenda_{item.id}")]
-    if not page.total:
+    if not (page.total or agenda.standing):
         invitation = "No agenda items yet. Be the first to propose one."
         content.append(invitation if agenda.is_open else "No agenda items.")
     content += row(

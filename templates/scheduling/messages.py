@@ -4,6 +4,9 @@ They avoid words such as "tomorrow", because a reminder may be posted late.
 """
 
 from collections.abc import Callable, Iterator, Sequence
+from dataclasses import replace
+
+from slack_sdk.models.blocks import ButtonElement
 
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.reminders import MeetingReminder, ReminderStage, lacks_link
@@ -43,7 +46,7 @@ def _card(lead: str) -> Callable[[MeetingView], Post]:
     return lambda view: meeting_cards.card(view, lead=lead.format(view.meeting.ref))
 
 
-announced = _card(":calendar: *{} is coming up.*")
+announced = _card(":calendar: *Upcoming meeting*")
 moved = _card(":arrow_right: *{} has been rescheduled.* Please reply again.")
 changed = _card(":pencil: *{} has been updated.*")
 reopened = _card(":white_check_mark: *{} is going ahead after all.*")
@@ -57,7 +60,7 @@ def superseded(meeting: Meeting) -> Post:
     if meeting.is_cancelled:
         return _post(f"{name} has been cancelled (see below).")
     return _post(
-        f"{name} has been updated (see below). It's on",
+        f"{name} has been updated (see below).",
         meeting_formatting.when(meeting),
     )
 
@@ -239,17 +242,18 @@ def reminder(meeting_reminder: MeetingReminder, outline: str = "") -> Post:
         )
     elif meeting_reminder.stage is ReminderStage.NOW:
         lines = [f"*Starting soon:* {name}", _when(meeting), *_where(meeting)]
-        blocks = []
+        blocks = [_join_button(meeting)]
     else:
-        start = meeting_formatting.when(meeting)
         if meeting_reminder.is_emailed:
             start = meeting_formatting.local_start(meeting)
-        lines = [
-            f"*Reminder:* {name}",
-            start,
-            meeting_formatting.where(meeting),
-        ]
-        blocks = [outline, *blocks, *map(forms.note, going)]
+            place = meeting_formatting.where(meeting)
+            join = None
+        else:
+            start = meeting_formatting.when(meeting)
+            place = meeting_formatting.where(replace(meeting, join_url=""))
+            join = _join_button(meeting)
+        lines = [f"*Reminder:* {name}", start, place]
+        blocks = [join, outline, *blocks, *map(forms.note, going)]
         details = [outline, *going]
     if meeting_reminder.note:
         lines.append(f":warning: {mrkdwn(meeting_reminder.note)}")
@@ -270,7 +274,7 @@ def missing_link(loaded: tuple[int, Meeting]) -> Post:
     """Warn the chair that an upcoming online meeting has no join link."""
     sig_id, meeting = loaded
     text = (
-        f":link: {_name(meeting)} is on {reader_time(meeting.starts_at)} and has no "
+        f":link: {_name(meeting)} ({reader_time(meeting.starts_at)}) has no "
         "join link yet. Add one and I'll include it in the reminders."
     )
     return paragraph(text, meeting_cards.link_button(sig_id, meeting))
@@ -284,7 +288,7 @@ def link_saved(changed: Sequence[Meeting]) -> Post:
 
 
 def _name(meeting: Meeting) -> str:
-    return f"*{meeting.ref}* {truncate(mrkdwn(meeting.title), _TITLE)}"
+    return f"*{meeting.ref} {truncate(mrkdwn(meeting.title), _TITLE)}*"
 
 
 def _when(meeting: Meeting) -> str:
@@ -295,7 +299,15 @@ def _when(meeting: Meeting) -> str:
 
 
 def _where(meeting: Meeting) -> Iterator[str]:
-    if address := safe_url(meeting.join_url):
-        yield f"Join: <{address}>"
     if meeting.place:
         yield f"Location: {truncate(mrkdwn(meeting.place), _TITLE)}"
+
+
+def _join_button(meeting: Meeting) -> ButtonElement | None:
+    """Return a link button, which Slack opens itself, so it needs no handler."""
+    address = safe_url(meeting.join_url)
+    if not address:
+        return None
+    return ButtonElement(
+        text="Join", action_id="meeting_join", url=address, style="primary"
+    )

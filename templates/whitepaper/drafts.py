@@ -137,8 +137,10 @@ def publication_ready(
 
 def sending_by_dm(edition: Edition, form: ExportFormat) -> Post:
     """Tell a user who asked in a channel that the file will arrive by DM."""
-    return paragraph(
-        f"{_name(edition, form)} is on its way to you in a direct message."
+    # Two blocks, so that Home opens a dialog: its top is off screen from this button.
+    return Post.of(
+        f"{_name(edition, form)} is on its way to you.",
+        "You'll find it in my *Messages* tab.",
     )
 
 

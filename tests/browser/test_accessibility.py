@@ -13,7 +13,7 @@ OVERFLOWS = "document.documentElement.scrollWidth > innerWidth"
 
 def test_form_can_be_completed_by_keyboard(visit):
     tab = visit()
-    expect(tab.get_by_role("heading", name="Choose a user")).to_be_visible()
+    expect(tab.get_by_role("heading", name="Try Convenor")).to_be_visible()
     tab_to(tab, "Chair")
     tab.keyboard.press("Enter")
     expect(

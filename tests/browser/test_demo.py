@@ -38,6 +38,7 @@ def sign_in(demo_url, new_tab):
     def choose(name, **options):
         tab = new_tab(**options)
         tab.goto(demo_url)
+        tab.get_by_text("All users").click()
         tab.get_by_role("link", name=re.compile(name)).click()
         return tab
 
@@ -76,8 +77,7 @@ def test_shared_practice_is_accepted_and_printed_in_paper(sign_in):
 
     send(member, "/practice")
     form = member.get_by_role("dialog")
-    expect(form.get_by_text("Your data:")).to_be_visible()
-    expect(form.get_by_label("Place")).to_have_value("Estonia")
+    expect(form.get_by_label("Place")).to_have_value("Eesti")
     form.get_by_label("The approach").fill("A nurse checks hearts in villages")
     form.get_by_role("button", name="Share").click()
     expect(form).to_be_hidden()
@@ -120,6 +120,7 @@ def test_draft_is_saved_and_resumed_on_phone(sign_in):
 
     send(member, "/practice")
     form = member.get_by_role("dialog")
+    expect(form.get_by_text("Your data:")).to_be_visible()
     form.get_by_label("Which cluster do you represent?").select_option(
         label="Life-sciences cluster, Lithuania"
     )
@@ -229,12 +230,26 @@ def test_edited_word_file_is_imported(sign_in, demo_dir):
     expect(secretariat.get_by_text("Pharmacies like that too.").last).to_be_visible()
 
 
-def test_steps_are_shown_at_start_and_in_workspace(demo_url, new_tab):
+def test_text_survives_closing_the_form_at_once(sign_in):
+    member = sign_in("Cluster manager Denmark")
+    send(member, "/practice")
+    form = member.get_by_role("dialog")
+    form.get_by_label("The approach").fill("Typed in a hurry")
+    member.keyboard.press("Escape")
+    expect(form).to_be_hidden()
+
+    send(member, "/practice")
+    form.get_by_role("button", name="Restore draft").click()
+
+    expect(form.get_by_label("The approach")).to_have_value("Typed in a hurry")
+
+
+def test_start_page_offers_two_roles_and_workspace_has_steps(demo_url, new_tab):
     tab = new_tab()
     tab.goto(demo_url)
-    expect(tab.get_by_role("main")).to_contain_text("correct a sentence")
+    expect(tab.get_by_role("link")).to_have_text(["Start as member", "Start as chair"])
 
-    tab.get_by_role("link", name="Chair").click()
+    tab.get_by_role("link", name="Start as chair").click()
     tab.get_by_role("button", name="What to try").click()
 
     expect(tab.get_by_role("dialog")).to_contain_text("correct a sentence")

@@ -139,4 +139,4 @@ def test_page_reports_outage_and_reconnects(new_tab):
 def test_unknown_user_is_sent_to_start_page(visit):
     tab = visit("UFORMER", "CSIG")
 
-    expect(tab.get_by_role("heading", name="Choose a user")).to_be_visible()
+    expect(tab.get_by_role("heading", name="Try Convenor")).to_be_visible()

@@ -57,7 +57,8 @@ def running(scene, database_url, posts):
 def presses(harness):
     """Return, for every registered action, the presses that a member could make."""
     seen = harness.buttons()
-    for menu in ("poll_set_meeting", "rsvp_change"):  # their values are in the options
+    # The values of menus are in their options.
+    for menu in ("poll_set_meeting", "poll_decide_other", "rsvp_change"):
         seen.pop(menu, None)
     forged = _unseen_buttons(harness.scene.sig.id)
     forged |= dict.fromkeys(previews.SAVES_FOR, seen["action_save"])
@@ -204,6 +205,7 @@ def _unseen_buttons(sig_id):
             ("poll_show_answers", "poll_deadline", "poll_zone", "poll_cancel"),
             f"1:{sig_id}:0",
         ),
+        **dict.fromkeys(("poll_decide", "poll_decide_other"), f"1:{sig_id}:1"),
         "poll_set_meeting": f"1:{sig_id}:new",
         "minutes_undo_circulate": f"{sig_id}:1:1",
         "minutes_undo_notes": f"{sig_id}:1:1",

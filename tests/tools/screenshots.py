@@ -37,7 +37,7 @@ def read_url(demo) -> str:
 def show_home(page: Page, address: str) -> None:
     """Accept the next meeting as the chair, and open the Home tab."""
     page.goto(address)
-    page.get_by_role("link", name=re.compile("^Chair")).click()
+    page.get_by_role("link", name="Start as chair").click()
     page.get_by_role("button", name="Attending", exact=True).first.click()
     page.get_by_text("You're attending").wait_for()
     page.get_by_role("link", name=re.compile("^Convenor")).click()

@@ -13,6 +13,14 @@ from bot.slack.durable_jobs.leases import JobLeases
 from bot.slack.listeners import Listeners
 
 REFRESH_SEPARATOR = "|"
+POLL_RULE = (
+    "Each cluster counts once. If several of its members vote, the most positive "
+    "answer for each time counts."
+)
+POLL_TIE_RULE = (
+    "Times are ranked by how many clusters can attend (yes or if need be). Ties go to "
+    "the time with more yes votes, then to the earlier one."
+)
 
 _LEASE = timedelta(minutes=1)
 _LISTENER_FIELDS = (

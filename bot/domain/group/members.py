@@ -8,7 +8,7 @@ from bot.domain.common import names
 from bot.domain.common.countries import COUNTRIES
 from bot.domain.common.errors import InvalidInputError, NotAllowedError
 from bot.domain.common.form_input import FormReader
-from bot.domain.common.permissions import REPRESENTATIVE_ROLES, Role
+from bot.domain.common.permissions import REPRESENTATIVE_ROLES, Permission, Role
 from bot.domain.common.text import MENTION
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.models import Membership, Person, PersonState, ProposalState, Sig
@@ -304,3 +304,10 @@ def _matches_word(cluster: Cluster, word: frozenset[str]) -> bool:
     labels = (*cluster.names, COUNTRIES.get(cluster.country, ""))
     keys = [key for name in labels for key in names.keys(name)]
     return any(part in key for part in word for key in keys)
+
+
+def how_to_set_cluster(role: Role) -> str:
+    """Tell someone without a cluster how to get one."""
+    if role in Permission.MANAGE_MEMBERS.roles:
+        return "You can set it in /sig members."
+    return "Please ask the chair or secretariat to set it in /sig members."

@@ -190,7 +190,8 @@ class PollView:
     ``names`` maps cluster keys to names, and ``zones`` counts eligible voters by time
     zone. ``may_lead`` means that the reader may close and decide it, and ``may_answer``
     that they represent a cluster. ``meeting_ref`` is the poll's meeting, and
-    ``movable`` are the meetings that a closed poll could move.
+    ``meets_at`` its start once decided. ``movable`` are the meetings that a closed poll
+    could move.
     """
 
     sig_id: int
@@ -202,6 +203,7 @@ class PollView:
     may_lead: bool = False
     may_answer: bool = False
     meeting_ref: str = ""
+    meets_at: datetime | None = None
     movable: tuple[Meeting, ...] = ()
 
 

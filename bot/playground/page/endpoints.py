@@ -9,7 +9,7 @@ host must therefore be a loopback name, changes must be same-origin JSON POSTs (
 import hashlib
 import json
 import time
-from collections.abc import Awaitable, Callable, Sequence
+from collections.abc import Awaitable, Callable, Mapping, Sequence
 from contextlib import suppress
 from http import HTTPStatus
 from pathlib import Path
@@ -123,6 +123,7 @@ def routes(
     *,
     manifest: Json | None = None,
     steps: Sequence[str] = (),
+    roles: Mapping[str, str] | None = None,
     mailbox: LocalMailbox | None = None,
 ) -> list[Route]:
     """Return the routes for the page at `/` and its endpoints under `/play/`.
@@ -130,10 +131,11 @@ def routes(
     Pass them to the Playground before it starts. The manifest supplies command hints,
     shortcuts and whether there is a Home tab. Without one, the page knows only the
     commands that are registered or have been used. The page also shows the ``steps`` to
-    try and the emails in the ``mailbox``, if there are any.
+    try and the emails in the ``mailbox``, if there are any. ``roles`` are the users
+    suggested on the start page, as ids by role.
     """
     features = None if manifest is None else manifest.get("features") or {}
-    page = _PageEndpoints(slack, features, steps, mailbox)
+    page = _PageEndpoints(slack, features, steps, roles or {}, mailbox)
     return [
         Route("/", _guarded(page.static)),
         Route("/play/state", _guarded(page.state)),
@@ -151,9 +153,11 @@ class _PageEndpoints:
         slack: Playground,
         features: Json | None,
         steps: Sequence[str],
+        roles: Mapping[str, str],
         mailbox: LocalMailbox | None,
     ) -> None:
         self._steps = steps
+        self._roles = roles
         self._mailbox = mailbox
         self._slack = slack
         self._features = features
@@ -231,6 +235,8 @@ class _PageEndpoints:
         screen = start_page(self._slack)
         if self._steps:
             screen["steps"] = self._steps
+        if self._roles:
+            screen["roles"] = list(self._roles.items())
         if self._mailbox is not None:
             screen["emails"] = email_trees(self._mailbox.emails(), site=self._slack.url)
         last = query.get("last", "")[:5]

@@ -8,6 +8,7 @@ from bot.domain.common.errors import InvalidInputError, NotAllowedError
 from bot.domain.common.permissions import Permission
 from bot.domain.common.text import normalise_line
 from bot.domain.group.clusters import Theme
+from bot.domain.group.members import how_to_set_cluster
 from bot.domain.matching import (
     ClusterSuccessors,
     Offer,
@@ -220,7 +221,7 @@ def _cluster_of(caller: Caller) -> int:
     if caller.actor.cluster_id is None:
         raise NotAllowedError(
             "Offers and requests belong to a cluster, and I don't know which one you "
-            "represent. Please ask the chair or secretariat to set it in /sig members.",
+            f"represent. {how_to_set_cluster(caller.actor.role)}",
             next_step="/sig members",
         )
     return caller.actor.cluster_id

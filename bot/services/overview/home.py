@@ -307,9 +307,13 @@ def _next_meeting(work: UserUnitOfWork) -> NextMeeting | None:
 def _chair_alerts(work: UserUnitOfWork) -> ChairAlerts:
     group = work.session, work.sig.id
     lost = status_rows.lost_messages(*group, work.now)
+    unowned = member_rows.unowned_action_titles(*group)
+    meetings = meeting_rows.recent_and_future(*group, work.now)
     return ChairAlerts(
-        without_owner=tuple(sorted(member_rows.unowned_actions(*group))),
+        without_owner=tuple(sorted(unowned)),
         without_minutes=home_rows.without_minutes(*group, work.now),
+        action_titles=unowned,
+        meeting_titles={meeting.number: meeting.title for meeting in meetings},
         failed=lost[MessageState.FAILED],
         missed=lost[MessageState.MISSED],
     )

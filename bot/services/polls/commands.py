@@ -15,6 +15,7 @@ from bot.domain.common.errors import (
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.permissions import Permission
 from bot.domain.common.records import reusable_values
+from bot.domain.group.members import how_to_set_cluster
 from bot.domain.group.settings import zones as known_zones
 from bot.domain.meetings import Meeting, Rsvp
 from bot.domain.polls import Poll, PollAnswer, PollState, PollView, Slot, VoterAnswers
@@ -380,7 +381,7 @@ def _cluster_of(work: UserUnitOfWork) -> int:
     if work.caller.actor.cluster_id is None:
         raise NotAllowedError(
             "Polls count one vote per cluster, and I don't know which cluster you "
-            "represent. Please ask the chair or secretariat to set it in /sig members.",
+            f"represent. {how_to_set_cluster(work.caller.actor.role)}",
             next_step="/sig members",
         )
     return work.caller.actor.cluster_id

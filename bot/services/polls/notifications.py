@@ -131,6 +131,12 @@ def poll_view(work: UnitOfWork, poll: Poll) -> PollView:
     )
     if view.poll.state is PollState.CLOSED:
         view = replace(view, movable=movable_meetings(work))
+    if poll.state is PollState.DECIDED:
+        meeting = meeting_rows.MEETINGS.first(
+            work.session, sig_id=work.sig.id, number=poll.meeting
+        )
+        if meeting and not meeting.is_cancelled:
+            view = replace(view, meets_at=meeting.starts_at)
     if not isinstance(work, UserUnitOfWork):
         return view
     votes = work.may(Permission.ANSWER_POLL) and bool(work.caller.actor.cluster_id)

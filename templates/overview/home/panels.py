@@ -130,6 +130,6 @@ def _missing(home: Home) -> Iterator[str]:
         titles = [mrkdwn(truncate(title, _TITLE)) for title in home.unwritten]
         yield f"Not written yet: {', '.join(truncate_list(titles, _MAX_TITLES))}"
     else:
-        yield "No sections are missing."
+        yield "All required sections are written."
     if submitted := home.inbox.submitted:
         yield f"Not included yet: {count(len(submitted), 'practice')} awaiting approval"

@@ -1,6 +1,6 @@
 """The rows of Home: one item each, with its main button."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from datetime import date
 
 from slack_sdk.models.blocks import Block, ButtonElement, SectionBlock
@@ -22,7 +22,7 @@ from bot.domain.whitepaper import Section
 from templates.actions import formatting as action_formatting
 from templates.common import buttons
 from templates.common import words as wording
-from templates.common.messages import button, section
+from templates.common.messages import button, section, truncate_list
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, reader_time, sentence_case
 from templates.meetings import rsvps as rsvp_views
@@ -35,7 +35,7 @@ from templates.recommendations import modals as recommendation_modals
 from templates.surveys import messages as survey_messages
 from templates.whitepaper.outline import WRITE
 
-_MAX_REFS = 8
+_MAX_NAMES = 3
 _TITLE = 200
 _SUMMARY = 1500
 _SHARES = {
@@ -63,10 +63,12 @@ def meeting_alerts(home: Home, alerts: ChairAlerts) -> Iterator[Block]:
             attendees,
         )
     if alerts.without_minutes:
-        refs = _refs(alerts.without_minutes, RecordKind.MEETING)
+        names = _names(
+            alerts.without_minutes, RecordKind.MEETING, alerts.meeting_titles
+        )
         latest = label(RecordKind.MEETING, alerts.without_minutes[0])
         write = buttons.button("Add notes", buttons.MINUTES, sig_id, argument=latest)
-        yield _row(f"The minutes of {refs} are due.", write)
+        yield _row(f"{names}\nMinutes are due", write)
 
 
 def chair_alerts(home: Home, alerts: ChairAlerts) -> Iterator[Block]:
@@ -75,20 +77,20 @@ def chair_alerts(home: Home, alerts: ChairAlerts) -> Iterator[Block]:
     yield from meeting_alerts(home, alerts)
     if alerts.without_owner:
         total = count(len(alerts.without_owner), "action")
-        refs = _refs(alerts.without_owner, RecordKind.ACTION)
+        names = _names(alerts.without_owner, RecordKind.ACTION, alerts.action_titles)
         show = buttons.button("View", buttons.ALL_ACTIONS, sig_id)
-        yield _row(f"{total} without an owner: {refs}.", show)
+        yield _row(f"{names}\n{total} without an owner", show)
     if lost := wording.tally({"failed": alerts.failed, "missed": alerts.missed}):
         log = button("Delivery log", status_views.DELIVERY_LOG)
         yield _row(f"Messages in the last 30 days: {lost}.", log)
 
 
-def _refs(numbers: Sequence[int], kind: RecordKind) -> str:
-    return ", ".join(label(kind, n) for n in numbers[:_MAX_REFS]) + _more(numbers)
-
-
-def _more(numbers: Sequence[object]) -> str:
-    return f" and {len(numbers) - _MAX_REFS} more" if len(numbers) > _MAX_REFS else ""
+def _names(numbers: Sequence[int], kind: RecordKind, titles: Mapping[int, str]) -> str:
+    lines = [
+        f"*{label(kind, number)}* {truncate(mrkdwn(titles.get(number, '')), _TITLE)}"
+        for number in numbers
+    ]
+    return "\n".join(truncate_list(lines, _MAX_NAMES))
 
 
 def open_surveys(home: Home) -> list[Block]:

@@ -8,7 +8,6 @@ from slack_sdk.models.blocks import Block, ButtonElement, HeaderBlock, SectionBl
 from bot.domain.overview.home import (
     Home,
 )
-from templates import inbox as inbox_views
 from templates.common import buttons
 from templates.common.combined import MAX_BLOCKS, fits
 from templates.common.forms import note
@@ -22,6 +21,7 @@ from templates.common.messages import (
     section,
 )
 from templates.common.text import mrkdwn
+from templates.common.words import count
 from templates.overview.home import panels, rows
 from templates.overview.home.panels import PREVIEW_ROWS, Panel
 
@@ -51,7 +51,12 @@ def meetings(home: Home) -> Post:
     every = buttons.button(
         "All meetings", buttons.OPEN, sig_id, argument="/meeting list"
     )
-    return _post(home, content, every, button("All commands", ALL, "/meeting"))
+    polls = None
+    if home.may_schedule:
+        polls = buttons.button(
+            "Polls", buttons.INTENT_ACTIONS[0], sig_id, argument="/meeting poll list"
+        )
+    return _post(home, content, every, polls, button("All commands", ALL, "/meeting"))
 
 
 def paper(home: Home) -> Post:
@@ -63,9 +68,14 @@ def paper(home: Home) -> Post:
     tasks = [rows.recommendation(record, home.sig.zone) for record in waiting.rounds]
     tasks += [rows.unwritten_section(part, home.today) for part in waiting.sections]
     inbox = replace(home.inbox, clusters=(), overdue_actions=())
-    content = _titled(panels.paper(home), _attention(tasks, inbox_views.rows(inbox)))
-    every = button("All commands", ALL, "/whitepaper")
-    return _post(home, content, rows.share_button(home), every)
+    if inbox:
+        text = f"{count(len(inbox), 'item')} for the paper awaiting your decision."
+        tasks.insert(
+            0, section(text, buttons.button("Review", buttons.INBOX, home.sig.id))
+        )
+    content = _titled(panels.paper(home), _attention(tasks))
+    share = None if home.edition else rows.share_button(home)
+    return _post(home, content, share, button("All commands", ALL, "/whitepaper"))
 
 
 def fit_blocks(summary: Post, added: Sequence[Block] = ()) -> Post:
@@ -80,9 +90,9 @@ def fit_blocks(summary: Post, added: Sequence[Block] = ()) -> Post:
     return replace(summary, blocks=order[: MAX_BLOCKS + 1])
 
 
-def _attention(tasks: Sequence[Block], decisions: Sequence[Block] = ()) -> Panel:
+def _attention(tasks: Sequence[Block]) -> Panel:
     more = note(_MORE) if len(tasks) > PREVIEW_ROWS else None
-    return Panel(panels.ATTENTION, blocks_of(decisions, tasks[:PREVIEW_ROWS], more))
+    return Panel(panels.ATTENTION, blocks_of(tasks[:PREVIEW_ROWS], more))
 
 
 def _titled(*shown: Panel) -> Iterator[Content]:

@@ -81,8 +81,12 @@ def test_channel_gets_each_of_four_reminders_once(slack, start, clock):
     (soon,) = reminders(slack, "*Starting soon:*")
     assert "8 December 2026, 13:00 UTC" in call
     assert "No agenda items yet." in agenda
-    assert "<https://meet.example.org/sig|Join>" in day
-    assert "Join: <https://meet.example.org/sig>" in soon
+    for text in (day, soon):
+        (post,) = [
+            m for m in slack.person("UCHAIR").messages(CHANNEL) if m.text == text
+        ]
+        assert post.blocks[1]["elements"][0]["url"] == "https://meet.example.org/sig"
+        assert slack.person("UCHAIR").press(post, "Join").ok
     assert slack.complaints == []
 
 
@@ -104,7 +108,7 @@ def test_downtime_sends_useful_reminders_late_and_logs_missed(slack, start, cloc
     # M-1 is over, so its last two reminders have expired. The first one for M-2 is
     # still useful a day late.
     (late,) = channel(slack)[len(before) :]
-    assert late.startswith("*Save the date:* *M-2*")
+    assert late.startswith("*Save the date:* *M-2 ")
     assert late.endswith("(posted late)")
     chair = slack.person("UCHAIR")
     assert chair.command("/sig", "status", channel=CHANNEL).ok

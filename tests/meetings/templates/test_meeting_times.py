@@ -88,4 +88,4 @@ def test_channel_post_shows_time_once(render):
 def test_superseded_post_does_not_imply_new_time():
     text = meeting_messages.superseded(MEETING).text
 
-    assert "has been updated (see below). It's on\n<!date^" in text
+    assert "has been updated (see below).\n<!date^" in text

@@ -370,9 +370,8 @@ def test_missing_join_link_is_reported_and_set(empty_group):
     assert chair.submit().errors == {}
     empty_group.advance_to(SECOND - timedelta(minutes=14))
 
-    assert (
-        "https://meet.example.org/late"
-        in empty_group.wait_for(chair, "Starting soon").text
+    assert "https://meet.example.org/late" in json.dumps(
+        empty_group.wait_for(chair, "Starting soon").blocks
     )
 
 

@@ -120,8 +120,9 @@ def test_only_chair_and_secretariat_see_alerts(database, sig):
     assert screen(database).home.alerts is None
     texts = json.dumps(render_home(screen(database, "UCHAIR")))
     assert "*M-1* The vote on the agenda needs a quorum of 1: 1 more needed." in texts
-    assert "1 action without an owner: A-5" in texts
-    assert "The minutes of M-2 are due" in texts
+    assert "1 action without an owner" in texts
+    assert "*A-5* 5 A title that goes on &amp; on" in texts
+    assert f"*M-2* {data.alerts.meeting_titles[2]}" in texts
     assert "quorum" not in json.dumps(render_home(screen(database))["blocks"][-1])
 
 

@@ -164,7 +164,7 @@ def test_unanswered_invitation_needs_attention(reply):
 def test_chair_alert_is_not_headed_by_all_clear():
     text = summary.screen(make_home(alerts=ChairAlerts(without_minutes=(2,)))).text
 
-    assert "The minutes of M-2 are due" in text
+    assert "Minutes are due" in text
     assert "You're all caught up" not in text
 
 
@@ -225,7 +225,7 @@ def test_written_paper_says_what_is_not_included():
 
     text = render(make_home(edition=edition, unwritten=(), inbox=inbox))
 
-    assert "No sections are missing." in text
+    assert "All required sections are written." in text
     assert "Not included yet: 1 practice awaiting approval" in text
 
 
@@ -316,3 +316,13 @@ def test_conversation_replies_are_valid_messages():
         playground_validation.check_view(modal, kind="modal")
     question = conversation.which_group(groups, callback_id="next_meeting").to_dict()
     playground_validation.check_view(question, kind="modal")
+
+
+def test_paper_command_counts_decisions_in_one_row():
+    edition = LastEdition(version="0.3", as_of=TODAY)
+    inbox = Inbox(sig_id=3, submitted=(make_practice(), make_practice(number=9)))
+
+    post = summary.paper(make_home(edition=edition, unwritten=(), inbox=inbox))
+
+    assert "2 items for the paper awaiting your decision." in post.text
+    assert "Share a practice" not in str(post.content())

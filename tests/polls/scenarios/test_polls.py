@@ -163,10 +163,10 @@ def test_poll_leads_to_scheduled_meeting(slack, convenor, clock, people):
     question = create_poll(slack, chair)
     assert "<!channel>" not in question.text
     assert "30 November 2026, 17:00 Brussels time" in str(question.blocks)
-    assert "0 of 2 clusters have voted" in str(question.blocks)
+    assert "0 of 2 clusters voted" in str(question.blocks)
 
     vote(slack, member, "No", "Yes")
-    wait_for_post(slack, other, "1 of 2 clusters have voted")
+    wait_for_post(slack, other, "1 of 2 clusters voted")
     clock.moment = DEADLINE - timedelta(days=1)
     convenor.tick()
     slack.wait_until(lambda: dms(other, "hasn't voted"))
@@ -175,11 +175,11 @@ def test_poll_leads_to_scheduled_meeting(slack, convenor, clock, people):
     slack.wait_until(lambda: other.view is not None)
     tick_times(other, "No", "If need be")
     assert other.submit().errors == {}
-    wait_for_post(slack, member, "2 of 2 clusters have voted")
+    wait_for_post(slack, member, "2 of 2 clusters voted")
     assert "2 of 2 clusters can attend (1 if need be)" in str(posted(member).blocks)
     member.press(posted(member), "View answers")
     slack.wait_until(
-        lambda: "Cluster ee: yes to B" in str(member.messages(CHANNEL)[-1].blocks)
+        lambda: r"ee*\nYes: Tue 8 Dec" in str(member.messages(CHANNEL)[-1].blocks)
     )
     assert "UMEMBER" not in str(posted(member).blocks)
 
@@ -190,13 +190,15 @@ def test_poll_leads_to_scheduled_meeting(slack, convenor, clock, people):
     assert "Vote" not in str(posted(member).blocks)
     result = dms(chair, "has closed")[0]
     winner = result.blocks[1]
-    assert "Suits the most clusters" in winner["text"]["text"]
+    assert "2 of 2 clusters can attend" in winner["text"]["text"]
     assert "8 December 2026, 13:00 UTC" in winner["text"]["text"]
     assert dms(member, "has closed") == []
 
-    chair.press(result, "poll_decide", block_id=winner["block_id"])
+    chair.press(result, "Schedule Tue 8 Dec")
     slack.wait_until(lambda: dms(chair, "scheduled as *M-1*"))
     wait_for_post(slack, member, "scheduled as *M-1*")
+    assert "8 December 2026, 13:00 UTC" in posted(member).text.splitlines()[0]
+    assert "7 December" not in str(posted(member).blocks)
     (meeting,) = all_meetings(convenor)
     assert meeting.starts_at.isoformat() == "2026-12-08T13:00:00+00:00"
     assert slack.complaints == []
@@ -206,16 +208,14 @@ def test_poll_leads_to_scheduled_meeting(slack, convenor, clock, people):
 def test_double_click_schedules_one_meeting(slack, convenor, chair, member):
     create_poll(slack, chair)
     vote(slack, member, "Yes", "No")
-    card = command(slack, chair, "poll 1", "Poll 1: ")
-    chair.press(card, "Close now")
-    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Select a time and"))
+    result = close_poll(slack, chair)
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "is now closed"))
+    assert messages_with(chair, CHANNEL, "Select a time and") == []
 
-    result = messages_with(chair, CHANNEL, "Select a time and")[-1]
-    block = {"block_id": result.blocks[1]["block_id"]}
-    chair.press(result, "poll_decide", **block)
+    chair.press(result, "poll_decide")
     slack.redeliver_last()
-    slack.wait_until(lambda: messages_with(chair, CHANNEL, "scheduled as *M-1*"))
-    slack.wait_until(lambda: "has been scheduled" in posted(member).text)
+    slack.wait_until(lambda: dms(chair, "scheduled as *M-1*"))
+    slack.wait_until(lambda: "was scheduled" in posted(member).text)
 
     assert len(all_meetings(convenor)) == 1
 
@@ -277,7 +277,7 @@ def test_late_vote_is_rejected_in_modal(slack, convenor, clock, chair, member):
     [
         ("USTRANGER", "Guests need an invitation"),
         ("UGUEST", "cluster representatives"),
-        ("UCHAIR", "which cluster you represent"),
+        ("UCHAIR", "which cluster you represent. You can set it"),
     ],
 )
 def test_non_voter_gets_private_refusal(slack, chair, member, user, message):
@@ -392,7 +392,7 @@ def test_poll_from_meeting_card_moves_it(slack, convenor, chair, member, meeting
     vote(slack, member, "Yes")
     result = close_poll(slack, chair)
 
-    chair.press(result, "Select", block_id=result.blocks[1]["block_id"])
+    chair.press(result, "poll_decide")
 
     slack.wait_until(lambda: dms(chair, "scheduled as *M-1*"))
     (moved,) = all_meetings(convenor)
@@ -409,11 +409,11 @@ def test_closed_poll_can_still_move_a_meeting(slack, convenor, chair, member, me
     chair.choose(close_poll(slack, chair), "poll_set_meeting", "1:1:M-1")
     result = slack.wait_until(lambda: dms(chair, "I'll move M-1"))[0]
 
-    chair.press(result, "poll_decide", block_id=result.blocks[1]["block_id"])
+    chair.choose(result, "poll_decide_other", "1:1:2")
 
     slack.wait_until(lambda: dms(chair, "scheduled as *M-1*"))
     (moved,) = all_meetings(convenor)
-    assert moved.starts_local.isoformat() == "2026-12-07T09:00:00"
+    assert moved.starts_local.isoformat() == "2026-12-08T13:00:00"
     assert moved.join_url == LINK
 
 
@@ -437,4 +437,4 @@ def test_empty_ballot_must_be_confirmed(slack, chair, member):
     assert "You haven't selected a time" in str(member.view["blocks"][0])
     assert "0 of 2" in str(command(slack, chair, "poll 1", "When can your").blocks)
     assert member.submit().errors == {}
-    wait_for_post(slack, member, "1 of 2 clusters have voted")
+    wait_for_post(slack, member, "1 of 2 clusters voted")

@@ -140,24 +140,25 @@ def test_votes_name_clusters():
 
     text = text_of(cards.answers(poll_view))
 
-    assert "Estonia: yes to A" in text
-    assert "Latvia: if need be A" in text
+    assert r"*Estonia*\nYes: Fri 11 Dec :star:" in text
+    assert r"*Latvia*\nIf need be: Fri 11 Dec" in text
     assert text.count("Estonia") == 1
-    assert "Ties go to the time with more yes votes" in text
+    assert "Best so far" in text
     assert "Estonia" not in text_of(cards.card(poll_view))
 
 
 @pytest.mark.parametrize("state", PollState)
-def test_letters_keep_their_meaning(state):
+def test_answers_name_dates_and_non_voters(state):
     view = make_view(make_poll(state=state), make_vote(2, "ee"))
 
-    assert "ee: yes to B" in text_of(cards.answers(view))
+    assert r"*ee*\nYes: Sat 12 Dec" in text_of(cards.answers(view))
+    assert r"*No vote from*\n• lv" in text_of(cards.answers(view))
 
 
 @pytest.mark.parametrize(
     ("ballots", "expected"),
     [
-        ([make_vote(2, "ee")], "Suits the most clusters"),
+        ([make_vote(2, "ee")], "1 of 2 clusters can attend"),
         (
             [make_vote(1, "ee", PollAnswer.IF_NEED_BE), make_vote(2, "lv")],
             "has more yes votes",
@@ -178,7 +179,7 @@ def test_no_winner_without_votes():
     post = cards.result(make_view(make_poll(state=PollState.CLOSED)))
 
     assert "You can extend the deadline or select a time yourself" in post.text
-    assert ":trophy:" not in text_of(post)
+    assert "Best time" not in text_of(post)
 
 
 def test_past_slots_have_no_button():
@@ -191,7 +192,7 @@ def test_past_slots_have_no_button():
     )
 
     assert text_of(some).count("poll_decide") == 1
-    assert "This time has passed" in text_of(some)
+    assert "11 Dec" not in text_of(some)
     assert "poll_decide" not in text_of(none)
     assert "All the proposed times have passed" in none.text
 
@@ -324,3 +325,25 @@ def test_if_need_be_menu_uses_readers_zone_and_qualifies_a_tick():
 
     assert first["text"]["text"] == "Fri 11 December, 14:00 Tallinn time"
     assert poll_modals.read_answers(values) == {1: "if_need_be", 2: "no"}
+
+
+def test_times_on_one_day_are_told_apart():
+    first = make_poll().slots[0]
+    hour = timedelta(hours=1)
+    second = Slot(
+        id=2,
+        position=2,
+        starts_at=first.starts_at + hour,
+        starts_local=first.starts_local + hour,
+    )
+    view = make_view(replace(make_poll(), slots=(first, second)), make_vote(2, "ee"))
+
+    assert r"*ee*\nYes: Fri 11 Dec 14:00" in text_of(cards.answers(view))
+
+
+def test_thanks_repeat_the_suitable_times():
+    text = cards.answered(make_poll(), {1: PollAnswer.NO, 2: PollAnswer.YES}).text
+
+    assert "12 December" in text
+    assert "11 December" not in text
+    assert "None of the times" in cards.answered(make_poll(), {1: PollAnswer.NO}).text

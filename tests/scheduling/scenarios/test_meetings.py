@@ -112,7 +112,7 @@ def test_series_is_previewed_saved_and_announced(slack, convenor, chair):
     assert "Lisbon 13:00 (1 person)" in preview
     assert preview.count("*Tuesday ") == 6
     assert chair.view is None
-    slack.wait_until(lambda: messages_with(chair, CHANNEL, "M-1 is coming up"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Upcoming meeting*\n*M-1"))
     stored, (rule,) = load_all(convenor)
     assert [m.number for m in stored] == [1, 2, 3, 4]
     assert stored[0].starts_local == datetime.combine(day, rule.local_time)
@@ -151,7 +151,7 @@ def test_meeting_is_moved_cancelled_and_reopened(slack, convenor, chair):
     preview_of(slack, chair)
     chair.fill({"reason": "Bring your questions."})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: messages_with(chair, CHANNEL, "M-1 is coming up"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Upcoming meeting*\n*M-1"))
 
     day = second_tuesday() + timedelta(days=1)
     open_form(slack, chair, "move m1")
@@ -163,7 +163,7 @@ def test_meeting_is_moved_cancelled_and_reopened(slack, convenor, chair):
     slack.wait_until(
         lambda: messages_with(chair, CHANNEL, "has been updated (see below)")
     )
-    assert messages_with(chair, CHANNEL, "M-1 is coming up") == []
+    assert messages_with(chair, CHANNEL, "Upcoming meeting*\n*M-1") == []
     open_form(slack, chair, "cancel M-1")
     chair.fill({"reason": "Nobody can come."})
     assert chair.submit().errors == {}

@@ -254,7 +254,7 @@ def test_last_reminder_has_link_and_location(database, sig):
 
     post = render_due(database, START - timedelta(minutes=15))
 
-    assert "Join: <https://meet.example.org/sig>" in post.text
+    assert post.blocks[1].elements[0].url == "https://meet.example.org/sig"
     assert "Location: Room 4" in post.text
 
 

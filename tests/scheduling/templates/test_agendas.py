@@ -211,3 +211,11 @@ def test_proposals_on_empty_agenda_are_not_called_more():
     post = agendas.posted(Agenda(meeting=meeting, timing=timing(meeting)))
 
     assert "1 item has been proposed" in post.text
+
+
+def test_agenda_with_standing_items_is_not_called_empty():
+    standing = agendas.listing(make_agenda(0))
+    empty = agendas.listing(make_agenda(0, standing=()))
+
+    assert "No agenda items" not in str(standing.content())
+    assert "No agenda items" in str(empty.content())

@@ -222,4 +222,4 @@ def test_open_on_home_sends_one_message(slack, convenor, edition):
     slack.wait_until(lambda: dms_with(member, "as PDF."))
     (message,) = member.direct_messages()
     assert message.files
-    slack.wait_until(lambda: "on its way to you" in str(member.home))
+    slack.wait_until(lambda: "on its way to you" in str(member.view))

@@ -6,10 +6,7 @@ const opener = (dialog, text) => ["li", {}, [
   ["button", { id: `open:${dialog}`, type: "button", "data-opens": dialog }, [text]]]];
 
 export function drawExtras({ steps = [], emails }) {
-  const items = steps.map((step) => ["li", {}, [step]]);
-  render(byId("steps"), items);
-  render(byId("steps-again"), items);
-  byId("guide").hidden = !steps.length;
+  render(byId("steps"), steps.map((step) => ["li", {}, [step]]));
   render(byId("emails"), emails?.length ? emails : [["p", { class: "email" }, ["No emails yet."]]]);
 
   const buttons = [];

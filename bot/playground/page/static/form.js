@@ -10,6 +10,7 @@ const REASONS = {
 };
 const navigating = new WeakSet(); // menus and dates being navigated by keyboard
 let timer = 0;
+let unsent = null; // the text field whose latest keystrokes the app has not had yet
 
 const on = (kind, selector, task) => document.addEventListener(kind, (event) => {
   const node = event.target.closest?.(selector);
@@ -93,6 +94,7 @@ on("click", "[data-act]", async (button) => {
   const { verb, ...body } = JSON.parse(button.dataset.act);
   const search = button.closest(".results")?.parentElement.querySelector("[data-query]");
   if (search) search.value = "";
+  if (verb === "close") await sendTyped();
   if (await confirmed(button)) await whileDisabled(button, () => sendAction(button, verb, body));
   if (search) byId(search.id)?.focus();
 });
@@ -130,6 +132,12 @@ async function choose(control) {
   return sendAction(control, "choose", { ...ids, value });
 }
 
+async function sendTyped() {
+  const control = unsent;
+  unsent = null;
+  if (control) await choose(control);
+}
+
 const stepsOnKeys = ({ tagName, type }) => tagName === "SELECT" || /^(date|time)/.test(type);
 
 const commit = (control) => { if (navigating.delete(control) && isDirty(control)) choose(control); };
@@ -148,7 +156,10 @@ on("keydown", "input[data-live=enter], input[data-live=character]", (control, ev
   event.preventDefault();
   choose(control);
 });
-on("input", "[data-live=character]", (control) => debounce(() => choose(control)));
+on("input", "[data-live=character]", (control) => {
+  unsent = control;
+  debounce(sendTyped);
+});
 on("input", "[data-counter]", updateCounter);
 
 // Checklists, external menus and files

@@ -34,6 +34,10 @@ function drawStart() {
   document.title = "Demo workspace";
   byId("modal").close();
   byId("modal").view = "";
+  const { roles = [] } = state;
+  render(byId("roles"), roles.map(([role, id]) =>
+    ["li", {}, [["a", { href: routeUrl(id), class: "button primary" }, [`Start as ${role}`]]]]));
+  if (!roles.length) byId("everyone").open = true;
   render(byId("cast"), state.people.map(({ id, name, kind }) =>
     ["li", {}, [["a", { href: routeUrl(id) }, [["bdi", {}, [name]], quiet(` ${kind}`)]]]]));
 }

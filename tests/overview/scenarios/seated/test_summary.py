@@ -127,3 +127,11 @@ def test_guest_is_not_shown_the_members(slack, convenor, sig):
         "*Chair:* <@UCHAIR>" in summary_for(slack, slack.person("UMEMBER"), "/sig").text
     )
     assert "UCHAIR" not in summary_for(slack, slack.person("UOTHER"), "/sig").text
+
+
+def test_guests_are_counted_separately(slack, convenor, sig):
+    assign_role(convenor.deps.db, CHANNEL, "UOTHER", Role.EXTERNAL)
+
+    text = summary_for(slack, slack.person("UMEMBER"), "/sig").text
+
+    assert "*Members:* 4\n*Guests:* 1" in text
