@@ -93,6 +93,7 @@ _COMMANDS = (
         handler=section_handlers.edit_command,
         aliases=("write",),
         use_case=section_service.section_for_editing,
+        check=section_handlers.check_section,
         help="edit a section, by number or title",
         rank=5,
         intents=(
@@ -119,6 +120,7 @@ _COMMANDS = (
         "introduction",
         handler=section_handlers.comment_command,
         use_case=comment_service.add_comment,
+        check=section_handlers.check_section,
         help="comment on a section or suggest new wording",
         rank=7,
         intents=(
@@ -134,6 +136,7 @@ _COMMANDS = (
         "introduction",
         handler=section_handlers.position_command,
         use_case=comment_service.save_position,
+        check=section_handlers.check_section,
         help="give your cluster's position on a section",
         intents=(
             IntentSpec(

@@ -46,9 +46,14 @@ class Intent(NamedTuple):
         """Whether the free-text slot is required."""
         return self.name.endswith("…")
 
+    @property
+    def changes_record(self) -> bool:
+        """Whether it changes a numbered record, such as a meeting or a practice."""
+        return self.effect is not Effect.READS and bool(_RECORD.search(self.line))
+
     def accepts(self, kinds: frozenset[str]) -> bool:
         """Whether it fits a request that refers to these kinds of record."""
-        required = set(re.findall(r"\{([A-Z])\}", _OPTIONAL.sub("", self.line)))
+        required = set(_RECORD.findall(_OPTIONAL.sub("", self.line)))
         is_used = not kinds or any(f"{{{kind}}}" in self.line for kind in kinds)
         may_quote = self.needs_text and self.effect is not Effect.READS
         return required <= kinds and (is_used or may_quote)
@@ -92,6 +97,7 @@ INTERCHANGEABLE = (
     {WAITING, "/practice review"},
     {GREETING, THANKS, GOODBYE},
 )
+_RECORD = re.compile(r"\{([A-Z])\}")
 _OPTIONAL = re.compile(r"\[([^][]*)\]")
 
 

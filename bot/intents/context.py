@@ -1,7 +1,7 @@
 """Fills an intent's slots from a request and from what is happening in the group."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from datetime import date, datetime, timedelta
 from typing import NamedTuple
@@ -13,6 +13,7 @@ from bot.domain.common.text import MENTION
 from bot.domain.meetings import Meeting
 from bot.intents import classifier, slots
 from bot.intents.catalogue import Intent
+from bot.intents.titles import find_quoted
 
 Slots = dict[str, str]
 _ABOUT_THE_PAST = ("/meeting minutes", "/meeting attendance", "/decision list")
@@ -67,6 +68,7 @@ _VOTE_COUNT = re.compile(
 )
 # The sentences around a question can hide its topic from the tagger.
 _QUESTION = re.compile(r"([^.!?]+)\?")
+_NOTE_IT = re.compile(r"\b(?:note|log|record) (?:it|this|that)\b", re.IGNORECASE)
 _QUOTED = re.compile(r'["“„«] ?([^"“”«»]+?) ?["”“»]')
 _PREPOSITION = re.compile(r"^(?:about|sobre|sur|über|de(?:i|l|gli|ll[aeo])|su[il]) ")
 # Search ignores only English articles, and would look for these.
@@ -94,7 +96,8 @@ class Context:
     ``due_dates`` are those of the action items that the request mentions.
     ``own_actions`` and ``managed_actions`` are the titles, by reference, of the user's
     open actions and of all others that they may mark as done. ``other_actions`` are
-    those that they can only see or take on.
+    those that they can only see or take on. ``similar_titles`` looks up the practices,
+    recommendations and decisions that have words of a text.
     """
 
     today: date
@@ -106,6 +109,7 @@ class Context:
     own_actions: Mapping[str, str] = field(default_factory=dict)
     managed_actions: Mapping[str, str] = field(default_factory=dict)
     other_actions: Mapping[str, str] = field(default_factory=dict)
+    similar_titles: Callable[[str], Mapping[str, str]] | None = None
 
 
 def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str, Slots]:
@@ -135,6 +139,8 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
             "/sig contacts …" if slots.keyword("people", line) else "/sig clusters show"
         )
         return name, {"cluster": cluster, "text": cluster}
+    if intent.name == "/sig networks" and values["text"] and _NOTE_IT.search(line):
+        return "/sig networks contact", values
     if intent.name.endswith(" supersede") and len(references) > 1:
         order = -1 if slots.keyword("reversed", slots.REFERENCE.split(line)[1]) else 1
         old, values["successor"] = references[:2][::order]
@@ -146,8 +152,8 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
 def _free_text(intent: Intent, line: str) -> str:
     """Return the tagged text, or the quotation that it is part of."""
     text = classifier.tag(line, intent.name, is_required=intent.needs_text)
-    if not text and intent.name in _SEARCHES and (question := _QUESTION.search(line)):
-        text = classifier.tag(question[1], intent.name, is_required=False)
+    if intent.name in _SEARCHES and (question := _QUESTION.search(line)):
+        text = classifier.tag(question[1], intent.name, is_required=False) or text
     if "search" in intent.name:
         text = _PREPOSITION.sub("", text)
     if intent.name in {"/sig contacts …", *_SEARCHES}:
@@ -340,6 +346,8 @@ def _meeting_slots(
             candidates = dated
         else:
             selected["unmatched"] = matches[0][0]
+    elif intent.name in _ABOUT_THE_PAST:
+        candidates = _meetings_called(english, candidates) or candidates
     meeting = candidates[0] if candidates and intent.name not in _UNDATED else None
     if meeting:
         day = _format_day(meeting.starts_local)
@@ -361,6 +369,11 @@ def _candidates(intent: Intent, context: Context | None) -> Sequence[Meeting]:
 def _recent_meetings(context: Context) -> list[Meeting]:
     since = context.today - _RECENT
     return [meeting for meeting in context.past if meeting.starts_local.date() > since]
+
+
+def _meetings_called(line: str, meetings: Sequence[Meeting]) -> list[Meeting]:
+    named = find_quoted(line, {meeting.ref: meeting.title for meeting in meetings})
+    return [meeting for meeting in meetings if named and meeting.ref == named.ref]
 
 
 def _meetings_on(
@@ -407,10 +420,18 @@ def _format_day(day: date) -> str:
 
 
 def _cluster(line: str, context: Context | None) -> str:
-    """Return the cluster that is named, or the only one in a country that is named."""
+    """Return the cluster that is named, or the only one in a place that is named."""
     clusters = context.clusters if context else ()
     folded = folding.fold(line)
     by_name = [c for c in clusters if folding.fold(c.name) in folded]
     country = slots.find_country(line)
-    matches = by_name or [c for c in clusters if country and c.country == country]
+    by_country = [c for c in clusters if country and c.country == country]
+    # A name such as "Health cluster, Región de Murcia" ends in its region.
+    words = re.findall(r"[\w-]+", folded)
+    by_region = [
+        c
+        for c in clusters
+        if "," in c.name and folding.fold(c.name.split()[-1]) in words
+    ]
+    matches = by_name or by_country or by_region
     return matches[0].name if len(matches) == 1 else ""

@@ -2,7 +2,7 @@
 
 import re
 from collections.abc import Callable, Mapping, Sequence
-from functools import lru_cache, partial
+from functools import lru_cache
 from typing import NamedTuple
 
 from bot.domain.common.text import normalise_line
@@ -23,12 +23,12 @@ from bot.intents.classifier import Prediction
 from bot.intents.context import Context, read_slots
 from bot.intents.slots import REFERENCE
 from bot.intents.spelling import corrected
-from bot.intents.titles import find_named
+from bot.intents.titles import NamedAction, find_answer, find_named, find_quoted
 
 _MAX_LENGTH = 300
 # The probability above which an intent is acted on, and above which it is offered.
 _ACT_THRESHOLD = {Effect.READS: 0.6, Effect.CHANGES: 0.6, Effect.DESTROYS: 0.8}
-_OFFER_THRESHOLD = {Effect.READS: 0.05, Effect.CHANGES: 0.2, Effect.DESTROYS: 0.5}
+_OFFER_THRESHOLD = {Effect.READS: 0.05, Effect.CHANGES: 0.25, Effect.DESTROYS: 0.5}
 # A wrong answer that only shows something costs no more than a question back.
 _GUESS_THRESHOLD = 0.35
 # It must also be this many times as probable as the next intent.
@@ -77,6 +77,22 @@ _BY_TITLE = (
 _MAY_NAME_ACTION = (
     *(_DONE_BY_TITLE, "/action mine", "/action list", "/sig deadlines"),
     *("/meeting end", WAITING, OFF_TOPIC),
+)
+# The same for a practice, a recommendation or a decision.
+_MAY_NAME_RECORD = (
+    *("/practice mine", "/practice review", "/sig clusters show"),
+    *(UNCLEAR, OFF_TOPIC),
+)
+_ABOUT_A_RULE = re.compile(
+    r"\b(?:allowed|permitted|entitled|obliged|mandatory|must|limit|rule)\b",
+    re.IGNORECASE,
+)
+# Unlike "Can you…?" and "How do I…?", these never ask for a change.
+_FACTUAL_QUESTION = re.compile(
+    r"(?:which|who|whose|when|why(?! not| don)|did|does"
+    r"|(?:must|has|was|were|is|are)(?=.*\?))"
+    r"\b(?!.*\b(?:possible|ok|okay|way|able|can|could|chance)\b)[^.,;:!?]*\??",
+    re.IGNORECASE,
 )
 # On its own, such a word does not say what the question is about.
 _QUESTION_WORD = re.compile(
@@ -147,7 +163,9 @@ def recognise(
     recognition = _classify(line, catalogue, context)
     if context and not REFERENCE.search(line):
         recognition = (
-            _named_action(line, recognition, catalogue, context) or recognition
+            _named_action(line, recognition, catalogue, context)
+            or _named_record(line, recognition, catalogue, context)
+            or recognition
         )
     if recognition.guess:
         return Recognition(recognition.guess, recognition.choices[:1])
@@ -176,7 +194,32 @@ def _named_action(
     if name not in _BY_TITLE or (named.is_vague and name != "/action done"):
         return None
     request = named.ref if name == "/action done" else named.line
-    choice = _choice(name, request, catalogue, context)
+    return _with_title(name, _choice(name, request, catalogue, context), named)
+
+
+def _named_record(
+    line: str, recognition: Recognition, catalogue: Catalogue, context: Context
+) -> Recognition | None:
+    """Recognise a request that quotes a title, or that a decision answers."""
+    is_about_rule = _FACTUAL_QUESTION.fullmatch(line) and _ABOUT_A_RULE.search(line)
+    may_name = recognition.intent in _MAY_NAME_RECORD
+    if not (context.similar_titles and (may_name or is_about_rule)):
+        return None
+    titles = context.similar_titles(line)
+    decisions = {ref: text for ref, text in titles.items() if ref[0] == "D"}
+    others = {ref: title for ref, title in titles.items() if ref not in decisions}
+    if is_about_rule and (named := find_answer(line, decisions)):
+        reworded = _classify(named.ref, catalogue, context)
+    elif may_name and (named := find_quoted(line, others)):
+        reworded = _classify(named.line, catalogue, context)
+    else:
+        return None
+    if not reworded.is_sure or reworded.intent.endswith("…"):
+        return None
+    return _with_title(reworded.intent, reworded.choices[0], named)
+
+
+def _with_title(name: str, choice: Choice, named: NamedAction) -> Recognition:
     label = choice.label.replace(named.ref, f"{named.ref} (“{named.title}”)", 1)
     return Recognition(name, [choice._replace(label=label)])
 
@@ -187,7 +230,12 @@ def _classify(line: str, catalogue: Catalogue, context: Context | None) -> Recog
     if not any(len(word) > 1 for word in words):
         return Recognition(GREETING)
     kinds = frozenset(reference[0] for reference in REFERENCE.findall(line))
-    possible = partial(_fits, kinds=kinds, catalogue=catalogue)
+    is_question = _FACTUAL_QUESTION.fullmatch(line)
+
+    def possible(name: str) -> bool:
+        is_change = is_question and name in intents and intents[name].changes_record
+        return not is_change and _fits(name, kinds, catalogue)
+
     as_command = f"/{line.lower()}"
     exact = as_command if as_command in intents else classifier.phrase_intent(words)
     if exact and possible(exact):

@@ -137,7 +137,7 @@ _KEYWORDS = {
     # The first value that matches wins.
     "reply": _table("""
 : who whos whom how_many quorum wer wie_viele qui combien quien* cuant* chi ^wie kto
-  : ^(am|did|have)_i ^how
+  : ^(am|did|have)_i ^how ^wh?ich ^what(?!_a_) ^why ^did ^welche* ^quels ^quali ^welke
  : ^(is|are|will|does|has)(?=_(?!i_|be_|not_|attend|join|come|miss|skip|it_|try))
 substitute: instead replac* stand_in substitut* my_place deputy vertr[ei]t* remplac*
 substitute  : represents?

@@ -1,7 +1,8 @@
-"""Finds the action item that a request names by words of its title."""
+"""Finds the record that a request names by words of its title."""
 
 import re
 from collections.abc import Mapping
+from itertools import pairwise
 from typing import NamedTuple
 
 from bot.domain.common.folding import fold
@@ -13,10 +14,12 @@ _STEM = 5
 _MIN_WORD = 3
 # A single word in common is enough only if it is this share of the title.
 _MIN_SHARE = 1 / 3
+# Requests use these whichever record they are about.
+_COMMON = "white paper next last meeting group cluster member practice recommendation"
 
 
 class NamedAction(NamedTuple):
-    """An action item, and the request with its reference in place of its title.
+    """A record, and the request with its reference in place of its title.
 
     ``is_vague`` says that they have only one word in common.
     """
@@ -28,13 +31,14 @@ class NamedAction(NamedTuple):
 
 
 def find_named(line: str, titles: Mapping[str, str]) -> NamedAction | None:
-    """Return the one action whose title fits best; ``titles`` are by reference."""
+    """Return the one record whose title fits best; ``titles`` are by reference."""
     asked = _stems(line)
     scores = {}
     for ref, title in titles.items():
         stems = _stems(title)
         shared = len(stems & asked)
-        if shared > 1 or (shared and shared / len(stems) >= _MIN_SHARE):
+        is_enough = shared > 1 or (shared and shared / len(stems) >= _MIN_SHARE)
+        if is_enough or _quotes(line, title):
             scores[ref] = shared
     best = [ref for ref, score in scores.items() if score == max(scores.values())]
     if len(best) != 1:
@@ -44,6 +48,36 @@ def find_named(line: str, titles: Mapping[str, str]) -> NamedAction | None:
     return NamedAction(ref, titles[ref], reworded, is_vague=scores[ref] == 1)
 
 
+def find_quoted(line: str, titles: Mapping[str, str]) -> NamedAction | None:
+    """Return the record that fits best, if the request quotes part of its title."""
+    named = find_named(line, titles)
+    return named if named and _quotes(line, named.title) else None
+
+
+def find_answer(line: str, texts: Mapping[str, str]) -> NamedAction | None:
+    """Return the record that fits best, if it has at least half of the words."""
+    named = find_named(line, texts)
+    if named is None or named.is_vague:
+        return None
+    asked = _stems(line)
+    shared = asked & _stems(named.title)
+    return named if 2 * len(shared) >= len(asked) and _is_specific(shared) else None
+
+
+def _quotes(line: str, title: str) -> bool:
+    """Whether it has two consecutive words of a title, or the name before a colon."""
+    name, colon, _ = title.partition(": ")
+    is_named = colon and fold(name) in _WORD.findall(fold(line))
+    if is_named and _is_specific(_stems(name)):
+        return True
+    pairs = set(pairwise(_stem_list(line))) & set(pairwise(_stem_list(title)))
+    return any(_is_specific(set(pair)) for pair in pairs)
+
+
+def _is_specific(stems: set[str]) -> bool:
+    return bool(stems - _stems(_COMMON))
+
+
 def _with_reference(line: str, title: str, ref: str) -> str:
     stems = _stems(title)
     words = [word for word in _WORD.finditer(line) if _stems(word[0]) & stems]
@@ -51,9 +85,13 @@ def _with_reference(line: str, title: str, ref: str) -> str:
 
 
 def _stems(text: str) -> set[str]:
+    return set(_stem_list(text))
+
+
+def _stem_list(text: str) -> list[str]:
     words = (fold(word) for word in _WORD.findall(text))
-    return {
+    return [
         word.removesuffix("s")[:_STEM]
         for word in words
         if len(word) >= _MIN_WORD and word not in STOP_WORDS
-    }
+    ]

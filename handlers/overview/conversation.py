@@ -3,6 +3,7 @@
 import re
 from dataclasses import replace
 from datetime import date
+from functools import partial
 from typing import ParamSpec, TypeVar
 
 from bot.domain.common.content import is_content
@@ -147,6 +148,7 @@ def _answer_in(request: Request, sig: Sig, text: str) -> None:
         return
     members.require_access(request.deps.clock, caller)
     request = replace(request, known_caller=caller)
+    request.args.context["actor"] = caller.actor  # for the buttons of an error
     if text in _SUBJECTS:
         _show_subject(request, text)
         return
@@ -247,6 +249,7 @@ def _context(request: Request, text: str) -> Context:
             for cluster in (register.clusters if register else ())
         ],
         due_dates=due_dates,
+        similar_titles=partial(offers.similar_titles, request),
     )
 
 

@@ -10,9 +10,12 @@ from bot.domain.common.errors import (
     ConvenorError,
 )
 from bot.domain.common.permissions import Permission
+from bot.domain.common.words import is_query
+from bot.domain.overview.search import RecordKind
 from bot.intents.context import Context
 from bot.intents.recognition import Invocation, Recognition
 from bot.services.actions import queries as action_queries
+from bot.services.overview import search
 from bot.slack.router import Request
 
 
@@ -32,6 +35,20 @@ def _titles(request: Request, *, is_mine: bool) -> dict[str, str]:
     filters = ActionFilter(is_mine=is_mine)
     listing = request.read(action_queries.list_actions, filters=filters)
     return {view.action.ref: view.action.title for view in listing.actions}
+
+
+def similar_titles(request: Request, text: str) -> dict[str, str]:
+    """Return the titles, by reference, of readable records with words of a text."""
+    words = text.replace(":", " ")  # a colon could start a filter
+    if not is_query(words):
+        return {}
+    kinds = "in:practices in:recommendations in:decisions"
+    results = request.read(search.search, words=f"{kinds} {words}")
+    return {
+        record.ref: record.title
+        for record in (hit.record for hit in results.hits)
+        if record.kind is not RecordKind.DECISION or record.status == "adopted"
+    }
 
 
 def screen(request: Request, recognition: Recognition) -> Recognition:
@@ -65,4 +82,6 @@ def _require_available(request: Request, invocation: Invocation) -> None:
     word, _, arguments = invocation.about.partition(" ")
     check = request.listeners.commands[invocation.command].checks.get(word)
     if check and invocation.asks_first:
-        check(request, word, arguments.partition(" ")[0])
+        # A section's title can have several words.
+        is_whole = invocation.command == "/whitepaper"
+        check(request, word, arguments if is_whole else arguments.partition(" ")[0])

@@ -334,6 +334,10 @@ def _page_comments(request: Request) -> None:
     request.reply(comments.section_comments(view, offset=button.offset), instead=True)
 
 
+def check_section(request: Request, _: str, name: str) -> None:
+    request.read(section_service.history, name=name)
+
+
 def comment_command(request: Request, name: str | int) -> None:
     view = request.read(comment_service.comment_form_data, name=name)
     request.open_modal(

@@ -64,6 +64,10 @@ _OUTDATED_REPLIES = (
     ":warning: The wording has changed, and the clusters haven't been consulted on it. "
     "Until they have, the paper prints no endorsements or dissent."
 )
+_NOT_CONSULTED = (
+    "Clusters can support it or object once the chair opens a consultation. I'll "
+    "announce that in the channel."
+)
 _MAX_OBJECTIONS = 10
 _NOT_SAVED = "Your reply hasn't been saved. Here's the current version:"
 _CONFIRM_CLOSE = Confirm(
@@ -97,10 +101,12 @@ def card(view: RecommendationView) -> Post:
     """Show a recommendation with its evidence and the reader's available actions."""
     record = view.record
     head = heading(view.record)
+    awaits_chair = record.is_open and not (record.round or view.may_decide)
     return Post.of(
         "\n".join([head, *_detail_lines(view)]),
         _OUTDATED_REPLIES if _is_unconsulted(record) else "",
         "\n".join(_reply_lines(view)) if record.round else "",
+        _NOT_CONSULTED if awaits_chair else "",
         _reply_buttons(record) if view.may_answer else None,
         _action_buttons(view),
         text=head,

@@ -251,7 +251,9 @@ def find_section(name: str, sections: Sequence[StoredSection]) -> StoredSection:
     close = [*dict.fromkeys(by_name[name] for name in names.similar(query, by_name))]
     missing = f"There's no section called “{query}”."
     if close:
-        raise NotFoundError(f"{missing} Did you mean {_join_titles(close)}?")
+        raise NotFoundError(
+            f"{missing} Did you mean {_join_titles(close)}?", next_step=_OUTLINE
+        )
     raise NotFoundError(
         f"{missing} See /whitepaper outline for the full list.", next_step=_OUTLINE
     )

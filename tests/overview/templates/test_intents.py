@@ -2,6 +2,7 @@
 
 import json
 import re
+from dataclasses import replace
 from datetime import date, datetime
 
 import pytest
@@ -206,17 +207,33 @@ CONTEXT = Context(
     past=[
         meeting_on(4, 2026, 12, 8),
         meeting_on(3, 2026, 11, 10),
-        meeting_on(2, 2026, 10, 13),
+        replace(meeting_on(2, 2026, 10, 13), title="Kick-off: objectives"),
     ],
     cancelled=[meeting_on(8, 2027, 4, 13)],
-    clusters=[ClusterName("DanHealth", "DK"), ClusterName("LitBio", "LT")],
+    clusters=[
+        ClusterName("DanHealth", "DK"),
+        ClusterName("LitBio", "LT"),
+        ClusterName("Health cluster, Región de Murcia", "ES"),
+    ],
     due_dates={"A-23": date(2027, 1, 10)},
     own_actions={
         "A-7": "Prepare an overview of reimbursement rules",
         "A-8": "Invite speakers for the spring workshop",
     },
     managed_actions={"A-9": "Send the newsletter", "A-10": "Plan the spring workshop"},
-    other_actions={"A-11": "Find a venue for the summit"},
+    other_actions={
+        "A-11": "Find a venue for the summit",
+        "A-12": "Summary of HTA lessons",
+    },
+    similar_titles=lambda _: {
+        "P-8": "Test beds for drones and sensors",
+        "P-10": "inDemand: hospitals set the challenge",
+        "P-22": "A trust label for personal health apps",
+        "P-24": "One patient portal for many regional records",
+        "D-3": "External stakeholders may attend; they speak but do not vote.",
+        "D-4": "Practices are described in ten fields of 1 500 characters.",
+        "D-8": "Move the next meeting by one week.",
+    },
 )
 
 
@@ -294,6 +311,34 @@ def outcome(text):
         ("I finished the budget table", "/action mine"),
         ("I want to step down as chair, Maria Lopez takes over", "/sig handover"),
         ("hand over the chair to <@U123ABC>", "/sig handover <@U123ABC>"),
+        ("What came out of the kick-off?", "/meeting minutes M-2"),
+        ("Why is the HTA summary blocked?", "/action show A-12"),
+        ("Why was the Swedish patient portal turned down?", "/practice show P-24"),
+        ("I have a photo to go with the test beds practice", "/practice picture P-8"),
+        ("The trust label practice looks fine, approve it", "/practice accept P-22"),
+        ("Tell me more about inDemand", "/practice show P-10"),
+        ("Are external guests allowed to vote?", "/decision show D-3"),
+        ("Is there a length limit for describing a practice?", "/decision show D-4"),
+        ("Which clusters have confirmed for the call?", "/meeting rsvp M-5"),
+        (
+            "Who's our contact in Murcia?",
+            "/sig contacts Health cluster, Región de Murcia",
+        ),
+        (
+            "we agreed to hold the launch in Brussels",
+            "/decision hold the launch in Brussels",
+        ),
+        (
+            "I've marked up the Word file, how do I get it back to you?",
+            "/whitepaper import",
+        ),
+        ("Which countries are we still missing in the paper?", "/whitepaper coverage"),
+        ("I need a few slides on our work for the board", "/whitepaper draft slides"),
+        ("Tell me about the trust label", "/practice show P-22"),
+        (
+            "yesterday i speaked with ScanBalt, note it",
+            "/sig networks contact ScanBalt",
+        ),
         ("cancela a reunião", "other language"),
         ("flytta mötet till fredag", "other language"),
     ],
@@ -361,6 +406,27 @@ def test_missing_one_meeting_is_not_leaving():
 
 def test_asking_not_to_be_removed_is_not_leaving():
     assert outcome("dont remove me from group, I only miss one meeting") != "/sig leave"
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Are dogs allowed at the next meeting?",
+        "Are external auditors allowed to inspect our vote tallies?",
+        "my sensors failed the test",
+    ],
+)
+def test_weak_match_names_no_record(text):
+    assert not re.search(r"[PD]-\d", outcome(text))
+
+
+@pytest.mark.parametrize(
+    "text", ["did we accept P-22?", "who cancelled M-5?", "has A-7 been postponed?"]
+)
+def test_factual_question_changes_no_record(text):
+    choices = recognise(text, ALL_COMMANDS, CONTEXT).choices
+
+    assert not [choice for choice in choices if choice.invocation.asks_first]
 
 
 def test_one_word_of_a_title_does_not_name_the_action():

@@ -141,3 +141,16 @@ def test_edition_messages_escape_input(text):
     page = editions.comparison_file(changes, text).content.decode()
     assert page.count("<h1>") == 1
     assert "<script" not in page
+
+
+def test_card_tells_member_that_replies_need_a_consultation():
+    consulted = replace(make_view("Open data"), may_decide=False, may_answer=False)
+    proposed = replace(consulted, record=replace(consulted.record, round=None))
+
+    def is_explained(view):
+        blocks = [block.to_dict() for block in recommendations.card(view).blocks]
+        return "once the chair opens a consultation" in str(blocks)
+
+    assert is_explained(proposed)
+    assert not is_explained(consulted)
+    assert not is_explained(replace(proposed, may_decide=True))

@@ -288,3 +288,25 @@ def test_question_after_slash_command_is_answered(slack, sig, meeting):
     member.command("/meeting", "when is the next call?", channel=CHANNEL)
 
     slack.wait_until(lambda: messages_with(member, CHANNEL, "M-1: Monthly meeting"))
+
+
+def test_unknown_section_is_reported_before_confirmation(slack, sig):
+    member = slack.person("UMEMBER")
+    send_dm(slack, member, 'I want to comment on the section "Outlok chapter"')
+
+    error = wait_for_dm(slack, member, "no section called “Outlok chapter”")
+
+    assert member.press(error, "View outline").ok
+
+
+def test_question_is_answered_by_recorded_decision(slack, sig, meeting):
+    chair = slack.person("UCHAIR")
+    chair.command("/decision", "External experts do not vote", channel=CHANNEL)
+    slack.wait_until(lambda: chair.view or messages_with(chair, CHANNEL, "D-1"))
+    assert chair.submit().errors == {}
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "D-1"))
+    member = slack.person("UMEMBER")
+
+    send_dm(slack, member, "Are external guests allowed to vote?")
+
+    assert wait_for_dm(slack, member, "External experts do not vote")
