@@ -14,6 +14,7 @@ from slack_sdk.models.views import View
 from bot.domain.common.content import ContentKind
 from bot.domain.common.errors import ConvenorError, InvalidInputError
 from bot.domain.common.permissions import Permission
+from bot.domain.common.text import clean
 from bot.memory import release_if_large
 from bot.services.group import form_drafts
 from bot.services.group.callers import Caller, Origin, require_permission
@@ -408,7 +409,7 @@ class Router:
 
         def restore(request: Request) -> None:
             # The buttons of earlier releases have no key.
-            key = request.value or expandable.draft_key(request.view)
+            key = clean(request.value) or expandable.draft_key(request.view)
             draft = request.read(form_drafts.find, form=key)
             if not draft:  # already restored or discarded
                 return

@@ -22,12 +22,26 @@ def correct(paper, by):
     paper.import_draft(paper.draft().replace("Nurses was", "Nurses were"), by)
 
 
+def first_correction(paper):
+    return paper.group.messages(MessageKind.PRACTICE_CORRECTED)[0].object_id
+
+
 def object_to(paper):
-    paper.do(corrections.object_to, paper.author, correction_id=1, reason="")
+    paper.do(
+        corrections.object_to,
+        paper.author,
+        correction_id=first_correction(paper),
+        reason="",
+    )
 
 
 def restore(paper):
-    paper.do(corrections.decide, paper.chair, correction_id=1, restores=True)
+    paper.do(
+        corrections.decide,
+        paper.chair,
+        correction_id=first_correction(paper),
+        restores=True,
+    )
 
 
 def undo(paper, by=None):
