@@ -92,8 +92,19 @@ _TEXTS: Mapping[PaperProblem, tuple[str, str]] = {
         "{name} says “{sentence}”, but {sources} has since been reworded: “{original}”",
         "Edit",
     ),
+    PaperProblem.DROPPED_RECORD: (
+        "{name} says “{sentence}”, but {sources} is no longer in the paper.",
+        "Edit",
+    ),
+    PaperProblem.REPLACED_NEWS: (
+        (
+            "{name}: the edited “What is new” isn't printed, because it names a record "
+            "that is no longer in the paper. Its wording is in the section's history."
+        ),
+        "Edit",
+    ),
     PaperProblem.OUTDATED_NEWS: (
-        "{name}: more has changed since the paragraph on what is new was edited.",
+        "{name}: records have changed since “What is new” was edited. Please check it.",
         "Edit",
     ),
     PaperProblem.OUTDATED_PLAN: (

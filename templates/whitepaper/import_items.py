@@ -108,8 +108,8 @@ def not_taken(plan: PaperImportPlan) -> Iterator[PreviewItem]:
 def _body_remark(body: BodyEdit) -> str:
     if body.was_automatic:
         return (
-            "This text was automatic. The lines that you've edited will no longer be "
-            "updated, so check their figures before you publish."
+            "This text was automatic. The wording that you've edited will no longer be "
+            "updated, so check it before you publish."
         )
     return "" if body.result.strip() else _EMPTIED
 

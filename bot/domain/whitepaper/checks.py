@@ -4,10 +4,10 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
-from html import unescape
 
 from bot.domain.common.contact_details import contact_details
 from bot.domain.common.privacy import REDACTED
+from bot.domain.common.rich_text import from_markdown
 from bot.domain.practices.content import FIELDS, FORMATTABLE
 from bot.domain.practices.images import image_name
 from bot.domain.whitepaper import claims, edited_lines, printed_texts, prose
@@ -43,7 +43,9 @@ class PaperProblem(Enum):
 
     CONTACT_DETAILS = auto()
     OUTDATED_LINE = auto()
+    DROPPED_RECORD = auto()
     OUTDATED_NEWS = auto()
+    REPLACED_NEWS = auto()
     WRONG_FIGURE = auto()
     WRONG_QUOTATION = auto()
     DEFAULT_TITLE = auto()
@@ -97,7 +99,7 @@ class EditorFinding:
 def check(paper: Document) -> tuple[EditorFinding, ...]:
     """Return the problems to review before publishing, most important first."""
     sources = SourceIndex(printed_texts.sources(paper))
-    findings = [*_check_paper(paper), *_check_edited_lines(paper)]
+    findings = [*_check_paper(paper), *_check_outdated_text(paper)]
     for box in paper.register:
         texts = printed_texts.of_practice(box)
         findings += _check_practice(box, texts, paper.language)
@@ -162,15 +164,28 @@ def _check_paper(paper: Document) -> Iterator[EditorFinding]:
         yield EditorFinding(PaperProblem.NO_THEME, refs=unthemed)
 
 
-def _check_edited_lines(paper: Document) -> Iterator[EditorFinding]:
+def _check_outdated_text(paper: Document) -> Iterator[EditorFinding]:
     summary = paper.summary_section
+    if paper.summary_edits.names_unprinted:
+        yield EditorFinding(PaperProblem.REPLACED_NEWS, summary)
     for line in edited_lines.outdated(paper):
-        if line.ref:
-            text = unescape(line.text).lstrip("-*+ ")
-            problem = PaperProblem.OUTDATED_LINE
-            yield EditorFinding(problem, summary, text, (line.ref,), line.source)
-        else:
+        text = _plain(line.text)
+        refs = (line.ref,)
+        if not line.ref:
             yield EditorFinding(PaperProblem.OUTDATED_NEWS, summary)
+        elif line.source:
+            problem = PaperProblem.OUTDATED_LINE
+            yield EditorFinding(problem, summary, text, refs, line.source)
+        else:
+            yield EditorFinding(PaperProblem.DROPPED_RECORD, summary, text, refs)
+    for mention in paper.dropped_mentions:
+        text = _plain(mention.sentence)
+        refs = (mention.ref,)
+        yield EditorFinding(PaperProblem.DROPPED_RECORD, mention.section, text, refs)
+
+
+def _plain(markdown: str) -> str:
+    return " ".join(block.text for block in from_markdown(markdown))
 
 
 def _check_printed(

@@ -4,15 +4,21 @@ Such a line keeps the editor's wording, so it may come to contradict its record.
 the paper's checksums, a baseline pairs the line with what the record said at the time.
 """
 
-from collections.abc import Iterator
+from collections import Counter
+from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from bot.domain.whitepaper import live_text
 from bot.domain.whitepaper.document import Document
+from bot.domain.whitepaper.numbering import references_in
+from bot.domain.whitepaper.prose import stems
 
 
 class EditedLine(NamedTuple):
-    """A line, its record and what that says today; ``ref`` is empty for the news."""
+    """A line, its record and what that says today.
+
+    ``ref`` is empty for the news, and ``source`` for a record that has left the paper.
+    """
 
     text: str
     ref: str
@@ -55,16 +61,40 @@ def _has_baseline(paper: Document, line: EditedLine) -> bool:
 
 
 def _edited_lines(paper: Document, body: str) -> Iterator[EditedLine]:
-    sources = {box.ref: box.content.evidence for box in paper.register}
-    sources |= {r.ref: r.recommendation.statement for r in paper.recommendations}
-    lines = [
-        EditedLine(text, ref, sources[ref])
-        for ref, text in live_text.listed_items(body)
-        if ref in sources
-    ]
+    lines = [*_list_items(paper, body)]
     if (news := paper.whats_new) and (text := paper.summary_edits.news_in(body)):
         changes = [sorted(refs) for refs in (news.added, news.revised, news.dropped)]
         lines.append(EditedLine(text, "", repr(changes)))
     for line in lines:
         if live_text.checksum(line.text) not in paper.automatic_text:
             yield line
+
+
+def _list_items(paper: Document, body: str) -> Iterator[EditedLine]:
+    by_kind = {
+        "result": {box.ref: box.content.evidence for box in paper.register},
+        "message": {r.ref: r.recommendation.statement for r in paper.recommendations},
+    }
+    listed = live_text.listed_records(body)
+    for kind, text in live_text.listed_items(body):
+        sources = by_kind[kind]
+        if cited := references_in(text):
+            refs = [ref for ref in cited if ref in sources]
+        else:
+            unlisted = {ref: sources[ref] for ref in sources if ref not in listed}
+            refs = _paired_refs(paper, text) or _closest(text, unlisted)
+        for ref in refs:
+            yield EditedLine(text, ref, sources.get(ref, ""))
+
+
+def _paired_refs(paper: Document, text: str) -> list[str]:
+    start = f"{live_text.checksum(text)}="
+    baselines = (known for known in paper.automatic_text if known.startswith(start))
+    return sorted(baseline.split("=")[1] for baseline in baselines)
+
+
+def _closest(text: str, sources: Mapping[str, str]) -> list[str]:
+    """Return the record that a line without a number shares most words with, if any."""
+    own = stems(text)
+    shared = Counter({ref: len(own & stems(sources[ref])) for ref in sources})
+    return [ref for ref, words in shared.most_common(1) if words]

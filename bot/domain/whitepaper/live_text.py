@@ -68,12 +68,14 @@ class SummaryEdits:
     """What a written summary's text does not say about its edits.
 
     ``deleted`` are the items that must not come back, or None if that is unknown.
-    ``news`` is the checksum of the paragraph on what is new, whatever its wording.
+    ``news`` is the checksum of the paragraph on what is new, whatever its wording. It
+    is outdated after a publication, or if it ``names_unprinted`` records.
     """
 
     deleted: frozenset[str] | None = None
     news: str = ""
     is_news_outdated: bool = False
+    names_unprinted: bool = False
 
     def with_outdated_news(self) -> Self:
         """Discard the edits to the paragraph on what is new, including its deletion."""
@@ -105,16 +107,15 @@ def blocks(text: str) -> list[str]:
 
 def listed_records(text: str) -> set[str]:
     """Return the references of the records in the key messages and reported results."""
-    return {ref for ref, _ in listed_items(text)}
+    return {ref for kind, item in listed_items(text) for ref in _records(item, kind)}
 
 
 def listed_items(text: str) -> Iterator[tuple[str, str]]:
-    """Yield each of those references with the list item that has it."""
+    """Yield the items of those lists, each after its kind: message or result."""
     parts = blocks(text)
     for block, kind in zip(parts, _list_kinds(parts), strict=True):
         for item in _NEXT_ITEM.split(block) if kind else ():
-            for ref in _records(item, kind):
-                yield ref, item
+            yield kind, item
 
 
 def checksums(automatic: str) -> set[str]:

@@ -46,7 +46,7 @@ def stored_edits(snapshot: Snapshot, paper: Document) -> SummaryEdits:
         ref in references_in(news) or title in unescape(news)
         for ref, title in _not_to_be_named(snapshot, paper)
     )
-    return replace(edits, is_news_outdated=is_outdated)
+    return replace(edits, is_news_outdated=is_outdated, names_unprinted=is_outdated)
 
 
 def after_edit(edits: SummaryEdits, *, shown: str, saved: str) -> SummaryEdits:

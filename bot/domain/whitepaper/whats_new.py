@@ -24,7 +24,10 @@ _REFORMATTED = re.compile(
     r"|(?:the )?(?:(?:practice|recommendation)s? )?\b[PR]\W\d+",
     re.IGNORECASE | re.MULTILINE,
 )
-_PUNCTUATION = re.compile(r"[^\w<>%]+|_")
+# Signs that can change the meaning stay: "<50", "€2.5" or "€2-5", and "re-sign".
+_PUNCTUATION = re.compile(r"(?!(?<=\d)[.,]\d|(?<=[^\W_])-[^\W_])[^\w<>%€£$]|_")
+# A recommendation's number, or a custom template's label or table cell.
+_AROUND_STATEMENT = re.compile(r"\(?\bR-\d+\)?|Recommendation \d+|[:|\n]")
 _RECOGNISABLE = 15  # letters
 # Each record's texts by field, by reference.
 _Texts = Mapping[str, Mapping[str, str]]
@@ -75,11 +78,18 @@ def _texts(snapshot: Snapshot, practices: Iterable[Practice]) -> _Texts:
 
 
 def _compare(snapshot: Snapshot, edition: Edition, texts: _Texts) -> WhatsNew:
-    before = {
-        part.name: _letters(part.text)
+    printed = {
+        part.name: part.text
         for part in parts(snapshot.redacted_text(edition)).values()
         if part.kind in {PartKind.PRACTICE, PartKind.RECOMMENDATION}
     }
+    before = {ref: _letters(text) for ref, text in printed.items()}
+    shortened = [
+        ref
+        for ref in texts
+        if ref in printed
+        and _is_shortened(texts[ref].get("statement", ""), printed[ref])
+    ]
     titles = {ref: fields["title"] for ref, fields in texts.items()}
     for item in snapshot.recommendations:
         if _letters(item.title) in before.get(item.ref, ""):
@@ -91,7 +101,7 @@ def _compare(snapshot: Snapshot, edition: Edition, texts: _Texts) -> WhatsNew:
         version=edition.version,
         as_of=edition.as_of,
         added=tuple(ref for ref in texts if known and ref not in known),
-        revised=_revised(before, texts),
+        revised=tuple(dict.fromkeys([*_revised(before, texts), *shortened])),
         dropped=tuple(sorted(known.difference(texts))),
         titles=titles,
     )
@@ -114,5 +124,21 @@ def _revised(before: Mapping[str, str], texts: _Texts) -> tuple[str, ...]:
     return tuple(dict.fromkeys(ref for ref, name in reworded if name in printed))
 
 
+def _is_shortened(statement: str, printed: str) -> bool:
+    """Whether a statement was printed only as a part of a longer one."""
+    own = _letters(statement)
+    if not own:
+        return False
+    heading, _, rest = printed.partition("\n")
+    body = rest.partition("**Rationale")[0]  # which may quote the statement
+    # The heading counts only if the statement has no paragraph of its own.
+    for text in (body, heading):
+        passages = map(_letters, _AROUND_STATEMENT.split(text))
+        if found := next((passage for passage in passages if own in passage), ""):
+            return found != own
+    return False
+
+
 def _letters(text: str) -> str:
-    return _PUNCTUATION.sub("", unicodedata.normalize("NFC", unescape(text))).casefold()
+    text = unicodedata.normalize("NFC", unescape(text)).replace("\\", "")
+    return _PUNCTUATION.sub("", text).casefold()

@@ -111,7 +111,11 @@ def publish(paper):
 
 
 def without(paper, ref):
-    """Return the summary with a practice withdrawn or a recommendation left out."""
+    return summaries.printed_summary(document_without(paper, ref))
+
+
+def document_without(paper, ref):
+    """Return the paper with a practice withdrawn or a recommendation left out."""
     snapshot, as_of = paper.do(editions.load_snapshot)
     practices = tuple(
         replace(item, status=PracticeStatus.WITHDRAWN) if item.ref == ref else item
@@ -119,7 +123,7 @@ def without(paper, ref):
     )
     record = replace(snapshot.paper, left_out=(ref,))
     snapshot = replace(snapshot, practices=practices, paper=record)
-    return summaries.printed_summary(assemble(snapshot, as_of=as_of))
+    return assemble(snapshot, as_of=as_of)
 
 
 @pytest.mark.parametrize("edit", [in_form, in_file, in_earlier_release])
@@ -316,8 +320,8 @@ def test_news_and_added_items_survive_word(paper):
     assert paper.preview_import(untouched.data.decode()).plan.changes_nothing
 
 
-def findings(paper, problem=PaperProblem.OUTDATED_LINE):
-    found = check(paper.do(editions.current_document))
+def findings(paper, problem=PaperProblem.OUTDATED_LINE, *, dropped=""):
+    found = check(document_without(paper, dropped))
     return [finding for finding in found if finding.problem is problem]
 
 
@@ -375,3 +379,72 @@ def test_edited_news_is_flagged_when_more_has_changed(paper):
     adopt(paper)
 
     assert findings(paper, PaperProblem.OUTDATED_NEWS)
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "is_revised"),
+    [
+        ("2.5", "2-5", True),
+        ("€", "£", True),
+        ("re-sign", "resign", True),
+        (" across regions.", ".", True),
+        ("Never reserve", "Reserve", True),
+        ("regions.", "regions", False),
+    ],
+)
+def test_small_rewording_of_a_recommendation_is_news(paper, old, new, is_revised):
+    adopt(paper, "Never reserve €2.5 million to re-sign R&D_deals [sic]")
+    publish(paper)
+    snapshot, as_of = paper.do(editions.load_snapshot)
+    *others, item = snapshot.recommendations
+    item = replace(item, statement=item.statement.replace(old, new))
+
+    document = assemble(replace(snapshot, recommendations=(*others, item)), as_of=as_of)
+
+    revised = document.whats_new.revised if document.whats_new else ()
+    assert revised == (("R-3",) if is_revised else ())
+
+
+@pytest.mark.parametrize("edit", [in_form, in_file])
+def test_line_without_its_number_is_flagged_when_its_record_goes(paper, edit):
+    edit(paper, replacing("(R-1)", "- Every pilot needs a payer.", "- Be bold."))
+    problem = PaperProblem.DROPPED_RECORD
+    assert not findings(paper, problem)
+
+    (finding,) = findings(paper, problem, dropped="R-1")
+
+    assert (finding.detail, finding.refs) == ("Every pilot needs a payer.", ("R-1",))
+
+
+def test_editor_learns_that_their_news_is_not_printed(paper):
+    publish(paper)
+    adopt(paper)
+    paper.add(DAY_LINE)
+    in_form(paper, replacing(NEWS, REWRITTEN))
+
+    assert not findings(paper, PaperProblem.REPLACED_NEWS)
+    assert findings(paper, PaperProblem.REPLACED_NEWS, dropped="P-3")
+
+
+@pytest.mark.parametrize(
+    ("sentence", "total"),
+    [
+        ("As Conservas Mar shows below, it pays.", 1),
+        ("Matosinhos cut its waiting times by 12%.", 1),
+        ("The group met in Matosinhos.", 0),
+        ("Prices rose by 12%.", 0),
+    ],
+)
+def test_prose_about_a_dropped_practice_is_flagged(paper, sentence, total):
+    paper.add(replace(DAY_LINE, organisation="Conservas Mar", nuts_name="Matosinhos"))
+    paper.write("introduction", sentence)
+
+    assert not findings(paper, PaperProblem.DROPPED_RECORD)
+    assert len(findings(paper, PaperProblem.DROPPED_RECORD, dropped="P-3")) == total
+
+
+def test_organisation_of_another_printed_practice_is_not_flagged(paper):
+    paper.add(DAY_LINE)
+    paper.write("introduction", f"{DAY_LINE.organisation} shows that it pays.")
+
+    assert not findings(paper, PaperProblem.DROPPED_RECORD, dropped="P-3")
