@@ -116,7 +116,10 @@ def check(paper: Document) -> tuple[EditorFinding, ...]:
         text = paper.written_text(section).strip()
         findings += _check_section(section, text, paper)
         findings += _check_printed(section, [text], paper, sources)
-        findings += _check_claims(section, text, sources, _introduced(section, paper))
+        claimed = _without_outdated_lines(text, paper)
+        findings += _check_claims(
+            section, claimed, sources, _introduced(section, paper)
+        )
     if paper.has("about") or paper.has("methodology"):
         purpose = GroupPurpose()
         findings += _check_printed(purpose, [paper.objectives], paper, sources)
@@ -182,6 +185,14 @@ def _check_outdated_text(paper: Document) -> Iterator[EditorFinding]:
         text = _plain(mention.sentence)
         refs = (mention.ref,)
         yield EditorFinding(PaperProblem.DROPPED_RECORD, mention.section, text, refs)
+
+
+def _without_outdated_lines(text: str, paper: Document) -> str:
+    """Remove the summary's lines that already have a finding with both wordings."""
+    for line in edited_lines.outdated(paper):
+        if line.ref:
+            text = text.replace(line.text, "")
+    return text
 
 
 def _plain(markdown: str) -> str:

@@ -241,7 +241,8 @@ def _is_quoted(quotation: str, source: Source) -> bool:
 
 def _with_noun(figure: Figure) -> str:
     nouns = takewhile(prose.stems, figure.after) if figure.unit is Unit.OTHER else ()
-    return " ".join([figure.text, *nouns])
+    period = ["per", figure.per] if figure.per else []
+    return " ".join([figure.text, *nouns, *period])
 
 
 def _words(text: str) -> str:

@@ -91,6 +91,11 @@ _PERIODS = {
 _YEAR = re.compile(r"(?:19|20)\d\d")
 _RANGE = re.compile(r"\s?(?:to|and|[-\u2013\u2192])\s?")
 _NEXT_WORDS = re.compile(r"(?:[\s-][^\W\d]+){1,2}")
+_RATE = re.compile(
+    r"(?: (?!(?:in|within|after|for|and)\b)[^\W\d]+){0,3}?"
+    r" (?:a|per|each|every) (day|week|month|year)\b(?! (?:ago|after|later|earlier))"
+)
+_PER_YEAR = {"day": 365, "week": 52, "month": 12, "year": 1}
 _PREVIOUS_WORDS = re.compile(r"(?:[^\W\d]+ ){1,3}(?:[A-Z]{3} ?|[$\u20ac\u00a3] ?)?$")
 _CURRENCY = r"(?:[$€£]|\b(?:EUR|[Ee]uros?|GBP|USD|CHF|[DSN][KEO]K|PLN|CZK)(?![a-z]))"
 _CURRENCY_BEFORE = re.compile(rf"{_CURRENCY}\s?$")
@@ -117,6 +122,7 @@ class Figure:
     ``values`` are its possible readings: 1.400 may be 1400 or 1.4. Durations are in
     minutes. ``is_range_end`` marks the 4 in "from 14 to 4 months". ``margin`` is the
     share that it may have been rounded by, and ``start`` its position in the text.
+    ``per`` is the period of a rate, as in "120 tonnes a year".
     """
 
     text: str
@@ -128,6 +134,7 @@ class Figure:
     is_range_end: bool
     margin: Decimal = Decimal(0)
     start: int = 0
+    per: str = ""
 
     @property
     def value(self) -> Decimal:
@@ -149,6 +156,8 @@ class Figure:
 
     def states(self, other: "Figure") -> bool:
         """Whether it is a fair way to give another figure."""
+        if self.per and other.per and self.per != other.per:
+            return self.allows(other.value * _PER_YEAR[other.per] / _PER_YEAR[self.per])
         if self.unit is other.unit:
             return any(map(self.allows, other.values))
         # A bare number may be a year or an amount.
@@ -203,6 +212,7 @@ def _figure(match: re.Match[str], measured: re.Match[str], *, is_end: bool) -> F
     start = max(0, match.start() - _CONTEXT_LENGTH)
     before = _PREVIOUS_WORDS.search(text[start : match.start()])
     after = _NEXT_WORDS.match(text, measured.end())
+    rate = _RATE.match(text, measured.end())
     readings = (
         [_percentage(match["share"])] if match["share"] else [*_values(match["number"])]
     )
@@ -216,6 +226,7 @@ def _figure(match: re.Match[str], measured: re.Match[str], *, is_end: bool) -> F
         is_range_end=is_end,
         margin=_margin(match, max(readings)),
         start=match.start(),
+        per=rate[1] if rate else "",
     )
 
 

@@ -154,3 +154,21 @@ def test_false_figures_in_an_introduction_are_found(name, missed):
 def test_any_text_can_be_checked(text):
     for mismatch in mismatches(f"P-1 {text}", SOURCES):
         assert mismatch.cited
+
+
+@pytest.mark.parametrize(
+    ("rate", "wrong"),
+    [
+        ("120 tonnes per month", ["120 tonnes per month"]),
+        ("120 tonnes of waste a day", ["120 tonnes per day"]),
+        ("120 tonnes each year", []),
+        ("10 tonnes a month", []),
+        ("120 tonnes", []),
+    ],
+)
+def test_rate_is_compared_with_its_period(rate, wrong):
+    source = Source("P-1", "Compost", ("We treat 120 tonnes a year.",), origin="Tartu")
+
+    result = mismatches(f"Tartu treats {rate}.", {"P-1": source})
+
+    assert [mismatch.text for mismatch in result] == wrong

@@ -448,3 +448,12 @@ def test_organisation_of_another_printed_practice_is_not_flagged(paper):
     paper.write("introduction", f"{DAY_LINE.organisation} shows that it pays.")
 
     assert not findings(paper, PaperProblem.DROPPED_RECORD, dropped="P-3")
+
+
+def test_outdated_result_is_reported_once(paper):
+    in_form(paper, lambda text: text.replace("went down 28", "fell 28"))
+
+    paper.edit_in_slack(1, evidence="Transfers went down 19 %.")
+
+    assert findings(paper)
+    assert not findings(paper, PaperProblem.WRONG_FIGURE)
