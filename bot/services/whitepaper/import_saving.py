@@ -88,7 +88,10 @@ def _differences(before: PaperState, after: PaperState) -> Iterator[OutlineChang
         # A new chapter goes again. A theme's introduction only needs to be empty.
         if old is None and aspect is Aspect.REMOVED:
             old = "" if key.startswith(THEME_PREFIX) else YES
-        if (old or "") != new:
+        # Undoing must know whether a chapter that came back has been edited since.
+        removal = (Aspect.REMOVED, key)
+        is_back = aspect is Aspect.TEXT and before.get(removal) and not after[removal]
+        if (old or "") != new or is_back:
             yield OutlineChange(aspect=aspect, key=key, before=old or "", after=new)
 
 

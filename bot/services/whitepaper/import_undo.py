@@ -193,7 +193,13 @@ class _Undo:
         labels = by_aspect[Aspect.THEME_LABEL]
         added = [change.key for change in labels if not change.after]
         by_aspect[Aspect.THEME_LABEL] = [change for change in labels if change.after]
-        changes = [c for each in by_aspect.values() for c in each if self._is_safe(c)]
+        former = {c.key: c.before for c in journal if _is_section_text(c)}
+        changes = [
+            change
+            for each in by_aspect.values()
+            for change in each
+            if self._is_safe(change, former.get(change.key, ""))
+        ]
         import_outline.apply_changes(self._work, changes, batch=self._batch)
         self._remove_themes(added)
 
@@ -226,7 +232,7 @@ class _Undo:
         title = self._state.get((aspect, change.key), change.key)
         return title or _NAMES[change.aspect]
 
-    def _is_safe(self, change: OutlineChange) -> bool:
+    def _is_safe(self, change: OutlineChange, former_text: str) -> bool:
         """Whether a change hides no text that someone has written since."""
         hides = change.aspect is Aspect.CHAPTER_MODE or change.is_removal
         if not hides:
@@ -234,9 +240,11 @@ class _Undo:
         section = sections_by_key(self._work.session, self._work.sig)[
             change.key
         ].section
-        if section.has_words or section.locked:
+        is_edited = (section.body or "").strip() != former_text.strip()
+        is_held = section.locked or (section.has_words and is_edited)
+        if is_held:
             self.left.append(section.title)
-        return not (section.has_words or section.locked)
+        return not is_held
 
     def _restore_sections(
         self,

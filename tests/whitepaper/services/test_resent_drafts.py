@@ -179,3 +179,20 @@ def test_colleagues_unrelated_file_is_not_asked_about(paper):
     preview = paper.preview_import(text.replace("coast", "border"), paper.editor)
 
     assert preview.plan.candidate is None
+
+
+@pytest.mark.parametrize("is_edited", [False, True])
+def test_undo_removes_a_chapter_that_came_back_unless_it_was_edited(
+    paper, text, is_edited
+):
+    first = paper.import_draft(without_part(text, "sec-foreword"), paper.chair)
+    preview = compare(paper, paper.preview_import(text), first)
+    paper.apply_import(preview, paper.chair)
+    assert "{#sec-foreword}" in draft(paper)
+    if is_edited:
+        paper.write("foreword", f"{paper.body('foreword')}\nEnjoy it.\n")
+
+    undone = paper.do(import_undo.undo_import, paper.chair, import_id=preview.import_id)
+
+    assert ("{#sec-foreword}" in draft(paper)) is is_edited
+    assert bool(undone.left) is is_edited

@@ -106,6 +106,8 @@ def check_sequence(database, seed, choices, *, is_resent=False):
         ids = {"import_id": preview.import_id, "previous_id": earlier.import_id}
         preview = paper.do(imports.compare_with, paper.chair, **ids)
     shown = plain_text(draft.name, preview.plan)
+    if earlier and "The same text has already been imported" in shown:
+        shown += plain_text(draft.name, earlier.plan)
     print(shown)  # noqa: T201 - as above
     assert paper.apply_import(preview, paper.chair).is_applied
 
