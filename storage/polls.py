@@ -8,10 +8,10 @@ from sqlmodel import Session
 
 from bot.domain.common.errors import ErrorMessage
 from bot.domain.group.models import PersonState
-from bot.domain.polls import Poll, PollAnswer, PollVote, Slot
+from bot.domain.polls import Poll, PollAnswer, PollState, PollVote, Slot
 from storage.common.conditions import Not
 from storage.common.mapping import record_of, values_of
-from storage.common.queries import Repository, TableQuery, column
+from storage.common.queries import Repository, TableQuery, cached_in_reads, column
 from storage.common.statements import (
     delete_rows,
     insert_new,
@@ -58,6 +58,12 @@ def polls(session: Session, sig_id: int, **where: Any) -> tuple[Poll, ...]:
     rows = _POLLS.rows(session, sig_id=sig_id, **where)
     slots = _SLOTS.by(session, "poll_id", poll_id=[row.id for row in rows])
     return tuple(record_of(Poll, row, slots=slots[row.id]) for row in rows)
+
+
+@cached_in_reads
+def undecided(session: Session, sig_id: int) -> tuple[Poll, ...]:
+    """Return the polls that are open, or closed without a time having been chosen."""
+    return polls(session, sig_id, state=(PollState.OPEN, PollState.CLOSED))
 
 
 _RECORDS = Repository(PollRow, polls, _NOT_FOUND)

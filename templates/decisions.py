@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from datetime import date
 from typing import Any
 
-from slack_sdk.models.blocks import Block, ButtonElement
+from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.common.errors import InvalidInputError
@@ -58,10 +58,6 @@ ASK_WHICH_DECISION = paragraph(
     "`/decision list` to see them all."
 )
 _FIELDS = {field.attribute: field for field in declared_fields(DecisionProposal)}
-_KIND_LABELS = {
-    DecisionKind.VOTE: "Vote: one vote per cluster",
-    DecisionKind.WRITTEN: "Written procedure: clusters vote by a deadline",
-}
 _CLOSE_WARNING = "The votes cast so far will be counted. This can't be undone."
 
 
@@ -134,10 +130,11 @@ def _quorum(view: DecisionView) -> str:
     )
 
 
-def _buttons(recorded: RecordedDecision, *, is_public: bool) -> Iterator[ButtonElement]:
+def _buttons(recorded: RecordedDecision, *, is_public: bool) -> Iterator[Content]:
     value = recorded.decision.number
     if recorded.is_open:
         yield from (button(c.word, VOTE[c], value) for c in VoteChoice)
+        yield forms.note("For whoever is running the vote:")
         if recorded.decision.kind == DecisionKind.VOTE:
             yield button("Enter all votes", ENTER, value)
         confirm = Confirm("Close the vote?", _CLOSE_WARNING, "Close vote", "Keep open")
@@ -146,7 +143,7 @@ def _buttons(recorded: RecordedDecision, *, is_public: bool) -> Iterator[ButtonE
         confirm = Confirm(
             "Withdraw this proposal?", warning, "Withdraw", "Keep open", is_danger=True
         )
-        yield button("Withdraw", WITHDRAW, value, confirm=confirm)
+        yield button("Withdraw proposal", WITHDRAW, value, confirm=confirm)
     elif recorded.decision.status is DecisionStatus.ADOPTED and not is_public:
         yield button("Edit wording", REWORD, value)
         yield button("Supersede", SUPERSEDE, value)
@@ -248,16 +245,10 @@ def new_form(
     """Return the modal for recording a decision."""
     meeting = options.meeting
     old = options.old
-    where = (
-        f"This will be recorded under {meeting.ref}, unless it's a written procedure."
-        if meeting
-        else "No meeting is in progress."
-    )
     if kind is DecisionKind.VOTE and meeting is None:
         kind = DecisionKind.WRITTEN
-    kinds = {k.value: _KIND_LABELS.get(k, k.word) for k in options.kinds}
+    kinds = {k.value: _kind_label(k, meeting) for k in options.kinds}
     blocks = (
-        forms.note(where),
         fields.input_for(_FIELDS["text"], text),
         fields.input_for(_FIELDS["kind"], kind or options.kinds[0], words=kinds),
         fields.input_for(_FIELDS["ends_on"], None),
@@ -271,6 +262,13 @@ def new_form(
     return requirements.require_if(
         ExpandableModal(view, Decision), ends_on={"kind": DecisionKind.WRITTEN}
     )
+
+
+def _kind_label(kind: DecisionKind, meeting: Meeting | None) -> str:
+    """Name a method, and the meeting that it is recorded under."""
+    if kind is DecisionKind.WRITTEN:
+        return "Written procedure (vote by a date)"
+    return f"{kind.word} at {meeting.ref}" if meeting else kind.word
 
 
 def read_new(values: Mapping[str, Any]) -> DecisionProposal:
@@ -356,7 +354,7 @@ def agenda_item_menu(meeting: Meeting, item_id: int | None) -> list[Block]:
     titles = {
         str(item.id): f"{n}. {item.title}" for n, item in enumerate(meeting.agenda, 1)
     }
-    selected = str(item_id) if str(item_id) in titles else _NO_ITEM
+    selected = str(item_id) if str(item_id) in titles else None
     options = {_NO_ITEM: "No agenda item"} | titles
     return [forms.menu("item", "Agenda item", options, selected)] if titles else []
 

@@ -28,13 +28,7 @@ from bot.domain.meetings.quorum import QuorumCount
 
 MAX_TEXT = 2000
 MAX_VOTING_PERIOD = timedelta(days=92)
-_METHOD_HINT = (
-    "A consensus or a chair's decision takes effect at once. A vote stays open until "
-    "it's closed."
-)
-_DEADLINE_HINT = (
-    "Only for a written procedure. Voting closes automatically at the end of that day."
-)
+_DEADLINE_HINT = "A written procedure closes at the end of that day."
 _SUPERSEDES_HINT = "The number of an earlier decision, such as D-5."
 _DISSENT_HINT = "Anything that those who disagree want on record, in their own words."
 _NO_TEXT = "Enter the decision as a full sentence."
@@ -83,7 +77,7 @@ class DecisionProposal:
     kind: Annotated[
         DecisionKind,
         records.EnumField(DecisionKind),
-        FieldLabel("Method", _METHOD_HINT),
+        FieldLabel("Method"),
     ]
     ends_on: Annotated[
         date | None, Day(), FieldLabel("Voting deadline", _DEADLINE_HINT)

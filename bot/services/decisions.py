@@ -4,6 +4,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from bot.domain import decisions as decision_rules
+from bot.domain.common.deadlines import local_deadline
 from bot.domain.common.errors import (
     InvalidInputError,
     InvalidTransitionError,
@@ -437,8 +438,11 @@ def load_result(work: UnitOfWork, message: OutboxMessage) -> DecisionView | None
 def _close_vote(work: UnitOfWork, view: DecisionView) -> DecisionView:
     """Close a vote: count it, supersede any earlier decision and refresh its post."""
     is_met = view.count.is_met
+    day = work.today
+    if due_at := view.decision.due_at:  # it is counted after midnight
+        day = min(day, local_deadline(due_at, work.sig.zone).date())
     decision = decision_rules.apply_vote(
-        view.decision, view.tally, on=work.today, quorum=is_met
+        view.decision, view.tally, on=day, quorum=is_met
     )
     if decision.status is DecisionStatus.ADOPTED and decision.supersedes is not None:
         old = decision_rows.lock(

@@ -58,6 +58,7 @@ _TITLE = 600
 _NAMES = 500
 _NAME = 80
 _MAX_CLUSTERS = 40
+_MAX_NON_VOTERS = 12
 
 
 class PollButton(ButtonValue, template="{poll_id}:{sig_id}:{slot_id}"):
@@ -125,6 +126,8 @@ def turnout(view: PollView) -> str:
     """Return how many clusters have voted."""
     seats = len(view.tally.seats)
     answered = len(view.tally.answered)
+    if not seats:
+        return "No votes yet."
     return f"{answered} of {wording.count(seats, 'cluster')} voted."
 
 
@@ -243,10 +246,10 @@ def _slot_list(view: PollView) -> list[str]:
     return [_slot_text(view, count) for count in view.tally.counts]
 
 
-def _non_voters(view: PollView) -> list[str]:
+def _non_voters(view: PollView) -> Content:
     names = sorted(_cluster_name(view, key) for key in view.tally.silent)
-    lines = [f"• {name}" for name in truncate_list(names, _MAX_CLUSTERS)]
-    return pack_lines(["*No vote from*", *lines]) if lines else []
+    listed = " · ".join(truncate_list(names, _MAX_NON_VOTERS))
+    return forms.note(f"*No vote from:* {listed}") if names else None
 
 
 def _cluster_answers(view: PollView, key: str) -> str:
@@ -298,7 +301,7 @@ def result(view: PollView) -> Post:
         head += f" Select a time and I'll move {view.meeting_ref} and announce it."
     else:
         head += " Select a time and I'll schedule and announce the meeting."
-    return Post.of(head, _choices(view), _purpose_menu(view), _buttons(view))
+    return Post.of(head, _purpose_menu(view), _choices(view), _buttons(view))
 
 
 def purposes(movable: Iterable[Meeting], selected: str = "") -> dict[str, str]:

@@ -160,13 +160,14 @@ class ChairAlerts:
 
     ``without_owner`` holds action numbers and ``without_minutes`` meeting numbers;
     ``failed`` and ``missed`` count recent messages that were never delivered.
-    The titles are by number.
+    The titles are by number. ``closed_polls`` still have a time to select.
     """
 
     without_owner: tuple[int, ...] = ()
     without_minutes: tuple[int, ...] = ()
     action_titles: Mapping[int, str] = field(default_factory=dict)
     meeting_titles: Mapping[int, str] = field(default_factory=dict)
+    closed_polls: tuple[Poll, ...] = ()
     failed: int = 0
     missed: int = 0
 

@@ -35,6 +35,7 @@ from bot.services.group.members import Caller, Origin, require_access
 from bot.services.group.unit_of_work import UserUnitOfWork, query
 from bot.services.meetings import rsvps
 from bot.services.waiting import queries as waiting_queries
+from storage import polls as poll_rows
 from storage.actions import records as action_rows
 from storage.common import audit
 from storage.common.database import Database
@@ -309,7 +310,13 @@ def _chair_alerts(work: UserUnitOfWork) -> ChairAlerts:
     lost = status_rows.lost_messages(*group, work.now)
     unowned = member_rows.unowned_action_titles(*group)
     meetings = meeting_rows.recent_and_future(*group, work.now)
+    closed_polls = tuple(
+        poll
+        for poll in poll_rows.undecided(*group)
+        if not poll.is_open and any(slot.starts_at > work.now for slot in poll.slots)
+    )
     return ChairAlerts(
+        closed_polls=closed_polls,
         without_owner=tuple(sorted(unowned)),
         without_minutes=home_rows.without_minutes(*group, work.now),
         action_titles=unowned,

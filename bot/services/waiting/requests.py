@@ -7,7 +7,7 @@ from bot.domain import decisions as decision_rules
 from bot.domain.common.permissions import Permission
 from bot.domain.meetings import DecisionStatus, Meeting
 from bot.domain.meetings.rsvps import is_open
-from bot.domain.polls import PollState, tally
+from bot.domain.polls import tally
 from bot.domain.recommendations.rounds import tally_round
 from bot.domain.waiting.models import RequestRecord
 from bot.services import surveys
@@ -48,9 +48,8 @@ def open_requests(work: UserUnitOfWork, seats: VotingClusters) -> Iterator[Reque
 
 
 def _polls(work: UserUnitOfWork, seats: VotingClusters) -> Iterator[Request]:
-    polls = poll_rows.polls(
-        work.session, work.sig.id, state=PollState.OPEN, deadline_at=After(work.now)
-    )
+    undecided = poll_rows.undecided(work.session, work.sig.id)
+    polls = [poll for poll in undecided if poll.is_open and poll.deadline_at > work.now]
     if not polls:
         return
     ballots = poll_rows.ballots_by_poll(

@@ -50,7 +50,7 @@ _PRACTICE_BUTTONS = {
 
 
 def meeting_alerts(home: Home, alerts: ChairAlerts) -> Iterator[Block]:
-    """Yield the alerts about a quorum at risk and about missing minutes."""
+    """Yield the alerts about a quorum at risk, closed polls and missing minutes."""
     sig_id = home.sig.id
     if home.next is not None and home.next.is_quorum_at_risk(home.as_of):
         ref = home.next.meeting.ref
@@ -62,6 +62,10 @@ def meeting_alerts(home: Home, alerts: ChairAlerts) -> Iterator[Block]:
             ),
             attendees,
         )
+    for closed in alerts.closed_polls[:_MAX_NAMES]:
+        value = poll_messages.value(closed, sig_id)
+        select = button("Select a time", poll_messages.SHOW, value)
+        yield _row(f"{poll_messages.bold_title(closed)}\nVoting has closed", select)
     if alerts.without_minutes:
         names = _names(
             alerts.without_minutes, RecordKind.MEETING, alerts.meeting_titles

@@ -194,6 +194,9 @@ def test_poll_leads_to_scheduled_meeting(slack, convenor, clock, people):
     assert "8 December 2026, 13:00 UTC" in winner["text"]["text"]
     assert dms(member, "has closed") == []
 
+    chair.open_home()
+    slack.wait_until(lambda: "Select a time" in str(chair.home))
+
     chair.press(result, "Schedule Tue 8 Dec")
     slack.wait_until(lambda: dms(chair, "scheduled as *M-1*"))
     wait_for_post(slack, member, "scheduled as *M-1*")

@@ -152,7 +152,7 @@ def test_answers_name_dates_and_non_voters(state):
     view = make_view(make_poll(state=state), make_vote(2, "ee"))
 
     assert r"*ee*\nYes: Sat 12 Dec" in text_of(cards.answers(view))
-    assert r"*No vote from*\n• lv" in text_of(cards.answers(view))
+    assert "*No vote from:* lv" in text_of(cards.answers(view))
 
 
 @pytest.mark.parametrize(
@@ -172,7 +172,7 @@ def test_answers_name_dates_and_non_voters(state):
 def test_result_explains_winner(ballots, expected):
     post = cards.result(make_view(make_poll(state=PollState.CLOSED), *ballots))
 
-    assert expected in post.blocks[1].to_dict()["text"]["text"]
+    assert expected in post.blocks[2].to_dict()["text"]["text"]
 
 
 def test_no_winner_without_votes():
