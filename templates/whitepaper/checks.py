@@ -104,7 +104,11 @@ _TEXTS: Mapping[PaperProblem, tuple[str, str]] = {
         "Edit",
     ),
     PaperProblem.OUTDATED_NEWS: (
-        "{name}: records have changed since “What is new” was edited. Please check it.",
+        "{name}: “What is new” may be out of date. This edition now {sentence}.",
+        "Edit",
+    ),
+    PaperProblem.WRONG_COUNTRIES: (
+        "{name} lists {sentence}, but the practices are from {original}.",
         "Edit",
     ),
     PaperProblem.OUTDATED_PLAN: (

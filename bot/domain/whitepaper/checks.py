@@ -6,9 +6,11 @@ from dataclasses import dataclass
 from enum import Enum, auto
 
 from bot.domain.common.contact_details import contact_details
+from bot.domain.common.countries import COUNTRIES
 from bot.domain.common.privacy import REDACTED
 from bot.domain.common.rich_text import from_markdown
 from bot.domain.practices.content import FIELDS, FORMATTABLE
+from bot.domain.practices.extraction.places import countries_in
 from bot.domain.practices.images import image_name
 from bot.domain.whitepaper import claims, edited_lines, printed_texts, prose
 from bot.domain.whitepaper.document import (
@@ -21,6 +23,7 @@ from bot.domain.whitepaper.models import SUMMARY, Section, opening_key
 from bot.domain.whitepaper.numbering import CONSECUTIVE_NUMBER, references_in
 from bot.domain.whitepaper.outline import INTERNAL
 from bot.domain.whitepaper.sources import Source, SourceIndex
+from bot.domain.whitepaper.whats_new import WhatsNew
 
 # About two printed pages.
 LONG_DESCRIPTION = 6000
@@ -32,6 +35,11 @@ _PHONE_NUMBER = re.compile(
 )
 _PHONE_WORD = r"\b(?:tel|(?:tele)?phone|call|mobile|contact|fax)\b\D{0,30}"
 _QUOTED = re.compile(r"[“\"][^“”\"\n]*[”\"]")
+# The summary's list of where the practices come from, unless it only gives examples.
+_ORIGINS = re.compile(
+    r"\b(?:paper|report|document|edition)\b[^.\n]{0,200}?\bfrom "
+    r"(?P<places>(?:the )?[A-Z]\w+(?:(?:,| and|, and)? (?:the )?[A-Z]\w+)+)"
+)
 _NOT_ASCII = re.compile(r"[^\x00-\x7f]")
 _NOTE_TO_SELF = re.compile(
     r"\b(?:TODO|TBD|TBC|XXX+|[Ll]orem ipsum|[Tt]o be written)\b|\?\?\?"
@@ -59,6 +67,7 @@ class PaperProblem(Enum):
     NOT_PRINTED = auto()
     FIXED_NUMBER = auto()
     WRONG_COUNT = auto()
+    WRONG_COUNTRIES = auto()
     OUTDATED_PLAN = auto()
     NO_SUPPORT = auto()
     NO_EVIDENCE = auto()
@@ -99,7 +108,11 @@ class EditorFinding:
 def check(paper: Document) -> tuple[EditorFinding, ...]:
     """Return the problems to review before publishing, most important first."""
     sources = SourceIndex(printed_texts.sources(paper))
-    findings = [*_check_paper(paper), *_check_outdated_text(paper)]
+    findings = [
+        *_check_paper(paper),
+        *_check_outdated_text(paper),
+        *_check_countries(paper),
+    ]
     for box in paper.register:
         texts = printed_texts.of_practice(box)
         findings += _check_practice(box, texts, paper.language)
@@ -174,8 +187,9 @@ def _check_outdated_text(paper: Document) -> Iterator[EditorFinding]:
     for line in edited_lines.outdated(paper):
         text = _plain(line.text)
         refs = (line.ref,)
-        if not line.ref:
-            yield EditorFinding(PaperProblem.OUTDATED_NEWS, summary)
+        if not line.ref and paper.whats_new:
+            news = _describe_news(paper.whats_new)
+            yield EditorFinding(PaperProblem.OUTDATED_NEWS, summary, news)
         elif line.source:
             problem = PaperProblem.OUTDATED_LINE
             yield EditorFinding(problem, summary, text, refs, line.source)
@@ -185,6 +199,27 @@ def _check_outdated_text(paper: Document) -> Iterator[EditorFinding]:
         text = _plain(mention.sentence)
         refs = (mention.ref,)
         yield EditorFinding(PaperProblem.DROPPED_RECORD, mention.section, text, refs)
+
+
+def _check_countries(paper: Document) -> Iterator[EditorFinding]:
+    summary = paper.summary_section
+    if summary is None:
+        return
+    written = paper.written_text(summary)
+    opening = written.strip().partition("\n\n")[0]
+    if match := _ORIGINS.search(opening):
+        named = countries_in(match["places"])
+        actual = {box.content.country for box in paper.register if box.content.country}
+        if actual and len(named) > 1 and named != actual:
+            names = ", ".join(sorted(COUNTRIES.get(code, code) for code in actual))
+            problem = PaperProblem.WRONG_COUNTRIES
+            yield EditorFinding(problem, summary, match["places"], original=names)
+
+
+def _describe_news(news: WhatsNew) -> str:
+    changes = {"adds": news.added, "revises": news.revised, "drops": news.dropped}
+    parts = [f"{verb} {', '.join(refs)}" for verb, refs in changes.items() if refs]
+    return "; ".join(parts) or "changes no record"
 
 
 def _without_outdated_lines(text: str, paper: Document) -> str:

@@ -2,16 +2,25 @@
 
 Such a line keeps the editor's wording, so it may come to contradict its record. Among
 the paper's checksums, a baseline pairs the line with what the record said at the time.
+The words that both had are marked too, so that a later copy edit does not hide that the
+line still has one that the record has lost.
 """
 
+import re
 from collections import Counter
 from collections.abc import Iterator, Mapping
+from html import unescape
 from typing import NamedTuple
 
 from bot.domain.whitepaper import live_text
 from bot.domain.whitepaper.document import Document
 from bot.domain.whitepaper.numbering import references_in
 from bot.domain.whitepaper.prose import stems
+
+_WORD = re.compile(r"\d+(?:[.,-]\d+)*|[^\W\d_]{4,}|[<>]")
+_NEGATION = re.compile(r"\b(?:not?|never|cannot)\b|n['\u2019]t\b", re.IGNORECASE)
+# So short that a name cannot be recovered from it after an erasure.
+_WORD_DIGITS = 3
 
 
 class EditedLine(NamedTuple):
@@ -34,18 +43,34 @@ class EditedLine(NamedTuple):
         """The baseline for today's record."""
         return self.key + live_text.checksum(self.source)
 
+    def word_marks(self, text: str) -> set[str]:
+        """Return a mark for each word of a text, and for whether it is negated."""
+        if not self.ref:
+            return set()
+        words = _WORD.findall(unescape(text).replace(self.ref, "").casefold())
+        marks = {live_text.checksum(word)[:_WORD_DIGITS] for word in words}
+        marks.add("negated" if _NEGATION.search(text) else "affirmed")
+        return {f"{self.ref}~{mark}" for mark in marks}
+
 
 def new_baselines(paper: Document, body: str | None = None) -> set[str]:
     """Return the missing baselines of the stored summary, or of a new ``body``."""
     lines = _edited_lines(paper, _stored(paper) if body is None else body)
-    return {line.baseline for line in lines if not _has_baseline(paper, line)}
+    baselines = set[str]()
+    for line in lines:
+        if not _has_baseline(paper, line):
+            baselines.add(line.baseline)
+            baselines |= line.word_marks(line.text) & line.word_marks(line.source)
+    return baselines
 
 
 def outdated(paper: Document) -> Iterator[EditedLine]:
     """Yield the lines that an editor should compare with their records."""
     for line in _edited_lines(paper, _stored(paper)):
         is_replaced = not line.ref and paper.summary_edits.is_news_outdated
-        is_current = line.baseline in paper.automatic_text
+        own_words = line.word_marks(line.text) - line.word_marks(line.source)
+        has_lost_word = not own_words.isdisjoint(paper.automatic_text)
+        is_current = line.baseline in paper.automatic_text and not has_lost_word
         if _has_baseline(paper, line) and not is_current and not is_replaced:
             yield line
 

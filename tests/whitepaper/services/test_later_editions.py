@@ -20,7 +20,7 @@ from bot.services.whitepaper import (
 from storage import recommendations as recommendation_rows
 from templates.whitepaper.documents import drafts, summaries
 
-from support.corrected_paper import NIGHT_LINE, seed_records
+from support.corrected_paper import NIGHT_LINE, STATEMENT, seed_records
 from support.factories_paper import make_recommendation
 
 NEWS = "What is new"
@@ -457,3 +457,37 @@ def test_outdated_result_is_reported_once(paper):
 
     assert findings(paper)
     assert not findings(paper, PaperProblem.WRONG_FIGURE)
+
+
+@pytest.mark.parametrize(
+    ("old", "new"), [("before they", "after they"), ("should", "should not")]
+)
+def test_unrelated_edit_does_not_clear_an_outdated_line(paper, old, new):
+    in_form(paper, reword)
+    markdown = draft(paper)
+    paper.import_draft(markdown.replace(STATEMENT, STATEMENT.replace(old, new)))
+
+    in_form(paper, lambda text: text.replace("find a", "name a"))
+
+    assert findings(paper)
+    in_form(paper, lambda text: text.replace(old, new, 1))
+    assert not findings(paper)
+
+
+@pytest.mark.parametrize(
+    ("opening", "total"),
+    [
+        ("This paper presents practices, drawn from Italy and Portugal.", 1),
+        ("This report has cases from Italy and Spain.", 1),
+        ("This report has cases from Italy, Spain, Latvia and Estonia.", 0),
+        ("This paper has cases from many places, including Italy and Spain.", 0),
+        ("This paper was written in Portugal and Malta.", 0),
+    ],
+)
+def test_countries_in_a_reworded_opening_are_checked(paper, opening, total):
+    for country in ("IT", "ES"):
+        paper.add(replace(DAY_LINE, title=country, country=country, nuts=None))
+
+    in_form(paper, replacing("This paper describes", opening))
+
+    assert len(findings(paper, PaperProblem.WRONG_COUNTRIES)) == total
