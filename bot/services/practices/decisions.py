@@ -107,7 +107,7 @@ def _accept(
         return practice
     _require_unbiased(work, practice)
     _require_revision(practice, revision)
-    accepted = practice.accept(work.now, label=label)
+    accepted = practice.accept(work.now, label=label or practice.label)
     return _apply_decision(work, PracticeEvent.RULE, practice, accepted)
 
 

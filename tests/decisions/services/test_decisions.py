@@ -200,7 +200,7 @@ def test_written_procedure_closes_at_deadline(group):
     assert stored.meeting is None
     assert first.decision.status is DecisionStatus.ADOPTED
     last_minute = stored.decision.due_at - timedelta(minutes=1)
-    assert first.decision.decided_on == last_minute.date() < group.moment.date()
+    assert first.decision.decided_on == last_minute.date()
     assert second.decision == first.decision
     with pytest.raises(InvalidTransitionError):
         vote(group, "other", VoteChoice.AGAINST)

@@ -480,3 +480,17 @@ def test_form_of_earlier_release_asks_for_the_rest(slack, convenor, member):
     assert member.submit().errors == {}
 
     assert load_practice(convenor).status is PracticeStatus.SUBMITTED
+
+
+def test_refused_form_is_saved_even_if_typing_was_not_reported(slack, convenor, member):
+    open_short_form(slack, member, channel=CHANNEL)
+    with slack.workspace.change():
+        for block in member._top_view().body["blocks"]:
+            block.pop("dispatch_action", None)
+    member.fill({"what": "Nurses call patients.", "publish": ["publish"]})
+    assert "title" in submit_for_notes(member)
+    member.close_view()
+
+    open_short_form(slack, member, channel=CHANNEL)
+
+    assert "Nurses call patients." in str(member.view["blocks"][0])

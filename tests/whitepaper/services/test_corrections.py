@@ -10,6 +10,7 @@ from bot.domain.common.errors import InvalidInputError, NotAllowedError
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Role
 from bot.domain.inbox import PaperRequestKind
+from bot.domain.practices import PracticeLabel
 from bot.domain.recommendations.amendments import ChangeKind, Wording
 from bot.domain.whitepaper import PUBLISHED
 from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
@@ -594,3 +595,12 @@ def test_author_is_told_when_someone_else_changes_the_picture(paper):
         paper.do(images.remove, paper.chair, number=1)
 
     assert len(paper.group.messages(MessageKind.PRACTICE_PICTURE)) == 2
+
+
+def test_accepted_edit_keeps_the_practices_label(paper):
+    practice_id = paper.practice(1).id
+    for label in (PracticeLabel.GOOD, None):
+        paper.edit_in_slack(1, paper.author, transfer=f"Start small, {label}.")
+        paper.do(practices.accept, paper.chair, practice_id=practice_id, label=label)
+
+    assert paper.practice(1).label is PracticeLabel.GOOD
