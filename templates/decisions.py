@@ -101,11 +101,8 @@ def _open_vote_lines(view: DecisionView) -> Iterator[str]:
     """Yield the voting instructions, the votes so far and the quorum status."""
     due = view.decision.due_at
     count = view.count
-    until = f"Voting closes on {deadline(due, view.zone)}. " if due else ""
-    yield (
-        f"{until}Vote with the buttons below. Each cluster has one vote, and its "
-        "latest vote counts."
-    )
+    until = f"*Voting closes on {deadline(due, view.zone)}.* " if due else ""
+    yield f"{until}Each cluster's latest vote counts."
     for choice, keys in view.tally.by_choice.items():
         if names := sorted(view.names.get(key, key) for key in keys):
             yield f"{choice.word} ({len(names)}): {mrkdwn('; '.join(names))}"
@@ -134,6 +131,11 @@ def _buttons(recorded: RecordedDecision, *, is_public: bool) -> Iterator[Content
     value = recorded.decision.number
     if recorded.is_open:
         yield from (button(c.word, VOTE[c], value) for c in VoteChoice)
+        if is_public and recorded.decision.kind == DecisionKind.WRITTEN:
+            # It closes by itself, so members see only their own buttons.
+            command = f"/decision show {recorded.ref}"
+            yield forms.note(f"The chair can close or withdraw it with `{command}`.")
+            return
         yield forms.note("For whoever is running the vote:")
         if recorded.decision.kind == DecisionKind.VOTE:
             yield button("Enter all votes", ENTER, value)

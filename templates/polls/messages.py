@@ -189,6 +189,8 @@ def answers(view: PollView) -> Post:
     """Show the best time, each cluster's dates, and who has not voted."""
     poll = view.poll
     voters = sorted(_cluster_answers(view, key) for key in view.tally.answered)
+    zone = city(poll.zone)
+    has_hours = len({slot.starts_local.date() for slot in poll.slots}) < len(poll.slots)
     choose = None
     if view.may_lead and poll.state is PollState.CLOSED:
         choose = button("Select a time", SHOW, value(poll, view.sig_id))
@@ -197,7 +199,7 @@ def answers(view: PollView) -> Post:
         _best_time(view),
         pack_lines(truncate_list(voters, _MAX_CLUSTERS)),
         _non_voters(view),
-        forms.note(f"Each cluster's dates are in {city(poll.zone)} time."),
+        forms.note(f"The clusters' times are in {zone} time.") if has_hours else None,
         choose,
         _chair_buttons(view),
     )

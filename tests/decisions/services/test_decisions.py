@@ -17,6 +17,7 @@ from bot.domain.meetings.decisions import DecisionKind, VoteChoice
 from bot.services import decisions
 from bot.services.minutes import commands as minutes
 from storage.common import outbox
+from templates import decisions as decision_views
 
 from support.live_meeting import make_meeting_group
 from support.scenarios_meetings import set_attendance
@@ -343,3 +344,12 @@ def test_message_of_other_group_loads_nothing(group):
 
     assert decisions.load_decision(group.database, message) is None
     assert decisions.load_result(group.database, message) is None
+
+
+def test_written_procedure_is_closed_from_its_private_card_only(group):
+    group.decide(kind=WRITTEN)
+    view = view_of(group)
+
+    assert "Close vote" in str(decision_views.card(view).content())
+    assert "Close vote" not in str(decision_views.public(view).content())
+    assert "/decision show D-1" in str(decision_views.public(view).content())
