@@ -1,13 +1,14 @@
 """Commands that draft, withdraw, compare and export editions, and show progress."""
 
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import date
 
 from slack_sdk.models.views import View
 
 from bot.domain.common.permissions import Permission
-from bot.domain.whitepaper import Snapshot
+from bot.domain.practices.images import Picture
+from bot.domain.whitepaper import Edition, Snapshot
 from bot.domain.whitepaper.changes import with_titles
 from bot.domain.whitepaper.editions import (
     ExportFormat,
@@ -180,10 +181,25 @@ def coverage_command(request: Request, _: str) -> None:
         )
 
 
+def _requested_export(
+    request: Request, text: str
+) -> tuple[ExportFormat, Edition, Sequence[Picture]]:
+    """Return what to export; guests get published editions only."""
+    requested, version = parse_export_request(text)
+    published = None
+    if not request.caller.may(request.deps.clock, Permission.READ_WHITEPAPER):
+        published = request.read(edition_service.find_published, version=version)
+        if requested is ExportFormat.CANVAS:  # which would be added to the channel
+            requested = ExportFormat.HTML
+    edition, images = published or request.read(
+        edition_service.get_edition, version=version
+    )
+    return requested, edition, images
+
+
 def export_command(request: Request, text: str) -> None:
     """Send a stored edition to the user as a file or canvas."""
-    requested, version = parse_export_request(text)
-    edition, images = request.read(edition_service.get_edition, version=version)
+    requested, edition, images = _requested_export(request, text)
 
     def send(uploader: FileUpload, form: ExportFormat) -> None:
         exported = export(edition, form, pictures=images)

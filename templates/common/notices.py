@@ -67,7 +67,7 @@ _REASONS = {
         _BY_HAND,
     ),
     "user_disabled": ("the account has been deactivated", _TAKE_OVER),
-    "user_not_found": ("the Slack account no longer exists", _TAKE_OVER),
+    "user_not_found": ("Slack can't find the account or conversation", _TAKE_OVER),
     "user_not_visible": ("I can't see the account", _TAKE_OVER),
     "messages_tab_disabled": (
         "direct messages with me are turned off",

@@ -238,8 +238,17 @@ def test_text_survives_closing_the_form_at_once(sign_in):
     member.keyboard.press("Escape")
     expect(form).to_be_hidden()
 
-    send(member, "/practice")
-    form.get_by_role("button", name="Restore draft").click()
+    # The bot saves the draft after it has acknowledged the keystrokes.
+    restore = form.get_by_role("button", name="Restore draft")
+    for _ in range(30):
+        send(member, "/practice")
+        expect(form.get_by_label("The approach")).to_be_visible()
+        if restore.count():
+            break
+        member.keyboard.press("Escape")
+        expect(form).to_be_hidden()
+    assert restore.count() == 1
+    restore.click()
 
     expect(form.get_by_label("The approach")).to_have_value("Typed in a hurry")
 

@@ -301,7 +301,7 @@ def test_update_in_archived_channel_waits(slack, database, worker, practice):
     ("is_deleted", "words"),
     [
         (True, "the account has been deactivated"),
-        (False, "the Slack account no longer exists"),
+        (False, "Slack can't find the account or conversation"),
     ],
 )
 def test_notice_distinguishes_deactivated_from_missing_user(

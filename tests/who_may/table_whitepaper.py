@@ -160,6 +160,9 @@ RULES: Table = {
     "whitepaper.editions.get_edition": (
         requires(Permission.READ_WHITEPAPER, arguments=given(version="")),
     ),
+    "whitepaper.editions.find_published": (
+        requires(Permission.READ_PUBLISHED, arguments=given(version="")),
+    ),
     "whitepaper.outline.outline": (requires(READ),),
     "whitepaper.contents.list_contents": (requires(READ),),
     "whitepaper.contents.move_options": (

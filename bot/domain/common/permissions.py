@@ -98,6 +98,7 @@ class Permission(StrEnum):
     WORK_ACTION = "update their action items", _INVITED
     MANAGE_ACTIONS = "change other people's action items", EDITORS
     READ_WHITEPAPER = "read drafts of the white paper", _INSIDERS
+    READ_PUBLISHED = "read the published white paper", _INVITED
     OUTLINE_WHITEPAPER = "change the outline of the white paper", LEADERS
     WRITE_SECTION = "write a section of the white paper", _CONTRIBUTORS
     COMMENT_WHITEPAPER = "comment on the white paper", REPRESENTATIVE_ROLES

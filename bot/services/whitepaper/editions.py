@@ -118,6 +118,17 @@ def get_edition(
     return stored, edition_rows.pictures(work.session, stored.id)
 
 
+@query(Permission.READ_PUBLISHED)
+def find_published(
+    work: UserUnitOfWork, *, version: str
+) -> tuple[Edition, Sequence[Picture]] | None:
+    """Return a published edition and its images; "" means the latest."""
+    for edition in reversed(edition_rows.all_editions(work.session, work.sig.id)):
+        if edition.is_published and version in {"", edition.version}:
+            return edition, edition_rows.pictures(work.session, edition.id)
+    return None
+
+
 @query(Permission.READ_WHITEPAPER)
 def compare(work: UserUnitOfWork, *, text: str) -> tuple[EditionDiff, Edition]:
     """Return the changes between two editions, and the newer edition.

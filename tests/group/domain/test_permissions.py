@@ -62,6 +62,7 @@ EXPECTED = {
     Permission.WORK_ACTION: f"{NON_GUESTS} external",
     Permission.MANAGE_ACTIONS: EDITORS,
     Permission.READ_WHITEPAPER: NON_GUESTS,
+    Permission.READ_PUBLISHED: f"{NON_GUESTS} external",
     Permission.OUTLINE_WHITEPAPER: LEADERS,
     Permission.WRITE_SECTION: CONTRIBUTORS,
     Permission.COMMENT_WHITEPAPER: "chair vice_chair editor reviewer member alternate",

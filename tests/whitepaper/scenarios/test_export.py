@@ -2,12 +2,14 @@
 
 import re
 import zipfile
+from dataclasses import replace
 from datetime import date
 from io import BytesIO
 
 import pytest
 
 from bot.cli import whitepaper
+from bot.domain.whitepaper import EditionState
 from bot.domain.whitepaper.editions import ExportFormat
 from storage.group import sigs
 from storage.whitepaper import editions
@@ -16,6 +18,7 @@ from templates.whitepaper.documents import pdf, word
 
 from support.factories_paper import make_practice, make_snapshot
 from support.forms import messages_with
+from support.groups import assign_role
 
 CHANNEL = "CSIG"
 # The progress message in its final state, once the upload is confirmed.
@@ -223,3 +226,19 @@ def test_open_on_home_sends_one_message(slack, convenor, edition):
     (message,) = member.direct_messages()
     assert message.files
     slack.wait_until(lambda: "on its way to you" in str(member.view))
+
+
+def test_guest_gets_the_published_edition_but_no_draft(slack, convenor, edition):
+    assign_role(convenor.deps.db, CHANNEL, "UMEMBER", "external", "EE")
+    with convenor.deps.db.begin() as session:
+        (sig,) = sigs.all_sigs(session)
+        published = replace(edition, version="1.0", state=EditionState.PUBLISHED)
+        editions.add(session, sig.id, published)
+        editions.add(session, sig.id, replace(edition, version="1.1"))
+    guest = slack.person("UMEMBER")
+
+    assert "1.0" in export(slack, guest, "md").name
+
+    guest.command("/whitepaper", "export md 1.1", channel=CHANNEL)
+    slack.wait_until(lambda: messages_with(guest, CHANNEL, "can read drafts"))
+    assert len(received_files(guest)) == 1
