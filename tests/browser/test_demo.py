@@ -231,7 +231,7 @@ def test_edited_word_file_is_imported(sign_in, demo_dir):
 
 
 def test_text_survives_closing_the_form_at_once(sign_in):
-    member = sign_in("Cluster manager Denmark")
+    member = sign_in("Cluster manager France")
     send(member, "/practice")
     form = member.get_by_role("dialog")
     form.get_by_label("The approach").fill("Typed in a hurry")
