@@ -128,8 +128,9 @@ async function choose(control) {
   if (!(await confirmed(control))) return reset(control);
   const ids = JSON.parse(control.dataset.field);
   const isTarget = (entry) => entry.block_id === ids.block_id && entry.action_id === ids.action_id;
-  const { value } = collect(surfaceOf(control)).find(isTarget);
-  return sendAction(control, "choose", { ...ids, value });
+  // The form may have been submitted or replaced while the keystrokes were waiting.
+  const entry = control.isConnected && collect(surfaceOf(control)).find(isTarget);
+  return entry ? sendAction(control, "choose", { ...ids, value: entry.value }) : undefined;
 }
 
 async function sendTyped() {
