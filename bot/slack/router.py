@@ -438,11 +438,11 @@ def _submit(
     try:
         return on_submit(request)
     except InvalidInputError as error:
+        if not expandable.needs_rerender(request.view, error.fields):
+            raise
         if full_view:  # Slack may not have reported the last keystrokes
             with suppress(ConvenorError):
                 save_form_draft(request, expandable.changed_inputs(request.view))
-        if not expandable.needs_rerender(request.view, error.fields):
-            raise
         if full_view and expandable.hides_any(request.view, error.fields):
             return expandable.expand(full_view(request), request.view, error.fields)
         return expandable.with_notes(request.view, error.fields)

@@ -591,7 +591,7 @@ def test_written_vote_belongs_to_no_meeting(group, clock):
 
     form = new_form(RecordModalState(), options)
 
-    assert "M-1, unless it's a written procedure" in str(form.to_dict())
+    assert "Consensus at M-1" in str(form.to_dict())
     assert open_vote(group).meeting is None
 
 
