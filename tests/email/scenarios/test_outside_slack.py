@@ -591,7 +591,7 @@ def test_written_vote_belongs_to_no_meeting(group, clock):
 
     form = new_form(RecordModalState(), options)
 
-    assert "Consensus at M-1" in str(form.to_dict())
+    assert "By consensus at M-1" in str(form.to_dict())
     assert open_vote(group).meeting is None
 
 
