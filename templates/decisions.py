@@ -136,7 +136,7 @@ def _buttons(recorded: RecordedDecision, *, is_public: bool) -> Iterator[Content
             command = f"/decision show {recorded.ref}"
             yield forms.note(f"The chair can close or withdraw it with `{command}`.")
             return
-        yield forms.note("For whoever is running the vote:")
+        yield forms.note("Manage this vote:")
         if recorded.decision.kind == DecisionKind.VOTE:
             yield button("Enter all votes", ENTER, value)
         confirm = Confirm("Close the vote?", _CLOSE_WARNING, "Close vote", "Keep open")
