@@ -27,7 +27,7 @@ _OUTDATED = (
     "The text has changed since you opened this page, so your answer hasn't been "
     "saved. Please check it and answer again."
 )
-_PRINT = "If it's adopted anyway, should the paper include the text of your objection?"
+_PRINT = "If it's adopted anyway, should the paper print your objection?"
 
 
 def confirmation(post: Post) -> WebPage:

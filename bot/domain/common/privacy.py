@@ -2,9 +2,9 @@
 
 import re
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from functools import cached_property
-from typing import Any
+from typing import Any, Self
 from unicodedata import normalize
 
 from bot.domain.common.name_search import (
@@ -116,11 +116,37 @@ class DoubtfulPlace:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ErasureReview:
-    """The places that one person has yet to check after an erasure, by number."""
+    """The places that one person has yet to check after an erasure, by number.
+
+    ``kept`` are the labels of the places where they have chosen to keep the words.
+    """
 
     sig_id: int
     token: str
     places: Mapping[int, DoubtfulPlace]
+    kept: tuple[str, ...] = ()
+    last_number: int = 0
+
+    def after(
+        self,
+        *,
+        removed: Collection[int],
+        kept: Collection[int],
+        found: Iterable[DoubtfulPlace],
+    ) -> Self:
+        """Return the list without the decided places, and with any new ones found."""
+        decided = {*removed, *kept}
+        places = {n: place for n, place in self.places.items() if n not in decided}
+        newly_kept = (self.places[n].label for n in kept if n in self.places)
+        labels = (*self.kept, *newly_kept)
+        known = {*labels, *(place.label for place in places.values())}
+        # A number is never reused, or a second press would remove an unseen place.
+        number = max([self.last_number, *self.places])
+        for place in found:
+            if place.label not in known:
+                number += 1
+                places[number] = place
+        return replace(self, places=places, kept=labels, last_number=number)
 
 
 @dataclass(frozen=True, kw_only=True)

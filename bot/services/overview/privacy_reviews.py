@@ -2,13 +2,17 @@
 
 import uuid
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import replace
 from datetime import timedelta
 
 from bot.domain.common.errors import NotFoundError
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission, Role
-from bot.domain.common.privacy import DoubtfulPlace, ErasureReview, namesakes_of
+from bot.domain.common.privacy import (
+    DoubtfulPlace,
+    ErasureReview,
+    PersonIdentifiers,
+    namesakes_of,
+)
 from bot.domain.overview.keys import ErasureReviewKey
 from bot.services.group.unit_of_work import (
     UnitOfWork,
@@ -61,15 +65,16 @@ def settle(
     if review is None:
         raise NotFoundError(_GONE)
     others = other_names(work, member_names or {})
-    remaining = {}
-    for number, place in review.places.items():
-        if number in remove:
-            namesakes = namesakes_of(place.words, others)
-            place_rows.redact(work.session, work.sig.id, place, namesakes)
-            work.audit("redacted a name", "sig", work.sig.id)
-        elif number not in keep:
-            remaining[number] = place
-    review = replace(review, places=remaining)
+    removed = [place for number, place in review.places.items() if number in remove]
+    words = [word for place in removed for word in place.words]
+    namesakes = namesakes_of(words, others)
+    for place in removed:
+        place_rows.redact(work.session, work.sig.id, place, namesakes)
+        work.audit("redacted a name", "sig", work.sig.id)
+    # Since the list was made, the words may have been copied, e.g. into a new draft.
+    identifiers = PersonIdentifiers(nicknames=words, namesakes=namesakes)
+    found = place_rows.find(work.session, work.sig.id, identifiers) if words else []
+    review = review.after(removed=remove, kept=keep, found=found)
     place_rows.save_review(work.session, person_id, review)
     return review
 

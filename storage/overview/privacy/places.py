@@ -41,6 +41,7 @@ _LABELS = {
 }
 _PRIVATE = "Members' unsent drafts"
 _CONTEXT = 40
+_RowKey = tuple[str, tuple[int | str, ...]]
 
 
 def header_addresses(
@@ -75,11 +76,10 @@ def find(
         excerpt = _excerpt(text, first.start, first.end)
         place = places.get(name) or DoubtfulPlace(label=name, excerpt=excerpt)
         words = [text[mention.start : mention.end] for text, mention in found]
-        key = tuple(row[column.name] for column in table.primary_key.columns)
         places[name] = replace(
             place,
             words=tuple(dict.fromkeys([*place.words, *words])),
-            rows=(*place.rows, (table.name, key)),
+            rows=(*place.rows, _row_key(table, row)),
         )
     return list(places.values())
 
@@ -87,11 +87,28 @@ def find(
 def redact(
     session: Session, sig_id: int, place: DoubtfulPlace, namesakes: Sequence[str]
 ) -> None:
-    """Remove a place's doubtful mentions from all its rows."""
+    """Remove a place's doubtful mentions from all its rows, including later ones."""
     edit = partial(redact_words, words=place.words, namesakes=namesakes)
-    for table, key in place.rows:
+    for table, key in _current_rows(session, sig_id, place):
         batch = RedactionBatch(metadata.tables[table], [RowVersion(table, key, None)])
         redaction.edit_texts(session, sig_id, batch, partial(map_texts, edit=edit))
+
+
+def _current_rows(
+    session: Session, sig_id: int, place: DoubtfulPlace
+) -> Iterator[_RowKey]:
+    matches = {}
+    for table, row in _rows(session, sig_id):
+        texts = () if table.name in _ABOUT_MEMBERS else _texts(table, row)
+        if any(word in text for text in texts for word in place.words):
+            matches[_row_key(table, row)] = _label(session, table, row)
+    # A section may have been renamed since it was listed.
+    labels = {place.label, *map(matches.get, place.rows)} - {_PRIVATE}
+    return (key for key, name in matches.items() if name in labels)
+
+
+def _row_key(table: sa.Table, row: sa.RowMapping) -> _RowKey:
+    return table.name, tuple(row[column.name] for column in table.primary_key.columns)
 
 
 def find_review(
@@ -149,7 +166,8 @@ def _label(session: Session, table: sa.Table, row: sa.RowMapping) -> str:
         number = row["number"]  # a practice has none until it is shared
         return label(_NUMBERED[table.name], number) if number else _PRIVATE
     for name in (*_NUMBERED, "section"):
-        if parent_id := row.get(f"{name}_id"):
+        # Not row.get: to SQLAlchemy, "section_id" is also a section's own id.
+        if f"{name}_id" in table.c and (parent_id := row[f"{name}_id"]):
             parent = metadata.tables[name]
             query = sa.select(parent).where(parent.c.id == parent_id)
             parent_row = session.connection().execute(query).mappings().one()

@@ -10,7 +10,7 @@ from bot.domain.common.privacy import PersonIdentifiers
 from bot.domain.whitepaper.reimport import LossKind
 from bot.domain.whitepaper.tracking import KnownNames
 from bot.services.group import form_drafts
-from bot.services.overview import privacy
+from bot.services.overview import privacy, privacy_reviews
 from bot.services.whitepaper import (
     editions,
     import_suggestions,
@@ -19,8 +19,9 @@ from bot.services.whitepaper import (
     publishing,
 )
 from bot.uploads.whitepaper import everyone, parse_upload, read_upload
+from storage.common.queries import column
 from storage.group import fingerprints
-from storage.tables import SigRow
+from storage.tables import SigRow, UnsentFormRow
 from templates.common.messages import Post
 from templates.overview import erased_quotes
 from templates.whitepaper import import_changes
@@ -424,3 +425,53 @@ def test_their_comment_is_removed_from_the_preview_of_an_editors_file(paper):
 
     assert "Too timid." not in rest
     assert "Keep it." in rest
+
+
+@pytest.fixture
+def doubtful(paper):
+    """The paper, with only the author's surname in P-3."""
+    description = "Quistberg runs the bus.\n\nIt stops twice."
+    paper.add(replace(NIGHT_LINE, title="The bus", description=description))
+    return paper
+
+
+def settle(paper, **decisions):
+    """Decide on doubtful places, and return the remaining ones' numbers by label."""
+    with paper.group.database.read() as session:
+        (form,) = column(session, UnsentFormRow.form)
+    token = form.removeprefix("erasure:")
+    review = paper.do(privacy_reviews.settle, paper.chair, token=token, **decisions)
+    return {place.label: number for number, place in review.places.items()}
+
+
+def test_remove_covers_versions_made_since_the_chair_was_asked(doubtful):
+    old = doubtful.draft()
+    erase(doubtful)
+    doubtful.import_draft(old.replace("twice", "often"), doubtful.chair)
+    doubtful.draft()
+
+    places = settle(doubtful)
+    while places:
+        places = settle(doubtful, remove=[min(places.values())])
+
+    assert tables_with(doubtful) == []
+    take(doubtful, old.replace("runs the bus", "runs the night bus"))
+    assert "[…] runs the night bus" in doubtful.practice(3).content.description
+
+
+def test_chair_is_asked_about_a_record_that_the_name_was_copied_to(doubtful):
+    erase(doubtful)
+    doubtful.write("outlook", "Quistberg runs the bus.")
+
+    assert settle(doubtful, remove=[0]) == {"Section “Outlook”": 1}
+    assert settle(doubtful, remove=[0]) == {"Section “Outlook”": 1}
+
+
+def test_chair_is_not_asked_again_about_a_place_that_was_kept(doubtful):
+    doubtful.write("outlook", "We met at the Quistberg.")
+    erase(doubtful)
+    places = settle(doubtful)
+    settle(doubtful, keep=[places["Section “Outlook”"]])
+
+    assert settle(doubtful, remove=[places["P-3"]]) == {}
+    assert "Quistberg" in doubtful.body("outlook")
