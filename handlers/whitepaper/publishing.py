@@ -3,9 +3,8 @@
 from dataclasses import replace
 from functools import partial
 
-from slack_sdk.models.blocks import Block
-
 from bot.domain.common.permissions import Permission
+from bot.domain.inbox import Inbox
 from bot.domain.whitepaper import Edition, assemble
 from bot.domain.whitepaper.coverage import Readiness
 from bot.services import inbox
@@ -69,28 +68,36 @@ def _publish_if_unchanged(request: Request, button: PublishButton, job: Job) -> 
         _explain_blockers(request, readiness)
         return
     draft = build(request, snapshot, as_of)
-    if button.is_proof_of(draft.edition):
+    is_unchanged = button.is_proof_of(draft.edition)
+    if is_unchanged and {*_objections(_pending(request))} <= {*button.objections}:
         _publish(request, job, draft)
     elif job.record.channel_id == request.caller.sig.channel_id:
         # An earlier attempt began in the channel, where a proof does not belong.
         job.report(draft_views.interrupted())
     elif uploader := _start_proof(request, job):
-        proof = request.read(proofs.find, snapshot=button.snapshot)
-        notice = proof_views.changed_since(proof, draft.edition)
+        if is_unchanged:
+            notice = proof_views.NEW_OBJECTION
+        else:
+            proof = request.read(proofs.find, snapshot=button.snapshot)
+            notice = proof_views.changed_since(proof, draft.edition)
         _send_proof(request, uploader, draft, readiness, notice)
 
 
 def _explain_blockers(request: Request, readiness: Readiness) -> None:
     sig_id = request.caller.sig.id
-    request.reply(editions.publish_confirmation(readiness, sig_id, _pending(request)))
+    pending = inbox_views.blocks(_pending(request))
+    request.reply(editions.publish_confirmation(readiness, sig_id, pending))
 
 
-def _pending(request: Request) -> list[Block]:
+def _pending(request: Request) -> Inbox:
     """Return the open decisions that affect the paper and that the check omits."""
     pending = request.read(inbox.read)
     files = tuple(item for item in pending.paper_requests if item.is_file)
-    pending = replace(pending, clusters=(), overdue_actions=(), paper_requests=files)
-    return inbox_views.blocks(pending)
+    return replace(pending, clusters=(), overdue_actions=(), paper_requests=files)
+
+
+def _objections(pending: Inbox) -> list[int]:
+    return [view.correction.id for view in pending.objections]
 
 
 def _start_proof(request: Request, job: Job) -> FileUpload | None:
@@ -120,10 +127,12 @@ def _send_proof(
     comment = proof_views.comment(draft)
     outcome = upload_publication(uploader, file, comment=comment)
     uploader.show(paragraph(comment))
+    pending = _pending(request)
     post = editions.publish_confirmation(
         readiness,
         readiness.sig_id,
-        _pending(request),
+        inbox_views.blocks(pending),
+        objections=_objections(pending),
         proof=draft.edition,
         introduction=proof_views.introduction(outcome, notice, problem),
     )

@@ -120,6 +120,7 @@ def publish_confirmation(
     *,
     proof: Edition | None = None,
     introduction: str = "",
+    objections: Sequence[int] = (),
 ) -> Post:
     """Ask for confirmation to publish a proof; ``pending`` lists open decisions."""
     version = proof.version if proof else readiness.version
@@ -142,7 +143,7 @@ def publish_confirmation(
         title, "I'll post it in the group's channel.", "Publish", "Not yet"
     )
     label = "Publish" if is_clean else "Publish anyway"
-    value = PublishButton.of(sig_id, proof).value
+    value = PublishButton.of(sig_id, proof, objections).value
     publish = button(label, PUBLISH, value, style="primary", confirm=confirm)
     return Post.of(head, findings, "\n".join(lines), publish)
 

@@ -18,6 +18,10 @@ from templates.whitepaper.documents.drafts import PaperDraft
 from templates.whitepaper.documents.export import export, file_name
 from templates.whitepaper.documents.pages import embed_pictures, read_front_matter
 
+NEW_OBJECTION = (
+    ":warning: *Nothing has been published yet.* An author has objected to the "
+    "editors' changes since your proof."
+)
 _FILE_PREFIX = "proof-of-white-paper-"
 _INTRODUCTIONS = {
     UploadOutcome.DONE: (
@@ -38,20 +42,29 @@ class PublishButton:
     """The value of *Publish*, which identifies the proof that it belongs to.
 
     ``checksum`` covers every byte, and ``snapshot`` all but the number and date. The
-    buttons of earlier releases have neither.
+    buttons of earlier releases have neither. ``objections`` are the ids of the
+    authors' objections that were listed with the proof.
     """
 
     sig_id: int
     checksum: str = ""
     snapshot: str = ""
+    objections: tuple[int, ...] = ()
 
     @classmethod
-    def of(cls, sig_id: int, proof: Edition | None) -> Self:
+    def of(
+        cls, sig_id: int, proof: Edition | None, objections: Iterable[int] = ()
+    ) -> Self:
         """Return the button for a proof, or one that asks for a proof."""
         if proof is None:
             return cls(sig_id=sig_id)
         snapshot = proof.fingerprint[:SNAPSHOT_DIGITS]
-        return cls(sig_id=sig_id, checksum=proof.sha256, snapshot=snapshot)
+        return cls(
+            sig_id=sig_id,
+            checksum=proof.sha256,
+            snapshot=snapshot,
+            objections=tuple(objections),
+        )
 
     @classmethod
     def read(cls, value: str) -> Self:
@@ -61,12 +74,15 @@ class PublishButton:
             sig_id=read_number(fields.get("g", 0)),
             checksum=read_text(fields.get("c", "")),
             snapshot=read_text(fields.get("s", "")),
+            objections=tuple(map(read_number, read_text(fields.get("o", "")).split())),
         )
 
     @property
     def value(self) -> str:
         """The button's value."""
         fields = {"g": self.sig_id, "c": self.checksum, "s": self.snapshot}
+        if self.objections:
+            fields["o"] = " ".join(map(str, self.objections))
         return forms.pack_metadata(fields)
 
     def is_proof_of(self, edition: Edition) -> bool:

@@ -17,6 +17,7 @@ from templates.whitepaper.documents import drafts as documents
 from support.corrected_paper import NIGHT_LINE, STATEMENT, add_practice, add_records
 from support.forms import messages_with
 from support.groups import TEAM, assign_role
+from support.scenarios_papers import files, request_proof
 
 CHANNEL = "CSIG"
 pytestmark = pytest.mark.slow
@@ -94,6 +95,28 @@ def test_author_objects_and_the_chair_restores(slack, scene):
     scene.message(author, "has been restored")
     assert scene.content(1) == NIGHT_LINE
     assert "in a shop" in scene.content(2).description
+
+
+def test_objection_after_the_proof_is_shown_before_publishing(slack, scene):
+    chair = scene.chair
+    author = scene.author
+    scene.send(chair, scene.draft().replace("region pays", "state pays"))
+    chair.press(scene.message(chair, "1 changed practice"), "Import")
+    told = scene.message(author, "your practice.")
+    proof = request_proof(slack, chair)
+    author.press(told, "Object")
+    slack.wait_until(lambda: author.view is not None)
+    author.fill({"reason": "It is the region."})
+    author.submit()
+    scene.message(chair, "It is the region.")
+
+    chair.press(proof, "Publish anyway")
+    second = scene.message(chair, "since your proof")
+
+    assert "It is the region." in str(second.blocks)
+    assert files(chair) == []
+    chair.press(second, "Publish anyway")
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been published:*"))
 
 
 def test_earlier_text_is_restored_from_the_comparison(slack, scene):
