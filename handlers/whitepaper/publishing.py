@@ -85,8 +85,10 @@ def _publish_if_unchanged(request: Request, button: PublishButton, job: Job) -> 
 
 def _explain_blockers(request: Request, readiness: Readiness) -> None:
     sig_id = request.caller.sig.id
-    pending = inbox_views.blocks(_pending(request))
-    request.reply(editions.publish_confirmation(readiness, sig_id, pending))
+    pending = _pending(request)
+    readiness = _without_repeats(readiness, pending)
+    blocks = inbox_views.blocks(pending)
+    request.reply(editions.publish_confirmation(readiness, sig_id, blocks))
 
 
 def _pending(request: Request) -> Inbox:
@@ -94,6 +96,11 @@ def _pending(request: Request) -> Inbox:
     pending = request.read(inbox.read)
     files = tuple(item for item in pending.paper_requests if item.is_file)
     return replace(pending, clusters=(), overdue_actions=(), paper_requests=files)
+
+
+def _without_repeats(readiness: Readiness, pending: Inbox) -> Readiness:
+    waiting = {record.ref for record in pending.recommendations}
+    return readiness.without_endorsement_findings(waiting)
 
 
 def _objections(pending: Inbox) -> list[int]:
@@ -129,7 +136,7 @@ def _send_proof(
     uploader.show(paragraph(comment))
     pending = _pending(request)
     post = editions.publish_confirmation(
-        readiness,
+        _without_repeats(readiness, pending),
         readiness.sig_id,
         inbox_views.blocks(pending),
         objections=_objections(pending),

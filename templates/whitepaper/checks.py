@@ -92,6 +92,10 @@ _TEXTS: Mapping[PaperProblem, tuple[str, str]] = {
         "{name} says “{sentence}”, but {sources} has since been reworded: “{original}”",
         "Edit",
     ),
+    PaperProblem.OUTDATED_TITLE: (
+        "{name}: the title doesn't seem to match the text: “{original}”",
+        "Edit",
+    ),
     PaperProblem.DROPPED_RECORD: (
         "{name} says “{sentence}”, but {sources} is no longer in the paper.",
         "Edit",

@@ -14,5 +14,6 @@ def edition_published(data: tuple[Edition, Sequence[Practice]]) -> Post:
     head = f"Edition {edition.version} of the white paper has been published."
     lines = [f"• {quoted_title(practice)}" for practice in own]
     if own:
-        head += f" It includes your {'practices' if own[1:] else 'practice'}:"
+        noun = "practices" if own[1:] else "practice"
+        head += f" It includes your new or updated {noun}:"
     return Post.of(head, pack_lines(lines), text=fallback_text(head, *lines))

@@ -1,6 +1,8 @@
 """Views for editing a section: its modal, revision history and diffs."""
 
+import re
 from collections.abc import Iterable, Iterator
+from html import unescape
 
 from slack_sdk.models.blocks import (
     Block,
@@ -64,6 +66,10 @@ _MAX_VERBATIM_BLOCKS = 20
 _CONTEXT_LIMIT = 160
 _DIFF_LIMIT = 6000
 _ELEMENT_LIMIT = 2500
+# Signs that cannot start a tag, a block quote or an entity where they stand.
+_NEEDLESS_ESCAPE = re.compile(
+    r"&lt;(?=[\d =€£])|(?:(?<=[\w,] )|(?<=[\w(“]))&gt;|&amp;(?!#?\w+;)"
+)
 _HINT = (
     "You can use Markdown. Start headings with ###. For more than 3000 characters, "
     "edit the section as a file."
@@ -111,7 +117,8 @@ def edit_modal(
     ``is_stale`` means someone else has saved since, so their text is shown too.
     ``default_text`` is what is printed, if all or part of that is automatic.
     """
-    body = unsaved.body if unsaved else default_text or stored_section.body
+    readable = _NEEDLESS_ESCAPE.sub(lambda sign: unescape(sign[0]), default_text)
+    body = unsaved.body if unsaved else readable or stored_section.body
     reason = unsaved.reason if unsaved else ""
     title = truncate(mrkdwn(stored_section.section.title), TITLE_LIMIT)
     blocks: list[Content] = [f"*{title}*"]

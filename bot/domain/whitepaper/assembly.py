@@ -17,7 +17,6 @@ from bot.domain.meetings.decisions import IN_FORCE
 from bot.domain.practices import Practice, Provenance, is_slack_message
 from bot.domain.recommendations import ADDRESSEES, Recommendation
 from bot.domain.recommendations.rounds import OPEN
-from bot.domain.whitepaper import dropped_practices
 from bot.domain.whitepaper import outline as outlines
 from bot.domain.whitepaper.arrangement import RecordOrder, has_kind
 from bot.domain.whitepaper.coverage import find_gaps
@@ -128,8 +127,6 @@ def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
         whats_new=whats_new(snapshot, attributed),
     )
     document = replace(document, summary_edits=stored_edits(snapshot, document))
-    mentions = tuple(dropped_practices.mentions(snapshot, document))
-    document = replace(document, dropped_mentions=mentions)
     return _with_gaps(_in_reading_order(document, snapshot), snapshot)
 
 

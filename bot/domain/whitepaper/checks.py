@@ -12,15 +12,22 @@ from bot.domain.common.rich_text import from_markdown
 from bot.domain.practices.content import FIELDS, FORMATTABLE
 from bot.domain.practices.extraction.places import countries_in
 from bot.domain.practices.images import image_name
-from bot.domain.whitepaper import claims, edited_lines, printed_texts, prose
+from bot.domain.whitepaper import (
+    claims,
+    edited_lines,
+    former_records,
+    printed_texts,
+    prose,
+)
 from bot.domain.whitepaper.document import (
     CaseBox,
     Document,
     GapKind,
     PrintedRecommendation,
 )
-from bot.domain.whitepaper.models import SUMMARY, Section, opening_key
+from bot.domain.whitepaper.models import SUMMARY, Section, Snapshot, opening_key
 from bot.domain.whitepaper.numbering import CONSECUTIVE_NUMBER, references_in
+from bot.domain.whitepaper.outdated_prose import RecordHistory
 from bot.domain.whitepaper.outline import INTERNAL
 from bot.domain.whitepaper.sources import Source, SourceIndex
 from bot.domain.whitepaper.whats_new import WhatsNew
@@ -51,6 +58,7 @@ class PaperProblem(Enum):
 
     CONTACT_DETAILS = auto()
     OUTDATED_LINE = auto()
+    OUTDATED_TITLE = auto()
     DROPPED_RECORD = auto()
     OUTDATED_NEWS = auto()
     REPLACED_NEWS = auto()
@@ -105,12 +113,23 @@ class EditorFinding:
     original: str = ""
 
 
-def check(paper: Document) -> tuple[EditorFinding, ...]:
-    """Return the problems to review before publishing, most important first."""
+def check(
+    paper: Document, snapshot: Snapshot | None = None
+) -> tuple[EditorFinding, ...]:
+    """Return the problems to review before publishing, most important first.
+
+    The paper's ``snapshot`` is needed to find prose on dropped and changed records.
+    """
     sources = SourceIndex(printed_texts.sources(paper))
+    former: list[Source] = []
+    if snapshot:
+        former += former_records.dropped(snapshot, sources)
+        former += former_records.as_published(snapshot, sources, paper.previous_version)
+    history = RecordHistory(sources, tuple(former))
     findings = [
         *_check_paper(paper),
         *_check_outdated_text(paper),
+        *_check_titles(paper, history),
         *_check_countries(paper),
     ]
     for box in paper.register:
@@ -124,14 +143,15 @@ def check(paper: Document) -> tuple[EditorFinding, ...]:
         evidence = [box.ref for box in paper.boxes(item.evidence)]
         findings += _check_recommendation(item, paper.language)
         findings += _check_printed(item, texts.values(), paper, sources)
-        findings += _check_claims(item, texts["rationale"], sources, evidence)
+        findings += _check_claims(item, texts["rationale"], history, evidence)
     for section in (section for section in paper.sections if section.is_protected):
         text = paper.written_text(section).strip()
         findings += _check_section(section, text, paper)
         findings += _check_printed(section, [text], paper, sources)
         claimed = _without_outdated_lines(text, paper)
+        news = paper.summary_edits.news_in(claimed)
         findings += _check_claims(
-            section, claimed, sources, _introduced(section, paper)
+            section, claimed, history, _introduced(section, paper), news=news
         )
     if paper.has("about") or paper.has("methodology"):
         purpose = GroupPurpose()
@@ -195,10 +215,16 @@ def _check_outdated_text(paper: Document) -> Iterator[EditorFinding]:
             yield EditorFinding(problem, summary, text, refs, line.source)
         else:
             yield EditorFinding(PaperProblem.DROPPED_RECORD, summary, text, refs)
-    for mention in paper.dropped_mentions:
-        text = _plain(mention.sentence)
-        refs = (mention.ref,)
-        yield EditorFinding(PaperProblem.DROPPED_RECORD, mention.section, text, refs)
+
+
+def _check_titles(paper: Document, history: RecordHistory) -> Iterator[EditorFinding]:
+    records: list[CaseBox | PrintedRecommendation] = [
+        *paper.register,
+        *paper.recommendations,
+    ]
+    for record in records:
+        if text := history.against_title(record.ref):
+            yield EditorFinding(PaperProblem.OUTDATED_TITLE, record, original=text)
 
 
 def _check_countries(paper: Document) -> Iterator[EditorFinding]:
@@ -272,9 +298,22 @@ def _is_phone_number(number: str, text: str) -> bool:
 
 
 def _check_claims(
-    subject: Subject, text: str, sources: Mapping[str, Source], context: Sequence[str]
+    subject: Subject,
+    text: str,
+    history: RecordHistory,
+    context: Sequence[str],
+    *,
+    news: str = "",
 ) -> Iterator[EditorFinding]:
-    for mismatch in claims.mismatches(text, sources, context):
+    """Compare a text with the records; its ``news`` may speak of former ones."""
+    mismatches = claims.mismatches(text, history.today, context)
+    reported = {ref for mismatch in mismatches for ref in mismatch.cited}
+    for sentence, ref, today in history.outdated_in(text.replace(news, "")):
+        problem = PaperProblem.OUTDATED_LINE if today else PaperProblem.DROPPED_RECORD
+        if ref not in reported:  # once for each record is enough to open the text
+            reported.add(ref)
+            yield EditorFinding(problem, subject, sentence, (ref,), today)
+    for mismatch in mismatches:
         problem = PaperProblem.WRONG_FIGURE
         if mismatch.is_quotation:
             problem = PaperProblem.WRONG_QUOTATION
@@ -342,7 +381,7 @@ def _check_recommendation(
         all_texts = printed_texts.of_recommendation(item).values()
         yield from _check_sentences(item, all_texts, language)
     if not item.endorsed_by:
-        yield EditorFinding(PaperProblem.NO_SUPPORT, item)
+        yield EditorFinding(PaperProblem.NO_SUPPORT, item, refs=(item.ref,))
     if unfinished := next(filter(prose.is_cut_off, texts), None):
         yield EditorFinding(PaperProblem.UNFINISHED, item, unfinished)
     if not item.evidence:

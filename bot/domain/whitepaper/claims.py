@@ -72,15 +72,26 @@ def mismatches(
     found: list[Mismatch] = []
     introduced: dict[str, Link] = {}
     for passage in _PASSAGE_START.split(text):
-        plain = _MARKUP.sub("", unescape(passage))
+        words = plain(passage)
         # The subject of a heading or an introductory line applies to what follows.
-        if plain.lstrip().startswith("#") or plain.rstrip().endswith(":"):
-            introduced = mentioned_in(Statement(plain), index, context)
-        sentences = [*map(Statement, _sentences(plain))]
-        if _QUOTATION.search(plain) or any(item.figures for item in sentences):
-            nearby = [*index.cited(plain), *introduced, *context]
+        if words.lstrip().startswith("#") or words.rstrip().endswith(":"):
+            introduced = mentioned_in(Statement(words), index, context)
+        sentences = [*map(Statement, _sentences(words))]
+        if _QUOTATION.search(words) or any(item.figures for item in sentences):
+            nearby = [*index.cited(words), *introduced, *context]
             found += _check_passage(sentences, index, introduced, nearby)
     return [*dict.fromkeys(found)]
+
+
+def plain(markdown: str) -> str:
+    """Return a passage without its list mark, emphasis and link targets."""
+    return _MARKUP.sub("", unescape(markdown))
+
+
+def statements(markdown: str) -> Iterator[Statement]:
+    """Yield the sentences of a written text."""
+    for passage in _PASSAGE_START.split(markdown):
+        yield from map(Statement, _sentences(plain(passage)))
 
 
 def _sentences(passage: str) -> list[str]:
@@ -175,7 +186,7 @@ def _wrong_figures(
             if comparison.is_supported(claim, clause, [*sources]):
                 continue
             origin = comparison.counterpart(claim, clause, stems, sources)
-            if origin and origin.clues >= _clues_needed(sentence, own[origin.ref]):
+            if origin and origin.clues >= clues_needed(sentence, own[origin.ref]):
                 yield Mismatch(
                     _with_noun(claim), (origin.ref,), original=origin.sentence
                 )
@@ -202,7 +213,8 @@ def _is_checked(claim: Figure) -> bool:
     return not is_paper_count and claim.text.lower() != "one"
 
 
-def _clues_needed(sentence: Statement, link: Link) -> int:
+def clues_needed(sentence: Statement, link: Link) -> int:
+    """Return how many clues it takes to attribute a sentence to a practice."""
     if _GENERAL.search(sentence.text):
         return _MIN_CLUES_IF_GENERAL
     # General facts are mostly in the present tense, and reports in the past.

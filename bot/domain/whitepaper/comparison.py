@@ -62,6 +62,18 @@ def counterpart(
     return max(candidates, key=lambda item: item.clues, default=None)
 
 
+def contradicts(title: Statement, statement: Statement) -> bool:
+    """Whether a statement has another figure in place of one in its title."""
+    if not statement.figures:
+        return False
+    return any(
+        _counts_same(claim, rival) or claim.unit is rival.unit is not Unit.OTHER
+        for claim in title.figures
+        if not any(map(claim.states, statement.figures))
+        for rival in _rivals(claim, title, statement)
+    )
+
+
 def _rivals(claim: Figure, clause: Statement, statement: Statement) -> Iterator[Figure]:
     """Yield a sentence's figures of the claim's kind that the clause leaves out."""
     for figure in statement.figures:

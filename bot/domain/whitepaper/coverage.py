@@ -1,9 +1,10 @@
 """The paper's gaps, and whether it is ready to publish."""
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from dataclasses import dataclass
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
 from datetime import date
+from typing import Self
 
 from dateutil.relativedelta import relativedelta
 
@@ -11,7 +12,7 @@ from bot.domain.common.dates import first_day
 from bot.domain.common.permissions import Permission
 from bot.domain.practices.images import PASTED
 from bot.domain.recommendations import Recommendation
-from bot.domain.whitepaper.checks import EditorFinding
+from bot.domain.whitepaper.checks import EditorFinding, PaperProblem
 from bot.domain.whitepaper.document import (
     CaseBox,
     Document,
@@ -22,7 +23,11 @@ from bot.domain.whitepaper.document import (
 )
 from bot.domain.whitepaper.editions import CHART_FILES
 from bot.domain.whitepaper.models import Edition, Section, SectionState, opening_key
-from bot.domain.whitepaper.prose import NUMBER_WORDS, SPELLED_NUMBER
+from bot.domain.whitepaper.prose import (
+    NUMBER_WORDS,
+    SPELLED_NUMBER,
+    is_about_earlier_edition,
+)
 from bot.domain.whitepaper.reimport import UNPLACED
 from bot.domain.whitepaper.sections import StoredSection
 from bot.domain.whitepaper.selection import distinct
@@ -87,6 +92,16 @@ class Readiness:
     def is_blocked(self) -> bool:
         """Whether conflicts, unplaced text or having no practices block publishing."""
         return bool(self.conflicts) or self.unplaced or not self.practices
+
+    def without_endorsement_findings(self, refs: Collection[str]) -> Self:
+        """Leave out the findings that no cluster has endorsed these recommendations."""
+        findings = tuple(
+            finding
+            for finding in self.findings
+            if finding.problem is not PaperProblem.NO_SUPPORT
+            or finding.refs[0] not in refs
+        )
+        return replace(self, findings=findings)
 
     def is_overdue(self, section: StoredSection) -> bool:
         """Whether a section is overdue."""
@@ -322,7 +337,7 @@ def _paper_counts(noun: str, opening: str, counts: PaperCounts) -> list[int]:
     """Return the numbers that are right for the whole paper, or none if unknown."""
     if noun == "times" and not _MEETING_VERB.search(opening):
         return []  # "each gown is washed 75 times"
-    if _CHANGE_VERB.search(opening):
+    if _CHANGE_VERB.search(opening) or is_about_earlier_edition(opening):
         return []  # "this edition adds three practices"
     actual = {
         "times": counts.meetings_held,

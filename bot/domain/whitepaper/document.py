@@ -341,15 +341,6 @@ class Gap:
     count: int = 0
 
 
-@dataclass(frozen=True, slots=True)
-class DroppedMention:
-    """A section's sentence about a practice that is no longer printed."""
-
-    section: Section
-    ref: str
-    sentence: str
-
-
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Document:
     """The whole paper as data, ready to render.
@@ -397,7 +388,6 @@ class Document:
     numbering: Numbering = field(default_factory=Numbering)
     order: tuple[str, ...] = ()
     whats_new: WhatsNew | None = None
-    dropped_mentions: tuple[DroppedMention, ...] = ()
     summary_edits: SummaryEdits = field(default_factory=SummaryEdits)
 
     @property

@@ -50,9 +50,7 @@ _SENTENCE = re.compile(
     rf"(?:(?P<scope>(?:This|The|Our) (?:\w+ )?(?:[Pp]aper|report|document) {_REST})"
     rf"|(?P<examples>The practices? (?:are|include|is) (?=“){_REST})"
     r"|(?P<credit>(?:The practices? \w+ contributed by|Contributors include) .*)"
-    rf"|(?P<added>This edition adds {_REST})"
-    rf"|(?P<revised>This edition revises {_REST})"
-    rf"|(?P<dropped>This edition drops {_REST})) ?"
+    rf"|(?P<changes>This edition (?:adds|revises|drops) {_REST})) ?"
 )
 _COUNTRY = r"(?:the )?[A-Z][\w-]+(?: [A-Z][\w-]+)*"
 _PLACES = rf"(?:\w+ countries|{_COUNTRY}(?:(?:,| and) {_COUNTRY})*)"

@@ -1,6 +1,6 @@
 """The texts of practices and recommendations as readers see them, for the check."""
 
-from bot.domain.practices.content import FORMATTABLE
+from bot.domain.practices.content import FORMATTABLE, PracticeContent
 from bot.domain.practices.texts import readable_text
 from bot.domain.whitepaper.document import CaseBox, Document, PrintedRecommendation
 from bot.domain.whitepaper.sources import Source
@@ -14,8 +14,12 @@ _NAME_FIELDS = ("title", "title_original", "organisation", "nuts_name")
 
 def of_practice(box: CaseBox) -> dict[str, str]:
     """Return a practice's printed texts by field."""
+    return _texts(box.content)
+
+
+def _texts(content: PracticeContent) -> dict[str, str]:
     names = (*PROSE_FIELDS, *_NAME_FIELDS)
-    return {name: readable_text(box.content, name) for name in names}
+    return {name: readable_text(content, name) for name in names}
 
 
 def of_recommendation(item: PrintedRecommendation) -> dict[str, str]:
@@ -31,7 +35,10 @@ def of_recommendation(item: PrintedRecommendation) -> dict[str, str]:
 
 def sources(paper: Document) -> dict[str, Source]:
     """Return what written text can cite, by reference."""
-    by_ref = {box.ref: _practice_source(box) for box in paper.register}
+    by_ref = {
+        box.ref: practice_source(box.ref, box.content, box.cluster)
+        for box in paper.register
+    }
     for item in paper.recommendations:
         texts = of_recommendation(item)
         # A dissent often repeats a figure that the group has since dropped.
@@ -45,24 +52,26 @@ def sources(paper: Document) -> dict[str, Source]:
             (*texts.values(), *evidence),
             dissent,
             needs_citation=True,
+            demand=texts["statement"],
         )
     return by_ref
 
 
-def _practice_source(box: CaseBox) -> Source:
-    texts = of_practice(box)
+def practice_source(ref: str, content: PracticeContent, cluster: str = "") -> Source:
+    """Return a practice as a record that written text can refer to."""
+    texts = _texts(content)
     return Source(
-        box.ref,
-        box.content.title,
-        (*texts.values(), *_facts(box)),
-        origin=f"{texts['organisation']} {texts['nuts_name']} {box.cluster}",
-        country=box.content.country or "",
+        ref,
+        content.title,
+        (*texts.values(), *_facts(content)),
+        origin=f"{texts['organisation']} {texts['nuts_name']} {cluster}",
+        country=content.country or "",
+        organisation=texts["organisation"],
     )
 
 
-def _facts(box: CaseBox) -> list[str]:
+def _facts(content: PracticeContent) -> list[str]:
     """Return the figures that a practice has in fields other than text."""
-    content = box.content
     facts = [f"since {content.start[:4]}"] if content.start else []
     if content.end:
         facts.append(f"until {content.end[:4]}")

@@ -117,6 +117,13 @@ _PLAN = re.compile(
     re.IGNORECASE,
 )
 _YEAR = re.compile(r"\b20\d\d\b")
+_EARLIER_EDITION = re.compile(
+    r"(?<!\bas in the )(?<!\blike the )(?<!\bsince the )(?<!\bthis )"
+    r"\b(?:first|previous|earlier|last|last year['\u2019]s) (?:edition|paper)s?\b"
+    r"(?!.*\b(?:(?<!of )this (?:edition|paper|one)|now|still|describes|presents)\b)"
+    r"|\b(?:we|group|edition|paper) (?:has |have )?(?:no longer|drop|withdr[ae]w)",
+    re.IGNORECASE,
+)
 _EMPHASIS = str.maketrans("", "", "*_")
 
 
@@ -128,6 +135,11 @@ def stems(text: str) -> set[str]:
 @lru_cache(maxsize=8192)
 def _stem(word: str) -> str:
     return "" if _COMMON_WORDS.fullmatch(word) else _ENDING.sub("", word)[:_STEM_LENGTH]
+
+
+def is_about_earlier_edition(sentence: str) -> bool:
+    """Whether a sentence is about what the paper used to say."""
+    return bool(_EARLIER_EDITION.search(sentence))
 
 
 def outdated_plans(text: str, this_year: int) -> list[str]:

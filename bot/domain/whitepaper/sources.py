@@ -1,14 +1,14 @@
 """The records that written text can refer to, and how to recognise them in it."""
 
 import re
-from collections import UserDict, defaultdict
+from collections import Counter, UserDict, defaultdict
 from collections.abc import Callable, Collection, Iterable
 from dataclasses import dataclass
 from functools import cached_property
 
 from bot.domain.common.folding import fold
 from bot.domain.practices.extraction import places
-from bot.domain.whitepaper import prose
+from bot.domain.whitepaper import demands, prose
 from bot.domain.whitepaper.figures import Figure, figures_in
 from bot.domain.whitepaper.numbering import references_in
 
@@ -18,6 +18,7 @@ _POSSIBLE_NAME = re.compile(
     r"(?:(?<=[\w,] )|(?<=[(-])|\b(?=\w[a-z]*[A-Z]|\w+['\u2019]s))"
     r"[^\W\d_a-z][^\W\d_]{2,}"
 )
+_PROJECT_NAME = re.compile(r"^[A-Z][a-z]+[A-Z]\w+(?=:)")
 _GENERIC_NAME = re.compile(
     r"(?:the|eur|europe|european|union|commission|member|state|national|region|"
     r"regional|city|county|municipality|university|hospital|clinic|clinical|medical|"
@@ -56,6 +57,7 @@ class Source:
 
     A ``dissent`` counts only for sentences that are about it. ``origin`` names its
     organisation and place. If it ``needs_citation``, its wording does not identify it.
+    ``demand`` is the statement of a recommendation.
     """
 
     ref: str
@@ -65,6 +67,8 @@ class Source:
     origin: str = ""
     country: str = ""
     needs_citation: bool = False
+    organisation: str = ""
+    demand: str = ""
 
     @cached_property
     def statements(self) -> list[Statement]:
@@ -107,6 +111,27 @@ class SourceIndex(UserDict[str, Source]):
         """Return, for each name in a text, the practices that it may stand for."""
         return [self._by_name[fold(name)] for name in self.names_in(text)]
 
+    def named_in_full(self, text: str) -> list[str]:
+        """Return the records whose own title, organisation or project is in a text."""
+        return [
+            refs[0]
+            for name, refs in self._by_full_name.items()
+            if len(refs) == 1
+            and name in text
+            and re.search(rf"(?<!\w){re.escape(name)}(?!\w)", text)
+        ]
+
+    def called_for(self, sentence: str) -> Counter[str]:
+        """Return the recommendations that a sentence calls for, and how clearly."""
+        if not demands.is_call(sentence):
+            return Counter()
+        likenesses = Counter[str]()
+        for ref, source in self.items():
+            texts = (source.title, source.demand) if source.demand else ()
+            for text in texts:
+                likenesses |= Counter({ref: demands.likeness(sentence, text)})
+        return likenesses
+
     def located(self, text: str) -> list[list[str]]:
         """Return the practices of each country that a text mentions."""
         countries = sorted(places.countries_in(text))
@@ -134,6 +159,15 @@ class SourceIndex(UserDict[str, Source]):
             for ref, source in self.items()
             if " " in source.title
         }
+
+    @cached_property
+    def _by_full_name(self) -> dict[str, list[str]]:
+        index = defaultdict(list)
+        for ref, source in self.items():
+            projects = _PROJECT_NAME.findall(source.title)
+            for name in sorted({source.title, source.organisation, *projects} - {""}):
+                index[name].append(ref)
+        return index
 
     @cached_property
     def _by_stem(self) -> dict[str, list[str]]:

@@ -200,7 +200,7 @@ def _shared_readiness(work: UnitOfWork, snapshot: Snapshot) -> Readiness:
         comments=sum(comment_rows.open_counts(work.session, work.sig.id).values()),
         allowed=frozenset(),
         to_write=(),
-        findings=check(document),
+        findings=check(document, snapshot),
         special_characters=special_characters(document),
         sig_id=work.sig.id,
         unconfirmed=tuple(

@@ -102,9 +102,7 @@ def _summary(paper: Document, ranked: Sequence[QuotedResult]) -> str:
     """Return a summary that fits on one page and in the edit modal."""
     if not paper.register and not paper.addressees:
         return ""
-    results = highlights.top_results(
-        ranked, language=paper.language, limit=_MAX_RESULTS
-    )
+    results = _selected_results(paper, ranked)
     text = ""
     for count in range(len(results), -1, -1):
         parts = [
@@ -119,6 +117,19 @@ def _summary(paper: Document, ranked: Sequence[QuotedResult]) -> str:
         if utf16_length(text) <= FORM_LIMIT:
             break
     return text
+
+
+def _selected_results(
+    paper: Document, ranked: Sequence[QuotedResult]
+) -> list[QuotedResult]:
+    """Return the top results, of which at least one is new in a later edition."""
+    added = paper.whats_new.added if paper.whats_new else ()
+    top = highlights.top_results(ranked, language=paper.language, limit=_MAX_RESULTS)
+    if any(result.box.ref in added for result in top):
+        return top
+    new = [result for result in ranked if result.box.ref in added]
+    best_new = highlights.top_results(new, language=paper.language, limit=1)
+    return [*top[: _MAX_RESULTS - len(best_new)], *best_new]
 
 
 def introduction(paper: Document) -> Markdown:
@@ -197,24 +208,27 @@ def _whats_new(paper: Document) -> str:
         for ref, title in news.titles.items()
     }
     changes = {"adds": news.added, "revises": news.revised, "drops": news.dropped}
-    sentences = []
+    if sum(map(len, changes.values())) > _MAX_NEWS_TITLES:
+        names = {}
+    clauses = []
     for verb, refs in changes.items():
         if refs:
             in_order = sorted(refs, key=paper.numbering.position)
-            sentences.append(
-                f"This edition {verb} {_named_or_counted(in_order, names)}."
-            )
+            clauses.append(f"{verb} {_named_or_counted(in_order, names)}")
+    if clauses[1:]:  # with a comma, because each may have its own "and"
+        clauses[-1] = f"and {clauses[-1]}"
+    sentence = f"This edition {', '.join(clauses)}."
     label = (
         f"What is new since version {news.version} ({wording.long_date(news.as_of)})."
     )
-    return f"**{markdown_inline(label)}** {markdown_inline(' '.join(sentences))}"
+    return f"**{markdown_inline(label)}** {markdown_inline(sentence)}"
 
 
 def _named_or_counted(refs: Sequence[str], names: Mapping[str, str]) -> str:
     phrases = []
     for prefix, noun in (("P-", "practice"), ("R-", "recommendation")):
         own = [ref for ref in refs if ref.startswith(prefix)]
-        if len(own) > _MAX_NEWS_TITLES or not all(ref in names for ref in own):
+        if not all(ref in names for ref in own):
             phrases.append(wording.spelled(len(own), noun))
         elif own:
             nouns = f"{noun}s" if own[1:] else noun
@@ -304,13 +318,7 @@ def _difficulties(boxes: Sequence[CaseBox]) -> str:
 def _theme_introduction(group: ThemeGroup) -> str:
     """Return only what the theme's practices do not say themselves."""
     boxes = group.boxes
-    parts = []
-    if len(boxes) >= _MIN_FOR_OVERVIEW:
-        amount = wording.sentence_case(wording.spelled(len(boxes), "practice"))
-        origin = _origin(boxes)
-        if origin.startswith(","):
-            origin += ","
-        parts = [f"{amount}{origin} address this theme.", _difficulties(boxes)]
+    parts = [_difficulties(boxes)] if len(boxes) >= _MIN_FOR_OVERVIEW else []
     if group.elsewhere:
         others = wording.first_of([*map(_title_and_ref, group.elsewhere)], 2)
         parts.append(f"See also {others}.")

@@ -204,8 +204,13 @@ def test_sample_regions_round_trip_exactly():
     incoming = parse_draft(edition.markdown.encode())
 
     regions = [region for region in incoming.bodies if not region.has_default_text]
-    small_themes = ("cluster_governance", "personalised_medicine", "robotics_iot")
-    empty = {f"theme-{slug}": "" for slug in small_themes}
+    without_text = (
+        "eprescription",
+        "cluster_governance",
+        "personalised_medicine",
+        "robotics_iot",
+    )
+    empty = {f"theme-{slug}": "" for slug in without_text}
     assert {body.key: body.body for body in regions} == empty | {
         section.key: section.body or "" for section in sections if section.is_protected
     }

@@ -18,6 +18,8 @@ from bot.services.whitepaper import (
     sections,
 )
 from storage import recommendations as recommendation_rows
+from templates.common.forms import RecordModalState
+from templates.whitepaper import sections as section_views
 from templates.whitepaper.documents import drafts, summaries
 
 from support.corrected_paper import NIGHT_LINE, STATEMENT, seed_records
@@ -111,11 +113,12 @@ def publish(paper):
 
 
 def without(paper, ref):
-    return summaries.printed_summary(document_without(paper, ref))
+    document, _ = document_without(paper, ref)
+    return summaries.printed_summary(document)
 
 
 def document_without(paper, ref):
-    """Return the paper with a practice withdrawn or a recommendation left out."""
+    """Return the paper and its snapshot with a record withdrawn or left out."""
     snapshot, as_of = paper.do(editions.load_snapshot)
     practices = tuple(
         replace(item, status=PracticeStatus.WITHDRAWN) if item.ref == ref else item
@@ -123,7 +126,7 @@ def document_without(paper, ref):
     )
     record = replace(snapshot.paper, left_out=(ref,))
     snapshot = replace(snapshot, practices=practices, paper=record)
-    return assemble(snapshot, as_of=as_of)
+    return assemble(snapshot, as_of=as_of), snapshot
 
 
 @pytest.mark.parametrize("edit", [in_form, in_file, in_earlier_release])
@@ -251,10 +254,69 @@ def test_second_edition_says_what_is_new(paper):
 
     assert (
         "This edition adds the practice “Day line” (Practice 3) and the recommendation "
-        "“Share data” (Recommendation 3). This edition revises the practice “Night line"
+        "“Share data” (Recommendation 3), and revises the practice “Night line"
     ) in second.markdown
     assert draft(paper) == second.markdown
     assert publish(paper).version == "2.0"
+
+
+def test_many_changes_are_only_counted(paper):
+    publish(paper)
+    paper.add(DAY_LINE)
+    adopt(paper)
+    adopt(paper, "Train buyers")
+
+    assert (
+        "** This edition adds one practice and two recommendations, and drops one "
+        "practice.\n"
+    ) in without(paper, "P-1")
+
+
+def test_new_result_reaches_a_full_edited_list(paper):
+    for country in ("IT", "ES"):
+        paper.add(replace(DAY_LINE, title=country, country=country, nuts=None))
+    in_form(paper, lambda text: text.replace("went down", "fell"))
+    publish(paper)
+
+    paper.add(replace(DAY_LINE, evidence="The line took 900 calls."))
+
+    assert "900 calls" in shown(paper)
+    assert "Transfers fell" in shown(paper)
+
+
+def test_form_shows_signs_as_typed_and_keeps_their_lines_automatic(paper):
+    adopt(paper, "Fund <b> firms with <50 or >900 staff")
+    state = RecordModalState(nonce="n", channel="C1")
+    modal = section_views.edit_modal(
+        state,
+        paper.stored(SUMMARY),
+        unsaved=None,
+        is_stale=False,
+        default_text=shown(paper),
+    )
+    text = modal.blocks[-2].element.initial_value
+
+    assert "&lt;b> firms with <50 or >900" in text
+    assert "R&D" in text
+    before = shown(paper)
+    in_form(paper, lambda _: text)
+    assert shown(paper) == before
+
+
+def test_status_knows_the_published_wording(paper):
+    paper.write("introduction", "We urge regions to agree a payer for each pilot.")
+    publish(paper)
+    negate_recommendation(paper, draft(paper))
+
+    found = paper.do(publishing.status).findings
+
+    assert found[0].problem is PaperProblem.OUTDATED_LINE
+
+
+def test_recommendation_that_awaits_a_decision_is_not_reported_too(paper):
+    found = paper.do(publishing.status).without_endorsement_findings({"R-1"}).findings
+
+    assert [f.refs for f in found if f.problem is PaperProblem.NO_SUPPORT] == [("R-2",)]
 
 
 def test_dropped_practice_is_only_counted(paper):
@@ -321,7 +383,7 @@ def test_news_and_added_items_survive_word(paper):
 
 
 def findings(paper, problem=PaperProblem.OUTDATED_LINE, *, dropped=""):
-    found = check(document_without(paper, dropped))
+    found = check(*document_without(paper, dropped))
     return [finding for finding in found if finding.problem is problem]
 
 

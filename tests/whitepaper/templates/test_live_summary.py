@@ -139,7 +139,10 @@ def test_position_paper_has_the_live_summary():
 
 @pytest.mark.parametrize(("practices", "sentences"), [(3, 0), (4, 1)])
 def test_theme_introduction_does_not_repeat_its_practices(practices, sentences):
-    themed = tuple(short_practice(n + 1, themes=("t1",)) for n in range(practices))
+    themed = tuple(
+        short_practice(n + 1, themes=("t1",), difficulties="Funding ran out.")
+        for n in range(practices)
+    )
     paper = assemble(replace(young_group(), practices=themed), as_of=AS_OF)
 
     assert summaries.default_texts(paper)["theme-t1"].count(".") == sentences
