@@ -4,6 +4,7 @@ from dataclasses import replace
 
 from slack_sdk.models.views import View
 
+from bot.domain.common.permissions import Permission
 from bot.domain.practices import PracticeContent
 from bot.services import surveys
 from bot.services.group.callers import today
@@ -122,5 +123,9 @@ def _submit_deadline(request: Request) -> Post:
 def _share_practice(request: Request) -> None:
     button = request.value_as(survey_messages.SurveyButton)
     request = request.for_group(button.sig_id)
+    if not request.caller.may(request.deps.clock, Permission.ANSWER_CALL):
+        # A guest answers for no cluster, but may still share a practice.
+        open_new(request, PracticeContent())
+        return
     request.read(surveys.get_answerable, survey_id=button.survey_id)
     open_new(request, PracticeContent(), call_id=button.survey_id)

@@ -33,6 +33,13 @@ class Directory:
         """The names by key for the group's own lists, which are never published."""
         return self.names | self.outside_slack
 
+    @property
+    def keys_outside_slack(self) -> dict[int, str]:
+        """The keys in ``outside_slack``, by person id."""
+        return {
+            id_: key for id_, key in self.people.items() if key in self.outside_slack
+        }
+
     def key_of(self, person_id: int | None, cluster_id: int | None) -> str | None:
         """Return the key of whichever of the two is given and still in the group."""
         if person_id is not None:
@@ -90,7 +97,7 @@ def directory(session: Session, sig_id: int) -> Directory:
         result.roles.setdefault(membership.role.value, membership.person_id)
         result.names[key] = membership.title or membership.role.replace("_", " ")
         person = membership.person
-        if name := listed_name(person.display_name, person.user_id, membership.role):
+        if name := listed_name(person.display_name, person.user_id):
             result.outside_slack[key] = name
     return result
 

@@ -16,6 +16,7 @@ from bot.domain.actions.drafts import (
     AssigneeWarning,
     MessageDraft,
     SourceMessage,
+    key_outside_slack,
     user_id_of,
 )
 from bot.domain.actions.rules import ActionDetails
@@ -199,20 +200,23 @@ def _buttons(proposal: ActionProposal, *, source: str, group: int) -> list[Block
         saves = [
             button(f"Assign to {label}", name, draft)
             for name, (label, draft) in zip(
-                SAVES_FOR, _owners(changed, proposal.ambiguous), strict=False
+                SAVES_FOR,
+                _owners(changed, proposal.ambiguous, proposal.keys),
+                strict=False,
             )
         ]
     change = button("Edit", CHANGE, changed, words=phrase)
     return row(*saves, change, button("Discard", DISCARD, undated))
 
 
-def _owners(draft: ActionDraft, match: OwnerMatch) -> Iterator[tuple[str, ActionDraft]]:
+def _owners(
+    draft: ActionDraft, match: OwnerMatch, keys: Mapping[int, str]
+) -> Iterator[tuple[str, ActionDraft]]:
     """Yield a label and a draft for each owner that the name could refer to."""
     for owner in match.candidates:
-        cluster = owner.cluster.key if owner.cluster else None
+        key = key_outside_slack(owner, keys)
         suffix = f" ({owner.cluster.name})" if owner.person and owner.cluster else ""
-        user_id = user_id_of(owner)
-        assigned = replace(draft, owner=user_id, cluster=None if user_id else cluster)
+        assigned = replace(draft, owner=user_id_of(owner), cluster=key)
         yield f"{owner.name}{suffix}", assigned
 
 

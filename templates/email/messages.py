@@ -84,7 +84,10 @@ def invitation_email(
     if introduction and links and not links.mailbox.agreed_at:
         opt_in_url = links.lasting(LinkPurpose.AGREE, 0, head["date"])
         body += f"\n{_PAPER_OFFER}\n{opt_in_url}\n"
-    message = build_email(invitation.sig, _subject(invitation), body, links, **head)
+    subject = _subject(invitation)
+    if introduction:
+        subject = _with_group(subject, invitation.sig)
+    message = build_email(invitation.sig, subject, body, links, **head)
     message.add_alternative(
         ics_file(invitation, mail_from=head["mail_from"]),
         maintype="text",
@@ -131,7 +134,13 @@ def request_email(
     subject = (
         _SUBJECTS[content.purpose] if content.upcoming else _prompt(content.requests[0])
     )
+    if introduction:
+        subject = _with_group(subject, content.sig)
     return build_email(content.sig, subject, "\n".join(lines) + "\n", links, **head)
+
+
+def _with_group(subject: str, sig: Sig) -> str:
+    return f"[{truncate(sig.name, _MAX_NAME)}] {subject}"
 
 
 def _prompt(request: EmailRequest) -> str:

@@ -125,7 +125,10 @@ def chair_changed(notice: ChairNotice) -> Post:
 def member_left(notice: DepartureNotice) -> Post:
     """Tell the chair that someone is no longer in the group."""
     group = f"*{mrkdwn(notice.sig.name)}*"
-    text = f"{_mentions([notice.person])} has left {group}."
+    name = _name(notice.person)
+    if notice.is_guest:
+        name = f"{name} (guest)" if name else "A guest"
+    text = f"{name or 'A member'} has left {group}."
     if notice.person and notice.person.state is PersonState.LEFT:
         text += " Their Slack account has been deactivated."
     if notice.unrepresented is None:
@@ -155,6 +158,11 @@ def _command(sig: Sig, label: str, command: str) -> ButtonElement:
     return buttons.button(label, buttons.INTENT_ACTIONS[0], sig.id, argument=command)
 
 
-def _mentions(people: Iterable[Person | None]) -> str:
-    names = (f"<@{p.user_id}>" if p and p.user_id else "A member" for p in people)
-    return " and ".join(names)
+def _mentions(people: Iterable[Person]) -> str:
+    return " and ".join(_name(person) or "A member" for person in people)
+
+
+def _name(person: Person | None) -> str:
+    if person is None:
+        return ""
+    return f"<@{person.user_id}>" if person.user_id else mrkdwn(person.display_name)

@@ -48,6 +48,8 @@ def submitted_for_author(
 def edited_for_author(practice: Practice) -> Post:
     """Confirm a new version to the person who saved it."""
     text = f"Your changes to {quoted_title(practice)} have been saved."
+    if practice.status in IN_REVIEW:
+        text += " They've been submitted for review."
     if practice.is_left_out:
         text += f" {_LEFT_OUT}"
     elif practice.has_pending_revision:

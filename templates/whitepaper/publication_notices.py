@@ -4,16 +4,22 @@ from collections.abc import Sequence
 
 from bot.domain.practices import Practice
 from bot.domain.whitepaper import Edition
+from templates.common import buttons
 from templates.common.messages import Post, fallback_text, pack_lines
 from templates.practices.formatting import quoted_title
+from templates.whitepaper.documents.export import reading_format
 
 
-def edition_published(data: tuple[Edition, Sequence[Practice]]) -> Post:
+def edition_published(data: tuple[int, Edition, Sequence[Practice]]) -> Post:
     """Tell someone of an edition, and which of their practices are new in it."""
-    edition, own = data
+    sig_id, edition, own = data
     head = f"Edition {edition.version} of the white paper has been published."
     lines = [f"• {quoted_title(practice)}" for practice in own]
     if own:
         noun = "practices" if own[1:] else "practice"
         head += f" It includes your new or updated {noun}:"
-    return Post.of(head, pack_lines(lines), text=fallback_text(head, *lines))
+    command = f"/whitepaper export {reading_format()} {edition.version}"
+    download = buttons.button(
+        "Download", buttons.INTENT_ACTIONS[0], sig_id, argument=command
+    )
+    return Post.of(head, pack_lines(lines), download, text=fallback_text(head, *lines))

@@ -72,7 +72,7 @@ class ActionDraft:
     """An action item that has not been saved yet.
 
     ``owner`` and ``co_owners`` are Slack user ids; ``cluster`` is the key of a cluster
-    that owns it instead. The other fields are as in ``ActionItem``.
+    or of an owner outside Slack. The other fields are as in ``ActionItem``.
     """
 
     title: str = ""
@@ -121,7 +121,7 @@ class ActionProposal:
     ``draft`` has no date if ``when`` is ambiguous. ``full_title`` is the title
     including the date phrase, and ``is_sure`` means that a word such as "by" marks that
     phrase as a date. ``warnings`` are keyed by Slack user id. ``unknown`` is an @name
-    that matches no one.
+    that matches no one. ``keys`` are those of the people outside Slack, by person id.
     """
 
     draft: ActionDraft
@@ -133,6 +133,7 @@ class ActionProposal:
     warnings: Mapping[str, AssigneeWarning] = field(default_factory=dict)
     unknown: str = ""
     is_sure: bool = True
+    keys: Mapping[int, str] = field(default_factory=dict)
     ambiguous: OwnerMatch | None = None
 
 
@@ -149,7 +150,8 @@ class SavedAction:
 class ParsedActionLine:
     """A parsed line: the task and its owners, as Slack user ids or a cluster.
 
-    ``unknown`` is an @name that matches no one; it stays in the title.
+    ``unknown`` is an @name that matches no one; it stays in the title. ``named`` is
+    the owner if they were written by name.
     """
 
     title: str
@@ -158,6 +160,7 @@ class ParsedActionLine:
     cluster: Cluster | None = None
     unknown: str = ""
     is_for_all: bool = False
+    named: Owner | None = None
     ambiguous: OwnerMatch | None = None
 
 
@@ -262,6 +265,7 @@ def _parse_named_owners(text: str, index: OwnerIndex) -> ParsedActionLine:
         co_owners=co_owners,
         cluster=owner.cluster if owner and not user_id_of(owner) else None,
         is_for_all=first.is_all,
+        named=owner,
         ambiguous=first if first.is_ambiguous else None,
     )
 
@@ -269,6 +273,15 @@ def _parse_named_owners(text: str, index: OwnerIndex) -> ParsedActionLine:
 def user_id_of(owner: Owner | None) -> str:
     """Return an owner's Slack user id, or "" for a cluster or someone not in Slack."""
     return (owner.person.user_id or "") if owner and owner.person else ""
+
+
+def key_outside_slack(owner: Owner | None, keys: Mapping[int, str]) -> str | None:
+    """Return the key of an owner who has no Slack id, or else of their cluster."""
+    if owner is None or user_id_of(owner):
+        return None
+    if owner.person and owner.person.id in keys:
+        return keys[owner.person.id]
+    return owner.cluster.key if owner.cluster else None
 
 
 def parse_day(phrase: str, *, today: date, name: str) -> date | None:

@@ -46,6 +46,7 @@ class DepartureNotice:
     sig: Sig
     person: Person | None
     unrepresented: Cluster | None = None
+    is_guest: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -24,11 +24,14 @@ class ChairChangeKey(TypedKey, template="members:chairs:{incoming}:{outgoing}:{n
     nonce: str
 
 
-class DepartureKey(TypedKey, template="members:left:{unrepresented_id}:{nonce}"):
+class DepartureKey(
+    TypedKey, template="members:left:{unrepresented_id}:{nonce}[:{role}]"
+):
     """Reports a departure, with the cluster that it leaves unrepresented, or 0."""
 
     unrepresented_id: int
     nonce: str
+    role: Role | None = None
 
 
 class ExpiryWarningKey(

@@ -73,9 +73,7 @@ class Member:
     @property
     def listed_name(self) -> str:
         """The name under which the group's lists show them, if any."""
-        return listed_name(
-            self.person.display_name, self.person.user_id, self.membership.role
-        )
+        return listed_name(self.person.display_name, self.person.user_id)
 
     @property
     def is_in_slack(self) -> bool:
@@ -149,9 +147,9 @@ class ChairVacancy:
     can_appoint: bool
 
 
-def listed_name(name: str, user_id: str | None, role: Role) -> str:
-    """Return a member's name if Slack cannot mention them; guests are not named."""
-    return "" if user_id or role is Role.EXTERNAL else name
+def listed_name(name: str, user_id: str | None) -> str:
+    """Return a person's name if Slack cannot mention them."""
+    return "" if user_id else name
 
 
 def can_represent_cluster(role: Role) -> bool:

@@ -72,11 +72,15 @@ def form_options(work: UserUnitOfWork, *, draft: ActionDraft) -> ActionFormOptio
         m for m in visible_meetings(work) if m.status is not MeetingStatus.CANCELLED
     ]
     meetings.sort(key=lambda m: (m.starts_at, m.number), reverse=True)
+    by_email = action_common.owners_outside_slack(work)
+    # An owner who was typed by name may not have subscribed yet.
+    if draft.cluster and (name := work.directory().outside_slack.get(draft.cluster)):
+        by_email[draft.cluster] = name
     return ActionFormOptions(
         draft=with_meeting(work, draft),
         meetings=tuple(meetings[:_MAX_MEETINGS]),
         clusters=sort_clusters(work.active_clusters()),
-        by_email=action_common.owners_outside_slack(work),
+        by_email=by_email,
     )
 
 
@@ -227,7 +231,8 @@ def interpret(
     )
     meetings = meeting_rows.all_meetings(work.session, work.sig.id)
     parsed = dates.find(line.title, _date_context(work, meetings, work.now))
-    draft = with_meeting(work, _draft(line, parsed))
+    parties = work.directory()
+    draft = with_meeting(work, _draft(line, parsed, parties.keys_outside_slack))
     assignees = filter(None, (draft.owner, *draft.co_owners))
     warnings = {
         user_id: _assignee_warning(people.get(user_id), day) for user_id in assignees
@@ -237,18 +242,21 @@ def interpret(
         full_title=parsed.whole,
         today=day,
         when=parsed.reading,
-        cluster=line.cluster.name if line.cluster else "",
+        cluster=parties.labels.get(draft.cluster or "", ""),
         meeting=next((m for m in meetings if m.number == draft.meeting), None),
         warnings={user_id: warning for user_id, warning in warnings.items() if warning},
         unknown=line.unknown,
         is_sure=parsed.is_sure,
+        keys=parties.keys_outside_slack,
         ambiguous=line.ambiguous,
     )
 
 
-def _draft(line: ParsedActionLine, match: dates.DueDateMatch) -> ActionDraft:
+def _draft(
+    line: ParsedActionLine, match: dates.DueDateMatch, keys: Mapping[int, str]
+) -> ActionDraft:
     exact = match.reading if isinstance(match.reading, ExactDate) else None
-    cluster = line.cluster.key if line.cluster else None
+    cluster = drafts.key_outside_slack(line.named, keys)
     return ActionDraft(
         title=match.title,
         owner=line.owner,
@@ -338,8 +346,10 @@ def draft_from_message(
     due = find_due_date(line.title, written=written, today=today)
     person_ids = {m.person.user_id: m.person.id for m in roster if m.is_active}
     author = person_ids.get(message.author, 0) if message.author else 0
-    said_by = work.directory().people.get(author)
-    draft = _draft_with_detail(_with_group_owners(line, message, people), due, message)
+    parties = work.directory()
+    said_by = parties.people.get(author)
+    line = _with_group_owners(line, message, people)
+    draft = _draft_with_detail(line, due, message, parties.keys_outside_slack)
     return MessageDraft(
         draft=replace(draft, said_by=said_by), due=due, existing=details
     )
@@ -358,12 +368,15 @@ def _with_group_owners(
         owner = line.owner if line.owner in people else ""
         return replace(line, owner=owner, co_owners=co_owners[:MAX_CO_OWNERS])
     mentioned_members = [user_id for user_id in message.mentions if user_id in people]
-    is_one = not (line.cluster or line.is_for_all) and len(mentioned_members) == 1
+    is_one = not (line.named or line.is_for_all) and len(mentioned_members) == 1
     return replace(line, owner=mentioned_members[0] if is_one else "")
 
 
 def _draft_with_detail(
-    line: ParsedActionLine, due: ParsedDueDate, message: SourceMessage
+    line: ParsedActionLine,
+    due: ParsedDueDate,
+    message: SourceMessage,
+    keys: Mapping[int, str],
 ) -> ActionDraft:
     """Build the draft, keeping the full text as its details if the title omits any.
 
@@ -375,7 +388,7 @@ def _draft_with_detail(
     is_all = normalise_line(message.text) == title and len(title) <= MAX_TITLE
     only_names = not title and not is_dated
     return replace(
-        _draft(line, parsed),
+        _draft(line, parsed, keys),
         title=_truncate(title, MAX_TITLE),
         detail="" if is_all or only_names else _truncate(message.text, MAX_DETAIL),
         permalink=message.permalink,

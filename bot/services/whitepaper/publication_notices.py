@@ -43,13 +43,13 @@ def tell_withdrawn(work: UnitOfWork, edition: Edition) -> None:
 @message_loader
 def load_notice(
     work: UnitOfWork, message: OutboxMessage
-) -> tuple[Edition, Sequence[Practice]]:
-    """Load an edition that is still published, and the reader's new practices."""
+) -> tuple[int, Edition, Sequence[Practice]]:
+    """Load the group's id, the edition if published, and the reader's new practices."""
     numbers = sorted(PublicationKey.parse(message.key).practices)
     own = practice_queries.load(
         work.session, printable=True, sig_id=work.sig.id, number=numbers
     )
-    return _published(work, message.object_id), own
+    return work.sig.id, _published(work, message.object_id), own
 
 
 @query(None)

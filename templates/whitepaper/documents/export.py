@@ -81,6 +81,13 @@ def word_file(edition: Edition, pictures: Sequence[Picture]) -> dict[str, bytes]
     return {file_name(edition.version, ExportFormat.DOCX): exported.content}
 
 
+def reading_format() -> ExportFormat:
+    """Return the format for someone who names none: PDF, if it can be made here."""
+    from templates.whitepaper.documents import pdf  # noqa: PLC0415 - not at the start
+
+    return ExportFormat.PDF if pdf.is_available() else ExportFormat.HTML
+
+
 def pdf_and_word(
     edition: Edition, pictures: Sequence[Picture]
 ) -> tuple[dict[str, bytes], str]:

@@ -64,6 +64,9 @@ KEYS = {
         incoming=frozenset(), outgoing=frozenset({4}), nonce="fb60"
     ),
     "members:left:0:fb60": DepartureKey(unrepresented_id=0, nonce="fb60"),
+    "members:left:0:fb60:external": DepartureKey(
+        unrepresented_id=0, nonce="fb60", role=Role.EXTERNAL
+    ),
     "external:1:17:2027-02-19:9": ExpiryWarningKey(
         sig_id=1, guest_id=17, last_day=date(2027, 2, 19), recipient_id=9
     ),

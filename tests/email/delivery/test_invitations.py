@@ -23,6 +23,7 @@ def test_invitation_has_text_and_calendar_parts(group, worker, smtp):
     assert mail["From"] == "Digital health <group@example.eu>"
     assert mail["To"] == "guest@example.eu"
     assert mail["Subject"] == (
+        "[Digital health] "
         "Invitation: Grüße, 健康 & <b>Ω</b>, 1 December 2026, 14:00 Brussels time"
     )
     assert mail["Auto-Submitted"] == "auto-generated"
@@ -62,7 +63,7 @@ def test_update_and_cancellation_reuse_uid(group, worker, smtp, clock):
     assert event_counts == [1, 1, 0]
     assert len(client.entries) == 1
     subjects = [mail["Subject"].strip().partition(":")[0] for mail in mails]
-    assert subjects == ["Invitation", "Updated", "Cancelled"]
+    assert subjects == ["[Digital health] Invitation", "Updated", "Cancelled"]
     assert calendar_of(mails[2])["Content-Type"].params["method"] == "CANCEL"
     assert len({mail["Message-ID"] for mail in mails}) == 3
 

@@ -51,7 +51,8 @@ from templates.whitepaper.import_previews import outcome
 
 from support.email_group import *  # noqa: F403
 from support.email_group import ADDRESS, CHANNEL
-from support.groups import TEAM
+from support.forms import messages_with
+from support.groups import TEAM, onboard
 from support.printed_paper import photo
 from support.processes import wait_for
 from support.scenarios_meetings import run_command
@@ -95,6 +96,12 @@ def guest_terms(group):
         "expires_on": group.day(90),
         "may_submit": "yes",
     }
+
+
+def invite_by_email(group, name="Sara Sample"):
+    values = {"name": name, "email": f"guest.{ADDRESS}"}
+    group.do(guests.invite, values=guest_terms(group) | values)
+    return email_guest(group)
 
 
 def invite_guest(group):
@@ -224,6 +231,8 @@ def test_first_email_says_who_invited_to_what_and_why(group):
     assert f"{invited} to represent {group.cluster.name}." in to_member
     assert f"{invited} as a guest." in to_guest
     assert "Reason for the invitation: Pharmacy" in to_guest
+    for mail in group.mails():
+        assert mail["Subject"].startswith(f"[{group.chair.sig.name}] ")
 
 
 def test_position_is_given_from_the_link(subscribed):
@@ -327,7 +336,7 @@ def test_edit_page_loses_nothing(subscribed):
     link = subscribed.link("edit")
     page = visit(link)
     form = dict(re.findall(r'<textarea id="(\w+)".*?>(.*?)<', page.text, re.DOTALL))
-    assert answer(link, "send", **form).status == 200
+    assert "submitted for review" in answer(link, "send", **form).text
     assert subscribed.do(practices.find, number=1).content == practice.content
 
     for wrong, status in (
@@ -763,3 +772,94 @@ def test_home_lists_a_written_vote_until_the_cluster_has_voted(subscribed):
     assert "D-1" in shown()
     answer(subscribed.link("vote"), "for")
     assert "D-1" not in shown()
+
+
+def test_departing_email_guest_is_named(group, slack):
+    schedule(group)
+    invite_by_email(group)
+
+    visit(group.link("settings"), do="nothing")
+
+    assert told(group, slack, "UCHAIR", "Sara Sample (guest) has left")
+
+
+def test_erased_guest_is_not_called_a_member(group, slack):
+    guest = invite_guest(group)
+
+    run(group, guest, privacy.erase, person_id=guest.person.id)
+
+    assert told(group, slack, "UCHAIR", "A guest has left")
+
+
+def test_email_guest_owns_an_action_by_name(group):
+    schedule(group)
+    invite_by_email(group)
+    answer(group.link("agree"), "send")
+
+    (owner,) = group.do(action_commands.email_owners)
+    assign(group, owner)
+
+    assert group.do(action_queries.editable, number=1).view.owner == "Sara Sample"
+    assert "A-1 is done" in answer(group.link("action"), "done").text
+
+
+@pytest.mark.parametrize(
+    ("typed", "shown", "button", "owner"),
+    [
+        ("Island Office", "Island Office", "Save", "Island Office"),
+        ("Sara", "Sara Office", "Save", "Sara Office"),
+        ("Office", "Who do you mean", "Assign to Sara Office", "Sara Office"),
+    ],
+)
+def test_typed_action_keeps_its_owner(
+    subscribed, slack, *, typed, shown, button, owner
+):
+    invite_by_email(subscribed, "Sara Office")
+    chair = slack.person("UCHAIR")
+    preview = run_command(slack, chair, "/action", f"{typed} to call", "Is this right?")
+    assert f"*Owner:* {shown}" in preview.text
+
+    chair.press(preview, button)
+
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "A-1"))
+    assert subscribed.do(action_queries.editable, number=1).view.owner == owner
+
+
+def test_typed_action_keeps_an_unsubscribed_owner_in_the_form(group):
+    invite_by_email(group)
+    action = group.do(action_creation.interpret, text="Sara to call").draft
+
+    options = group.do(action_creation.form_options, draft=action)
+
+    assert options.by_email == {action.cluster: "Sara Sample"}
+
+
+def test_guest_shares_a_practice_from_the_call(group, slack):
+    guest = slack.person(invite_guest(group).person.user_id)
+    onboard(group.deps.db, CHANNEL, guest.id)
+    group.ask("remote care", "practices")
+    group.mails()
+    (call,) = messages_with(guest, CHANNEL, "remote care")
+
+    guest.press(call, "Share a practice")
+
+    slack.wait_until(lambda: guest.view)
+    guest.fill(ANSWERS)
+    assert guest.submit().errors == {}
+
+
+@pytest.mark.slow
+def test_guest_downloads_the_paper_from_the_notice(group, slack):
+    group.do(practices.accept, practice_id=share(group, invite_guest(group)).id)
+    snapshot, today, _ = group.do(publishing.prepare_publication)
+    edition = build_draft(snapshot, as_of=today).edition
+    publication = publishing.PublishRequest(edition=edition, practices={1})
+    group.do(publishing.publish, publication=publication)
+    (notice,) = told(group, slack, "UGUEST", "published")
+    guest = slack.person("UGUEST")
+    onboard(group.deps.db, CHANNEL, guest.id)
+
+    guest.press(notice, "Download")
+
+    (file,) = slack.wait_until(lambda: guest.direct_messages()[-1].files)
+    assert "1.0.pdf" in str(file)

@@ -85,7 +85,7 @@ def test_full_year_of_participation_by_email(subscribed, clock, slack, caplog):
 
     subjects = Counter(re.split("[:?]", mail["Subject"])[0] for mail in group.mails())
     assert subjects == {
-        "Would you like to take part by email": 1,
+        f"[{group.chair.sig.name}] Would you like to take part by email": 1,
         "Which dates suit you": 12,
         "Invitation": 12,
         "Your weekly digest": 12,

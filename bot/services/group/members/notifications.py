@@ -63,8 +63,14 @@ def _tell_chairs(work: UnitOfWork, change: RosterChange) -> None:
         for member in departed:
             cluster_id = member.membership.cluster_id or 0
             unrepresented_id = cluster_id if cluster_id in unreported else 0
-            key = str(DepartureKey(unrepresented_id=unrepresented_id, nonce=_nonce()))
-            work.notify_user(chair, MessageKind.MEMBER_LEFT, member.person.id, key=key)
+            departure = DepartureKey(
+                unrepresented_id=unrepresented_id,
+                nonce=_nonce(),
+                role=member.membership.role,
+            )
+            work.notify_user(
+                chair, MessageKind.MEMBER_LEFT, member.person.id, key=str(departure)
+            )
             unreported.discard(cluster_id)
         for cluster_id in sorted(unreported):
             kind = MessageKind.CLUSTER_UNREPRESENTED
@@ -116,7 +122,12 @@ def load_departure(work: UnitOfWork, message: OutboxMessage) -> DepartureNotice 
     if _may_be_named(work, person_id):
         person = member_rows.person(work.session, person_id)
     cluster = _if_unrepresented(work, key.unrepresented_id)
-    return DepartureNotice(sig=work.sig, person=person, unrepresented=cluster)
+    return DepartureNotice(
+        sig=work.sig,
+        person=person,
+        unrepresented=cluster,
+        is_guest=key.role is Role.EXTERNAL,
+    )
 
 
 @message_loader
