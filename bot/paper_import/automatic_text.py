@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import date
+from html import unescape
 
 from bot.domain.common.diff import changed_ranges, pair_paragraphs
 from bot.domain.common.merging import merge
@@ -86,7 +87,7 @@ def summary_to_save(
     shown = summaries.printed_summary(paper)
     if is_from_form and utf16_length(shown) > FORM_LIMIT:
         shown = stored
-    if body == stored and body != shown:
+    if body == stored and unescape(body) != unescape(shown):
         body += "\n"  # deleting only what was added automatically is a revision too
     entries = summary_edits.new_entries(paper, stored=stored, shown=shown, saved=body)
     if is_from_form:  # a file may reword the records too, so its baselines come later

@@ -300,7 +300,9 @@ def test_form_shows_signs_as_typed_and_keeps_their_lines_automatic(paper):
     assert "R&D" in text
     before = shown(paper)
     in_form(paper, lambda _: text)
+    in_form(paper, lambda _: text)
     assert shown(paper) == before
+    assert paper.stored(SUMMARY).body == text
 
 
 def test_status_knows_the_published_wording(paper):
