@@ -60,7 +60,7 @@ _COMMANDS = (
         help="list members and guests, and their roles",
         rank=4,
         button="List members",
-        intents=(IntentSpec(Effect.READS, "Show the members"),),
+        intents=(IntentSpec(Effect.READS, "Show the members", arguments="{role}"),),
     ),
     Command(
         "/sig members show",

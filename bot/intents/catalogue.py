@@ -90,6 +90,7 @@ INTERCHANGEABLE = (
     {"/whitepaper coverage", "/whitepaper status"},
     {"/whitepaper coverage", "/sig pending practices"},
     {"/sig pending", "/sig pending practices"},
+    {"/sig pending", "/meeting poll list"},
     {"/practice search …", "/sig contacts …"},
     {"/sig recap", "/meeting minutes"},
     {"/sig members", "/sig clusters", "/sig clusters show"},

@@ -68,6 +68,10 @@ _VOTE_COUNT = re.compile(
 )
 # The sentences around a question can hide its topic from the tagger.
 _QUESTION = re.compile(r"([^.!?]+)\?")
+# A poll's card only counts them.
+_NON_VOTERS = re.compile(
+    r"\bwho (?:still )?(?:did|has|have) ?n.?t\b\D*$", re.IGNORECASE
+)
 _NOTE_IT = re.compile(r"\b(?:note|log|record) (?:it|this|that)\b", re.IGNORECASE)
 _QUOTED = re.compile(r'["“„«] ?([^"“”«»]+?) ?["”“»]')
 _PREPOSITION = re.compile(r"^(?:about|sobre|sur|über|de(?:i|l|gli|ll[aeo])|su[il]) ")
@@ -97,7 +101,8 @@ class Context:
     ``own_actions`` and ``managed_actions`` are the titles, by reference, of the user's
     open actions and of all others that they may mark as done. ``other_actions`` are
     those that they can only see or take on. ``similar_titles`` looks up the practices,
-    recommendations and decisions that have words of a text.
+    recommendations and decisions that have words of a text. ``current_polls`` are the
+    numbers of the polls that have not been decided or cancelled.
     """
 
     today: date
@@ -105,6 +110,8 @@ class Context:
     past: Sequence[Meeting] = ()
     cancelled: Sequence[Meeting] = ()
     clusters: Sequence[ClusterName] = ()
+    current_polls: Sequence[int] = ()
+    paper_format: str = "pdf"
     due_dates: Mapping[str, date] = field(default_factory=dict)
     own_actions: Mapping[str, str] = field(default_factory=dict)
     managed_actions: Mapping[str, str] = field(default_factory=dict)
@@ -130,6 +137,11 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
         values |= _meeting_slots(intent, english, values, context)
     if intent.name == "/decision …":
         values |= _decision_slots(line, values["text"])
+    if intent.name == "/whitepaper export" and values["format"] in {"", "json"}:
+        values["format"] = context.paper_format if context else "pdf"
+    if "{poll}" in intent.line and _NON_VOTERS.search(line):
+        return "/sig pending", {}
+    values["poll"] = _poll(line, context)
     if "{cluster}" in intent.line:
         values["cluster"] = _cluster(line, context) or (
             "" if slots.find_country(line) else values.get("text", "")
@@ -231,7 +243,7 @@ def _narrow_list(name: str, values: Slots) -> str:
 def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
     values = {
         slot: slots.keyword(slot, line.replace(text or "\0", " "))
-        for slot in ("overdue", "format", "label", "side", "audience")
+        for slot in ("overdue", "format", "label", "side", "audience", "role")
         if f"{{{slot}}}" in intent.line
     }
     if intent.name == "/meeting rsvp":
@@ -239,8 +251,6 @@ def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
         values["replying"] = _REPLIES.get(values["reply"], "")
     elif intent.name == "/practice export" and values["format"] not in {"json", "md"}:
         values["format"] = "csv"
-    elif intent.name == "/whitepaper export" and values["format"] in {"", "json"}:
-        values["format"] = "html"
     elif intent.name == "/practice list":
         values["country"] = slots.find_country(line)
         values["text"] = "" if slots.find_country(text) else text
@@ -265,10 +275,19 @@ def _simple_slots(intent: Intent, line: str, text: str) -> Slots:
         "posting": "an offer" if values.get("side") == "new" else "a request",
         "person": mention[0] if mention else "",
         "url": next(iter(slots.URL.findall(line)), ""),
-        "poll": next(iter(re.findall(r"(?i)\bpoll #?(\d{1,4})\b", line)), "list"),
         "year": next(iter(re.findall(r"\b20\d\d\b", line)), ""),
         "editions": " ".join(re.findall(r"\b\d+\.\d+\b", line)[:2]),
     }
+
+
+def _poll(line: str, context: Context | None) -> str:
+    """Return the number of the named poll or the only current one, or else "list"."""
+    if named := re.search(r"(?i)\bpoll #?(\d{1,4})\b", line):
+        return named[1]
+    current = context.current_polls if context else ()
+    if len(current) == 1 and not slots.keyword("polls", line):
+        return str(current[0])
+    return "list"
 
 
 def _decision_slots(line: str, text: str) -> Slots:

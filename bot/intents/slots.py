@@ -165,6 +165,18 @@ docx: word* docx
 md: markdown md
 canvas: canvas
 json: json
+html: html
+"""),
+    "role": _table("""
+: (my|our)_boss chair_(wants|asks|needs) and besides except
+vice chair: (vice|deputy).?chair*
+secretariat: se[ck]retar*
+editor: editors?
+chair: chair* boss leader president* vorsitz* voorzitter przewodnicz*
+chair : (runs|leads|head_of|charge_of)_(this|the|our)_(group|sig)
+"""),
+    "polls": _table("""
+list: polls list earlier previous old last umfragen sondages encuestas sondaggi
 """),
     "label": _table("""
 promising: promising vielversprechend* promet* veelbelovend obiecuj*

@@ -31,6 +31,7 @@ from bot.services.group.members import Origin
 from bot.services.group.unit_of_work import UseCase
 from bot.services.meetings import queries as meeting_queries
 from bot.services.overview import home
+from bot.services.polls import commands as poll_commands
 from bot.slack.callers import profile_of
 from bot.slack.router import Request, Router
 from handlers.group.setup import explain_no_group
@@ -39,6 +40,7 @@ from handlers.overview import offers
 from templates.common import buttons
 from templates.overview import conversation, group_card
 from templates.overview.home import summary
+from templates.whitepaper.documents.export import reading_format
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -230,6 +232,7 @@ def _today(request: Request) -> date:
 
 def _context(request: Request, text: str) -> Context:
     register = _read_if_allowed(request, clusters.list_clusters)
+    polls = _read_if_allowed(request, poll_commands.list_polls) or ()
     due_dates = {}
     for ref in slots.REFERENCE.findall(with_references(text))[:1]:
         details = (
@@ -248,6 +251,8 @@ def _context(request: Request, text: str) -> Context:
             ClusterName(cluster.name, cluster.country)
             for cluster in (register.clusters if register else ())
         ],
+        current_polls=[poll.number for poll in polls if not poll.is_ended],
+        paper_format=reading_format(),
         due_dates=due_dates,
         similar_titles=partial(offers.similar_titles, request),
     )

@@ -264,8 +264,10 @@ def listing(roster: Roster, sig: Sig, *, offset: int = 0, only: str = "") -> Pos
         return paragraph(f"{message} Type `/sig members` to see everyone.")
     page = pagination.ListPage(entries, offset, PAGE_SIZE)
     total = count(page.total, "person", "people") + page.range_text
+    matching = f" matching “{mrkdwn(only[:60])}”" if only else ""
     head = (
-        f"*{total}* in {mrkdwn(sig.name)}. For details, type `/sig members show @name`."
+        f"*{total}*{matching} in {mrkdwn(sig.name)}. "
+        "For details, type `/sig members show @name`."
     )
     groups: dict[str, list[str]] = {}
     for entry in page.entries:

@@ -126,7 +126,7 @@ def _heading(page: Results, exact_count: int) -> str:
     if page.hits[0].is_weak:
         return f"No good matches {subject}. {_WEAK}:"
     if not exact_count:
-        return f"No exact matches {subject}. *Nearest matches:*"
+        return f"*Nearest matches* {subject}:"
     total = count(page.total, "result")
     if page.total > MAX_COUNT:
         total = f"More than {MAX_COUNT} results"

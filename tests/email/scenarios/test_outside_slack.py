@@ -863,3 +863,15 @@ def test_guest_downloads_the_paper_from_the_notice(group, slack):
 
     (file,) = slack.wait_until(lambda: guest.direct_messages()[-1].files)
     assert "1.0.pdf" in str(file)
+
+
+def test_questions_about_the_open_poll_count_the_email_member(subscribed, slack):
+    subscribed.poll()
+    chair = slack.person("UCHAIR")
+    channel = slack.workspace.direct_channel(chair.id).id
+
+    chair.say(channel, "who did not vote?")
+    slack.wait_until(lambda: messages_with(chair, channel, subscribed.cluster.name))
+
+    chair.say(channel, "which date is winning?")
+    slack.wait_until(lambda: messages_with(chair, channel, "When can your cluster"))

@@ -184,9 +184,11 @@ def test_bare_search_command_offers_field(slack, convenor):
 def test_narrowed_search_can_be_widened_and_labels_nearest_matches(slack, sample):
     member = slack.person("UMEMBER")
     answer = ask(slack, member, "search dornes")
-    assert "No exact matches for “dornes” in practices. *Nearest" in answer.text
+    assert "*Nearest matches* for “dornes” in practices:" in answer.text
 
     member.press(answer, "Search everything")
 
-    slack.wait_until(lambda: "for “dornes”. *Nearest" in answers(member)[-1].text)
+    slack.wait_until(
+        lambda: "*Nearest matches* for “dornes”:" in answers(member)[-1].text
+    )
     assert "*Drones*" in answers(member)[-1].text

@@ -470,3 +470,36 @@ def test_declared_intents_have_training_sentences():
     follow_from_slots = {"/meeting reply", "/sig pause until"}
 
     assert set(INTENTS) - set(classifier.model().intents) == follow_from_slots
+
+
+@pytest.mark.parametrize(
+    ("text", "known", "expected"),
+    [
+        ("which date is winning", {"current_polls": [3]}, "/meeting poll 3"),
+        ("who did not vote", {}, "/sig pending"),
+        ("who hasn't voted in the poll?", {}, "/sig pending"),
+        ("results of poll 2", {"current_polls": [3]}, "/meeting poll 2"),
+        ("show the polls", {"current_polls": [3]}, "/meeting poll list"),
+        ("which date is winning", {"current_polls": [3, 4]}, "/meeting poll list"),
+        ("which date is winning", {}, "/meeting poll list"),
+        ("who is boss", {}, "/sig members chair"),
+        ("who's the chair?", {}, "/sig members chair"),
+        ("who runs this group", {}, "/sig members chair"),
+        ("who is the vice chair", {}, "/sig members vice chair"),
+        ("who runs the secretariat", {}, "/sig members secretariat"),
+        ("who are the editors", {}, "/sig members editor"),
+        ("My boss asks who sits in this group", {}, "/sig members"),
+        ("send me the white paper", {}, "/whitepaper export pdf"),
+        ("send me the white paper as html", {}, "/whitepaper export html"),
+        (
+            "send me the white paper",
+            {"paper_format": "html"},
+            "/whitepaper export html",
+        ),
+    ],
+)
+def test_question_gets_the_specific_answer(text, known, expected):
+    recognition = recognise(text, ALL_COMMANDS, replace(CONTEXT, **known))
+
+    assert recognition.is_sure
+    assert recognition.choices[0].invocation.line == expected

@@ -310,3 +310,12 @@ def test_question_is_answered_by_recorded_decision(slack, sig, meeting):
     send_dm(slack, member, "Are external guests allowed to vote?")
 
     assert wait_for_dm(slack, member, "External experts do not vote")
+
+
+def test_question_about_the_chair_lists_no_one_else(slack, sig):
+    member = slack.person("UMEMBER")
+
+    send_dm(slack, member, "who is boss of this group")
+
+    answer = wait_for_dm(slack, member, "*1 person* matching “chair”")
+    assert "<@UCHAIR>" in answer.text
