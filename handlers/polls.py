@@ -14,6 +14,7 @@ from bot.services.group.callers import today
 from bot.services.group.unit_of_work import UseCase
 from bot.services.polls import commands as poll_commands
 from bot.services.scheduling import commands as scheduling_commands
+from bot.slack import callers
 from bot.slack.router import Request, Router
 from templates.common import pagination
 from templates.common.messages import Post
@@ -135,6 +136,7 @@ def _submit_new(request: Request) -> Post:
 def _open_ballot(request: Request) -> None:
     button = request.value_as(poll_messages.PollButton)
     request = request.for_group(button.sig_id)
+    callers.ask_for_cluster(request.args, request.caller)
     ballot = request.read(poll_commands.voter_answers, poll_id=button.poll_id)
     state = _form_state(button.sig_id, ballot.poll)
     request.open_modal(poll_modals.ballot(state, ballot, request.zone))

@@ -261,6 +261,7 @@ def new_form(
     view = forms.modal(
         NEW_FORM, state, blocks, title="Record a decision", submit="Record"
     )
+    view = requirements.submit_if(view, "Start vote", kind=DecisionKind.WRITTEN)
     return requirements.require_if(
         ExpandableModal(view, Decision), ends_on={"kind": DecisionKind.WRITTEN}
     )

@@ -15,8 +15,12 @@ from bot.domain.common.errors import (
     UnavailableError,
 )
 from bot.domain.common.permissions import Permission, may
+from bot.domain.group.members import can_represent_cluster
+from bot.domain.group.models import Sig
 from bot.services.group import members
+from bot.services.group.callers import groups_in
 from bot.services.group.members import Caller, Origin, Profile, SlackAccount
+from bot.slack import lookups
 from bot.slack.deps import Deps
 from bot.slack.payloads import channel_of, group_of, user_of
 
@@ -25,7 +29,7 @@ _UNKNOWN = "I couldn't check your account with Slack. Please try again in a minu
 
 
 class NewcomerError(ConvenorError):
-    """The user must first join the group or read the current privacy notice.
+    """The user must first join the group, name a cluster or read the privacy notice.
 
     The interrupted request is replayed afterwards: see ``Listeners``.
     """
@@ -81,6 +85,33 @@ def caller(args: Args, deps: Deps, *, sig_id: int | None = None) -> Caller:
     members.require_access(deps.clock, member)
     args.context["actor"] = member.actor  # decides which buttons an error offers
     return member
+
+
+def ask_for_cluster(args: Args, member: Caller) -> None:
+    """Have a member without a cluster choose one, and then resume their request.
+
+    A resumed request goes ahead, so that someone who chose none is not asked again.
+
+    Raises:
+        NewcomerError: they must be asked first; ``Listeners`` handles it.
+    """
+    actor = member.actor
+    is_missing = actor.cluster_id is None and can_represent_cluster(actor.role)
+    if is_missing and not args.body.get("is_replayed"):
+        team = member.person.team_id
+        origin = replace(origin_of(args), sig_id=member.sig.id, user_team_id=team)
+        raise NewcomerError(origin, member.person.zone)
+
+
+def joinable_groups(args: Args, deps: Deps) -> list[Sig]:
+    """Return the groups whose channel the sender is in."""
+    origin = origin_of(args)
+    members.require_may_join(profile_of(args, origin))
+    return [
+        sig
+        for sig in groups_in(deps.db, origin.team_id)
+        if origin.user_id in lookups.channel_members(args.client, str(sig.channel_id))
+    ]
 
 
 def _newcomer(args: Args, deps: Deps, origin: Origin) -> Caller:

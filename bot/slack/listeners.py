@@ -180,7 +180,7 @@ class Listeners:
 
         ``channel`` overrides the current request's channel.
         """
-        body = dict(request)
+        body = dict(request, is_replayed=True)
         for name in _FROM_CURRENT_REQUEST:
             body[name] = args.body.get(name)
         body["channel_id"] = channel or channel_of(args.body)

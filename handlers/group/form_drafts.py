@@ -38,11 +38,12 @@ def _discard(request: Request) -> None:
 
 
 def _update_requirements(request: Request) -> None:
-    view = request.view
-    blocks = requirements.current_blocks(view)
-    if blocks != view["blocks"]:
+    view = requirements.updated(request.view)
+    if view != request.view:
         # The hash keeps a late update from replacing the form's next step.
-        update_view(request.args, with_blocks(view, blocks), view_hash=view["hash"])
+        update_view(
+            request.args, with_blocks(view, view["blocks"]), view_hash=view["hash"]
+        )
 
 
 def _search_menu(request: Request, text: str) -> SelectOptions:

@@ -14,13 +14,12 @@ from bot.documents import open_file
 from bot.domain.common.content import ContentKind, ContentSource, require_size
 from bot.domain.common.errors import NotAllowedError
 from bot.domain.common.permissions import Permission
-from bot.domain.group.models import Sig
 from bot.memory import when_queued
 from bot.services import practices
 from bot.services.group import callers, members
 from bot.slack import files as slack_files
 from bot.slack import lookups
-from bot.slack.callers import profile_of
+from bot.slack.callers import joinable_groups
 from bot.slack.durable_jobs.job import button_request
 from bot.slack.files import SharedFile
 from bot.slack.router import Request, Router
@@ -69,7 +68,7 @@ def receive(request: Request, message: Mapping[str, Any] | None = None) -> None:
         )
     elif len(groups) > 1:
         request.reply(upload_views.group_prompt(groups, source_of(request)))
-    elif joinable := groups or _joinable_groups(request):
+    elif joinable := groups or joinable_groups(request.args, request.deps):
         request.reply(upload_views.join_prompt(joinable, source_of(request)))
     else:
         request.reply(picker.NO_GROUP)
@@ -146,18 +145,6 @@ def _preview_once(request: Request, file: SharedFile) -> None:
 
 def _log_ignored(reason: str) -> None:
     logger.info("Ignored a file in a channel: %s", reason)
-
-
-def _joinable_groups(request: Request) -> list[Sig]:
-    """Return the groups whose channel the sender is in."""
-    members.require_may_join(profile_of(request.args, request.origin))
-    client = request.args.client
-    user = request.origin.user_id
-    return [
-        sig
-        for sig in callers.groups_in(request.deps.db, request.origin.team_id)
-        if user in lookups.channel_members(client, str(sig.channel_id))
-    ]
 
 
 def _fetch_and_route(request: Request) -> None:

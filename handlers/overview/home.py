@@ -3,8 +3,10 @@
 from dataclasses import replace
 
 from bot.domain.common.errors import NotAllowedError
+from bot.domain.group.members import NOT_IN_A_GROUP
 from bot.services.group.callers import Caller, Origin
 from bot.services.overview import home
+from bot.slack.callers import joinable_groups
 from bot.slack.home_tabs import HomeTabs
 from bot.slack.payloads import is_on_home
 from bot.slack.replies import reply_directly
@@ -28,6 +30,7 @@ def bind(on: Router) -> None:
     on.action(buttons.GROUP, handler=_select_group)
     on.action(buttons.BEFORE, buttons.AFTER, handler=_turn_page)
     on.action(buttons.START, handler=_start)
+    on.action(page.JOIN, handler=_join)
     on.action(buttons.MORE, handler=_show_shortcuts)
     on.action(*buttons.COMMANDS, handler=_run_command)
 
@@ -66,6 +69,15 @@ def _turn_page(request: Request) -> None:
         offset=button.offset,
     ):
         raise NotAllowedError(NOT_A_MEMBER)
+
+
+def _join(request: Request) -> None:
+    """Start in the group whose channel the user is in, if there is exactly one."""
+    groups = joinable_groups(request.args, request.deps)
+    if len(groups) != 1:
+        raise NotAllowedError(NOT_IN_A_GROUP)
+    start = buttons.start(groups[0].id).to_dict()
+    request.redispatch({**request.args.body, "actions": [start]})
 
 
 def _start(request: Request) -> None:

@@ -10,8 +10,8 @@ from bot.domain.actions.reminders import ActionReminder, NewAssignments
 from templates.actions import formatting as action_formatting
 from templates.common.messages import (
     Post,
-    blocks_of,
     fallback_text,
+    section,
 )
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date
@@ -52,7 +52,8 @@ def overdue_question(view: ActionView, today: date) -> list[Block]:
         "Is this done, does it need a new date, or can it be dropped? Otherwise I'll "
         "leave it to the chair and stop reminding you."
     )
-    return blocks_of(text, action_formatting.overdue_buttons(view))
+    update = action_formatting.button(action_formatting.SHOW, view, text="Update")
+    return [section(text, update)]
 
 
 def assigned(assignments: NewAssignments) -> Post:

@@ -224,14 +224,15 @@ def expand(
         if not str(block.get("block_id")).startswith(_TRANSIENT_PREFIX)
     ]
     expanded["blocks"] = [*head, *starmap(_error_block, errors.items()), *blocks]
-    return expanded | {"blocks": requirements.current_blocks(expanded)}
+    return requirements.updated(expanded)
 
 
 def with_notes(view: Mapping[str, Any], problems: Mapping[str, str]) -> dict[str, Any]:
     """Return a submitted modal with each problem as a note above its input."""
     errors = dict(problems)
     blocks = []
-    for block in requirements.current_blocks(view):
+    view = requirements.updated(view)
+    for block in view["blocks"]:
         name = block["block_id"]
         if name in errors:
             blocks.append(_error_block(name, errors.pop(name)))

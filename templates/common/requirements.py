@@ -7,7 +7,7 @@ answers change. Its metadata holds the conditions. Use cases still validate ever
 from collections.abc import Mapping
 from typing import Any
 
-from slack_sdk.models.blocks import InputBlock
+from slack_sdk.models.blocks import InputBlock, PlainTextObject
 from slack_sdk.models.views import View
 
 from templates.common import forms, prefill
@@ -20,6 +20,8 @@ SEVERAL_OPTION_GROUPS = "*groups"
 # Metadata keys: the conditions by input, and such inputs under *More options*.
 _CONDITIONS = "required_if"
 _HIDDEN = "hidden"
+# Metadata key: a condition, and the submit labels for when it is met and when not.
+_SUBMIT = "submit_if"
 
 _Json = Mapping[str, Any]
 
@@ -40,6 +42,27 @@ def require_if(view: View, **conditions: Mapping[str, str]) -> View:
             element.action_id = CHOICE
             block.dispatch_action = True
     return view
+
+
+def submit_if(view: View, label: str, **condition: str) -> View:
+    """Relabel the submit button while a condition of ``require_if`` is met."""
+    data = view.to_dict()
+    rule = condition, label, data["submit"]["text"]
+    meta = forms.unpack_metadata(data) | {_SUBMIT: rule}
+    view.private_metadata = forms.pack_metadata(meta)
+    if _is_met(condition, data):
+        view.submit = PlainTextObject(text=label)
+    return view
+
+
+def updated(view: _Json) -> dict[str, Any]:
+    """Return a modal with the inputs and the submit label that its answers call for."""
+    result = {**view, "blocks": current_blocks(view)}
+    if rule := forms.unpack_metadata(view).get(_SUBMIT):
+        condition, label, usual = rule
+        text = label if _is_met(condition, view) else usual
+        result["submit"] = {**view["submit"], "text": text}
+    return result
 
 
 def with_hidden(meta: _Json, hidden: list[dict[str, Any]]) -> dict[str, Any]:

@@ -23,7 +23,7 @@ def reader_time(moment: datetime, *, is_bold: bool = False) -> Element:
     return {
         "type": "date",
         "timestamp": int(moment.timestamp()),
-        "format": "{date_long_pretty}, {time}",
+        "format": "{date_short}, {time}",
         "fallback": f"{moment:%-d %B %Y, %H:%M} UTC",
         "style": {"bold": is_bold},
     }

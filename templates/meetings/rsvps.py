@@ -59,14 +59,16 @@ def buttons(meeting: Meeting) -> ActionsBlock:
     return ActionsBlock(block_id=f"rsvp_{meeting.id}", elements=elements)
 
 
-def change_menu(meeting: Meeting) -> StaticSelectElement:
-    """Return the menu that replaces those buttons once the reader has replied."""
+def change_menu(
+    meeting: Meeting, *, placeholder: str = "Change reply"
+) -> StaticSelectElement:
+    """Return the same replies as a menu, which fits beside a line of text."""
     options = [
         option(str(ReplyOption(meeting_id=meeting.id, reply=reply)), _WORDING[reply][0])
         for reply in Rsvp
     ]
     return StaticSelectElement(
-        action_id=CHANGE, placeholder="Change reply", options=options
+        action_id=CHANGE, placeholder=placeholder, options=options
     )
 
 

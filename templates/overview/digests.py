@@ -1,37 +1,39 @@
 """The weekly digest: everything that needs one person's attention, with buttons."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 
-from slack_sdk.models.blocks import ButtonElement
+from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.actions.reminders import DIGEST_OTHERS_LIMIT
 from bot.domain.group.models import Sig
 from bot.domain.meetings import DecisionStatus
 from bot.domain.overview.digests import Digest
+from bot.domain.practices import Practice
 from templates import decisions as decision_views
 from templates import inbox as inbox_views
 from templates.actions import formatting as action_formatting
 from templates.actions import reminders as action_reminders
+from templates.common import buttons
 from templates.common.messages import (
     Content,
     Post,
+    blocks_of,
     button,
     paragraph,
     section,
     truncate_list,
 )
 from templates.common.text import mrkdwn, truncate
-from templates.common.words import count, deadline, long_date
+from templates.common.words import count, long_date
+from templates.meetings import formatting as meeting_formatting
 from templates.meetings import rsvps as rsvp_views
 from templates.minutes.buttons import OpenMinutesButton
 from templates.minutes.live import MINUTES
 from templates.overview.home import rows
-from templates.overview.home.summary import fit_blocks
-from templates.polls import messages as poll_messages
+from templates.overview.home.panels import ATTENTION, Panel
+from templates.overview.home.summary import fit_blocks, titled
 from templates.practices import buttons as practice_buttons
 from templates.practices.buttons import button as practice_button
-from templates.recommendations import messages as recommendation_messages
-from templates.recommendations import modals as recommendation_modals
 from templates.surveys import messages as survey_messages
 
 PAUSE = "digest_pause"
@@ -54,25 +56,18 @@ def digest(data: Digest) -> Post:
     if data.is_empty:
         return paragraph(f"*{name}:* nothing is due at the moment.")
     head = f":calendar: *This week in {name}*"
-    channel = data.sig.channel_id
-    where = f"<#{channel}>" if channel else "the group's channel"
+    settings = buttons.button(
+        "Digest settings", buttons.OPEN, data.sig.id, argument="/action reminders"
+    )
     post = Post.of(
         head,
         _missed(data),
-        _invitation(data),
-        inbox_views.blocks(data.inbox),
-        _actions(data),
-        f"… and {data.more} more. Type `/action mine` in {where} to see them all."
-        if data.more
-        else "",
-        _votes(data),
-        _polls(data),
-        _reviews(data),
-        _rounds(data),
-        map(survey_messages.pending_row, data.surveys[:DIGEST_OTHERS_LIMIT]),
-        _sections(data),
-        _practices(data),
-        setting_buttons(data.sig, PAUSE, STOP),
+        titled(
+            Panel(ATTENTION, blocks_of(_tasks(data))),
+            Panel("Next meeting", blocks_of(_invitation(data))),
+            Panel("Your actions", blocks_of(_actions(data))),
+        ),
+        settings,
         text=f"{head}\n{_summary_line(data)}",
     )
     return fit_blocks(post)
@@ -102,12 +97,35 @@ def _missed(data: Digest) -> Iterator[Content]:
         yield section("\n".join(lines), read)
 
 
+def _tasks(data: Digest) -> Iterator[Content]:
+    sig = data.sig
+    yield inbox_views.rows(data.inbox)
+    by_noun: dict[str, Sequence[Block]] = {
+        "written vote": [decision_views.pending_row(sig, vote) for vote in data.votes],
+        "question": [survey_messages.pending_row(survey) for survey in data.surveys],
+        "poll": [rows.poll(poll, sig.id) for poll in data.polls],
+        "recommendation": [rows.recommendation(item, sig.zone) for item in data.rounds],
+        "section": [rows.unwritten_section(part, data.today) for part in data.sections],
+        "review": [_review(practice) for practice in data.reviews],
+        "practice": [rows.practice(item) for item in (*data.revisions, *data.ideas)],
+    }
+    for noun, lines in by_noun.items():
+        yield lines[:DIGEST_OTHERS_LIMIT]
+        if more := len(lines[DIGEST_OTHERS_LIMIT:]):
+            yield f"… and {count(more, f'more {noun}')}."
+
+
+def _review(practice: Practice) -> Block:
+    title = mrkdwn(truncate(practice.content.title, _TITLE_LENGTH))
+    review = practice_button("Review", practice_buttons.REVIEW, practice)
+    return section(f"Please review *{practice.ref}* {title}", review)
+
+
 def _invitation(data: Digest) -> Iterator[Content]:
     if meeting := data.meeting:
-        title = mrkdwn(truncate(meeting.title, _TITLE_LENGTH))
-        day = long_date(meeting.starts_local.date())
-        yield f"Are you attending *{meeting.ref}* {title} on {day}?"
-        yield rsvp_views.buttons(meeting)
+        title = meeting_formatting.bold_title(meeting)
+        menu = rsvp_views.change_menu(meeting, placeholder="Are you attending?")
+        yield section(f"{title}\n{meeting_formatting.when(meeting)}", menu)
 
 
 def _actions(data: Digest) -> Iterator[Content]:
@@ -116,62 +134,11 @@ def _actions(data: Digest) -> Iterator[Content]:
         if view in in_question:
             yield action_reminders.overdue_question(view, data.today)
         else:
-            yield action_formatting.line(view, data.today, with_owner=False)
-            yield action_formatting.buttons(view)
-
-
-def _votes(data: Digest) -> Iterator[Content]:
-    for decision in data.votes[:DIGEST_OTHERS_LIMIT]:
-        yield decision_views.pending_row(data.sig, decision)
-    if more := len(data.votes[DIGEST_OTHERS_LIMIT:]):
-        yield f"… and {count(more, 'more written vote')}."
-
-
-def _polls(data: Digest) -> Iterator[Content]:
-    for poll in data.polls[:DIGEST_OTHERS_LIMIT]:
-        text = (
-            f"Your cluster hasn't voted in {poll_messages.bold_title(poll)} yet. It "
-            f"closes {poll_messages.deadline(poll)}."
-        )
-        value = poll_messages.value(poll, data.sig.id)
-        yield section(text, button("Vote", poll_messages.ANSWER, value))
-
-
-def _reviews(data: Digest) -> Iterator[Content]:
-    for practice in data.reviews[:DIGEST_OTHERS_LIMIT]:
-        title = mrkdwn(truncate(practice.content.title, _TITLE_LENGTH))
-        review = practice_button("Review", practice_buttons.REVIEW, practice)
-        yield section(f"Please review *{practice.ref}* {title}", review)
-    if more := len(data.reviews[DIGEST_OTHERS_LIMIT:]):
-        yield f"… and {count(more, 'more review')}."
-
-
-def _rounds(data: Digest) -> Iterator[Content]:
-    for record in data.rounds[:DIGEST_OTHERS_LIMIT]:
-        until = ""
-        if record.round:
-            until = f" by {deadline(record.round.closes_at, data.sig.zone)}"
-        text = (
-            "Please give your cluster's position on "
-            f"{recommendation_modals.ref_and_title(record)}{until}."
-        )
-        yield section(text, recommendation_messages.open_button(record))
-    if more := len(data.rounds[DIGEST_OTHERS_LIMIT:]):
-        yield f"… and {count(more, 'more recommendation')}."
-
-
-def _sections(data: Digest) -> Iterator[Content]:
-    for part in data.sections[:DIGEST_OTHERS_LIMIT]:
-        yield rows.unwritten_section(part, data.today)
-    if len(data.sections) > DIGEST_OTHERS_LIMIT:
-        yield f"… and {len(data.sections) - DIGEST_OTHERS_LIMIT} more sections."
-
-
-def _practices(data: Digest) -> Iterator[Content]:
-    practices = (*data.revisions, *data.ideas)
-    yield from map(rows.practice, practices[:DIGEST_OTHERS_LIMIT])
-    if more := len(practices[DIGEST_OTHERS_LIMIT:]):
-        yield f"… and {count(more, 'more practice')}."
+            line = action_formatting.line(view, data.today, with_owner=False)
+            yield section(line, action_formatting.button(action_formatting.DONE, view))
+    if data.more:
+        show = buttons.button("Show all", buttons.ACTIONS, data.sig.id)
+        yield section(f"… and {data.more} more.", show)
 
 
 def _summary_line(data: Digest) -> str:

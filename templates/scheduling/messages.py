@@ -28,10 +28,10 @@ from templates.common.messages import (
     button,
     fallback_text,
     paragraph,
+    section,
 )
 from templates.common.text import mrkdwn, safe_url, truncate
 from templates.common.words import count, reader_time
-from templates.meetings import calendars as calendar_views
 from templates.meetings import cards as meeting_cards
 from templates.meetings import formatting as meeting_formatting
 from templates.meetings import rsvps as rsvp_views
@@ -210,8 +210,7 @@ def _post(*lines: str) -> Post:
 
 
 _TITLE = 200
-_RSVP_PROMPT = "*Are you attending?* Please reply below."
-_AGENDA_PROMPT = "*Anything for the agenda?* Open it below to propose an item."
+_AGENDA_PROMPT = "To propose a topic, open the agenda."
 
 
 def reminder(meeting_reminder: MeetingReminder, outline: str = "") -> Post:
@@ -228,18 +227,12 @@ def reminder(meeting_reminder: MeetingReminder, outline: str = "") -> Post:
     )
     blocks: list[Content] = [rsvp_views.buttons(meeting)]
     details = []
+    accessory = None
     if meeting_reminder.stage is ReminderStage.CALL:
-        lines = [
-            f"*Save the date:* {name}",
-            _when(meeting),
-            _RSVP_PROMPT,
-            *going,
-            _AGENDA_PROMPT,
-        ]
-        blocks += (
-            calendar_views.block(meeting),
-            button("Agenda", AGENDA, meeting.number),
-        )
+        lines = [f"*Save the date:* {name}", meeting_formatting.when(meeting)]
+        accessory = button("Agenda", AGENDA, meeting.number)
+        blocks.append(forms.note(" ".join((*going, _AGENDA_PROMPT))))
+        details = going
     elif meeting_reminder.stage is ReminderStage.NOW:
         lines = [f"*Starting soon:* {name}", _when(meeting), *_where(meeting)]
         blocks = [_join_button(meeting)]
@@ -258,7 +251,10 @@ def reminder(meeting_reminder: MeetingReminder, outline: str = "") -> Post:
     if meeting_reminder.note:
         lines.append(f":warning: {mrkdwn(meeting_reminder.note)}")
     head = fallback_text(*lines, limit=SECTION_LIMIT)
-    return Post.of(head, blocks, text=fallback_text(head, *details))
+    return Post(
+        text=fallback_text(head, *details),
+        blocks=blocks_of(section(head, accessory), blocks),
+    )
 
 
 def agenda(meeting_reminder: MeetingReminder, posted: Post) -> Post:

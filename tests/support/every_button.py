@@ -151,6 +151,7 @@ def _unseen_buttons(sig_id):
     form = bare_view("forged", g=sig_id, i=1, f=1)  # a record and one of its versions
     values = {
         "sig_setup_move": str(sig_id),
+        "home_join": "",
         "digest_resume": str(sig_id),
         "succession_page_before": f"{sig_id}:0",
         "succession_page_after": f"{sig_id}:5",

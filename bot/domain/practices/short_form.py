@@ -18,6 +18,7 @@ from bot.domain.practices.validation import (
     LIMITS,
     Declaration,
     check_submission,
+    has_title,
     missing_fields,
     with_region,
 )
@@ -124,10 +125,12 @@ def full_consent(printed_name: str) -> Declaration:
 
 def needs_title(content: PracticeContent) -> bool:
     """Whether the title is missing, or is only the first sentence of the text."""
+    if not has_title(content):
+        return True
     title = content.title
     if title != _provisional_title(readable_text(content, "description")):
-        return not title
-    return not title or title.endswith("…") or len(title.split()) > _HEADING_WORDS
+        return False
+    return title.endswith("…") or len(title.split()) > _HEADING_WORDS
 
 
 def missing_answers(content: PracticeContent) -> list[str]:

@@ -114,8 +114,15 @@ def check_limits(content: PracticeContent) -> dict[str, str]:
     return problems | _check_dates(content) | _check_links(content)
 
 
+def has_title(content: PracticeContent) -> bool:
+    """Whether there is a title, other than a placeholder such as "-"."""
+    return any(map(str.isalnum, content.title))
+
+
 def missing_fields(content: PracticeContent) -> tuple[str, ...]:
     """Return the required fields that are empty; a place can replace the country."""
+    if not has_title(content):
+        content = replace(content, title="")
     empty = (name for name in REQUIRED if not getattr(content, name))
     return tuple(name for name in empty if name != "country" or not content.nuts_name)
 

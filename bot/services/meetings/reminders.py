@@ -22,6 +22,7 @@ from bot.domain.meetings.reminders import (
     MeetingReminder,
     MissingMinutes,
     ReminderMeeting,
+    ReminderStage,
     lacks_link,
 )
 from bot.services.group.unit_of_work import UnitOfWork
@@ -74,10 +75,14 @@ def load_reminder(
 ) -> MeetingReminder | None:
     """Load a reminder, or return None if it is obsolete.
 
-    It is obsolete once the meeting is cancelled, started or rescheduled.
+    It is obsolete once the meeting is cancelled, started or rescheduled. "Save the
+    date" is also dropped if the invitation has only just been posted.
     """
     minutes = meeting_reminders.lead_time_of(message.key, meeting)
     if minutes is None:
+        return None
+    is_call = meeting_reminders.reminder_stage(minutes) is ReminderStage.CALL
+    if is_call and rsvps.follows_invitation(work, meeting, message):
         return None
     zones = {
         member.person.zone

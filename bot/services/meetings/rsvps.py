@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from bot.domain.common.errors import ErrorMessage
-from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
 from bot.domain.common.permissions import REPRESENTATIVE_ROLES, Permission
 from bot.domain.group.members import Member, reachable_representatives
 from bot.domain.group.models import Person, Sig
@@ -33,17 +33,21 @@ from bot.services.meetings.lookup import (
     resolve_meeting,
     seats_of,
 )
+from storage.common import outbox
+from storage.common.conditions import After
 from storage.meetings import rsvps as rsvp_rows
 from storage.meetings.rsvps import StoredRsvp
 
-# The messages that show attendance counts and are kept up to date.
-SHOWN_IN = (
+_INVITATIONS = (
     MessageKind.MEETING_ANNOUNCED,
     MessageKind.MEETING_MOVED,
     MessageKind.MEETING_CHANGED,
     MessageKind.MEETING_REOPENED,
-    MessageKind.MEETING_REMINDER,
 )
+# The messages that show attendance counts and are kept up to date.
+SHOWN_IN = (*_INVITATIONS, MessageKind.MEETING_REMINDER)
+# Short enough for Monday's digest to follow up on Friday's invitation.
+_TIME_TO_REPLY = timedelta(days=2)
 # Replies within this interval are batched into one message update.
 _AT_MOST_EVERY = timedelta(seconds=20)
 _EXPIRES_AFTER = timedelta(hours=1)
@@ -135,6 +139,21 @@ def _not_replied(work: UnitOfWork, meeting: Meeting) -> list[Person]:
         for cluster in active
         if cluster.key in keys and cluster.id in representatives
     ]
+
+
+def follows_invitation(
+    work: UnitOfWork, meeting: Meeting, message: OutboxMessage
+) -> bool:
+    """Whether a message is due too soon after the channel's invitation to ask again."""
+    invitations = outbox.MESSAGES.all(
+        work.session,
+        sig_id=work.sig.id,
+        object_id=meeting.id,
+        kind=_INVITATIONS,
+        state=MessageState.SENT,
+        due_at=After(message.due_at - _TIME_TO_REPLY),
+    )
+    return any(invitation.due_at <= message.due_at for invitation in invitations)
 
 
 def forecast_of(work: UnitOfWork, meeting: Meeting) -> AttendanceForecast:

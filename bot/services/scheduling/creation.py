@@ -36,6 +36,7 @@ from bot.domain.scheduling.planning import (
 from bot.domain.scheduling.recurrence import Occurrence, OccurrenceOutcome
 from bot.domain.scheduling.views import ScheduledMeetings
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
+from bot.services.meetings import calendars
 from bot.services.scheduling import commands as scheduling_commands
 from bot.services.scheduling import notifications as meeting_notifications
 from storage.common import audit
@@ -98,8 +99,11 @@ def schedule(work: UserUnitOfWork, *, nonce: str, values: Values) -> ScheduledMe
         )
     added = series_rows.add(work.session, work.sig.id, parsed.series, source=source)
     work.audit("scheduled", "meeting_series", added.id)
-    meeting_notifications.announce_series(work, added, MessageKind.SERIES_ANNOUNCED)
-    return ScheduledMeetings(meetings=_top_up(work, added), series=added, sig=work.sig)
+    meetings = _top_up(work, added)
+    # A meeting's own announcement says how it repeats, so one post is enough.
+    if all(calendars.announced_at(m, now=work.now) > work.now for m in meetings):
+        meeting_notifications.announce_series(work, added, MessageKind.SERIES_ANNOUNCED)
+    return ScheduledMeetings(meetings=meetings, series=added, sig=work.sig)
 
 
 def top_up(session: Session, sig_id: int, now: datetime) -> tuple[Meeting, ...]:

@@ -22,6 +22,7 @@ from bot.domain.practices.follow_ups import MAX_UNANSWERED
 from bot.domain.waiting import policy
 from bot.domain.waiting.models import Waiting
 from bot.services.group.unit_of_work import UserUnitOfWork
+from bot.services.meetings import rsvps
 from storage.actions import reminders as reminder_rows
 from storage.common import outbox
 from storage.common.conditions import After
@@ -77,7 +78,7 @@ def is_digest_due(
     if last_sent != monday - WEEK and _was_request_held_back(work, message):
         # There was no digest to add the request to, so this one is the first mention.
         last_sent = None
-    if _was_nudged(work, waiting, message):
+    if _was_asked(work, waiting, message):
         waiting = replace(waiting, meeting=None)
     return policy.is_digest_due(
         waiting,
@@ -121,8 +122,8 @@ def _is_digest(message: OutboxMessage) -> bool:
     return in_slack or by_email
 
 
-def _was_nudged(work: UserUnitOfWork, waiting: Waiting, message: OutboxMessage) -> bool:
-    """Whether the chair has already reminded the recipient of the invitation."""
+def _was_asked(work: UserUnitOfWork, waiting: Waiting, message: OutboxMessage) -> bool:
+    """Whether the invitation is new, or the chair has reminded the recipient of it."""
     if waiting.meeting is None:
         return False
     nudges = outbox.MESSAGES.all(
@@ -132,7 +133,7 @@ def _was_nudged(work: UserUnitOfWork, waiting: Waiting, message: OutboxMessage) 
         recipient=message.recipient,
         state=MessageState.SENT,
     )
-    return bool(nudges)
+    return bool(nudges) or rsvps.follows_invitation(work, waiting.meeting, message)
 
 
 def _was_request_held_back(work: UserUnitOfWork, message: OutboxMessage) -> bool:

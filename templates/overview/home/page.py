@@ -16,7 +16,6 @@ from slack_sdk.models.blocks import (
 )
 from slack_sdk.models.views import View
 
-from bot.domain.group.members import NOT_IN_A_GROUP
 from bot.domain.group.models import Sig
 from bot.domain.overview.home import Home, HomeList, HomePage, HomeScreen, OwnSection
 from bot.domain.whitepaper import SectionState
@@ -35,6 +34,7 @@ from templates.surveys import messages as survey_messages
 
 CALLBACK = "home"
 NOTICE = "home_notice"
+JOIN = "home_join"
 _NAME = 150
 _NOTICE_LENGTH = 600
 _TITLE = 200
@@ -59,7 +59,7 @@ class HomePageButton(ButtonValue, template="{part}:{offset}"):
 def view(screen: HomeScreen, *, notice: str = "") -> View:
     """Return the Home view; ``notice`` is the last click's result, already escaped."""
     sig = screen.sig
-    blocks = blocks_of(_blocks(screen, sig) if sig else f"*Welcome!*\n{NOT_IN_A_GROUP}")
+    blocks = blocks_of(_blocks(screen, sig) if sig else _welcome())
     if notice:
         blocks[:0] = (
             section(truncate(notice, _NOTICE_LENGTH), block_id=NOTICE),
@@ -68,6 +68,11 @@ def view(screen: HomeScreen, *, notice: str = "") -> View:
     # The metadata tells the handlers of Home's buttons which group is shown.
     meta = forms.pack_metadata({"g": sig.id, "c": sig.channel_id} if sig else {})
     return View(type="home", callback_id=CALLBACK, private_metadata=meta, blocks=blocks)
+
+
+def _welcome() -> Iterator[Content]:
+    yield _NEWCOMER.format("You're not in a group yet. Join yours to take part.")
+    yield button("Join my group", JOIN, style="primary")
 
 
 def _blocks(screen: HomeScreen, sig: Sig) -> Iterator[Content]:

@@ -39,7 +39,7 @@ def lines(home: Home, more: ButtonElement) -> list[Block]:
     if home.first_steps.has_meeting:
         shown.append(panels.meeting(home))
     shown.append(panels.actions(home, limit=PREVIEW_ROWS))
-    return blocks_of(_titled(*shown), rows.share_button(home), more)
+    return blocks_of(titled(*shown), rows.share_button(home), more)
 
 
 def meetings(home: Home) -> Post:
@@ -47,7 +47,7 @@ def meetings(home: Home) -> Post:
     sig_id = home.sig.id
     tasks = [*rows.meeting_alerts(home, home.alerts)] if home.alerts else []
     tasks += [rows.poll(poll, sig_id) for poll in home.waiting.polls]
-    content = _titled(panels.meeting(home), _attention(tasks))
+    content = titled(panels.meeting(home), _attention(tasks))
     every = buttons.button(
         "All meetings", buttons.OPEN, sig_id, argument="/meeting list"
     )
@@ -73,7 +73,7 @@ def paper(home: Home) -> Post:
         tasks.insert(
             0, section(text, buttons.button("Review", buttons.INBOX, home.sig.id))
         )
-    content = _titled(panels.paper(home), _attention(tasks))
+    content = titled(panels.paper(home), _attention(tasks))
     share = None if home.edition else rows.share_button(home)
     return _post(home, content, share, button("All commands", ALL, "/whitepaper"))
 
@@ -95,7 +95,8 @@ def _attention(tasks: Sequence[Block]) -> Panel:
     return Panel(panels.ATTENTION, blocks_of(tasks[:PREVIEW_ROWS], more))
 
 
-def _titled(*shown: Panel) -> Iterator[Content]:
+def titled(*shown: Panel) -> Iterator[Content]:
+    """Yield each panel that has blocks, below its title."""
     for title, blocks in shown:
         if blocks:
             yield HeaderBlock(text=title), blocks

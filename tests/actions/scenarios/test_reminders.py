@@ -109,11 +109,7 @@ def test_done_action_is_removed_from_digest(slack, convenor, clock, member):
     tick(convenor)
     run_until(convenor, clock, START + timedelta(days=5))
     (digest,) = dms(member, "This week")
-    block = next(
-        m["block_id"]
-        for before, m in zip(digest.blocks, digest.blocks[1:], strict=False)
-        if FIRST in str(before)
-    )
+    block = next(b["block_id"] for b in digest.blocks if FIRST in str(b))
 
     member.press(digest, "Done", block_id=block)
 
@@ -131,7 +127,9 @@ def test_digest_can_be_turned_off_and_on(slack, convenor, clock, member):
     run_until(convenor, clock, START + timedelta(days=5))
     (digest,) = dms(member, "This week")
 
-    member.press(digest, "Turn off digest")
+    member.press(digest, "Digest settings")
+    slack.wait_until(lambda: dms(member, "on Monday mornings"))
+    member.press(dms(member, "on Monday mornings")[0], "Turn off digest")
     slack.wait_until(lambda: dms(member, "Your weekly digest is turned off"))
     run_until(convenor, clock, START + timedelta(days=12))
     assert len(dms(member, "This week")) == 1
@@ -170,3 +168,18 @@ def test_meeting_reminder_has_one_line_for_actions(slack, convenor, clock, membe
 
 def channel_messages(person, words):
     return [m for m in person.messages(CHANNEL) if words in m.text]
+
+
+def test_invitation_is_answered_from_the_digest(slack, convenor, clock, member):
+    sig = load_group(convenor)
+    with convenor.deps.db.begin() as session:
+        work = UnitOfWork(session=session, sig=sig, now=clock())
+        meeting = scheduling_commands.create(work, make_meeting())
+    tick(convenor)
+    run_until(convenor, clock, START + timedelta(days=5))
+    (digest,) = dms(member, "This week")
+
+    member.choose(digest, "rsvp_change", f"{meeting.id}:yes")
+
+    slack.wait_until(lambda: dms(member, "You're attending"))
+    assert dms(member, "This week")

@@ -124,13 +124,11 @@ def test_largest_digest_fits_slack_limits():
     assert all("… and 4 more sections." in to_json(post) for post in posts)
 
 
-def test_digest_has_pause_and_stop_buttons():
+def test_digest_ends_with_its_settings():
     post = digests.digest(Digest(sig=SIG, today=TODAY, actions=(make_view(),)))
 
-    *_, pause, stop = elements(post)
-    assert (pause["action_id"], pause["value"]) == ("digest_pause", "7")
-    assert (stop["action_id"], stop["value"]) == ("digest_stop", "7")
-    assert int(stop["value"]) == 7
+    (settings,) = post.blocks[-1].elements
+    assert settings.value == '{"g":7,"a":"/action reminders"}'
 
 
 @pytest.mark.parametrize(

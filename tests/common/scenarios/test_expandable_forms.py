@@ -138,6 +138,7 @@ def test_written_vote_shows_its_last_day_as_required(slack, chair):
 
     slack.wait_until(lambda: "ends_on" in required_inputs(chair))
     assert input_names(chair.view) == ["text", "kind", "ends_on"]
+    assert chair.view["submit"]["text"] == "Start vote"
     chair.fill({"ends_on": "2026-12-01"})
     assert chair.submit().errors == {}
     assert chair.view is None
@@ -150,6 +151,11 @@ def test_asking_for_a_vote_presets_the_method(slack, chair, method):
 
     assert input_value(chair, "text") == "the new logo"
     assert "ends_on" in required_inputs(chair)
+    assert chair.view["submit"]["text"] == "Start vote"
+    expand_form(slack, chair)
+    assert chair.view["submit"]["text"] == "Start vote"
+    chair.fill({"kind": "By the chair"})
+    slack.wait_until(lambda: chair.view["submit"]["text"] == "Record")
 
 
 def input_value(person, name):

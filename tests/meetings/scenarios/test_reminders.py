@@ -186,3 +186,16 @@ def test_archived_channel_is_reported_to_chair_once(slack, start, clock):
     texts = [m.text for m in slack.person("UCHAIR").direct_messages()]
     assert len([text for text in texts if "has been archived" in text]) == 1
     assert channel(slack) == before
+
+
+def test_new_invitation_is_not_repeated_the_next_day(slack, start, clock):
+    monday = FIRST - timedelta(days=1)
+    clock.moment = monday - timedelta(days=14, hours=18)
+    convenor = start()
+    schedule(convenor, monday)
+
+    run_until(convenor, clock, monday - timedelta(days=13))
+
+    assert len(reminders(slack, ":calendar: *Upcoming meeting*")) == 1
+    assert reminders(slack, "*Save the date:*") == []
+    assert not slack.person("UMEMBER").direct_messages()

@@ -121,9 +121,11 @@ def test_digest_lists_all_pending_items(database):
     assert "Ask the ministry" in text
     assert "Not theirs" not in text
     assert "Please review *P-1* Shared records" in text
-    assert "Your cluster hasn't voted" in text
+    assert "Voting closes" in text
     assert "Kick-off" in text
-    assert "Are you attending *M-1* Monthly meeting on 4 December 2026?" in text
+    assert "*M-1: Monthly meeting*" in text
+    assert "Are you attending?" in str(post.content())
+    assert [len(b.elements) for b in post.blocks if b.type == "actions"] == [1]
     assert "still needs writing: *Outlook*, was due 9 November 2026" in text
     assert post.text.endswith("1 action, 1 review, 1 poll, 1 invitation, 1 section.")
 
@@ -232,7 +234,8 @@ def test_digest_shows_ten_of_two_hundred_actions(database, sig, owner):
     ((_, post),) = deliver(database, MONDAY)
 
     assert text_of(post).count("Do ") == 10
-    assert "… and 190 more. Type `/action mine`" in text_of(post)
+    assert "… and 190 more." in text_of(post)
+    assert post.blocks[-2].accessory.action_id == "home_actions"
     assert "200 actions." in post.text
 
 

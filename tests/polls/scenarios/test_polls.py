@@ -280,7 +280,6 @@ def test_late_vote_is_rejected_in_modal(slack, convenor, clock, chair, member):
     [
         ("USTRANGER", "Guests need an invitation"),
         ("UGUEST", "cluster representatives"),
-        ("UCHAIR", "which cluster you represent. You can set it"),
     ],
 )
 def test_non_voter_gets_private_refusal(slack, chair, member, user, message):
@@ -441,3 +440,25 @@ def test_empty_ballot_must_be_confirmed(slack, chair, member):
     assert "0 of 2" in str(command(slack, chair, "poll 1", "When can your").blocks)
     assert member.submit().errors == {}
     wait_for_post(slack, member, "1 of 2 clusters voted")
+
+
+def vote_without_cluster(slack, chair, choice):
+    chair.press(create_poll(slack, chair), "Vote")
+    slack.wait_until(lambda: chair.view is not None)
+    chair.fill({"cluster": choice})
+    assert chair.submit().errors == {}
+
+
+def test_voter_without_cluster_chooses_one_and_gets_the_ballot(slack, chair):
+    vote_without_cluster(slack, chair, "1")
+
+    tick_times(chair, "Yes", "No")
+    assert chair.submit().errors == {}
+    wait_for_post(slack, chair, "1 of 2")
+
+
+def test_voter_who_chooses_no_cluster_is_not_asked_again(slack, chair):
+    vote_without_cluster(slack, chair, "none")
+
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "one vote per cluster"))
+    assert chair.view is None

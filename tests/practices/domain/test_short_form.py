@@ -132,3 +132,15 @@ def test_contact_details_are_detected_in_place():
     )
 
     assert contacts_in(idea.apply_to(CLUSTER)) == {"nuts_name": ("anna@example.org",)}
+
+
+@pytest.mark.parametrize(
+    ("title", "is_missing"), [("-", True), ("???", True), ("Υγεία", False)]
+)
+def test_punctuation_is_not_a_title(title, is_missing):
+    answers = ShortFormAnswers(title=title, what="We share records.", may_print=True)
+
+    content = answers.apply_to(CLUSTER)
+
+    assert ("title" in answers.check(content)) is is_missing
+    assert needs_title(content) is is_missing

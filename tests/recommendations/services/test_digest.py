@@ -49,7 +49,7 @@ def digests(group):
     return {
         names[user]: text_of(post)
         for user, post in deliver(group.database, MONDAY)
-        if "Please give your cluster's position on" in text_of(post)
+        if "Respond by" in text_of(post)
     }
 
 
@@ -62,7 +62,7 @@ def test_digest_asks_one_member_of_each_silent_cluster(group):
     # Only each cluster's voter is asked.
     assert sorted(texts) == ["author", "chair", "france", "member"]
     deadline = "Wednesday, 2 December 2026, 23:59 Brussels time"
-    assert f"*R-1* Vouchers by {deadline}" in texts["member"]
+    assert f"*R-1* Vouchers\nRespond by {deadline}" in texts["member"]
 
 
 def test_digest_omits_expired_round(group):
@@ -88,5 +88,5 @@ def test_digest_shows_at_most_five_rounds(group):
 
     text = digests(group)["member"]
 
-    assert text.count("Please give your cluster's position on") == 5
+    assert text.count("Respond by") == 5
     assert "… and 2 more recommendations." in text

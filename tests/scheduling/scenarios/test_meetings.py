@@ -103,7 +103,7 @@ def test_series_is_previewed_saved_and_announced(slack, convenor, chair):
     reopened = preview_of(slack, chair)
     chair.fill({"ahead": "4"})
     assert chair.submit().errors == {}
-    slack.wait_until(lambda: messages_with(chair, CHANNEL, "has been scheduled"))
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "Repeats on the second"))
 
     assert reopened == preview
     assert "On the second Tuesday of every month at 14:00 Brussels time" in preview

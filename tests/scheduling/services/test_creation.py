@@ -91,7 +91,7 @@ def test_series_creates_first_three_meetings(database, chair, sig):
     ]
     assert [m.occurs_on.day for m in stored] == [12, 9, 9]
     assert len({m.uid for m in stored}) == 3
-    assert kinds(database).count(MessageKind.SERIES_ANNOUNCED) == 1
+    assert kinds(database).count(MessageKind.SERIES_ANNOUNCED) == 0
     assert kinds(database).count(MessageKind.MEETING_ANNOUNCED) == 3
 
 

@@ -241,11 +241,12 @@ def test_first_reminder_asks_for_rsvps_and_agenda_items(database, sig):
 
     post = render_due(database, START - timedelta(days=14))
 
-    assert "*Are you attending?* Please reply below." in post.text
-    assert "*Anything for the agenda?* Open it below" in post.text
+    assert post.blocks[0].accessory.action_id == "agenda_show"
+    assert post.blocks[1].elements[0].action_id == "rsvp_yes"
+    assert post.text.count("8 December") == 1
     assert "Monthly &lt;meeting&gt;" in post.text
     assert "8 December 2026, 13:00 UTC" in post.text
-    assert [block.type for block in post.blocks] == ["section", *["actions"] * 3]
+    assert [block.type for block in post.blocks] == ["section", "actions", "context"]
 
 
 def test_last_reminder_has_link_and_location(database, sig):

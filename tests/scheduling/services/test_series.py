@@ -130,7 +130,7 @@ def test_change_applies_to_this_and_following_meetings(database, chair, rule):
     assert (new.replaces_id, new.weekday, new.nth) == (rule.id, 3, 2)
     assert [m.series_id for m in all_meetings(database, chair)] == [1, 2, 2, 2, 2]
     assert [m.sequence for m in all_meetings(database, chair)] == [0, 1, 1, 1, 0]
-    assert pending_kinds(database).count(MessageKind.SERIES_ANNOUNCED) == 2
+    assert pending_kinds(database).count(MessageKind.SERIES_ANNOUNCED) == 1
     assert pending_kinds(database).count(MessageKind.MEETING_MOVED) == 0
     assert pending_kinds(database).count(MessageKind.MEETING_ANNOUNCED) == 5
 

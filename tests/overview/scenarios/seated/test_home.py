@@ -303,6 +303,28 @@ def test_newcomer_joins_from_home(slack, convenor, sig, meeting):
     wait_for_home(slack, member, "M-1: Monthly meeting")
 
 
+def test_someone_in_the_channel_joins_without_a_command(slack, sig, meeting):
+    newcomer = open_home(slack, "UNEW")
+    assert "/sig" not in view_text(newcomer.home)
+
+    newcomer.press(newcomer.home, "Join my group")
+    slack.wait_until(lambda: newcomer.view is not None)
+    newcomer.fill({"cluster": "none"})
+    submit_welcome(slack, newcomer)
+
+    wait_for_home(slack, newcomer, "M-1: Monthly meeting")
+
+
+def test_someone_outside_the_channel_cannot_join_from_home(slack, sig):
+    slack.workspace.add_user(id="UELSEWHERE", name="elsewhere")
+    outsider = open_home(slack, "UELSEWHERE")
+
+    outsider.press(outsider.home, "Join my group")
+
+    wait_for_home(slack, outsider, "ask the person who invited you")
+    assert outsider.view is None
+
+
 def submit_welcome(slack, person):
     assert person.view["callback_id"] == "members_welcome"
     assert person.submit().errors == {}
