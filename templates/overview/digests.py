@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from slack_sdk.models.blocks import Block, ButtonElement
+from slack_sdk.models.blocks import Block, ButtonElement, DividerBlock
 
 from bot.domain.actions.reminders import DIGEST_OTHERS_LIMIT
 from bot.domain.group.models import Sig
@@ -67,6 +67,7 @@ def digest(data: Digest) -> Post:
             Panel("Next meeting", blocks_of(_invitation(data))),
             Panel("Your actions", blocks_of(_actions(data))),
         ),
+        DividerBlock(),
         settings,
         text=f"{head}\n{_summary_line(data)}",
     )

@@ -46,7 +46,11 @@ def card_view(db: Database, sig_id: int, meeting: Meeting) -> MeetingView:
         sig = sig_rows.get(session, sig_id)
         # The forecast does not depend on the time.
         work = UnitOfWork(session=session, sig=sig, now=meeting.starts_at)
-        return MeetingView(meeting=meeting, forecast=rsvps.forecast_of(work, meeting))
+        return MeetingView(
+            meeting=meeting,
+            series=series_of(work, meeting),
+            forecast=rsvps.forecast_of(work, meeting),
+        )
 
 
 def _period_of(meeting: Meeting, now: datetime) -> MeetingFilter:

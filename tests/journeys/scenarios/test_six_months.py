@@ -80,6 +80,8 @@ def test_direct_messages_per_month(months):
     def mentions(person, task):
         return [m for m in person.direct_messages() if task in str(m.blocks).lower()]
 
-    questions = [m for m in mentions(months.bruno, TASKS[0]) if "Drop" in str(m.blocks)]
+    questions = [
+        m for m in mentions(months.bruno, TASKS[0]) if "be dropped?" in str(m.blocks)
+    ]
     assert mentions(months.bruno, TASKS[0])[-1:] == questions
     assert mentions(months.chair, TASKS[0])[-1].ts > questions[0].ts

@@ -235,7 +235,7 @@ def test_digest_shows_ten_of_two_hundred_actions(database, sig, owner):
 
     assert text_of(post).count("Do ") == 10
     assert "… and 190 more." in text_of(post)
-    assert post.blocks[-2].accessory.action_id == "home_actions"
+    assert post.blocks[-3].accessory.action_id == "home_actions"
     assert "200 actions." in post.text
 
 

@@ -378,3 +378,9 @@ def test_holiday_choice_is_applied_once(sqlite_database, choice, status, day):
     assert meeting.occurs_on == date(2021, 5, 1)
     assert meeting.sequence == (choice is not HolidayChoice.KEEP)
     assert result.meeting.starts_at == meeting.starts_at
+
+
+def test_series_that_starts_much_later_is_announced_on_its_own(database, chair):
+    schedule(database, chair, day="2021-06-08")
+
+    assert kinds(database).count(MessageKind.SERIES_ANNOUNCED) == 1
