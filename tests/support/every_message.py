@@ -45,7 +45,9 @@ FREE_CHANNEL = "CFREE"
 MessageFactory = Callable[[Scene], OutboxMessage]
 
 
-def _message(kind, subject, *, to="author", key="a:b:r1:c") -> MessageFactory:
+def _message(
+    kind, subject, *, to="author", key="a:b:r1:c", due_at=NOW
+) -> MessageFactory:
     """Return a factory for a message to a person about a record of the scene."""
 
     def build(scene: Scene) -> OutboxMessage:
@@ -56,7 +58,7 @@ def _message(kind, subject, *, to="author", key="a:b:r1:c") -> MessageFactory:
             sig_id=scene.sig.id,
             object_id=object_id,
             recipient=scene.channel if to == "channel" else scene.account(to),
-            due_at=NOW,
+            due_at=due_at,
         )
 
     return build
@@ -413,7 +415,11 @@ _MESSAGES: dict[MessageKind, MessageFactory] = {
         K.MEETING_FILE_NOTE, "coming_id", to="member", key=_ics_key
     ),
     K.MEETING_REMINDER: _message(
-        K.MEETING_REMINDER, "coming_id", to="channel", key=_reminder_key
+        K.MEETING_REMINDER,
+        "coming_id",
+        to="channel",
+        key=_reminder_key,
+        due_at=NOW + timedelta(days=3),  # not straight after the invitation
     ),
     K.MEETING_EMAIL_REMINDER: _message(
         K.MEETING_EMAIL_REMINDER,
