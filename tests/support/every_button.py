@@ -152,7 +152,7 @@ def _unseen_buttons(sig_id):
     values = {
         "sig_setup_move": str(sig_id),
         "home_join": "",
-        "digest_resume": str(sig_id),
+        **dict.fromkeys(("digest_pause", "digest_stop", "digest_resume"), str(sig_id)),
         "succession_page_before": f"{sig_id}:0",
         "succession_page_after": f"{sig_id}:5",
         "offer_page_before": "all:0",
