@@ -105,6 +105,11 @@ def _automatic(edit: GeneratedEdit) -> Advice:
     is_list = edit.before.startswith("• ") or " | " in edit.before
     if is_list and edit.section in _SOURCES:
         return Advice(_AUTOMATIC, _SOURCES[edit.section])
+    if is_list and edit.section == SUMMARY and "(R-" in edit.before:
+        return Advice(
+            "This list repeats the recommendations' titles. To reword one, change its "
+            "heading in the chapter on recommendations."
+        )
     if edit.anchor.startswith("theme-") or edit.section == SUMMARY:
         key = SUMMARY if edit.section == SUMMARY else edit.anchor
         reason = "This text is automatic until you replace it with your own."

@@ -79,7 +79,7 @@ _DEFAULT_TEXT_NOTICE = (
     "stop updating it. To go back to my version, clear the text and save."
 )
 _LIVE_NOTICE = (
-    "I keep the key messages and results up to date, except for lines that you change. "
+    "I keep the totals, key messages and results up to date, unless you reword them. "
     "To go back to my version, clear the text and save."
 )
 _DISCARD = Confirm(

@@ -10,7 +10,6 @@ from bot.domain.common.countries import COUNTRIES
 from bot.domain.common.privacy import REDACTED
 from bot.domain.common.rich_text import from_markdown
 from bot.domain.practices.content import FIELDS, FORMATTABLE
-from bot.domain.practices.extraction.places import countries_in
 from bot.domain.practices.images import image_name
 from bot.domain.whitepaper import (
     claims,
@@ -27,6 +26,7 @@ from bot.domain.whitepaper.document import (
 )
 from bot.domain.whitepaper.models import SUMMARY, Section, Snapshot, opening_key
 from bot.domain.whitepaper.numbering import CONSECUTIVE_NUMBER, references_in
+from bot.domain.whitepaper.origins import wrong_origins
 from bot.domain.whitepaper.outdated_prose import RecordHistory
 from bot.domain.whitepaper.outline import INTERNAL
 from bot.domain.whitepaper.sources import Source, SourceIndex
@@ -42,11 +42,6 @@ _PHONE_NUMBER = re.compile(
 )
 _PHONE_WORD = r"\b(?:tel|(?:tele)?phone|call|mobile|contact|fax)\b\D{0,30}"
 _QUOTED = re.compile(r"[“\"][^“”\"\n]*[”\"]")
-# The summary's list of where the practices come from, unless it only gives examples.
-_ORIGINS = re.compile(
-    r"\b(?:paper|report|document|edition)\b[^.\n]{0,200}?\bfrom "
-    r"(?P<places>(?:the )?[A-Z]\w+(?:(?:,| and|, and)? (?:the )?[A-Z]\w+)+)"
-)
 _NOT_ASCII = re.compile(r"[^\x00-\x7f]")
 _NOTE_TO_SELF = re.compile(
     r"\b(?:TODO|TBD|TBC|XXX+|[Ll]orem ipsum|[Tt]o be written)\b|\?\?\?"
@@ -228,18 +223,16 @@ def _check_titles(paper: Document, history: RecordHistory) -> Iterator[EditorFin
 
 
 def _check_countries(paper: Document) -> Iterator[EditorFinding]:
-    summary = paper.summary_section
-    if summary is None:
-        return
-    written = paper.written_text(summary)
-    opening = written.strip().partition("\n\n")[0]
-    if match := _ORIGINS.search(opening):
-        named = countries_in(match["places"])
-        actual = {box.content.country for box in paper.register if box.content.country}
-        if actual and len(named) > 1 and named != actual:
-            names = ", ".join(sorted(COUNTRIES.get(code, code) for code in actual))
+    by_ref = {box.ref: box.content.country or "" for box in paper.register}
+    actual = {*by_ref.values()} - {""}
+    names = ", ".join(sorted(COUNTRIES.get(code, code) for code in actual))
+    for section in paper.sections:
+        if not (actual and section.is_protected):
+            continue
+        of_theme = {by_ref[ref] for ref in _introduced(section, paper)} - {""}
+        for places in wrong_origins(paper.written_text(section), actual, of_theme):
             problem = PaperProblem.WRONG_COUNTRIES
-            yield EditorFinding(problem, summary, match["places"], original=names)
+            yield EditorFinding(problem, section, places, original=names)
 
 
 def _describe_news(news: WhatsNew) -> str:

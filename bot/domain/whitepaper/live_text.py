@@ -122,7 +122,7 @@ def checksums(automatic: str) -> set[str]:
     sentences = _matches(_SENTENCE, automatic)
     totals = _matches(_TOTAL, sentences.get("scope", "")).values()
     return whole | line_checksums(
-        [*automatic.split("\n"), *sentences.values(), *totals]
+        [*automatic.split("\n"), *sentences.values(), *totals, *map(_count, totals)]
     )
 
 
@@ -280,7 +280,8 @@ def _refresh_sentences(text: str, known: Collection[str], automatic: str) -> str
     def total(match: re.Match[str]) -> str:
         if checksum(match[0]) not in known:
             return match[0]
-        return totals.get(match.lastgroup, f"no {match.lastgroup}")
+        new = totals.get(match.lastgroup, f"no {match.lastgroup}")
+        return _count(new) if match[0] == _count(match[0]) else new
 
     def sentence(match: re.Match[str]) -> str:
         old = match[0]
@@ -290,6 +291,11 @@ def _refresh_sentences(text: str, known: Collection[str], automatic: str) -> str
         return old.replace(old.rstrip(), new) if new else ""
 
     return _SENTENCE.sub(sentence, text)
+
+
+def _count(total: str) -> str:
+    """Return a total without its countries, which an editor may have cut."""
+    return total.partition(" from ")[0].removesuffix(", some")
 
 
 def _matches(pattern: re.Pattern[str], automatic: str) -> dict[str | None, str]:

@@ -209,7 +209,9 @@ def _whats_new(paper: Document) -> str:
     }
     changes = {"adds": news.added, "revises": news.revised, "drops": news.dropped}
     if sum(map(len, changes.values())) > _MAX_NEWS_TITLES:
-        names = {}
+        # Readers who have quoted a recommendation need to know that it has changed.
+        reworded = [ref for ref in news.revised if ref.startswith("R-")]
+        names = {ref: names[ref] for ref in reworded[:_MAX_NEWS_TITLES]}
     clauses = []
     for verb, refs in changes.items():
         if refs:

@@ -21,6 +21,7 @@ from storage import recommendations as recommendation_rows
 from templates.common.forms import RecordModalState
 from templates.whitepaper import sections as section_views
 from templates.whitepaper.documents import drafts, summaries
+from templates.whitepaper.import_previews import plain_text
 
 from support.corrected_paper import NIGHT_LINE, STATEMENT, seed_records
 from support.factories_paper import make_recommendation
@@ -555,3 +556,49 @@ def test_countries_in_a_reworded_opening_are_checked(paper, opening, total):
     in_form(paper, replacing("This paper describes", opening))
 
     assert len(findings(paper, PaperProblem.WRONG_COUNTRIES)) == total
+
+
+@pytest.mark.parametrize(
+    ("sentence", "total"),
+    [
+        ("Our examples come from Estonia, Latvia, Italy and Portugal.", 1),
+        ("The practices are drawn from Estonia and Latvia.", 1),
+        ("The cases from Estonia and Portugal stand out.", 1),
+        ("This paper covers projects in Estonia and Portugal.", 1),
+        ("The cases from Estonia and Latvia stand out.", 0),
+        ("Our examples come from Estonia, Latvia and Italy.", 0),
+        ("An OECD report has examples from Japan and Portugal.", 0),
+        ("The next edition will add cases from Spain and Portugal.", 0),
+        ("This paper lacks cases from Spain and Portugal.", 0),
+        ("In the first edition, our cases came from Spain and Portugal.", 0),
+    ],
+)
+def test_countries_are_checked_in_any_section(paper, sentence, total):
+    paper.add(replace(DAY_LINE, country="IT", nuts=None))
+    paper.write("introduction", f"Hello.\n\n{sentence}")
+
+    assert len(findings(paper, PaperProblem.WRONG_COUNTRIES)) == total
+
+
+def test_both_totals_are_recounted_if_the_countries_were_cut(paper):
+    in_form(paper, lambda _: "This paper has two practices and two recommendations.")
+    adopt(paper)
+    paper.add(DAY_LINE)
+
+    assert shown(paper) == "This paper has three practices and three recommendations."
+
+
+def test_revised_recommendation_is_named_among_many_changes(paper):
+    publish(paper)
+    for title in ("Share data", "Train buyers", "Fund nurses"):
+        adopt(paper, title)
+    negate_recommendation(paper, draft(paper))
+
+    assert "three recommendations, and revises the recommendation “" in shown(paper)
+
+
+def test_editor_is_told_how_to_reword_the_list_below_an_own_summary(paper):
+    in_form(paper, lambda _: "Europe lacks buyers.")
+    text = draft(paper).replace("No pilot without payer", "No trial without payer", 1)
+
+    assert "change its heading" in plain_text("a.md", paper.preview_import(text).plan)
