@@ -18,7 +18,7 @@ def report_command(
     database_url: DatabaseUrl = None,
     sig: GroupOption = None,
 ) -> None:
-    """Print a year's statistics and save them as a spreadsheet and a chart."""
+    """Print a year's statistics and save the annual report, a table and a chart."""
     year_text = "" if year is None else str(year)
     with open_group(database_url, sig) as (database, group):
         report = reports.read_for(database, system_clock, sig=group, year=year_text)

@@ -16,6 +16,7 @@ from bot.domain.overview.reports import (
 from bot.domain.recommendations import Recommendation
 from bot.domain.recommendations.amendments import as_printed
 from bot.domain.whitepaper import EditionState
+from bot.domain.whitepaper.markers import metadata_of
 from storage import recommendations as recommendation_rows
 from storage.common.conditions import Not
 from storage.common.queries import TableQuery, columns
@@ -75,15 +76,21 @@ def _with_endorsements(session: Session, sig_id: int) -> tuple[Recommendation, .
 
 
 def _published(session: Session, sig: Sig) -> tuple[PublishedEdition, ...]:
-    fields = EditionRow.label, EditionRow.settled_at, EditionRow.as_of
+    fields = (
+        EditionRow.label,
+        EditionRow.settled_at,
+        EditionRow.as_of,
+        EditionRow.markdown,
+    )
     rows = columns(session, *fields, sig_id=sig.id, state=EditionState.PUBLISHED)
     zone = sig.zone_for(None)
     return tuple(
         PublishedEdition(
             version=version,
             published_on=settled_at.astimezone(zone).date() if settled_at else as_of,
+            title=metadata_of(markdown).get("title", ""),
         )
-        for version, settled_at, as_of in rows
+        for version, settled_at, as_of, markdown in rows
     )
 
 

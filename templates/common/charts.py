@@ -75,6 +75,7 @@ def bar_charts(
     panels: Sequence[ChartPanel],
     columns: int = _COLUMNS,
     dpi: float = _DPI,
+    width: float = _WIDTH,
 ) -> bytes:
     """Return a PNG with a grid of bar charts that share their names.
 
@@ -87,7 +88,7 @@ def bar_charts(
         "panels": [asdict(panel) for panel in panels],
         "columns": columns,
     }
-    return draw(title, note, data, width=_WIDTH, dpi=dpi)
+    return draw(title, note, data, width=width, dpi=dpi)
 
 
 def draw(

@@ -1,13 +1,14 @@
-"""The annual report as Slack text, a spreadsheet and a chart."""
+"""The annual report as Slack text, and its files."""
 
 from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
 from bot.domain.common.errors import UnavailableError
 from bot.domain.common.tables import cell
+from bot.domain.overview.report_contents import ReportContents
 from bot.domain.overview.reports import ClusterYear, Figures, YearReport
-from templates.common import charts
-from templates.common.charts import ChartPanel, ChartSeries
+from bot.domain.practices.images import Picture
+from bot.domain.whitepaper import Edition
 from templates.common.files import (
     CREATION_FAILED,
     DeliveryMessages,
@@ -18,17 +19,14 @@ from templates.common.files import (
 from templates.common.messages import SECTION_LIMIT, Post, fallback_text
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, country, long_date
+from templates.overview import report_charts
+from templates.whitepaper.documents.export import pdf_and_word
 
 _OTHERS = "Others"
-_NOT_DRAWN = (
-    "Contributions not attributed to a cluster appear only in the table, under Others."
-)
 _ALL = "All together"
-_MAX_ROWS = 40
 _TEXT = 4000
 _NAME = 150
-_HEADING = 38
-_ALT_TEXT_LENGTH = 1000
+_MIN_THEMES_FOR_CHART = 3
 _COLUMNS = (
     "Year",
     "Cluster",
@@ -42,7 +40,6 @@ _COLUMNS = (
     "Recommendations supported",
     "Meetings with recorded attendance",
 )
-_NO_CLUSTERS = "There's no chart because the group has no clusters yet."
 
 
 class _Style(NamedTuple):
@@ -59,38 +56,23 @@ _TERMINAL = _Style(str, "{}", "{}")
 
 def summary(report: YearReport) -> Post:
     """Return the report as short lines that also fit a phone screen."""
-    texts = [
-        truncate(text, SECTION_LIMIT)
-        for text in _texts(report, _SLACK, limit=_MAX_ROWS)
-    ]
+    texts = [truncate(text, SECTION_LIMIT) for text in _texts(report, _SLACK)]
     return Post.of(*texts, text=fallback_text(*texts, limit=_TEXT))
 
 
 def plain_text(report: YearReport) -> str:
     """Return the untruncated report for a terminal."""
-    texts = _texts(report, _TERMINAL, limit=len(report.clusters))
+    texts = _texts(report, _TERMINAL)
     return "\n\n".join(texts) + "\n"
 
 
-def _texts(report: YearReport, style: _Style, *, limit: int) -> Iterator[str]:
+def _texts(report: YearReport, style: _Style) -> Iterator[str]:
     if report.is_empty:
         yield f"No meetings, practices or action items were recorded in {report.year}."
         return
     yield _head(report, style)
-    for row in report.clusters[:limit]:
-        attendance = ""
-        if report.recorded:
-            attendance = f"Meetings {row.figures.attended} of {report.recorded} · "
-        title = style.strong.format(_title(row, style))
-        yield f"{title}\n{attendance}{_figures_line(row.figures)}"
-    if len(report.clusters) > limit:
-        more = (
-            f"See the table for {count(len(report.clusters) - limit, 'more cluster')}."
-        )
-        yield style.aside.format(more)
-    if not report.others.is_empty:
-        yield f"{style.strong.format(_OTHERS)}\n{_figures_line(report.others)}"
-    yield style.aside.format(_notes(report))
+    if notes := _notes(report):
+        yield style.aside.format(notes)
 
 
 def _head(report: YearReport, style: _Style) -> str:
@@ -109,36 +91,23 @@ def _head(report: YearReport, style: _Style) -> str:
 
 def _totals_line(report: YearReport) -> str:
     total = report.total
-    closed = total.closed_in_time + total.closed_late
     mean = f"{report.mean_attendance:.1f}"
     attendance = f", attended by {mean} clusters on average" if report.recorded else ""
     late = f", {total.closed_late} of them late" if total.closed_late else ""
     return (
         f"{count(report.held, 'meeting')}{attendance}; "
         f"{count(total.submitted, 'practice')} submitted, {total.accepted} accepted; "
-        f"{count(closed, 'action')} closed{late}; "
+        f"{count(total.closed, 'action')} closed{late}; "
         f"{count(total.recommendations, 'recommendation')} adopted"
     )
 
 
-def _title(row: ClusterYear, style: _Style) -> str:
-    name = style.escape(truncate(row.name, _NAME))
+def _title(row: ClusterYear) -> str:
+    name = truncate(row.name, _NAME)
     if row.now_part_of:
-        successors = ", ".join(
-            style.escape(truncate(name, _NAME)) for name in row.now_part_of
-        )
+        successors = ", ".join(truncate(name, _NAME) for name in row.now_part_of)
         return f"{name} (now part of {successors})"
     return f"{name} (no longer active)" if row.is_former else name
-
-
-def _figures_line(figures: Figures) -> str:
-    late = f", {figures.closed_late} late" if figures.closed_late else ""
-    closed = figures.closed_in_time + figures.closed_late
-    return (
-        f"Practices {figures.submitted}, accepted {figures.accepted} · "
-        f"Actions closed {closed}{late} · "
-        f"Recommendations supported {figures.recommendations}"
-    )
 
 
 def _notes(report: YearReport) -> str:
@@ -148,16 +117,6 @@ def _notes(report: YearReport) -> str:
             "which the attendance figures leave out."
         )
         if report.unrecorded
-        else "",
-        (
-            "A cluster counts as supporting a recommendation that it endorsed or, if "
-            "no cluster did, that is based on one of its practices."
-        ),
-        (
-            f"{_OTHERS}: practices shared anonymously or by guests, and actions owned "
-            "by people without a cluster."
-        )
-        if not report.others.is_empty
         else "",
         (
             "Not counted, because no decision date was recorded: "
@@ -183,95 +142,87 @@ def table(report: YearReport) -> bytes:
 
 def _rows(report: YearReport) -> Iterator[tuple[str, str, Figures]]:
     for row in report.clusters:
-        yield _title(row, _TERMINAL), country(row.country), row.figures
+        yield _title(row), country(row.country), row.figures
     yield _OTHERS, "", report.others
     yield _ALL, "", report.total
 
 
 def chart(report: YearReport) -> bytes:
-    """Return a PNG chart of the figures per cluster.
+    """Return a PNG chart of the group's activity by quarter.
 
     Raises:
         UnavailableError: The typesetter is not installed.
     """
-    rows = report.clusters[:_MAX_ROWS]
-    until = f", up to {long_date(report.until)}" if report.until else ""
-    return charts.bar_charts(
-        f"{truncate(report.group, _HEADING)}: {report.year}{until}",
-        "" if report.others.is_empty else _NOT_DRAWN,
-        names=[row.name for row in rows],
-        panels=_panels(report, [row.figures for row in rows]),
-    )
-
-
-def _panels(report: YearReport, figures: list[Figures]) -> list[ChartPanel]:
-    def series(label: str, name: str, colour: str = charts.BLUE) -> ChartSeries:
-        values = [getattr(row, name) for row in figures]
-        return ChartSeries(label=label, values=values, colour=colour)
-
-    adopted = report.total.recommendations
-    return [
-        ChartPanel(
-            title=f"Meetings attended (out of {report.recorded})",
-            series=[series("attended", "attended")],
-            of=report.recorded,
-        ),
-        ChartPanel(
-            title="Practices",
-            series=[
-                series("submitted", "submitted"),
-                series("accepted", "accepted", charts.SKY),
-            ],
-        ),
-        ChartPanel(
-            title="Actions closed",
-            series=[
-                series("on time", "closed_in_time"),
-                series("late", "closed_late", charts.ORANGE),
-            ],
-        ),
-        ChartPanel(
-            title=f"Recommendations supported (out of {adopted})",
-            series=[series("supported", "recommendations")],
-            of=adopted,
-        ),
-    ]
+    return report_charts.by_quarter(report).content
 
 
 def alternative_text(report: YearReport) -> str:
-    """Return the chart's alt text, within Slack's limit of 1,000 characters."""
-    text = (
-        f"Bar charts for {count(len(report.clusters), 'cluster')} of {report.group} "
-        f"in {report.year}: meetings attended, practices submitted and accepted, "
-        "actions closed on time and late, and recommendations supported. "
-        f"In total: {_totals_line(report)}. All figures are in the table."
-    )
-    return truncate(text, _ALT_TEXT_LENGTH)
+    """Return the chart's alt text."""
+    return report_charts.describe_quarters(report)
 
 
 def files(report: YearReport) -> FileBatch:
-    """Return the table, and the chart if it can be rendered."""
-    name = f"report-{report.year}"
-    title = f"{report.group}, {report.year}"
-    table_file = OutgoingFile(
-        name=f"{name}.csv",
-        title=f"{title}: table",
-        content=table(report),
-        description=f"The figures for {report.year} as a table.",
-    )
-    if not report.clusters:
-        return FileBatch(files=(table_file,), warning=_NO_CLUSTERS)
+    """Return the PDF, Word file, table and chart, as far as they can be rendered."""
+    description = f"The figures for {report.year} by cluster."
+    figures = [_file(report, "csv", "figures by cluster", table(report), description)]
+    pictures = []
+    warning = ""
     try:
-        image = chart(report)
+        pictures = _charts(report)
     except UnavailableError as error:
-        return FileBatch(files=(table_file,), warning=str(error))
-    chart_file = OutgoingFile(
-        name=f"{name}.png",
-        title=f"{title}: chart",
-        content=image,
-        description=alternative_text(report),
+        warning = str(error)
+    if pictures:
+        figures.append(
+            _file(report, "png", "chart", pictures[0].content, pictures[0].alt)
+        )
+    if report.contents is None:
+        return FileBatch(files=tuple(figures), warning=warning)
+    documents = _documents(report, report.contents, pictures)
+    return FileBatch(
+        files=(*documents.files, *figures), warning=documents.warning or warning
     )
-    return FileBatch(files=(table_file, chart_file))
+
+
+def _charts(report: YearReport) -> list[Picture]:
+    pictures = []
+    if report.held or report.total.submitted or report.total.closed:
+        pictures.append(report_charts.by_quarter(report))
+    if report.contents and len(report.contents.themes) >= _MIN_THEMES_FOR_CHART:
+        pictures.append(report_charts.by_theme(report.contents))
+    return pictures
+
+
+def _documents(
+    report: YearReport, contents: ReportContents, charts: list[Picture]
+) -> FileBatch:
+    from templates.overview import report_document  # noqa: PLC0415 - not at the start
+
+    pictures = [*charts, *contents.paper.pictures.values()]
+    edition = Edition(
+        version=str(report.year),
+        as_of=contents.paper.as_of,
+        sha256="",
+        fingerprint="",
+        markdown=report_document.markdown(report, contents, pictures),
+    )
+    exported, warning = pdf_and_word(edition, pictures)
+    documents = []
+    for name, content in exported.items():
+        form = name.rpartition(".")[2]
+        description = f"The annual report for {report.year}."
+        documents.append(_file(report, form, "annual report", content, description))
+    return FileBatch(files=tuple(documents), warning=warning)
+
+
+def _file(
+    report: YearReport, form: str, title: str, content: bytes, description: str
+) -> OutgoingFile:
+    return OutgoingFile(
+        name=f"report-{report.year}.{form}",
+        title=f"{report.group}, {report.year}: {title}",
+        content=content,
+        description=description,
+    )
 
 
 def sending(report: YearReport) -> DeliveryMessages:
@@ -282,8 +233,12 @@ def sending(report: YearReport) -> DeliveryMessages:
         f"{year}`."
     )
     return DeliveryMessages(
-        progress=f"Preparing the table and chart for {year}…",
-        done=f"Here are the report files for {year}. Only you can see them.",
+        progress=f"Preparing the annual report for {year}…",
+        done=(
+            f"Here are the report files for {year}. Only you can see them. The report "
+            "quotes decisions as they were recorded, so please check it for names and "
+            "confidential matters before you pass it on."
+        ),
         refused=f"I'm not allowed to upload files here. {fallback}",
         uncertain=(
             "Slack didn't confirm the upload. If the files don't appear, run `/sig "

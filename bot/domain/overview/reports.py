@@ -1,4 +1,4 @@
-"""The annual report: each cluster's attendance and contributions.
+"""The annual report: the group's activity in a year, and the figures by cluster.
 
 Years are calendar years in the group's time zone. A cluster that has merged into
 another keeps its own row under its former name.
@@ -6,7 +6,7 @@ another keeps its own row under its former name.
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from datetime import date
 from zoneinfo import ZoneInfo
@@ -14,8 +14,14 @@ from zoneinfo import ZoneInfo
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.group.clusters import Cluster, OrganisationStatus
 from bot.domain.meetings import Meeting, MeetingStatus
+from bot.domain.overview.report_contents import (
+    HeldMeeting,
+    ReportContents,
+    select_contents,
+)
 from bot.domain.practices import Attribution, Practice
 from bot.domain.recommendations import Recommendation, RecommendationStatus
+from bot.domain.whitepaper import Document
 from bot.domain.whitepaper.selection import attribution, is_accepted
 
 FIRST_YEAR = 2000
@@ -32,6 +38,11 @@ class Figures:
     closed_in_time: int = 0
     closed_late: int = 0
     recommendations: int = 0
+
+    @property
+    def closed(self) -> int:
+        """The number of completed actions."""
+        return self.closed_in_time + self.closed_late
 
     @property
     def is_empty(self) -> bool:
@@ -56,6 +67,16 @@ class PublishedEdition:
 
     version: str
     published_on: date
+    title: str = ""
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Quarter:
+    """The meetings held, practices submitted and actions completed in a quarter."""
+
+    meetings: int
+    practices: int
+    actions: int
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -68,7 +89,7 @@ class YearReport:
     counts recommendations adopted without a recorded decision, whose year is unknown.
     ``until`` is the last day counted if the year is not over yet. ``unrecorded``
     counts the meetings held without a record of attendance. ``editions`` are those
-    published that year and not withdrawn.
+    published that year and not withdrawn. ``quarters`` are those that have begun.
     """
 
     group: str
@@ -81,6 +102,8 @@ class YearReport:
     undated: int = 0
     unrecorded: int = 0
     editions: tuple[PublishedEdition, ...] = ()
+    quarters: tuple[Quarter, ...] = ()
+    contents: ReportContents | None = None
 
     @property
     def is_empty(self) -> bool:
@@ -126,7 +149,7 @@ class ReportData:
 
     ``present`` maps meeting ids to cluster ids. ``decided_in`` and ``decided_on`` map
     decision numbers to meeting ids and dates. ``heirs`` maps cluster ids to their
-    successors' ids.
+    successors' ids. Without ``paper``, the report has figures only.
     """
 
     group: str
@@ -141,6 +164,7 @@ class ReportData:
     decided_on: Mapping[int, date | None] = field(default_factory=dict)
     heirs: Mapping[int, Collection[int]]
     editions: tuple[PublishedEdition, ...] = ()
+    paper: Document | None = None
 
 
 def parse_year(text: str, today: date) -> int:
@@ -171,7 +195,11 @@ def build_report(records: ReportData, year: int, *, today: date) -> YearReport:
     """Compute a year's figures per cluster, for others, and in total."""
     zone = ZoneInfo(records.zone)
     held = {
-        meeting.id
+        meeting.id: HeldMeeting(
+            day=meeting.starts_at.astimezone(zone).date(),
+            title=meeting.title,
+            clusters=len(set(records.present.get(meeting.id, ()))),
+        )
         for meeting in records.meetings
         if meeting.status is MeetingStatus.HELD
         and meeting.starts_at.astimezone(zone).year == year
@@ -202,6 +230,51 @@ def build_report(records: ReportData, year: int, *, today: date) -> YearReport:
         undated=sum(item.decision not in years for item in adopted),
         unrecorded=sum(not records.present.get(meeting) for meeting in held),
         editions=tuple(e for e in records.editions if e.published_on.year == year),
+        quarters=_quarters(records, held.values(), min(today, date(year, 12, 31))),
+        contents=_contents(records, held.values(), year),
+    )
+
+
+def _quarters(
+    records: ReportData, held: Collection[HeldMeeting], last_day: date
+) -> tuple[Quarter, ...]:
+    def by_quarter(days: Iterable[date | None]) -> Counter[int]:
+        return Counter(
+            _quarter(day) for day in days if day and day.year == last_day.year
+        )
+
+    zone = ZoneInfo(records.zone)
+    meetings = by_quarter(meeting.day for meeting in held)
+    practices = by_quarter(_submitted_on(shared, zone) for shared in records.practices)
+    actions = by_quarter(action.done_on for action in records.actions)
+    return tuple(
+        Quarter(
+            meetings=meetings[index], practices=practices[index], actions=actions[index]
+        )
+        for index in range(_quarter(last_day) + 1)
+    )
+
+
+def _quarter(day: date) -> int:
+    return (day.month - 1) // 3
+
+
+def _contents(
+    records: ReportData, held: Collection[HeldMeeting], year: int
+) -> ReportContents | None:
+    if records.paper is None:
+        return None
+    zone = ZoneInfo(records.zone)
+    years = _decision_years(records, zone)
+    return select_contents(
+        records.paper,
+        meetings=held,
+        accepted={
+            shared.practice.number
+            for shared in records.practices
+            if _years(shared, zone)["accepted"] == year
+        },
+        decided={number for number in years if years[number] == year},
     )
 
 
@@ -217,7 +290,7 @@ def _decision_years(records: ReportData, zone: ZoneInfo) -> dict[int, int]:
 
 
 def _counted_items(
-    records: ReportData, year: int, held: set[int], adopted: list[Recommendation]
+    records: ReportData, year: int, held: Collection[int], adopted: list[Recommendation]
 ) -> Iterator[tuple[str, list[int | None]]]:
     """Yield (figure name, clusters credited) for each item counted in the year."""
     for meeting in held:
@@ -241,19 +314,23 @@ def _counted_items(
         yield "recommendations", supporters or cited
 
 
-def _years(shared: SharedPractice, zone: ZoneInfo) -> dict[str, int | None]:
-    """Return the years of submission and acceptance.
+def _submitted_on(shared: SharedPractice, zone: ZoneInfo) -> date | None:
+    """Return the day of submission.
 
     Without a timestamp, as in imported lists, the date of the author's consent to
     publish is used, since every submission requires it.
     """
+    moment = shared.practice.submitted_at
+    return moment.astimezone(zone).date() if moment else shared.given_on
+
+
+def _years(shared: SharedPractice, zone: ZoneInfo) -> dict[str, int | None]:
+    """Return the years of submission and acceptance."""
     practice = shared.practice
-    submitted, accepted = (
-        moment.astimezone(zone).year if moment else None
-        for moment in (practice.submitted_at, practice.accepted_at)
-    )
-    if submitted is None and shared.given_on:
-        submitted = shared.given_on.year
+    day = _submitted_on(shared, zone)
+    submitted = day.year if day else None
+    moment = practice.accepted_at
+    accepted = moment.astimezone(zone).year if moment else None
     if accepted is None and is_accepted(practice):
         accepted = submitted
     return {"submitted": submitted, "accepted": accepted}

@@ -6,10 +6,14 @@ from bot.domain.common.clock import Clock
 from bot.domain.common.permissions import Permission
 from bot.domain.group.models import Sig
 from bot.domain.overview.reports import YearReport, build_report, parse_year
+from bot.domain.practices.images import LOGO
+from bot.domain.whitepaper import Document, assemble
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
 from storage.common.database import Database
 from storage.group import sigs as sig_rows
 from storage.overview import reports as report_rows
+from storage.practices import images as image_rows
+from storage.whitepaper import papers as paper_rows
 
 
 @query(Permission.READ_STATUS)
@@ -34,4 +38,11 @@ def _load_report(work: UnitOfWork, year: str) -> YearReport:
     records = report_rows.records(work.session, sig_rows.get(work.session, work.sig.id))
     # If the bot is not running, past meetings have not been marked as held.
     meetings = tuple(meeting.at(work.now) for meeting in records.meetings)
-    return build_report(replace(records, meetings=meetings), number, today=work.today)
+    records = replace(records, meetings=meetings, paper=_load_paper(work))
+    return build_report(records, number, today=work.today)
+
+
+def _load_paper(work: UnitOfWork) -> Document:
+    snapshot = paper_rows.snapshot(work.session, work.sig.id, with_pictures=False)
+    logo = image_rows.get_by_names(work.session, work.sig.id, [LOGO])
+    return assemble(replace(snapshot, pictures=logo), as_of=work.today)

@@ -1,4 +1,4 @@
-"""The public collection of practices as a static site with no external requests.
+"""The group's public website: static pages with no external requests.
 
 Pages are built from the paper's document, which holds only publishable content. Text
 written by editors becomes public once an edition is published.
@@ -7,17 +7,27 @@ written by editors becomes public once an edition is published.
 import uuid
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from functools import cache
+from functools import cache, partial
+from html import escape
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from bot.domain.practices.images import LOGO, Picture, image_name
-from bot.domain.whitepaper import Edition
-from bot.domain.whitepaper.editions import PublicationKind, by_country
+from bot.domain.whitepaper import Edition, colours
+from bot.domain.whitepaper.editions import ExportFormat, PublicationKind, by_country
+from bot.domain.whitepaper.highlights import lead_sentence
+from bot.domain.whitepaper.titled_references import with_titles
 from templates.common import words as wording
+from templates.common.text import safe_url
 from templates.whitepaper.documents import europe_map, words
 from templates.whitepaper.documents.drafts import PaperDraft
-from templates.whitepaper.documents.pages import language_tag, parse_html
+from templates.whitepaper.documents.export import file_name
+from templates.whitepaper.documents.pages import (
+    language_tag,
+    parse_html,
+    read_front_matter,
+)
+from templates.whitepaper.site.published import recommendations
 
 if TYPE_CHECKING:
     from jinja2 import Environment
@@ -39,19 +49,30 @@ def files(
         kind.word: publications.files(source, kind, pictures, forms=forms)
         for kind, source in _public(draft, published)
     }
-    texts = {box.number: publications.practice_html(box) for box in paper.register}
+    titled = partial(with_titles, paper=paper)
+    texts = {
+        box.number: titled(publications.practice_html(box), escape=escape)
+        for box in paper.register
+    }
     values = {
         "paper": paper,
         "language": language_tag(paper.language),
         "logo": images.get(LOGO),
+        "accent": colours.accent(paper.accent),
+        "tint": colours.tint,
+        "safe_url": safe_url,
+        "titled": titled,
+        "leads": {box.number: titled(lead_sentence(box)) for box in paper.register},
+        "kinds": PublicationKind,
         "papers": papers,
+        **_edition_values(published),
         "countries": by_country(paper),
         "named": sorted((wording.country(code), code) for code in by_country(paper)),
         "europe": europe_map.outlines(),
         "searched": {key: parse_html(text).text() for key, text in texts.items()},
         "urn": lambda ref: uuid.uuid5(uuid.NAMESPACE_URL, paper.group_name + ref).urn,
     }
-    names = ("index.html", "feed.xml", "site.css", "site.js")
+    names = ("index.html", "practices.html", "feed.xml", "site.css", "site.js")
     pages = {name: render(name, **values) for name in names}
     for box in paper.register:
         pages[f"p-{box.number}.html"] = render(
@@ -85,6 +106,19 @@ def _environment() -> "Environment":
         trim_blocks=True,
         keep_trailing_newline=True,
     )
+
+
+def _edition_values(published: Published) -> dict[str, Any]:
+    if published is None:
+        return {"edition": None, "recommendations": []}
+    edition, _ = published
+    cover, _ = read_front_matter(edition.markdown)
+    return {
+        "edition": edition,
+        "edition_page": file_name(edition.version, ExportFormat.HTML),
+        "cover": cover,
+        "recommendations": recommendations(edition),
+    }
 
 
 def _public(

@@ -9,10 +9,10 @@
 {% for box in paper.register | reverse %}
 <entry>
 <id>{{ urn(box.ref) }}</id>
-<title>{{ box.content.title }}</title>
+<title>{{ titled(box.content.title) }}</title>
 <link href="p-{{ box.number }}.html"/>
 <updated>{{ box.accepted_at.isoformat() if box.accepted_at else today }}</updated>
-<summary>{{ box.content.summary }}</summary>
+<summary>{{ leads[box.number] }}</summary>
 </entry>
 {% endfor %}
 </feed>

@@ -1,0 +1,71 @@
+"""What the annual report names, as opposed to counts.
+
+The report leaves the group, so it names only what the white paper may print.
+"""
+
+import re
+from collections import Counter
+from collections.abc import Collection, Iterable
+from dataclasses import dataclass, replace
+from datetime import date
+
+from bot.domain.meetings import Decision
+from bot.domain.recommendations import Recommendation
+from bot.domain.whitepaper.document import CaseBox, Document
+
+# A record's number or a Slack mention, neither of which an outsider can look up.
+_INTERNAL = re.compile(r"(?<![\w/-])[PRMAD][-\u2010\u2011]\d+\b|<[@#!]")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class HeldMeeting:
+    """A meeting; ``clusters`` is 0 if its attendance was not recorded."""
+
+    day: date
+    title: str
+    clusters: int
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReportContents:
+    """One year's records, and the paper that describes the group as it is today."""
+
+    paper: Document
+    meetings: tuple[HeldMeeting, ...]
+    practices: tuple[CaseBox, ...]
+    recommendations: tuple[Recommendation, ...]
+    decisions: tuple[Decision, ...]
+
+    @property
+    def themes(self) -> list[tuple[str, int]]:
+        """The number of practices under each theme, the highest first."""
+        labels = (theme.label for box in self.practices for theme in box.themes)
+        return Counter(labels).most_common()
+
+
+def select_contents(
+    paper: Document,
+    *,
+    meetings: Iterable[HeldMeeting],
+    accepted: Collection[int | None],
+    decided: Collection[int],
+) -> ReportContents:
+    """Select what to name, given the numbers of the year's practices and decisions."""
+    recommendations = [item.recommendation for item in paper.recommendations]
+    in_force = [entry.decision for entry in paper.decisions if not entry.superseded_by]
+    return ReportContents(
+        paper=paper,
+        meetings=tuple(
+            replace(meeting, title="") if _INTERNAL.search(meeting.title) else meeting
+            for meeting in sorted(meetings, key=lambda meeting: meeting.day)
+        ),
+        practices=tuple(box for box in paper.register if box.number in accepted),
+        recommendations=tuple(
+            item for item in recommendations if item.decision in decided
+        ),
+        decisions=tuple(
+            decision
+            for decision in in_force
+            if decision.number in decided and not _INTERNAL.search(decision.text)
+        ),
+    )

@@ -1,0 +1,85 @@
+"""The annual report's charts. They describe the group, and never compare its members."""
+
+from bot.domain.overview.report_contents import ReportContents
+from bot.domain.overview.reports import YearReport
+from bot.domain.practices.images import Picture
+from bot.domain.whitepaper import colours
+from templates.common import charts
+from templates.common.charts import ChartPanel, ChartSeries
+
+_QUARTERS = (
+    "January to March",
+    "April to June",
+    "July to September",
+    "October to December",
+)
+_MAX_THEMES = 6
+_WIDTH_INCHES = 8
+_DPI = 175
+
+
+def by_quarter(report: YearReport) -> Picture:
+    """Draw the activity of each quarter.
+
+    Raises:
+        NotInstalledError: Typst is not installed.
+    """
+    accent = report.contents.paper.accent if report.contents else ""
+    panels = [
+        _panel(title, values, accent) for title, values in _activities(report).items()
+    ]
+    content = charts.bar_charts(
+        f"{report.year} by quarter",
+        "",
+        names=_QUARTERS[: len(report.quarters)],
+        panels=panels,
+        columns=max(1, len(panels)),
+        width=_WIDTH_INCHES,
+        dpi=_DPI,
+    )
+    return Picture(name="quarters.png", alt=describe_quarters(report), content=content)
+
+
+def describe_quarters(report: YearReport) -> str:
+    """Return the alt text of the chart by quarter."""
+    sentences = [f"Bar charts for {report.year}, by quarter."]
+    for title, values in _activities(report).items():
+        sentences.append(f"{title}: {', '.join(map(str, values))}.")
+    return " ".join(sentences)
+
+
+def by_theme(contents: ReportContents) -> Picture:
+    """Draw the commonest themes of the year's practices.
+
+    Raises:
+        NotInstalledError: Typst is not installed.
+    """
+    themes = dict(contents.themes[:_MAX_THEMES])
+    content = charts.bar_charts(
+        "Main themes of the practices",
+        "Practices cleared for publication, each counted under all of its themes.",
+        names=list(themes),
+        panels=[_panel("", list(themes.values()), contents.paper.accent)],
+        columns=1,
+        width=_WIDTH_INCHES,
+        dpi=_DPI,
+    )
+    figures = "; ".join(f"{name}: {number}" for name, number in themes.items())
+    alt = f"Bar chart of practices by theme. {figures}."
+    return Picture(name="themes.png", alt=alt, content=content)
+
+
+def _activities(report: YearReport) -> dict[str, list[int]]:
+    activities = {
+        "Meetings held": [quarter.meetings for quarter in report.quarters],
+        "Practices shared": [quarter.practices for quarter in report.quarters],
+        "Actions completed": [quarter.actions for quarter in report.quarters],
+    }
+    return {title: values for title, values in activities.items() if any(values)}
+
+
+def _panel(title: str, values: list[int], accent: str) -> ChartPanel:
+    series = ChartSeries(
+        label=title, values=values, colour=f"#{colours.accent(accent)}"
+    )
+    return ChartPanel(title=title, series=[series])
