@@ -1,6 +1,7 @@
-"""The annual report's charts. They describe the group, and never compare its members."""
+"""The annual report's charts. They never compare members."""
 
-from bot.domain.overview.report_contents import ReportContents
+from collections.abc import Sequence
+
 from bot.domain.overview.reports import YearReport
 from bot.domain.practices.images import Picture
 from bot.domain.whitepaper import colours
@@ -48,18 +49,18 @@ def describe_quarters(report: YearReport) -> str:
     return " ".join(sentences)
 
 
-def by_theme(contents: ReportContents) -> Picture:
+def by_theme(counts: Sequence[tuple[str, int]], *, accent: str) -> Picture:
     """Draw the commonest themes of the year's practices.
 
     Raises:
         NotInstalledError: Typst is not installed.
     """
-    themes = dict(contents.themes[:_MAX_THEMES])
+    themes = dict(counts[:_MAX_THEMES])
     content = charts.bar_charts(
         "Main themes of the practices",
         "Practices cleared for publication, each counted under all of its themes.",
         names=list(themes),
-        panels=[_panel("", list(themes.values()), contents.paper.accent)],
+        panels=[_panel("", list(themes.values()), accent)],
         columns=1,
         width=_WIDTH_INCHES,
         dpi=_DPI,

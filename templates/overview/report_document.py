@@ -1,6 +1,8 @@
 """The annual report for the network's board, in the design of the position paper."""
 
 from collections.abc import Iterable, Sequence
+from itertools import accumulate
+from operator import attrgetter
 from pathlib import Path
 
 from bot.domain.common.text import normalise_line, shorten
@@ -17,10 +19,11 @@ from templates.whitepaper.documents.paper_markdown import environment, front_mat
 
 _TEMPLATE = Path(__file__).with_suffix(".md")
 _MAX_RESULTS = 3
-# Lists are cut to a number of lines, so that a busy year still fits on four pages.
-_LINE_LENGTH = 95
-_ITEM_LENGTH = 3 * _LINE_LENGTH
-_LIST_LINES = 14
+# Lists are cut to these numbers of lines, so that a busy year still fits on four pages.
+_RECOMMENDATION_LINES = 28
+_DECISION_LINES = 18
+_LINE_LENGTH = 90
+_ITEM_LENGTH = 300
 
 
 def markdown(
@@ -38,7 +41,17 @@ def markdown(
         licence="",
     )
     ranked = ranked_results(contents.practices)
-    latest_first = (decision.text for decision in reversed(contents.decisions))
+    recommendations = _count_fitting(
+        (
+            f"{item.title} {_excerpt(item.statement)}"
+            for item in contents.recommendations
+        ),
+        _RECOMMENDATION_LINES,
+    )
+    latest = sorted(contents.decisions, key=attrgetter("decided_on"))[::-1]
+    decisions = _count_fitting(
+        (_excerpt(item.text) for item in latest), _DECISION_LINES
+    )
     template = environment().from_string(_TEMPLATE.read_text(encoding="utf-8"))
     body = template.render(
         title=title,
@@ -48,8 +61,9 @@ def markdown(
         pictures={picture.name: picture for picture in pictures},
         numbers=_key_numbers(report),
         results=top_results(ranked, language=paper.language, limit=_MAX_RESULTS),
-        recommendations=_fitting(item.title for item in contents.recommendations),
-        decisions=_fitting(latest_first)[::-1],
+        recommendations=contents.recommendations[:recommendations],
+        decisions=latest[:decisions][::-1],
+        excerpt=_excerpt,
         shorten=shorten,
     )
     return f"{head}\n\n{with_titles(body, paper, escape=markdown_inline)}"
@@ -70,14 +84,11 @@ def _key_numbers(report: YearReport) -> dict[str, int]:
     return numbers
 
 
-def _fitting(texts: Iterable[str]) -> list[str]:
-    """Return the first texts, as many as a list has room for."""
-    items = []
-    lines = 0
-    for text in texts:
-        item = shorten(normalise_line(text), _ITEM_LENGTH)
-        lines += 1 + len(item) // _LINE_LENGTH
-        if lines > _LIST_LINES:
-            break
-        items.append(words.sentence_case(item))
-    return items
+def _excerpt(text: str) -> str:
+    return shorten(words.full_stop(normalise_line(text)), _ITEM_LENGTH)
+
+
+def _count_fitting(texts: Iterable[str], lines: int) -> int:
+    """Return how many of the first texts fit into a number of lines."""
+    totals = accumulate(1 + len(text) // _LINE_LENGTH for text in texts)
+    return len([total for total in totals if total <= lines])

@@ -187,8 +187,10 @@ def _charts(report: YearReport) -> list[Picture]:
     pictures = []
     if report.held or report.total.submitted or report.total.closed:
         pictures.append(report_charts.by_quarter(report))
-    if report.contents and len(report.contents.themes) >= _MIN_THEMES_FOR_CHART:
-        pictures.append(report_charts.by_theme(report.contents))
+    contents = report.contents
+    if contents and len(contents.themes) >= _MIN_THEMES_FOR_CHART:
+        accent = contents.paper.accent
+        pictures.append(report_charts.by_theme(contents.themes, accent=accent))
     return pictures
 
 

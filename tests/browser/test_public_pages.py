@@ -26,12 +26,16 @@ def folder(tmp_path_factory):
     )
     with_errors = replace(page, errors={"name": "Please write it."}, whose="the office")
     write_all(
-        root, site.files(draft, [], None) | {"linked.html": with_errors.html.encode()}
+        root,
+        site.files(draft, [], (draft.edition, ()))
+        | {"linked.html": with_errors.html.encode()},
     )
     return root
 
 
-@pytest.mark.parametrize("name", ["index.html", "p-1.html", "linked.html"])
+@pytest.mark.parametrize(
+    "name", ["index.html", "practices.html", "p-1.html", "linked.html"]
+)
 def test_page_is_accessible_and_self_contained(new_tab, folder, name):
     tab = new_tab(viewport={"width": 360, "height": 740})
     urls = []
@@ -45,7 +49,7 @@ def test_page_is_accessible_and_self_contained(new_tab, folder, name):
 
 def test_search_map_and_filters_narrow_list(new_tab, folder):
     tab = new_tab()
-    tab.goto((folder / "index.html").as_uri())
+    tab.goto((folder / "practices.html").as_uri())
     articles = tab.get_by_role("article")
     expect(articles).to_have_count(21)
 

@@ -5,7 +5,7 @@ The report leaves the group, so it names only what the white paper may print.
 
 import re
 from collections import Counter
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import date
 
@@ -48,9 +48,9 @@ def select_contents(
     *,
     meetings: Iterable[HeldMeeting],
     accepted: Collection[int | None],
-    decided: Collection[int],
+    decided: Mapping[int, date],
 ) -> ReportContents:
-    """Select what to name, given the numbers of the year's practices and decisions."""
+    """Select what to name, given the year's practices and decisions by number."""
     recommendations = [item.recommendation for item in paper.recommendations]
     in_force = [entry.decision for entry in paper.decisions if not entry.superseded_by]
     return ReportContents(
@@ -64,8 +64,13 @@ def select_contents(
             item for item in recommendations if item.decision in decided
         ),
         decisions=tuple(
-            decision
+            replace(decision, decided_on=decided[decision.number])
             for decision in in_force
-            if decision.number in decided and not _INTERNAL.search(decision.text)
+            if decision.number in decided and _is_for_outsiders(decision)
         ),
     )
+
+
+def _is_for_outsiders(decision: Decision) -> bool:
+    """Whether the group itself took the decision, and others can understand it."""
+    return decision.kind != "chair_ruling" and not _INTERNAL.search(decision.text)

@@ -209,7 +209,7 @@ def build_report(records: ReportData, year: int, *, today: date) -> YearReport:
         for item in records.recommendations
         if item.status is RecommendationStatus.ADOPTED
     ]
-    years = _decision_years(records, zone)
+    years = {number: day.year for number, day in _decision_days(records, zone).items()}
     of_year = [item for item in adopted if years.get(item.decision or 0) == year]
     cluster_ids = {cluster.id for cluster in records.clusters}
     counts = defaultdict[int | None, Counter[str]](Counter)
@@ -265,7 +265,7 @@ def _contents(
     if records.paper is None:
         return None
     zone = ZoneInfo(records.zone)
-    years = _decision_years(records, zone)
+    days = _decision_days(records, zone)
     return select_contents(
         records.paper,
         meetings=held,
@@ -274,18 +274,18 @@ def _contents(
             for shared in records.practices
             if _years(shared, zone)["accepted"] == year
         },
-        decided={number for number in years if years[number] == year},
+        decided={number: day for number, day in days.items() if day.year == year},
     )
 
 
-def _decision_years(records: ReportData, zone: ZoneInfo) -> dict[int, int]:
-    """Return each decision's year, from its meeting or else its own date."""
-    meeting_years = {m.id: m.starts_at.astimezone(zone).year for m in records.meetings}
-    own_years = {number: day.year for number, day in records.decided_on.items() if day}
-    return own_years | {
-        number: meeting_years[meeting]
+def _decision_days(records: ReportData, zone: ZoneInfo) -> dict[int, date]:
+    """Return each decision's day, from its meeting or else its own date."""
+    meeting_days = {m.id: m.starts_at.astimezone(zone).date() for m in records.meetings}
+    own_days = {number: day for number, day in records.decided_on.items() if day}
+    return own_days | {
+        number: meeting_days[meeting]
         for number, meeting in records.decided_in.items()
-        if meeting in meeting_years
+        if meeting in meeting_days
     }
 
 

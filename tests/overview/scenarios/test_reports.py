@@ -42,8 +42,9 @@ def test_member_gets_summary_and_private_files(slack, convenor):
     slack.wait_until(lambda: dms_with(member, "Here are the report files for 2021"))
 
     assert message.ephemeral
-    assert "Meetings 10 of 10" in message.text
-    table, chart = files(member)
+    assert "attended by 6.9 clusters on average" in message.text
+    pdf, word, table, chart = files(member)
+    assert (pdf.name, word.name) == ("report-2021.pdf", "report-2021.docx")
     text = member.download(table).decode("utf-8-sig")
     rows = list(csv.DictReader(io.StringIO(text, newline="")))
     assert [row["Meetings attended"] for row in rows][-1] == "69"
@@ -87,7 +88,7 @@ def test_report_needs_no_im_scopes(slack, convenor):
 
     request_report(slack, member)
 
-    slack.wait_until(lambda: len(files(member)) == 2)
+    slack.wait_until(lambda: len(files(member)) == 4)
 
 
 def test_missing_upload_scope_suggests_cli(slack, convenor):
@@ -127,4 +128,4 @@ def test_files_arrive_without_chat_update(slack, convenor):
 
     request_report(slack, member)
 
-    slack.wait_until(lambda: len(files(member)) == 2)
+    slack.wait_until(lambda: len(files(member)) == 4)

@@ -21,6 +21,7 @@ from bot.domain.overview.reports import (
 from bot.services.overview import reports as services
 from templates.common.files import UploadOutcome
 from templates.common.messages import SECTION_LIMIT
+from templates.overview import report_charts
 from templates.overview import reports as report_views
 
 from support.groups import add_caller, import_sample_group
@@ -87,7 +88,7 @@ def test_plain_text_has_no_slack_markup(sample):
     plain = report_views.plain_text(sample)
 
     assert "*" not in plain
-    assert "Connected-health cluster, Estonia\nMeetings 10" in plain
+    assert "\n10 meetings, attended by 6.9 clusters" in plain
 
 
 def test_empty_year_says_so():
@@ -106,9 +107,7 @@ def test_many_clusters_fit_message_and_all_are_in_csv():
     assert len(post.blocks) <= 50
     for block in post.blocks:
         assert len(block.to_dict()["text"]["text"]) <= SECTION_LIMIT
-    assert "See the table for 60 more clusters" in str(
-        [block.to_dict() for block in post.blocks]
-    )
+    assert post.text == report_views.summary(make_report(undated=2)).text
     assert len(read_table(make_report(*rows))) == 1 + 100 + 2
 
 
@@ -116,10 +115,9 @@ def test_former_cluster_names_successor():
     merged = make_row("Old", is_former=True, now_part_of=("New",))
     closed = make_row("Closed", is_former=True)
 
-    text = report_views.summary(make_report(merged, closed)).text
+    names = [row[1] for row in read_table(make_report(merged, closed))]
 
-    assert "*Old (now part of New)*" in text
-    assert "*Closed (no longer active)*" in text
+    assert names[1:3] == ["Old (now part of New)", "Closed (no longer active)"]
 
 
 def test_csv_has_bom_quoting_and_crlf():
@@ -159,10 +157,12 @@ def test_chart_is_deterministic(sample):
     ],
 )
 def test_chart_renders_any_names(names):
-    width, height = size_of(report_views.chart(make_report(*map(make_row, names))))
+    themes = [(name, 1) for name in names]
+
+    width, height = size_of(report_charts.by_theme(themes, accent="").content)
 
     assert width == 1400
-    assert 400 < height < 2**13
+    assert 300 < height < 2**13
 
 
 def test_chart_renders_all_zeros():
@@ -173,18 +173,17 @@ def test_chart_renders_all_zeros():
     )
 
 
-def test_no_chart_without_clusters():
-    files = report_views.files(make_report(clusters=()))
+def test_no_chart_without_activity():
+    files = report_views.files(make_report(held=0, total=Figures(accepted=1)))
 
     assert [file.name for file in files.files] == ["report-2021.csv"]
-    assert "no clusters yet" in files.warning
 
 
 def test_alt_text_describes_chart_within_limit(sample):
     text = report_views.alternative_text(sample)
 
-    assert "8 clusters" in text
-    assert "10 meetings" in text
+    assert "Meetings held: 3, 3, 2, 2." in text
+    assert "Actions completed: 10, 7, 2, 1." in text
     long = make_report(group="x" * 3000)
     assert len(report_views.alternative_text(long)) <= 1000
 
@@ -219,6 +218,6 @@ def test_summary_names_editions_and_unrecorded_attendance():
     never = report_views.summary(make_report(unrecorded=4)).text
 
     assert "White paper published: edition 1.0 on 1 June 2021." in partly
-    assert "Meetings 3 of 3" in partly
+    assert "attended by 1.0 clusters on average" in partly
     assert "Attendance wasn't recorded for 1 meeting," in partly
     assert "on average" not in never
