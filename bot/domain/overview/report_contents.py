@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from bot.domain.meetings import Decision
+from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.recommendations import Recommendation
 from bot.domain.whitepaper.document import CaseBox, Document
 
@@ -73,4 +74,4 @@ def select_contents(
 
 def _is_for_outsiders(decision: Decision) -> bool:
     """Whether the group itself took the decision, and others can understand it."""
-    return decision.kind != "chair_ruling" and not _INTERNAL.search(decision.text)
+    return decision.kind != DecisionKind.RULING and not _INTERNAL.search(decision.text)

@@ -38,22 +38,34 @@ def _heading(box: HtmlElement) -> HtmlElement:
     return next(box.elements())
 
 
-def _read(box: HtmlElement, numbering: Numbering) -> PublishedRecommendation:
+def _parts(box: HtmlElement) -> dict[str, list[str]]:
+    """Return a box's paragraphs by the bold label before them, if there is one."""
     parts = defaultdict(list)
     label = ""
     for block in box.find("p", "li"):
-        text = block.text()
-        # A paragraph without a bold label continues the part before it.
-        match block.children:
-            case [HtmlElement(tag="strong") as bold, *_]:
-                label = bold.text().rstrip(".:")
-                text = text.removeprefix(bold.text())
-        parts[label].append(numbering.apply(text.strip()))
+        parts[label].append("")
+        for child in block.children:
+            if isinstance(child, str):
+                parts[label][-1] += child
+            elif child.tag == "strong":
+                label = child.text().rstrip(".:")
+                parts[label].append("")
+            elif child.tag != "p":  # a list item's paragraphs are found separately
+                parts[label][-1] += child.text()
+    return parts
+
+
+def _read(box: HtmlElement, numbering: Numbering) -> PublishedRecommendation:
+    parts = _parts(box)
+
+    def texts(label: str) -> list[str]:
+        return [numbering.apply(text.strip()) for text in parts[label] if text.strip()]
+
     heading = _heading(box)
     return PublishedRecommendation(
         anchor=heading.anchor,
         title=_NUMBER_IN_TITLE.sub("", numbering.apply(heading.text())),
-        statement=parts[""],
-        addressees=" ".join(parts["Addressed to"]),
-        dissent=" ".join(parts["Dissenting opinion"]),
+        statement=texts(""),
+        addressees=" ".join(texts("Addressed to")),
+        dissent=" ".join(texts("Dissenting opinion")),
     )

@@ -1,0 +1,167 @@
+"""The annual report as a document for the network's board."""
+
+import re
+import sys
+from dataclasses import replace
+from datetime import date
+from io import BytesIO
+
+import pytest
+from docx import Document
+from pypdf import PdfReader
+
+from bot.domain.group.clusters import Cluster
+from bot.domain.overview.reports import (
+    PublishedEdition,
+    ReportData,
+    SharedPractice,
+    build_report,
+)
+from bot.domain.practices import Attribution, Visibility
+from bot.domain.whitepaper import assemble
+from templates.overview import report_document
+from templates.overview import reports as report_views
+
+from support.factories_paper import (
+    corpus_snapshot,
+    make_consent,
+    make_decision,
+    make_meeting,
+    make_practice,
+    make_recommendation,
+    make_snapshot,
+)
+
+TODAY = date(2022, 2, 1)
+DAY = date(2021, 5, 1)
+EDITION = PublishedEdition(version="1.0", published_on=DAY, title="Our paper")
+RESULT = "Admissions fell by 31% in six months."
+
+
+def report_of(snapshot, year=2021):
+    meetings = [replace(m, id=index) for index, m in enumerate(snapshot.meetings)]
+    records = ReportData(
+        group=snapshot.group_name,
+        zone="Europe/Brussels",
+        meetings=meetings,
+        present={},
+        practices=[
+            SharedPractice(practice=p, given_on=DAY) for p in snapshot.practices
+        ],
+        recommendations=snapshot.recommendations,
+        decided_in={d.number: m.id for m in meetings for d in m.decisions},
+        heirs={},
+        editions=(EDITION,),
+        paper=assemble(snapshot, as_of=TODAY),
+    )
+    return build_report(records, year, today=TODAY)
+
+
+def text_of(year=2021, **changes):
+    report = report_of(make_snapshot(**changes), year)
+    return report_document.markdown(report, report.contents, ())
+
+
+def test_report_names_only_the_records_of_its_year():
+    records = {
+        "meetings": (make_meeting(decisions=(make_decision(),)),),
+        "practices": (make_practice(evidence=RESULT),),
+        "recommendations": (make_recommendation(decision=1),),
+    }
+
+    text = text_of(**records)
+
+    assert "**Our paper**, edition 1.0, published on 1 May 2021" in text
+    assert "**Recommendation 1.** They should." in text
+    assert "| 12 January 2021 | Meeting 1 |\n" in text
+    assert "| 12 January 2021 | Decision 1. |" in text
+    assert RESULT in text
+    assert re.findall("## (.*)", text_of(2022, **records)) == ["The year in brief"]
+
+
+@pytest.mark.parametrize(
+    "changes",
+    [{"consent": make_consent(publish=False)}, {"visibility": Visibility.SIG_ONLY}],
+)
+def test_unpublishable_practice_is_only_counted(changes):
+    text = text_of(
+        practices=(make_practice(title="Alder", evidence=RESULT, **changes),)
+    )
+
+    assert "accepted one practice" in text
+    assert not re.search("Alder|Admissions", text)
+
+
+def test_clusters_appear_only_in_the_list_of_members():
+    cluster = Cluster(key="a", name="Alder", country="EE")
+    practice = make_practice(
+        evidence=RESULT,
+        cluster_key="a",
+        organisation="Alder",
+        attribution=Attribution.ANONYMOUS,
+    )
+
+    body, members = text_of(clusters=(cluster,), practices=(practice,)).split(
+        "## Members"
+    )
+
+    assert "Alder" not in body
+    assert "| Alder | Estonia |" in members
+
+
+def test_internal_decisions_and_numbers_are_left_out():
+    decisions = (
+        make_decision(1, text="Hidden, as it was replaced."),
+        make_decision(2, text="Meet monthly.", supersedes=1),
+        make_decision(3, text="Hidden: close A-4."),
+        make_decision(4, text="Hidden: ask <@U123>."),
+        make_decision(5, text="Hidden ruling.", kind="chair_ruling"),
+    )
+
+    text = text_of(
+        meetings=(make_meeting(title="Hidden: P-9", decisions=decisions),),
+        practices=(make_practice(3, title="Alder"),),
+        recommendations=(make_recommendation(decision=2, statement="Copy P-3."),),
+    )
+
+    assert "Meet monthly." in text
+    assert "Copy “Alder”." in text
+    assert "Hidden" not in text
+
+
+def test_word_file_needs_no_typesetter(monkeypatch):
+    monkeypatch.setitem(sys.modules, "typst", None)
+
+    batch = report_views.files(report_of(make_snapshot(meetings=(make_meeting(),))))
+
+    assert [file.name for file in batch.files] == [
+        "report-2021.docx",
+        "report-2021.csv",
+    ]
+    assert "PDF" in batch.warning
+
+
+def busy_year():
+    long = "<b>Home</b> | monitoring #x *for* all the regions " * 40
+    decisions = tuple(make_decision(number, text=long) for number in range(1, 60))
+    meetings = [make_meeting(month, title=long[:150]) for month in range(1, 13)] * 3
+    return replace(
+        corpus_snapshot(),
+        objectives=long,
+        meetings=(make_meeting(decisions=decisions), *meetings),
+        recommendations=tuple(
+            make_recommendation(number, statement=long, decision=1)
+            for number in range(1, 40)
+        ),
+    )
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("snapshot", [corpus_snapshot, busy_year])
+def test_report_has_two_to_four_pages_and_two_charts(snapshot):
+    pdf, word, *_ = report_views.files(report_of(snapshot())).files
+
+    pages = PdfReader(BytesIO(pdf.content)).pages
+    assert 2 <= len(pages) <= 4
+    assert not re.search(r"\b[PRMAD]-\d", "".join(p.extract_text() for p in pages))
+    assert len(Document(BytesIO(word.content)).inline_shapes) == 2
