@@ -72,7 +72,9 @@ def files(
         "searched": {key: parse_html(text).text() for key, text in texts.items()},
         "urn": lambda ref: uuid.uuid5(uuid.NAMESPACE_URL, paper.group_name + ref).urn,
     }
-    names = ("index.html", "practices.html", "feed.xml", "site.css", "site.js")
+    names = ["index.html", "feed.xml", "site.css", "site.js"]
+    if paper.register:
+        names.append("practices.html")
     pages = {name: render(name, **values) for name in names}
     for box in paper.register:
         pages[f"p-{box.number}.html"] = render(
