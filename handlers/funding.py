@@ -3,7 +3,9 @@
 from bot.services.funding import REGISTER
 from bot.slack.router import Router
 from handlers.group.registers import COMMAND, bind_plain
+from templates.funding import messages as funding_messages
 
 
 def bind(on: Router) -> None:
-    on.subcommand(COMMAND, "funding", handler=bind_plain(on, REGISTER).dispatch)
+    handlers = bind_plain(on, REGISTER, funding_messages.listing)
+    on.subcommand(COMMAND, "funding", handler=handlers.dispatch)

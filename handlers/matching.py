@@ -104,7 +104,7 @@ def _submit(request: Request) -> Post | View:
             confirmed=confirmed,
         )
     if saved.offer is not None:
-        return offers.saved(saved.offer)
+        return offers.saved(saved.offer, saved.matches)
     if saved.newer is not None:
         state = replace(state, version=saved.newer.version)
     if saved.contacts:

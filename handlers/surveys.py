@@ -52,9 +52,10 @@ def ask_command(request: Request, text: str) -> None:
 def _submit_survey(request: Request) -> View:
     """Push the preview on top of the form, so that Back preserves the input."""
     draft = request.read(surveys.preview_survey, values=request.inputs)
-    return survey_modals.preview(
-        replace(SurveyModalState.read(request.view), **request.inputs), draft
-    )
+    state = replace(SurveyModalState.read(request.view), **request.inputs)
+    # The tidied choices are sure to fit into the modal's metadata.
+    choices = "\n".join(draft.survey.choices or ())
+    return survey_modals.preview(replace(state, choices=choices), draft)
 
 
 def _send(request: Request) -> Post:

@@ -40,7 +40,9 @@ from templates.whitepaper.documents.export import export, file_name, word_file
 # The date that the sample file represents.
 AS_OF = date(2021, 11, 15)
 _WEEK = timedelta(weeks=1)
-_DATE_KEYS = frozenset({"due", "done_on", "given_on", "moved_from"})
+_DATE_KEYS = frozenset(
+    {"due", "done_on", "given_on", "moved_from", "starts_on", "ends_on"}
+)
 _INSTANT_KEYS = frozenset({"opened_at", "closes_at", "ended_at", "said_at"})
 _INSTANT_FORMAT = "%Y-%m-%dT%H:%MZ"
 _LOCAL_KEY = "starts_local"

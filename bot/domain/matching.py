@@ -410,6 +410,17 @@ def find_pairs(
     return tuple(sorted((pair for pair in matches if pair), key=_rank))
 
 
+def find_counterparts(
+    own: Offer, candidates: Iterable[Offer], *, day: date, successors: ClusterSuccessors
+) -> tuple[Offer, ...]:
+    """Return the requests that match an offer, or the other way round, best first."""
+    others = [other for other in candidates if other.kind is not own.kind]
+    pairs = find_pairs([own, *others], day=day, successors=successors)
+    if own.kind is OfferKind.NEED:
+        return tuple(pair.offer for pair in pairs)
+    return tuple(pair.need for pair in pairs)
+
+
 def text_similarity(first: str, second: str) -> int:
     """Return the similarity of two texts, from 0 to 100.
 

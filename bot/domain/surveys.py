@@ -24,6 +24,7 @@ from bot.domain.common.records import (
     LongText,
     NestedRecords,
     ShortText,
+    TextList,
     Timestamp,
 )
 from bot.domain.common.references import RecordKind, label
@@ -32,12 +33,14 @@ from bot.domain.meetings.holidays import next_working_day
 
 TEXT_LIMIT = 300
 ANSWER_LIMIT = 1000
+# Slack shows up to ten radio buttons, and a chart has two short lines for each label.
+MAX_CHOICES = 10
+CHOICE_LIMIT = 50
 MAX_DURATION = timedelta(days=366)
 _DEFAULT_DURATION = timedelta(days=14)
 _REMINDER_LEAD = timedelta(days=2)
 # For a short survey, the reminder is sent only in the last third of the period.
 _REMINDER_DIVISOR = 3
-# Answers longer than this are listed individually instead of being charted.
 _SHORT_ANSWER = 60
 _UNTIL = re.compile(r"(.+?),? (?:until|by|bis|jusqu'au|hasta el) (.+)", re.IGNORECASE)
 # Option values used by the survey modals.
@@ -82,11 +85,13 @@ class Survey:
     """A survey of all clusters; ``nonce`` identifies the form that created it.
 
     If ``is_for_practices`` is set, the text is a theme and practices are the answers.
+    With ``choices``, each cluster selects one of them; otherwise it writes free text.
     """
 
     id: int = 0
     nonce: Annotated[str, KEY, JsonKey("id")]
     text: Annotated[str, ShortText(TEXT_LIMIT)]
+    choices: Annotated[tuple[str, ...] | None, TextList(CHOICE_LIMIT)] = None
     opened_at: Annotated[datetime, Timestamp()]
     closes_at: Annotated[datetime, Timestamp()]
     is_for_practices: Annotated[bool, Flag(), JsonKey("for_practices")] = False
@@ -132,7 +137,7 @@ class AnswerGroup:
 
     @property
     def is_short(self) -> bool:
-        """Whether the answer is short or common enough to be counted."""
+        """Whether the answer is short or common; only earlier releases ask."""
         return len(self.text) <= _SHORT_ANSWER or len(self.clusters) > 1
 
 
@@ -186,6 +191,17 @@ class SurveyView:
             for same in by_text.values()
         )
         return sorted(groups, key=lambda group: (not group.text, -len(group.clusters)))
+
+    @property
+    def choice_counts(self) -> list[AnswerGroup]:
+        """Every choice in the survey's order, followed by any other answers."""
+        by_text: dict[str, list[str]] = {text: [] for text in self.survey.choices or ()}
+        for answer in self.answers:
+            by_text.setdefault(answer.text, []).append(answer.cluster)
+        return [
+            AnswerGroup(text=text, clusters=tuple(clusters))
+            for text, clusters in by_text.items()
+        ]
 
     def percent(self, clusters: int) -> int:
         """Return a number of clusters as a percentage of the respondents."""
@@ -260,6 +276,23 @@ def read_closing_date(form: FormReader, today: date) -> date:
     if day > today + MAX_DURATION:
         form.add_error("until", "Please select a date within the next year.")
     return day
+
+
+def read_choices(form: FormReader, *, is_for_practices: bool) -> tuple[str, ...] | None:
+    """Read the choices, if any, recording any validation errors in ``form``."""
+    choices = form.lines("choices", max_lines=MAX_CHOICES, limit=CHOICE_LIMIT)
+    if choices and is_for_practices:
+        form.add_error("choices", "Please leave this blank when you ask for practices.")
+    elif len(choices) == 1:
+        form.add_error("choices", "Please enter at least two choices, one per line.")
+    return choices or None
+
+
+def read_answer(form: FormReader, survey: Survey) -> str:
+    """Read an answer's text, recording any validation errors in ``form``."""
+    if survey.choices:
+        return form.choice("text", survey.choices) or ""
+    return form.text("text", ANSWER_LIMIT) or ""
 
 
 def require_open(survey: Survey, now: datetime) -> None:

@@ -29,6 +29,7 @@ from bot.slack import shortcuts
 from handlers.overview import briefings as briefings_handlers
 from handlers.overview import conversation as conversation_handlers
 from handlers.overview import digests as digests_handlers
+from handlers.overview import funding_directory as directory_handlers
 from handlers.overview import help as help_handlers
 from handlers.overview import home as home_handlers
 from handlers.overview import practice_cards as practice_cards_handlers
@@ -227,6 +228,7 @@ FEATURE = Feature(
     listeners=(
         privacy_handlers.bind,
         status_handlers.bind,
+        directory_handlers.bind,
         practice_cards_handlers.bind,
         digests_handlers.bind,
         home_handlers.bind,

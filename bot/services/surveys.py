@@ -328,7 +328,7 @@ def answer(work: UserUnitOfWork, *, survey_id: int, values: FormValues) -> Surve
     form = FormReader(values)
     new = SurveyAnswer(
         cluster=cluster.key,
-        text=form.text("text", survey_rules.ANSWER_LIMIT) or "",
+        text=survey_rules.read_answer(form, survey),
         is_named=bool(form.choices("name", (survey_rules.NAMED,))),
         said_at=work.now,
         person_id=work.caller.person.id,
@@ -379,6 +379,8 @@ def _read_form(work: UserUnitOfWork, nonce: str, values: FormValues) -> Survey:
     form = FormReader(values)
     kind = form.choice("kind", (survey_rules.PRACTICES, survey_rules.QUESTION))
     text = form.line("text", survey_rules.TEXT_LIMIT, missing=_TEXT_REQUIRED) or ""
+    is_for_practices = kind == survey_rules.PRACTICES
+    choices = survey_rules.read_choices(form, is_for_practices=is_for_practices)
     day = survey_rules.read_closing_date(form, work.today)
     open_surveys = survey_rows.list_open(work.session, work.sig.id, work.now)
     if text.casefold() in {survey.text.casefold() for survey in open_surveys}:
@@ -387,9 +389,10 @@ def _read_form(work: UserUnitOfWork, nonce: str, values: FormValues) -> Survey:
     return Survey(
         nonce=nonce,
         text=text,
+        choices=choices,
         opened_at=work.now,
         closes_at=work.sig.end_of(day),
-        is_for_practices=kind == survey_rules.PRACTICES,
+        is_for_practices=is_for_practices,
         author_id=work.caller.person.id,
     )
 

@@ -182,9 +182,11 @@ def bind_details(
 
 
 def bind_plain(
-    on: Router, register: registers.RegisterSpec[Any]
+    on: Router,
+    register: registers.RegisterSpec[Any],
+    listing: Callable[[Any, int], Post] | None = None,
 ) -> RegisterHandlers[Any]:
-    """Bind a register whose views are derived entirely from its record fields."""
+    """Bind a register whose form, card and default list follow from its fields."""
     noun = register.rows.noun
 
     def form(
@@ -201,7 +203,7 @@ def bind_plain(
         )
         request.reply(sentence(f"{removed.name} has been removed."), instead=True)
 
-    listing = partial(register_views.generic_listing, noun)
+    listing = listing or partial(register_views.generic_listing, noun)
     card = partial(register_views.generic_card, noun)
     handlers = bind(on, register, listing=listing, card=card, form=form)
     bind_details(handlers, register, form)

@@ -32,7 +32,7 @@ _ZONE_CHANGED = (
     "The time zone has changed since you opened this page. Please check the times and "
     "save again."
 )
-_EMPTY = "Please enter an answer, or use the other button to skip this."
+_EMPTY = "Please give an answer, or use the other button to skip this."
 
 
 def page(deps: Deps, token: str, values: Mapping[str, str]) -> WebPage:

@@ -28,6 +28,7 @@ class CallRow(Table, OfGroup, Versioned, table=True):
 
     nonce: SystemText[str]
     text: UserText[str]
+    choices: UserText[list[str] | None] = json_field()
     opened_at: datetime
     closes_at: datetime
     is_for_practices: bool = False

@@ -23,9 +23,9 @@ _STEP_LIMIT = 200
 
 
 def listing(records: RecordList[NetworkCard], offset: int = 0) -> Post:
-    """Return one page of the network list, those due a contact first."""
+    """Return one page of the network list, those with the oldest contact first."""
     head = register_views.count_heading("network", records.cards, offset)
-    if due := sum(c.is_contact_due for c in records.cards):
+    if due := sum(c.is_overdue for c in records.cards):
         head += f"\n:hourglass: {due} not contacted for 90 days or more."
     rows = [(c.record.id, _line(c)) for c in records.cards]
     return register_views.listing(
@@ -44,7 +44,7 @@ def card(network_card: NetworkCard, prefix: str = "") -> Post:
         f"ID: {network.slug}",
     )
     parts = (
-        ("Contact", f"{_liaison(network_card)}, {_last_contact(network_card)}"),
+        ("Contact", ", ".join(_contact_facts(network_card))),
         ("Next step", mrkdwn(network.next_step or "")),
         (
             "Our member clusters",
@@ -97,13 +97,17 @@ def contact(
 
 def _line(card: NetworkCard) -> str:
     network = card.record
-    icon = ":hourglass: " if card.is_contact_due else ""
+    icon = ":hourglass: " if card.is_overdue else ""
     name = truncate(name_with_acronym(network), _NAME_LIMIT)
     relation = mrkdwn(Relation.said(network.relation))
-    facts = f"{relation}, {_liaison(card)}, {_last_contact(card)}"
+    facts = ", ".join([relation, *_contact_facts(card)])
     step = truncate(mrkdwn(network.next_step or ""), _STEP_LIMIT)
     next_step = f"\nNext step: {step}" if step and not card.is_ended else ""
     return f"{icon}*{name}* — {facts}{next_step}"
+
+
+def _contact_facts(card: NetworkCard) -> list[str]:
+    return [fact for fact in (_liaison(card), _last_contact(card)) if fact]
 
 
 def _liaison(card: NetworkCard) -> str:
@@ -111,7 +115,7 @@ def _liaison(card: NetworkCard) -> str:
         return f"<@{card.liaison}> is the contact person"
     if card.record.liaison_person_id:
         return "the contact person isn't on Slack"
-    return "no contact person yet"
+    return ""
 
 
 def _last_contact(card: NetworkCard) -> str:
@@ -119,7 +123,7 @@ def _last_contact(card: NetworkCard) -> str:
     if card.is_ended:
         return f"ended on {network.ended_on}"
     if network.last_contact_on is None:
-        return "no contact logged yet"
+        return ""
     days = (card.today - network.last_contact_on).days
     if days == 0:
         ago = "today"

@@ -27,7 +27,7 @@ from templates.common.expandable import ExpandableModal
 from templates.common.forms import RecordModalState
 from templates.common.messages import Confirm, Post, button, fallback_text, row
 from templates.common.text import mrkdwn, safe_url, truncate
-from templates.common.words import count
+from templates.common.words import count, long_date
 
 _CONFLICT = (
     ":warning: Someone else saved this {} while you were editing. Your changes below "
@@ -146,17 +146,27 @@ def _facts(record: Any, *kinds: type[Any]) -> Iterator[tuple[str, str]]:
             isinstance(field.kind, kinds) if kinds else field.attribute != "name"
         )
         if field.label.text and value and is_selected:
-            yield field.label.text, _fact(field.kind, str(value))
+            yield field.label.text, _fact(field.kind, value)
 
 
-def _fact(kind: Any, value: str) -> str:
+def _fact(kind: Any, value: Any) -> str:
+    if isinstance(kind, Day):
+        return long_date(value)
     if isinstance(kind, UrlField):
         return address(value) or mrkdwn(value)
-    return mrkdwn(COUNTRIES.get(value, value) if isinstance(kind, Country) else value)
+    if isinstance(kind, Country):
+        return mrkdwn(COUNTRIES.get(value, value))
+    return mrkdwn(str(value))
 
 
 def listing(
-    noun: str, head: str, rows: Sequence[tuple[int, str]], *, offset: int, may_add: bool
+    noun: str,
+    head: str,
+    rows: Sequence[tuple[int, str]],
+    *,
+    offset: int,
+    may_add: bool,
+    extra: ButtonElement | None = None,
 ) -> Post:
     """Return one page of a list; ``rows`` holds the id and line of every record."""
     page = pagination.ListPage(rows, offset)
@@ -167,6 +177,7 @@ def listing(
             for record_id, line in page.entries
         ],
         row(*page.buttons(f"{noun}s")),
+        extra,
         button(f"Add a {noun}", f"{noun}s_add") if may_add else None,
         text=fallback_text(head, *(line for _, line in page.entries)),
     )

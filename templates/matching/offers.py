@@ -22,6 +22,8 @@ from bot.domain.matching import (
 from bot.domain.practices import Practice
 from templates.common import forms, pagination
 from templates.common.button_values import ButtonValue
+from templates.common.buttons import INTENT_ACTIONS
+from templates.common.buttons import button as run_button
 from templates.common.expandable import ExpandableModal
 from templates.common.forms import ModalState, StateKey
 from templates.common.messages import (
@@ -35,7 +37,7 @@ from templates.common.messages import (
 )
 from templates.common.options import MAX_OPTIONS, option
 from templates.common.text import mrkdwn
-from templates.common.words import long_date
+from templates.common.words import count, long_date
 from templates.matching import messages as matching_messages
 
 OFFER_FORM = "offer_form"
@@ -276,8 +278,8 @@ def listing(
     return Post.of(notice, head, body, text=f"{notice} {head}".strip())
 
 
-def saved(offer: Offer) -> Post:
-    """Confirm that an offer or request has been saved."""
+def saved(offer: Offer, counterparts: Sequence[Offer] = ()) -> Post:
+    """Confirm that an offer or request has been saved, and show its best match."""
     consent_note = (
         "It may be listed in the white paper's annex."
         if offer.may_print
@@ -285,18 +287,34 @@ def saved(offer: Offer) -> Post:
     )
     text = (
         f"*Saved and open until {long_date(offer.until)}.* Members of the group can "
-        f"read it. {consent_note} Use `/sig match` to see matches."
+        f"read it. {consent_note}"
     )
     value = _value(offer.id, OfferListPosition())
     return Post.of(
         text,
         matching_messages.offer_text(offer),
+        _best_match(offer, counterparts),
         button("Edit", EDIT, value),
         button("Close", CLOSE, value),
         button(
             "View our list",
             SHOW[OfferFilter.OURS],
             OfferPageButton(filter=OfferFilter.OURS),
+        ),
+    )
+
+
+def _best_match(offer: Offer, counterparts: Sequence[Offer]) -> Block:
+    noun = "offer" if offer.kind is OfferKind.NEED else "request"
+    if not counterparts:
+        return section(f"No open {noun} matches it yet.")
+    head = f"*It matches {count(len(counterparts), noun)}.*"
+    if len(counterparts) > 1:
+        head += " This is the closest:"
+    return section(
+        f"{head}\n{matching_messages.offer_text(counterparts[0])}",
+        run_button(
+            "View matches", INTENT_ACTIONS[0], offer.sig_id, argument="/sig match"
         ),
     )
 

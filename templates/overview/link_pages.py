@@ -196,7 +196,8 @@ def survey(view: SurveyView) -> WebPage:
     buttons = {SEND: "Send", NOTHING: "Nothing this time"}
     if not view.survey.is_for_practices:
         before = {"text": view.own.text} if view.own else {}
-        inputs = [WebInput("text", "Your cluster's answer")]
+        choices = {choice: choice for choice in view.survey.choices or ()}
+        inputs = [WebInput("text", "Your cluster's answer", choices)]
         return WebPage(view.survey.text, [until], buttons, inputs, typed=before)
     inputs = [
         WebInput("title", "Title", rows=1),

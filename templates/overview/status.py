@@ -272,7 +272,9 @@ def _networks(status: GroupStatus) -> _Part:
         yield f"*Networks:* {status.networks}, all contacted in the last 90 days."
         return
     names = _names(network.name for network in status.due_for_contact)
-    overdue = f"{len(status.due_for_contact)} not contacted in the last 90 days"
+    overdue = (
+        f"{len(status.due_for_contact)} with no contact logged in the last 90 days"
+    )
     yield f"*Networks:* {status.networks}; {overdue}: {names}."
     yield f"{_ADVICE_PREFIX} Get in touch with one of them and log the contact."
     yield _button(status, "Show networks", "/sig networks")

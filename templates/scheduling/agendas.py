@@ -267,7 +267,7 @@ def _standing_item(item: StandingItem) -> tuple[str, list[str]]:
         return f"*{title}* — as circulated", []
     if item.kind is StandingItemKind.NETWORKS:
         total = count(len(item.networks), "network")
-        text = f"*{title}* — no contact with {total} for 90 days"
+        text = f"*{title}* — no contact logged with {total} for 90 days"
         return text, _first([_short(network.name) for network in item.networks])
     text = (
         count(len(item.actions), "action is", "actions are")

@@ -1,4 +1,4 @@
-"""Survey results as a spreadsheet and a bar chart."""
+"""Survey results as a spreadsheet and, for choices, a bar chart."""
 
 from collections.abc import Sequence
 
@@ -9,11 +9,10 @@ from templates.common import charts
 from templates.common.charts import ChartPanel, ChartSeries
 from templates.common.files import OutgoingFile, to_csv
 from templates.common.text import truncate
+from templates.common.typesetter import GlyphReplacer
 from templates.surveys.messages import NO_ANSWER_LABEL, response_count
 
 _COLUMNS = ("Answer", "Clusters", "Percent", "Cluster names")
-_LONGER_ANSWERS = "Longer answers"
-_MAX_BARS = 20
 _ALT_TEXT_LIMIT = 1000
 _TITLE_LIMIT = 60
 
@@ -30,6 +29,8 @@ def files(view: SurveyView) -> tuple[OutgoingFile, ...]:
         content=table(view),
         description="The answers as a table.",
     )
+    if not view.survey.choices:
+        return (table_file,)
     try:
         image = chart(view)
     except UnavailableError:  # no typesetter; the message has the same figures
@@ -44,9 +45,11 @@ def files(view: SurveyView) -> tuple[OutgoingFile, ...]:
 
 
 def table(view: SurveyView) -> bytes:
-    """Return the answers as CSV, with formulas escaped."""
+    """Return CSV with a row per choice, or else per cluster; formulas are escaped."""
+    if not view.survey.choices:
+        return _quotation_table(view)
     rows = []
-    for group in view.answer_groups:
+    for group in view.choice_counts:
         number = len(group.clusters)
         text = group.text or NO_ANSWER_LABEL
         names = "; ".join(view.names.get(key, key) for key in group.clusters)
@@ -55,23 +58,22 @@ def table(view: SurveyView) -> bytes:
 
 
 def chart(view: SurveyView) -> bytes:
-    """Return a PNG bar chart of each answer's share of the respondents.
+    """Return a PNG bar chart of how many clusters selected each choice.
 
     Raises:
         UnavailableError: The typesetter is not installed.
     """
-    shares = _shares(view)
-    percents = [view.percent(number) for _, number in shares]
+    counts = _counts(view)
     panel = ChartPanel(
-        title="Share of responding clusters",
-        series=[ChartSeries(label="percent", values=percents)],
-        of=100,
-        unit=" %",
+        # Unlike the chart's own title, this one wraps, so the question is never cut.
+        title=GlyphReplacer()(view.survey.text),
+        series=[ChartSeries(label="clusters", values=[number for _, number in counts])],
+        of=len(view.answers),
     )
     return charts.bar_charts(
-        view.survey.text,
-        response_count(view),
-        names=[name for name, _ in shares],
+        "Survey results",
+        f"{response_count(view)} The bars show the number of clusters.",
+        names=[name for name, _ in counts],
         panels=[panel],
         columns=1,
     )
@@ -79,16 +81,20 @@ def chart(view: SurveyView) -> bytes:
 
 def alt_text(view: SurveyView) -> str:
     """Return the chart's alt text, within Slack's limit of 1,000 characters."""
-    parts = [f"{view.percent(number)} % {name}" for name, number in _shares(view)]
+    parts = [f"{name}: {number}" for name, number in _counts(view)]
     return truncate(f"{response_count(view)} {'; '.join(parts)}.", _ALT_TEXT_LIMIT)
 
 
-def _shares(view: SurveyView) -> Sequence[tuple[str, int]]:
-    """Return the cluster count per answer, with long answers grouped together."""
-    short = [group for group in view.answer_groups if group.is_short]
-    shown = short[:_MAX_BARS]
-    others = short[_MAX_BARS:]
-    others += [group for group in view.answer_groups if not group.is_short]
-    shares = [(group.text or NO_ANSWER_LABEL, len(group.clusters)) for group in shown]
-    rest = sum(len(group.clusters) for group in others)
-    return [*shares, (_LONGER_ANSWERS, rest)] if others else shares
+def _counts(view: SurveyView) -> Sequence[tuple[str, int]]:
+    return [
+        (group.text or NO_ANSWER_LABEL, len(group.clusters))
+        for group in view.choice_counts
+    ]
+
+
+def _quotation_table(view: SurveyView) -> bytes:
+    rows = []
+    for answer in view.answers:
+        name = view.names.get(answer.cluster, answer.cluster)
+        rows.append([cell(name), cell(answer.text or NO_ANSWER_LABEL)])
+    return to_csv(("Cluster", "Answer"), *sorted(rows))

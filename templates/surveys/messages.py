@@ -4,7 +4,8 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from slack_sdk.models.blocks import Block, ButtonElement
 
-from bot.domain.surveys import AnswerGroup, SurveyView
+from bot.domain.common.text import normalise_line
+from bot.domain.surveys import Survey, SurveyView
 from templates.common import pagination
 from templates.common.button_values import ButtonValue
 from templates.common.messages import (
@@ -66,6 +67,8 @@ def question(view: SurveyView) -> Post:
             "The form is short. It asks for a title, what you do, where you do it "
             "and what the result was."
         )
+    elif view.survey.choices:
+        effort = "Select *Answer* to choose one."
     else:
         effort = "One sentence is enough."
     text = (
@@ -176,13 +179,16 @@ def response_count(view: SurveyView) -> str:
     return f"{len(view.answers)} of {count(view.cluster_count, 'cluster')} answered."
 
 
+def choice_lines(survey: Survey) -> list[str]:
+    """Return the escaped choices, to follow the quoted question."""
+    return [f">• {mrkdwn(choice)}" for choice in survey.choices or ()]
+
+
 def _quote(view: SurveyView) -> str:
     text = truncate(mrkdwn(view.survey.text), _QUESTION_LIMIT)
-    return (
-        f">Do you have a practice to share about {text}?"
-        if view.survey.is_for_practices
-        else f">{text}"
-    )
+    if view.survey.is_for_practices:
+        return f">Do you have a practice to share about {text}?"
+    return "\n".join([f">{text}", *choice_lines(view.survey)])
 
 
 def _nothing_button(view: SurveyView) -> ButtonElement:
@@ -208,17 +214,14 @@ def _own_answer(view: SurveyView) -> str:
 
 
 def _result_lines(view: SurveyView) -> list[str]:
-    """Return the result lines: short answers with percentages, long ones as a list."""
-    lines = [_line(view, group) for group in view.answer_groups if group.is_short]
-    long_lines = [
-        _line(view, group) for group in view.answer_groups if not group.is_short
-    ]
-    if lines and long_lines:
-        lines.append("*Longer answers*")
-    result = (
-        _practice_lines(view) if view.survey.is_for_practices else [*lines, *long_lines]
-    )
-    return pack_lines(result)[:_MAX_BLOCKS]
+    """Return the results: practices are listed, choices counted and texts quoted."""
+    if view.survey.is_for_practices:
+        lines = _practice_lines(view)
+    elif view.survey.choices and view.answers:
+        lines = _count_lines(view)
+    else:
+        lines = _quotation_lines(view)
+    return pack_lines(lines)[:_MAX_BLOCKS]
 
 
 def _practice_lines(view: SurveyView) -> Iterator[str]:
@@ -229,17 +232,30 @@ def _practice_lines(view: SurveyView) -> Iterator[str]:
     shared = {practice.cluster for practice in view.survey.practices}
     others = [answer.cluster for answer in view.answers if answer.cluster not in shared]
     if others:
-        yield f"_{NO_ANSWER_LABEL}:_ {', '.join(_respondents(view, others))}"
+        yield f"_{NO_ANSWER_LABEL}:_ {'; '.join(_respondents(view, others))}"
 
 
-def _line(view: SurveyView, group: AnswerGroup) -> str:
-    """Format an answer with its clusters and any respondents who agreed to be named."""
-    text = mrkdwn(" ".join(group.text.split()))
-    names = truncate(", ".join(_respondents(view, group.clusters)), _NAMES_LIMIT)
-    if not group.is_short:
-        return f"• {truncate(text, _ANSWER_LIMIT)} ({names})"
-    share = view.percent(len(group.clusters))
-    return f"*{share} %* {text or f'_{NO_ANSWER_LABEL}_'} ({names})"
+def _count_lines(view: SurveyView) -> Iterator[str]:
+    for group in view.choice_counts:
+        choice = mrkdwn(normalise_line(group.text)) or NO_ANSWER_LABEL
+        number = len(group.clusters)
+        line = f"*{choice}:* {count(number, 'cluster')}"
+        if number:
+            line += f" ({view.percent(number)} %)\n>{_names(view, group.clusters)}"
+        yield line
+
+
+def _quotation_lines(view: SurveyView) -> Iterator[str]:
+    """Yield each answer below its cluster; identical answers are quoted once."""
+    for group in view.answer_groups:
+        names = _names(view, group.clusters)
+        text = truncate(mrkdwn(normalise_line(group.text)), _ANSWER_LIMIT)
+        yield f"*{names}*\n>{text}" if text else f"_{NO_ANSWER_LABEL}:_ {names}"
+
+
+def _names(view: SurveyView, clusters: Iterable[str]) -> str:
+    """List clusters, with any respondents who agreed to be named."""
+    return truncate("; ".join(_respondents(view, clusters)), _NAMES_LIMIT)
 
 
 def _respondents(view: SurveyView, clusters: Iterable[str]) -> Iterator[str]:

@@ -38,6 +38,11 @@ _NOTE = (
     "answered. The channel will see the number of answers and, at the end, the "
     "results."
 )
+_CHOICES_HINT = (
+    f"One per line, up to {survey_rules.MAX_CHOICES}. Each cluster selects one, and "
+    "you get a chart. Leave this blank for answers in their own words."
+)
+_CHOICES_LIMIT = 1000
 _NAME_LIMIT = 150
 
 
@@ -45,8 +50,8 @@ _NAME_LIMIT = 150
 class SurveyModalState(ModalState):
     """State of a survey modal.
 
-    ``nonce`` makes a repeated submission idempotent. ``kind``, ``text`` and ``until``
-    carry the input through the read-only preview.
+    ``nonce`` makes a repeated submission idempotent. ``kind``, ``text``, ``choices``
+    and ``until`` carry the input through the read-only preview.
     """
 
     sig_id: Annotated[int, StateKey("g")] = 0
@@ -54,12 +59,18 @@ class SurveyModalState(ModalState):
     call_id: Annotated[int, StateKey("i")] = 0
     kind: Annotated[str, StateKey("k")] = ""
     text: Annotated[str, StateKey("t")] = ""
+    choices: Annotated[str, StateKey("o")] = ""
     until: Annotated[str, StateKey("d")] = ""
 
     @property
     def values(self) -> FormValues:
         """The input as form values."""
-        return {"kind": self.kind, "text": self.text, "until": self.until}
+        return {
+            "kind": self.kind,
+            "text": self.text,
+            "choices": self.choices,
+            "until": self.until,
+        }
 
 
 def new(state: SurveyModalState, defaults: SurveyDefaults) -> View:
@@ -74,6 +85,14 @@ def new(state: SurveyModalState, defaults: SurveyDefaults) -> View:
             limit=survey_rules.TEXT_LIMIT,
             placeholder=_EXAMPLE,
             required=True,
+        ),
+        forms.text(
+            "choices",
+            "Choices",
+            "",
+            limit=_CHOICES_LIMIT,
+            lines=True,
+            hint=_CHOICES_HINT,
         ),
         _until(defaults.until),
     )
@@ -94,7 +113,8 @@ def preview(state: SurveyModalState, draft: SurveyDraft) -> View:
     until = long_date(draft.last_day)
     head = f"Each of these people will be asked privately to answer by {until}:"
     prefix = "Practices about " if draft.survey.is_for_practices else ""
-    lines = [f">{prefix}{mrkdwn(draft.survey.text)}", head, *recipients]
+    choices = survey_messages.choice_lines(draft.survey)
+    lines = [f">{prefix}{mrkdwn(draft.survey.text)}", *choices, head, *recipients]
     names = ", ".join(mrkdwn(truncate(name, _NAME_LIMIT)) for name in unreachable)
     warning = f":warning: *I have no one to contact at:* {names}. See `/sig members`."
     blocks = pack_lines(lines), warning if unreachable else "", forms.note(_NOTE)
@@ -108,17 +128,7 @@ def answer(state: SurveyModalState, view: SurveyView) -> View:
     name_option = {NAMED: "Show my name next to the answer"}
     blocks = (
         f"*{mrkdwn(view.survey.text)}*",
-        forms.text(
-            "text",
-            "Your cluster's answer",
-            own.text if own else "",
-            limit=survey_rules.ANSWER_LIMIT,
-            lines=True,
-            hint=(
-                "Short answers are easier to compare. Leave this blank if you have "
-                "nothing to add."
-            ),
-        ),
+        _answer_input(view),
         forms.checkboxes(
             "name",
             "Your name",
@@ -143,6 +153,22 @@ def extend_deadline(state: SurveyModalState, view: SurveyView, today: date) -> V
     )
     blocks = survey_messages.subject(view), _until(day)
     return forms.modal(DEADLINE_FORM, state, blocks, title="Extend deadline")
+
+
+def _answer_input(view: SurveyView) -> Block:
+    label = "Your cluster's answer"
+    text = view.own.text if view.own else ""
+    if view.survey.choices:
+        labels = {choice: choice for choice in view.survey.choices}
+        return forms.radios("text", label, labels, text, required=True)
+    return forms.text(
+        "text",
+        label,
+        text,
+        limit=survey_rules.ANSWER_LIMIT,
+        lines=True,
+        hint="Leave this blank if you have nothing to add.",
+    )
 
 
 def _until(day: date) -> Block:

@@ -91,8 +91,8 @@ class EmailGroup:
         values = POLL_VALUES | days | {"title": "Monthly call"}
         return self.do(polls.open_poll, nonce=self.day(0), values=values)
 
-    def ask(self, text, kind="question"):
-        values = {"text": text, "until": self.day(8), "kind": kind}
+    def ask(self, text, kind="question", **more):
+        values = {"text": text, "until": self.day(8), "kind": kind} | more
         return self.do(surveys.send_survey, nonce=text, values=values).survey
 
 

@@ -57,6 +57,8 @@ SCHEME = {
     "id": "vouchers",
     "name": "Innovation vouchers",
     "country": "EE",
+    "description": "Advice from a university.",
+    "amount": "Up to €5,000",
     "eligible": "Companies with fewer than 250 people.",
     "starts_on": "2026-09-01",
     "ends_on": "2027-03-31",
@@ -187,6 +189,7 @@ CONSULTATION = {
 SURVEY = {
     "id": "call-1",
     "text": "What would help you most next year?",
+    "choices": ["Money", "Partners"],
     "opened_at": "2026-11-01T08:00Z",
     "closes_at": "2026-11-15T23:00Z",
     "for_practices": True,

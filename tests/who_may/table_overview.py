@@ -19,6 +19,7 @@ _INBOX = Filtered(
 RULES: Table = {
     "overview.reports.read": (requires(Permission.READ_STATUS),),
     "overview.status.read": (requires(Permission.READ_STATUS),),
+    "overview.funding_directory.read": (requires(Permission.READ_GROUP),),
     "group.form_drafts.find": (Case(_FORM_DRAFT, given(form="form:")),),
     "group.form_drafts.offered": (Case(_FORM_DRAFT, given(form="form:", view="V")),),
     "group.form_drafts.discard_offered": (Case(_FORM_DRAFT, given(keys=["form:"])),),

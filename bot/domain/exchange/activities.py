@@ -45,7 +45,7 @@ from bot.domain.meetings import holidays as holiday_rules
 from bot.domain.meetings.recurrence import Cadence, Series
 from bot.domain.recommendations import Recommendation
 from bot.domain.recommendations.rounds import REASON_LIMIT, Round, Stance
-from bot.domain.surveys import Survey, SurveyAnswer
+from bot.domain.surveys import MAX_CHOICES, Survey, SurveyAnswer
 
 ResponseT = TypeVar("ResponseT", "PositionRecord", "SurveyAnswerRecord")
 _REQUIRED_BY_CADENCE = {
@@ -313,7 +313,15 @@ def _validate_series(series: SeriesRecord, reader: ObjectReader) -> SeriesRecord
     return replace(series, reminder_minutes=reminders)
 
 
-require_date_order(SurveyRecord, "opened_at", "closes_at")
+@validate_record.register
+def _validate_survey(survey: SurveyRecord, reader: ObjectReader) -> SurveyRecord:
+    reader.check_order(survey, "opened_at", "closes_at")
+    choices = survey.choices or ()
+    if len(choices) > MAX_CHOICES or "" in choices:
+        reader.add_error(
+            "choices", f"Give up to {MAX_CHOICES} choices, none of them empty."
+        )
+    return survey
 
 
 @merge_record.register

@@ -34,6 +34,11 @@ class NetworkCard(RecordCard[Network]):
         """Whether the network is due a contact."""
         return needs_contact(self.record, self.today)
 
+    @property
+    def is_overdue(self) -> bool:
+        """Whether a contact has been logged, and the next one is due."""
+        return self.is_contact_due and self.record.last_contact_on is not None
+
 
 def read_contact(form: FormReader, network: Network, *, today: date) -> Network:
     """Return the network with a contact logged, keeping the latest contact date."""
@@ -60,11 +65,10 @@ def needs_contact(network: Network, today: date) -> bool:
 
 
 def sort_networks(networks: Collection[Network], today: date) -> tuple[Network, ...]:
-    """Sort networks by how overdue a contact is, ended ones last."""
+    """Sort networks: overdue, recently contacted, nothing logged, then ended."""
 
-    def urgency(network: Network) -> tuple[bool, bool, date, str]:
-        is_due = needs_contact(network, today)
-        since = (network.last_contact_on if is_due else None) or date.min
-        return is_ended(network, today), not is_due, since, network.name.casefold()
+    def urgency(network: Network) -> tuple[bool, date, str]:
+        since = network.last_contact_on or date.max
+        return is_ended(network, today), since, network.name.casefold()
 
     return tuple(sorted(networks, key=urgency))

@@ -10,6 +10,7 @@ from operator import attrgetter
 
 from bot.domain.common.permissions import Role
 from bot.domain.common.references import RecordKind
+from bot.domain.funding import sort_schemes
 from bot.domain.group.clusters import Cluster, FactSource, OrganisationStatus
 from bot.domain.matching import Offer, OfferKind
 from bot.domain.meetings import Decision, MeetingStatus
@@ -115,7 +116,7 @@ def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
         references=numbering.references(),
         former_clusters=former_clusters(snapshot, printed),
         offers=offers,
-        schemes=snapshot.schemes,
+        schemes=sort_schemes(snapshot.schemes, as_of),
         contributions=contributions(snapshot, clusters),
         credits=credit_entries(snapshot, clusters),
         contact=paper.contact or "",

@@ -19,6 +19,7 @@ from bot.domain.matching import (
     OfferState,
     check_offer_input,
     default_until,
+    find_counterparts,
 )
 from bot.domain.practices import Practice, Visibility
 from bot.domain.practices.models import DECIDED
@@ -46,12 +47,13 @@ class OfferSaveResult:
     """The result of submitting the form: the stored offer, or a reason to ask again.
 
     ``contacts`` are possible contact details; ``newer`` is what someone else has saved
-    since the form was opened.
+    since the form was opened. ``matches`` are the stored offer's counterparts.
     """
 
     offer: Offer | None = None
     contacts: tuple[str, ...] = ()
     newer: Offer | None = None
+    matches: tuple[Offer, ...] = ()
 
 
 @query(Permission.STATE_OFFER)
@@ -104,7 +106,7 @@ def create_offer(
         work.audit("stated", "offer", offer.id)
     if offer.person_id != person_id:
         raise NotAllowedError("This form belongs to someone else.")
-    return OfferSaveResult(offer=offer)
+    return _saved(work, offer)
 
 
 @query(Permission.STATE_OFFER)
@@ -135,14 +137,12 @@ def update_offer(
     after = values.apply_to(before)
     if before.version != version:
         is_same = after == before  # the same form, delivered twice
-        return (
-            OfferSaveResult(offer=before) if is_same else OfferSaveResult(newer=before)
-        )
+        return _saved(work, before) if is_same else OfferSaveResult(newer=before)
     if contacts := _unconfirmed_contacts(values, confirmed):
         return OfferSaveResult(contacts=contacts)
     if contact_of(work, before, successors) is None:
         after = replace(after, person_id=work.caller.person.id)
-    return OfferSaveResult(offer=_store(work, before, after, "changed"))
+    return _saved(work, _store(work, before, after, "changed"))
 
 
 @command(None)
@@ -292,6 +292,13 @@ def _unconfirmed_contacts(values: OfferInput, confirmed: str) -> tuple[str, ...]
     if fingerprint(values.text) == confirmed:
         return ()
     return contact_details(values.text)
+
+
+def _saved(work: UserUnitOfWork, offer: Offer) -> OfferSaveResult:
+    offers = matching_rows.offers(work.session, work.sig.id)
+    successors = matching_rows.cluster_successors(work.session, work.sig.id)
+    matches = find_counterparts(offer, offers, day=work.today, successors=successors)
+    return OfferSaveResult(offer=offer, matches=matches)
 
 
 def _store(work: UserUnitOfWork, before: Offer, after: Offer, verb: str) -> Offer:

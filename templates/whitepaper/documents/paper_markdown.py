@@ -55,6 +55,7 @@ from templates.common.text import (
     safe_url,
     yaml_string,
 )
+from templates.funding.facts import scheme_facts
 from templates.whitepaper.documents import figures, labels, layout, summaries, words
 from templates.whitepaper.documents.template_sources import (
     NO_CUSTOM_TEMPLATES,
@@ -220,6 +221,7 @@ def environment(custom: CustomTemplates = NO_CUSTOM_TEMPLATES) -> Environment:
         "picture": _picture,
         "cited": _citations,
         "country": wording.country,
+        "scheme_facts": scheme_facts,
         "dated": wording.partial_date,
         "count": wording.count,
         "series": wording.series,

@@ -306,3 +306,17 @@ def test_digest_setting_applies_to_email(group, clock, is_on, expected):
     subjects = [mail["Subject"] for mail in group.mails()]
 
     assert subjects.count("Your weekly digest") == expected
+
+
+def test_choice_is_selected_from_survey_link(subscribed):
+    survey = subscribed.ask("What next?", choices="R&D\nExport")
+    link = subscribed.link("call")
+
+    assert visit(link).text.count('type="radio"') == 2
+    for text in ("", "Other"):
+        assert visit(link, do="send", text=text).status == 422
+    visit(link, do="send", text="R&D")
+
+    (answer,) = subscribed.do(surveys.get_survey, survey_id=survey.id).answers
+    assert answer.text == "R&D"
+    assert 'value="R&amp;D" checked' in visit(link).source

@@ -85,6 +85,6 @@ def test_paper_lists_funding_schemes_in_last_annex_only_if_any():
     assert "funding schemes" not in without.markdown
     last = [line for line in paper.markdown.splitlines() if line[:3] == "## "][-1]
     assert last.endswith(": funding schemes {#sec-annex_schemes}")
-    (table,) = [table for table in Page(paper.html).tables if "Eligibility" in table[0]]
-    assert [row[0] for row in table[1:]] == ["a", "B | <b>x</b>"]
-    assert table[1][1] == "Estonia"
+    (table,) = [table for table in Page(paper.html).tables if "Amount" in table[0]]
+    assert table[1][0] == "B | <b>x</b>"
+    assert table[2][1] == "Applicants in Estonia"

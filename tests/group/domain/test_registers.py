@@ -127,7 +127,7 @@ def test_networks_sort_by_overdue_contact_with_ended_last():
 
     slugs = [record.slug for record in networks.sort_networks(records, TODAY)]
 
-    assert slugs == ["never", "older", "old", "also fresh", "fresh", "over"]
+    assert slugs == ["older", "old", "also fresh", "fresh", "never", "over"]
 
 
 def test_older_contact_keeps_latest_date():

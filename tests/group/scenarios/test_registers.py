@@ -275,7 +275,7 @@ def test_network_is_added_and_contact_logged(slack, convenor):
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "Saved. *ECHAlliance*"))
 
     listing = run_command(slack, member, "networks", "*1 network*")
-    assert "1 not contacted for 90 days or more." in listing.text
+    assert "not contacted" not in listing.text
     assert "We are a member, <@UMEMBER> is the contact person" in listing.text
     card = press_and_wait(slack, member, listing, "View", "*ECHAlliance*\n")
     assert "Edit" not in str(card.blocks)
@@ -288,7 +288,7 @@ def test_network_is_added_and_contact_logged(slack, convenor):
 
     listing = run_command(slack, chair, "networks", "Next step: Invite them in May")
     assert "days ago (2020-01-01)" in listing.text
-    assert ":hourglass:" in listing.text
+    assert ":hourglass: 1 not contacted for 90 days or more." in listing.text
     open_form(slack, chair, "networks edit echalliance")
     fill(slack, chair, {"kind": "project", "ended_on": "2021-01-01"})
     assert chair.submit().errors == {}
@@ -378,7 +378,9 @@ def test_funding_scheme_is_added_edited_concurrently_and_removed(slack, convenor
     slack.wait_until(lambda: messages_with(chair, CHANNEL, "Saved. *EIC"))
 
     listing = run_command(slack, editor, "funding", "*1 scheme*")
-    assert "Estonia, opens 2026-03-01, closes 2026-04-01" in listing.text
+    assert "Who can apply: SMEs (Estonia)\nDeadline: 1 April 2026" in listing.text
+    editor.press(listing, "Download directory")
+    slack.wait_until(lambda: any(message.files for message in editor.direct_messages()))
     card = press_and_wait(slack, editor, listing, "View", "*Who can apply:* SMEs")
     assert "<https://example.org>" in card.text
     open_with_button(slack, editor, card, "Edit")
@@ -395,6 +397,7 @@ def test_funding_scheme_is_added_edited_concurrently_and_removed(slack, convenor
     )
 
     press_and_wait(slack, editor, card, "Remove", "has been removed.")
+    press_and_wait(slack, editor, listing, "Download directory", "no funding schemes")
     run_command(slack, chair, "funding", "No schemes yet.")
     assert slack.complaints == []
 

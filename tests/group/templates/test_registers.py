@@ -146,9 +146,11 @@ def test_network_without_liaison_does_not_claim_contact():
     for post in (networks.listing(records), networks.card(card)):
         text = json.dumps(post.arguments(), ensure_ascii=False)
         assert "We keep in touch" not in text
-        assert "no contact person yet, no contact logged yet" in text
-    line = "*ScanBalt* — We want to keep in touch, no contact person yet, "
-    assert line in networks.listing(records).text
+        assert "contact" not in text.lower()
+        assert ":hourglass:" not in text
+    assert networks.listing(records).text.endswith(
+        "*ScanBalt* — We want to keep in touch"
+    )
 
 
 @pytest.mark.parametrize("name", sorted(VIEWS))

@@ -204,3 +204,20 @@ def test_new_button_in_list_opens_form(slack, people):
     member.press(messages_with(member, CHANNEL, "none yet")[0], "New")
 
     slack.wait_until(lambda: member.view is not None)
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "noun"),
+    [("need", "offer", "request"), ("offer", "need", "offer")],
+)
+def test_confirmation_says_whether_it_matches(slack, people, first, second, noun):
+    member, other, *_ = people
+    create_offer(slack, member, first, TEXT)
+    create_offer(slack, other, second, MATCHING_TEXT)
+
+    (alone,) = messages_with(member, CHANNEL, "Saved and open until")
+    (matched,) = messages_with(other, CHANNEL, "Saved and open until")
+    assert "matches it yet" in str(alone.blocks)
+    assert f"It matches 1 {noun}." in str(matched.blocks)
+    other.press(matched, "View matches")
+    slack.wait_until(lambda: messages_with(other, CHANNEL, "Matching offers and"))

@@ -57,10 +57,10 @@ def open_form(slack, chair, text=""):
     slack.wait_until(lambda: chair.view is not None)
 
 
-def send_survey(slack, chair, member, text=QUESTION, until="2026-12-04"):
+def send_survey(slack, chair, member, text=QUESTION, until="2026-12-04", **values):
     """Fill in the form, send the survey, and return its preview."""
     open_form(slack, chair)
-    chair.fill({"text": text, "until": until})
+    chair.fill({"text": text, "until": until} | values)
     assert chair.submit().errors == {}
     preview = str(chair.view["blocks"])
     assert chair.submit().errors == {}
@@ -105,7 +105,8 @@ def answer(slack, person, text, **values):
 
 def test_survey_runs_from_question_to_results(slack, convenor, clock, people):
     chair, member, other = people
-    preview = send_survey(slack, chair, member)
+    preview = send_survey(slack, chair, member, choices="Money for pilots\n\n R&D ")
+    assert "• R&amp;D" in preview
     assert "Cluster ee: <@UMEMBER>" in preview
     assert "Cluster pt: <@UOTHER>" in preview
     assert "no one to contact at:* Cluster fr" in preview
@@ -113,7 +114,7 @@ def test_survey_runs_from_question_to_results(slack, convenor, clock, people):
 
     answer(slack, member, "Money for pilots", name=["named"])
     wait_for_post(slack, member, "1 of 3 clusters answered")
-    answer(slack, other, "money for pilots.")
+    answer(slack, other, "Money for pilots")
     wait_for_post(slack, member, "2 of 3 clusters answered")
 
     clock.advance(days=40)
@@ -121,7 +122,8 @@ def test_survey_runs_from_question_to_results(slack, convenor, clock, people):
     slack.wait_until(lambda: files_of(member))
     (result,) = channel_posts(member, "Survey results")
     blocks = str(result.blocks)
-    assert "*100 %* Money for pilots (Cluster ee: <@UMEMBER>, Cluster pt)" in blocks
+    assert "*Money for pilots:* 2 clusters (100 %)" in blocks
+    assert ">Cluster ee: <@UMEMBER>; Cluster pt" in blocks
     assert "UOTHER" not in blocks
     wait_for_post(slack, member, "The survey is closed")
     assert len(channel_posts(member)) == 1

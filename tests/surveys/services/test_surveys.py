@@ -1,10 +1,12 @@
 """Surveys: who is asked and when, and whose answer counts."""
 
+import json
 from datetime import timedelta
 
 import pytest
 
 from bot.domain.common.errors import (
+    ImportRejectedError,
     InvalidInputError,
     InvalidTransitionError,
     NotAllowedError,
@@ -14,13 +16,14 @@ from bot.domain.common.permissions import Role
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.successions import SuccessionKind, SuccessionPlan
 from bot.domain.practices import ShortFormAnswers
-from bot.services import mergers, practices, surveys
+from bot.services import exchange, mergers, practices, surveys
 from bot.services.overview import home
 from bot.services.waiting import queries as waiting_queries
 from storage.common import outbox
 from storage.group import clusters
 
-from support.factories import make_content
+from support.exchange_files import load_corpus
+from support.factories import NOW, make_content
 from support.people import Group, reload
 
 FORM = {"text": "What would help you most?", "until": "2026-12-04"}
@@ -311,3 +314,47 @@ def test_digest_lists_survey_for_silent_representative(survey_group):
         0,
         1,
     )
+
+
+@pytest.mark.parametrize(
+    ("values", "message"),
+    [
+        ({"choices": "Yes, no"}, "at least two"),
+        ({"choices": "Yes\nYes"}, "at least two"),
+        ({"choices": "\n".join("abcdefghijk")}, "the limit is 10"),
+        ({"choices": "Yes\n" + "x" * 51}, "Line 2 has 51"),
+        ({"choices": "Yes\nNo", "kind": "practices"}, "leave this blank"),
+    ],
+)
+def test_invalid_choices_are_rejected(survey_group, values, message):
+    with pytest.raises(InvalidInputError) as caught:
+        survey_group.ask(**values)
+
+    assert message in caught.value.fields["choices"]
+
+
+def test_answer_must_be_a_choice_or_nothing(survey_group):
+    survey = survey_group.ask(choices="Yes\nNo")
+
+    with pytest.raises(InvalidInputError):
+        survey_group.answer(survey_group.one, survey, "Perhaps")
+    for text in ("No", ""):
+        assert survey_group.answer(survey_group.one, survey, text).own.text == text
+
+
+@pytest.mark.parametrize("choices", [["Yes", " "], list("abcdefghijk")])
+def test_import_rejects_choices_that_slack_cannot_show(sqlite_database, choices):
+    survey = {
+        "id": "s",
+        "text": "Why?",
+        "choices": choices,
+        "opened_at": "2026-11-01T08:00Z",
+        "closes_at": "2026-11-15T23:00Z",
+    }
+    data = json.dumps(load_corpus() | {"calls": [survey]}).encode()
+
+    with pytest.raises(ImportRejectedError) as caught:
+        exchange.import_file(sqlite_database, lambda: NOW, data)
+
+    (problem,) = caught.value.problems
+    assert "up to 10 choices" in problem

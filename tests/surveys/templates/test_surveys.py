@@ -14,7 +14,7 @@ from support.factories import NOW
 LONG = "We need somebody who knows the rules of procurement in our region, and time."
 
 
-def make_view(*texts, is_open=False, named=(), **changes):
+def make_view(*texts, is_open=False, named=(), choices=None, **changes):
     """Return a survey view with these answers and one silent cluster."""
     answers = tuple(
         SurveyAnswer(
@@ -28,7 +28,14 @@ def make_view(*texts, is_open=False, named=(), **changes):
     )
     return SurveyView(
         sig_id=1,
-        survey=Survey(id=7, nonce="n", text="What next?", opened_at=NOW, closes_at=NOW),
+        survey=Survey(
+            id=7,
+            nonce="n",
+            text="What next?",
+            choices=choices,
+            opened_at=NOW,
+            closes_at=NOW,
+        ),
         last_day=date(2026, 12, 4),
         is_open=is_open,
         answers=answers,
@@ -45,36 +52,65 @@ def text_of(post):
     )
 
 
-def test_equal_answers_are_counted_and_long_ones_listed():
+def test_free_text_is_quoted_by_cluster_and_not_charted():
     view = make_view("Money", "money.", LONG, "", named=(1,))
 
     text = text_of(survey_messages.result(view))
 
     assert "4 of 5 clusters answered." in text
-    assert "*50 %* Money (Cluster 0, Cluster 1: <@U1>)" in text
-    assert "*25 %* _Nothing this time_ (Cluster 3)" in text
-    assert f"• {LONG} (Cluster 2)" in text
+    assert "*Cluster 0; Cluster 1: <@U1>*\n>Money" in text
+    assert f"*Cluster 2*\n>{LONG}" in text
+    assert "_Nothing this time:_ Cluster 3" in text
+    assert "%" not in text
     assert "silent" not in text
+    assert [file.name for file in files.files(view)] == ["answers-7.csv"]
 
 
-def test_alt_text_states_chart_shares():
-    view = make_view("Money", "money.", LONG, "")
+def test_every_choice_is_counted_in_the_order_asked():
+    view = make_view("No", "", "No", "Yes", choices=("Yes", "Soon", "No"))
 
-    text = "50 % Money; 25 % Nothing this time; 25 % Longer answers."
-    assert files.alt_text(view) == f"4 of 5 clusters answered. {text}"
-
-
-def test_table_escapes_formulas():
-    table = files.table(make_view("=SUM(A1)")).decode("utf-8-sig")
-
-    assert table.splitlines()[1] == "'=SUM(A1),1,100,Cluster 0"
+    assert text_of(survey_messages.result(view)).endswith(
+        "*Yes:* 1 cluster (25 %)\n>Cluster 3\n"
+        "*Soon:* 0 clusters\n"
+        "*No:* 2 clusters (50 %)\n>Cluster 0; Cluster 2\n"
+        "*Nothing this time:* 1 cluster (25 %)\n>Cluster 1"
+    )
 
 
+def test_choices_without_answers_have_no_counts_or_files():
+    view = make_view(choices=("Yes", "No"))
+
+    assert "Yes" not in text_of(survey_messages.result(view))
+    assert files.files(view) == ()
+
+
+def test_alt_text_states_chart_counts():
+    view = make_view("Money", "Money", "", choices=("Money", "Time"))
+
+    text = "Money: 2; Time: 0; Nothing this time: 1."
+    assert files.alt_text(view) == f"3 of 4 clusters answered. {text}"
+
+
+@pytest.mark.parametrize(
+    ("choices", "row"),
+    [(None, "Cluster 0,'=SUM(A1)"), (("=SUM(A1)", "No"), "'=SUM(A1),1,100,Cluster 0")],
+)
+def test_table_escapes_formulas(choices, row):
+    table = files.table(make_view("=SUM(A1)", choices=choices)).decode("utf-8-sig")
+
+    assert table.splitlines()[1] == row
+
+
+@pytest.mark.parametrize("has_choices", [False, True])
 @pytest.mark.parametrize("hostile", ["<!channel>", "<@U9>", "*a* _b_ <https://a.org>"])
-def test_answers_are_escaped(hostile):
-    view = make_view(hostile)
+def test_answers_are_escaped(hostile, has_choices):
+    view = make_view(hostile, choices=(hostile, "No") if has_choices else None)
 
-    for render in (survey_messages.result, survey_messages.card):
+    for render in (
+        survey_messages.result,
+        survey_messages.card,
+        survey_messages.question,
+    ):
         assert hostile not in text_of(render(view))
 
 

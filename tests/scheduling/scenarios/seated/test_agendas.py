@@ -156,7 +156,7 @@ def test_agenda_starts_with_standing_items(slack, db, sig, meeting, command):
     for words in (
         "*Approval of the minutes of M-2*",
         "2 actions are open (1 overdue), 10 min\n• A-1 Send the figures",
-        "no contact with 1 network for 90 days, 5 min\n• ScanBalt",
+        "no contact logged with 1 network for 90 days, 5 min\n• ScanBalt",
     ):
         assert words in listing.text
     add_items(db, sig.id, meeting, "Minutes of last time", kind="minutes_approval")
