@@ -193,7 +193,7 @@ _COMMANDS = (
         "/whitepaper draft booklet",
         use_case=edition_service.load_snapshot,
         help=(
-            "create a booklet with one practice per page; also `position` (a short "
+            "create a booklet of practice fact sheets; also `position` (a short "
             "paper), `slides` or `slides P-7`"
         ),
         intents=(IntentSpec(Effect.CHANGES, "Create the booklet of practices"),),

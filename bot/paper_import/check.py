@@ -14,6 +14,7 @@ from bot.domain.common.diff import pair_paragraphs, similarity
 from bot.domain.common.merging import merge_order, merge_texts, moved_items
 from bot.domain.whitepaper import DRAFTING, Edition, Snapshot, Stamp, assemble
 from bot.domain.whitepaper.editions import editions_before
+from bot.domain.whitepaper.former_layout import without_layout_changes
 from bot.domain.whitepaper.models import SUMMARY
 from bot.domain.whitepaper.record_fields import FACTS, FieldKey, RecordKey
 from bot.domain.whitepaper.reimport import (
@@ -35,7 +36,9 @@ from bot.paper_import.outline import (
     PartKind,
     outline_of,
 )
+from bot.paper_import.overviews import without_unedited_overviews
 from bot.paper_import.paragraphs import MIN_SIMILARITY
+from bot.paper_import.records.facts import ORGANISATION
 from bot.paper_import.sections import without_prompt
 from bot.paper_import.structure import Versions
 from templates.whitepaper.documents.pages import read_front_matter
@@ -48,6 +51,7 @@ from templates.whitepaper.documents.template_sources import (
     NO_CUSTOM_TEMPLATES,
     CustomTemplates,
 )
+from templates.whitepaper.documents.words import ends_with_place
 
 __all__ = ["NO_CUSTOM_TEMPLATES", "CustomTemplates", "differences", "render"]
 _MAX_LABEL = 40  # letters
@@ -119,6 +123,7 @@ class _Check:
                 each.get(anchor, "") for each in (base, file, current, following)
             ]
             if markdown[1] != markdown[-1]:
+                markdown = without_layout_changes(without_unedited_overviews(markdown))
                 yield from self._compare(anchor, *_lines_of(markdown))
         for part in self.versions.file.parts:
             is_copy = (
@@ -415,6 +420,7 @@ def _without_listed(
             finding.before in recounted
             or (finding.before and finding.after in recounted)
             or _is_restyled(finding, fields)
+            or _is_place_implied(finding, fields)
             or _is_relabelled(finding, saved)
         ):
             yield replace(finding, finding=Finding.KNOCK_ON)
@@ -496,6 +502,21 @@ def _is_relabelled(finding: GeneratedEdit, saved: Mapping[str, set[str]]) -> boo
     is_bare_label = finding.after and finding.before.startswith(f"{finding.after} ")
     text = finding.before if is_bare_label else finding.after
     return all(is_saved(_letters(line)) for line in text.split("\n"))
+
+
+def _is_place_implied(finding: GeneratedEdit, fields: Sequence[BodyEdit]) -> bool:
+    """Whether the key facts differ only in a place that the organisation names."""
+    differing = set(finding.before.split(" · ")) ^ set(finding.after.split(" · "))
+    record = RecordKey.parse(finding.anchor)
+    if record is None or len(differing) != 1:
+        return False
+    (place,) = differing
+    key = str(FieldKey(record, ORGANISATION))
+    return any(
+        ends_with_place(edit.base, place) != ends_with_place(edit.result, place)
+        for edit in fields
+        if edit.key == key
+    )
 
 
 def _is_among(text: str, lines: set[str]) -> bool:

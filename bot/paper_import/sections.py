@@ -14,6 +14,7 @@ from bot.domain.whitepaper.reimport import BodyEdit, MergeOutcome
 from bot.paper_import.footnotes import footnotes_where_cited, without_orphaned_notes
 from bot.paper_import.moves import SectionVersions, merge_sections
 from bot.paper_import.outline import Block, Part, markdown_blocks
+from bot.paper_import.overviews import is_overview
 
 _ITALIC = re.compile(r"\*[^\s*].*\*", re.DOTALL)
 _EMPHASIS = re.compile(r"(?<![\\*])\*(?!\*)")
@@ -83,6 +84,10 @@ def divide(
 
     A paragraph that was added right below the ``purpose`` belongs to that.
     """
+    if any(map(_is_overview, old)) and any(map(_is_overview, new)):
+        # However much was cut from it, it must not become text that outlasts consent.
+        old = [block for block in old if not _is_overview(block)]
+        new = [block for block in new if not _is_overview(block)]
     if any(block.region for block in new):
         old = [block for block in old if not block.region]
     prompts = [block.text for block in old if block.is_prompt]
@@ -124,6 +129,10 @@ def _originals(
         at = span.end
         new_at = span.new_end
     yield from zip(map(id, new[new_at:]), old[at:], strict=False)
+
+
+def _is_overview(block: Block) -> bool:
+    return not block.region and is_overview(block.text)
 
 
 def _is_picture(block: Block) -> bool:

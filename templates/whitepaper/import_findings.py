@@ -63,6 +63,13 @@ _LINES = {
     "Purpose.": _SETTINGS,
     f"{PICTURE}: Map": _PRACTICES,
 }
+_TABLES = {
+    f"sec-{SUMMARY}": "These numbers are counted from the group's records.",
+    "sec-practices": (
+        "This table repeats each practice's title, country and result. To change one, "
+        "edit the practice itself, further down."
+    ),
+}
 _FIELD_REASONS = {
     "Evidence:": "This line lists the practices that are selected as evidence.",
     "Addressed to:": "I can only read the addressees that the form offers.",
@@ -93,6 +100,9 @@ def _in_section(edit: GeneratedEdit) -> Advice:
         return Advice(f"{reason}.", _OUTLINE._replace(needs_leader=False))
     if edit.title and edit.before.split("\n")[0] == edit.title:
         return _heading(edit)
+    is_row = _FACTS_SEPARATOR in (edit.before or edit.after)
+    if is_row and edit.anchor in _TABLES:
+        return Advice(_TABLES[edit.anchor])
     return _automatic(edit)
 
 

@@ -1,19 +1,31 @@
-"""Write the demo's paper to docs/sample-paper.md: `make picture`."""
+"""Write the demo's paper and pictures of its pages to docs/: `make picture`."""
 
 import contextlib
 import re
 import tempfile
+from dataclasses import replace
 from datetime import UTC, datetime
 from pathlib import Path
 
+import pypdfium2
+from PIL import Image
+
 from bot.cli import demo_group
+from bot.cli.common import open_group
+from bot.domain.whitepaper import PUBLISHED
+from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
+from bot.services.whitepaper.editions import snapshot_for_operator
 from storage import migrate
 from storage.common.database import open_database
+from templates.whitepaper.documents import publications
+from templates.whitepaper.documents.drafts import PaperDraft, build_draft
+from templates.whitepaper.documents.figures import render_for_readers
 
 from support.paths import ROOT
 
 PAPER = ROOT / "docs" / "sample-paper.md"
 NOW = datetime(2026, 11, 16, 9, tzinfo=UTC)
+GAP = 12
 TEAM = "TSAMPLE"
 IMAGE_PREFIX = "sample-paper-"
 NOTICE = (
@@ -26,16 +38,18 @@ ANCHOR = re.compile(r"(?:\[\])?\{#([\w-]+)\}")
 IMAGE = re.compile(r"(?<=\]\()[\w-]+\.png")
 
 
-def write_draft(folder: Path) -> str:
-    """Write the demo's first draft to a folder, and return its Markdown."""
+def build_edition(folder: Path) -> PaperDraft:
+    """Return the demo's paper as it would be published."""
     url = f"sqlite:///{folder / 'convenor.db'}"
     migrate.upgrade(url)
     with contextlib.closing(open_database(url)) as database:
         demo_group.seed(database, lambda: NOW, team_id=TEAM)
-        page = demo_group.write_paper(
-            database, lambda: NOW, team_id=TEAM, folder=folder
-        )
-    return page.with_suffix(".md").read_text("utf-8")
+    with open_group(url, None) as (database, group):
+        snapshot = snapshot_for_operator(database, group.id)
+    paper = replace(snapshot.paper, status=PUBLISHED, version="1.0")
+    return build_draft(
+        replace(snapshot, paper=paper), as_of=NOW.date(), draw=render_for_readers
+    )
 
 
 def for_github(draft: str) -> str:
@@ -46,15 +60,28 @@ def for_github(draft: str) -> str:
     return NOTICE + text
 
 
+def draw_pages(edition, kind, indexes, name: str) -> None:
+    """Render pages of a publication side by side."""
+    (data,) = publications.files(edition, kind, [], forms=[ExportFormat.PDF]).values()
+    with pypdfium2.PdfDocument(data) as pdf:
+        pages = [pdf[index].render().to_pil() for index in indexes]
+    width, height = pages[0].size
+    size = (len(pages) * (width + GAP) + GAP, height + 2 * GAP)
+    image = Image.new("RGB", size, "lightgrey")
+    for column, page in enumerate(pages):
+        image.paste(page, (GAP + column * (width + GAP), GAP))
+    image.save(PAPER.with_name(name), optimize=True)
+
+
 def main() -> None:
     with tempfile.TemporaryDirectory() as name:
-        folder = Path(name)
-        draft = write_draft(folder)
-        PAPER.write_text(for_github(draft), "utf-8")
-        for image in IMAGE.findall(draft):
-            PAPER.with_name(IMAGE_PREFIX + image).write_bytes(
-                (folder / image).read_bytes()
-            )
+        edition = build_edition(Path(name))
+    PAPER.write_text(for_github(edition.markdown), "utf-8")
+    for image in edition.pictures:
+        PAPER.with_name(IMAGE_PREFIX + image.name).write_bytes(image.content)
+    # The cover, the summary and a page of practices.
+    draw_pages(edition, PublicationKind.REPORT, (0, 2, 8), "paper.png")
+    draw_pages(edition, PublicationKind.BOOKLET, (2, 3), "fact-sheets.png")
 
 
 if __name__ == "__main__":

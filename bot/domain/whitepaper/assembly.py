@@ -43,7 +43,6 @@ from bot.domain.whitepaper.document import (
 )
 from bot.domain.whitepaper.live_text import known_checksums
 from bot.domain.whitepaper.models import Section, SectionMode, Snapshot
-from bot.domain.whitepaper.numbering import Numbering as RecordNumbering
 from bot.domain.whitepaper.prose import is_answer
 from bot.domain.whitepaper.selection import (
     as_printed,
@@ -136,9 +135,11 @@ def _in_reading_order(document: Document, snapshot: Snapshot) -> Document:
     boxes = tuple(box for group in document.themes for box in group.boxes)
     refs = document.refs
     order = tuple(ref for ref in snapshot.paper.order if ref in refs)
-    document = replace(document, order=order)
+    known = {practice.ref for practice in snapshot.practices}
+    known |= {item.ref for item in snapshot.recommendations}
+    document = replace(document, order=order, unprinted=frozenset(known - refs))
     if snapshot.paper.is_published:
-        return _numbered_consecutively(document, snapshot)
+        return document.numbered_consecutively()
     if has_kind(order, RecordKind.PRACTICE):
         return replace(document, register=boxes)
     return document
@@ -153,15 +154,6 @@ def _with_gaps(document: Document, snapshot: Snapshot) -> Document:
 
 def _left_out(snapshot: Snapshot) -> list[Recommendation]:
     return [item for item in snapshot.adopted if item.ref in snapshot.paper.left_out]
-
-
-def _numbered_consecutively(document: Document, snapshot: Snapshot) -> Document:
-    boxes = tuple(box for group in document.themes for box in group.boxes)
-    refs = [box.ref for box in boxes] + [item.ref for item in document.recommendations]
-    known = {practice.ref for practice in snapshot.practices}
-    known |= {item.ref for item in snapshot.recommendations}
-    numbering = RecordNumbering(tuple(refs), omitted=frozenset(known.difference(refs)))
-    return replace(document, register=boxes, numbering=numbering)
 
 
 def _as_of(snapshot: Snapshot, as_of: date) -> Snapshot:

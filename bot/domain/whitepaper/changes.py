@@ -11,6 +11,7 @@ from enum import StrEnum
 from html import unescape
 
 from bot.domain.common.text import shorten
+from bot.domain.whitepaper.former_layout import without_layout_changes
 from bot.domain.whitepaper.markers import FRONT_MATTER, Region, short_sha, split_regions
 from bot.domain.whitepaper.models import THEME_PREFIX, Snapshot
 from bot.domain.whitepaper.numbering import with_group_numbers
@@ -169,7 +170,7 @@ def compare_editions(
         old_text, new_text = (
             by_id[part.id].text if part.id in by_id else "" for by_id in (before, after)
         )
-        if part.id not in _STAMPED and _comparable(old_text) != _comparable(new_text):
+        if part.id not in _STAMPED and _differ(old_text, new_text):
             changes.append(PartChange(part=part, before=old_text, after=new_text))
     return EditionDiff(
         old=names[0],
@@ -198,6 +199,11 @@ def _is_reordered(
         if old != new:
             return True
     return False
+
+
+def _differ(old: str, new: str) -> bool:
+    old, new = without_layout_changes([old, new])
+    return _comparable(old) != _comparable(new)
 
 
 def _comparable(text: str) -> str:

@@ -5,9 +5,10 @@ templates see these classes' attributes, so their names are fixed.
 """
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime
 from enum import StrEnum
+from typing import Self
 
 from bot.domain.common.records import LabelledEnum
 from bot.domain.common.references import RecordKind, label
@@ -351,6 +352,7 @@ class Document:
     ``automatic_text`` holds the checksums of the automatic summaries. ``numbering`` is
     empty unless the paper is published. ``order`` is the stored order of the printed
     records, which need not list them all. ``whats_new`` is None in a first edition.
+    ``unprinted`` are the references of the group's other records.
     """
 
     title: str
@@ -389,6 +391,14 @@ class Document:
     order: tuple[str, ...] = ()
     whats_new: WhatsNew | None = None
     summary_edits: SummaryEdits = field(default_factory=SummaryEdits)
+    unprinted: frozenset[str] = frozenset()
+
+    def numbered_consecutively(self) -> Self:
+        """Return the paper with the numbers that readers outside the group see."""
+        boxes = tuple(box for group in self.themes for box in group.boxes)
+        refs = [box.ref for box in boxes] + [item.ref for item in self.recommendations]
+        numbering = Numbering(tuple(refs), omitted=self.unprinted)
+        return replace(self, register=boxes, numbering=numbering)
 
     @property
     def previous_version(self) -> str:

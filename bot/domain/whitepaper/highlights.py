@@ -81,6 +81,13 @@ def top_results(
     return [*islice(readable, limit)]
 
 
+def short_result(box: CaseBox) -> str:
+    """Return a practice's results if they are short, or else a quotable sentence."""
+    text = " ".join(readable_text(box.content, "evidence").split())
+    is_plain = " | " not in text and not _FOOTNOTE_MARK.search(text)
+    return text if is_plain and len(text) <= MAX_QUOTE_LENGTH else _quote(box)
+
+
 def _quote(box: CaseBox) -> str:
     """Return a practice's results if they are quotable and contain a figure.
 

@@ -200,11 +200,20 @@ def _split_off_key_facts(
                 typed[name] = (item, edited[0] if edited else "")
         for item in () if printed else edited:
             if country_names.is_country(item.rpartition(",")[2].strip()):
-                typed[PLACE] = (typed.get(PLACE, ("", ""))[0], item)
+                typed[PLACE] = (
+                    typed.get(PLACE, (_implied_place(old, places), ""))[0],
+                    item,
+                )
             elif item == new[0]:
                 typed[ORGANISATION] = (typed.get(ORGANISATION, ("", ""))[0], item)
     rest = [line for index, line in enumerate(after) if index != at]
     return Passage([before[0], *before[2:]], rest)
+
+
+def _implied_place(items: Sequence[str], places: Collection[str]) -> str:
+    """Return the place that was not printed, because the organisation names it."""
+    named = (p for p in places if any(words.ends_with_place(i, p) for i in items))
+    return max(named, key=len, default="") if set(items).isdisjoint(places) else ""
 
 
 def _fact_name(

@@ -9,6 +9,8 @@ from xml.etree import ElementTree as ET
 
 RESULT = "result"
 DETAILS = "details"
+NUMBERS = "numbers"
+FACTS = "facts"
 # Older booklets call the result "Evidence."; a recommendation lists its "Evidence:".
 _RESULT_LABEL = re.compile(r"(?:Results(?: \(.*\))?|Evidence)\.")
 _DETAIL_LABEL = re.compile(
@@ -16,7 +18,7 @@ _DETAIL_LABEL = re.compile(
     r"|(?:Offers|Seeks|Offers and seeks) expertise|Offers and requests"
     r"|Disclosure of interest|Original title(?: \(.*\))?|Related recommendations?"
     r"|Networks|References|Cluster|Contributed by|Contact|Further information"
-    r"|Evidence|Endorsed by|Adopted by decision)[.:]"
+    r"|Evidence|Endorsed by|Adopted by decision|Readiness for transfer)[.:]"
 )
 
 
@@ -25,7 +27,12 @@ def group_parts(box: ET.Element) -> None:
     children = list(box)
     del box[:]
     parent = box
-    for child in children:
+    for at, child in enumerate(children):
+        if child.get("id") == f"{FACTS}-{box.get('aria-labelledby')}":
+            del child.attrib["id"]
+            # The rest of a fact sheet is printed beside its text.
+            ET.SubElement(box, "div", {"class": FACTS}).extend(children[at:])
+            return
         # A paragraph without a label continues the field before it.
         if label := _label(child):
             kind = _kind(label)

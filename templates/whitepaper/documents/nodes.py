@@ -7,7 +7,7 @@ from itertools import groupby
 from typing import Any
 
 from bot.domain.common.html_tree import HtmlElement
-from templates.whitepaper.documents.box_parts import DETAILS, RESULT
+from templates.whitepaper.documents.box_parts import DETAILS, FACTS, NUMBERS, RESULT
 from templates.whitepaper.documents.pages import parse_html
 
 # A node is a string, or a list whose first item is its type. ``paper.typ`` reads the
@@ -205,7 +205,7 @@ class NodeBuilder:
 
     def frame(self, element: HtmlElement) -> list[Node]:
         """Return a div's content; for the footnote list, only the uncited notes."""
-        if element.kind in {RESULT, DETAILS}:
+        if element.kind in {RESULT, DETAILS, FACTS, NUMBERS}:
             return [["box", element.kind, self.blocks(element)]]
         if element.kind != "footnote":
             return self.blocks(element)

@@ -25,10 +25,12 @@ from bot.domain.whitepaper.markers import FRONT_MATTER
 from templates.common.typesetter import Replacement
 from templates.common.words import long_date
 from templates.practices.image_files import data_url
+from templates.whitepaper.documents.amounts import keep_amounts_together
 
 _LANGUAGE = re.compile(r"[A-Za-z]{2,3}(?:-[A-Za-z0-9]{2,8})*", re.ASCII)
 ENGLISH = "en"
 ACCENT = colours.DEFAULT
+DESIGN = "2"
 UNTITLED = "White paper"
 
 
@@ -44,7 +46,8 @@ class ExportedFile:
 class FrontMatter:
     """The paper's front matter; missing values are empty.
 
-    Editions of earlier releases have no ``accent``, and keep the look that they had.
+    Editions of earlier releases lack ``design``, or ``accent`` too, and keep the look
+    that they had.
     """
 
     title: str = ""
@@ -57,6 +60,7 @@ class FrontMatter:
     snapshot: str = ""
     layout: str = ""
     accent: str = ""
+    design: str = ""
 
     @property
     def footer(self) -> str:
@@ -199,7 +203,7 @@ def render_page(
         title=escape(normalise_line(title)),
         language=language_tag(language),
         facts=_meta_tags(content.front_matter),
-        style=_style(content.front_matter.accent),
+        style=_style(content.front_matter),
         layout=f' class="{escape(layout)}"' if layout else "",
         header=content.header,
         contents=_CONTENTS.format(content.contents) if content.contents else "",
@@ -207,11 +211,13 @@ def render_page(
     )
 
 
-def _style(accent: str) -> str:
+def _style(front_matter: FrontMatter) -> str:
     style = _file("paper.css")
-    if accent:
+    if accent := front_matter.accent:
         style += _file("paper_design.css")
         style += f":root {{ --accent: #{accent}; --tint: #{colours.tint(accent)}; }}"
+    if front_matter.design:
+        style += _file("paper_facts.css")
     return style.strip()
 
 
@@ -233,10 +239,18 @@ def _content(markdown: str, pictures: tuple[Picture, ...]) -> PageContent:
     is_report = front_matter.layout == PublicationKind.REPORT
     names = {picture.name for picture in pictures}
     page = sanitised_html.render(
-        text, names, hides_prompts=is_report, groups_parts=bool(front_matter.accent)
+        text,
+        names,
+        hides_prompts=is_report,
+        groups_parts=bool(front_matter.accent),
+        marks_numbers=bool(front_matter.design),
     )
     header, main = _split_title_page(page.html, pictures)
     _, editable = _split_title_page(page.editable, pictures)
+    if front_matter.design:
+        main = keep_amounts_together(main)
+        if not is_report:  # or an import would bring these spaces into the records
+            editable = keep_amounts_together(editable)
     depth = _depth(
         front_matter.layout, [heading.level for heading in page.headings], len(text)
     )

@@ -3,6 +3,8 @@
 #let paper = json("paper.json")
 #let is-short = paper.layout == "position"
 #let is-booklet = paper.layout == "booklet"
+// Published editions keep the look that they had.
+#let is-first-design = paper.design == ""
 
 #let ink = rgb("#1b1f27")
 #let quiet = rgb("#4d5767")
@@ -60,10 +62,29 @@
   width: 100%, fill: tint, stroke: (left: 3pt + accent), inset: (x: 12pt, y: 11pt),
 )
 
-// The facts that close a box, run together in small type.
+#let without-stop(node) = if type(node) == str { node.trim(regex("[.:]")) } else { node }
+
+#let has-label(node) = node.at(0) == "par" and node.at(1).at(0).at(0) == "strong"
+
+// A fact with its label in a column of its own; a grid would take longer to lay out.
+#let labelled(node, walk, indent) = {
+  if not has-label(node) { return pad(left: indent, walk((node,))) }
+  let (label, ..words) = node.at(1)
+  par(hanging-indent: indent, {
+    // The space after the label fills the rest of the indent.
+    box(width: indent - 0.26em, strong(walk(label.at(1).map(without-stop))))
+    walk(words)
+  })
+}
+
+// The facts that close a box, in small type.
 #let details(nodes, walk) = block(above: 1.1em, breakable: not fits(nodes, 1500), {
   set text(size: 8pt, fill: quiet)
-  if nodes.all(node => node.at(0) == "par") {
+  if not is-first-design {
+    set par(leading: 0.55em, spacing: 0.7em)
+    let are-short = nodes.filter(has-label).all(node => fits(node.at(1).at(0), 28))
+    for node in nodes { labelled(node, walk, if are-short { 21mm } else { 40mm }) }
+  } else if nodes.all(node => node.at(0) == "par") {
     let separator = text(fill: accent)[~~|~ ]
     par(nodes.map(node => walk(node.at(1))).join(separator))
   } else { walk(nodes) }
@@ -96,8 +117,75 @@
   box-text(nodes.slice(if has-facts { 2 } else { 1 }), walk)
 })
 
+// Whether a text is short and has few lines, so that it can stay on one page.
+#let is-compact(nodes) = {
+  let lines = json.encode(nodes, pretty: false).matches(regex("\\[\"(par|break)\""))
+  fits(nodes, 2100) and lines.len() < 20 and nodes.all(node => node.at(0) != "table")
+}
+
+// A closed frame, so that a practice of a few lines looks as finished as a long one.
+#let card(nodes, walk) = block(
+  width: 100%, above: 14pt, below: 14pt, inset: (x: 12pt, y: 12pt),
+  stroke: 0.6pt + line-colour, breakable: not is-compact(nodes),
+  {
+    let head = if nodes.len() > 1 and nodes.at(1).at(0) == "par" { 2 } else { 1 }
+    show heading: set text(size: 11.5pt, fill: ink)
+    set text(size: 9pt)
+    set par(spacing: 1.15em)
+    block(sticky: true, breakable: false, width: 100%, {
+      walk(nodes.slice(0, 1))
+      text(size: 8.3pt, fill: accent, walk(nodes.slice(1, head)))
+    })
+    box-text(nodes.slice(head), walk)
+  },
+)
+
+#let fact-sheet(nodes, walk) = {
+  show heading: set text(size: 14.5pt)
+  show heading: set block(below: 11pt, inset: (bottom: 8pt))
+  set par(spacing: 1.15em)
+  let sheet = {
+    walk(nodes.slice(0, 1))
+    grid(
+      columns: (1fr, 42mm), column-gutter: 7mm,
+      [#walk(nodes.slice(1, -1))], walk(nodes.slice(-1)),
+    )
+  }
+  context {
+    let is-tall = measure(sheet, width: 210mm - 2 * margin).height > 245mm
+    block(width: 100%, above: 28pt, breakable: is-tall, sheet)
+  }
+}
+
+#let key-facts(nodes, walk) = {
+  set text(size: 8pt)
+  set par(leading: 0.5em, spacing: 1.1em)
+  show strong: set text(fill: accent)
+  walk(nodes)
+}
+
+#let key-numbers(node, walk) = {
+  let (.., numbers, captions) = node
+  block(breakable: false, above: 14pt, below: 12pt, grid(
+    columns: (1fr,) * numbers.len(), column-gutter: 6pt,
+    fill: tint, inset: (x: 4pt, y: 10pt), align: center,
+    ..numbers.zip(captions).map(((number, caption)) => {
+      text(size: 22pt, weight: 600, fill: accent, walk(number))
+      linebreak()
+      text(size: 8.5pt, walk(caption))
+    }),
+  ))
+}
+
 #let boxed(kind, nodes, walk) = {
   if kind == "details" { details(nodes, walk) }
+  else if kind == "numbers" { key-numbers(nodes.first(), walk) }
+  else if kind == "facts" { key-facts(nodes, walk) }
+  else if kind == "result" and is-booklet {
+    set text(size: if fits(nodes, 240) { 13pt } else { 11pt }, fill: accent)
+    set par(leading: 0.6em)
+    highlight(walk(nodes))
+  }
   else if kind == "result" {
     show strong: set text(fill: accent)
     highlight(breakable: not fits(nodes, 900), walk(nodes))
@@ -108,12 +196,9 @@
       above: 12pt, below: 12pt, breakable: not fits(nodes, 2200), box-text(nodes, walk),
     )
   }
-  else if is-booklet {
-    set text(size: 10.5pt)
-    walk(nodes)
-    pagebreak(weak: true)
-  }
-  else { case-study(nodes, walk) }
+  else if is-booklet { fact-sheet(nodes, walk) }
+  else if is-first-design { case-study(nodes, walk) }
+  else { card(nodes, walk) }
 }
 
 // Footnotes are placed where they are cited; Python has resolved the citations.
@@ -158,6 +243,7 @@
         let (file, alt) = rest
         let it = paper.pictures.at(file)
         let width = if "width" in it { it.width * 1mm } else { auto }
+        if is-booklet and width != auto { width = calc.min(width, 113mm) }
         let side = if file == "logo.jpg" { left } else { center }
         align(side, image(bytes(it.data), alt: alt, width: width))
       }
@@ -168,6 +254,7 @@
         let cell(nodes) = [#walk(nodes)]
         set text(size: calc.min(size, 8.5) * 1pt, hyphenate: true)
         set par(leading: 0.5em)
+        set text(hyphenate: columns.len() > 3) if not is-first-design
         let is-small = rows.len() <= 8 * columns.len() and fits(rows, 2000)
         block(above: 1.2em, below: 1.6em, breakable: not is-small, table(
           fill: (x, y) => if y == 0 { tint },
@@ -235,7 +322,7 @@
     set text(size: 7.5pt, fill: quiet)
     let page = here().page()
     if page == 1 { return }
-    // A booklet has one section per page: querying all on each would take gigabytes.
+    // A booklet has a section per practice: querying all on each would take gigabytes.
     let sections = if is-short or is-booklet { () }
       else { query(heading.where(level: 1, outlined: true)) }
     // The first section that starts on this page, or else the one that continues.
@@ -265,12 +352,12 @@
 }
 
 #if paper.depth > 0 {
-  show outline.entry.where(level: 1): set text(weight: 600)
-  show outline.entry.where(level: 1): set block(above: 1.1em)
+  show outline.entry.where(level: 1): set text(weight: 600) if not is-booklet
+  show outline.entry.where(level: 1): set block(above: if is-booklet { 0.75em } else { 1.1em })
   show outline.entry: set text(fill: ink)
   show link: set text(fill: ink)
   outline(title: [Contents], depth: paper.depth, indent: 1.2em)
-  pagebreak(weak: true)
+  if not is-booklet { pagebreak(weak: true) }
 }
 
 // The closing paragraphs stay together, so that the last page has more than a few lines.

@@ -43,6 +43,7 @@ from bot.domain.whitepaper import (
 )
 from bot.domain.whitepaper.document import CaseBox, PrintedRecommendation
 from bot.domain.whitepaper.editions import CHART_FILES, PublicationKind
+from bot.domain.whitepaper.highlights import short_result
 from bot.domain.whitepaper.models import SUMMARY
 from bot.domain.whitepaper.numbering import Numbering
 from templates.common import words as wording
@@ -57,6 +58,7 @@ from templates.common.text import (
 )
 from templates.funding.facts import scheme_facts
 from templates.whitepaper.documents import figures, labels, layout, summaries, words
+from templates.whitepaper.documents.pages import DESIGN
 from templates.whitepaper.documents.template_sources import (
     NO_CUSTOM_TEMPLATES,
     CustomTemplates,
@@ -73,6 +75,7 @@ _GENERATED = {
     *("annex_meetings", "annex_references", "annex_offers", "annex_schemes"),
 }
 _MIN_PRACTICES_FOR_CHART = 10
+_MIN_PRACTICES_FOR_OVERVIEW = 5
 _GAP = Markdown("**gap**")
 _BLANK_LINES = re.compile(r"\n\n\n+")  # a literal prefix is faster to search
 _STAMP = re.compile(r"\bstamp\b")
@@ -159,6 +162,7 @@ def front_matter(document: Document, stamp: Stamp, **extra: str) -> str:
         "language": document.language,
         "licence": document.licence,
         "accent": colours.accent(document.accent),
+        "design": DESIGN,
         **_pictures_checksum(document),
         **document.numbering.metadata,
         **extra,
@@ -209,7 +213,8 @@ def environment(custom: CustomTemplates = NO_CUSTOM_TEMPLATES) -> Environment:
     )
     env.filters |= {
         "block": markdown_block,
-        "text": _text,
+        "text": practice_text,
+        "result": short_result,
         "link": markdown_link,
         "address": safe_url,
         "anchor": layout.anchor,
@@ -233,6 +238,9 @@ def environment(custom: CustomTemplates = NO_CUSTOM_TEMPLATES) -> Environment:
     env.tests |= {
         "named_in": _is_named_in,
         "repeating": prose.repeats,
+        "worth_summing_up": lambda paper: (
+            paper.counts.practices >= _MIN_PRACTICES_FOR_OVERVIEW
+        ),
         "worth_charting": lambda paper: (
             paper.counts.practices >= _MIN_PRACTICES_FOR_CHART
         ),
@@ -240,7 +248,7 @@ def environment(custom: CustomTemplates = NO_CUSTOM_TEMPLATES) -> Environment:
     return env
 
 
-def _text(content: PracticeContent, name: str) -> Markdown:
+def practice_text(content: PracticeContent, name: str) -> Markdown:
     """Return a text field of a practice, keeping its author's formatting."""
     text = getattr(content, name)
     return markdown_rich(text) if name in content.formatted else markdown_block(text)

@@ -135,6 +135,7 @@ def _typst_data(
         "depth": content.depth,
         "pictures": {picture.name: _encode_image(picture) for picture in pictures},
         "accent": front_matter.accent,
+        "design": front_matter.design,
         "tint": colours.tint(front_matter.accent),
         "body": fit_tables(body) if front_matter.accent else body,
     }

@@ -10,12 +10,13 @@ from dataclasses import replace
 from bot.domain.common.errors import NotFoundError
 from bot.domain.common.text import normalise_line, shorten
 from bot.domain.practices import is_slack_message
-from bot.domain.practices.content import FIELDS, FORMATTABLE
+from bot.domain.practices.content import FIELDS, FORMATTABLE, LABELS
 from bot.domain.practices.images import Picture, image_name
 from bot.domain.practices.texts import readable_text
 from bot.domain.whitepaper import Document, Stamp
 from bot.domain.whitepaper.document import CaseBox
 from bot.domain.whitepaper.editions import (
+    MAP,
     ExportFormat,
     PublicationKind,
     by_country,
@@ -29,10 +30,14 @@ from bot.domain.whitepaper.outline import default_title
 from bot.domain.whitepaper.prose import is_covered
 from templates.common import words as wording
 from templates.common.text import Markdown, markdown_inline, safe_url, slug
-from templates.whitepaper.documents import pdf, summaries, word, words
+from templates.whitepaper.documents import fact_sheets, pdf, summaries, word, words
 from templates.whitepaper.documents.drafts import PaperDraft
 from templates.whitepaper.documents.export import export, file_name
-from templates.whitepaper.documents.paper_markdown import environment, front_matter
+from templates.whitepaper.documents.paper_markdown import (
+    environment,
+    front_matter,
+    practice_text,
+)
 from templates.whitepaper.documents.sanitised_html import (
     render_generated,
     sanitise,
@@ -42,8 +47,10 @@ from templates.whitepaper.documents.slides import deck
 # Up to _MAX_WITH_RESULTS practices are listed with their results. A booklet page holds
 # _PAGE_CHARS characters, or _PAGE_CHARS_WITH_PICTURE with an image.
 _MAX_WITH_RESULTS = 12
-_PAGE_CHARS = 2000
-_PAGE_CHARS_WITH_PICTURE = 1100
+_PAGE_CHARS = 2200
+_PAGE_CHARS_WITH_PICTURE = 1300
+_LINE_END_CHARS = 35  # half a line stays empty
+_SHEET_FIELDS = ("problem", "description", "evidence", "difficulties", "transfer")
 _SENTENCES = re.compile(r".*\w{4}[.!?](?= [A-Z])")
 _HEADING = re.compile(r"\A#+ .*\n")
 _NO_CONTENT = (
@@ -86,12 +93,14 @@ def files(
     if is_empty and kind is not PublicationKind.REPORT:
         raise NotFoundError(_NO_CONTENT)
     if kind is PublicationKind.SLIDES:
-        slides = deck.render(paper, pictures, numbers)
+        slides = deck.render(paper.numbered_consecutively(), pictures, numbers)
         name += "".join(f"p-{number}-" for number in [*numbers][:5])
         return {file_name(draft.version, "pptx", name): slides}
     text = draft.markdown
     if kind is not PublicationKind.REPORT:
         text = markdown(draft, kind, pictures)
+    if kind is PublicationKind.BOOKLET:
+        pictures = [*pictures, *fact_sheets.maps(paper).values()]
     edition = replace(draft.edition, markdown=text)
     available = {picture.name: picture for picture in (*draft.pictures, *pictures)}
     images = [picture for picture in available.values() if picture.name in text]
@@ -110,11 +119,12 @@ def markdown(
 ) -> str:
     """Return the position paper or booklet as Markdown, without empty sections."""
     paper = draft.document
+    maps = {}
+    if kind is PublicationKind.BOOKLET:
+        paper = paper.numbered_consecutively()
+        maps = fact_sheets.maps(paper)
     stamp = Stamp(version=draft.version, as_of=draft.as_of)
-    images = {
-        picture.name: f"![{markdown_inline(picture.alt)}]({picture.name})"
-        for picture in pictures
-    }
+    images = {picture.name: picture for picture in pictures}
     title = paper.title
     if paper.has_default_title:
         title = default_title(paper.group_name, kind.word)
@@ -129,13 +139,14 @@ def markdown(
         "countries": {
             wording.country(code): boxes for code, boxes in by_country(paper).items()
         },
-        "picture": lambda number: Markdown(images.get(image_name(number), "")),
-        "told": lambda box: main_texts(
-            box,
-            _PAGE_CHARS_WITH_PICTURE
-            if image_name(box.number) in images
-            else _PAGE_CHARS,
-            box.content.summary,
+        "picture": lambda number: _image(images.get(image_name(number))),
+        "locator": lambda box: _image(maps.get(box.content.country)),
+        "overview_map": _image(
+            next((p for p in draft.pictures if p.name == MAP), None)
+        ),
+        "key_facts": fact_sheets.key_facts,
+        "told": lambda box: _sheet_texts(
+            box, has_picture=image_name(box.number) in images
         ),
         "public_links": public_links,
     }
@@ -147,6 +158,22 @@ def markdown(
     head = front_matter(paper, stamp, layout=kind, title=title)
     text = "\n\n".join(filter(None, [cover, *opening, body, back_page]))
     return f"{head}\n\n{paper.numbering.apply(text)}\n"
+
+
+def _image(picture: Picture | None) -> Markdown:
+    if picture is None:
+        return Markdown("")
+    return Markdown(f"![{markdown_inline(picture.alt)}]({picture.name})")
+
+
+def _sheet_texts(box: CaseBox, *, has_picture: bool) -> Mapping[str, str]:
+    """Return a fact sheet's texts by label: as in the paper, or cut to fit a page."""
+    limit = _PAGE_CHARS_WITH_PICTURE if has_picture else _PAGE_CHARS
+    names = [name for name in _SHEET_FIELDS if getattr(box.content, name)]
+    whole = "".join(readable_text(box.content, name) for name in names)
+    if len(whole) + _LINE_END_CHARS * whole.count("\n") > limit:
+        return main_texts(box, limit, box.content.summary)
+    return {LABELS[name]: practice_text(box.content, name) for name in names}
 
 
 def _opening(paper: Document) -> list[str]:

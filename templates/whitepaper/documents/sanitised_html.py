@@ -23,7 +23,7 @@ from bot.domain.whitepaper.markers import Region, split_regions
 from bot.domain.whitepaper.models import THEME_PREFIX
 from templates.common.text import markdown_block, slug
 from templates.whitepaper.documents import handwritten
-from templates.whitepaper.documents.box_parts import group_parts
+from templates.whitepaper.documents.box_parts import NUMBERS, group_parts
 from templates.whitepaper.documents.handwritten import Heading, RenderedHtml
 from templates.whitepaper.documents.layout import split_prompt
 
@@ -92,6 +92,7 @@ def render(
     *,
     hides_prompts: bool,
     groups_parts: bool = False,
+    marks_numbers: bool = False,
 ) -> RenderedPaper:
     """Render the paper; the editable version includes prompts and region boundaries."""
     parts = list[RenderedHtml]()
@@ -113,7 +114,9 @@ def render(
         generated, prompt = (
             split_prompt(generated) if hides_prompts else (generated, "")
         )
-        rendered = render_generated(generated, groups_parts=groups_parts)
+        rendered = render_generated(
+            generated, groups_parts=groups_parts, marks_numbers=marks_numbers
+        )
         parts.append(rendered._replace(html=sanitise(rendered.html)))
         editable.append(parts[-1].html)
         if prompt:
@@ -156,10 +159,13 @@ def table_of_contents(entries: Sequence[Heading]) -> str:
     return "\n".join([*parts, "</li></ol>" * len(levels)])
 
 
-def render_generated(text: str, *, groups_parts: bool = False) -> RenderedHtml:
+def render_generated(
+    text: str, *, groups_parts: bool = False, marks_numbers: bool = False
+) -> RenderedHtml:
     """Render template output, wrapping boxes and the title page in elements.
 
-    ``groups_parts`` also wraps the result and the details within each box.
+    ``groups_parts`` also wraps the result and the details within each box, and
+    ``marks_numbers`` sets off the tables of key numbers.
     """
     if not text.strip():
         return RenderedHtml("", [])
@@ -169,6 +175,8 @@ def render_generated(text: str, *, groups_parts: bool = False) -> RenderedHtml:
         md.treeprocessors.register(_BoxWrapper(md), "boxes", 4)
         if groups_parts:
             md.treeprocessors.register(_PartWrapper(md), "box_parts", 2)
+        if marks_numbers:
+            md.treeprocessors.register(_NumbersMarker(md), "numbers", 1)
         parts.append(RenderedHtml(md.convert(piece), [*_headings(md)]))
     headings = [heading for part in parts for heading in part.headings]
     return RenderedHtml("".join(part.html for part in parts), headings)
@@ -290,6 +298,16 @@ class _PartWrapper(Treeprocessor):
     def run(self, root: ET.Element) -> None:
         for box in root.findall("article"):
             group_parts(box)
+
+
+class _NumbersMarker(Treeprocessor):
+    """Marks each table that is a row of numbers above a row of captions."""
+
+    def run(self, root: ET.Element) -> None:
+        for frame in root.findall("div"):
+            has_numbers = all((cell.text or "").isdigit() for cell in frame.iter("th"))
+            if has_numbers and len(frame.findall("table/tbody/tr")) == 1:
+                frame.attrib = {"class": NUMBERS}
 
 
 def _box_for(root: ET.Element, heading: ET.Element) -> ET.Element | None:

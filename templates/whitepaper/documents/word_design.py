@@ -37,6 +37,23 @@ def apply_design(styles: Any, accent: str, *, has_cover_page: bool) -> None:
     _style_boxes(styles, accent)
 
 
+def style_facts(styles: Any, accent: str, *, is_booklet: bool) -> None:
+    """Add the styles of key numbers and fact sheets."""
+    colour = RGBColor.from_string(accent)
+    numbers = _add_style(styles, "Numbers", "Table Text")
+    numbers.font.size = Pt(22)
+    numbers.font.color.rgb = colour
+    if is_booklet:
+        facts = _add_style(styles, "Facts", "Normal")
+        facts.font.size = Pt(8.5)
+        facts.paragraph_format.left_indent = Pt(10)
+        facts.paragraph_format.space_after = Pt(3)
+        facts.paragraph_format.line_spacing = 1
+        styles["Heading 1"].font.size = Pt(15)
+        styles["Result"].font.size = Pt(13)
+        styles["Result"].font.color.rgb = colour
+
+
 def keep_ending_together(document: Any) -> None:
     """Keep the last paragraphs on one page, so that it has more than a few lines."""
     paragraphs = document.element.body.findall(qn("w:p"))

@@ -19,6 +19,7 @@ from docx.shared import Mm, Pt, RGBColor
 from bot.domain.practices.images import Picture
 from bot.domain.whitepaper.editions import PublicationKind
 from templates.practices.image_files import printed_width, size_of
+from templates.whitepaper.documents.fact_sheets import MAP_PREFIX
 from templates.whitepaper.documents.nodes import NodeBuilder
 from templates.whitepaper.documents.pages import (
     ACCENT,
@@ -31,6 +32,7 @@ from templates.whitepaper.documents.wide_tables import fit_tables
 from templates.whitepaper.documents.word_design import (
     apply_design,
     keep_ending_together,
+    style_facts,
 )
 from templates.whitepaper.documents.word_markup import (
     BOX,
@@ -48,6 +50,8 @@ from templates.whitepaper.documents.word_markup import (
 _NO_DATE = date(1980, 1, 1)
 _BODY = "<w:body>"  # in python-docx's empty document
 _WIDTH = 5_800_000  # EMU: 16.1 cm, the width of the text
+_SHEET_WIDTH = Mm(108)
+_LOCATOR_WIDTH = Mm(30)
 _FOOTNOTES = (
     "application/vnd.openxmlformats-officedocument.wordprocessingml.footnotes+xml"
 )
@@ -106,8 +110,6 @@ class WordDocumentBuilder:
         if front_matter.layout != PublicationKind.POSITION and not is_booklet:
             first.append(_PAGE_BREAK)
         self._fill("".join([*first, text]))
-        if is_booklet:
-            self.document.styles["Heading 1"].paragraph_format.page_break_before = True
         self._add_notes()
         _number_lists(self.document, self.writer.numberings)
         accent = front_matter.accent
@@ -116,6 +118,8 @@ class WordDocumentBuilder:
             has_cover_page = front_matter.layout != PublicationKind.POSITION
             apply_design(self.document.styles, accent, has_cover_page=has_cover_page)
             keep_ending_together(self.document)
+        if accent and front_matter.design:
+            style_facts(self.document.styles, accent, is_booklet=is_booklet)
         self._add_header_and_footer()
         self._set_properties()
         _set_compatibility_mode(self.document)
@@ -156,6 +160,10 @@ class WordDocumentBuilder:
         display_width = min(_WIDTH, width * 9525)
         if image.is_uploaded:
             display_width = round(printed_width(image) * 36_000)
+        if name.startswith(MAP_PREFIX):
+            display_width = _LOCATOR_WIDTH
+        elif image.is_uploaded and self.front_matter.layout == PublicationKind.BOOKLET:
+            display_width = min(display_width, _SHEET_WIDTH)
         picture = self.document.part.new_pic_inline(
             io.BytesIO(image.content),
             display_width,

@@ -8,7 +8,7 @@ from urllib.parse import quote, urlsplit
 from xml.sax.saxutils import escape
 
 from bot.domain.whitepaper import colours
-from templates.whitepaper.documents.box_parts import DETAILS
+from templates.whitepaper.documents.box_parts import DETAILS, FACTS
 from templates.whitepaper.documents.nodes import REGION_END, REGION_START, Node
 from templates.whitepaper.documents.pages import ACCENT
 
@@ -22,6 +22,7 @@ BOX_FACTS = "BoxFacts"
 FIELD_END = '<w:r><w:fldChar w:fldCharType="end"/></w:r>'
 _CASE = "Case"
 _ADVICE = "Advice"
+_NUMBERS = "Numbers"
 _SECTION_END = "<w:p><w:pPr><w:sectPr>{}</w:sectPr></w:pPr></w:p>"
 _LANDSCAPE_END = _SECTION_END.format('<w:pgSz w:orient="landscape"/>')
 _SMALL_TABLE_SIZE = 8
@@ -200,6 +201,10 @@ class WordWriter:
             tag = f'<w:pStyle w:val="{style}"/>'
             markup = self.blocks(body, ParagraphContext(style))
             return markup.replace(tag, f"{tag}<w:keepNext/>", markup.count(tag) - 1)
+        if body and body[-1][:2] == ["box", FACTS]:
+            return self.blocks(body[:1]) + _FACT_SHEET.format(
+                text=self.blocks(body[1:-1]), facts=self.blocks(body[-1:])
+            )
         if kind == "case" and [node[0] for node in body[:2]] == ["heading", "par"]:
             return (
                 self.blocks(body[:1], ParagraphContext(_CASE))
@@ -246,7 +251,7 @@ class WordWriter:
         lines = [_run(line, _NO_MARKS) for line in text.split("\n")]
         return _paragraph_xml(_LINE_BREAK.join(lines), ParagraphContext("Listing"))
 
-    def _table(self, _: ParagraphContext, *rest: Any) -> str:
+    def _table(self, context: ParagraphContext, *rest: Any) -> str:
         widths, alignments, size, head, cells = rest
         is_small = self.accent and size < _SMALL_TABLE_SIZE
         style = "TableSmall" if is_small else "TableText"
@@ -262,9 +267,10 @@ class WordWriter:
             shading = self._shading() if self.accent and kind else ""
             is_kept = self.accent and is_short and nodes != cells[-count:]
             keep = "<w:keepNext/>" if is_kept else ""
+            row_style = _NUMBERS if kind and context.style == _NUMBERS else style
             inside = "".join(
                 f'<w:tc><w:tcPr><w:tcW w:w="{width}" w:type="pct"/>{shading}</w:tcPr>'
-                f'<w:p><w:pPr><w:pStyle w:val="{style}"/>{keep}'
+                f'<w:p><w:pPr><w:pStyle w:val="{row_style}"/>{keep}'
                 f'<w:jc w:val="{alignment}"/>'
                 f"</w:pPr>{self.line(words, marks)}</w:p></w:tc>"
                 for words, width, alignment in zip(
@@ -319,6 +325,13 @@ _TABLE = (
     '<w:tblLayout w:type="autofit"/>{margins}'
     '<w:tblLook w:val="0020" w:firstRow="1" w:lastRow="0" w:firstColumn="0" '
     'w:lastColumn="0" w:noHBand="1" w:noVBand="1"/></w:tblPr>'
+)
+# A cell must end with a paragraph, even if its text ends with a table.
+_FACT_SHEET = (
+    '<w:tbl><w:tblPr><w:tblW w:w="5000" w:type="pct"/><w:tblLayout w:type="fixed"/>'
+    '</w:tblPr><w:tblGrid><w:gridCol w:w="6450"/><w:gridCol w:w="2730"/></w:tblGrid>'
+    "<w:tr><w:trPr><w:cantSplit/></w:trPr>"
+    "<w:tc>{text}<w:p/></w:tc><w:tc>{facts}</w:tc></w:tr></w:tbl>"
 )
 _NARROW_CELLS = (
     '<w:tblCellMar><w:left w:w="40" w:type="dxa"/><w:right w:w="40" w:type="dxa"/>'

@@ -172,6 +172,13 @@ def cluster_place(cluster: Cluster) -> str:
     return _place(cluster.country, cluster.nuts, cluster.nuts_name or cluster.city)
 
 
+def member(cluster: Cluster) -> str:
+    """Return a cluster's name, with as much of its location as the name lacks."""
+    parts = cluster_place(cluster).split(", ")
+    rest = ", ".join(part for part in parts if not ends_with_place(cluster.name, part))
+    return f"{cluster.name} ({rest})" if rest else cluster.name
+
+
 def _place(code: str | None, nuts: str | None, region: str | None) -> str:
     if region and (name := country(code)):
         # People often write the country after their town.
@@ -189,6 +196,31 @@ def byline(content: PracticeContent, *, has_lead: bool) -> str:
     return f"Contributed by {content.organisation}"
 
 
+def ends_with_place(name: str, location: str) -> bool:
+    """Whether a name already says where it is, like "Government of Estonia"."""
+    return f" {name}".endswith(f" {location}")
+
+
+def category(content: PracticeContent) -> str:
+    """Return a practice's scope and type: "Regional funding scheme"."""
+    kind = labels.TYPES[content.type] if content.type else ""
+    if not content.scope:
+        return kind
+    return f"{labels.SCOPES[content.scope]} {kind.lower() or 'scope'}"
+
+
+def key_numbers(paper: Document) -> list[tuple[int, str]]:
+    """Return the paper's totals with their captions; a total of one is no figure."""
+    counts = paper.counts
+    totals = [
+        (counts.clusters, "member clusters"),
+        (counts.practices, "practices"),
+        (counts.countries, "countries covered"),
+        (counts.recommendations, "recommendations"),
+    ]
+    return [(total, caption) for total, caption in totals if total > 1]
+
+
 def facts(
     content: PracticeContent,
     accepted_as: PracticeLabel | None = None,
@@ -196,12 +228,12 @@ def facts(
     has_lead: bool = True,
 ) -> list[str]:
     """Return the key facts shown under a practice's title."""
+    lead = byline(content, has_lead=has_lead)
     items = [
         sentence_case(labels.ACCEPTED_AS[accepted_as]) if accepted_as else "",
-        byline(content, has_lead=has_lead),
-        place(content),
-        labels.TYPES[content.type] if content.type else "",
-        f"{labels.SCOPES[content.scope]} scope" if content.scope else "",
+        lead,
+        "" if ends_with_place(lead, place(content)) else place(content),
+        category(content),
         sentence_case(period(content)),
         f"TRL {content.trl}" if content.trl else "",
         f"Information as of {partial_date(content.valid_as_of)}"

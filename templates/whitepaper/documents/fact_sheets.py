@@ -1,0 +1,50 @@
+"""What stands beside a practice's text in the booklet: its map and key facts."""
+
+from dataclasses import replace
+from functools import lru_cache
+
+from bot.domain.practices.content import LABELS, EvidenceLevel
+from bot.domain.practices.images import Picture
+from bot.domain.whitepaper import Document, colours
+from bot.domain.whitepaper.document import CaseBox
+from templates.whitepaper.documents import words
+
+MAP_PREFIX = "map-"
+
+
+def maps(paper: Document) -> dict[str, Picture]:
+    """Return a locator map for each European country with a practice, by its code."""
+    accent = colours.accent(paper.accent)
+    codes = (box.content.country for box in paper.register if box.content.country)
+    return {code: picture for code in codes if (picture := _map(code, accent))}
+
+
+@lru_cache(maxsize=64)
+def _map(code: str, accent: str) -> Picture | None:
+    from templates.whitepaper.documents.locator_map import locator  # noqa: PLC0415 - not at the start
+
+    picture = locator([code], accent, scale=1)
+    return replace(picture, name=f"{MAP_PREFIX}{code.lower()}.png") if picture else None
+
+
+def key_facts(box: CaseBox) -> dict[str, str]:
+    """Return the facts that a practice has, by label."""
+    content = box.content
+    lead = content.organisation if box.has_lead else ""
+    contributor = ", ".join(box.submitted_by) or content.organisation
+    facts = {
+        "Where": words.place(content),
+        "Led by": lead,
+        "Type": words.category(content),
+        "Period": words.sentence_case(words.period(content)),
+    }
+    if box.label:
+        facts["Accepted as"] = words.sentence_case(box.label.word)
+    if content.funding:
+        facts[LABELS["funding"]] = words.funding(content.funding)
+    level = content.evidence_level
+    if content.evidence and level and level is not EvidenceLevel.NONE:
+        facts[LABELS["evidence_level"]] = level.word
+    if not lead or contributor != lead:
+        facts["Contributed by"] = contributor or "A member of the group"
+    return {label: fact for label, fact in facts.items() if fact}

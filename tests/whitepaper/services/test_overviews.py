@@ -1,0 +1,117 @@
+"""The overview table, key numbers and key facts in a returned draft."""
+
+from dataclasses import replace
+
+import pytest
+
+from bot.domain.practices.content import (
+    EvidenceLevel,
+    GeographicScope,
+    PracticeType,
+    TransferReadiness,
+)
+from bot.domain.whitepaper.changes import compare_editions
+from bot.services.whitepaper import editions as whitepaper
+from templates.whitepaper.documents import drafts as documents
+from templates.whitepaper.import_findings import advice_for
+
+from support.corrected_paper import NIGHT_LINE, PANEL, seed_records
+
+GENE_BANK = replace(
+    NIGHT_LINE,
+    title="Gene bank",
+    organisation="Government of Estonia",
+    type=PracticeType.POLICY,
+    scope=GeographicScope.NATIONAL,
+    evidence="Donors gave EUR 180 000.",
+    evidence_level=EvidenceLevel.SURVEY,
+    transfer="Ask early.",
+    transfer_readiness=TransferReadiness.PILOT,
+)
+FORMER_LAYOUT = {
+    "Estonia · National policy": "Estonia · Estonia · Policy · National scope",
+    "Results.** Donors": "Results (survey).** Donors",
+    "others.** Ask": "others (still a pilot).** Ask",
+    "**Level of evidence:** Survey\n\n": "",
+    "**Readiness for transfer:** Still a pilot\n\n": "",
+    'design: "2"\n': "",
+}
+
+
+@pytest.fixture
+def paper(sqlite_database):
+    paper = seed_records(sqlite_database)
+    paper.add(GENE_BANK)
+    for title in ("Test ward", "Vouchers"):
+        paper.add(replace(PANEL, title=title))
+    return paper
+
+
+def import_word(paper, word):
+    return paper.import_version(paper.read(word).versions[0], paper.chair)
+
+
+def test_corrected_result_reaches_the_table_without_remarks(paper):
+    word = paper.word()
+    word.append("Results. Donors", " More followed.")
+
+    plan = import_word(paper, word)
+
+    assert not (plan.generated or plan.bodies or plan.unplaced or plan.kept)
+    assert "sec-practices" not in {edit.anchor for edit in plan.knock_on}
+    assert "| Estonia | Donors gave EUR 180 000. More followed. |" in paper.draft()
+
+
+def test_edited_tables_are_explained_and_never_become_text(paper):
+    word = paper.word()
+    word.append("Results. Donors", " More followed.")
+    numbers, overview = word.document.tables
+    numbers.cell(0, 0).text = "99"
+    for row in overview.rows[2:]:
+        overview._tbl.remove(row._tr)
+    overview.cell(1, 2).text = "Something else entirely."
+
+    plan = import_word(paper, word)
+
+    assert not (plan.bodies or plan.unplaced)
+    reasons = {advice_for(edit).reason[:13] for edit in plan.generated}
+    assert reasons == {"These numbers", "This table re"}
+
+
+@pytest.mark.parametrize(
+    ("typed", "organisation", "region"),
+    [
+        ("Health Board", "Health Board", None),
+        ("Government of Estonia · Tartu, Estonia", "Government of Estonia", "Tartu"),
+    ],
+)
+def test_facts_without_a_printed_place_are_corrected(
+    paper, typed, organisation, region
+):
+    draft = paper.draft().replace("Government of Estonia ·", f"{typed} ·")
+
+    plan = paper.import_draft(draft, paper.chair).plan
+
+    content = paper.practice(3).content
+    assert not (plan.generated or plan.conflicts)
+    assert (content.organisation, content.country) == (organisation, "EE")
+    assert content.nuts_name == region
+
+
+def test_former_layout_is_no_change(paper):
+    snapshot, as_of = paper.do(whitepaper.load_snapshot)
+    edition = documents.build_draft(snapshot, as_of=as_of).edition
+    blocks = edition.markdown.split("\n\n")
+    former = "\n\n".join(block for block in blocks if not block.startswith("|"))
+    for new, old in FORMER_LAYOUT.items():
+        assert new in former
+        former = former.replace(new, old)
+    paper.do(whitepaper.save_edition, edition=replace(edition, markdown=former))
+
+    plan = paper.import_draft(former.replace("Ask early", "Ask now"), paper.chair).plan
+
+    assert not (plan.generated or plan.kept or plan.knock_on)
+    assert paper.practice(3).content == replace(GENE_BANK, transfer="Ask now.")
+    assert "P-3" not in compare_editions(former, edition.markdown).summary
+    regraded = edition.markdown.replace("** Survey", "** Monitoring data")
+    assert "P-3" in compare_editions(former, regraded).summary

@@ -1,0 +1,83 @@
+"""The booklet's fact sheets, and the facts and overviews of the paper."""
+
+import re
+from dataclasses import replace
+from io import BytesIO
+
+import docx
+import pytest
+from pypdf import PdfReader
+
+from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
+from templates.whitepaper.documents import drafts as documents
+from templates.whitepaper.documents import publications
+from templates.whitepaper.documents.amounts import keep_amounts_together
+from templates.whitepaper.documents.pages import render_html
+
+from support.factories_paper import AS_OF, make_practice, make_snapshot
+
+
+def draft_with(*practices):
+    return documents.build_draft(make_snapshot(practices=practices), as_of=AS_OF)
+
+
+def render(draft, form, kind=PublicationKind.BOOKLET):
+    (data,) = publications.files(draft, kind, [], forms=[form]).values()
+    return BytesIO(data)
+
+
+def test_booklet_of_a_draft_has_no_internal_numbers():
+    private = replace(make_practice(8, title="Unagreed"), consent=None)
+    citing = make_practice(7, description="See P-9 and P-8.")
+    draft = draft_with(citing, private, make_practice(9))
+
+    text = publications.markdown(draft, PublicationKind.BOOKLET, [])
+
+    assert "See Practice 2 and a practice not included in this edition." in text
+    assert not re.search(r"\bP-\d|Unagreed", text)
+
+
+def test_short_practices_share_a_page_with_or_without_a_map():
+    draft = draft_with(make_practice(1), make_practice(2, country="CA"))
+
+    page = PdfReader(render(draft, ExportFormat.PDF)).pages[1]
+    _, sheet = docx.Document(render(draft, ExportFormat.DOCX)).tables
+
+    assert (page.extract_text().count("Led by"), len(page.images)) == (2, 1)
+    assert "Where\nCanada" in sheet.cell(0, 1).text
+
+
+def test_practice_of_many_short_lines_continues_on_the_next_page():
+    draft = draft_with(make_practice(1, description="zq\n" * 90))
+
+    pages = PdfReader(render(draft, ExportFormat.PDF, PublicationKind.REPORT)).pages
+
+    assert sum("zq\nzq" in page.extract_text() for page in pages) > 1
+
+
+@pytest.mark.parametrize(("count", "rows"), [(4, 0), (5, 5), (61, 0)])
+def test_overview_lists_each_practice_unless_too_few_or_many(count, rows):
+    practices = [make_practice(n, evidence="It works.") for n in range(1, count + 1)]
+
+    assert draft_with(*practices).markdown.count("| Estonia | It works. |") == rows
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "of EUR~4~180~000 in 2020",
+        "10~000~EUR or €2.5~million, 28~%",
+        '<img alt="EUR 5"><code>1 000</code> 5 European',
+    ],
+)
+def test_amounts_stay_on_one_line(text):
+    assert keep_amounts_together(text.replace("~", " ")) == text.replace("~", "\u00a0")
+
+
+def test_edition_without_a_design_keeps_its_look():
+    new = draft_with(make_practice(1, evidence="It saved EUR 5 000.")).markdown
+    old = new.replace('design: "2"\n', "")
+
+    for sign in ("EUR\u00a05", ".numbers"):
+        assert sign in render_html(new, title="Title", language="en")
+        assert sign not in render_html(old, title="Title", language="en")
