@@ -36,7 +36,7 @@ from bot.paper_import.outline import (
     PartKind,
     outline_of,
 )
-from bot.paper_import.overviews import without_unedited_overviews
+from bot.paper_import.overviews import without_new_overviews
 from bot.paper_import.paragraphs import MIN_SIMILARITY
 from bot.paper_import.records.facts import ORGANISATION
 from bot.paper_import.sections import without_prompt
@@ -123,7 +123,7 @@ class _Check:
                 each.get(anchor, "") for each in (base, file, current, following)
             ]
             if markdown[1] != markdown[-1]:
-                markdown = without_layout_changes(without_unedited_overviews(markdown))
+                markdown = without_layout_changes(without_new_overviews(markdown))
                 yield from self._compare(anchor, *_lines_of(markdown))
         for part in self.versions.file.parts:
             is_copy = (

@@ -15,12 +15,11 @@ def is_overview(block: str) -> bool:
     return _TABLE.match(block) is not None
 
 
-def without_unedited_overviews(texts: Sequence[str]) -> list[str]:
-    """Drop the tables from versions of a part, if the first two have the same ones.
+def without_new_overviews(texts: Sequence[str]) -> list[str]:
+    """Drop the tables from versions of a part, unless the first two have any.
 
-    They change with almost every record, which is not worth reporting.
+    Drafts of earlier releases have none, which is not a change that someone made.
     """
-    base, file, *_ = texts
-    if _TABLE.findall(base) != _TABLE.findall(file):
+    if any(map(_TABLE.search, texts[:2])):
         return [*texts]
     return [_TABLE.sub("", text) for text in texts]

@@ -1,28 +1,20 @@
-"""Capture the README's two images from the demo: `make picture`.
+"""Capture the README's image of the Home tab from the demo: `make picture`.
 
 Requires a browser.
 """
 
 import re
 import shutil
-import subprocess
-import sys
 import tempfile
 from pathlib import Path
 
-import pypdfium2
-from PIL import Image
 from playwright.sync_api import Page, sync_playwright
 
 from support.paths import ROOT
 from support.processes import run_process
 
 HOME = ROOT / "docs" / "home.png"
-PAPER = ROOT / "docs" / "paper.png"
 SIZE = {"width": 1100, "height": 1080}
-# The cover, the summary and a page of practices.
-PAGES = (0, 2, 7)
-GAP = 12
 BROWSERS = ("chromium", "chromium-browser", "google-chrome")
 
 
@@ -45,36 +37,18 @@ def show_home(page: Page, address: str) -> None:
     page.get_by_text("You're attending").wait_for()
 
 
-def draw_paper(folder: Path) -> None:
-    """Render pages of the sample group's paper side by side."""
-    draft = ["whitepaper", "draft", "--format", "pdf", "--output", "paper"]
-    subprocess.run([sys.executable, "-m", "bot", *draft], cwd=folder, check=True)  # noqa: S603
-    (path,) = folder.glob("paper/*.pdf")
-    with pypdfium2.PdfDocument(path) as pdf:
-        pages = [pdf[index].render().to_pil() for index in PAGES]
-    width, height = pages[0].size
-    size = (len(pages) * (width + GAP) + GAP, height + 2 * GAP)
-    image = Image.new("RGB", size, "lightgrey")
-    for column, page in enumerate(pages):
-        image.paste(page, (GAP + column * (width + GAP), GAP))
-    image.save(PAPER, optimize=True)
-
-
 def main() -> None:
     browser = next(filter(None, map(shutil.which, BROWSERS)))
-    with tempfile.TemporaryDirectory() as folder:
-        with (
-            run_process(
-                ["-m", "bot", "demo", "--keep", folder], {}, Path(folder)
-            ) as demo,
-            sync_playwright() as playwright,
-        ):
-            window = playwright.chromium.launch(executable_path=browser)
-            page = window.new_page(viewport=SIZE)
-            show_home(page, read_url(demo))
-            page.screenshot(path=HOME)
-            window.close()
-        draw_paper(Path(folder))
+    with (
+        tempfile.TemporaryDirectory() as folder,
+        run_process(["-m", "bot", "demo", "--keep", folder], {}, Path(folder)) as demo,
+        sync_playwright() as playwright,
+    ):
+        window = playwright.chromium.launch(executable_path=browser)
+        page = window.new_page(viewport=SIZE)
+        show_home(page, read_url(demo))
+        page.screenshot(path=HOME)
+        window.close()
 
 
 if __name__ == "__main__":

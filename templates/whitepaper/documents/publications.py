@@ -170,6 +170,8 @@ def _sheet_texts(box: CaseBox, *, has_picture: bool) -> Mapping[str, str]:
     """Return a fact sheet's texts by label: as in the paper, or cut to fit a page."""
     limit = _PAGE_CHARS_WITH_PICTURE if has_picture else _PAGE_CHARS
     names = [name for name in _SHEET_FIELDS if getattr(box.content, name)]
+    if box.content.evidence and box.repeats_result:
+        names.remove("evidence")
     whole = "".join(readable_text(box.content, name) for name in names)
     if len(whole) + _LINE_END_CHARS * whole.count("\n") > limit:
         return main_texts(box, limit, box.content.summary)

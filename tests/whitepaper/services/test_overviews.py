@@ -48,17 +48,17 @@ def paper(sqlite_database):
 
 
 def import_word(paper, word):
-    return paper.import_version(paper.read(word).versions[0], paper.chair)
+    return paper.import_version(paper.read(word).plain, paper.chair)
 
 
-def test_corrected_result_reaches_the_table_without_remarks(paper):
+def test_corrected_result_reaches_the_table(paper):
     word = paper.word()
     word.append("Results. Donors", " More followed.")
 
     plan = import_word(paper, word)
 
-    assert not (plan.generated or plan.bodies or plan.unplaced or plan.kept)
-    assert "sec-practices" not in {edit.anchor for edit in plan.knock_on}
+    assert not any([plan.generated, plan.bodies, plan.unplaced, plan.kept])
+    assert "sec-practices" in {edit.anchor for edit in plan.knock_on}
     assert "| Estonia | Donors gave EUR 180 000. More followed. |" in paper.draft()
 
 
@@ -73,7 +73,7 @@ def test_edited_tables_are_explained_and_never_become_text(paper):
 
     plan = import_word(paper, word)
 
-    assert not (plan.bodies or plan.unplaced)
+    assert not any([plan.bodies, plan.unplaced])
     reasons = {advice_for(edit).reason[:13] for edit in plan.generated}
     assert reasons == {"These numbers", "This table re"}
 
@@ -93,7 +93,7 @@ def test_facts_without_a_printed_place_are_corrected(
     plan = paper.import_draft(draft, paper.chair).plan
 
     content = paper.practice(3).content
-    assert not (plan.generated or plan.conflicts)
+    assert not any([plan.generated, plan.conflicts])
     assert (content.organisation, content.country) == (organisation, "EE")
     assert content.nuts_name == region
 
@@ -110,7 +110,7 @@ def test_former_layout_is_no_change(paper):
 
     plan = paper.import_draft(former.replace("Ask early", "Ask now"), paper.chair).plan
 
-    assert not (plan.generated or plan.kept or plan.knock_on)
+    assert not any([plan.generated, plan.kept, plan.knock_on])
     assert paper.practice(3).content == replace(GENE_BANK, transfer="Ask now.")
     assert "P-3" not in compare_editions(former, edition.markdown).summary
     regraded = edition.markdown.replace("** Survey", "** Monitoring data")

@@ -45,7 +45,9 @@ def unique_content(word, **changes):
     """Return practice content in which every line is unique."""
     names = ("title", "summary", "problem", "description", "evidence", "transfer")
     values = {name: f"The {name} of {word}." for name in (*names, "organisation")}
-    return make_content(themes=(), **values | changes)
+    return make_content(
+        themes=(), evidence_level=None, transfer_readiness=None, **values | changes
+    )
 
 
 def accept_practice(paper, nonce):

@@ -32,7 +32,7 @@ QUICK_SEEDS = 3
 # Text that follows from the records, and so may change when they do.
 AUTOMATIC = re.compile(
     r"How to cite:|Licence:|To be written|Digitalisation( brings together|$)"
-    r"|For (European|national|regional) "
+    r"|For (European|national|regional) |\d+( \| \d+)+$"
 )
 REFERENCE = re.compile(r"\b[PR]-\d")
 

@@ -288,7 +288,8 @@ def test_links_are_internal_or_http(name, draft):
 def test_table_rows_match_header_width(name, draft):
     page = READERS[name](draft.markdown)
 
-    assert len(page.tables) == 2
+    has_overview = draft.counts.practices >= 5
+    assert len(page.tables) == (3 if has_overview else 2)
     assert all(len(set(shape)) == 1 for shape in page.shapes)
 
 

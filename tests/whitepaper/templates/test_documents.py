@@ -298,6 +298,7 @@ def test_front_matter_has_title_page_details(corpus):
         "licence": "CC-BY-4.0",
         "layout": "report",
         "accent": "0B3D75",
+        "design": "2",
     }
 
 

@@ -64,10 +64,11 @@ def test_longest_practice_fits_one_booklet_page():
     long = {name: ("Home monitoring " * 800)[:size] for name, size in sizes.items()}
     draft = draft_with(make_practice(1, **long), make_practice(2, **long))
 
-    _, _, first, second, index = PdfReader(render(draft, PublicationKind.BOOKLET)).pages
+    pages = PdfReader(render(draft, PublicationKind.BOOKLET)).pages
 
-    assert (len(first.images), len(second.images)) == (1, 0)
-    assert "Index by country" in index.extract_text()
+    sheets = [page for page in pages if "The challenge." in page.extract_text()]
+    assert [len(page.images) for page in sheets] == [2, 1]  # each has a map
+    assert all("Lessons for others." in page.extract_text() for page in sheets)
 
 
 def test_slides_show_key_messages_or_selected_practice(sample):
@@ -77,7 +78,7 @@ def test_slides_show_key_messages_or_selected_practice(sample):
     ).slides
 
     titles = [slide.shapes.title.text for slide in deck.slides]
-    assert (titles[1], titles[-1][:5]) == ("Key messages", "R-10:")
+    assert (titles[1], titles[-1][:5]) == ("Key messages", "Recom")
     assert slide.shapes[2].element.nvPicPr.cNvPr.get("descr") == WARD.alt
     with pytest.raises(NotFoundError, match="P-22 isn't in the paper"):
         render(sample, PublicationKind.SLIDES, numbers=[22])
