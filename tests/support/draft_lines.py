@@ -92,7 +92,9 @@ def _markdown_texts(content, is_returned):
     text = re.sub(r"\[\^(.+?)\]", lambda ref: f" [{notes.get(ref[1], '')}]", text)
     for row in text.splitlines():
         if row.startswith("|"):
-            cells = (cell.strip() for cell in row.strip("| ").split("|"))
+            cells = (
+                without_markdown(cell.strip()) for cell in row.strip("| ").split("|")
+            )
             yield 0, " | ".join(cells) if row.strip("|-: ") else ""
         else:
             level = row.index(" ") - 1 if re.match(r"#+ ", row) else 0
