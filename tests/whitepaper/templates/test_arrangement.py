@@ -114,7 +114,8 @@ def test_publications_follow_the_order():
 
     assert headings(position, "r") == "R-4 R-1 R-5 R-2 R-3"
     assert headings(position, "p") == headings(booklet, "p") == "P-4 P-3 P-1 P-2"
-    assert re.findall(r"R-\d", " ".join(slides)) == ["R-4", "R-1", "R-5", "R-2", "R-3"]
+    assert slides[-10:-5] == ["Diamond", "Amber", "Emerald", "Beryl", "Coral"]
+    assert slides[-5:-1] == ["Douglas", "Cedar", "Alder", "Birch"]
     assert re.findall(r"p-(\d)\.html", index) == ["4", "3", "1", "2"]
 
 

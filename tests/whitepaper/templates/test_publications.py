@@ -78,8 +78,8 @@ def test_slides_show_key_messages_or_selected_practice(sample):
     ).slides
 
     titles = [slide.shapes.title.text for slide in deck.slides]
-    assert (titles[1], titles[-1][:5]) == ("Key messages", "Recom")
-    assert slide.shapes[2].element.nvPicPr.cNvPr.get("descr") == WARD.alt
+    assert titles[1:4] == ["Who we are", "Key messages", "What we recommend"]
+    assert slide.element.xpath(".//p:pic//@descr") == [WARD.alt]
     with pytest.raises(NotFoundError, match="P-22 isn't in the paper"):
         render(sample, PublicationKind.SLIDES, numbers=[22])
 

@@ -1,0 +1,105 @@
+"""Measures text, because PowerPoint shrinks it to fit only once someone edits it.
+
+The deck uses Calibri, like the Word export. Text is measured in the PDF's Open Sans,
+which is wider, so it also fits where a viewer substitutes a font such as Arial.
+"""
+
+from collections.abc import Sequence
+from functools import cache, lru_cache
+from math import ceil
+from pathlib import Path
+
+from PIL import ImageFont
+
+from templates.common.typesetter import FONTS
+from templates.whitepaper.documents.slides.layouts import (
+    BULLET_INDENT,
+    Frame,
+    Paragraph,
+    Style,
+)
+
+_MIN_SIZE = 12
+_LINE_HEIGHT = 1.22
+_UNITS = 1000
+# Open Sans lacks the symbols, emoji and Asian scripts from here on, which are wide.
+_FIRST_WIDE = "\u2190"
+_WIDE = 1.3
+
+
+def font_size(frame: Frame, style: Style, scale: float = 1) -> int:
+    """Return the size of text in a placeholder; scaling never makes it unreadable."""
+    size = frame.resolve(style).size * frame.zoom
+    return round(max(size * scale, min(size, _MIN_SIZE)))
+
+
+def best_scale(frame: Frame, paragraphs: Sequence[Paragraph]) -> float | None:
+    """Return the largest scale at which the paragraphs fit, if there is one."""
+    has_body_text = any(
+        font_size(frame, item.style) == Style.TEXT.size for item in paragraphs
+    )
+    # Large type can shrink further than body text.
+    smallest = 80 if has_body_text else 60
+    height = frame.height - 2 * frame.padding[1]
+    for percent in range(100, smallest - 1, -10):
+        scale = percent / 100
+        if sum(_height(frame, item, scale) for item in paragraphs) <= height:
+            return scale
+    return None
+
+
+def fits(frame: Frame, paragraphs: Sequence[Paragraph]) -> bool:
+    """Whether the paragraphs fit at a readable size."""
+    return best_scale(frame, paragraphs) is not None
+
+
+def first_that_fits(frame: Frame, *choices: list[Paragraph]) -> list[Paragraph]:
+    """Return the first choice that has text and fits, or else nothing."""
+    return next((choice for choice in choices if choice and fits(frame, choice)), [])
+
+
+def even_parts(count: int, most: int) -> list[slice]:
+    """Divide items evenly: five become three and two, not four and one."""
+    parts = ceil(count / most)
+    return [
+        slice(ceil(count * index / parts), ceil(count * (index + 1) / parts))
+        for index in range(parts)
+    ]
+
+
+def _height(frame: Frame, paragraph: Paragraph, scale: float) -> float:
+    size = font_size(frame, paragraph.style, scale)
+    width = frame.width - 2 * frame.padding[0]
+    if paragraph.style is Style.BULLET:
+        width -= BULLET_INDENT
+    lines = _count_lines(paragraph.text, width / size)
+    return lines * size * _LINE_HEIGHT + paragraph.style.space_above
+
+
+def _count_lines(text: str, ems: float) -> int:
+    lines = 1
+    used = 0.0
+    for word in text.split(" "):
+        widths = [*map(_width, word)]
+        if used and used + sum(widths) > ems:
+            lines += 1
+            used = 0
+        for width in widths:
+            if used + width > ems:  # a word that is longer than a line
+                lines += 1
+                used = 0
+            used += width
+        used += _width(" ")
+    return lines
+
+
+@lru_cache(maxsize=1024)
+def _width(character: str) -> float:
+    if character >= _FIRST_WIDE:
+        return _WIDE
+    return _font().getlength(character) / _UNITS
+
+
+@cache
+def _font() -> ImageFont.FreeTypeFont:
+    return ImageFont.truetype(Path(FONTS, "OpenSans-Regular.ttf"), _UNITS)

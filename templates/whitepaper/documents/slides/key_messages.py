@@ -1,0 +1,105 @@
+"""Finds the key messages in the paper's summary. None is ever reworded or cut."""
+
+import re
+from collections.abc import Iterator, Sequence
+from itertools import takewhile
+from typing import NamedTuple
+
+from bot.domain.common.html_tree import HtmlElement
+from bot.domain.common.text import normalise_line
+from templates.whitepaper.documents.pages import parse_html
+from templates.whitepaper.documents.sanitised_html import render_handwritten
+
+_TITLE = "Key messages"
+_KEY_HEADING = re.compile(r"Key messages?\W*", re.IGNORECASE)
+_NEWS = "What is new since version "
+_RESULTS = "Reported results"
+_HEADINGS = {"h1", "h2", "h3", "h4", "h5", "h6"}
+_MAX_PARAGRAPH = 400
+_MAX_PARAGRAPHS = 3
+
+
+class Message(NamedTuple):
+    """A statement, with the heading and the words that introduce it.
+
+    They matter: "We advise against:" reverses the meaning of a list.
+    """
+
+    heading: str
+    introduction: str
+    statement: str
+    explanation: str = ""
+
+
+def blocks_of(markdown: str) -> list[HtmlElement]:
+    """Return a text's headings, paragraphs and lists."""
+    return [*parse_html(render_handwritten(markdown, "slides").html).elements()]
+
+
+def plain(node: HtmlElement | str) -> str:
+    """Return the text without struck-out words and footnote marks."""
+    if isinstance(node, str):
+        return node
+    if node.tag in {"s", "del"} or node.kind.startswith("footnote-"):
+        return ""
+    if node.tag in {"ul", "ol"}:
+        return "".join(f"\n• {_line(item)}" for item in node.elements())
+    text = "".join(map(plain, node.children))
+    return f"^{text}" if text.isdigit() and node.tag == "sup" else text
+
+
+def find(blocks: Sequence[HtmlElement]) -> list[Message]:
+    """Return the list items and paragraphs that stand out, or else a short opening."""
+    blocks = [block for block in blocks if not plain(block).startswith(_NEWS)]
+    marked = [item for item in _marked(blocks) if item.statement]
+    declared = [item for item in marked if _KEY_HEADING.fullmatch(item.heading)]
+    others = [
+        item._replace(heading=item.heading or _TITLE)
+        for item in marked
+        if item.heading != _RESULTS
+    ]
+    opening = takewhile(_is_short_paragraph, blocks[:_MAX_PARAGRAPHS])
+    return (
+        declared
+        or others
+        or [Message("Summary", "", _line(block)) for block in opening]
+    )
+
+
+def _marked(blocks: Sequence[HtmlElement]) -> Iterator[Message]:
+    heading = ""
+    introduction = ""
+    for block in blocks:
+        text = _line(block)
+        if block.tag in _HEADINGS:
+            heading = text
+            introduction = ""
+        elif block.tag in {"ul", "ol"}:
+            for item in block.elements():
+                yield Message(heading, introduction, *_split(item))
+            introduction = ""
+        elif block.tag == "p" and _bold_opening(block) and not text.endswith(":"):
+            yield Message(heading, introduction, *_split(block))
+        elif block.tag == "p":
+            introduction = text
+
+
+def _split(block: HtmlElement) -> tuple[str, str]:
+    text = _line(block)
+    statement = _bold_opening(block) or text
+    return statement, text.removeprefix(statement).strip()
+
+
+def _bold_opening(block: HtmlElement) -> str:
+    """Return the first sentence or label, if all of it is bold."""
+    bold = next(map(_line, block.find("strong")), "")
+    is_whole = bold.endswith((".", "!", "?", ":"))
+    return bold if is_whole and _line(block).startswith(bold) else ""
+
+
+def _is_short_paragraph(block: HtmlElement) -> bool:
+    return block.tag == "p" and 0 < len(_line(block)) <= _MAX_PARAGRAPH
+
+
+def _line(block: HtmlElement) -> str:
+    return normalise_line(plain(block))

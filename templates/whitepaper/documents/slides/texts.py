@@ -1,0 +1,51 @@
+"""Turns the records' texts into paragraphs and notes without the group's numbers."""
+
+import re
+
+from bot.domain.common.text import normalise_line
+from bot.domain.whitepaper import Document
+from templates.whitepaper.documents.amounts import unbreakable
+from templates.whitepaper.documents.slides.layouts import Paragraph, Style
+
+SEE_PAPER = "The full text is in the white paper."
+# An audience cannot look up "(P-4)", or a practice by its number.
+_CITATION = re.compile(r" \((?:[PR]-\d+(?:, | and )?)+\)|, P-\d+(?=\): “)")
+_PRACTICE = re.compile(r"(?<![\w/-])P-\d+\b(?!\.\d)")
+
+
+def paragraphs(
+    paper: Document, text: str | None, style: Style = Style.TEXT
+) -> list[Paragraph]:
+    """Return a paragraph for each line of a text."""
+    lines = map(normalise_line, _for_audience(paper, text or "").splitlines())
+    return [Paragraph(unbreakable(line), style) for line in lines if line]
+
+
+def labelled(paper: Document, label: str, text: str | None) -> list[Paragraph]:
+    """Return a text below its label, or nothing if it is empty."""
+    return (
+        paragraphs(paper, label, Style.LABEL) + paragraphs(paper, text) if text else []
+    )
+
+
+def speaker_notes(paper: Document, *texts: str | None) -> list[str]:
+    """Return the texts for a slide's notes."""
+    return [_for_audience(paper, text.strip()) for text in texts if text]
+
+
+def note(label: str, text: str | None) -> str:
+    """Return a text after its label, or nothing if it is empty."""
+    return f"{label}: {text}" if text else ""
+
+
+def joined(*parts: str | None) -> str:
+    """Return the known facts on one line."""
+    return " · ".join(filter(None, parts))
+
+
+def _for_audience(paper: Document, text: str) -> str:
+    def title(match: re.Match[str]) -> str:
+        boxes = (box for box in paper.register if box.ref == match[0])
+        return next((f"“{box.content.title}”" for box in boxes), match[0])
+
+    return paper.numbering.apply(_PRACTICE.sub(title, _CITATION.sub("", text)))

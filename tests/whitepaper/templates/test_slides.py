@@ -1,0 +1,212 @@
+"""The slide deck: its structure, and what it shows, omits and leaves to the notes."""
+
+import re
+from dataclasses import replace
+from io import BytesIO
+
+import pptx
+import pytest
+
+from bot.domain.practices.images import LOGO, Picture
+from bot.domain.whitepaper.editions import PublicationKind
+from templates.practices.image_files import shrink_image
+from templates.whitepaper.documents import publications
+from templates.whitepaper.documents.drafts import build_draft
+from templates.whitepaper.documents.slides import fitting, key_messages, layouts
+
+from support.factories_paper import (
+    AS_OF,
+    corpus_snapshot,
+    default_paper,
+    make_practice,
+    make_recommendation,
+    make_section,
+    make_snapshot,
+)
+from support.printed_paper import photo
+
+LONG = "Regions should pay. " * 140 + "But only after a trial."
+
+
+def deck_of(snapshot, pictures=()):
+    draft = build_draft(snapshot, as_of=AS_OF)
+    (data,) = publications.files(
+        draft, PublicationKind.SLIDES, pictures, forms=()
+    ).values()
+    return pptx.Presentation(BytesIO(data))
+
+
+def slide_titled(title, *, pictures=(), **records):
+    slides = deck_of(make_snapshot(**records), pictures).slides
+    return next(slide for slide in slides if slide.shapes.title.text == title)
+
+
+def texts(slide):
+    return {shape.name: shape.text for shape in slide.shapes if shape.has_text_frame}
+
+
+def notes(slide):
+    return slide.notes_slide.notes_text_frame.text if slide.has_notes_slide else ""
+
+
+def paper_with(summary):
+    section = make_section("executive_summary", body=summary)
+    return replace(default_paper("A group", 2021), sections=(section,))
+
+
+@pytest.fixture(scope="module")
+def sample():
+    return deck_of(corpus_snapshot())
+
+
+def test_deck_runs_from_the_group_to_its_contact(sample):
+    names = [re.match(r"\w+", slide.slide_layout.name)[0] for slide in sample.slides]
+
+    assert names == [
+        "Title",
+        "Group",
+        "Messages",
+        "Columns",
+        *["Recommendation"] * 10,
+        *["Practice"] * 6,
+        "Contact",
+    ]
+    assert texts(sample.slides[2])["Text 1"] == "Talk before you tender."
+    assert texts(sample.slides[4])["Topic"].startswith("Recommendation 1 · For Europe")
+    assert "Estonia" in sample.slides[1].element.xpath("string(.//@descr)")
+
+
+def test_slides_are_numbered_and_have_only_filled_placeholders(sample):
+    for number, slide in enumerate(sample.slides, start=1):
+        ids = [shape.shape_id for shape in slide.shapes]
+        field = slide.element.xpath("string(.//a:fld[@type='slidenum']/a:t)")
+
+        assert len({*ids}) == len(ids)
+        assert all(shape.is_placeholder for shape in slide.shapes)
+        assert all(texts(slide).values())
+        assert field == (str(number) if number > 1 else "")
+
+
+def test_notes_master_is_registered(sample):
+    (link,) = sample.element.xpath(".//p:notesMasterId/@r:id")
+
+    assert sample.part.related_part(link) is sample.notes_master.part
+
+
+def test_long_statement_goes_to_the_notes_and_dissent_stays_visible():
+    advice = make_recommendation(title="Pay", statement=LONG, dissent=LONG)
+
+    slide = slide_titled("For European institutions", recommendations=(advice,))
+
+    assert texts(slide)["Statement"].splitlines() == [
+        "Pay",
+        "The full text is in the white paper.",
+        "A dissenting opinion is recorded in the white paper.",
+    ]
+    assert notes(slide).count(LONG) == 2
+
+
+def test_long_statement_and_result_take_room_from_other_text():
+    text = LONG[-483:]
+    advice = make_recommendation(title="Pay", statement=text, evidence=(1,))
+    practice = make_practice(title="Ward", evidence=text)
+
+    *_, first, second, _ = deck_of(
+        make_snapshot(practices=(practice,), recommendations=(advice,))
+    ).slides
+
+    assert texts(first)["Statement"] == text
+    assert texts(second)["Text"].endswith(text)
+
+
+def test_result_is_never_shown_without_its_caveat():
+    practice = make_practice(title="Ward", evidence=f"Visits fell by 30%. {LONG}")
+
+    slide = slide_titled("Ward", practices=(practice,))
+
+    assert "30%" not in str(texts(slide))
+    assert practice.content.evidence in notes(slide)
+
+
+def test_statement_without_its_own_title_is_shown_once():
+    advice = make_recommendation(title="pay for results", statement="pay for results")
+
+    slide = slide_titled("For European institutions", recommendations=(advice,))
+
+    assert texts(slide)["Statement"] == "Pay for results."
+
+
+def test_draft_shows_no_internal_numbers_and_nothing_without_consent():
+    private = replace(make_practice(8, title="Unagreed"), consent=None)
+    advice = make_recommendation(5, rationale="P-7 beats P-8.", evidence=(7, 8))
+    snapshot = make_snapshot(
+        practices=(make_practice(7, title="Ward"), private), recommendations=(advice,)
+    )
+
+    shown = str([(texts(slide), notes(slide)) for slide in deck_of(snapshot).slides])
+
+    assert "“Ward” beats" in shown
+    assert not re.search(r"[PR]-\d|Unagreed", shown)
+
+
+def test_selection_covers_the_themes_and_amounts_stay_on_one_line():
+    same = [
+        make_practice(number, evidence="Visits fell by 30%.") for number in range(1, 8)
+    ]
+    other = make_practice(8, title="Ward", themes=("two",), evidence="850 000 users")
+
+    slide = slide_titled("Ward", practices=(*same, other))
+
+    assert "850\u00a0000" in texts(slide)["Result"]
+
+
+def test_pictures_keep_their_proportions():
+    logo = Picture(name=LOGO, alt="Logo", content=shrink_image(photo((100, 400))))
+
+    slide = slide_titled("Thank you", pictures=[logo], practices=(make_practice(),))
+
+    (shape,) = (shape for shape in slide.shapes if shape.name == "Picture")
+    assert (shape.height / shape.width, shape.crop_top) == (4, 0)
+
+
+def test_list_keeps_the_words_that_introduce_it():
+    paper = paper_with("We advise against:\n\n- More pilots\n- New portals")
+
+    assert (
+        texts(slide_titled("Key messages", paper=paper))["Topic"]
+        == "We advise against:"
+    )
+
+
+def test_overlong_name_is_cut_and_escaped():
+    slide = slide_titled(
+        "Thank you", group_name="<W&W> " * 60, practices=(make_practice(),)
+    )
+
+    assert re.fullmatch(r"(<W&W> ?)+…", texts(slide)["Footer"])
+
+
+@pytest.mark.parametrize(
+    ("summary", "statements"),
+    [
+        ("Intro.\n\n**Talk first.** It helps.", ["Talk first."]),
+        ("- **Pay** only after a trial.", ["Pay only after a trial."]),
+        ("- Fund ~~all~~ 3[^1]\n\n[^1]: A source.", ["Fund 3"]),
+        ("- Other\n\n### Key messages\n\n- Talk.", ["Talk."]),
+        ("Intro.\n\n### Reported results\n\n- Ten.", ["Intro."]),
+        ("**What is new since version 1.0.** More.", []),
+        (f"{LONG}\n\nThat is wrong.", []),
+    ],
+    ids=["bold", "partly bold", "marks", "heading", "results", "news", "long"],
+)
+def test_key_messages_are_whole_statements(summary, statements):
+    found = key_messages.find(key_messages.blocks_of(summary))
+
+    assert [message.statement for message in found] == statements
+
+
+@pytest.mark.parametrize(("letter", "fits"), [("i", True), ("W", False), ("医", False)])
+def test_text_is_measured_by_width(letter, fits):
+    title = layouts.Paragraph(letter * 150)
+
+    assert fitting.fits(layouts.MASTER.frames["Title"], [title]) is fits
