@@ -8,7 +8,13 @@ from html import unescape
 
 from bot.domain.common.diff import changed_ranges, pair_paragraphs
 from bot.domain.common.merging import merge
-from bot.domain.whitepaper import Snapshot, assemble, edited_lines, summary_edits
+from bot.domain.whitepaper import (
+    Snapshot,
+    assemble,
+    edited_lines,
+    live_text,
+    summary_edits,
+)
 from bot.domain.whitepaper.editions import editions_before
 from bot.domain.whitepaper.models import SUMMARY
 from bot.domain.whitepaper.reimport import GeneratedEdit
@@ -87,7 +93,10 @@ def summary_to_save(
     shown = summaries.printed_summary(paper)
     if is_from_form and utf16_length(shown) > FORM_LIMIT:
         shown = stored
-    if body == stored and unescape(body) != unescape(shown):
+    is_changed = unescape(body) != unescape(shown)
+    seen = paper.refs | live_text.listed_records(shown)
+    body = live_text.with_hidden_messages(body, stored=stored, printed=seen)
+    if body == stored and is_changed:
         body += "\n"  # deleting only what was added automatically is a revision too
     entries = summary_edits.new_entries(paper, stored=stored, shown=shown, saved=body)
     if is_from_form:  # a file may reword the records too, so its baselines come later

@@ -152,7 +152,10 @@ def round_adopted(view: RecommendationView) -> Post:
 
 def round_disputed(view: RecommendationView) -> Post:
     """Announce that a round did not carry it, so that the chair has to decide."""
-    outcome = "without support from a second cluster, so the chair will decide."
+    outcome = (
+        "without support from a second cluster, so the chair will decide. Until then, "
+        "it's not in the paper."
+    )
     if view.tally.against:
         outcome = (
             f"and {count(len(view.tally.against), 'cluster')} objected. The chair will "

@@ -303,8 +303,7 @@ def _check_claims(
     reported = {ref for mismatch in mismatches for ref in mismatch.cited}
     for sentence, ref, today in history.outdated_in(text.replace(news, "")):
         problem = PaperProblem.OUTDATED_LINE if today else PaperProblem.DROPPED_RECORD
-        if ref not in reported:  # once for each record is enough to open the text
-            reported.add(ref)
+        if ref not in reported:
             yield EditorFinding(problem, subject, sentence, (ref,), today)
     for mismatch in mismatches:
         problem = PaperProblem.WRONG_FIGURE

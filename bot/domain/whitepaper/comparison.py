@@ -12,7 +12,7 @@ from bot.domain.whitepaper.subjects import Link
 
 _DIFFERENCE = re.compile(
     r"\b(?:by|sav\w+|fewer|less|more|faster|shorter|sooner|earlier|drop|fall|rise|"
-    r"reduction|increase|cut|lower|higher|down|halved)\b"
+    r"reduction|increase|cut|lower|higher|smaller|larger|longer|cheaper|down|halved)\b"
 )
 _OUTCOME = re.compile(r"\b(?:fell|fallen|dropped|down|rose|risen|grew|grown) to$")
 _START = re.compile(r"\b(?:since|start|beg[aiu]n|launch|open|introduc|found|set up)")

@@ -3,10 +3,11 @@
 import re
 
 from bot.domain.whitepaper import prose
+from bot.domain.whitepaper.figures import Unit, figures_in
 
 _CALL = re.compile(
     r"\b(?:should|must|ought|need(?:s|ed)?|(?:call|argu|ask)\w* (?:for|on|upon)|asks?|"
-    r"recommend\w*|urges?|propos\w+|advocates?|"
+    r"recommend\w*|urges?|propos\w+|advocates?|deserves?|"
     r"(?:we|group) (?:want|demand|support)s?)\b",
     re.IGNORECASE,
 )
@@ -36,10 +37,12 @@ def is_call(sentence: str) -> bool:
 
 
 def likeness(sentence: str, demand: str) -> int:
-    """Count the shared terms, if they make up most of either text."""
+    """Count the shared terms, if they are most of a text or come with its amount."""
     own = _terms(sentence)
     wanted = _terms(_ADDRESSEE.sub("", demand))
     shared = len(own & wanted)
+    if shared and _has_same_amount(sentence, demand):
+        return shared + 1
     covers_demand = shared >= _MIN_SHARED and 2 * shared > len(wanted)
     covers_sentence = shared > _MIN_SHARED and 2 * shared > len(own)
     return shared if covers_demand or covers_sentence else 0
@@ -49,6 +52,15 @@ def keeps_former_wording(sentence: str, *, before: str, now: str) -> bool:
     """Whether a sentence has what a demand has lost, and nothing it has gained."""
     own, old, new = map(_meaning, (sentence, before, now))
     return bool(own & (old - new)) and not own & (new - old)
+
+
+def _has_same_amount(sentence: str, demand: str) -> bool:
+    return any(
+        claim.states(figure)
+        for claim in figures_in(sentence)
+        if claim.unit is not Unit.YEAR and not claim.is_small_word
+        for figure in figures_in(demand)
+    )
 
 
 def _terms(text: str) -> set[str]:

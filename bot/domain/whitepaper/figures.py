@@ -30,7 +30,7 @@ _NAMES = re.compile(
     r"|\b\d{1,2}\.\d{1,2}\.\d{4}|https?://\S+|\[\^?\d+\]|"
     r"\b(?!mid-)[^\W\d]+[-\u2010\u2011]\d+"
     r"|\b(?:aged|(?:aged|people|adults|those) over|type) \d+"
-    r"|\b(?:first|second|other) half"
+    r"|\b(?:first|second|other) half|\ban? (?:year|month|week|day|hour) and a half"
 )
 _DIGITS = (
     r"\d{1,3}(?:[ .,'\u00a0\u202f\u2009]\d{3}){1,4}(?!\d)(?:[.,]\d{1,2}(?!\d))?"

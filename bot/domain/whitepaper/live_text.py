@@ -45,9 +45,10 @@ _TOPICS = {
 _LIST_UNDER = {"messages heading": "message", "results heading": "result"}
 _PREFIXES = {"message": "R-", "result": "P-"}
 _REST = r"(?:“[^”\n]*”|[^.“\n])*\."
+_PAPER = "[Pp]aper|report|document|study|publication|review|brief|guide|text|volume"
 # The sentences that stay automatic when others in their paragraph are edited.
 _SENTENCE = re.compile(
-    rf"(?:(?P<scope>(?:This|The|Our) (?:\w+ )?(?:[Pp]aper|report|document) {_REST})"
+    rf"(?:(?P<scope>(?:This|The|Our) (?:\w+ )?(?:{_PAPER}) {_REST})"
     rf"|(?P<examples>The practices? (?:are|include|is) (?=“){_REST})"
     r"|(?P<credit>(?:The practices? \w+ contributed by|Contributors include) .*)"
     rf"|(?P<changes>This edition (?:adds|revises|drops) {_REST})) ?"
@@ -114,6 +115,34 @@ def listed_items(text: str) -> Iterator[tuple[str, str]]:
     for block, kind in zip(parts, _list_kinds(parts), strict=True):
         for item in _NEXT_ITEM.split(block) if kind else ():
             yield kind, item
+
+
+def with_hidden_messages(saved: str, *, stored: str, printed: Collection[str]) -> str:
+    """Put back the key messages that an editor did not see, and so did not delete.
+
+    A recommendation leaves the paper while it is reopened, and usually returns.
+    """
+    previous = ""
+    for ref, item in _messages(stored).items():
+        current = _messages(saved)
+        if current and ref not in current and ref not in printed:
+            if above := current.get(previous):
+                saved = saved.replace(above, f"{above}\n{item}", 1)
+            else:
+                first = next(iter(current.values()))
+                saved = saved.replace(first, f"{item}\n{first}", 1)
+        previous = ref
+    return saved
+
+
+def _messages(text: str) -> dict[str, str]:
+    """Return the key messages that end with their recommendation's reference."""
+    messages = {}
+    for _, item in listed_items(text):
+        topic, ref = _topic_and_record(item)
+        if topic == "message":
+            messages[ref] = item
+    return messages
 
 
 def checksums(automatic: str) -> set[str]:

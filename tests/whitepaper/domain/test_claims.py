@@ -172,3 +172,14 @@ def test_rate_is_compared_with_its_period(rate, wrong):
     result = mismatches(f"Tartu treats {rate}.", {"P-1": source})
 
     assert [mismatch.text for mismatch in result] == wrong
+
+
+@pytest.mark.parametrize(
+    ("fact", "claim"),
+    [
+        ("The trial lasted eighteen months.", "P-1 lasted a year and a half."),
+        ("Plates went from 28 to 23 cm.", "Plates are 5 cm smaller (P-1)."),
+    ],
+)
+def test_same_fact_in_other_words_is_no_mismatch(fact, claim):
+    assert not mismatches(claim, {"P-1": Source("P-1", "Plates", (fact,))})

@@ -152,6 +152,8 @@ def test_proposal_that_was_never_printed_is_not_dropped():
     ("old", "new", "sentence", "ref"),
     [
         ("90", "30", "We call for reuse permits within three months.", "R-2"),
+        ("90", "30", "We ask busy officials to issue permits in 90 days.", "R-2"),
+        ("90", "30", "Factories deserve reuse permits in 90 days.", "R-2"),
         ("90", "30", "The limit is 90 days (R-2).", "R-2"),
         ("<", ">", "Regions must pay for audits below 50 employees.", "R-1"),
         ("should tax", "should not tax", "We urge a groundwater tax.", "R-3"),
@@ -195,3 +197,9 @@ def test_title_that_kept_a_former_wording_is_flagged():
     assert untrue(reworded("90 days", "three months")) == []
     assert untrue(reworded("groundwater", "groundwater, but not rain")) == []
     assert untrue(reworded("decide", "rule")) == []
+
+
+def test_every_sentence_on_a_dropped_record_is_flagged():
+    text = "Danish sensors found 213 leaks. DripStop shows the way."
+
+    assert untrue(after_drops(), text) == [("DROPPED_RECORD", "P-1")] * 2

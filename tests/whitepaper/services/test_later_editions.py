@@ -18,6 +18,8 @@ from bot.services.whitepaper import (
     sections,
 )
 from storage import recommendations as recommendation_rows
+from storage.common.statements import update_rows
+from storage.tables import RecommendationRow
 from templates.common.forms import RecordModalState
 from templates.whitepaper import sections as section_views
 from templates.whitepaper.documents import drafts, summaries
@@ -191,7 +193,13 @@ def test_full_list_counts_the_rest(paper):
 
 
 @pytest.mark.parametrize(
-    "words", ["Hello. This paper describes", "This paper presents", "Our report has"]
+    "words",
+    [
+        "Hello. This paper describes",
+        "This paper presents",
+        "Our report has",
+        "This study has",
+    ],
 )
 def test_edited_opening_is_recounted(paper, words):
     in_file(paper, lambda text: text.replace("This paper describes", words))
@@ -602,3 +610,21 @@ def test_editor_is_told_how_to_reword_the_list_below_an_own_summary(paper):
     text = draft(paper).replace("No pilot without payer", "No trial without payer", 1)
 
     assert "change its heading" in plain_text("a.md", paper.preview_import(text).plan)
+
+
+@pytest.mark.parametrize("edit", [in_form, in_file])
+@pytest.mark.parametrize("number", [1, 2])
+def test_reworded_message_outlasts_an_edit_while_it_is_out(paper, edit, number):
+    def set_status(status):
+        with paper.group.database.begin() as session:
+            update_rows(session, RecommendationRow, {"status": status}, number=number)
+
+    in_form(paper, lambda text: text.replace("should", "must"))
+    before = shown(paper)
+    set_status("proposed")
+    edit(paper, lambda text: text.replace("describes", "presents"))
+    assert f"(R-{number})" not in draft(paper)
+
+    set_status("adopted")
+
+    assert shown(paper) == before.replace("describes", "presents")
