@@ -23,6 +23,7 @@ from templates.common.words import long_date
 from templates.funding.facts import scheme_facts
 from templates.whitepaper.documents import publications
 from templates.whitepaper.documents.export import export, file_name
+from templates.whitepaper.documents.pages import DESIGN
 
 _TITLE = "Funding schemes for companies"
 _ADVICE = "Please check the terms with the funder before you apply."
@@ -80,6 +81,7 @@ def _front_matter(directory: FundingDirectory) -> str:
         "date": directory.today.isoformat(),
         "layout": PublicationKind.POSITION,
         "accent": colours.accent(directory.accent),
+        "design": DESIGN,
     }
     lines = [f"{name}: {yaml_string(value)}" for name, value in metadata.items()]
     return "\n".join(["---", *lines, "---"])

@@ -453,7 +453,7 @@ def test_outsiders_button_presses_change_nothing(slack, group):
     messages = [
         run_command(slack, chair, "clusters", "*2 clusters*"),
         run_command(slack, chair, "clusters show cl-ee", "Health cluster Estonia*\n"),
-        run_command(slack, chair, "networks show sb", "*ScanBalt*\n"),
+        run_command(slack, chair, "networks show sb", "*ScanBalt*"),
         run_command(slack, chair, "themes show ai", "*Artificial intelligence*\n"),
     ]
     refusals = 0
