@@ -129,7 +129,7 @@ _COMMANDS = (
         "2026",
         handler=status_handlers.report_command,
         use_case=reports.read,
-        help="get the annual report, with a table and a chart",
+        help="get the annual report as PDF and Word",
         intents=(
             IntentSpec(Effect.READS, "Show the annual report", arguments="[{year}]"),
         ),

@@ -27,4 +27,4 @@ def with_titles(
     titles = {box.ref: box.content.title for box in paper.register}
     titles |= {item.ref: item.recommendation.title for item in paper.recommendations}
     quoted = {ref: f"“{escape(titles[ref])}”" for ref in refs if ref in titles}
-    return _Titles(tuple(refs), paper.numbering.omitted, quoted).apply(text)
+    return _Titles(tuple(refs), paper.unprinted, quoted).apply(text)

@@ -20,6 +20,7 @@ from bot.domain.whitepaper.titled_references import with_titles
 from templates.common import words as wording
 from templates.common.text import safe_url
 from templates.whitepaper.documents import europe_map, words
+from templates.whitepaper.documents.amounts import keep_amounts_together
 from templates.whitepaper.documents.drafts import PaperDraft
 from templates.whitepaper.documents.export import file_name
 from templates.whitepaper.documents.pages import (
@@ -80,7 +81,7 @@ def files(
         pages[f"p-{box.number}.html"] = render(
             "practice.html",
             box=box,
-            text=texts[box.number],
+            text=keep_amounts_together(texts[box.number]),
             links=publications.public_links(box),
             picture=images.get(image_name(box.number)),
             **values,

@@ -106,7 +106,7 @@ def test_clusters_appear_only_in_the_list_of_members():
     )
 
     assert "Alder" not in body
-    assert "| Alder | Estonia |" in members
+    assert "Alder (Estonia)." in members
 
 
 def test_internal_decisions_and_numbers_are_left_out():

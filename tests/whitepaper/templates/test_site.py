@@ -87,7 +87,8 @@ def test_editions_of_earlier_releases_are_read_without_their_numbers(heading):
 def test_pages_name_practices_by_title():
     practices = (
         make_practice(3, title="Alder <b>"),
-        make_practice(5, summary="It builds on P-3."),
+        make_practice(5, summary="It builds on P-3 and P-6."),
+        replace(make_practice(6, title="Unagreed"), consent=None),
     )
 
     files = builder.files(draft(practices=practices), (), None)
