@@ -42,7 +42,7 @@ ALTERNATIVES = {
 }
 # Every other form must be reached: add its button to `_record_buttons`.
 WITHOUT_OPTIONAL_INPUTS = {
-    *("action_which_group", "home_which_group", "call_send", "edition_withdraw"),
+    *("action_which_group", "home_which_group", "edition_withdraw"),
     *("mail_other", "mail_own", "meeting_rule_preview", "poll_new_zone"),
     *("practice_alike", "spreadsheet_columns"),
 }
