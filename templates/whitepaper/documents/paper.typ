@@ -120,12 +120,13 @@
 // Whether a text is short and has few lines, so that it can stay on one page.
 #let is-compact(nodes) = {
   let lines = json.encode(nodes, pretty: false).matches(regex("\\[\"(par|break)\""))
-  fits(nodes, 2100) and lines.len() < 20 and nodes.all(node => node.at(0) != "table")
+  let is-text = nodes.all(node => node.at(0) not in ("table", "picture"))
+  is-text and fits(nodes, 2100) and lines.len() < 20
 }
 
 // A closed frame, so that a practice of a few lines looks as finished as a long one.
 #let card(nodes, walk) = block(
-  width: 100%, above: 14pt, below: 14pt, inset: (x: 12pt, y: 12pt),
+  width: 100%, above: 12pt, below: 12pt, inset: (x: 11pt, y: 10pt),
   stroke: 0.6pt + line-colour, breakable: not is-compact(nodes),
   {
     let head = if nodes.len() > 1 and nodes.at(1).at(0) == "par" { 2 } else { 1 }
@@ -152,7 +153,9 @@
     )
   }
   context {
-    let is-tall = measure(sheet, width: 210mm - 2 * margin).height > 245mm
+    // Measuring lays a sheet out twice, so it is left to those that may not fit.
+    let is-small = is-compact(nodes.slice(0, -1)) and fits(nodes, 2100)
+    let is-tall = not is-small and measure(sheet, width: 210mm - 2 * margin).height > 245mm
     block(width: 100%, above: 28pt, breakable: is-tall, sheet)
   }
 }
@@ -367,6 +370,8 @@
   let is-text = last.first().at(0) in ("par", "heading", "list", "enum")
   if not is-text or not fits(last, 1800) { break }
   closing += 1
+  // One section is enough; more would leave the page before it half empty.
+  if not is-first-design and last.first().at(0) == "heading" and not fits(last, 400) { break }
 }
 #let split = paper.body.len() - closing
 #for (index, node) in paper.body.slice(0, split).enumerate() {

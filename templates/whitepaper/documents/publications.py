@@ -49,7 +49,7 @@ from templates.whitepaper.documents.slides import deck
 _MAX_WITH_RESULTS = 12
 _PAGE_CHARS = 2200
 _PAGE_CHARS_WITH_PICTURE = 1300
-_LINE_END_CHARS = 35  # half a line stays empty
+_LINE_END_CHARS = 50  # most of a line may stay empty
 _SHEET_FIELDS = ("problem", "description", "evidence", "difficulties", "transfer")
 _SENTENCES = re.compile(r".*\w{4}[.!?](?= [A-Z])")
 _HEADING = re.compile(r"\A#+ .*\n")

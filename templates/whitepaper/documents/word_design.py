@@ -49,8 +49,9 @@ def style_facts(styles: Any, accent: str, *, is_booklet: bool) -> None:
         facts.paragraph_format.left_indent = Pt(10)
         facts.paragraph_format.space_after = Pt(3)
         facts.paragraph_format.line_spacing = 1
-        styles["Heading 1"].font.size = Pt(15)
-        styles["Result"].font.size = Pt(13)
+        styles["Normal"].font.size = Pt(10)
+        styles["Heading 1"].font.size = Pt(14)
+        styles["Result"].font.size = Pt(12.5)
         styles["Result"].font.color.rgb = colour
 
 

@@ -85,7 +85,10 @@ class WordDocumentBuilder:
         self.pictures = {picture.name: picture for picture in pictures}
         self._picture_ids = count(1)
         self.writer = WordWriter(
-            self._draw, snapshot=front_matter.snapshot, accent=front_matter.accent
+            self._draw,
+            snapshot=front_matter.snapshot,
+            accent=front_matter.accent,
+            design=front_matter.design,
         )
 
     def write(self, content: PageContent) -> None:

@@ -26,6 +26,7 @@ _NUMBERS = "Numbers"
 _SECTION_END = "<w:p><w:pPr><w:sectPr>{}</w:sectPr></w:pPr></w:p>"
 _LANDSCAPE_END = _SECTION_END.format('<w:pgSz w:orient="landscape"/>')
 _SMALL_TABLE_SIZE = 8
+_CELL_MARGINS = 5  # characters; without them, a column of single words breaks some
 _SHORT_TABLE_ROWS = 8
 _BAR = f'w:val="single" w:sz="12" w:space="8" w:color="{ACCENT}"'
 BOX_SHAPE = f'<w:pBdr><w:left {_BAR}/></w:pBdr><w:ind w:left="200"/>'
@@ -70,9 +71,12 @@ class ParagraphContext:
 class WordWriter:
     """Renders nodes as markup, and collects the links, notes and lists they use."""
 
-    def __init__(self, draw: Draw, *, snapshot: str = "", accent: str = "") -> None:
+    def __init__(
+        self, draw: Draw, *, snapshot: str = "", accent: str = "", design: str = ""
+    ) -> None:
         self.snapshot = snapshot
         self.accent = accent
+        self.design = design
         # Relationship ids by URL: for the body, the footnotes and the current part.
         self.links = dict[str, str]()
         self.note_links = dict[str, str]()
@@ -255,6 +259,10 @@ class WordWriter:
         widths, alignments, size, head, cells = rest
         is_small = self.accent and size < _SMALL_TABLE_SIZE
         style = "TableSmall" if is_small else "TableText"
+        if context.style == _NUMBERS:
+            widths = [1] * len(widths)
+        elif self.design:
+            widths = [width if width > 0 else width - _CELL_MARGINS for width in widths]
         shares = [_share(width) for width in widths]
         count = len(head)
         percent = [round(5000 * share / sum(shares)) for share in shares]
