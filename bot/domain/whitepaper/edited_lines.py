@@ -67,12 +67,22 @@ def new_baselines(paper: Document, body: str | None = None) -> set[str]:
 def outdated(paper: Document) -> Iterator[EditedLine]:
     """Yield the lines that an editor should compare with their records."""
     for line in _edited_lines(paper, _stored(paper)):
-        is_replaced = not line.ref and paper.summary_edits.is_news_outdated
         own_words = line.word_marks(line.text) - line.word_marks(line.source)
         has_lost_word = not own_words.isdisjoint(paper.automatic_text)
         is_current = line.baseline in paper.automatic_text and not has_lost_word
-        if _has_baseline(paper, line) and not is_current and not is_replaced:
+        has_changed = _has_baseline(paper, line) and not is_current
+        if not line.ref:
+            has_changed = _is_news_in_doubt(paper, line.text, has_changed=has_changed)
+        if has_changed:
             yield line
+
+
+def _is_news_in_doubt(paper: Document, text: str, *, has_changed: bool) -> bool:
+    if paper.whats_new is None or paper.summary_edits.is_news_outdated:
+        return False  # the automatic paragraph is printed instead
+    written = live_text.written_part(text, paper.automatic_text)
+    is_automatic = written != text
+    return paper.whats_new.contradicts(written) or (has_changed and not is_automatic)
 
 
 def _stored(paper: Document) -> str:

@@ -46,12 +46,15 @@ _LIST_UNDER = {"messages heading": "message", "results heading": "result"}
 _PREFIXES = {"message": "R-", "result": "P-"}
 _REST = r"(?:“[^”\n]*”|[^.“\n])*\."
 _PAPER = "[Pp]aper|report|document|study|publication|review|brief|guide|text|volume"
+_NO_NEWS = r"(?![^.\n]{0,30}\b(?:add|revis|drop))"
+_CHANGE = r"\b(?:adds|revises|drops) \w+ (?:practice|recommendation)"
+_NO_CHANGE = "has the same practices and recommendations."
 # The sentences that stay automatic when others in their paragraph are edited.
 _SENTENCE = re.compile(
-    rf"(?:(?P<scope>(?:This|The|Our) (?:\w+ )?(?:{_PAPER}) {_REST})"
+    rf"(?:(?P<scope>(?:This|The|Our) (?:\w+ )?(?:{_PAPER}) {_NO_NEWS}{_REST})"
     rf"|(?P<examples>The practices? (?:are|include|is) (?=“){_REST})"
     r"|(?P<credit>(?:The practices? \w+ contributed by|Contributors include) .*)"
-    rf"|(?P<changes>This edition (?:adds|revises|drops) {_REST})) ?"
+    rf"|(?P<changes>{_CHANGE}{_REST})) ?"
 )
 _COUNTRY = r"(?:the )?[A-Z][\w-]+(?: [A-Z][\w-]+)*"
 _PLACES = rf"(?:\w+ countries|{_COUNTRY}(?:(?:,| and) {_COUNTRY})*)"
@@ -283,7 +286,8 @@ class _Update:
 
     def _item(self, item: str, kind: str) -> str:
         _, own = _topic_and_record(item)
-        refs = [own] if own else _records(item, kind)
+        # A result goes with its consent, but a message may join two recommendations.
+        refs = [own] if own and kind == "result" else _records(item, kind)
         if not (refs and _BULLET.match(item)):
             return item
         if self.printed is not None and not any(ref in self.printed for ref in refs):
@@ -305,12 +309,17 @@ def _with_bullet_of(item: str, line: str) -> str:
 def _refresh_sentences(text: str, known: Collection[str], automatic: str) -> str:
     sentences = _matches(_SENTENCE, automatic)
     totals = _matches(_TOTAL, sentences.get("scope", ""))
+    if automatic:
+        sentences.setdefault("changes", _NO_CHANGE)
 
     def total(match: re.Match[str]) -> str:
         if checksum(match[0]) not in known:
             return match[0]
         new = totals.get(match.lastgroup, f"no {match.lastgroup}")
-        return _count(new) if match[0] == _count(match[0]) else new
+        if match[0] != _count(match[0]) or new == _count(new):
+            return new
+        # On its own, "two practices" may well be a selection.
+        return _count(new) if "recommendation" in match.string else match[0]
 
     def sentence(match: re.Match[str]) -> str:
         old = match[0]

@@ -12,6 +12,7 @@ from bot.domain.practices.texts import readable_text
 from bot.domain.whitepaper.changes import PartKind, parts
 from bot.domain.whitepaper.models import Edition, Snapshot
 from bot.domain.whitepaper.numbering import Numbering
+from bot.domain.whitepaper.prose import NUMBER_WORDS
 
 _PRACTICE_FIELDS = (
     *("title", "summary", "problem", "description"),
@@ -28,6 +29,10 @@ _REFORMATTED = re.compile(
 _PUNCTUATION = re.compile(r"(?!(?<=\d)[.,]\d|(?<=[^\W_])-[^\W_])[^\w<>%€£$]|_")
 # A recommendation's number, or a custom template's label or table cell.
 _AROUND_STATEMENT = re.compile(r"\(?\bR-\d+\)?|Recommendation \d+|[:|\n]")
+_VERB = re.compile(r"\b(add|introduc|revis|updat|drop|remov)p?(?:e?s|e?d|e)?\b")
+_COUNTED = re.compile(
+    r"(?:^| and) (?P<amount>[\w-]+) (?:new |more )?(?P<noun>practice|recommendation)"
+)
 _RECOGNISABLE = 15  # letters
 # Each record's texts by field, by reference.
 _Texts = Mapping[str, Mapping[str, str]]
@@ -51,6 +56,33 @@ class WhatsNew:
     def is_empty(self) -> bool:
         """Whether the records are as they were published."""
         return not (self.added or self.revised or self.dropped)
+
+    def contradicts(self, text: str) -> bool:
+        """Whether a text miscounts the records that were added, revised or dropped."""
+        changes = {
+            "add": self.added,
+            "introduc": self.added,
+            "revis": self.revised,
+            "updat": self.revised,
+            "drop": self.dropped,
+            "remov": self.dropped,
+        }
+        _, *pieces = _VERB.split(re.sub(r"“[^”]*”", "", text))
+        for verb, clause in zip(pieces[::2], pieces[1::2], strict=True):
+            for amount, noun in _COUNTED.findall(clause.partition(".")[0]):
+                actual = sum(ref[0] == noun[0].upper() for ref in changes[verb])
+                if not _states(amount, actual):
+                    return True
+        return False
+
+
+def _states(amount: str, actual: int) -> bool:
+    """Whether a word such as "two", "12", "no" or "the" fits a count."""
+    if amount.isdecimal():
+        return amount == str(actual)
+    if amount in NUMBER_WORDS:
+        return NUMBER_WORDS[amount] == actual
+    return (amount == "no") == (actual == 0)
 
 
 def whats_new(snapshot: Snapshot, practices: Iterable[Practice]) -> WhatsNew | None:

@@ -628,3 +628,65 @@ def test_reworded_message_outlasts_an_edit_while_it_is_out(paper, edit, number):
     set_status("adopted")
 
     assert shown(paper) == before.replace("describes", "presents")
+
+
+@pytest.mark.parametrize("edit", [in_form, in_file])
+@pytest.mark.parametrize("subject", ["This second edition", "This paper"])
+def test_news_stays_current_if_only_its_subject_is_reworded(paper, edit, subject):
+    publish(paper)
+    paper.add(DAY_LINE)
+    edit(paper, lambda text: text.replace("This edition", subject))
+    adopt(paper)
+
+    assert f"{subject} adds the practice “Day line” (P-3) and the rec" in shown(paper)
+    assert not findings(paper, PaperProblem.OUTDATED_NEWS)
+
+
+def test_reworded_news_is_a_whole_sentence_when_nothing_is_new(paper):
+    publish(paper)
+    paper.add(DAY_LINE)
+    in_form(paper, lambda text: text.replace("This edition", "Our update"))
+    draft(paper)
+
+    assert "Our update has the same practices and" in without(paper, "P-3")
+
+
+@pytest.mark.parametrize(
+    ("news", "total"),
+    [
+        ("It adds two new practices.", 1),
+        ("We have added one practice and dropped one recommendation.", 1),
+        ("It adds one practice, and revises the recommendation “Pay”.", 1),
+        ("It adds one practice to the two practices of last year.", 0),
+        ("It adds the practice “Two practices, one nurse”.", 0),
+    ],
+)
+def test_counts_in_the_news_are_checked_however_recent_the_edit(paper, news, total):
+    publish(paper)
+    paper.add(DAY_LINE)
+    in_form(paper, replacing(NEWS, f"**{NEWS} since version 1.0.** {news}"))
+
+    assert len(findings(paper, PaperProblem.OUTDATED_NEWS)) == total
+
+
+@pytest.mark.parametrize("dropped", ["R-1", "R-2"])
+def test_message_on_two_recommendations_stays_and_is_flagged(paper, dropped):
+    in_form(paper, lambda text: text.replace("(R-1).\n-", "(R-1), and"))
+
+    assert "(R-1), and" in without(paper, dropped)
+    found = check(*document_without(paper, dropped))
+    assert any(dropped in (*item.refs, item.detail) for item in found)
+
+
+@pytest.mark.parametrize(
+    "own",
+    [
+        "This paper singles out two practices.",
+        "This paper has added two practices and two recommendations.",
+    ],
+)
+def test_count_of_only_some_practices_is_not_recounted(paper, own):
+    in_form(paper, lambda _: own)
+    paper.add(DAY_LINE)
+
+    assert shown(paper) == own
