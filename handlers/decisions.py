@@ -55,6 +55,9 @@ def list_command(request: Request, _: str) -> None:
 
 
 def new_command(request: Request, text: str) -> None:
+    if not text and not _may_record(request):
+        _list(request)
+        return
     kind, text = split_method(text)
     if is_reference(text, RecordKind.DECISION):
         show_command(request, text)
@@ -62,10 +65,13 @@ def new_command(request: Request, text: str) -> None:
         _open(request, text=text, kind=kind)
 
 
+def _may_record(request: Request) -> bool:
+    return request.caller.may(request.deps.clock, Permission.RECORD_DECISION)
+
+
 def _list(request: Request) -> None:
     recorded = request.read(decisions.list_decisions)
-    may_add = request.caller.may(request.deps.clock, Permission.RECORD_DECISION)
-    request.reply(decision_views.listing(recorded, may_add=may_add))
+    request.reply(decision_views.listing(recorded, may_add=_may_record(request)))
 
 
 def show_command(request: Request, name: str) -> None:
@@ -81,7 +87,7 @@ def _card(request: Request, number: int) -> Post:
     related = request.read(
         action_queries.related_to, kind=RecordKind.DECISION, number=number
     )
-    may_edit = request.caller.may(request.deps.clock, Permission.RECORD_DECISION)
+    may_edit = _may_record(request)
     return with_actions(decision_views.card(view, is_public=not may_edit), related)
 
 

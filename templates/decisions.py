@@ -66,8 +66,9 @@ def card(view: DecisionView, *, is_public: bool = False) -> Post:
     decision = view.decision
     dissent = decision.dissent and mrkdwn(truncate(decision.dissent, _ASIDE))
     prefix = f"{decision.ref} ({_state(view.recorded)}): "
+    head = f"Vote on {decision.ref}:" if view.recorded.is_open else decision.ref
     return Post.of(
-        f"*{decision.ref}* {mrkdwn(truncate(decision.text, _TEXT))}",
+        f"*{head}* {mrkdwn(truncate(decision.text, _TEXT))}",
         "\n".join(filter(None, _facts(view))),
         dissent and f"*Dissent:* {dissent}",
         _buttons(view.recorded, is_public=is_public),
@@ -85,10 +86,10 @@ def _facts(view: DecisionView) -> Iterator[str]:
     recorded = view.recorded
     where = f" in M-{recorded.meeting}" if recorded.meeting else ""
     when = f", {long_date(decision.decided_on)}" if decision.decided_on else ""
-    yield f"{method_label(decision)}{where}{when}: *{_state(recorded)}*."
     if recorded.is_open:
         yield from _open_vote_lines(view)
     else:
+        yield f"{method_label(decision)}{where}{when}: *{_state(recorded)}*."
         yield f"Votes: {votes_line(decision)}." if decision.votes else ""
         yield _quorum(view)
     if decision.supersedes is not None:
@@ -100,31 +101,31 @@ def _facts(view: DecisionView) -> Iterator[str]:
 def _open_vote_lines(view: DecisionView) -> Iterator[str]:
     """Yield the voting instructions, the votes so far and the quorum status."""
     due = view.decision.due_at
-    count = view.count
     until = f"*Voting closes on {deadline(due, view.zone)}.* " if due else ""
     yield f"{until}Each cluster's latest vote counts."
     for choice, keys in view.tally.by_choice.items():
         if names := sorted(view.names.get(key, key) for key in keys):
             yield f"{choice.word} ({len(names)}): {mrkdwn('; '.join(names))}"
-    met = "Quorum met" if count.is_met else "No quorum yet"
-    yield (
-        f"{met}: {len(count.present)} of {count.seats} clusters, {count.needed} needed."
-    )
+    met = "Quorum met" if view.count.seats and view.count.is_met else "No quorum yet"
+    yield f"{met}: {_turnout(view)}."
+
+
+def _turnout(view: DecisionView) -> str:
+    count = view.count
+    if not count.seats:
+        return "the group has no clusters that can vote"
+    return f"{len(count.present)} of {count.seats} clusters, {count.needed} needed"
 
 
 def _quorum(view: DecisionView) -> str:
     decision = view.decision
-    count = view.count
     if decision.quorum_met is None:
         is_counted = decision.kind not in {DecisionKind.RULING, DecisionKind.WRITTEN}
         needs_quorum = decision.status is DecisionStatus.ADOPTED and is_counted
         return "_The quorum wasn't checked._" if needs_quorum else ""
     if decision.quorum_met:
         return "The quorum was met."
-    return (
-        ":warning: No decision was taken because there was no quorum: "
-        f"{len(count.present)} of {count.seats} clusters, {count.needed} needed."
-    )
+    return f":warning: There was no quorum: {_turnout(view)}."
 
 
 def _buttons(recorded: RecordedDecision, *, is_public: bool) -> Iterator[Content]:
@@ -133,8 +134,6 @@ def _buttons(recorded: RecordedDecision, *, is_public: bool) -> Iterator[Content
         yield from (button(c.word, VOTE[c], value) for c in VoteChoice)
         if is_public and recorded.decision.kind == DecisionKind.WRITTEN:
             # It closes by itself, so members see only their own buttons.
-            command = f"/decision show {recorded.ref}"
-            yield forms.note(f"The chair can close or withdraw it with `{command}`.")
             return
         yield forms.note("Manage this vote:")
         if recorded.decision.kind == DecisionKind.VOTE:
@@ -173,7 +172,7 @@ def listing(
     """Show one page of decisions, newest first."""
     if not decisions:
         return Post.of(
-            "No decisions have been recorded yet. Use `/decision` to record one.",
+            "No decisions have been recorded yet.",
             button("Record a decision", DECISION, "new") if may_add else None,
         )
     page = pagination.ListPage(decisions, offset)
@@ -217,7 +216,7 @@ def recorded(recorded_decision: RecordedDecision) -> Post:
             if decision.kind == DecisionKind.VOTE
             else ". Voting will close automatically at the end of the last day."
         )
-        return paragraph(text)
+        return paragraph(text, button("Manage vote", SHOW, decision.number))
     text += " It can't be deleted, but a later decision can supersede it."
     if decision.quorum_met is None and decision.kind == DecisionKind.CONSENSUS:
         text += " The quorum wasn't checked because attendance hasn't been recorded."
@@ -346,6 +345,8 @@ def _state(recorded: RecordedDecision) -> str:
     is_detached = decision.kind == DecisionKind.CONSENSUS and recorded.meeting is None
     if is_detached and decision.status is DecisionStatus.REJECTED:
         return "withdrawn"
+    if recorded.superseded_by:  # an imported decision may still be stored as adopted
+        return STATES[DecisionStatus.SUPERSEDED]
     return STATES[decision.status]
 
 

@@ -19,6 +19,7 @@ class _Entry(NamedTuple):
 
     answers: ShortFormAnswers | None
     saved_at: datetime
+    ts: float = 0
 
 
 class NewcomerDrafts:
@@ -37,12 +38,19 @@ class NewcomerDrafts:
             entry = self._entries.get(key)
         return entry.answers if entry else None
 
-    def save(self, key: _Key, answers: ShortFormAnswers, now: datetime) -> None:
-        """Replace a user's answers, unless they have been discarded."""
+    def save(
+        self,
+        key: _Key,
+        answers: ShortFormAnswers,
+        now: datetime,
+        ts: float | None = None,
+    ) -> None:
+        """Replace a user's answers, unless discarded or newer than Slack's ``ts``."""
         with self._lock:
-            entry = self._entries.get(key)
-            if entry is None or entry.answers is not None:
-                self._entries[key] = _Entry(answers, now)
+            entry = self._entries.get(key, _Entry(answers, now))
+            ts = ts or entry.ts
+            if entry.answers is not None and ts >= entry.ts:
+                self._entries[key] = _Entry(answers, now, ts)
 
     def discard(self, key: _Key, now: datetime) -> None:
         """Forget answers that have been stored as a practice."""

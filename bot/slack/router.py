@@ -104,6 +104,12 @@ class Request:
         return str(self.args.body["actions"][0]["action_id"])
 
     @property
+    def action_ts(self) -> float | None:
+        """When Slack saw the action; a submission has no such time."""
+        actions = self.args.body.get("actions")
+        return float(actions[0]["action_ts"]) if actions else None
+
+    @property
     def channel(self) -> str | None:
         return channel_of(self.args.body)
 
@@ -438,11 +444,10 @@ def _submit(
     try:
         return on_submit(request)
     except InvalidInputError as error:
+        if full_view:  # Slack may not have reported the last keystrokes
+            autosave(request)
         if not expandable.needs_rerender(request.view, error.fields):
             raise
-        if full_view:  # Slack may not have reported the last keystrokes
-            with suppress(ConvenorError):
-                save_form_draft(request, expandable.changed_inputs(request.view))
         if full_view and expandable.hides_any(request.view, error.fields):
             return expandable.expand(full_view(request), request.view, error.fields)
         return expandable.with_notes(request.view, error.fields)
@@ -461,11 +466,20 @@ def _with_drafts(request: Request, view: View) -> View:
     return expandable.with_drafts(view, drafts)
 
 
-def save_form_draft(ask: Request, typed: Mapping[str, Any]) -> None:
+def autosave(request: Request) -> None:
+    """Save the input that came with a modal's action or submission."""
+    typed = expandable.changed_inputs(request.view)
+    with suppress(ConvenorError):  # never interrupt someone who is typing
+        save_form_draft(request, typed, request.action_ts)
+
+
+def save_form_draft(
+    ask: Request, typed: Mapping[str, Any], ts: float | None = None
+) -> None:
     """Save a modal's input as a draft until it is submitted."""
     form = expandable.autosave_key(ask.view)
     view = str(ask.view["root_view_id"])
-    ask.run(form_drafts.save_draft, form=form, view=view, values=typed)
+    ask.run(form_drafts.save_draft, form=form, view=view, values=typed, ts=ts)
 
 
 def _finish_submission(request: Request, post: Post | None) -> None:

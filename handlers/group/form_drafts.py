@@ -1,11 +1,8 @@
 """Handles the inputs that all forms share: autosave, requirements and long menus."""
 
-from contextlib import suppress
-
-from bot.domain.common.errors import ConvenorError
 from bot.services.group import form_drafts
 from bot.slack.replies import update_view
-from bot.slack.router import Request, Router, SelectOptions, save_form_draft
+from bot.slack.router import Request, Router, SelectOptions, autosave
 from templates.common import expandable, forms, requirements
 from templates.common.long_menus import LONG_MENUS
 from templates.common.messages import with_blocks
@@ -20,16 +17,16 @@ def bind(on: Router) -> None:
         handler=_autosave,
     )
     on.action(expandable.DISCARD, handler=_discard)
-    # Newcomers fill in forms too, and this reads only the form itself.
-    on.action(requirements.CHOICE, handler=_update_requirements, anybody=True)
+    # Newcomers fill in forms too, but nothing is stored for them.
+    on.action(requirements.CHOICE, handler=_autosave, anybody=True)
     for action_id in (forms.VALUE, expandable.RESTORED_VALUE, expandable.RESUMED_VALUE):
         on.options(action_id, handler=_search_menu)
 
 
 def _autosave(request: Request) -> None:
-    with suppress(ConvenorError):  # never interrupt someone who is typing
-        save_form_draft(request, expandable.changed_inputs(request.view))
-    _update_requirements(request)
+    if expandable.is_autosaved(request.view):
+        autosave(request)
+    update_requirements(request)
 
 
 def _discard(request: Request) -> None:
@@ -37,7 +34,7 @@ def _discard(request: Request) -> None:
     request.update_modal(expandable.without_drafts(request.view))
 
 
-def _update_requirements(request: Request) -> None:
+def update_requirements(request: Request) -> None:
     view = requirements.updated(request.view)
     if view != request.view:
         # The hash keeps a late update from replacing the form's next step.

@@ -30,7 +30,8 @@ from bot.services.group import members
 from bot.services.group.callers import Caller, require_permission
 from bot.services.group.members.onboarding import JoinResult
 from bot.slack.callers import NewcomerError, newcomer_origin
-from bot.slack.router import Request, Router
+from bot.slack.router import Request, Router, autosave
+from handlers.group.form_drafts import update_requirements
 from handlers.practices import long_form as long_form_handlers
 from handlers.practices.lookup import COMMAND, read_button
 from templates.common.forms import pack_metadata
@@ -48,7 +49,7 @@ def bind(on: Router) -> None:
     on.action(practice_buttons.CONTINUE, practice_buttons.COMPLETE, handler=_continue)
     on.action(practice_buttons.CONFIRM, handler=_allow_publication)
     on.action(short_form.MORE, handler=_switch_to_long_form)
-    on.action(short_form.NEWCOMER_VALUE, handler=_save_newcomer_draft, anybody=True)
+    on.action(short_form.NEWCOMER_VALUE, handler=_newcomer_input, anybody=True)
     on.form(form.IDEA, on_submit=_submit, expand=_current_form)
     on.form(form.FIRST_IDEA, on_submit=_submit_as_newcomer, enrol=_join)
 
@@ -169,12 +170,19 @@ def _newcomer_draft(request: Request, sig_id: int) -> ShortFormAnswers | None:
     return request.deps.newcomer_drafts.get(key, request.deps.clock())
 
 
+def _newcomer_input(request: Request) -> None:
+    _save_newcomer_draft(request)
+    update_requirements(request)
+
+
 def _save_newcomer_draft(request: Request) -> None:
     state, answers = long_form_handlers.read_submission(request)
     if state.sig_id and answers.idea:
         key = (state.sig_id, request.origin.user_id)
         idea = replace(answers.idea, may_print=False)
-        request.deps.newcomer_drafts.save(key, idea, request.deps.clock())
+        request.deps.newcomer_drafts.save(
+            key, idea, request.deps.clock(), request.action_ts
+        )
 
 
 def _discard_newcomer_draft(request: Request) -> None:
@@ -298,6 +306,7 @@ def _confirmation(request: Request, practice: Practice) -> Post:
 def _submit(request: Request) -> Post | View:
     outcome = _share(request)
     if isinstance(outcome, View):
+        autosave(request)
         return outcome
     _discard_newcomer_draft(request)
     post = _confirmation(request, outcome)
@@ -332,6 +341,7 @@ def _submit_as_newcomer(request: Request) -> Post | View:
 
 def _join(request: Request) -> Caller:
     """Add a newcomer to the group; the greeting is sent with the confirmation."""
+    _save_newcomer_draft(request)  # in case the form is refused
     state, _ = long_form_handlers.read_submission(request)
     joined = members.join(
         *request.deps.db_and_clock,

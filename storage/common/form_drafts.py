@@ -11,6 +11,8 @@ from storage.common.statements import delete_rows, update_rows, upsert
 from storage.tables import UnsentFormRow
 
 DraftValues = Mapping[str, Any]
+# Stored beside the inputs: Slack's time of the latest event that was saved.
+EVENT_TS = "_event_ts"
 
 
 def find(
@@ -18,7 +20,19 @@ def find(
 ) -> tuple[str, DraftValues]:
     """Return the view id and input of a draft; the input is empty once submitted."""
     row = session.get(UnsentFormRow, (person_id, sig_id, form), populate_existing=True)
-    return (row.view, row.typed) if row else ("", {})
+    return (row.view, _inputs(row)) if row else ("", {})
+
+
+def lock_latest_ts(
+    session: Session, person_id: int, sig_id: int, form: str
+) -> float | None:
+    """Lock a draft and return the time of its latest event."""
+    row = session.get(UnsentFormRow, (person_id, sig_id, form), with_for_update=True)
+    return row.typed.get(EVENT_TS) if row else None
+
+
+def _inputs(row: UnsentFormRow) -> DraftValues:
+    return {name: value for name, value in row.typed.items() if name != EVENT_TS}
 
 
 def of_other_views(
@@ -34,7 +48,7 @@ def of_other_views(
         .where(UnsentFormRow.view != view)
         .order_by(col(UnsentFormRow.updated_at).desc(), key.desc())
     )
-    return {row.form: row.typed for row in rows if row.typed}
+    return {row.form: _inputs(row) for row in rows if row.typed}
 
 
 def save(

@@ -42,8 +42,8 @@ _DRAFT_BANNER = f"{_TRANSIENT_PREFIX}unsent"
 # Of the 3,000 characters of metadata; the rest is reserved for the modal's origin.
 _METADATA_LIMIT = 2700
 _VALUE_LIMIT = 80
-_SUMMARY_LIMIT = 400
 _NEVER_SAVED = {"email", "consent", "visibility", "printed_name"}
+_CONSENTS = {"consent", "publish"}
 _ON_KEYSTROKE = DispatchActionConfig(trigger_actions_on=["on_character_entered"])
 
 
@@ -88,6 +88,15 @@ def autosave_key(view: Mapping[str, Any]) -> str:
     return f"{draft_key(view)}@{view['root_view_id']}:{saves}"
 
 
+def is_autosaved(view: Mapping[str, Any]) -> bool:
+    """Return whether a modal has inputs whose changes are saved as a draft."""
+    return any(
+        block["element"]["action_id"].startswith(forms.VALUE)
+        for block in view["blocks"]
+        if block.get("dispatch_action")
+    )
+
+
 def changed_inputs(view: Mapping[str, Any]) -> dict[str, Any]:
     """Return the state of the inputs that the user has changed.
 
@@ -120,6 +129,10 @@ def with_drafts(view: View, drafts: Mapping[str, Mapping[str, Any]]) -> View:
         *row(button(label, DISCARD), block_id=f"{_DRAFT_BANNER}_actions"),
         *(view.blocks or ()),
     ]
+    if any(block.block_id in _CONSENTS for block in result.blocks):
+        note = forms.note("After restoring, tick your consent to publish again.")
+        note.block_id = f"{_DRAFT_BANNER}_consent"
+        result.blocks.insert(0, note)
     for key, draft in reversed(list(drafts.items())):
         result = with_draft_banner(result, draft, key)
     return result
@@ -142,15 +155,13 @@ def _is_draft_banner(block: Mapping[str, Any]) -> bool:
 
 
 def with_draft_banner(view: View, draft: Mapping[str, Any], key: str = "") -> View:
-    """Add a banner that offers to restore an unsent draft."""
-    states = [next(iter(state.values())) for state in draft.values()]
-    values = map(_readable, states)
-    summary = ", ".join(
-        mrkdwn(truncate(value, _VALUE_LIMIT))
-        for value in values
-        if isinstance(value, str)
-    )
-    text = f"You have an unsaved draft: {truncate(summary, _SUMMARY_LIMIT)}"
+    """Add a banner that offers to restore a draft, named by its title or first text."""
+    inputs = [str(block.block_id) for block in view.blocks or ()]
+    names = [name for name in ("title", *inputs, *draft) if name in draft]
+    values = (_readable(next(iter(draft[name].values()))) for name in names)
+    first = next((value for value in values if value and isinstance(value, str)), "")
+    text = "You have an unsaved draft"
+    text += f": {mrkdwn(truncate(first, _VALUE_LIMIT))}" if first else "."
     restore = button("Restore draft", f"{RESTORE}:{view.callback_id}", key)
     result = copy.copy(view)
     result.blocks = [

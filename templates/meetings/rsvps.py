@@ -16,7 +16,14 @@ from bot.domain.meetings.rsvps import (
 from templates.common import forms, pagination
 from templates.common.button_values import ButtonValue
 from templates.common.forms import RecordModalState
-from templates.common.messages import Content, Post, button, fallback_text, paragraph
+from templates.common.messages import (
+    Content,
+    Post,
+    button,
+    fallback_text,
+    paragraph,
+    section,
+)
 from templates.common.options import option
 from templates.common.pagination import RecordPageButton
 from templates.common.text import mrkdwn, truncate
@@ -158,7 +165,13 @@ def answered(replies: RsvpView) -> Post:
     """Confirm a reply to the person who gave it."""
     reply = own_reply(replies.own_reply, replies.own_represented_by)
     until = "You can change your reply until the meeting starts."
-    return _status_post(f"Thank you. {reply} {until}", replies)
+    meeting = replies.meeting
+    text = fallback_text(
+        f"*{meeting.ref} {mrkdwn(meeting.title)}*",
+        f"Thank you. {reply} {until}",
+        attendance_line(replies.forecast),
+    )
+    return Post(text=text, blocks=[section(text, change_menu(meeting))])
 
 
 def status(replies: RsvpView) -> Post:

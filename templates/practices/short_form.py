@@ -57,7 +57,7 @@ _ANSWERS = {
     "result": "a result",
 }
 _DECLARATION = "I have the right to share this. It identifies no patient."
-_NOTE = "Otherwise, only the group sees it."
+_NOTE = "If you don't tick this, only the group sees it."
 _CONTACT_DETAILS = (
     ":warning: *Please check.* This looks like contact details or a personal ID "
     "number: {}. {} Remove it, or select *Share* again to keep it."
@@ -108,14 +108,13 @@ def newcomer_view(
 
     ``group`` is None for an existing member who has not seen the current notice.
     """
-    inputs = _inputs(idea)
+    inputs = [*_inputs(idea), _permission(idea, licence)]
     for block in inputs:
         element: Any = block.element
         element.action_id = NEWCOMER_VALUE
         report_changes(block)
     blocks = (
         inputs,
-        _permission(idea, licence),
         None if clusters is None else member_modals.cluster_input(clusters),
         privacy_notice.short_notice(state.sig_id or 0),
         forms.note(f"By sharing this, you'll join {mrkdwn(group)}.") if group else None,
@@ -240,7 +239,7 @@ def _inputs(idea: ShortFormAnswers) -> list[InputBlock]:
     ]
 
 
-def _permission(idea: ShortFormAnswers, licence: str) -> Block:
+def _permission(idea: ShortFormAnswers, licence: str) -> InputBlock:
     label = f"It may be published under {group_labels.LICENCES.get(licence, licence)}"
     return forms.checkboxes(
         MAY_PRINT,

@@ -31,7 +31,7 @@ from templates.common.messages import (
     section,
 )
 from templates.common.text import mrkdwn, safe_url, truncate
-from templates.common.words import count, reader_time
+from templates.common.words import reader_time
 from templates.meetings import cards as meeting_cards
 from templates.meetings import formatting as meeting_formatting
 from templates.meetings import rsvps as rsvp_views
@@ -228,21 +228,23 @@ def reminder(meeting_reminder: MeetingReminder, outline: str = "") -> Post:
     blocks: list[Content] = [rsvp_views.buttons(meeting)]
     details = []
     accessory = None
+    if meeting_reminder.is_emailed:
+        start = meeting_formatting.local_start(meeting)
+    else:
+        start = meeting_formatting.when(meeting)
     if meeting_reminder.stage is ReminderStage.CALL:
         lines = [f"*Save the date:* {name}", meeting_formatting.when(meeting)]
         accessory = button("Agenda", AGENDA, meeting.number)
         blocks.append(forms.note(" ".join((*going, _AGENDA_PROMPT))))
         details = going
     elif meeting_reminder.stage is ReminderStage.NOW:
-        lines = [f"*Starting soon:* {name}", _when(meeting), *_where(meeting)]
+        lines = [f"*Starting soon:* {name}", start, *_where(meeting)]
         blocks = [_join_button(meeting)]
     else:
         if meeting_reminder.is_emailed:
-            start = meeting_formatting.local_start(meeting)
             place = meeting_formatting.where(meeting)
             join = None
         else:
-            start = meeting_formatting.when(meeting)
             place = meeting_formatting.where(replace(meeting, join_url=""))
             join = _join_button(meeting)
         lines = [f"*Reminder:* {name}", start, place]
@@ -285,13 +287,6 @@ def link_saved(changed: Sequence[Meeting]) -> Post:
 
 def _name(meeting: Meeting) -> str:
     return f"*{meeting.ref} {truncate(mrkdwn(meeting.title), _TITLE)}*"
-
-
-def _when(meeting: Meeting) -> str:
-    """Return the start in the reader's and the meeting's time zones, and the length."""
-    own = reader_time(meeting.starts_at)
-    local = meeting_formatting.local_start(meeting)
-    return f"{own} your time ({local}), {count(meeting.duration_minutes, 'minute')}."
 
 
 def _where(meeting: Meeting) -> Iterator[str]:

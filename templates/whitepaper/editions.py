@@ -1,5 +1,6 @@
 """Messages about editions: history, comparisons, status, publishing and withdrawal."""
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from slack_sdk.models.blocks import Block, ButtonElement
@@ -96,19 +97,25 @@ def comparison_progress(changes: EditionDiff) -> DeliveryMessages:
 
 
 def status(readiness: Readiness) -> Post:
-    """Show the latest edition, the sections, the editor's check and the next step."""
+    """Show the latest edition, the next step, the gaps and a count of the sections."""
     lines = [_newest(readiness.newest), *_comments(readiness)]
-    rows = [
+    tracked = list(filter(_needs_tracking, readiness.sections))
+    gaps = [
         _section(stored, readiness)
-        for stored in readiness.sections
-        if _needs_tracking(stored)
+        for stored in tracked
+        if not stored.section.has_words
+        or stored.needs_owner
+        or readiness.is_overdue(stored)
     ]
+    states = Counter(stored.section.state for stored in tracked)
+    totals = ", ".join(f"{STATES[state]} ({n})" for state, n in states.items())
     return Post.of(
         "\n".join(lines),
-        pack_lines(rows),
-        checks.blocks(readiness, limit=checks.PREVIEW),
         _next_step(readiness),
         _next_buttons(readiness),
+        pack_lines(gaps),
+        checks.blocks(readiness, limit=checks.PREVIEW),
+        totals and f"Sections: {totals}.",
         text=lines[0],
     )
 
@@ -305,9 +312,9 @@ def _next_buttons(readiness: Readiness) -> Iterator[ButtonElement]:
 
 def _blocked_next_step(readiness: Readiness) -> str:
     if Permission.IMPORT_WHITEPAPER in readiness.allowed:
-        return "Next: resolve the items marked above."
+        return "Next: resolve the items marked below."
     has_import_issues = readiness.conflicts or readiness.unplaced
     if not has_import_issues and Permission.SUBMIT_PRACTICE in readiness.allowed:
         return "Next: share a practice."
     roles = inside(who_may(Permission.IMPORT_WHITEPAPER))
-    return f"Next: {roles} can resolve the items marked above."
+    return f"Next: {roles} can resolve the items marked below."

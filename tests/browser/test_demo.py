@@ -230,11 +230,13 @@ def test_edited_word_file_is_imported(sign_in, demo_dir):
     expect(secretariat.get_by_text("Pharmacies like that too.").last).to_be_visible()
 
 
-def test_text_survives_closing_the_form_at_once(sign_in):
+@pytest.mark.parametrize("consents", [False, True])
+def test_text_survives_closing_the_form_at_once(sign_in, consents):
     member = sign_in("Cluster manager France")
     send(member, "/practice")
     form = member.get_by_role("dialog")
     form.get_by_label("The approach").fill("Typed in a hurry")
+    form.get_by_role("checkbox").set_checked(consents)
     member.keyboard.press("Escape")
     expect(form).to_be_hidden()
 

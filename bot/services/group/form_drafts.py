@@ -37,13 +37,25 @@ def discard_offered(work: UserUnitOfWork, *, keys: list[str]) -> None:
 
 @command(None)
 def save_draft(
-    work: UserUnitOfWork, *, form: str, view: str, values: DraftValues
+    work: UserUnitOfWork,
+    *,
+    form: str,
+    view: str,
+    values: DraftValues,
+    ts: float | None = None,
 ) -> None:
-    """Save the caller's input, ignoring late events from a form already submitted."""
+    """Save the caller's input, unless a later event or a submission got here first.
+
+    ``ts`` is Slack's time of the event, if it has one.
+    """
     key = (work.session, work.caller.person.id, work.sig.id, form)
+    latest = form_drafts.lock_latest_ts(*key)
+    if ts and latest and ts < latest:
+        return
     stored_view, before = form_drafts.find(*key)
     if values and (stored_view != view or before):
-        form_drafts.save(*key, view=view, typed={**before, **values})
+        typed = {**before, **values, form_drafts.EVENT_TS: ts or latest}
+        form_drafts.save(*key, view=view, typed=typed)
 
 
 @command(None)

@@ -3,6 +3,7 @@
 import html
 import re
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import cache
 from typing import Any
 
@@ -11,6 +12,7 @@ from sqlmodel import Session
 
 from bot.domain.common.references import RecordKind as Kind
 from bot.domain.common.references import label
+from bot.domain.meetings.decisions import IN_FORCE
 from bot.domain.overview.search import (
     Passage,
     RecordKind,
@@ -167,9 +169,10 @@ def _meeting_dates(session: Session, rows: Sequence[Any]) -> Mapping[int, Any]:
 def _decisions(session: Session, ids: Ids) -> Iterator[SearchRecord]:
     rows = _rows(session, "decision", ids)
     dates = _meeting_dates(session, rows)
+    successors = _children(session, "decision", ids, "supersedes_id")
     for row in rows:
         when = row.decided_on or dates.get(row.meeting_id, row.created_at)
-        yield _numbered_record(
+        record = _numbered_record(
             RecordKind.DECISION,
             Kind.DECISION,
             row,
@@ -177,6 +180,10 @@ def _decisions(session: Session, ids: Ids) -> Iterator[SearchRecord]:
             title=row.text,
             when=when,
         )
+        # An imported decision may still be stored as adopted.
+        if any(later.status in IN_FORCE for later in successors[row.id]):
+            record = replace(record, status="superseded", is_retired=True)
+        yield record
 
 
 def _actions(session: Session, ids: Ids) -> Iterator[SearchRecord]:

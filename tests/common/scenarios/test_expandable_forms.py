@@ -171,7 +171,7 @@ def test_closed_form_offers_draft_restore(slack, convenor, chair):
     chair.fill({"place": "Riga"})
     chair.close_view()
     view = open_modal(slack, chair, "schedule")
-    assert "Kick-off, 2027-02-09, Riga" in str(view["blocks"][0])
+    assert view["blocks"][0]["text"]["text"] == "You have an unsaved draft: Kick-off"
     assert input_value(chair, "title") != "Kick-off"
 
     assert chair.press(view, "Restore draft").ok

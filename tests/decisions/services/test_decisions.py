@@ -352,4 +352,4 @@ def test_written_procedure_is_closed_from_its_private_card_only(group):
 
     assert "Close vote" in str(decision_views.card(view).content())
     assert "Close vote" not in str(decision_views.public(view).content())
-    assert "/decision show D-1" in str(decision_views.public(view).content())
+    assert "Manage vote" in str(decision_views.recorded(view.recorded).content())

@@ -181,7 +181,8 @@ def test_practices_from_five_sources_reach_first_draft(empty):
     day.type(day.bruno, "/practice")
     form = day.form(day.bruno, "practice_idea")
     assert input_names(form) == ["title", "what", "where", "result", "publish"]
-    assert not form["state"]["values"]["publish"]["form_choice"]["selected_options"]
+    (consent,) = form["state"]["values"]["publish"].values()
+    assert not consent["selected_options"]
     values = {
         "title": in_form,
         "what": "We call.",

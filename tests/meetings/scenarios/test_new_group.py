@@ -34,6 +34,12 @@ def test_observer_gets_no_button(slack, convenor):
         assert label not in str(reply.blocks)
 
 
+def test_bare_decision_command_shows_a_member_the_list(slack, convenor):
+    assign_role(convenor.deps.db, CHANNEL, "UOTHER", Role.MEMBER)
+
+    assert run_command(slack, slack.person("UOTHER"), "/decision", "", "No decisions")
+
+
 def test_attendance_without_meeting_offers_list(slack, convenor):
     chair = slack.person("UCHAIR")
     reply = run_command(slack, chair, "/meeting", "attendance", "No meeting has")

@@ -129,6 +129,13 @@ def test_erasure_updates_index_immediately(scene):
     assert {"quayle", "wasps", "bees"} & indexed_words() == {"bees"}
 
 
+def test_imported_decision_with_a_successor_is_superseded(database, member):
+    page = search(database, clock, member, words="in:decisions title")
+
+    states = {hit.record.ref: hit.record.status for hit in page.hits}
+    assert (states["D-11"], states["D-15"]) == ("superseded", "adopted")
+
+
 def test_exact_matches_precede_inflections(database, member):
     page = search(database, clock, member, words="in:practices hospitals")
 

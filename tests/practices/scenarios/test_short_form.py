@@ -10,6 +10,7 @@ from slack_sdk import WebClient
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.practices import PracticeStatus, ShortFormAnswers
 from storage.common import outbox
+from storage.common.form_drafts import EVENT_TS
 from storage.group import members
 from storage.tables import PracticeRow, UnsentFormRow
 from templates.common import forms
@@ -339,10 +340,11 @@ def test_closed_form_is_restored_without_consent(slack, convenor, member):
     open_short_form(slack, member, channel=CHANNEL)
     member.fill({"publish": ["publish"]} | typed)
     member.close_view()
-    slack.wait_until(lambda: saved().keys() == typed.keys())
+    slack.wait_until(lambda: saved().keys() == {*typed, EVENT_TS})
 
     open_short_form(slack, member, channel=CHANNEL)
-    assert "We call every patient." in str(member.view["blocks"][0])
+    assert member.view["blocks"][0]["text"]["text"].endswith("draft: Calls")
+    assert "tick your consent" in str(member.view["blocks"][1])
     member.press(member.view, "Restore draft")
     slack.wait_until(lambda: field_text(member.view, "title"))
 
@@ -462,6 +464,15 @@ def test_newcomers_text_is_forgotten_after_a_day(convenor):
     assert not drafts.get((1, "UNEW"), now + timedelta(hours=25))
 
 
+def test_late_event_does_not_replace_a_newcomers_text(convenor):
+    drafts = convenor.deps.newcomer_drafts
+    now = convenor.deps.clock()
+    for text, ts in (("Feed", 2), ("Feeding", None), ("F", 1)):
+        drafts.save((1, "UNEW"), ShortFormAnswers(what=text), now, ts)
+
+    assert drafts.get((1, "UNEW"), now).what == "Feeding"
+
+
 def test_form_of_earlier_release_asks_for_the_rest(slack, convenor, member):
     open_short_form(slack, member, channel=CHANNEL)
     blocks = (
@@ -494,3 +505,37 @@ def test_refused_form_is_saved_even_if_typing_was_not_reported(slack, convenor, 
     open_short_form(slack, member, channel=CHANNEL)
 
     assert "Nurses call patients." in str(member.view["blocks"][0])
+
+
+def kept_text(convenor, person):
+    deps = convenor.deps
+    with deps.db.read() as session:
+        stored = session.scalars(sa.select(UnsentFormRow.typed)).all()
+    return str([stored, deps.newcomer_drafts.get((1, person.id), deps.clock())])
+
+
+@pytest.mark.parametrize("user", ["UMEMBER", "UNEW"])
+def test_consent_tick_saves_unreported_typing(slack, convenor, member, user):
+    person = slack.person(user)
+    open_short_form(slack, person, channel=CHANNEL)
+    person.enter(person.view, "what", "Feeding")
+
+    person.fill({"publish": ["publish"]})
+
+    slack.wait_until(lambda: "Feeding" in kept_text(convenor, person))
+
+
+@pytest.mark.parametrize("user", ["UMEMBER", "UNEW"])
+def test_refusal_of_a_required_input_saves_the_others(slack, convenor, member, user):
+    person = slack.person(user)
+    open_short_form(slack, person, channel=CHANNEL)
+    if "cluster" in required_inputs(person):
+        person.fill({"cluster": "none"})
+    person.enter(person.view, "what", " ")
+    person.enter(person.view, "result", "400 visits")
+
+    assert "what" in person.submit().errors
+    person.close_view()
+    open_short_form(slack, person, channel=CHANNEL)
+
+    assert "400 visits" in str(person.view)

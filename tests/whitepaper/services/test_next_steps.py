@@ -55,7 +55,7 @@ def make_conflict(paper):
 
 
 def status_text(paper, caller):
-    """Return the status with its buttons' commands, and its last line of text."""
+    """Return the status with its buttons' commands, and its next step."""
     blocks = editions.status(paper.do(publishing.status, caller)).blocks
     payloads = [block.to_dict() for block in blocks]
     texts = [
@@ -66,7 +66,7 @@ def status_text(paper, caller):
         for payload in payloads
         for button in payload.get("elements", ())
     ]
-    return "\n".join(texts + commands), texts[-1]
+    return "\n".join(texts + commands), texts[1]
 
 
 def forbidden(paper, caller, text):
@@ -91,10 +91,10 @@ def test_status_offers_only_permitted_commands(paper, role, is_written, is_block
         make_conflict(paper)
     caller = paper.group.add(role, "UREADER", paper.group.latvia)
 
-    text, last = status_text(paper, caller)
+    text, step = status_text(paper, caller)
 
     assert forbidden(paper, caller, text) == []
-    assert last.startswith("Next: ")
+    assert step.startswith("Next: ")
 
 
 @pytest.mark.parametrize(
@@ -144,10 +144,10 @@ def test_next_step_without_practices_depends_on_role(paper):
 
     assert status_text(paper, member)[1] == "Next: share a practice."
     assert status_text(paper, observer)[1] == (
-        "Next: the chair, secretariat or editors can resolve the items marked above."
+        "Next: the chair, secretariat or editors can resolve the items marked below."
     )
     assert (
-        status_text(paper, paper.editor)[1] == "Next: resolve the items marked above."
+        status_text(paper, paper.editor)[1] == "Next: resolve the items marked below."
     )
 
 
@@ -164,4 +164,7 @@ def test_automatic_sections_are_not_empty_and_need_no_owner(paper):
 
     paper.write("annex_references", "More to read.")
 
-    assert ":pencil2: draft *References*\n" in status_text(paper, paper.chair)[0]
+    after, _ = status_text(paper, paper.chair)
+    drafts = int(re.search(r"draft \((\d+)\)", text)[1])
+    assert f":pencil2: draft ({drafts + 1})" in after
+    assert "References" not in after

@@ -134,7 +134,7 @@ async function choose(control) {
 }
 
 async function sendTyped() {
-  const control = unsent;
+  const control = unsent && byId(unsent.id); // the form may have been re-rendered since
   unsent = null;
   if (control) await choose(control);
 }

@@ -18,6 +18,7 @@ from support.clocks import tick
 from support.forms import messages_with
 from support.meeting_group import change, invite_guest
 from support.processes import wait_for
+from support.scenarios_meetings import run_command
 from who_may.checker import dump
 
 CHANNEL = "CSIG"
@@ -55,8 +56,10 @@ def test_two_members_of_cluster_count_once(slack, db, card, meeting):
     assert "*Attending: 1 of 2 clusters*" in second.text
     third = card("UTHIRD", "Maybe", "You might attend")
     assert "*Attending: 1 of 2 clusters*, 1 maybe." in third.text
-    assert "*Attending:* Cluster EE" in third.text
-    assert "*Maybe:* Cluster DK" in third.text
+    assert "Cluster EE" not in third.text
+    replies = run_command(slack, slack.person("UTHIRD"), "/meeting", "rsvp", "*Maybe:*")
+    assert "*Attending:* Cluster EE" in replies.text
+    assert "*Maybe:* Cluster DK" in replies.text
 
     assert sorted(answers(db).values()) == [Rsvp.MAYBE, Rsvp.YES, Rsvp.YES]
     public = [m for m in slack.person("UCHAIR").messages(CHANNEL) if not m.ephemeral]
@@ -68,7 +71,7 @@ def test_reply_can_be_changed_until_meeting_starts(db, card, sig, meeting):
     card("UMEMBER", "Attending", "You're attending")
     changed = card("UMEMBER", "Not attending", "You're not attending")
     assert "*Attending: 0 of 2 clusters*" in changed.text
-    assert "*Not attending:* Cluster EE" in changed.text
+    assert changed.blocks[0]["accessory"]["action_id"] == rsvps.CHANGE
 
     change(db, sig.id, meeting, status=MeetingStatus.HELD)
     reply = card(
@@ -106,7 +109,8 @@ def test_substitute_is_validated_and_counts_as_attending(slack, db, card, meetin
     (reply,) = messages_with(member, CHANNEL, "Thank you.")
     assert "our &lt;!channel&gt; manager as your substitute" in reply.text
     assert "*Attending: 1 of 2 clusters*" in reply.text
-    member.press(reply, "View replies")
+    status = run_command(slack, member, "/meeting", "rsvp", "*Attending:*")
+    member.press(status, "View replies")
     slack.wait_until(lambda: messages_with(member, CHANNEL, "is sending"))
     (listing,) = messages_with(member, CHANNEL, "is sending")
     assert listing.ephemeral
@@ -117,7 +121,8 @@ def test_guest_sees_counts_but_no_names(slack, db, sig, card, meeting):
     invite_guest(db, CHANNEL, "UEXT", meetings=(meeting.number,))
     card("UMEMBER", "Attending", "Thank you.")
 
-    reply = card("UEXT", "Attending", "Thank you.")
+    card("UEXT", "Attending", "Thank you.")
+    reply = run_command(slack, slack.person("UEXT"), "/meeting", "rsvp", "Plus 1")
 
     assert "*Attending: 1 of 2 clusters*" in reply.text
     assert "Cluster EE" not in reply.text
