@@ -33,11 +33,12 @@ _GENERAL = re.compile(
     r"\b(?:europe(?:ans?)?|EU|OECD|(?-i:WHO)|eurostat|world\w*|global\w*|nation\w+|"
     r"inhabitants|population|GDP|studies|estimate[sd]?|typical\w*|usually|elsewhere|"
     r"often|generally|accounts? for|according to|an? (?:\w+ )?(?:study|survey|report)|"
+    r"^an? (?:\w+ ){1,3}(?:can|may)|"
     r"law|directive|regulation|(?:the|this|our) (?:group|paper|chapter)|we)\b",
     re.IGNORECASE,
 )
 _INTENTION = re.compile(
-    r"\b(?:should|would|will|must|target|goal|recommends?|"
+    r"\b(?:should|would|will|must|target|goal|recommends?|deserves?|"
     r"(?:aim|plan|want|hope|expect|intend)s? (?:is )?to)\b"
 )
 _PARTICULAR = re.compile(rf"^(?:The|One|Each) |\b(?:now|{prose.PAST_TENSE})\b")

@@ -11,7 +11,7 @@ from bot.domain.whitepaper.sources import Source, Statement
 from bot.domain.whitepaper.subjects import Link
 
 _DIFFERENCE = re.compile(
-    r"\b(?:by|sav\w+|fewer|less|more|faster|shorter|sooner|earlier|drop|fall|rise|"
+    r"\b(?:by|avoid\w*|sav\w+|fewer|less|more|faster|shorter|sooner|earlier|drop|fall|rise|"
     r"reduction|increase|cut|lower|higher|smaller|larger|longer|cheaper|down|halved)\b"
 )
 _OUTCOME = re.compile(r"\b(?:fell|fallen|dropped|down|rose|risen|grew|grown) to$")

@@ -178,6 +178,8 @@ def test_rate_is_compared_with_its_period(rate, wrong):
     ("fact", "claim"),
     [
         ("The trial lasted eighteen months.", "P-1 lasted a year and a half."),
+        ("Waste fell from 310 to 95 tonnes.", "P-1 avoids 215 tonnes."),
+        ("Sixty shops wash one glass jar.", "A glass jar can be washed 50 times."),
         ("Plates went from 28 to 23 cm.", "Plates are 5 cm smaller (P-1)."),
     ],
 )
