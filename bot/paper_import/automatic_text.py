@@ -75,12 +75,30 @@ def with_current_summary(
         after = after.with_outdated_news()
     if before.deleted is None:
         after = replace(after, deleted=None)
-    return replace(
+    refreshed = replace(
         text,
         region=replace(text.region, body=summaries.refreshed(paper, base, before)),
         edited=summaries.refreshed(paper, text.edited, after),
         printed=summaries.printed_summary(paper),
     )
+    return _with_former_bases(text, refreshed)
+
+
+def _with_former_bases(original: SectionText, refreshed: SectionText) -> SectionText:
+    """Keep the draft's wording as the base of each line that no refresh can reach.
+
+    Its edits are then merged with what has changed since, instead of reversing that.
+    """
+    base = refreshed.region.body
+    today = _changed_lines(original.region.body, base)
+    frozen = refreshed.edited.split("\n")
+    for old, new in _changed_lines(original.region.body, original.edited).items():
+        now = today.get(old, old)
+        # An item may have given way to that of another record.
+        is_same_item = live_text.listed_records(now) == live_text.listed_records(old)
+        if new in frozen and is_same_item:
+            base = base.replace(now, old, 1)
+    return replace(refreshed, region=replace(refreshed.region, body=base))
 
 
 def summary_to_save(

@@ -111,6 +111,10 @@ _TEXTS: Mapping[PaperProblem, tuple[str, str]] = {
         "{name}: “What is new” may be out of date. This edition now {sentence}.",
         "Edit",
     ),
+    PaperProblem.NOT_FIRST_EDITION: (
+        "{name} says “{sentence}”, but an edition has already been published.",
+        "Edit",
+    ),
     PaperProblem.WRONG_COUNTRIES: (
         "{name} lists {sentence}, but the practices are from {original}.",
         "Edit",

@@ -42,6 +42,9 @@ _PHONE_NUMBER = re.compile(
 )
 _PHONE_WORD = r"\b(?:tel|(?:tele)?phone|call|mobile|contact|fax)\b\D{0,30}"
 _QUOTED = re.compile(r"[“\"][^“”\"\n]*[”\"]")
+_FIRST_EDITION = re.compile(
+    r"\b[Tt]his (?:is (?:the|our) )?first (?:edition|(?:white )?paper)\b"
+)
 _NOT_ASCII = re.compile(r"[^\x00-\x7f]")
 _NOTE_TO_SELF = re.compile(
     r"\b(?:TODO|TBD|TBC|XXX+|[Ll]orem ipsum|[Tt]o be written)\b|\?\?\?"
@@ -72,6 +75,7 @@ class PaperProblem(Enum):
     WRONG_COUNT = auto()
     WRONG_COUNTRIES = auto()
     OUTDATED_PLAN = auto()
+    NOT_FIRST_EDITION = auto()
     NO_SUPPORT = auto()
     NO_EVIDENCE = auto()
     NO_THEME = auto()
@@ -143,6 +147,9 @@ def check(
         text = paper.written_text(section).strip()
         findings += _check_section(section, text, paper)
         findings += _check_printed(section, [text], paper, sources)
+        if paper.previous_version and (first := _FIRST_EDITION.search(text)):
+            problem = PaperProblem.NOT_FIRST_EDITION
+            findings.append(EditorFinding(problem, section, first[0]))
         claimed = _without_outdated_lines(text, paper)
         news = paper.summary_edits.news_in(claimed)
         findings += _check_claims(
@@ -299,7 +306,12 @@ def _check_claims(
     news: str = "",
 ) -> Iterator[EditorFinding]:
     """Compare a text with the records; its ``news`` may speak of former ones."""
-    mismatches = claims.mismatches(text, history.today, context)
+    titles = {source.title for source in history.former if source.title in news}
+    mismatches = [
+        mismatch
+        for mismatch in claims.mismatches(text, history.today, context)
+        if mismatch.text not in titles
+    ]
     reported = {ref for mismatch in mismatches for ref in mismatch.cited}
     for sentence, ref, today in history.outdated_in(text.replace(news, "")):
         problem = PaperProblem.OUTDATED_LINE if today else PaperProblem.DROPPED_RECORD

@@ -690,3 +690,51 @@ def test_count_of_only_some_practices_is_not_recounted(paper, own):
     paper.add(DAY_LINE)
 
     assert shown(paper) == own
+
+
+def test_edit_in_an_older_draft_is_merged_with_a_reworded_message(paper):
+    older = draft(paper)
+    paper.import_draft("fund a trial".join(older.rsplit("fund a pilot", 1)))
+
+    in_file(paper, reword, older)
+
+    assert "find a payer before they fund a trial (R-1)" in shown(paper)
+
+
+def test_edit_in_an_older_draft_conflicts_with_the_same_words_reworded(paper):
+    older = draft(paper)
+    paper.import_draft("name a payer".join(older.rsplit("agree a payer", 1)))
+
+    result = paper.import_draft(older.replace("agree a payer", "find a payer", 1))
+
+    assert len(result.plan.conflicts) == 1
+    assert "name a payer" in shown(paper)
+
+
+def test_edit_in_an_older_draft_is_merged_with_later_news(paper):
+    publish(paper)
+    paper.add(DAY_LINE)
+    older = draft(paper)
+    adopt(paper)
+
+    in_file(paper, lambda text: text.replace("adds", "brings"), older)
+
+    assert "brings the practice “Day line” (P-3) and the rec" in shown(paper)
+
+
+def test_title_of_a_dropped_recommendation_is_no_wrong_quotation(paper):
+    publish(paper)
+    paper.add(DAY_LINE)
+    news = f"{NEWS} since version 1.0: P-3 is in, “No pilot without payer” is out."
+    in_form(paper, replacing(NEWS, news))
+
+    assert not findings(paper, PaperProblem.WRONG_QUOTATION, dropped="R-1")
+
+
+def test_later_edition_must_not_call_itself_the_first(paper):
+    paper.write("introduction", "This first edition is only a start.")
+    assert not findings(paper, PaperProblem.NOT_FIRST_EDITION)
+    publish(paper)
+    adopt(paper)
+
+    assert findings(paper, PaperProblem.NOT_FIRST_EDITION)
