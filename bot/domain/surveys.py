@@ -148,7 +148,7 @@ class SurveyView:
     ``unanswered`` lists the clusters that have not answered. ``names`` maps cluster
     keys to names, and ``accounts`` maps person ids to the Slack accounts of those who
     agreed to be named. ``own`` is the answer of the reader's cluster; ``may_answer``
-    and ``may_lead`` are the reader's permissions.
+    and ``may_lead`` are the reader's permissions. ``accent`` is the chart's colour.
     """
 
     sig_id: int
@@ -163,6 +163,8 @@ class SurveyView:
     own: SurveyAnswer | None = None
     may_answer: bool = False
     may_lead: bool = False
+    group_name: str = ""
+    accent: str | None = None
 
     @property
     def is_waiting(self) -> bool:
@@ -285,6 +287,8 @@ def read_choices(form: FormReader, *, is_for_practices: bool) -> tuple[str, ...]
         form.add_error("choices", "Please leave this blank when you ask for practices.")
     elif len(choices) == 1:
         form.add_error("choices", "Please enter at least two choices, one per line.")
+    elif len({choice.casefold() for choice in choices}) < len(choices):
+        form.add_error("choices", "Please enter each choice only once.")
     return choices or None
 
 

@@ -8,7 +8,6 @@ from textwrap import wrap
 from typing import Any
 
 from bot.domain.common.errors import NotInstalledError
-from templates.common.text import truncate
 from templates.common.typesetter import FONTS, GlyphReplacer
 
 # The Okabe-Ito palette: distinguishable with any kind of colour blindness and in
@@ -22,7 +21,6 @@ _WIDTH = 10.0
 _DPI = 140
 _NAME_WIDTH = 29
 _NAME_LINES = 2
-_TITLE_LIMIT = 70
 
 
 Colour = tuple[float, float, float]
@@ -104,8 +102,8 @@ def draw(
     except ImportError:
         raise NotInstalledError("Charts are", extra="charts") from None
     header = {
-        "title": GlyphReplacer()(truncate(title, _TITLE_LIMIT)),
-        "note": note,
+        "title": GlyphReplacer()(title),
+        "note": GlyphReplacer()(note),
         "width": width,
     }
     files = {

@@ -5,11 +5,12 @@ from collections.abc import Sequence
 from bot.domain.common.errors import UnavailableError
 from bot.domain.common.tables import cell
 from bot.domain.surveys import SurveyView
+from bot.domain.whitepaper import colours
 from templates.common import charts
 from templates.common.charts import ChartPanel, ChartSeries
 from templates.common.files import OutgoingFile, to_csv
 from templates.common.text import truncate
-from templates.common.typesetter import GlyphReplacer
+from templates.common.words import long_date
 from templates.surveys.messages import NO_ANSWER_LABEL, response_count
 
 _COLUMNS = ("Answer", "Clusters", "Percent", "Cluster names")
@@ -64,17 +65,17 @@ def chart(view: SurveyView) -> bytes:
         UnavailableError: The typesetter is not installed.
     """
     counts = _counts(view)
-    panel = ChartPanel(
-        # Unlike the chart's own title, this one wraps, so the question is never cut.
-        title=GlyphReplacer()(view.survey.text),
-        series=[ChartSeries(label="clusters", values=[number for _, number in counts])],
-        of=len(view.answers),
+    series = ChartSeries(
+        label="clusters",
+        values=[number for _, number in counts],
+        colour=f"#{colours.accent(view.accent)}",
     )
+    source = f"{view.group_name} survey, {long_date(view.last_day)}."
     return charts.bar_charts(
-        "Survey results",
-        f"{response_count(view)} The bars show the number of clusters.",
+        view.survey.text,
+        f"{source} {response_count(view)} The bars show the number of clusters.",
         names=[name for name, _ in counts],
-        panels=[panel],
+        panels=[ChartPanel(title="", series=[series], of=len(view.answers))],
         columns=1,
     )
 
@@ -96,5 +97,5 @@ def _quotation_table(view: SurveyView) -> bytes:
     rows = []
     for answer in view.answers:
         name = view.names.get(answer.cluster, answer.cluster)
-        rows.append([cell(name), cell(answer.text or NO_ANSWER_LABEL)])
-    return to_csv(("Cluster", "Answer"), *sorted(rows))
+        rows.append([cell(answer.text or NO_ANSWER_LABEL), 1, "", cell(name)])
+    return to_csv(_COLUMNS, *rows)

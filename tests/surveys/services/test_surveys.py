@@ -320,6 +320,7 @@ def test_digest_lists_survey_for_silent_representative(survey_group):
     ("values", "message"),
     [
         ({"choices": "Yes, no"}, "at least two"),
+        ({"choices": "Money\nTime\nmoney"}, "only once"),
         ({"choices": "Yes\nYes"}, "at least two"),
         ({"choices": "\n".join("abcdefghijk")}, "the limit is 10"),
         ({"choices": "Yes\n" + "x" * 51}, "Line 2 has 51"),

@@ -93,7 +93,10 @@ def test_alt_text_states_chart_counts():
 
 @pytest.mark.parametrize(
     ("choices", "row"),
-    [(None, "Cluster 0,'=SUM(A1)"), (("=SUM(A1)", "No"), "'=SUM(A1),1,100,Cluster 0")],
+    [
+        (None, "'=SUM(A1),1,,Cluster 0"),
+        (("=SUM(A1)", "No"), "'=SUM(A1),1,100,Cluster 0"),
+    ],
 )
 def test_table_escapes_formulas(choices, row):
     table = files.table(make_view("=SUM(A1)", choices=choices)).decode("utf-8-sig")
@@ -144,3 +147,16 @@ def test_hundred_long_answers_fit_one_message():
 
     assert len(post.blocks) <= 50
     assert all(len(block.text.text) <= 3000 for block in post.blocks)
+
+
+def test_chart_shows_the_whole_question_and_the_group_date_and_colour():
+    view = make_view("Yes", choices=("Yes", "No"))
+    changes = [
+        {},
+        {"group_name": "Ports"},
+        {"last_day": date(2027, 1, 1)},
+        {"accent": "006666"},
+        *({"survey": replace(view.survey, text=LONG * 3 + end)} for end in "AB"),
+    ]
+
+    assert len({files.chart(replace(view, **change)) for change in changes}) == 6
