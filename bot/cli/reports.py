@@ -26,5 +26,6 @@ def report_command(
     if not report.is_empty:
         files = report_views.files(report)
         echo(write_all(output, {file.name: file.content for file in files.files}))
+        typer.echo(report_views.CAUTION)
         if files.warning:
             typer.echo(files.warning)

@@ -6,6 +6,7 @@ from bot.services.email import upcoming as upcoming_service
 from bot.services.overview import reports, status
 from bot.slack import group_pages
 from bot.slack.router import Request, Router
+from handlers.group.names import slack_names
 from templates.email import upcoming as upcoming_views
 from templates.overview import reports as report_views
 from templates.overview import status as status_views
@@ -25,7 +26,7 @@ def _log(request: Request) -> None:
 
 def report_command(request: Request, year: str) -> None:
     """Show a year's figures immediately, then send the files by direct message."""
-    report = request.read(reports.read, year=year)
+    report = request.read(reports.read, year=year, names=slack_names(request))
     request.reply(report_views.summary(report))
     if not report.is_empty:
         request.send_files(

@@ -27,12 +27,12 @@ def by_quarter(report: YearReport) -> Picture:
     """
     accent = report.contents.paper.accent if report.contents else ""
     panels = [
-        _panel(title, values, accent) for title, values in _activities(report).items()
+        _panel(title, values, accent) for title, values in activities(report).items()
     ]
     content = charts.bar_charts(
         f"{report.year} by quarter",
         "",
-        names=_QUARTERS[: len(report.quarters)],
+        names=_QUARTERS[_first_active(report) : len(report.quarters)],
         panels=panels,
         columns=max(1, len(panels)),
         width=_WIDTH_INCHES,
@@ -43,8 +43,9 @@ def by_quarter(report: YearReport) -> Picture:
 
 def describe_quarters(report: YearReport) -> str:
     """Return the alt text of the chart by quarter."""
-    sentences = [f"Bar charts for {report.year}, by quarter."]
-    for title, values in _activities(report).items():
+    first = _QUARTERS[_first_active(report)]
+    sentences = [f"Bar charts for {report.year} by quarter, starting with {first}."]
+    for title, values in activities(report).items():
         sentences.append(f"{title}: {', '.join(map(str, values))}.")
     return " ".join(sentences)
 
@@ -70,13 +71,24 @@ def by_theme(counts: Sequence[tuple[str, int]], *, accent: str) -> Picture:
     return Picture(name="themes.png", alt=alt, content=content)
 
 
-def _activities(report: YearReport) -> dict[str, list[int]]:
-    activities = {
-        "Meetings held": [quarter.meetings for quarter in report.quarters],
-        "Practices shared": [quarter.practices for quarter in report.quarters],
-        "Actions completed": [quarter.actions for quarter in report.quarters],
+def activities(report: YearReport) -> dict[str, list[int]]:
+    """Return the figures by quarter of each activity that has several bars."""
+    quarters = report.quarters[_first_active(report) :]
+    figures = {
+        "Meetings held": [quarter.meetings for quarter in quarters],
+        "Practices shared": [quarter.practices for quarter in quarters],
+        "Actions completed": [quarter.actions for quarter in quarters],
     }
-    return {title: values for title, values in activities.items() if any(values)}
+    return {
+        title: values for title, values in figures.items() if sum(map(bool, values)) > 1
+    }
+
+
+def _first_active(report: YearReport) -> int:
+    for index, quarter in enumerate(report.quarters):
+        if quarter.meetings or quarter.practices or quarter.actions:
+            return index
+    return 0
 
 
 def _panel(title: str, values: list[int], accent: str) -> ChartPanel:

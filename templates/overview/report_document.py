@@ -1,19 +1,21 @@
 """The annual report for the network's board, in the design of the position paper."""
 
-from collections.abc import Iterable, Sequence
-from itertools import accumulate
+from collections.abc import Callable, Iterable, Sequence
 from operator import attrgetter
 from pathlib import Path
+from typing import TypeVar
 
 from bot.domain.common.text import normalise_line, shorten
-from bot.domain.overview.report_contents import ReportContents
+from bot.domain.overview.report_contents import HeldMeeting, ReportContents
 from bot.domain.overview.reports import YearReport
 from bot.domain.practices.images import Picture
+from bot.domain.practices.models import PracticeLabel
 from bot.domain.whitepaper import Stamp
 from bot.domain.whitepaper.editions import PublicationKind
 from bot.domain.whitepaper.highlights import ranked_results, top_results
 from bot.domain.whitepaper.titled_references import with_titles
 from templates.common.text import markdown_inline
+from templates.common.words import long_date
 from templates.whitepaper.documents import words
 from templates.whitepaper.documents.paper_markdown import environment, front_matter
 
@@ -23,7 +25,7 @@ _MAX_RESULTS = 3
 _RECOMMENDATION_LINES = 28
 _DECISION_LINES = 18
 _LINE_LENGTH = 90
-_ITEM_LENGTH = 300
+_T = TypeVar("_T")
 
 
 def markdown(
@@ -40,18 +42,16 @@ def markdown(
         subtitle=paper.group_name,
         licence="",
     )
-    ranked = ranked_results(contents.practices)
-    recommendations = _count_fitting(
-        (
-            f"{item.title} {_excerpt(item.statement)}"
-            for item in contents.recommendations
-        ),
+    ranked = ranked_results(
+        [box for box in contents.practices if box.label != PracticeLabel.LESSONS_LEARNT]
+    )
+    recommendations = _fitting(
+        contents.recommendations,
+        lambda item: f"{item.title} {item.statement}",
         _RECOMMENDATION_LINES,
     )
     latest = sorted(contents.decisions, key=attrgetter("decided_on"))[::-1]
-    decisions = _count_fitting(
-        (_excerpt(item.text) for item in latest), _DECISION_LINES
-    )
+    decisions = _fitting(latest, attrgetter("text"), _DECISION_LINES)
     template = environment().from_string(_TEMPLATE.read_text(encoding="utf-8"))
     body = template.render(
         title=title,
@@ -61,9 +61,12 @@ def markdown(
         pictures={picture.name: picture for picture in pictures},
         numbers=_key_numbers(report),
         results=top_results(ranked, language=paper.language, limit=_MAX_RESULTS),
-        recommendations=contents.recommendations[:recommendations],
-        decisions=latest[:decisions][::-1],
-        excerpt=_excerpt,
+        recommendations=recommendations,
+        decisions=decisions[::-1],
+        by_title=_by_title,
+        period=_period,
+        attendance=_attendance,
+        quote=_quote,
         shorten=shorten,
     )
     return f"{head}\n\n{with_titles(body, paper, escape=markdown_inline)}"
@@ -84,11 +87,39 @@ def _key_numbers(report: YearReport) -> dict[str, int]:
     return numbers
 
 
-def _excerpt(text: str) -> str:
-    return shorten(words.full_stop(normalise_line(text)), _ITEM_LENGTH)
+def _by_title(meetings: Iterable[HeldMeeting]) -> dict[str, list[HeldMeeting]]:
+    by_title: dict[str, list[HeldMeeting]] = {}
+    for meeting in meetings:
+        by_title.setdefault(meeting.title, []).append(meeting)
+    return by_title
 
 
-def _count_fitting(texts: Iterable[str], lines: int) -> int:
-    """Return how many of the first texts fit into a number of lines."""
-    totals = accumulate(1 + len(text) // _LINE_LENGTH for text in texts)
-    return len([total for total in totals if total <= lines])
+def _period(meetings: Sequence[HeldMeeting]) -> str:
+    first = meetings[0].day
+    last = meetings[-1].day
+    if first == last:
+        return long_date(first)
+    return f"{long_date(first).removesuffix(f' {last.year}')} to {long_date(last)}"
+
+
+def _attendance(meetings: Sequence[HeldMeeting]) -> str:
+    counts = [meeting.clusters for meeting in meetings if meeting.clusters]
+    if not counts:
+        return "not recorded"
+    text = " to ".join(map(str, sorted({min(counts), max(counts)})))
+    return text if len(counts) == len(meetings) else f"{text}, where recorded"
+
+
+def _quote(text: str) -> str:
+    return words.full_stop(normalise_line(text))
+
+
+def _fitting(items: Iterable[_T], text_of: Callable[[_T], str], lines: int) -> list[_T]:
+    """Return the items that fit in full, as a cut could drop a condition."""
+    fitting = []
+    for item in items:
+        needed = 1 + len(text_of(item)) // _LINE_LENGTH
+        if needed <= lines:
+            fitting.append(item)
+            lines -= needed
+    return fitting

@@ -22,6 +22,10 @@ from templates.common.words import count, country, long_date
 from templates.overview import report_charts
 from templates.whitepaper.documents.export import pdf_and_word
 
+CAUTION = (
+    "The report quotes decisions as they were recorded, so please check it for names "
+    "and confidential matters before you pass it on."
+)
 _OTHERS = "Others"
 _ALL = "All together"
 _TEXT = 4000
@@ -185,7 +189,7 @@ def files(report: YearReport) -> FileBatch:
 
 def _charts(report: YearReport) -> list[Picture]:
     pictures = []
-    if report.held or report.total.submitted or report.total.closed:
+    if report_charts.activities(report):
         pictures.append(report_charts.by_quarter(report))
     contents = report.contents
     if contents and len(contents.themes) >= _MIN_THEMES_FOR_CHART:
@@ -236,11 +240,7 @@ def sending(report: YearReport) -> DeliveryMessages:
     )
     return DeliveryMessages(
         progress=f"Preparing the annual report for {year}…",
-        done=(
-            f"Here are the report files for {year}. Only you can see them. The report "
-            "quotes decisions as they were recorded, so please check it for names and "
-            "confidential matters before you pass it on."
-        ),
+        done=f"Here are the report files for {year}. Only you can see them. {CAUTION}",
         refused=f"I'm not allowed to upload files here. {fallback}",
         uncertain=(
             "Slack didn't confirm the upload. If the files don't appear, run `/sig "

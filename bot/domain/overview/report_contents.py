@@ -9,6 +9,8 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import date
 
+from bot.domain.common.name_search import NameSearch
+from bot.domain.common.person_names import NameForm
 from bot.domain.meetings import Decision
 from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.recommendations import Recommendation
@@ -50,14 +52,18 @@ def select_contents(
     meetings: Iterable[HeldMeeting],
     accepted: Collection[int | None],
     decided: Mapping[int, date],
+    member_names: Iterable[str],
 ) -> ReportContents:
     """Select what to name, given the year's practices and decisions by number."""
+    searches = [NameSearch(name) for name in member_names]
     recommendations = [item.recommendation for item in paper.recommendations]
     in_force = [entry.decision for entry in paper.decisions if not entry.superseded_by]
     return ReportContents(
         paper=paper,
         meetings=tuple(
-            replace(meeting, title="") if _INTERNAL.search(meeting.title) else meeting
+            replace(meeting, title="")
+            if _is_internal(meeting.title, searches)
+            else meeting
             for meeting in sorted(meetings, key=lambda meeting: meeting.day)
         ),
         practices=tuple(box for box in paper.register if box.number in accepted),
@@ -67,11 +73,17 @@ def select_contents(
         decisions=tuple(
             replace(decision, decided_on=decided[decision.number])
             for decision in in_force
-            if decision.number in decided and _is_for_outsiders(decision)
+            if decision.number in decided
+            and decision.kind != DecisionKind.RULING
+            and not _is_internal(decision.text, searches)
         ),
     )
 
 
-def _is_for_outsiders(decision: Decision) -> bool:
-    """Whether the group itself took the decision, and others can understand it."""
-    return decision.kind != DecisionKind.RULING and not _INTERNAL.search(decision.text)
+def _is_internal(text: str, searches: Iterable[NameSearch]) -> bool:
+    """Whether a text cites a record's number or may name a member."""
+    if _INTERNAL.search(text):
+        return True
+    mentions = (mention for search in searches for mention in search.find(text))
+    # Initials would match abbreviations such as AI and EU.
+    return any(mention.form is not NameForm.INITIALS for mention in mentions)

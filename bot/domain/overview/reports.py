@@ -165,6 +165,7 @@ class ReportData:
     heirs: Mapping[int, Collection[int]]
     editions: tuple[PublishedEdition, ...] = ()
     paper: Document | None = None
+    member_names: Collection[str] = ()
 
 
 def parse_year(text: str, today: date) -> int:
@@ -275,6 +276,7 @@ def _contents(
             if _years(shared, zone)["accepted"] == year
         },
         decided={number: day for number, day in days.items() if day.year == year},
+        member_names=records.member_names,
     )
 
 

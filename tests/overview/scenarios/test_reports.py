@@ -4,6 +4,7 @@ import csv
 import io
 
 import pytest
+from docx import Document
 
 from support.forms import messages_with
 from support.groups import import_sample_group_at
@@ -53,6 +54,18 @@ def test_member_gets_summary_and_private_files(slack, convenor):
     assert chair.direct_messages() == []
     assert not any(m.files for m in member.messages(CHANNEL))
     assert slack.complaints == []
+
+
+def test_report_leaves_out_names_from_slack_profiles(slack, convenor):
+    slack.workspace.users["UMEMBER"].real_name = "Maria Kick"
+    member = slack.person("UMEMBER")
+
+    request_report(slack, member)
+    slack.wait_until(lambda: dms_with(member, "Here are the report files for 2021"))
+
+    text = Document(io.BytesIO(member.download(files(member)[1]))).element.xml
+    assert "Practice exchange 1" in text
+    assert "Kick-off" not in text
 
 
 def test_progress_and_result_are_one_message(slack, convenor):

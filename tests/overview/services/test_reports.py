@@ -1,6 +1,7 @@
 """The annual report, on both databases."""
 
 import json
+from dataclasses import replace
 from datetime import UTC, date, datetime
 
 import pytest
@@ -11,9 +12,10 @@ from bot.domain.common.permissions import TABLE, Permission, Role
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.models import Sig
 from bot.domain.overview.reports import Figures
+from bot.services import exchange
 from bot.services.overview import reports
 from storage.actions import records as actions
-from storage.group import clusters, sigs
+from storage.group import clusters, members, sigs
 
 from support.exchange_files import CORPUS
 from support.groups import add_caller, import_sample_group
@@ -159,3 +161,28 @@ def test_other_group_is_not_counted(database):
 
     assert result.is_empty
     assert result.clusters == ()
+
+
+@pytest.mark.parametrize(
+    ("text", "is_printed"),
+    [
+        ("Anna and others agreed", False),
+        ("Thanks to Dr Rossi", False),
+        ("AI in hospitals", True),
+        ("Secretariat and Chair", True),
+    ],
+)
+def test_texts_that_name_a_member_are_left_out(sqlite_database, text, is_printed):
+    data = json.loads(CORPUS.read_text("utf-8"))
+    data["meetings"][0]["title"] = text
+    data["meetings"][0]["decisions"][-1]["text"] = text
+    sig = exchange.import_file(sqlite_database, clock, json.dumps(data).encode()).sig
+    caller = add_caller(sqlite_database, sig, Role.MEMBER)
+    with sqlite_database.begin() as session:
+        members.save_person(session, replace(caller.person, display_name="Bruno Rossi"))
+    names = {caller.person.user_id: "Anna Ilves"}
+
+    contents = reports.read(sqlite_database, clock, caller, names=names).contents
+
+    assert (contents.meetings[0].title == text) is is_printed
+    assert (text in [item.text for item in contents.decisions]) is is_printed

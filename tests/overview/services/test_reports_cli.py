@@ -33,6 +33,7 @@ def test_report_is_printed_and_saved(run, sample, tmp_path):
 
     assert result.exit_code == 0
     assert "Special interest group in 2021\n11 meetings" in result.stdout
+    assert "check it for names" in result.stdout
     names = sorted(path.name for path in folder.iterdir())
     assert names == [f"report-2021.{end}" for end in ("csv", "docx", "pdf", "png")]
     assert all(str(folder / name) in result.stdout for name in names)

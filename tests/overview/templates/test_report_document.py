@@ -18,6 +18,7 @@ from bot.domain.overview.reports import (
     build_report,
 )
 from bot.domain.practices import Attribution, Visibility
+from bot.domain.practices.models import PracticeLabel
 from bot.domain.whitepaper import assemble
 from templates.overview import report_document
 from templates.overview import reports as report_views
@@ -127,6 +128,56 @@ def test_internal_decisions_and_numbers_are_left_out():
     assert "Meet monthly." in text
     assert "Copy “Alder”." in text
     assert "Hidden" not in text
+
+
+def test_lessons_learnt_are_not_presented_as_a_success():
+    failure = make_practice(evidence=RESULT, label=PracticeLabel.LESSONS_LEARNT)
+
+    assert not re.search("Good practices|Admissions", text_of(practices=(failure,)))
+
+
+def test_texts_are_quoted_whole_or_not_at_all():
+    long = "Pay for it. " * 40 + "But only after a trial."
+    texts = dict(enumerate(["Endless. " * 400, long, "Endless. " * 400], start=1))
+    decisions = tuple(make_decision(n, text=text) for n, text in texts.items())
+
+    text = text_of(
+        meetings=(make_meeting(decisions=decisions),),
+        recommendations=tuple(
+            make_recommendation(n, statement=text, decision=1)
+            for n, text in texts.items()
+        ),
+    )
+
+    assert text.count(long) == 2
+    assert "Endless" not in text
+
+
+def test_meetings_with_one_title_share_a_row():
+    calls = [make_meeting(month, title="Call") for month in (1, 3, 4)]
+
+    text = text_of(meetings=(*calls, make_meeting(2)))
+
+    assert "| 12 January to 12 April 2021 | Call (three meetings) |\n" in text
+    assert text.count("Call") == 1
+    assert "| 12 February 2021 | Meeting 2 |" in text
+
+
+def test_chart_starts_with_the_first_active_quarter():
+    meetings = (make_meeting(4), make_meeting(10))
+    report = report_of(make_snapshot(meetings=meetings, practices=(make_practice(),)))
+
+    assert report_views.alternative_text(report).endswith(
+        "starting with April to June. Meetings held: 1, 0, 1."
+    )
+
+
+def test_one_bar_makes_no_chart():
+    report = report_of(make_snapshot(meetings=(make_meeting(),)))
+
+    batch = report_views.files(replace(report, contents=None))
+
+    assert [file.name for file in batch.files] == ["report-2021.csv"]
 
 
 def test_word_file_needs_no_typesetter(monkeypatch):

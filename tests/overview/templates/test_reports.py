@@ -188,10 +188,10 @@ def test_alt_text_describes_chart_within_limit(sample):
     assert len(report_views.alternative_text(long)) <= 1000
 
 
-def test_missing_typesetter_gives_csv_and_advice(monkeypatch):
+def test_missing_typesetter_gives_csv_and_advice(monkeypatch, sample):
     monkeypatch.setitem(sys.modules, "typst", None)
 
-    files = report_views.files(make_report())
+    files = report_views.files(make_report(quarters=sample.quarters))
 
     assert [file.name for file in files.files] == ["report-2021.csv"]
     assert "convenor doctor shows how" in files.warning
