@@ -26,7 +26,12 @@ def site(
     with open_group(database_url, sig) as (database, group):
         draft, pictures = build_draft(database, group)
         published = edition_service.latest_published(database, group.id)
-    files = site_builder.files(draft, pictures, published)
+        redacted = None
+        if published:
+            redacted = edition_service.redacted_edition(
+                database, group.id, published[0]
+            )
+    files = site_builder.files(draft, pictures, published, redacted=redacted)
     _remove_obsolete(folder, files)
     write_all(folder, {_INDEX_FILE: "\n".join(files).encode(), **files})
     typer.echo(f"Practices: {draft.counts.practices}. Open {folder / 'index.html'}")

@@ -95,6 +95,7 @@ NO_CALLER = {
     "overview.privacy.delete_expired": PERIODIC_JOB,
     "imports.spreadsheets.operator_caller": OPERATOR,
     "whitepaper.editions.latest_published": OPERATOR,
+    "whitepaper.editions.redacted_edition": OPERATOR,
     "group.form_drafts.delete_expired": PERIODIC_JOB,
     "whitepaper.import_bases.recent_drafts": CHECKED,
     "whitepaper.import_bases.save_base": CHECKED,

@@ -52,6 +52,12 @@ def latest_published(
         )
 
 
+def redacted_edition(db: Database, sig_id: int, edition: Edition) -> Edition:
+    """Return an edition without the names that were erased since its publication."""
+    with db.read() as session:
+        return as_redacted(session, sig_id, edition)
+
+
 def picture_looks(db: Database, sig_id: int, draft: str) -> dict[str, bytes]:
     """Return the looks of the pictures that a draft shows in its practices, by name."""
     names = set(PLACED.findall(draft)) - {LOGO}

@@ -27,6 +27,8 @@ _NOT_IN_FILE_NAME = re.compile(r"[^A-Za-z0-9.-]+")
 
 def file_name(version: str, form: str, name: str = _FILE_PREFIX) -> str:
     """Return the name of an edition's file."""
+    if not version:
+        return f"{name.removesuffix('-')}.{form}"
     safe_version = _NOT_IN_FILE_NAME.sub("-", version).strip(".-") or "draft"
     return f"{name}{safe_version}.{form}"
 

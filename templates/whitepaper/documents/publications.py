@@ -52,7 +52,7 @@ _PAGE_CHARS_WITH_PICTURE = 1300
 _LINE_END_CHARS = 50  # most of a line may stay empty
 _SHEET_FIELDS = ("problem", "description", "evidence", "difficulties", "transfer")
 _SENTENCES = re.compile(r".*\w{4}[.!?](?= [A-Z])")
-_HEADING = re.compile(r"\A#+ .*\n")
+_BOX_FRAME = re.compile(r"(?s)\A<article.*?</h\d>|</article>\Z")
 _NO_CONTENT = (
     "There's nothing to include yet. Accept a practice first: /practice review lists "
     "those waiting for review."
@@ -236,4 +236,4 @@ def practice_html(box: CaseBox) -> str:
     """Return a practice as standalone HTML, without links into the paper."""
     alone = replace(box, carries=(), references=())
     text = environment().get_template("case_box.md").render(box=alone)
-    return sanitise(render_generated(_HEADING.sub("", text)).html)
+    return sanitise(_BOX_FRAME.sub("", render_generated(text, groups_parts=True).html))

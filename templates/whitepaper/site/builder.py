@@ -5,6 +5,7 @@ written by editors becomes public once an edition is published.
 """
 
 import uuid
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from functools import cache, partial
@@ -13,7 +14,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from bot.domain.practices.images import LOGO, Picture, image_name
-from bot.domain.whitepaper import Edition, colours
+from bot.domain.practices.models import PracticeLabel
+from bot.domain.whitepaper import Document, Edition, colours
+from bot.domain.whitepaper.document import CaseBox
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind, by_country
 from bot.domain.whitepaper.highlights import lead_sentence
 from bot.domain.whitepaper.titled_references import with_titles
@@ -28,19 +31,27 @@ from templates.whitepaper.documents.pages import (
     parse_html,
     read_front_matter,
 )
-from templates.whitepaper.site.published import recommendations
+from templates.whitepaper.site.published import recommendations, with_practice_titles
 
 if TYPE_CHECKING:
     from jinja2 import Environment
 
 Published = tuple[Edition, Sequence[Picture]] | None
 _FOLDER = Path(__file__).parent
+_MAX_FEATURED = 6
 
 
 def files(
-    draft: PaperDraft, pictures: Sequence[Picture], published: Published
+    draft: PaperDraft,
+    pictures: Sequence[Picture],
+    published: Published,
+    *,
+    redacted: Edition | None = None,
 ) -> dict[str, bytes]:
-    """Return the site's files by name; ``published`` is the public edition, if any."""
+    """Return the site's files by name; ``published`` is the public edition, if any.
+
+    The front page quotes from ``redacted``, which is that edition without erased names.
+    """
     from templates.whitepaper.documents import publications  # noqa: PLC0415 - not at the start
 
     paper = draft.document
@@ -50,6 +61,7 @@ def files(
         kind.word: publications.files(source, kind, pictures, forms=forms)
         for kind, source in _public(draft, published)
     }
+    edition = published[0] if published else None
     titled = partial(with_titles, paper=paper)
     texts = {
         box.number: titled(publications.practice_html(box), escape=escape)
@@ -66,7 +78,8 @@ def files(
         "leads": {box.number: titled(lead_sentence(box)) for box in paper.register},
         "kinds": PublicationKind,
         "papers": papers,
-        **_edition_values(published),
+        "featured": _featured(paper),
+        **_edition_values(redacted or edition, paper),
         "countries": by_country(paper),
         "named": sorted((wording.country(code), code) for code in by_country(paper)),
         "europe": europe_map.outlines(),
@@ -111,28 +124,46 @@ def _environment() -> "Environment":
     )
 
 
-def _edition_values(published: Published) -> dict[str, Any]:
-    if published is None:
+def _featured(paper: Document) -> list[CaseBox]:
+    """Return the front page's practices, taken from each main theme in turn."""
+    boxes = [box for box in paper.register if box.label != PracticeLabel.LESSONS_LEARNT]
+    seen = Counter[tuple[str, ...]]()
+    turns = {}
+    for box in boxes:
+        theme = box.content.themes[:1]
+        turns[box.number] = seen[theme]
+        seen[theme] += 1
+    chosen = sorted(turns, key=lambda number: turns[number])[:_MAX_FEATURED]
+    return [box for box in boxes if box.number in chosen]
+
+
+def _edition_values(edition: Edition | None, paper: Document) -> dict[str, Any]:
+    if edition is None:
         return {"edition": None, "recommendations": []}
-    edition, _ = published
     cover, _ = read_front_matter(edition.markdown)
     return {
         "edition": edition,
         "edition_page": file_name(edition.version, ExportFormat.HTML),
         "cover": cover,
         "recommendations": recommendations(edition),
+        "with_practice_titles": partial(with_practice_titles, edition, paper),
     }
 
 
 def _public(
     draft: PaperDraft, published: Published
 ) -> Iterator[tuple[PublicationKind, PaperDraft]]:
+    # Readers can only look up a published version, so no other is cited.
+    version = ""
+    if published and published[0].fingerprint == draft.fingerprint:
+        version = published[0].version
+    current = replace(draft, edition=replace(draft.edition, version=version))
     if draft.document.register:
-        yield PublicationKind.BOOKLET, draft
+        yield PublicationKind.BOOKLET, current
+        if version:
+            yield PublicationKind.POSITION, current
     if published:
         edition, pictures = published
-        if draft.document.register and edition.fingerprint == draft.fingerprint:
-            yield PublicationKind.POSITION, draft
         yield (
             PublicationKind.REPORT,
             replace(draft, edition=edition, pictures=(*pictures,)),

@@ -8,8 +8,8 @@ from collections import defaultdict
 from typing import NamedTuple
 
 from bot.domain.common.html_tree import HtmlElement
-from bot.domain.whitepaper import Edition
-from bot.domain.whitepaper.numbering import Numbering
+from bot.domain.whitepaper import Document, Edition
+from bot.domain.whitepaper.numbering import CONSECUTIVE_NUMBER, Numbering
 from templates.whitepaper.documents.pages import parse_html, render_content
 
 _NUMBER_IN_TITLE = re.compile(r"^Recommendation \d+[:.]? | \(Recommendation \d+\)$")
@@ -32,6 +32,15 @@ def recommendations(edition: Edition) -> list[PublishedRecommendation]:
     # Editions of earlier releases were printed with the group's own numbers.
     numbering = Numbering(tuple(_heading(box).anchor.upper() for box in boxes))
     return [_read(box, numbering) for box in boxes]
+
+
+def with_practice_titles(edition: Edition, paper: Document, text: str) -> str:
+    """Replace an edition's "Practice 1" with its title, if it is still public."""
+    numbering = Numbering.of_edition(edition.markdown)
+    titles = {box.ref: f"“{box.content.title}”" for box in paper.register}
+    return CONSECUTIVE_NUMBER.sub(
+        lambda match: titles.get(numbering.restore(match[0]), match[0]), text
+    )
 
 
 def _heading(box: HtmlElement) -> HtmlElement:

@@ -6,6 +6,7 @@ from dataclasses import replace
 import pytest
 
 from bot.domain.group.clusters import Cluster
+from bot.domain.practices.models import PracticeLabel
 from bot.domain.whitepaper import PUBLISHED
 from templates.whitepaper.documents.drafts import build_draft
 from templates.whitepaper.site import builder, published
@@ -96,3 +97,38 @@ def test_pages_name_practices_by_title():
     for name in ("index.html", "practices.html", "p-5.html", "feed.xml"):
         assert "It builds on “Alder &lt;b&gt;”" in files[name].decode()
         assert not re.search(rb"\bP-\d|Unagreed", files[name])
+
+
+def test_featured_practices_span_the_themes_and_are_no_failures():
+    practices = (
+        make_practice(1, label=PracticeLabel.LESSONS_LEARNT),
+        *map(make_practice, range(2, 9)),
+        make_practice(9, themes=("two",)),
+    )
+
+    files = builder.files(draft(practices=practices), (), None)
+
+    featured = re.findall(r"p-(\d)\.html", files["index.html"].decode())
+    assert "".join(featured) == "234569"
+    assert b'"quiet">Lessons learnt' in files["practices.html"]
+
+
+def test_result_is_set_off_and_booklet_cites_no_draft():
+    paper = draft(practices=(make_practice(evidence="It fell.\n\nOr not."),))
+
+    files = builder.files(paper, (), None)
+
+    result = re.search(rb'(?s)<div class="result">(.*?)</div>', files["p-1.html"])[1]
+    assert result.strip().endswith(b"Or not.</p>")
+    booklet = files["booklet-of-practices.html"].decode().partition("<body")[2]
+    assert not re.search(r"(?i)\b(version|draft|based on)\b", booklet)
+
+
+def test_recommendations_name_only_practices_that_are_still_public():
+    practices = (make_practice(3, title="Alder"), make_practice(5, title="Birch"))
+    advice = (make_recommendation(statement="Copy P-3, then P-5."),)
+    edition = draft(PUBLISHED, practices=practices, recommendations=advice).edition
+
+    page = front_page(draft(practices=practices[:1]), edition)
+
+    assert "Copy “Alder”, then Practice 2." in page
