@@ -148,7 +148,7 @@ class SurveyView:
     ``unanswered`` lists the clusters that have not answered. ``names`` maps cluster
     keys to names, and ``accounts`` maps person ids to the Slack accounts of those who
     agreed to be named. ``own`` is the answer of the reader's cluster; ``may_answer``
-    and ``may_lead`` are the reader's permissions. ``accent`` is the chart's colour.
+    and ``may_lead`` are the reader's permissions.
     """
 
     sig_id: int
@@ -164,7 +164,6 @@ class SurveyView:
     may_answer: bool = False
     may_lead: bool = False
     group_name: str = ""
-    accent: str | None = None
 
     @property
     def is_waiting(self) -> bool:

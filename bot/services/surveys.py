@@ -44,7 +44,6 @@ from storage.common.outbox_plans import (
 )
 from storage.group import mailboxes as mailbox_rows
 from storage.group import sigs as sig_rows
-from storage.whitepaper import papers as paper_rows
 
 _DIRECT_KINDS = (MessageKind.CALL_ASKED, MessageKind.CALL_REMINDER)
 _CHANNEL_KINDS = (
@@ -156,13 +155,8 @@ def _pending_recipients(
 def load_message(work: UnitOfWork, message: OutboxMessage) -> SurveyView | None:
     """Return the survey for a message, or None if the message is obsolete."""
     survey = survey_rows.get(work.session, work.sig.id, message.object_id)
-    if not _is_relevant(work, message, survey):
-        return None
-    (view,) = views_of(work, [survey])
-    if message.kind is not MessageKind.CALL_FILES:
-        return view
-    paper = paper_rows.paper(work.session, work.sig.id)
-    return replace(view, accent=paper.accent if paper else None)
+    is_relevant = _is_relevant(work, message, survey)
+    return views_of(work, [survey])[0] if is_relevant else None
 
 
 # The survey's post in the channel.

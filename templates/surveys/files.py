@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from bot.domain.common.errors import UnavailableError
 from bot.domain.common.tables import cell
 from bot.domain.surveys import SurveyView
-from bot.domain.whitepaper import colours
 from templates.common import charts
 from templates.common.charts import ChartPanel, ChartSeries
 from templates.common.files import OutgoingFile, to_csv
@@ -65,11 +64,7 @@ def chart(view: SurveyView) -> bytes:
         UnavailableError: The typesetter is not installed.
     """
     counts = _counts(view)
-    series = ChartSeries(
-        label="clusters",
-        values=[number for _, number in counts],
-        colour=f"#{colours.accent(view.accent)}",
-    )
+    series = ChartSeries(label="clusters", values=[number for _, number in counts])
     source = f"{view.group_name} survey, {long_date(view.last_day)}."
     return charts.bar_charts(
         view.survey.text,

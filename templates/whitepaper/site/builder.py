@@ -80,9 +80,7 @@ def files(
         "papers": papers,
         "featured": _featured(paper),
         **_edition_values(redacted or edition, paper),
-        "countries": by_country(paper),
-        "named": sorted((wording.country(code), code) for code in by_country(paper)),
-        "europe": europe_map.outlines(),
+        **_map_values(paper),
         "searched": {key: parse_html(text).text() for key, text in texts.items()},
         "urn": lambda ref: uuid.uuid5(uuid.NAMESPACE_URL, paper.group_name + ref).urn,
     }
@@ -100,9 +98,8 @@ def files(
             **values,
         )
     encoded = {name: text.encode() for name, text in pages.items()}
-    encoded |= {
-        name: data for by_name in papers.values() for name, data in by_name.items()
-    }
+    for by_name in papers.values():
+        encoded |= by_name
     return encoded | {name: image.content for name, image in images.items()}
 
 
@@ -135,6 +132,14 @@ def _featured(paper: Document) -> list[CaseBox]:
         seen[theme] += 1
     chosen = sorted(turns, key=lambda number: turns[number])[:_MAX_FEATURED]
     return [box for box in boxes if box.number in chosen]
+
+
+def _map_values(paper: Document) -> dict[str, Any]:
+    return {
+        "countries": by_country(paper),
+        "named": sorted((wording.country(code), code) for code in by_country(paper)),
+        "europe": europe_map.outlines(),
+    }
 
 
 def _edition_values(edition: Edition | None, paper: Document) -> dict[str, Any]:

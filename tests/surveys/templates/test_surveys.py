@@ -149,14 +149,13 @@ def test_hundred_long_answers_fit_one_message():
     assert all(len(block.text.text) <= 3000 for block in post.blocks)
 
 
-def test_chart_shows_the_whole_question_and_the_group_date_and_colour():
+def test_chart_shows_the_whole_question_and_the_group_and_date():
     view = make_view("Yes", choices=("Yes", "No"))
     changes = [
         {},
         {"group_name": "Ports"},
         {"last_day": date(2027, 1, 1)},
-        {"accent": "006666"},
         *({"survey": replace(view.survey, text=LONG * 3 + end)} for end in "AB"),
     ]
 
-    assert len({files.chart(replace(view, **change)) for change in changes}) == 6
+    assert len({files.chart(replace(view, **change)) for change in changes}) == 5
