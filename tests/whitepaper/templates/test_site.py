@@ -132,3 +132,16 @@ def test_recommendations_name_only_practices_that_are_still_public():
     page = front_page(draft(practices=practices[:1]), edition)
 
     assert "Copy “Alder”, then Practice 2." in page
+
+
+@pytest.mark.parametrize(
+    ("description", "lead"),
+    [
+        ("A project of Alder, 2024\n\nBackground\nFew used it. So.", "Few used it."),
+        ("We worked with the\nRed Cross. So.", "We worked with the Red Cross."),
+    ],
+)
+def test_card_skips_the_headings_before_a_description(description, lead):
+    practice = make_practice(summary="", description=description)
+
+    assert f"<p>{lead}</p>" in front_page(draft(practices=(practice,)))
