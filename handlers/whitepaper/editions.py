@@ -13,6 +13,7 @@ from bot.domain.whitepaper.changes import with_titles
 from bot.domain.whitepaper.editions import (
     ExportFormat,
     PublicationKind,
+    names_version,
     parse_export_request,
     parse_publication,
 )
@@ -59,6 +60,8 @@ def draft_command(request: Request, text: str) -> None:
     # Check permission before posting anything, so that a refusal stays private.
     snapshot, as_of = request.read(edition_service.load_snapshot)
     kind, numbers = parse_publication(text)
+    if names_version(text):
+        request.reply(draft_views.version_ignored())
 
     def post_excerpt(draft: PaperDraft, uploader: FileUpload) -> None:
         from templates.whitepaper.documents import publications  # noqa: PLC0415 - not at the start

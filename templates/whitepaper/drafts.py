@@ -29,6 +29,14 @@ def draft_started(snapshot: Snapshot) -> Post:
     )
 
 
+def version_ignored() -> Post:
+    """Explain that a draft cannot be made from an earlier edition."""
+    return paragraph(
+        "Drafts always use the current text, so I've ignored the version number. "
+        "`/whitepaper history` lists the earlier editions of the white paper."
+    )
+
+
 def posting_in_channel(channel: str) -> Post:
     """Tell the user which channel the draft will be posted in."""
     return paragraph(f"I'll post it in <#{channel}>, the group's channel.")

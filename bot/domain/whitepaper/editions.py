@@ -197,6 +197,11 @@ def parse_publication(text: str) -> tuple[PublicationKind, tuple[int, ...]]:
     return next(kinds, PublicationKind.REPORT), tuple(map(int, _PRACTICE.findall(text)))
 
 
+def names_version(text: str) -> bool:
+    """Whether a request contains an edition's number, such as 1.0."""
+    return _NUMBERED.search(text) is not None
+
+
 def key_message_sections(paper: Document) -> Sequence[Section]:
     """Return the sections that hold the group's key messages, if written."""
     return [

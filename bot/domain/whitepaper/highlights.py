@@ -1,16 +1,24 @@
-"""Extracts quotable results and recurring difficulties for the summary."""
+"""Extracts quotable results and recurring difficulties for all publications.
+
+A result is quoted whole or not at all, because any sentence may qualify the others.
+Other texts may be shortened, with a mark, but never in the middle of a result.
+"""
 
 import re
 from collections.abc import Sequence
 from itertools import islice
 from typing import NamedTuple
 
+from bot.domain.common.documents import table_of
 from bot.domain.practices import EvidenceLevel
+from bot.domain.practices.extraction.sentences import split
 from bot.domain.practices.texts import readable_text
+from bot.domain.practices.validation import LIMITS
 from bot.domain.whitepaper import prose
 from bot.domain.whitepaper.document import CaseBox
 
 MAX_QUOTE_LENGTH = 260
+OMISSION = "(…)"
 _MIN_WORDS = 4
 # A number in digits or words, but not a year or part of a name such as COVID-19 or M3.
 _FIGURE = re.compile(
@@ -34,6 +42,7 @@ _NOT_A_RESULT = re.compile(
     re.IGNORECASE,
 )
 _FOOTNOTE_MARK = re.compile(r"\[\d+\]")
+_AFTER_SENTENCE = re.compile(r"(?<=[.!?])\s")
 _LEVELS = {level: rank for rank, level in enumerate(EvidenceLevel)}
 _TOPICS = {
     topic: re.compile(pattern)
@@ -81,29 +90,60 @@ def top_results(
     return [*islice(readable, limit)]
 
 
+def whole_result(box: CaseBox) -> str:
+    """Return a practice's result, including any rest that is in its description."""
+    return "\n".join(_result_passages(box)) or readable_text(box.content, "evidence")
+
+
+def description_without_result(box: CaseBox) -> str:
+    """Return the part of a description that can be shortened safely."""
+    text = readable_text(box.content, "description")
+    for passage in _result_passages(box):
+        text = text.removesuffix(passage).replace(passage, OMISSION)
+    return text.strip()
+
+
+def _result_passages(box: CaseBox) -> list[str]:
+    """Return the passages of the description that the result was taken from."""
+    result = readable_text(box.content, "evidence")
+    description = readable_text(box.content, "description")
+    if overflow := _overflow(result, description):
+        return [overflow]
+    sentences = split(result)
+    if not sentences or not all(sentence in description for sentence in sentences):
+        return []
+    starts = "|".join(map(re.escape, sentences))
+    passages = re.findall(rf"(?m)(?:^|(?<=[.!?] ))(?:{starts}).*", description)
+    is_complete = all(sentence in "".join(passages) for sentence in sentences)
+    return [*dict.fromkeys(passages)] if is_complete else []
+
+
+def _overflow(result: str, description: str) -> str:
+    """Return a result that ends the description because its field was too short."""
+    _, start, rest = description.rpartition("\n" + result.removesuffix("…"))
+    if not start.strip():
+        return ""
+    next_sentence = _AFTER_SENTENCE.split(rest, maxsplit=1)[0]
+    is_cut = len(result + next_sentence) > LIMITS["evidence"]
+    return (start + rest).strip() if is_cut else ""
+
+
 def short_result(box: CaseBox) -> str:
-    """Return a practice's results if they are short, or else a quotable sentence."""
-    text = " ".join(readable_text(box.content, "evidence").split())
-    is_plain = " | " not in text and not _FOOTNOTE_MARK.search(text)
-    return text if is_plain and len(text) <= MAX_QUOTE_LENGTH else _quote(box)
+    """Return a practice's whole result on one line, or nothing if that cannot be."""
+    text = whole_result(box)
+    has_table = any(map(table_of, text.splitlines()))
+    # A footnote may qualify the result.
+    if has_table or _FOOTNOTE_MARK.search(text) or len(text) > LIMITS["evidence"]:
+        return ""
+    return " ".join(text.split())
 
 
 def _quote(box: CaseBox) -> str:
-    """Return a practice's results if they are quotable and contain a figure.
-
-    Short results are quoted in full, so that they keep their caveats.
-    """
+    """Return a practice's result if it is quotable and contains a figure."""
     if box.content.evidence_level is EvidenceLevel.NONE:
         return ""
-    text = " ".join(readable_text(box.content, "evidence").split())
-    if len(text) <= MAX_QUOTE_LENGTH:
-        return text if _is_quotable(text) else ""
-    quotable = filter(_is_quotable, prose.sentences(text))
-    return max(
-        quotable,
-        key=lambda sentence: bool(_CHANGE.search(sentence.lower())),
-        default="",
-    )
+    text = short_result(box)
+    return text if _is_quotable(text) else ""
 
 
 def _is_quotable(text: str) -> bool:
@@ -113,8 +153,6 @@ def _is_quotable(text: str) -> bool:
         and bool(_FIGURE.search(_DATE.sub("", text)))
         and not _NOT_A_RESULT.search(text)
         and not prose.is_cut_off(text)
-        and not _FOOTNOTE_MARK.search(text)  # the note may qualify the result
-        and " | " not in text  # a table makes no sense on one line
     )
 
 
@@ -147,5 +185,8 @@ def lead_sentence(box: CaseBox) -> str:
         return box.content.summary
     text = readable_text(box.content, "description")[: 4 * MAX_QUOTE_LENGTH]
     first = next(iter(prose.sentences(text)), "")
+    result = prose.sentences(whole_result(box))
+    if first in result and len(result) > 1:
+        return ""
     is_new = not prose.repeats(first, box.content.title)
     return first if is_new and len(first) <= 2 * MAX_QUOTE_LENGTH else ""

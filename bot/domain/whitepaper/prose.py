@@ -1,7 +1,7 @@
 """Heuristics for short texts: non-answers, sentences, stems, plans and language."""
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 
 # What people type to get past a field, in lower case and without punctuation.
@@ -34,6 +34,7 @@ _DANGLING = re.compile(
     "a|an|the|and|or|but|of|to|for|with|by|from|than|that|which|because"
     "|into|between|their|our|its|is|are|was|were|has|have"
 )
+_SUBHEADING = re.compile(r"[A-Z]\w+(?: (?:[\w-]+|&|&amp;)){0,4}:?")
 _LINK = re.compile(r"(?:https?://|www\.)\S", re.IGNORECASE)
 _FILE_NAME = re.compile(r"\.(?:docx?|pdf|pptx?|xlsx?|eml|txt)\Z", re.IGNORECASE)
 # Frequent words by language (ISO 639-1).
@@ -194,6 +195,18 @@ def sentences(text: str) -> list[str]:
             result.append(text[start : end.end() - 1])
             start = end.end()
     return [*result, text[start:]] if text else []
+
+
+def subheadings(lines: Sequence[str]) -> set[str]:
+    """Return the lines such as "Why we started"; several in a row are a list."""
+    filled = [line.strip() for line in lines if line.strip()]
+    return {
+        line
+        for before, line, after in zip(["", *filled], filled, filled[1:], strict=False)
+        if _SUBHEADING.fullmatch(line)
+        and not any(map(_SUBHEADING.fullmatch, (before, after)))
+        and not after[0].islower()
+    }
 
 
 def is_cut_off(text: str) -> bool:

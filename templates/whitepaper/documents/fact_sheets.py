@@ -39,7 +39,7 @@ def key_facts(box: CaseBox) -> dict[str, str]:
         "Period": words.sentence_case(words.period(content)),
     }
     if box.label:
-        facts["Accepted as"] = words.sentence_case(box.label.word)
+        facts["Category"] = words.sentence_case(box.label.word)
     if content.funding:
         facts[LABELS["funding"]] = words.funding(content.funding)
     level = content.evidence_level

@@ -180,6 +180,15 @@
   ))
 }
 
+// Only the PDF does this: in Word, the capital would be imported as a correction.
+#let with-capital(nodes) = {
+  if is-first-design or nodes.first().at(0) != "heading" { return nodes }
+  let (kind, level, anchor, (title,)) = nodes.first()
+  let plain-word = regex("^(\\p{Ll})(\\p{Ll}*[ ,:])") // unlike eHealth
+  title = title.replace(plain-word, it => upper(it.captures.at(0)) + it.captures.at(1))
+  ((kind, level, anchor, (title,)), ..nodes.slice(1))
+}
+
 #let boxed(kind, nodes, walk) = {
   if kind == "details" { details(nodes, walk) }
   else if kind == "numbers" { key-numbers(nodes.first(), walk) }
@@ -196,7 +205,8 @@
   else if kind == "advice" {
     show heading: set text(size: 11.5pt)
     highlight(
-      above: 12pt, below: 12pt, breakable: not fits(nodes, 2200), box-text(nodes, walk),
+      above: 12pt, below: 12pt, breakable: not fits(nodes, 2200),
+      box-text(with-capital(nodes), walk),
     )
   }
   else if is-booklet { fact-sheet(nodes, walk) }
@@ -271,6 +281,7 @@
           ),
           table.header(..head.map(nodes => text(
             fill: accent, weight: 600, cell(nodes),
+            hyphenate: is-first-design or columns.len() > 6,
           ))),
           ..rows.map(cell),
         ))

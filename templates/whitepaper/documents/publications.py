@@ -24,12 +24,25 @@ from bot.domain.whitepaper.editions import (
     position_paper_practices,
     sorted_recommendations,
 )
-from bot.domain.whitepaper.highlights import lead_sentence, ranked_results, top_results
+from bot.domain.whitepaper.highlights import (
+    OMISSION,
+    description_without_result,
+    lead_sentence,
+    ranked_results,
+    top_results,
+    whole_result,
+)
 from bot.domain.whitepaper.markers import with_section_markers
 from bot.domain.whitepaper.outline import default_title
-from bot.domain.whitepaper.prose import is_covered
+from bot.domain.whitepaper.prose import is_covered, subheadings
 from templates.common import words as wording
-from templates.common.text import Markdown, markdown_inline, safe_url, slug
+from templates.common.text import (
+    Markdown,
+    markdown_block,
+    markdown_inline,
+    safe_url,
+    slug,
+)
 from templates.whitepaper.documents import fact_sheets, pdf, summaries, word, words
 from templates.whitepaper.documents.drafts import PaperDraft
 from templates.whitepaper.documents.export import export, file_name
@@ -51,8 +64,10 @@ _PAGE_CHARS = 2200
 _PAGE_CHARS_WITH_PICTURE = 1300
 _LINE_END_CHARS = 50  # most of a line may stay empty
 _SHEET_FIELDS = ("problem", "description", "evidence", "difficulties", "transfer")
-_SENTENCES = re.compile(r".*\w{4}[.!?](?= [A-Z])")
 _BOX_FRAME = re.compile(r"(?s)\A<article.*?</h\d>|</article>\Z")
+_SENTENCE_END = re.compile(r"\w{4}[.!?](?= [A-Z]|\n)")
+_MAX_RESULT_SHARE = 0.75
+_SEE_PAPER = "See the white paper for the full results."
 _NO_CONTENT = (
     "There's nothing to include yet. Accept a practice first: /practice review lists "
     "those waiting for review."
@@ -173,9 +188,28 @@ def _sheet_texts(box: CaseBox, *, has_picture: bool) -> Mapping[str, str]:
     if box.content.evidence and box.repeats_result:
         names.remove("evidence")
     whole = "".join(readable_text(box.content, name) for name in names)
-    if len(whole) + _LINE_END_CHARS * whole.count("\n") > limit:
-        return main_texts(box, limit, box.content.summary)
-    return {LABELS[name]: practice_text(box.content, name) for name in names}
+    if _size(whole) > limit:
+        cut = main_texts(box, limit, box.content.summary)
+        texts = {label: markdown_block(text) for label, text in cut.items()}
+    else:
+        texts = {LABELS[name]: practice_text(box.content, name) for name in names}
+    if description := texts.get(LABELS["description"]):
+        texts[LABELS["description"]] = _with_bold_subheadings(description)
+    return texts
+
+
+def _size(text: str) -> int:
+    return len(text) + _LINE_END_CHARS * text.count("\n")
+
+
+def _with_bold_subheadings(text: Markdown) -> Markdown:
+    lines = text.split("\n")
+    headings = subheadings(lines)
+    for index, line in enumerate(lines):
+        if (heading := line.rstrip()) in headings:
+            # With its colon, "Funding:" would be taken for the label of a field.
+            lines[index] = line.replace(heading, f"**{heading.removesuffix(':')}**")
+    return Markdown("\n".join(lines))
 
 
 def _opening(paper: Document) -> list[str]:
@@ -203,27 +237,32 @@ def _gist(box: CaseBox, paper: Document) -> str:
 def main_texts(box: CaseBox, limit: int, summary: str = "") -> Mapping[str, str]:
     """Return a practice's main texts by heading, cut to ``limit`` characters in all.
 
-    A result that only repeats the description or the ``summary`` is omitted.
+    The result is never cut. It is omitted if it only repeats the ``summary``.
     """
-    texts = {
-        name: normalise_line(readable_text(box.content, name)) for name in FORMATTABLE
-    }
-    for index, name in enumerate(sorted(texts, key=lambda name: len(texts[name]))):
-        texts[name] = _truncate(texts[name], limit // (len(texts) - index))
-        limit -= len(texts[name])
-    if is_covered(texts["evidence"], texts["description"], summary):
-        del texts["evidence"]
+    result = whole_result(box)
+    if is_covered(result, summary):
+        result = ""
+    elif _size(result) > limit * _MAX_RESULT_SHARE:
+        result = _SEE_PAPER
+    limit -= _size(result)
+    texts = {name: readable_text(box.content, name) for name in FORMATTABLE}
+    texts |= {"description": description_without_result(box), "evidence": result}
+    others = [name for name in texts if name != "evidence"]
+    for index, name in enumerate(sorted(others, key=lambda name: _size(texts[name]))):
+        texts[name] = _truncate(texts[name], limit // (len(others) - index))
+        limit -= _size(texts[name])
     return {FIELDS[name].label.text: text for name, text in texts.items() if text}
 
 
 def _truncate(text: str, limit: int) -> str:
     """Return the whole sentences that fit, or cut mid-sentence if they are too few."""
-    sentences = _SENTENCES.match(text[: limit + 2]) if len(text) > limit else None
-    return (
-        sentences[0]
-        if sentences and sentences.end() > limit / 2
-        else shorten(text, limit)
-    )
+    if _size(text) <= limit:
+        return text
+    for end in reversed([*_SENTENCE_END.finditer(text[:limit])]):
+        excerpt = f"{text[: end.end()]} {OMISSION}"
+        if limit / 2 < _size(excerpt) <= limit:
+            return excerpt
+    return shorten(normalise_line(text), limit)
 
 
 def public_links(box: CaseBox) -> Sequence[str]:

@@ -6,6 +6,7 @@ Groups' own templates see this module as ``words``, so its public names are fixe
 import re
 from collections.abc import Iterable, Mapping
 
+from bot.domain.common import country_names
 from bot.domain.common.references import RecordKind, label
 from bot.domain.group.clusters import Cluster
 from bot.domain.matching import OfferKind
@@ -129,7 +130,7 @@ def amount(money: int, currency: str | None) -> str:
 def funding(money: Funding) -> str:
     """Describe a practice's funding; amounts are never added up."""
     parts = []
-    if money.total is not None:
+    if money.total is not None and money.total != money.eu:
         parts.append(amount(money.total, money.currency))
     if money.eu is not None:
         prefix = "including " if parts else ""
@@ -183,6 +184,8 @@ def _place(code: str | None, nuts: str | None, region: str | None) -> str:
     if region and (name := country(code)):
         # People often write the country after their town.
         region = region.removesuffix(f", {name}").removesuffix(f" ({name})")
+        if name in region and len(country_names.find_codes(region)) > 1:
+            return region
     # A NUTS code with only zeros, or nothing, after the country covers the whole
     # country.
     is_whole = (nuts and not nuts[2:].strip("0")) or region == country(code)
@@ -207,6 +210,13 @@ def category(content: PracticeContent) -> str:
     if not content.scope:
         return kind
     return f"{labels.SCOPES[content.scope]} {kind.lower() or 'scope'}"
+
+
+def caution(accepted_as: PracticeLabel | None) -> str:
+    """Return the category of a practice that must not be taken for a success."""
+    if accepted_as is PracticeLabel.LESSONS_LEARNT:
+        return sentence_case(accepted_as.word)
+    return ""
 
 
 def key_numbers(paper: Document) -> list[tuple[int, str]]:

@@ -20,6 +20,7 @@ from templates.whitepaper.documents.slides.layouts import (
 )
 
 _MIN_SIZE = 12
+_COMFORTABLE_SCALE = 0.9
 _LINE_HEIGHT = 1.22
 _UNITS = 1000
 # Open Sans lacks the symbols, emoji and Asian scripts from here on, which are wide.
@@ -56,6 +57,14 @@ def fits(frame: Frame, paragraphs: Sequence[Paragraph]) -> bool:
 def first_that_fits(frame: Frame, *choices: list[Paragraph]) -> list[Paragraph]:
     """Return the first choice that has text and fits, or else nothing."""
     return next((choice for choice in choices if choice and fits(frame, choice)), [])
+
+
+def first_in_large_type(frame: Frame, *choices: list[Paragraph]) -> list[Paragraph]:
+    """Return the first choice that hardly shrinks, or else the first that fits."""
+    for choice in filter(None, choices):
+        if (best_scale(frame, choice) or 0) >= _COMFORTABLE_SCALE:
+            return choice
+    return first_that_fits(frame, *choices)
 
 
 def even_parts(count: int, most: int) -> list[slice]:

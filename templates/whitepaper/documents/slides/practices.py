@@ -1,7 +1,7 @@
 """The slides on practices: which ones to show, each with its picture and result."""
 
-import re
 from collections.abc import Collection, Iterator, Mapping
+from itertools import islice
 
 from bot.domain.practices.content import FORMATTABLE, LABELS
 from bot.domain.practices.images import Picture, image_name
@@ -11,7 +11,7 @@ from bot.domain.whitepaper.document import CaseBox
 from templates.whitepaper.documents import words
 from templates.whitepaper.documents.locator_map import locator
 from templates.whitepaper.documents.slides import layouts
-from templates.whitepaper.documents.slides.fitting import first_that_fits, fits
+from templates.whitepaper.documents.slides.fitting import first_in_large_type, fits
 from templates.whitepaper.documents.slides.layouts import Paragraph, Slide, Style
 from templates.whitepaper.documents.slides.texts import (
     SEE_PAPER,
@@ -24,8 +24,8 @@ from templates.whitepaper.documents.slides.texts import (
 
 _MAX_PRACTICES = 6
 _MAX_PARTS = 12
-# Descriptions from documents have headings such as "Why we started".
-_HEADING = re.compile(r"[A-Z]\w+(?: \w+){0,2}:?")
+# A longer text needs the room more than the map does.
+_MAX_BESIDE_MAP = 500
 
 
 def selected(paper: Document, pictures: Collection[str]) -> list[CaseBox]:
@@ -45,18 +45,19 @@ def selected(paper: Document, pictures: Collection[str]) -> list[CaseBox]:
 
 
 def slide(paper: Document, box: CaseBox, pictures: Mapping[str, Picture]) -> Slide:
-    """Return a practice's slide; without a picture, it shows the country on a map."""
+    """Return a practice's slide; without a picture, a short one shows a map."""
     content = box.content
-    picture = pictures.get(image_name(box.number)) or locator(
-        [content.country or ""], colours.accent(paper.accent)
-    )
     parts = {name: readable_text(content, name) for name in FORMATTABLE}
+    parts["evidence"] = highlights.whole_result(box)
+    picture = pictures.get(image_name(box.number))
+    if not picture and len(content.summary or parts["description"]) <= _MAX_BESIDE_MAP:
+        picture = locator([content.country or ""], colours.accent(paper.accent))
     layout, texts = _body(paper, box, has_picture=bool(picture))
     byline = words.byline(content, has_lead=box.has_lead)
     place = words.place(content)
     if words.ends_with_place(byline, place):
         place = ""
-    topic = joined("In practice", byline, place)
+    topic = joined(words.caution(box.label) or "In practice", byline, place)
     texts["Topic"] = paragraphs(paper, topic)
     texts["Title"] = paragraphs(paper, content.title)
     if content.evidence_level:
@@ -71,40 +72,53 @@ def _body(
 ) -> tuple[layouts.Layout, dict[str, list[Paragraph]]]:
     """Choose a layout: a short result is set large, and a long one follows the text."""
     label = "Reported results"
-    result = readable_text(box.content, "evidence")
+    result = highlights.whole_result(box)
     large = [Paragraph(label, Style.DETAIL), *paragraphs(paper, result, Style.LEAD)]
     choices = [*_descriptions(paper, box)]
     layout = layouts.PRACTICES[has_picture, True]
     if result and fits(layout.frames["Result"], large):
-        text = first_that_fits(layout.frames["Text"], *choices)
+        text = first_in_large_type(layout.frames["Text"], *choices)
         return layout, {"Text": text, "Result": large}
     layout = layouts.PRACTICES[has_picture, False]
-    with_result = [choice + labelled(paper, label, result) for choice in choices]
-    return layout, {
-        "Text": first_that_fits(layout.frames["Text"], *with_result, *choices)
-    }
+    frame = layout.frames["Text"]
+    ending = labelled(paper, label, result)
+    if not fits(frame, choices[-1] + ending):
+        ending = labelled(paper, label, SEE_PAPER)
+    text = first_in_large_type(frame, *(choice + ending for choice in choices))
+    return layout, {"Text": text}
 
 
 def _descriptions(paper: Document, box: CaseBox) -> Iterator[list[Paragraph]]:
     """Yield ways to describe a practice, the fullest first."""
     content = box.content
-    description = readable_text(content, "description")
+    description = highlights.description_without_result(box)
     problem = labelled(paper, LABELS["problem"], readable_text(content, "problem"))
     if problem:
         yield problem + labelled(paper, LABELS["description"], description)
     if summary := paragraphs(paper, content.summary):
         yield summary + problem
         yield summary
-    lines = [*map(_styled, paragraphs(paper, description))]
-    yield lines
-    for count in range(min(len(lines), _MAX_PARTS), 0, -1):
-        if lines[count - 1].text.endswith((".", "!")):
-            yield lines[:count]
-    sentences = prose.sentences(description)
-    for count in range(_MAX_PARTS, 0, -1):
-        yield paragraphs(paper, " ".join(sentences[:count]))
+    yield _with_subheadings(paper, description)
+    for excerpt in reversed([*islice(_openings(description), _MAX_PARTS)]):
+        yield _with_subheadings(paper, f"{excerpt} {highlights.OMISSION}")
     yield [Paragraph(SEE_PAPER)]
 
 
-def _styled(line: Paragraph) -> Paragraph:
-    return line._replace(style=Style.LABEL) if _HEADING.fullmatch(line.text) else line
+def _openings(text: str) -> Iterator[str]:
+    """Yield a text up to the end of each of its sentences."""
+    opening = ""
+    for line in text.splitlines():
+        for sentence in prose.sentences(line):
+            opening += f" {sentence}"
+            if sentence.endswith((".", "!")):
+                yield opening
+        opening += "\n"
+
+
+def _with_subheadings(paper: Document, text: str) -> list[Paragraph]:
+    lines = paragraphs(paper, text)
+    headings = prose.subheadings([line.text for line in lines])
+    return [
+        line._replace(style=Style.LABEL) if line.text in headings else line
+        for line in lines
+    ]

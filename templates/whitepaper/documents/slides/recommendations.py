@@ -2,14 +2,15 @@
 
 from collections.abc import Iterator, Sequence
 
-from bot.domain.practices.texts import readable_text
 from bot.domain.whitepaper import Document, prose
 from bot.domain.whitepaper.document import CaseBox, PrintedRecommendation
+from bot.domain.whitepaper.highlights import whole_result
 from templates.common import words as wording
 from templates.whitepaper.documents import words
 from templates.whitepaper.documents.slides import layouts
 from templates.whitepaper.documents.slides.fitting import (
     even_parts,
+    first_in_large_type,
     first_that_fits,
     fits,
 )
@@ -31,11 +32,7 @@ _DISSENT = Paragraph(
 
 def overview(paper: Document) -> Iterator[Slide]:
     """Yield the titles of the recommendations, in a column for each addressee."""
-    columns = [
-        *_overview_columns(
-            paper,
-        )
-    ]
+    columns = [*_overview_columns(paper)]
     topic = wording.sentence_case(
         wording.spelled(len(paper.recommendations), "recommendation")
     )
@@ -60,7 +57,7 @@ def _overview_columns(paper: Document) -> Iterator[tuple[str, list[Paragraph]]]:
         heading = _addressed((group.addressee,)) or "Further recommendations"
         column: list[Paragraph] = []
         for item in (*group.advice, *group.elsewhere):
-            names = (_whole_title(item), item.ref)
+            names = (_whole_title(item), paper.numbering.apply(item.ref))
             title = first_that_fits(
                 frame, *(paragraphs(paper, name, Style.BULLET) for name in names)
             )
@@ -81,12 +78,13 @@ def slide(paper: Document, item: PrintedRecommendation) -> Slide:
     title = first_that_fits(
         layout.frames["Title"], paragraphs(paper, _whole_title(item))
     )
-    topic = joined(item.ref, addressed, horizon)
+    number = paper.numbering.apply(item.ref)
+    topic = joined(number, addressed, horizon)
     if not title or any(
         prose.repeats(title[0].text, line.text) for line in texts["Statement"]
     ):
         title = [Paragraph(addressed or "What we recommend")]
-        topic = joined(item.ref, horizon)
+        topic = joined(number, horizon)
     texts |= {"Topic": paragraphs(paper, topic), "Title": title}
     if frame := layout.frames.get("Evidence"):
         texts["Evidence"] = _evidence(paper, boxes, frame)
@@ -97,8 +95,7 @@ def slide(paper: Document, item: PrintedRecommendation) -> Slide:
         note("Dissenting opinion", advice.dissent),
         note("Endorsed by", "; ".join(item.endorsed_by)),
         *(
-            note(box.content.title, readable_text(box.content, "evidence"))
-            or box.content.title
+            joined(box.content.title, words.caution(box.label), whole_result(box))
             for box in boxes
         ),
     )
@@ -140,18 +137,17 @@ def _evidence(
     for count, box in enumerate(boxes[:_MAX_EVIDENCE], start=1):
         content = box.content
         name = paragraphs(paper, content.title, Style.LABEL)
-        name += paragraphs(paper, words.place(content), Style.DETAIL)
+        facts = joined(words.caution(box.label), words.place(content))
+        name += paragraphs(paper, facts, Style.DETAIL)
         brief += name
-        full += name + paragraphs(
-            paper, readable_text(content, "evidence") or content.summary
-        )
+        full += name + paragraphs(paper, whole_result(box) or content.summary)
         more = []
         if rest := len(boxes) - count:
             further = wording.spelled(rest, "further practice")
             more = [Paragraph(f"The white paper cites {further}.", Style.DETAIL)]
         with_results.append(full + more)
         by_name.append(brief + more)
-    return first_that_fits(frame, *reversed(with_results), *reversed(by_name))
+    return first_in_large_type(frame, *reversed(with_results), *reversed(by_name))
 
 
 def _whole_title(item: PrintedRecommendation) -> str:

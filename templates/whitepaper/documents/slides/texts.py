@@ -4,13 +4,13 @@ import re
 
 from bot.domain.common.text import normalise_line
 from bot.domain.whitepaper import Document
+from bot.domain.whitepaper.titled_references import with_titles
 from templates.whitepaper.documents.amounts import unbreakable
 from templates.whitepaper.documents.slides.layouts import Paragraph, Style
 
 SEE_PAPER = "The full text is in the white paper."
 # An audience cannot look up "(P-4)", or a practice by its number.
 _CITATION = re.compile(r" \((?:[PR]-\d+(?:, | and )?)+\)|, P-\d+(?=\): “)")
-_PRACTICE = re.compile(r"(?<![\w/-])P-\d+\b(?!\.\d)")
 
 
 def paragraphs(
@@ -44,8 +44,4 @@ def joined(*parts: str | None) -> str:
 
 
 def _for_audience(paper: Document, text: str) -> str:
-    def title(match: re.Match[str]) -> str:
-        boxes = (box for box in paper.register if box.ref == match[0])
-        return next((f"“{box.content.title}”" for box in boxes), match[0])
-
-    return paper.numbering.apply(_PRACTICE.sub(title, _CITATION.sub("", text)))
+    return with_titles(_CITATION.sub("", text), paper)
