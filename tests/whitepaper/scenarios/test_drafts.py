@@ -171,3 +171,11 @@ def test_help_is_private(slack, convenor):
 
     assert messages_with(chair, CHANNEL, "Did you mean `/whitepaper draft`?")
     assert all(message.ephemeral for message in chair.messages(CHANNEL))
+
+
+def test_draft_says_that_it_ignores_a_version(slack, convenor):
+    chair = slack.person("UCHAIR")
+
+    chair.command("/whitepaper", "draft slides 1.0", channel=CHANNEL)
+
+    slack.wait_until(lambda: messages_with(chair, CHANNEL, "ignored the version"))

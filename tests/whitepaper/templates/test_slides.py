@@ -210,3 +210,13 @@ def test_text_is_measured_by_width(letter, fits):
     title = layouts.Paragraph(letter * 150)
 
     assert fitting.fits(layouts.MASTER.frames["Title"], [title]) is fits
+
+
+def test_shorter_text_is_preferred_to_small_type():
+    frame = layouts.PRACTICES[True, True].frames["Text"]
+    choices = [[layouts.Paragraph("Word " * count)] for count in range(300, 0, -10)]
+
+    assert fitting.best_scale(frame, fitting.first_that_fits(frame, *choices)) == 0.8
+    assert (
+        fitting.best_scale(frame, fitting.first_in_large_type(frame, *choices)) == 0.9
+    )
