@@ -176,7 +176,9 @@ def cluster_place(cluster: Cluster) -> str:
 def member(cluster: Cluster) -> str:
     """Return a cluster's name, with as much of its location as the name lacks."""
     parts = cluster_place(cluster).split(", ")
-    rest = ", ".join(part for part in parts if not ends_with_place(cluster.name, part))
+    # A name that is only a place, such as "Estonia", still gets its location.
+    ending = cluster.name.partition(" ")[2]
+    rest = ", ".join(part for part in parts if not ends_with_place(ending, part))
     return f"{cluster.name} ({rest})" if rest else cluster.name
 
 
