@@ -398,7 +398,8 @@ def _check_section(
     section: Section, body: str, paper: Document
 ) -> Iterator[EditorFinding]:
     if section.is_unwritten and section.key == SUMMARY:
-        yield EditorFinding(PaperProblem.NO_SUMMARY, section)
+        if paper.refs:  # otherwise there is nothing to summarise yet
+            yield EditorFinding(PaperProblem.NO_SUMMARY, section)
     elif section.is_wanted:
         yield EditorFinding(PaperProblem.UNWRITTEN, section)
     is_prose = not section.key.startswith("annex_")

@@ -50,6 +50,12 @@ def test_first_draft_lacks_title_support_themes_and_summary():
     ]
 
 
+def test_summary_is_not_called_drafted_without_any_records():
+    found = problems(finished_snapshot("", practices=(), recommendations=()))
+
+    assert PaperProblem.NO_SUMMARY not in found
+
+
 def test_finished_paper_has_no_findings():
     assert problems(finished_snapshot()) == []
 
