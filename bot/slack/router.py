@@ -40,6 +40,8 @@ from templates.common.files import DeliveryMessages, FileBatch, OutgoingFile
 from templates.common.forms import RecordModalState
 from templates.common.messages import Post, paragraph
 
+_NO_VIEW = "none"
+
 P = ParamSpec("P")
 T = TypeVar("T")
 V = TypeVar("V", bound=Parsable)
@@ -419,6 +421,7 @@ class Router:
             draft = request.read(form_drafts.find, form=key)
             if not draft:  # already restored or discarded
                 return
+            _keep_replaced_input(request, draft)
             save_form_draft(request, draft)
             request.run(form_drafts.discard_offered, keys=[key])
             request.update_modal(
@@ -464,6 +467,17 @@ def _with_drafts(request: Request, view: View) -> View:
         view=current.get("root_view_id", ""),
     )
     return expandable.with_drafts(view, drafts)
+
+
+def _keep_replaced_input(request: Request, draft: Mapping[str, Any]) -> None:
+    """Save a modal's input as a separate draft if ``draft`` would overwrite any."""
+    autosave(request)
+    key = expandable.autosave_key(request.view)
+    typed = request.read(form_drafts.find, form=key)
+    if any(draft.get(name, value) != value for name, value in typed.items()):
+        # It belongs to no modal, so submitting this one does not discard it.
+        form = f"{key}:{request.action_ts}"
+        request.run(form_drafts.save_draft, form=form, view=_NO_VIEW, values=typed)
 
 
 def autosave(request: Request) -> None:

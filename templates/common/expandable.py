@@ -12,9 +12,12 @@ from itertools import dropwhile, starmap, takewhile
 from typing import Any
 
 from slack_sdk.models.blocks import (
+    ActionsBlock,
+    ButtonElement,
     InputBlock,
     PlainTextInputElement,
     RichTextInputElement,
+    StaticSelectElement,
 )
 from slack_sdk.models.blocks.basic_components import DispatchActionConfig
 from slack_sdk.models.views import View
@@ -22,7 +25,8 @@ from slack_sdk.models.views import View
 from bot.domain.common.records import FormOptions, form_options
 from bot.domain.common.rich_text import from_slack, to_plain_text
 from templates.common import forms, prefill, requirements
-from templates.common.messages import button, row, section, with_blocks
+from templates.common.messages import Confirm, button, row, with_blocks
+from templates.common.options import option as menu_option
 from templates.common.text import mrkdwn, truncate, utf16_length
 from templates.common.words import long_date
 
@@ -42,6 +46,7 @@ _DRAFT_BANNER = f"{_TRANSIENT_PREFIX}unsent"
 # Of the 3,000 characters of metadata; the rest is reserved for the modal's origin.
 _METADATA_LIMIT = 2700
 _VALUE_LIMIT = 80
+_DRAFT_NAME_LIMIT = 30
 _NEVER_SAVED = {"email", "consent", "visibility", "printed_name"}
 _CONSENTS = {"consent", "publish"}
 _ON_KEYSTROKE = DispatchActionConfig(trigger_actions_on=["on_character_entered"])
@@ -124,24 +129,40 @@ def with_drafts(view: View, drafts: Mapping[str, Mapping[str, Any]]) -> View:
     if not drafts:
         return view
     label = "Discard draft" if len(drafts) == 1 else "Discard drafts"
+    warning = "This can't be undone. What is in the form now will stay."
+    confirm = Confirm(f"{label}?", warning, "Discard", "Cancel", is_danger=True)
+    elements = [_restore_control(view, drafts), button(label, DISCARD, confirm=confirm)]
     result = copy.copy(view)
     result.blocks = [
-        *row(button(label, DISCARD), block_id=f"{_DRAFT_BANNER}_actions"),
+        ActionsBlock(block_id=_DRAFT_BANNER, elements=elements),
         *(view.blocks or ()),
     ]
-    if any(block.block_id in _CONSENTS for block in result.blocks):
-        note = forms.note("After restoring, tick your consent to publish again.")
-        note.block_id = f"{_DRAFT_BANNER}_consent"
-        result.blocks.insert(0, note)
-    for key, draft in reversed(list(drafts.items())):
-        result = with_draft_banner(result, draft, key)
     return result
+
+
+def _restore_control(
+    view: View, drafts: Mapping[str, Mapping[str, Any]]
+) -> ButtonElement | StaticSelectElement:
+    """Return a button for one draft, or a menu for several."""
+    action_id = f"{RESTORE}:{view.callback_id}"
+    names = [(key, _draft_name(view, draft)) for key, draft in drafts.items()]
+    if len(names) > 1:
+        return StaticSelectElement(
+            action_id=action_id,
+            placeholder=f"Restore draft ({len(names)})",
+            options=list(starmap(menu_option, names)),
+        )
+    key, name = names[0]
+    return button(f"Restore draft: {truncate(name, _DRAFT_NAME_LIMIT)}", action_id, key)
 
 
 def offered_keys(view: Mapping[str, Any]) -> list[str]:
     """Return the keys of the drafts that a modal offers."""
-    banners = filter(_is_draft_banner, view["blocks"])
-    return [block["accessory"]["value"] for block in banners if "accessory" in block]
+    for block in view["blocks"]:
+        if block.get("block_id") == _DRAFT_BANNER:
+            control = block["elements"][0]
+            return [choice["value"] for choice in control.get("options", [control])]
+    return []
 
 
 def without_drafts(view: Mapping[str, Any]) -> dict[str, Any]:
@@ -154,21 +175,13 @@ def _is_draft_banner(block: Mapping[str, Any]) -> bool:
     return str(block.get("block_id")).startswith(_DRAFT_BANNER)
 
 
-def with_draft_banner(view: View, draft: Mapping[str, Any], key: str = "") -> View:
-    """Add a banner that offers to restore a draft, named by its title or first text."""
+def _draft_name(view: View, draft: Mapping[str, Any]) -> str:
+    """Return a draft's title or first text, on one line."""
     inputs = [str(block.block_id) for block in view.blocks or ()]
     names = [name for name in ("title", *inputs, *draft) if name in draft]
     values = (_readable(next(iter(draft[name].values()))) for name in names)
     first = next((value for value in values if value and isinstance(value, str)), "")
-    text = "You have an unsaved draft"
-    text += f": {mrkdwn(truncate(first, _VALUE_LIMIT))}" if first else "."
-    restore = button("Restore draft", f"{RESTORE}:{view.callback_id}", key)
-    result = copy.copy(view)
-    result.blocks = [
-        section(text, restore, block_id=_DRAFT_BANNER + key),
-        *(view.blocks or ()),
-    ]
-    return result
+    return " ".join(first.split()) or "Untitled"
 
 
 def _readable(state: Mapping[str, Any]) -> Any:
@@ -262,6 +275,10 @@ def restore_draft(
         # Slack preserves an input's contents unless its ids change.
         if block.get("block_id") in draft and _reports_changes(block["element"]):
             block["element"]["action_id"] = RESTORED_VALUE
+    if any(block.get("block_id") in _CONSENTS for block in expanded["blocks"]):
+        note = forms.note("Drafts don't include your consent to publish. See below.")
+        note.block_id = f"{_DRAFT_BANNER}_consent"
+        expanded["blocks"].insert(0, note.to_dict())
     return expanded
 
 

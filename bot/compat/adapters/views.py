@@ -2,6 +2,7 @@
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from datetime import date
+from typing import Any
 
 from slack_sdk.models.blocks import InputBlock
 from slack_sdk.models.views import View
@@ -16,6 +17,7 @@ from bot.domain.recommendations import Recommendation, RecommendationOptions
 from bot.domain.recommendations.rounds import RecommendationRecord
 from bot.domain.surveys import SurveyView
 from bot.features.registry import HELP
+from templates.common import expandable
 from templates.common.forms import RecordModalState
 from templates.common.messages import Post, paragraph
 from templates.common.text import mrkdwn
@@ -127,3 +129,8 @@ def recommendation_modal(
     cited = proposed.recommendation.evidence if proposed else ()
     options = RecommendationOptions(themes, {f"P-{number}": "" for number in cited})
     return recommendation_modals.edit_modal(about, options, proposed, sig_id=sig_id)
+
+
+def with_draft_banner(view: View, draft: Mapping[str, Any]) -> View:
+    """Offer to restore a form's only draft."""
+    return expandable.with_drafts(view, {expandable.draft_key(view.to_dict()): draft})

@@ -10,7 +10,7 @@ from storage.common.database import Database
 from storage.common.form_drafts import DraftValues
 
 _RETENTION = timedelta(days=30)
-_MAX_OFFERED = 3
+_MAX_OFFERED = 20
 
 
 @query(None)

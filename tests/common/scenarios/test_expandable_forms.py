@@ -171,10 +171,9 @@ def test_closed_form_offers_draft_restore(slack, convenor, chair):
     chair.fill({"place": "Riga"})
     chair.close_view()
     view = open_modal(slack, chair, "schedule")
-    assert view["blocks"][0]["text"]["text"] == "You have an unsaved draft: Kick-off"
     assert input_value(chair, "title") != "Kick-off"
 
-    assert chair.press(view, "Restore draft").ok
+    assert chair.press(view, "Restore draft: Kick-off").ok
     slack.wait_until(lambda: "place" in input_names(chair.view))
 
     values = [input_value(chair, name) for name in ("title", "day", "place")]
@@ -185,7 +184,7 @@ def test_closed_form_offers_draft_restore(slack, convenor, chair):
     assert chair.submit().errors == {}
     posted(slack, chair, "has been scheduled")
     slack.wait_until(lambda: saved_drafts(convenor) == [{}, {}])
-    assert "an unsaved draft" not in str(open_modal(slack, chair, "schedule"))
+    assert "Restore draft" not in str(open_modal(slack, chair, "schedule"))
 
 
 def saved_drafts(convenor):
@@ -201,9 +200,9 @@ def test_draft_belongs_to_one_meeting(slack, convenor, chair):
     chair.close_view()
 
     other = open_modal(slack, chair, "move M-2")
-    assert "an unsaved draft" not in str(other)
+    assert "Restore draft" not in str(other)
     chair.close_view()
-    assert "an unsaved draft" in str(open_modal(slack, chair, "move M-1"))
+    assert "Restore draft" in str(open_modal(slack, chair, "move M-1"))
 
 
 def test_drafts_expire_after_thirty_days(slack, convenor, chair):

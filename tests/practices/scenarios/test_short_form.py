@@ -343,10 +343,9 @@ def test_closed_form_is_restored_without_consent(slack, convenor, member):
     slack.wait_until(lambda: saved().keys() == {*typed, EVENT_TS})
 
     open_short_form(slack, member, channel=CHANNEL)
-    assert member.view["blocks"][0]["text"]["text"].endswith("draft: Calls")
-    assert "tick your consent" in str(member.view["blocks"][1])
-    member.press(member.view, "Restore draft")
+    member.press(member.view, "Restore draft: Calls")
     slack.wait_until(lambda: field_text(member.view, "title"))
+    assert "your consent" in str(member.view["blocks"][0])
 
     assert {name: field_text(member.view, name) for name in typed} == typed
     assert member.submit().errors == {}
@@ -365,7 +364,7 @@ def type_and_close(slack, convenor, person, name, text):
 
 
 def restore(slack, person, name):
-    person.press(person.view, "Restore draft")
+    person.press(person.view, f"form_again:{person.view['callback_id']}")
     slack.wait_until(lambda: "Restore draft" not in str(person.view))
     return field_text(person.view, name)
 
@@ -378,14 +377,41 @@ def test_typing_keeps_an_earlier_draft_until_it_is_discarded(slack, convenor, me
     share_idea(slack, member)
 
     open_short_form(slack, member, channel=CHANNEL)
-    assert "draft: Lifting" in str(member.view)
-    assert "draft: Feeding" in str(member.view)
+    menu, discard = member.view["blocks"][0]["elements"]
+    assert {o["text"]["text"] for o in menu["options"]} == {"Lifting", "Feeding"}
+    assert discard["confirm"]
 
     member.press(member.view, "Discard drafts")
     slack.wait_until(lambda: "Restore draft" not in str(member.view))
     member.close_view()
     open_short_form(slack, member, channel=CHANNEL)
     assert "Restore draft" not in str(member.view)
+
+
+def test_restoring_keeps_the_text_that_it_replaces(slack, convenor, member):
+    open_short_form(slack, member, channel=CHANNEL)
+    type_and_close(slack, convenor, member, "what", "Old")
+    open_short_form(slack, member, channel=CHANNEL)
+    member.enter(member.view, "what", "New")
+
+    assert restore(slack, member, "what") == "Old"
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: "Old" not in kept_text(convenor, member))
+
+    open_short_form(slack, member, channel=CHANNEL)
+    assert restore(slack, member, "what") == "New"
+
+
+def test_oldest_of_four_drafts_can_be_restored(slack, convenor, member):
+    for text in ("Lifting", "Feeding", "Washing", "Calling"):
+        open_short_form(slack, member, channel=CHANNEL)
+        type_and_close(slack, convenor, member, "what", text)
+    open_short_form(slack, member, channel=CHANNEL)
+    assert member.view["blocks"][1]["type"] == "input"
+
+    member.choose(member.view, "form_again:practice_idea", "Lifting")
+
+    slack.wait_until(lambda: field_text(member.view, "what") == "Lifting")
 
 
 def test_closed_blank_long_form_is_restored(slack, convenor, member):
