@@ -64,13 +64,12 @@ _CLOSE_WARNING = "The votes cast so far will be counted. This can't be undone."
 def card(view: DecisionView, *, is_public: bool = False) -> Post:
     """Show a decision. The public card leaves out the editing buttons."""
     decision = view.decision
-    dissent = decision.dissent and mrkdwn(truncate(decision.dissent, _ASIDE))
     prefix = f"{decision.ref} ({_state(view.recorded)}): "
     head = f"Vote on {decision.ref}:" if view.recorded.is_open else decision.ref
     return Post.of(
         f"*{head}* {mrkdwn(truncate(decision.text, _TEXT))}",
         "\n".join(filter(None, _facts(view))),
-        dissent and f"*Dissent:* {dissent}",
+        _dissent(decision),
         _buttons(view.recorded, is_public=is_public),
         text=prefix + mrkdwn(truncate(decision.text, _LINE)),
     )
@@ -92,10 +91,19 @@ def _facts(view: DecisionView) -> Iterator[str]:
         yield f"{method_label(decision)}{where}{when}: *{_state(recorded)}*."
         yield f"Votes: {votes_line(decision)}." if decision.votes else ""
         yield _quorum(view)
-    if decision.supersedes is not None:
-        yield f"Supersedes D-{decision.supersedes}."
-    if recorded.superseded_by is not None:
-        yield f":arrow_right: Superseded by D-{recorded.superseded_by}."
+    yield from _supersession(view)
+
+
+def _supersession(view: DecisionView) -> Iterator[str]:
+    if view.decision.supersedes is not None:
+        yield f"Supersedes D-{view.decision.supersedes}."
+    if view.recorded.superseded_by is not None:
+        yield f":arrow_right: Superseded by D-{view.recorded.superseded_by}."
+
+
+def _dissent(decision: Decision) -> Iterator[str]:
+    if decision.dissent:
+        yield f"*Dissent:* {mrkdwn(truncate(decision.dissent, _ASIDE))}"
 
 
 def _open_vote_lines(view: DecisionView) -> Iterator[str]:
@@ -161,9 +169,16 @@ def pending_row(sig: Sig, decision: Decision) -> Block:
 
 def decided(view: DecisionView) -> Post:
     """Announce the result of a written procedure."""
-    post = card(view, is_public=True)
-    text = f"The written procedure on {view.decision.ref} has closed."
-    return Post.of(text, post.blocks, text=f"{text} {post.text}")
+    decision = view.decision
+    head = f"*{decision.ref} {_state(view.recorded)}:*"
+    votes = votes_line(decision) or "no votes"
+    facts = [f"Written procedure: {votes}.", _quorum(view), *_supersession(view)]
+    return Post.of(
+        f"{head} {mrkdwn(truncate(decision.text, _TEXT))}",
+        "\n".join(filter(None, facts)),
+        _dissent(decision),
+        text=f"{head} {mrkdwn(truncate(decision.text, _LINE))}",
+    )
 
 
 def listing(

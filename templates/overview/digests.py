@@ -123,9 +123,10 @@ def _review(practice: Practice) -> Block:
 
 
 def _invitation(data: Digest) -> Iterator[Content]:
-    if meeting := data.meeting:
+    if meeting := data.meeting or data.attending:
         title = meeting_formatting.bold_title(meeting)
-        menu = rsvp_views.change_menu(meeting, placeholder="Are you attending?")
+        prompt = "Are you attending?" if data.meeting else "Change reply"
+        menu = rsvp_views.change_menu(meeting, placeholder=prompt)
         yield section(f"{title}\n{meeting_formatting.when(meeting)}", menu)
 
 

@@ -1,6 +1,5 @@
 """Messages about editions: history, comparisons, status, publishing and withdrawal."""
 
-from collections import Counter
 from collections.abc import Iterator, Sequence
 
 from slack_sdk.models.blocks import Block, ButtonElement
@@ -107,15 +106,15 @@ def status(readiness: Readiness) -> Post:
         or stored.needs_owner
         or readiness.is_overdue(stored)
     ]
-    states = Counter(stored.section.state for stored in tracked)
-    totals = ", ".join(f"{STATES[state]} ({n})" for state, n in states.items())
+    written = sum(stored.section.has_words for stored in tracked)
+    totals = f"{written} of {count(len(tracked), 'section')} written."
     return Post.of(
         "\n".join(lines),
         _next_step(readiness),
         _next_buttons(readiness),
         pack_lines(gaps),
         checks.blocks(readiness, limit=checks.PREVIEW),
-        totals and f"Sections: {totals}.",
+        totals if tracked else None,
         text=lines[0],
     )
 
@@ -264,7 +263,10 @@ def _needs_tracking(stored: StoredSection) -> bool:
 
 def _section(stored: StoredSection, readiness: Readiness) -> str:
     part = stored.section
-    text = f"{STATES[part.state]} *{mrkdwn(part.title)}*"
+    state = STATES[part.state] if part.has_words else "Not written yet:"
+    text = f"{state} *{mrkdwn(part.title)}*"
+    if not (part.has_words or part.is_unwritten):
+        text += " (optional)"
     if part.owner_name:
         text += f" · {mrkdwn(part.owner_name)}"
     elif stored.needs_owner:

@@ -13,13 +13,15 @@ class Digest(Waiting):
     """The content of one person's weekly digest.
 
     ``actions`` are the most urgent and ``more`` counts the rest. ``missed`` is a
-    meeting that their cluster missed and whose minutes were just posted.
+    meeting that their cluster missed and whose minutes were just posted. ``attending``
+    is this week's meeting, if they have replied that they will or might attend.
     """
 
     sig: Sig
     today: date
     more: int = 0
     missed: Meeting | None = None
+    attending: Meeting | None = None
 
     @property
     def is_empty(self) -> bool:

@@ -234,12 +234,14 @@ class HomeScreen:
     ``groups`` is empty if they are in none. ``home`` is None if they must join ``sig``
     first (``asks_cluster``: they will be asked for their cluster), or if ``denial``
     says why they cannot. ``event`` is the last audit log event that the view reflects.
+    ``needs_setup`` means that the workspace has no group to join.
     """
 
     groups: tuple[Sig, ...] = ()
     sig: Sig | None = None
     home: Home | None = None
     asks_cluster: bool = False
+    needs_setup: bool = False
     denial: str = ""
     tab: HomeTabState | None = None
     event: int = 0

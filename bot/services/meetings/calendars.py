@@ -37,6 +37,9 @@ from storage.meetings.calendars import EmailRecipient
 
 # A meeting in a series is announced and emailed this long in advance.
 _ANNOUNCED_BEFORE = timedelta(days=28)
+# An earlier meeting often has the same slot, give or take a clock change. The
+# announcement waits for its end, so that nobody mistakes one for the other.
+_CLOCK_CHANGE = timedelta(hours=1)
 _NOTE = MessageKind.MEETING_FILE_NOTE
 _MAIL = MessageKind.MEETING_MAIL
 _ACTIVE_STATES = (MessageState.PENDING, MessageState.CLAIMED, MessageState.SENT)
@@ -46,7 +49,7 @@ def announced_at(meeting: Meeting, *, now: datetime) -> datetime:
     """Return when a meeting is announced: now, or four weeks ahead in a series."""
     if meeting.series_id is None:
         return now
-    return max(now, meeting.starts_at - _ANNOUNCED_BEFORE)
+    return max(now, meeting.ends_at - _ANNOUNCED_BEFORE + _CLOCK_CHANGE)
 
 
 def attach_file(work: UnitOfWork, meeting: Meeting, *, notice: OutboxMessage) -> None:

@@ -7,12 +7,13 @@ from bot.domain.common.message_limits import WEEK, week_start
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import REPRESENTATIVE_ROLES
 from bot.domain.group.members import Member
-from bot.domain.meetings import Meeting
+from bot.domain.meetings import Meeting, Rsvp
 from bot.domain.overview.digests import Digest
 from bot.domain.waiting.models import Waiting
 from bot.services.actions.notifications import reader_of
 from bot.services.group.callers import Caller
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, message_loader
+from bot.services.overview.home import next_meeting
 from bot.services.waiting import queries as waiting_queries
 from bot.services.waiting.notifications import is_digest_due
 from storage.common import outbox
@@ -39,7 +40,23 @@ def load_digest(work: UnitOfWork, message: OutboxMessage) -> Digest | None:
     lists = {field.name: getattr(waiting, field.name) for field in fields(Waiting)}
     lists["actions"] = waiting.actions[:DIGEST_LIMIT]
     more = len(waiting.actions[DIGEST_LIMIT:])
-    return Digest(sig=work.sig, today=work.today, more=more, missed=missed, **lists)
+    return Digest(
+        sig=work.sig,
+        today=work.today,
+        more=more,
+        missed=missed,
+        attending=_attending(as_reader),
+        **lists,
+    )
+
+
+def _attending(work: UserUnitOfWork) -> Meeting | None:
+    """Return this week's next meeting, if the caller will or might attend."""
+    upcoming = next_meeting(work)
+    if upcoming is None or upcoming.reply not in {Rsvp.YES, Rsvp.MAYBE}:
+        return None
+    monday = week_start(work.now, work.sig.zone_for(work.caller.person.zone))
+    return upcoming.meeting if upcoming.meeting.starts_at < monday + WEEK else None
 
 
 def _missed(work: UnitOfWork, reader: Member) -> Meeting | None:

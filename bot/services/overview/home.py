@@ -41,6 +41,7 @@ from storage.common import audit
 from storage.common.database import Database
 from storage.common.mapping import record_of
 from storage.group import members as member_rows
+from storage.group import sigs as sig_rows
 from storage.meetings import records as meeting_rows
 from storage.meetings import rsvps as rsvp_rows
 from storage.overview import home as home_rows
@@ -203,7 +204,11 @@ def screen(db: Database, clock: Clock, *, origin: Origin) -> HomeScreen:
         person = member_rows.find_person(session, origin.home_team_id, origin.user_id)
         tab = home_rows.find(session, person.id) if person else None
         if person is None or not groups:
-            return HomeScreen(groups=groups, tab=tab, event=event)
+            sigs = sig_rows.of_team(session, origin.team_id)
+            needs_setup = not any(sig.channel_id for sig in sigs)
+            return HomeScreen(
+                groups=groups, tab=tab, event=event, needs_setup=needs_setup
+            )
         chosen_id = tab.sig_id if tab else None
         sig = next((group for group in groups if group.id == chosen_id), groups[0])
         empty = HomeScreen(groups=groups, sig=sig, tab=tab, event=event)
@@ -244,7 +249,7 @@ def _read(work: UserUnitOfWork, offsets: PageOffsets) -> Home:
         sig=work.sig,
         as_of=work.now,
         today=work.today,
-        next=_next_meeting(work),
+        next=next_meeting(work),
         actions=actions,
         practices=HomePage(part=HomeList.PRACTICES),
         waiting=waiting,
@@ -285,7 +290,8 @@ def _unwritten(work: UserUnitOfWork) -> tuple[str, ...] | None:
     return tuple(part.title for part in sections if part.is_unwritten)
 
 
-def _next_meeting(work: UserUnitOfWork) -> NextMeeting | None:
+def next_meeting(work: UserUnitOfWork) -> NextMeeting | None:
+    """Return the caller's current or next meeting, with their reply."""
     session = work.session
     sig_id = work.sig.id
     numbers = home_rows.upcoming_meetings(session, sig_id, work.now)

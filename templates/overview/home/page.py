@@ -59,7 +59,7 @@ class HomePageButton(ButtonValue, template="{part}:{offset}"):
 def view(screen: HomeScreen, *, notice: str = "") -> View:
     """Return the Home view; ``notice`` is the last click's result, already escaped."""
     sig = screen.sig
-    blocks = blocks_of(_blocks(screen, sig) if sig else _welcome())
+    blocks = blocks_of(_blocks(screen, sig) if sig else _welcome(screen))
     if notice:
         blocks[:0] = (
             section(truncate(notice, _NOTICE_LENGTH), block_id=NOTICE),
@@ -70,7 +70,13 @@ def view(screen: HomeScreen, *, notice: str = "") -> View:
     return View(type="home", callback_id=CALLBACK, private_metadata=meta, blocks=blocks)
 
 
-def _welcome() -> Iterator[Content]:
+def _welcome(screen: HomeScreen) -> Iterator[Content]:
+    if screen.needs_setup:
+        yield _NEWCOMER.format(
+            "This workspace has no group yet. A workspace admin can set one up by "
+            "typing `/sig setup` in the group's channel."
+        )
+        return
     yield _NEWCOMER.format("You're not in a group yet. Join yours to take part.")
     yield button("Join my group", JOIN, style="primary")
 

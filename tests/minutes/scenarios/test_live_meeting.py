@@ -280,7 +280,7 @@ def test_written_procedure_closes_at_deadline(slack, convenor, people):
 
     convenor.deps.wake()
 
-    result = posted(slack, chair, "written procedure on D-1 has closed")
+    result = posted(slack, chair, "*D-1 adopted:*")
     assert "2 in favour" in str(result.blocks)
     other.press(ballot, AGAINST)
     slack.wait_until(lambda: messages_with(other, CHANNEL, "Voting on D-1 has closed"))

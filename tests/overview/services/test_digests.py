@@ -280,6 +280,24 @@ def test_digest_omits_meeting_after_rsvp(database, sig, owner):
     assert [user for _, user, _ in run_week(database)] == ["USILENT"]
 
 
+@pytest.mark.parametrize(
+    ("days", "reply", "is_listed"),
+    [(3, "yes", True), (3, "no", False), (8, "yes", False)],
+)
+def test_digest_lists_this_weeks_meeting(
+    database, sig, owner, *, days, reply, is_listed
+):
+    meeting = schedule(database, sig, MONDAY.replace(tzinfo=None) + timedelta(days))
+    caller = find_caller(database, sig, "UOWNER")
+    rsvps.answer(database, lambda: START, caller, meeting_id=meeting.id, rsvp=reply)
+    add_action(database, sig, owner, OVERDUE)
+    action_jobs.plan_all(database, Clock(START))
+
+    (digest,) = [p for _, p in deliver(database, MONDAY) if "This week" in p.text]
+
+    assert ("M-1: Monthly meeting" in text_of(digest)) is is_listed
+
+
 def test_guest_is_asked_only_about_invited_meetings(database, sig):
     schedule(database, sig, datetime(2026, 12, 4, 10))  # noqa: DTZ001 - wall time
     add_member(database, sig, "UINVITED", Role.EXTERNAL, meetings=(1,))

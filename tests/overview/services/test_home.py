@@ -249,6 +249,13 @@ def test_newcomer_sees_start_button(database, sig):
     assert "You're not in a group yet" in json.dumps(nobody)
 
 
+def test_workspace_without_a_group_explains_setup(database):
+    text = json.dumps(render_home(screen(database)))
+
+    assert "/sig setup" in text
+    assert "Join my group" not in text
+
+
 def test_next_meeting_has_own_rsvp_and_forecast(database, sig):
     caller = add_member(database, sig, Role.MEMBER, country="EE")
     meeting = add_meeting(database, sig.id)

@@ -19,6 +19,7 @@ from bot.domain.meetings.recurrence import OnHoliday
 from bot.domain.meetings.views import MeetingFilter
 from bot.domain.scheduling.views import HolidayChoice
 from bot.services.meetings import queries as meeting_queries
+from bot.services.meetings.calendars import announced_at
 from bot.services.scheduling import commands as scheduling_commands
 from bot.services.scheduling import creation
 from storage.common.database import open_database
@@ -93,6 +94,14 @@ def test_series_creates_first_three_meetings(database, chair, sig):
     assert len({m.uid for m in stored}) == 3
     assert kinds(database).count(MessageKind.SERIES_ANNOUNCED) == 0
     assert kinds(database).count(MessageKind.MEETING_ANNOUNCED) == 3
+
+
+def test_next_meeting_is_announced_after_the_current_one(database, chair, sig):
+    schedule(database, chair)
+    first, second, *_ = all_meetings(database, sig)
+
+    assert second.starts_at - first.starts_at == timedelta(weeks=4)
+    assert announced_at(second, now=first.starts_at) >= first.ends_at
 
 
 def test_schedule_is_idempotent_on_nonce(database, chair, sig):

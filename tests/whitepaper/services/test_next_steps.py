@@ -157,7 +157,8 @@ def test_automatic_sections_are_not_empty_and_need_no_owner(paper):
     unowned = {card.stored.section.key for card in cards if card.stored.needs_owner}
     listing = outline_views.outline_list(paper.do(outline.outline)).text
 
-    assert ":white_circle: empty *Cross-cutting analysis* · needs an owner" in text
+    assert "Not written yet: *Cross-cutting analysis* · needs an owner" in text
+    assert "Not written yet: *Foreword* (optional)" in text
     assert "References" not in text
     assert unowned == {"executive_summary", "analysis"}
     assert re.search(r"About the group\*.*\nautomatic plus own text\n", listing)
@@ -165,6 +166,6 @@ def test_automatic_sections_are_not_empty_and_need_no_owner(paper):
     paper.write("annex_references", "More to read.")
 
     after, _ = status_text(paper, paper.chair)
-    drafts = int(re.search(r"draft \((\d+)\)", text)[1])
-    assert f":pencil2: draft ({drafts + 1})" in after
+    written = int(re.search(r"(\d+) of \d+ sections written", text)[1])
+    assert re.search(rf"\b{written + 1} of \d+ sections written", after)
     assert "References" not in after
