@@ -96,8 +96,13 @@ def _with_former_bases(original: SectionText, refreshed: SectionText) -> Section
         now = today.get(old, old)
         # An item may have given way to that of another record.
         is_same_item = live_text.listed_records(now) == live_text.listed_records(old)
-        if new in frozen and is_same_item:
-            base = base.replace(now, old, 1)
+        if now == old or new not in frozen or not is_same_item:
+            continue
+        # "Pupils deserve better:" must not be merged into a message that is now about
+        # hospitals. Without a base, the two versions conflict.
+        has_addition = len(new.split()) > len(old.split()) + 1
+        is_in_doubt = has_addition and live_text.listed_records(old)
+        base = base.replace(now, "" if is_in_doubt else old, 1)
     return replace(refreshed, region=replace(refreshed.region, body=base))
 
 

@@ -11,7 +11,13 @@ from bot.domain.common.text import digest
 from bot.domain.whitepaper.editions import SNAPSHOT_DIGITS
 from bot.domain.whitepaper.markers import FRONT_MATTER, Region, short_sha, split_regions
 from bot.paper_import.matching import match_parts
-from bot.paper_import.outline import Part, letters_of, markdown_blocks, outline_of
+from bot.paper_import.outline import (
+    Block,
+    Part,
+    letters_of,
+    markdown_blocks,
+    outline_of,
+)
 
 _BLANK = re.compile(r"\n(?:[ \t]*\n)+|\n(?=#{1,6} )")
 _WORD = re.compile(r"[^\W_]+")
@@ -69,12 +75,12 @@ def with_front_matter(text: str, draft: str) -> str:
     are, and people's text if its words are.
     """
     old = [block for part in outline_of(draft).parts for block in part.all_blocks]
-    fixed = {(b.level, b.letters): b.text for b in old if b.letters and not b.region}
+    fixed = {_key(b): b.text for b in old if b.letters and not b.region}
     written = {tuple(block.text.split()): block.text for block in old if block.region}
     texts = []
     for block in markdown_blocks(text):
         original = written.get(tuple(block.text.split()))
-        texts.append(original or fixed.get((block.level, block.letters), block.text))
+        texts.append(original or fixed.get(_key(block), block.text))
     front = FRONT_MATTER.match(draft)
     return "\n\n".join([front[0].rstrip() if front else "", *texts]) + "\n"
 
@@ -150,3 +156,9 @@ def _blocks_by_part(parts: Sequence[str | Region]) -> Iterator[tuple[int, str]]:
 def _blocks(text: str) -> list[str]:
     blocks = _BLANK.split(FRONT_MATTER.sub("", text, count=1))
     return [block.strip("\n") for block in blocks if block.strip()]
+
+
+def _key(block: Block) -> tuple[int, bool, str]:
+    # The members on the cover may have the same letters as their list further down.
+    is_list = block.text.lstrip().startswith(("- ", "* ", "+ "))
+    return block.level, is_list, block.letters

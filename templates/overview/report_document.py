@@ -9,7 +9,6 @@ from bot.domain.common.text import normalise_line, shorten
 from bot.domain.overview.report_contents import HeldMeeting, ReportContents
 from bot.domain.overview.reports import YearReport
 from bot.domain.practices.images import Picture
-from bot.domain.practices.models import PracticeLabel
 from bot.domain.whitepaper import Stamp
 from bot.domain.whitepaper.editions import PublicationKind
 from bot.domain.whitepaper.highlights import ranked_results, top_results
@@ -42,9 +41,7 @@ def markdown(
         subtitle=paper.group_name,
         licence="",
     )
-    ranked = ranked_results(
-        [box for box in contents.practices if box.label != PracticeLabel.LESSONS_LEARNT]
-    )
+    ranked = ranked_results(contents.practices)
     recommendations = _fitting(
         contents.recommendations,
         lambda item: f"{item.title} {item.statement}",

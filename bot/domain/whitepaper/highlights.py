@@ -10,7 +10,7 @@ from itertools import islice
 from typing import NamedTuple
 
 from bot.domain.common.documents import table_of
-from bot.domain.practices import EvidenceLevel
+from bot.domain.practices import EvidenceLevel, PracticeLabel
 from bot.domain.practices.extraction.sentences import split
 from bot.domain.practices.texts import readable_text
 from bot.domain.practices.validation import LIMITS
@@ -43,6 +43,8 @@ _NOT_A_RESULT = re.compile(
 )
 _FOOTNOTE_MARK = re.compile(r"\[\d+\]")
 _AFTER_SENTENCE = re.compile(r"(?<=[.!?])\s")
+# Paragraphs without closing punctuation, and lines of one or two words.
+_HEADINGS = re.compile(r"\A(?:(?:.*\w\n\n|\w+(?: \w+)?\n)(?=[A-Z]))+")
 _LEVELS = {level: rank for rank, level in enumerate(EvidenceLevel)}
 _TOPICS = {
     topic: re.compile(pattern)
@@ -71,7 +73,11 @@ class QuotedResult(NamedTuple):
 
 
 def ranked_results(boxes: Sequence[CaseBox]) -> list[QuotedResult]:
-    """Return the results that contain figures, best supported first."""
+    """Return the results that contain figures, best supported first.
+
+    Those of lessons learnt are left out, as a highlight reads like a success.
+    """
+    boxes = [box for box in boxes if box.label != PracticeLabel.LESSONS_LEARNT]
     results = [QuotedResult(box, quote) for box in boxes if (quote := _quote(box))]
     return sorted(results, key=_strength, reverse=True)
 
@@ -184,7 +190,7 @@ def lead_sentence(box: CaseBox) -> str:
     if box.content.summary:
         return box.content.summary
     text = readable_text(box.content, "description")[: 4 * MAX_QUOTE_LENGTH]
-    first = next(iter(prose.sentences(text)), "")
+    first = next(iter(prose.sentences(_HEADINGS.sub("", text))), "")
     result = prose.sentences(whole_result(box))
     if first in result and len(result) > 1:
         return ""

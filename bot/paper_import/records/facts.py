@@ -120,6 +120,8 @@ def _with_funding(content: PracticeContent, text: str) -> PracticeContent | None
     funding, problems = read_funding(values, content.country)
     if problems or funding is None:
         return None
+    if old.total and old.total == old.eu and funding.total is None:
+        funding = replace(funding, total=funding.eu)  # it was printed only once
     return replace(
         content, funding=replace(funding, currency=funding.currency or old.currency)
     )

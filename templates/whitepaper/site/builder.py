@@ -4,7 +4,6 @@ Pages are built from the paper's document, which holds only publishable content.
 written by editors becomes public once an edition is published.
 """
 
-import re
 import uuid
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -14,10 +13,8 @@ from html import escape
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from bot.domain.common.text import normalise_line
 from bot.domain.practices.images import LOGO, Picture, image_name
 from bot.domain.practices.models import PracticeLabel
-from bot.domain.practices.texts import readable_text
 from bot.domain.whitepaper import Document, Edition, colours
 from bot.domain.whitepaper.document import CaseBox
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind, by_country
@@ -42,8 +39,6 @@ if TYPE_CHECKING:
 Published = tuple[Edition, Sequence[Picture]] | None
 _FOLDER = Path(__file__).parent
 _MAX_FEATURED = 6
-# Paragraphs without closing punctuation, and lines of one or two words.
-_HEADINGS = re.compile(r"(?:(?:.*\w\n\n|\w+(?: \w+)?\n)(?=[A-Z]))+")
 
 
 def files(
@@ -80,7 +75,7 @@ def files(
         "tint": colours.tint,
         "safe_url": safe_url,
         "titled": titled,
-        "leads": {box.number: titled(_lead(box)) for box in paper.register},
+        "leads": {box.number: titled(lead_sentence(box)) for box in paper.register},
         "kinds": PublicationKind,
         "papers": papers,
         "featured": _featured(paper),
@@ -124,15 +119,6 @@ def _environment() -> "Environment":
         trim_blocks=True,
         keep_trailing_newline=True,
     )
-
-
-def _lead(box: CaseBox) -> str:
-    """Return a card's sentence, without the headings that open the description."""
-    lead = lead_sentence(box)
-    headings = _HEADINGS.match(readable_text(box.content, "description"))
-    if box.content.summary or not headings:
-        return lead
-    return lead.removeprefix(f"{normalise_line(headings[0])} ")
 
 
 def _featured(paper: Document) -> list[CaseBox]:

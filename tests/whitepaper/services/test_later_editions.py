@@ -738,3 +738,15 @@ def test_later_edition_must_not_call_itself_the_first(paper):
     adopt(paper)
 
     assert findings(paper, PaperProblem.NOT_FIRST_EDITION)
+
+
+def test_words_added_to_a_message_that_has_been_reworded_since_conflict(paper):
+    older = draft(paper)
+    paper.import_draft("fund a trial".join(older.rsplit("fund a pilot", 1)))
+
+    edited = older.replace("- Regions", "- Pilots die young: Regions", 1)
+    result = paper.import_draft(edited)
+
+    assert len(result.plan.conflicts) == 1
+    assert shown(paper).count("(R-1)") == 1
+    assert "fund a trial (R-1)" in shown(paper)

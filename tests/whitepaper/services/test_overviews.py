@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from bot.domain.practices import Funding, PracticeLabel
 from bot.domain.practices.content import (
     EvidenceLevel,
     GeographicScope,
@@ -11,7 +12,11 @@ from bot.domain.practices.content import (
     TransferReadiness,
 )
 from bot.domain.whitepaper.changes import compare_editions
+from bot.services import practices
 from bot.services.whitepaper import editions as whitepaper
+from bot.uploads.whitepaper import parse_upload
+from storage.common.statements import update_rows
+from storage.tables import OrganisationRow
 from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.import_findings import advice_for
 
@@ -115,3 +120,39 @@ def test_former_layout_is_no_change(paper):
     assert "P-3" not in compare_editions(former, edition.markdown).summary
     regraded = edition.markdown.replace("** Survey", "** Monitoring data")
     assert "P-3" in compare_editions(former, regraded).summary
+
+
+def test_total_follows_an_amount_that_is_all_from_the_eu(paper):
+    paper.edit_in_slack(3, funding=Funding(total=900, eu=900, currency="EUR"))
+
+    paper.import_draft(paper.draft().replace("EUR 900", "EUR 950"), paper.chair)
+
+    funding = paper.practice(3).content.funding
+    assert (funding.total, funding.eu) == (950, 950)
+
+
+def test_lessons_learnt_are_labelled_in_the_table_and_not_highlighted(paper):
+    paper.edit_in_slack(1, paper.author, transfer="Do not try this.")
+    label = PracticeLabel.LESSONS_LEARNT
+    paper.do(
+        practices.accept, paper.chair, practice_id=paper.practice(1).id, label=label
+    )
+
+    assert "| Lessons learnt: Transfers went" in paper.draft()
+    assert "“Transfers went" not in paper.draft()
+
+
+def test_member_named_after_its_country_is_no_edit(paper):
+    with paper.group.database.begin() as session:
+        for name in ("Estonia", "Latvia"):
+            update_rows(session, OrganisationRow, {"name": f"Care {name}"}, name=name)
+    lines = paper.draft().split("---\n", 2)[2].split("\n")
+
+    text = "\n".join(line for line in lines if "<!--" not in line)
+
+    data, notes = parse_upload(paper.group.database, paper.group.sig.id, text.encode())
+    plan = paper.preview_import(data.decode()).plan
+
+    assert not notes
+    assert "- Care Estonia" in lines
+    assert plan.generated == ()
