@@ -299,8 +299,13 @@ def _share(request: Request) -> Practice | View:
 
 def _confirmation(request: Request, practice: Practice) -> Post:
     if practice.status is PracticeStatus.IDEA:
-        return short_form.shared_as_idea(practice, request.caller.sig.licence)
-    return long_form_handlers.submission_confirmation(request, practice)
+        post = short_form.shared_as_idea(practice, request.caller.sig.licence)
+    else:
+        post = long_form_handlers.submission_confirmation(request, practice)
+    _, answers = long_form_handlers.read_submission(request)
+    if answers.idea and answers.idea.lacks_country and practice.content.country:
+        return short_form.with_assumed_country(post, practice)
+    return post
 
 
 def _submit(request: Request) -> Post | View:

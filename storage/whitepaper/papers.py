@@ -40,6 +40,8 @@ def snapshot(session: Session, sig_id: int, *, with_pictures: bool = True) -> Sn
     sig = sig_rows.get(session, sig_id)
     parties = directory(session, sig_id)
     editions = edition_rows.all_editions(session, sig_id)
+    numbered = practice_rows.list_numbered(session, sig_id)
+    ideas = frozenset(p.ref for p in numbered if p.status is PracticeStatus.IDEA)
     snapshot = Snapshot(
         group_name=sig.name,
         objectives=sig.objectives,
@@ -49,11 +51,8 @@ def snapshot(session: Session, sig_id: int, *, with_pictures: bool = True) -> Sn
         unconfirmed=frozenset(cluster_proposal_rows.without_vote(session, sig_id)),
         externals=cluster_rows.externals(session, sig_id),
         networks=network_rows.networks(session, sig_id),
-        practices=tuple(
-            practice
-            for practice in practice_rows.list_numbered(session, sig_id)
-            if practice.status is not PracticeStatus.IDEA
-        ),
+        practices=tuple(p for p in numbered if p.ref not in ideas),
+        ideas=ideas,
         meetings=meeting_rows.all_meetings(session, sig_id, parties=parties),
         decisions=tuple(
             entry.decision

@@ -202,7 +202,7 @@ def survey(view: SurveyView) -> WebPage:
     inputs = [
         WebInput("title", "Title", rows=1),
         WebInput("what", LABELS["description"]),
-        WebInput("where", PLACE_LABEL, rows=1),
+        WebInput("where", f"{PLACE_LABEL}, with its country", rows=1),
         WebInput("result", LABELS["evidence"]),
     ]
     lines = [until, "Please don't include anything that could identify a patient."]

@@ -23,8 +23,8 @@ from templates.overview import report_charts
 from templates.whitepaper.documents.export import pdf_and_word
 
 CAUTION = (
-    "The report quotes decisions as they were recorded, so please check it for names "
-    "and confidential matters before you pass it on."
+    "The report quotes the group's decisions, but not the chair's, so please check it "
+    "for names and confidential matters before you pass it on."
 )
 _OTHERS = "Others"
 _ALL = "All together"

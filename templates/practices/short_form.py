@@ -17,11 +17,11 @@ from bot.domain.common.rich_text import to_slack
 from bot.domain.group.clusters import Cluster
 from bot.domain.practices import LIMITS, Practice, PracticeContent, ShortFormAnswers
 from bot.domain.practices.content import LABELS, PLACE_LABEL
-from bot.domain.practices.short_form import is_ready_to_print, missing_answers
+from bot.domain.practices.short_form import is_ready_to_print, missing_answers, place_of
 from bot.domain.practices.texts import plain_document
 from templates.common import forms, requirements
 from templates.common.expandable import SEPARATE_VALUE, ExpandableModal, report_changes
-from templates.common.messages import Content, Post, button, paragraph, row
+from templates.common.messages import Content, Post, button, paragraph, row, section
 from templates.common.text import mrkdwn, prefilled, truncate
 from templates.common.words import series
 from templates.group import labels as group_labels
@@ -166,6 +166,14 @@ def permission_button(practice: Practice) -> ButtonElement:
         text = "Add missing details"
         action_id = practice_buttons.COMPLETE
     return practice_buttons.button(text, action_id, practice, style="primary")
+
+
+def with_assumed_country(post: Post, practice: Practice) -> Post:
+    """Add to a confirmation that the place's country is only an assumption."""
+    place = mrkdwn(place_of(practice.content))
+    text = f"You didn't give a country, so I've assumed “{place}”. Is that right?"
+    edit = practice_buttons.button("Change place", practice_buttons.EDIT, practice)
+    return Post(text=post.text, blocks=[*post.blocks, section(text, edit)])
 
 
 def with_cluster_request(post: Post, sig_id: int) -> Post:

@@ -62,6 +62,11 @@ class ShortFormAnswers:
             document=document,
         )
 
+    @property
+    def lacks_country(self) -> bool:
+        """Whether a place is given without its country, which is then assumed."""
+        return bool(self.where.strip()) and not country_names.find_codes(self.where)
+
     def apply_to(self, content: PracticeContent) -> PracticeContent:
         """Return the content with these answers applied, keeping its other fields.
 

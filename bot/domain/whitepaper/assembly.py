@@ -135,7 +135,7 @@ def _in_reading_order(document: Document, snapshot: Snapshot) -> Document:
     boxes = tuple(box for group in document.themes for box in group.boxes)
     refs = document.refs
     order = tuple(ref for ref in snapshot.paper.order if ref in refs)
-    known = {practice.ref for practice in snapshot.practices}
+    known = {practice.ref for practice in snapshot.practices} | snapshot.ideas
     known |= {item.ref for item in snapshot.recommendations}
     document = replace(document, order=order, unprinted=frozenset(known - refs))
     if snapshot.paper.is_published:

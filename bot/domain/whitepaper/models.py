@@ -231,6 +231,7 @@ class Snapshot:
     taken outside meetings. ``pictures`` are the uploaded images to print.
     ``unconfirmed`` are the ids of newcomers' clusters that await the chair's decision.
     ``redacted`` has, by version, the published texts without names erased since.
+    ``ideas`` are the references of shared ideas, which are not among ``practices``.
     """
 
     group_name: str
@@ -253,6 +254,7 @@ class Snapshot:
     pictures: tuple[Picture, ...] = ()
     unconfirmed: frozenset[int] = frozenset()
     redacted: Mapping[str, str] = field(default_factory=dict)
+    ideas: frozenset[str] = frozenset()
 
     def redacted_text(self, edition: Edition) -> str:
         """Return an edition's Markdown without the names that were erased since."""

@@ -42,6 +42,7 @@ def make_submission(**view):
         "token": "t",
         "view": {
             "id": "V1",
+            "root_view_id": "V1",
             "type": "modal",
             "callback_id": "practice_step_1",
             "private_metadata": json.dumps({"n": "nonce", "c": "CSIG"}),

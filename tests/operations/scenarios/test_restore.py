@@ -29,7 +29,7 @@ def test_reminder_sent_after_backup_is_not_repeated(
     file = tmp_path / "backup.zip"
     origin = members.Origin(team_id=TEAM, user_id=chair.id, channel_id=CHANNEL)
     context = (*first.deps.db_and_clock, members.find(first.deps.db, origin))
-    day = str(clock().date() + timedelta(days=16))
+    day = str(clock().date() + timedelta(days=17))
     values = creation.form_defaults(*context) | {
         "day": day,
         "time": "10:00",
@@ -39,7 +39,7 @@ def test_reminder_sent_after_backup_is_not_repeated(
     wait_for(lambda: tick(first) or any(m.files for m in chair.messages(CHANNEL)))
     backups.write(*first.deps.db_and_clock, file)
     announced = len(chair.messages(CHANNEL))
-    clock.advance(days=3)
+    clock.advance(days=4)
     tick(first)
     first.close()
     assert len(chair.messages(CHANNEL)) == announced + 1

@@ -216,3 +216,9 @@ def test_report_has_two_to_four_pages_and_two_charts(snapshot):
     assert 2 <= len(pages) <= 4
     assert not re.search(r"\b[PRMAD]-\d", "".join(p.extract_text() for p in pages))
     assert len(Document(BytesIO(word.content)).inline_shapes) == 2
+
+
+def test_practices_are_named_if_no_result_can_be_quoted():
+    assert "- Alder" in text_of(
+        practices=(make_practice(title="Alder", evidence="OK"),)
+    )

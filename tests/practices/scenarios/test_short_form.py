@@ -565,3 +565,13 @@ def test_refusal_of_a_required_input_saves_the_others(slack, convenor, member, u
     open_short_form(slack, person, channel=CHANNEL)
 
     assert "400 visits" in str(person.view)
+
+
+@pytest.mark.parametrize("where", ["Bergen", "Bergen, Norway"])
+def test_author_is_told_if_the_country_was_assumed(slack, member, where):
+    open_short_form(slack, member, channel=CHANNEL)
+    member.fill({"what": "We call.", "where": where})
+    member.submit()
+
+    (reply,) = slack.wait_until(lambda: messages_with(member, CHANNEL, "been saved"))
+    assert ("“Bergen, Estonia”" in str(reply.blocks)) is (where == "Bergen")

@@ -5,11 +5,13 @@ from dataclasses import replace
 import pytest
 
 from bot.domain.practices import PracticeStatus
+from bot.domain.practices.short_form import ShortFormAnswers
 from bot.domain.whitepaper import assemble
 from bot.domain.whitepaper.checks import PaperProblem, check
 from bot.domain.whitepaper.markers import Region, split_regions, with_bodies
 from bot.domain.whitepaper.models import SUMMARY
 from bot.services.overview import privacy
+from bot.services.practices import share
 from bot.services.whitepaper import (
     automatic_text,
     editions,
@@ -750,3 +752,11 @@ def test_words_added_to_a_message_that_has_been_reworded_since_conflict(paper):
     assert len(result.plan.conflicts) == 1
     assert shown(paper).count("(R-1)") == 1
     assert "fund a trial (R-1)" in shown(paper)
+
+
+def test_number_of_an_idea_is_not_published(paper):
+    idea = ShortFormAnswers(title="Drones", what="They fly.")
+    ref = paper.do(share, paper.author, nonce="i", idea=idea).ref
+    paper.write("outlook", f"See {ref}.")
+
+    assert "See a practice not included in this edition." in publish(paper).markdown

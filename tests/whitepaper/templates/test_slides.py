@@ -169,13 +169,18 @@ def test_pictures_keep_their_proportions():
     assert (shape.height / shape.width, shape.crop_top) == (4, 0)
 
 
-def test_list_keeps_the_words_that_introduce_it():
-    paper = paper_with("We advise against:\n\n- More pilots\n- New portals")
+@pytest.mark.parametrize(
+    ("lead", "items"),
+    [
+        ("We advise against:", "- More pilots.\n- New portals."),
+        ("Two ideas proved wrong.", "- More pilots.\n- New portals."),
+        ("We advise against:", "**More pilots.**\n\n**New portals.**"),
+    ],
+)
+def test_list_keeps_the_words_that_introduce_it(lead, items):
+    paper = paper_with(f"Hello there. {lead}\n\n{items}")
 
-    assert (
-        texts(slide_titled("Key messages", paper=paper))["Topic"]
-        == "We advise against:"
-    )
+    assert texts(slide_titled(lead, paper=paper))["Text 1"] == "More pilots."
 
 
 def test_overlong_name_is_cut_and_escaped():

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from bot.domain.common.html_tree import HtmlElement
 from bot.domain.common.text import normalise_line
+from bot.domain.whitepaper.prose import sentences
 from templates.whitepaper.documents.pages import parse_html
 from templates.whitepaper.documents.sanitised_html import render_handwritten
 
@@ -15,6 +16,7 @@ _KEY_HEADING = re.compile(r"Key messages?\W*", re.IGNORECASE)
 _NEWS = "What is new since version "
 _RESULTS = "Reported results"
 _HEADINGS = {"h1", "h2", "h3", "h4", "h5", "h6"}
+_MAX_TITLE = 150
 _MAX_PARAGRAPH = 400
 _MAX_PARAGRAPHS = 3
 
@@ -76,12 +78,23 @@ def _marked(blocks: Sequence[HtmlElement]) -> Iterator[Message]:
             introduction = ""
         elif block.tag in {"ul", "ol"}:
             for item in block.elements():
-                yield Message(heading, introduction, *_split(item))
+                yield _under_lead_in(Message(heading, introduction, *_split(item)))
             introduction = ""
         elif block.tag == "p" and _bold_opening(block) and not text.endswith(":"):
-            yield Message(heading, introduction, *_split(block))
+            message = Message(heading, introduction, *_split(block))
+            yield _under_lead_in(message) if introduction.endswith(":") else message
         elif block.tag == "p":
             introduction = text
+
+
+def _under_lead_in(message: Message) -> Message:
+    """Title a list by its lead-in: a list of false claims is no "Key messages"."""
+    if message.heading or not message.introduction:
+        return message
+    lead_in = sentences(message.introduction)[-1]
+    if len(lead_in) > _MAX_TITLE:
+        return message._replace(heading="Summary")
+    return message._replace(heading=lead_in, introduction="")
 
 
 def _split(block: HtmlElement) -> tuple[str, str]:
