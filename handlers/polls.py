@@ -17,7 +17,7 @@ from bot.services.scheduling import commands as scheduling_commands
 from bot.slack import callers
 from bot.slack.router import Request, Router
 from templates.common import pagination
-from templates.common.messages import Post
+from templates.common.messages import Post, info_modal
 from templates.polls import messages as poll_messages
 from templates.polls import modals as poll_modals
 from templates.polls.modals import PollModalState
@@ -163,7 +163,13 @@ def _show(request: Request) -> None:
     view = request.for_group(button.sig_id).read(
         poll_commands.get_poll, poll_id=button.poll_id
     )
-    request.reply(_VIEWS[request.action_id](view))
+    post = _VIEWS[request.action_id](view)
+    # A reply lands far below the poll, but the chair's buttons need a message.
+    is_read_only = request.action_id == poll_messages.SHOW_ANSWERS and not view.may_lead
+    if is_read_only and request.channel and not request.is_private:
+        request.open_modal(info_modal("Poll answers", post.blocks))
+    else:
+        request.reply(post)
 
 
 def _offer_changes(request: Request) -> None:

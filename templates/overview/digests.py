@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from slack_sdk.models.blocks import Block, ButtonElement, DividerBlock
+from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.actions.reminders import DIGEST_OTHERS_LIMIT
 from bot.domain.group.models import Sig
@@ -14,6 +14,7 @@ from templates import inbox as inbox_views
 from templates.actions import formatting as action_formatting
 from templates.actions import reminders as action_reminders
 from templates.common import buttons
+from templates.common.forms import note
 from templates.common.messages import (
     Content,
     Post,
@@ -67,7 +68,7 @@ def digest(data: Digest) -> Post:
             Panel("Next meeting", blocks_of(_invitation(data))),
             Panel("Your actions", blocks_of(_actions(data))),
         ),
-        DividerBlock(),
+        note("My Home tab has the full list."),
         settings,
         text=f"{head}\n{_summary_line(data)}",
     )

@@ -178,9 +178,8 @@ def test_poll_leads_to_scheduled_meeting(slack, convenor, clock, people):
     wait_for_post(slack, member, "2 of 2 clusters voted")
     assert "2 of 2 clusters can attend (1 if need be)" in str(posted(member).blocks)
     member.press(posted(member), "View answers")
-    slack.wait_until(
-        lambda: r"ee*\nYes: Tue 8 Dec" in str(member.messages(CHANNEL)[-1].blocks)
-    )
+    slack.wait_until(lambda: r"ee*\nYes: Tue 8 Dec" in str(member.view))
+    member.close_view()
     assert "UMEMBER" not in str(posted(member).blocks)
 
     clock.moment = DEADLINE
