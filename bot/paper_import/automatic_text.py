@@ -15,6 +15,7 @@ from bot.domain.whitepaper import (
     live_text,
     summary_edits,
 )
+from bot.domain.whitepaper.conflicts import ConflictView
 from bot.domain.whitepaper.editions import editions_before
 from bot.domain.whitepaper.models import SUMMARY
 from bot.domain.whitepaper.reimport import GeneratedEdit
@@ -104,6 +105,24 @@ def _with_former_bases(original: SectionText, refreshed: SectionText) -> Section
         is_in_doubt = has_addition and live_text.listed_records(old)
         base = base.replace(now, "" if is_in_doubt else old, 1)
     return replace(refreshed, region=replace(refreshed.region, body=base))
+
+
+def with_current_records(view: ConflictView, snapshot: Snapshot) -> ConflictView:
+    """Bring both versions of a summary in conflict up to date.
+
+    Otherwise, choosing the file's would delete whatever was added since its import.
+    """
+    paper = assemble(snapshot, as_of=date.max)
+    conflict = view.conflict
+    ours = conflict.current or conflict.base
+    before = paper.summary_edits
+    after = summary_edits.after_edit(before, shown=ours, saved=conflict.edited)
+    refreshed = replace(
+        conflict,
+        current=summaries.refreshed(paper, ours, before),
+        edited=summaries.refreshed(paper, conflict.edited, after),
+    )
+    return replace(view, conflict=refreshed, printed=summaries.printed_summary(paper))
 
 
 def summary_to_save(

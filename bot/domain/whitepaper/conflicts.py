@@ -167,7 +167,8 @@ class Conflict:
 class ConflictView:
     """A conflict and its section or record as it is now; None if that was removed.
 
-    ``other`` made the change that the file conflicts with.
+    ``other`` made the change that the file conflicts with. ``printed`` is the summary
+    with its automatic parts up to date.
     """
 
     conflict: Conflict
@@ -175,6 +176,7 @@ class ConflictView:
     record: StoredRecord | None = None
     is_resolved: bool = False
     other: ChangeAuthor | None = None
+    printed: str = ""
 
     @property
     def is_in_paper(self) -> bool:
@@ -193,7 +195,9 @@ class ConflictView:
         """The text that is stored now."""
         if self.record and self.conflict.field:
             return self.record.text(self.conflict.field.name)
-        return self.stored.body if self.stored else self.conflict.current
+        if self.stored:
+            return self.printed or self.stored.body
+        return self.conflict.current
 
     @property
     def from_file(self) -> str:

@@ -30,6 +30,7 @@ _PUNCTUATION = re.compile(r"(?!(?<=\d)[.,]\d|(?<=[^\W_])-[^\W_])[^\w<>%€£$]|_
 # A recommendation's number, or a custom template's label or table cell.
 _AROUND_STATEMENT = re.compile(r"\(?\bR-\d+\)?|Recommendation \d+|[:|\n]")
 _VERB = re.compile(r"\b(add|introduc|revis|updat|drop|remov)p?(?:e?s|e?d|e)?\b")
+_CLAUSE_END = re.compile(r"[.,;]| and \w+(?:s|ed) ")
 _COUNTED = re.compile(
     r"(?:^| and) (?P<amount>[\w-]+) (?:new |more )?(?P<noun>practice|recommendation)"
 )
@@ -69,7 +70,7 @@ class WhatsNew:
         }
         _, *pieces = _VERB.split(re.sub(r"“[^”]*”", "", text))
         for verb, clause in zip(pieces[::2], pieces[1::2], strict=True):
-            for amount, noun in _COUNTED.findall(clause.partition(".")[0]):
+            for amount, noun in _COUNTED.findall(_CLAUSE_END.split(clause)[0]):
                 actual = sum(ref[0] == noun[0].upper() for ref in changes[verb])
                 if not _states(amount, actual):
                     return True

@@ -28,13 +28,14 @@ from bot.domain.whitepaper.conflicts import (
     plan_hash,
 )
 from bot.domain.whitepaper.markers import decode_draft
-from bot.domain.whitepaper.models import THEME_PREFIX, TITLE_PAGE
+from bot.domain.whitepaper.models import SUMMARY, THEME_PREFIX, TITLE_PAGE
 from bot.domain.whitepaper.record_fields import PURPOSE, FieldKey
 from bot.domain.whitepaper.reimport import (
     GeneratedEdit,
     MergeOutcome,
     PaperImportPlan,
 )
+from bot.paper_import.automatic_text import with_current_records
 from bot.paper_import.check import NO_CUSTOM_TEMPLATES, CustomTemplates
 from bot.services.group.callers import Caller, require_permission
 from bot.services.group.unit_of_work import (
@@ -67,6 +68,7 @@ from storage.common.database import Database
 from storage.group import members as member_rows
 from storage.whitepaper import comments as comment_rows
 from storage.whitepaper import editions as edition_rows
+from storage.whitepaper import papers as paper_rows
 
 # The retention period for unconfirmed imports: long enough for a holiday.
 _RETENTION = timedelta(days=60)
@@ -480,7 +482,11 @@ def _conflict_view(work: UserUnitOfWork, conflict_id: int) -> ConflictView:
         ),
         None,
     )
-    return ConflictView(conflict=conflict, stored=stored)
+    view = ConflictView(conflict=conflict, stored=stored)
+    if stored is None or conflict.key != SUMMARY:
+        return view
+    snapshot = paper_rows.snapshot(work.session, work.sig.id, with_pictures=False)
+    return with_current_records(view, snapshot)
 
 
 @command(Permission.IMPORT_WHITEPAPER)

@@ -8,14 +8,16 @@ from bot.domain.practices import PracticeStatus
 from bot.domain.practices.short_form import ShortFormAnswers
 from bot.domain.whitepaper import assemble
 from bot.domain.whitepaper.checks import PaperProblem, check
+from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
 from bot.domain.whitepaper.markers import Region, split_regions, with_bodies
 from bot.domain.whitepaper.models import SUMMARY
 from bot.services.overview import privacy
-from bot.services.practices import share
+from bot.services.practices import share, withdraw
 from bot.services.whitepaper import (
     automatic_text,
     editions,
     import_undo,
+    imports,
     publishing,
     sections,
 )
@@ -659,6 +661,7 @@ def test_reworded_news_is_a_whole_sentence_when_nothing_is_new(paper):
         ("It adds two new practices.", 1),
         ("We have added one practice and dropped one recommendation.", 1),
         ("It adds one practice, and revises the recommendation “Pay”.", 1),
+        ("It adds one practice and keeps two practices and two recommendations.", 0),
         ("It adds one practice to the two practices of last year.", 0),
         ("It adds the practice “Two practices, one nurse”.", 0),
     ],
@@ -760,3 +763,56 @@ def test_number_of_an_idea_is_not_published(paper):
     paper.write("outlook", f"See {ref}.")
 
     assert "See a practice not included in this edition." in publish(paper).markdown
+
+
+def choose_the_file(paper):
+    (conflict,) = paper.do(imports.list_conflicts)
+    view = paper.do(imports.get_conflict, conflict_id=conflict.id)
+    resolution = ConflictResolution(
+        conflict_id=conflict.id,
+        side=ConflictSide.FROM_FILE,
+        base_revision=view.revision,
+    )
+    assert paper.do(imports.resolve_conflict, resolution=resolution).is_resolved
+
+
+def test_resolving_a_conflict_keeps_what_was_added_since(paper):
+    publish(paper)
+    paper.write("outlook", "More to come.")
+    older = draft(paper)
+    in_form(paper, lambda text: text.replace("describes", "presents"))
+    paper.import_draft(older.replace("describes", "collects"))
+    adopt(paper)
+    before = shown(paper)
+
+    choose_the_file(paper)
+
+    assert all(words in before for words in (NEWS, "regions (R-3)"))
+    assert shown(paper) == before.replace("presents", "collects")
+
+
+def test_conflict_over_a_result_ends_with_its_practice(paper):
+    older = draft(paper)
+    paper.edit_in_slack(1, evidence="Transfers went down 19 %.")
+    paper.import_draft(older.replace("28 %.”", "28 %.” This is our best."))
+    paper.add(replace(DAY_LINE, evidence="Calls went down 70 %."))
+    paper.do(withdraw, paper.author, practice_id=paper.practice(1).id)
+    in_form(paper, reword)
+    before = shown(paper)
+
+    choose_the_file(paper)
+
+    assert "down 70 %" in before
+    assert shown(paper) == before
+
+
+def test_conflict_with_the_automatic_summary_takes_only_the_files_line(paper):
+    older = draft(paper)
+    paper.import_draft("name a payer".join(older.rsplit("agree a payer", 1)))
+    paper.import_draft(older.replace("agree a payer", "find a payer", 1))
+    adopt(paper)
+    before = shown(paper)
+
+    choose_the_file(paper)
+
+    assert shown(paper) == before.replace("name a", "find a")
