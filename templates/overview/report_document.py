@@ -48,7 +48,9 @@ def markdown(
         _RECOMMENDATION_LINES,
     )
     latest = sorted(contents.decisions, key=attrgetter("decided_on"))[::-1]
-    decisions = _fitting(latest, attrgetter("text"), _DECISION_LINES)
+    decisions = _fitting(
+        latest, lambda item: with_titles(item.text, paper), _DECISION_LINES
+    )
     template = environment().from_string(_TEMPLATE.read_text(encoding="utf-8"))
     body = template.render(
         title=title,

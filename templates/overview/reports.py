@@ -23,8 +23,9 @@ from templates.overview import report_charts
 from templates.whitepaper.documents.export import pdf_and_word
 
 CAUTION = (
-    "The report quotes the group's decisions, but not the chair's, so please check it "
-    "for names and confidential matters before you pass it on."
+    "The report quotes recent decisions, except the chair's own and those that name a "
+    "member or an unpublished record. Please check it for names and confidential "
+    "matters before you pass it on."
 )
 _OTHERS = "Others"
 _ALL = "All together"

@@ -15,6 +15,8 @@ from bot.domain.meetings import Decision
 from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.recommendations import Recommendation
 from bot.domain.whitepaper.document import CaseBox, Document
+from bot.domain.whitepaper.numbering import references_in
+from bot.domain.whitepaper.titled_references import with_titles
 
 # A record's number or a Slack mention, neither of which an outsider can look up.
 _INTERNAL = re.compile(r"(?<![\w/-])[PRMAD][-\u2010\u2011]\d+\b|<[@#!]")
@@ -75,9 +77,21 @@ def select_contents(
             for decision in in_force
             if decision.number in decided
             and decision.kind != DecisionKind.RULING
-            and not _is_internal(decision.text, searches)
+            and not _is_internal(_as_printed(decision, paper), searches)
         ),
     )
+
+
+def _as_printed(decision: Decision, paper: Document) -> str:
+    """Return a decision's text with titles, if it cites only printed records.
+
+    An adoption keeps its numbers, as the report lists recommendations separately.
+    """
+    adoptions = {item.recommendation.decision for item in paper.recommendations}
+    is_printed = paper.refs.issuperset(references_in(decision.text))
+    if is_printed and decision.number not in adoptions:
+        return with_titles(decision.text, paper)
+    return decision.text
 
 
 def _is_internal(text: str, searches: Iterable[NameSearch]) -> bool:

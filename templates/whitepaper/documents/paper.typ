@@ -38,6 +38,8 @@
   width: 100%, fill: tint, inset: 8pt, radius: 2pt, it,
 )
 #show link: set text(fill: accent)
+// A hyphen would become part of the address.
+#show link: set text(hyphenate: false) if not is-first-design
 #show quote.where(block: true): it => block(
   inset: (left: 12pt, y: 4pt), stroke: (left: 2pt + line-colour),
   text(fill: quiet, it.body),

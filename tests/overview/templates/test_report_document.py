@@ -222,3 +222,29 @@ def test_practices_are_named_if_no_result_can_be_quoted():
     assert "- Alder" in text_of(
         practices=(make_practice(title="Alder", evidence="OK"),)
     )
+
+
+def test_mean_attendance_is_not_rounded_up():
+    report = report_of(make_snapshot(meetings=(make_meeting(1), make_meeting(2))))
+    report = replace(report, unrecorded=0, total=replace(report.total, attended=7))
+
+    text = report_document.markdown(report, report.contents, ())
+
+    assert "On average, 3.5 clusters took part" in text
+
+
+def test_decision_on_a_printed_record_names_it_by_title():
+    decisions = (
+        make_decision(1, text="We will film P-3."),
+        make_decision(2, text="Hidden: adopt R-1."),
+        make_decision(3, text="Hidden: film P-3 and P-9."),
+    )
+
+    text = text_of(
+        meetings=(make_meeting(decisions=decisions),),
+        practices=(make_practice(3, title="Alder"),),
+        recommendations=(make_recommendation(decision=2),),
+    )
+
+    assert "We will film “Alder”." in text
+    assert "Hidden" not in text

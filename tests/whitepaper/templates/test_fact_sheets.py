@@ -8,6 +8,7 @@ import docx
 import pytest
 from pypdf import PdfReader
 
+from bot.domain.funding import FundingScheme
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
 from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import publications
@@ -81,3 +82,17 @@ def test_edition_without_a_design_keeps_its_look():
     for sign in ("EUR\u00a05", ".numbers"):
         assert sign in render_html(new, title="Title", language="en")
         assert sign not in render_html(old, title="Title", language="en")
+
+
+def test_web_address_in_a_table_is_not_hyphenated():
+    links = tuple(
+        f"https://example.org/{'a-' * length}{'medical-devices-' * 12}"
+        for length in range(10)
+    )
+    schemes = tuple(FundingScheme(slug="s", name="Aid", website=url) for url in links)
+    draft = documents.build_draft(make_snapshot(schemes=schemes), as_of=AS_OF)
+
+    data = render(draft, ExportFormat.PDF, PublicationKind.REPORT)
+
+    text = "".join(page.extract_text() for page in PdfReader(data).pages)
+    assert text.count("medical") == text.count("devices") == 12 * len(links)
