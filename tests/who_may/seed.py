@@ -171,6 +171,8 @@ def seed_surveys(scene) -> None:
     """Create two surveys, one of them closed."""
     for name in ("over", "open"):
         values = {"text": scene.mark(f"What is {name}?"), "until": SURVEY_DEADLINE}
+        if name == "over":
+            values["choices"] = f"{scene.mark('Money')}\nTime"
         view = scene.do(
             surveys.send_survey, "chair", nonce=f"call-{name}", values=values
         )
