@@ -7,12 +7,16 @@ from typing import NamedTuple
 
 from bot.domain.common.html_tree import HtmlElement
 from bot.domain.common.text import normalise_line
-from bot.domain.whitepaper.prose import sentences
+from bot.domain.whitepaper.prose import SPELLED_NUMBER, sentences
 from templates.whitepaper.documents.pages import parse_html
 from templates.whitepaper.documents.sanitised_html import render_handwritten
 
 _TITLE = "Key messages"
 _KEY_HEADING = re.compile(r"Key messages?\W*", re.IGNORECASE)
+_MESSAGES_LEAD_IN = re.compile(
+    rf"(?:our |the )?(?:(?:{SPELLED_NUMBER}) )?(?:key |main )?messages\W*",
+    re.IGNORECASE,
+)
 _NEWS = "What is new since version "
 _RESULTS = "Reported results"
 _HEADINGS = {"h1", "h2", "h3", "h4", "h5", "h6"}
@@ -92,6 +96,8 @@ def _under_lead_in(message: Message) -> Message:
     if message.heading or not message.introduction:
         return message
     lead_in = sentences(message.introduction)[-1]
+    if _MESSAGES_LEAD_IN.fullmatch(lead_in):
+        return message
     if len(lead_in) > _MAX_TITLE:
         return message._replace(heading="Summary")
     return message._replace(heading=lead_in, introduction="")
