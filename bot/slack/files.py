@@ -8,7 +8,7 @@ import urllib.request
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass
 from http import HTTPStatus
-from http.client import HTTPException
+from http.client import HTTPException, IncompleteRead
 from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
@@ -27,6 +27,8 @@ from templates.common.messages import Post
 
 logger = logging.getLogger(__name__)
 _TIMEOUT_SECONDS = 8
+# Without pauses, because some forms download within Slack's three seconds.
+_DOWNLOAD_ATTEMPTS = 3
 _FILES_PER_UPLOAD = 10
 _SHARING_PAUSES = (0, 0.5, 0.5, 1, 1)
 _DELETED = {"file_not_found", "file_deleted"}
@@ -48,6 +50,10 @@ _NOT_VISIBLE = (
 )
 _DOWNLOAD_FAILED = (
     "I couldn't download the file from Slack. Please try again in a minute."
+)
+_INCOMPLETE = (
+    "The download from Slack kept stopping before the end, so I haven't used any of "
+    "this file. Please try again in a minute."
 )
 
 
@@ -200,7 +206,7 @@ def fetch(
     Raises:
         InvalidInputError: the file is too large.
         NotFoundError: it has been deleted.
-        UnavailableError: the scope is missing, or Slack does not respond.
+        UnavailableError: the scope is missing, or Slack does not send the whole file.
     """
     client = copy.copy(client)
     client.timeout = seconds
@@ -225,13 +231,14 @@ def fetch(
         raise NotFoundError(_HIDDEN)
     if file.get("mode") == "tombstone":
         raise NotFoundError(_FILE_DELETED)
-    require(int(file.get("size") or 0))
+    size = int(file.get("size") or 0)
+    require(size)
     if canvas_export.is_canvas(file):
         return _fetch_canvas(client, file, require)
     url = str(file.get("url_private_download") or file.get("url_private") or "")
-    data, is_html = _download(client, url)
+    data, is_html = _download(client, url, size=size)
     # Slack returns its sign-in page if the token may not read the file.
-    if is_html and len(data) != file.get("size"):
+    if is_html and len(data) != size:
         raise UnavailableError(_NOT_PERMITTED)
     require(len(data))
     name, data = workbooks.to_original_format(str(file.get("name") or "file"), data)
@@ -258,14 +265,25 @@ def _fetch_canvas(
     return SharedFile(name=f"{title}.html", user=sender, data=page.encode())
 
 
-def _download(client: WebClient, url: str) -> tuple[bytes, bool]:
+def _download(client: WebClient, url: str, *, size: int = 0) -> tuple[bytes, bool]:
     """Return a file's data and whether it is HTML; the token only goes to Slack."""
     if not _is_slack_url(client, url):
         logger.warning("A shared file is hosted outside Slack.")
         raise UnavailableError(
             "This file is stored outside Slack, so I can't open it. Please upload it."
         )
-    request = urllib.request.Request(  # noqa: S310 - checked above
+    for _ in range(_DOWNLOAD_ATTEMPTS):
+        if download := _try_download(client, url, size=size):
+            return download
+        logger.warning("The download of a shared file ended early.")
+    raise UnavailableError(_INCOMPLETE)
+
+
+def _try_download(
+    client: WebClient, url: str, *, size: int
+) -> tuple[bytes, bool] | None:
+    """Download once; return None if the data ended early."""
+    request = urllib.request.Request(  # noqa: S310 - checked by the caller
         url, headers={"Authorization": f"Bearer {client.token}"}
     )
     opener = urllib.request.build_opener(_SlackRedirectHandler(client))
@@ -273,6 +291,8 @@ def _download(client: WebClient, url: str) -> tuple[bytes, bool]:
         with opener.open(request, timeout=client.timeout) as response:
             kind = response.headers.get_content_type()
             data: bytes = response.read(MAX_BYTES + 1)
+    except (IncompleteRead, ConnectionResetError):
+        return None
     except urllib.error.HTTPError as error:
         code = error.code
         error.close()
@@ -288,7 +308,16 @@ def _download(client: WebClient, url: str) -> tuple[bytes, bool]:
             "A shared file could not be downloaded: %s.", type(error).__name__
         )
         raise UnavailableError(_DOWNLOAD_FAILED) from None
-    return data, kind == "text/html"
+    is_html = kind == "text/html"
+    # ``length`` is the part of Content-Length that has not arrived.
+    expected = len(data) + (response.length or 0)
+    # A proxy may drop or rewrite that header, so the stored size counts too. It does
+    # not apply to the sign-in page, nor to an image that may have lost its metadata.
+    if not is_html and not kind.startswith("image/"):
+        expected = max(expected, size)
+    if len(data) < min(expected, MAX_BYTES + 1):
+        return None
+    return data, is_html
 
 
 def _is_slack_url(client: WebClient, url: str) -> bool:
