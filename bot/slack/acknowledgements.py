@@ -16,6 +16,7 @@ from typing import Any
 from slack_sdk import WebClient
 
 from bot.slack import errors
+from bot.slack.payloads import user_of
 from bot.slack.retries import with_retries
 from templates.common import prefill
 from templates.common.messages import section
@@ -26,10 +27,11 @@ logger = logging.getLogger(__name__)
 Json = dict[str, Any]
 FRAME_LIMIT = 20_480  # bytes; a frame must be smaller
 _NOT_FOUND = "not_found"
-_LOADING = "Loading…"
+# This stays on screen if Slack accepts no update, so it has to offer a way out.
+_LOADING = "Loading… If nothing appears, please close this window and try again."
 _NOT_LOADED = (
     ":warning: Slack couldn't show the next step. Anything you've already saved is "
-    "still there. Please close this window and try again."
+    "still there. Please close the form and try again."
 )
 
 
@@ -39,26 +41,54 @@ class DeferredView:
 
     A pushed view's own id is never reported. The external id also orders the two
     steps: Slack does not find it until the acknowledgement has taken effect, so the
-    loading view cannot overwrite the modal.
+    loading view cannot overwrite the modal. An updated view keeps its ``view_id``,
+    which serves if Slack never finds the external id.
     """
 
     view: Json
     external_id: str
+    view_id: str | None = None
+    user: str | None = None
 
     def show(self, client: WebClient) -> None:
-        """Replace the loading view with the modal, or failing that with an apology."""
+        """Replace the loading view with the modal, or failing that apologise."""
         for view in (self.view, _small_view(self.view, _NOT_LOADED)):
-            update = partial(
-                client.views_update, external_id=self.external_id, view=view
-            )
-            try:
-                with_retries(update, also_on={_NOT_FOUND})
-            except errors.CALL_ERRORS as error:
-                code = errors.error_code(error)
-                if code != _NOT_FOUND:  # otherwise the user has closed it
-                    logger.warning("A loading view could not be replaced: %s", code)
-                    continue
+            error = _update(client, view, external_id=self.external_id)
+            if error == _NOT_FOUND and self.view_id:
+                error = _update(client, view, view_id=self.view_id)
+            if error is None:
+                return
+            if error == _NOT_FOUND:
+                break
+        self._apologise_by_message(client)
+
+    def _apologise_by_message(self, client: WebClient) -> None:
+        if self.user is None:
             return
+        try:
+            client.chat_postMessage(channel=self.user, text=_NOT_LOADED)
+        except errors.CALL_ERRORS as error:
+            logger.warning("The apology was not sent: %s", errors.error_code(error))
+
+
+def _update(
+    client: WebClient,
+    view: Json,
+    *,
+    external_id: str | None = None,
+    view_id: str | None = None,
+) -> str | None:
+    """Update a loading view; log and return the error code if that fails."""
+    update = partial(
+        client.views_update, view=view, external_id=external_id, view_id=view_id
+    )
+    try:
+        with_retries(update, also_on={_NOT_FOUND} if external_id else ())
+    except errors.CALL_ERRORS as error:
+        code = errors.error_code(error)
+        logger.warning("A loading view could not be replaced: %s", code)
+        return code
+    return None
 
 
 @dataclass(frozen=True, slots=True)
@@ -75,7 +105,7 @@ def fit(envelope_id: str, payload: Json, request: Mapping[str, Any]) -> Acknowle
     if _fits(frame):
         return Acknowledgement(frame)
     if "view" in payload:
-        return _defer_view(envelope_id, payload, request["view"])
+        return _defer_view(envelope_id, payload, request)
     while not _fits(frame):
         payload = _shortened(payload)
         frame = _encode(envelope_id, payload)
@@ -96,19 +126,23 @@ def _fits(frame: str) -> bool:
 
 
 def _defer_view(
-    envelope_id: str, payload: Json, submitted: Mapping[str, Any]
+    envelope_id: str, payload: Json, request: Mapping[str, Any]
 ) -> Acknowledgement:
+    submitted = request["view"]
     view = payload["view"]
     external_id = uuid.uuid4().hex
     loading = _small_view(view, _LOADING) | {"external_id": external_id}
+    view_id = None
     if payload["response_action"] == "update":
+        view_id = submitted.get("id")
         # Slack forgets the inputs that the loading view lacks.
         view = prefill.with_input_of(view, submitted)
         if inputs := _inputs_to_keep(view, submitted):
             loading["blocks"] += inputs
             loading["submit"] = view["submit"]
     frame = _encode(envelope_id, payload | {"view": loading})
-    return Acknowledgement(frame, DeferredView(view, external_id))
+    deferred = DeferredView(view, external_id, view_id, user_of(request))
+    return Acknowledgement(frame, deferred)
 
 
 def _inputs_to_keep(view: Json, submitted: Mapping[str, Any]) -> list[Json]:

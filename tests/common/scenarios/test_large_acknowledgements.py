@@ -3,11 +3,12 @@
 import json
 
 import pytest
+from slack_sdk import WebClient
 from slack_sdk.models.blocks import RichTextInputElement
 
 from bot.domain.common.errors import InvalidInputError
 from bot.playground.delivery.sockets import FRAME_LIMIT
-from bot.slack import acknowledgements
+from bot.slack import acknowledgements, retries
 from bot.slack.router import Router
 from templates.common import forms
 from templates.common.options import option
@@ -116,6 +117,34 @@ def test_rejected_modal_does_not_leave_the_user_waiting(slack, on, chair):
     chair.submit()
 
     assert "couldn't show the next step" in str(chair.view["blocks"])
+
+
+@pytest.fixture
+def no_pauses(monkeypatch):
+    monkeypatch.setattr(retries, "_PAUSE_SECONDS", ())
+
+
+def test_view_is_found_by_its_id_if_not_by_its_external_id(
+    slack, convenor, chair, no_pauses, caplog
+):
+    response = {"response_action": "update", "view": large_form(None).to_dict()}
+    ack = acknowledgements.fit("id", response, {"view": chair.view})
+
+    ack.deferred.show(WebClient(slack.bot_token, base_url=slack.api_url))
+
+    assert chair.view["callback_id"] == "large"
+    assert "could not be replaced: not_found" in caplog.text
+
+
+def test_user_is_told_if_the_loading_view_is_never_found(slack, chair, no_pauses):
+    response = {"response_action": "push", "view": large_form(None).to_dict()}
+    request = {"view": chair.view, "user": {"id": CHAIR}}
+    ack = acknowledgements.fit("id", response, request)
+
+    ack.deferred.show(WebClient(slack.bot_token, base_url=slack.api_url))
+
+    assert "couldn't show the next step" in chair.direct_messages()[-1].text
+    assert chair.view["callback_id"] == "small"
 
 
 def test_every_field_keeps_its_error(on, chair):
