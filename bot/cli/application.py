@@ -11,6 +11,7 @@ import typer
 from typer.core import TyperGroup
 from typer.main import get_group
 
+from bot.cli.environment import export_library_settings
 from bot.cli.extras import install_command
 from bot.domain.common.errors import (
     ConvenorError,
@@ -132,4 +133,5 @@ def _options(
 def main() -> None:
     """Run the command line."""
     logging.basicConfig(level=logging.WARNING, format="%(levelname)s %(message)s")
+    export_library_settings()
     app()

@@ -54,6 +54,7 @@ def download(model: str) -> Path:
     _require_packages()
     import huggingface_hub as hub  # noqa: PLC0415 - optional
 
+    _delete_partial_files(model)
     is_default = model == DEFAULT_MODEL
     revision = _DEFAULT_REVISION if is_default else None
     checksums = dict(_DEFAULT_SHA256) if is_default else {}
@@ -72,6 +73,19 @@ def download(model: str) -> Path:
     return path.parent
 
 
+def _delete_partial_files(model: str) -> None:
+    """Delete what a killed download left; the hub neither resumes nor removes it."""
+    from filelock import FileLock  # noqa: PLC0415 - optional
+
+    repository = _repository(model)
+    locks = repository.parent / ".locks" / repository.name
+    for partial in repository.glob("blobs/*.incomplete"):
+        checksum = partial.name.partition(".")[0]
+        # A download that is still running holds this lock.
+        with FileLock(locks / f"{checksum}.lock"):
+            partial.unlink(missing_ok=True)
+
+
 def _verify(path: Path, sha256: str) -> None:
     with path.open("rb") as file:
         actual = hashlib.file_digest(file, "sha256").hexdigest()
@@ -83,14 +97,18 @@ def _verify(path: Path, sha256: str) -> None:
         )
 
 
-def _cached_folder(model: str) -> Path:
+def _repository(model: str) -> Path:
     """Follow the cache's layout, because the hub's own lookup imports its HTTP client.
 
     https://huggingface.co/docs/huggingface_hub/guides/manage-cache
     """
     from huggingface_hub.constants import HF_HUB_CACHE  # noqa: PLC0415 - optional
 
-    repository = Path(HF_HUB_CACHE, f"models--{model.replace('/', '--')}")
+    return Path(HF_HUB_CACHE, f"models--{model.replace('/', '--')}")
+
+
+def _cached_folder(model: str) -> Path:
+    repository = _repository(model)
     revision = _DEFAULT_REVISION
     main = repository / "refs" / "main"
     if model != DEFAULT_MODEL and main.is_file():
