@@ -303,7 +303,7 @@ def _attribution_note(practice: Practice) -> str:
         if organisation:
             note += f" {organisation} will be named as the lead organisation."
         return note
-    organisation = organisation or mrkdwn(practice.cluster_name or "")
+    organisation = mrkdwn(practice.cluster_name or "") or organisation
     if content.attribution is Attribution.NAME_AND_ORGANISATION:
         names = " and ".join(filter(None, ("your name", organisation)))
         return f"It will be published with {names}."

@@ -293,7 +293,7 @@ def theme_groups(
             content=replace(content, submitter_role="", provenance=()),
             themes=tuple(themes[slug] for slug in content.themes if slug in themes),
             networks=tuple(names[slug] for slug in content.networks if slug in names),
-            submitted_by=submitted_by(practice),
+            submitted_by=submitted_by(practice, snapshot),
             references=numbering.cite(practice.ref, content.links, content.provenance),
             cluster=former_cluster_note(practice, snapshot),
             label=practice.label,

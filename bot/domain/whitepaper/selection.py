@@ -105,22 +105,33 @@ def credited_person(practice: Practice) -> str:
     return practice.author_name or practice.content.submitter_role
 
 
-def submitted_by(practice: Practice) -> tuple[str, ...]:
+def submitted_by(
+    practice: Practice, snapshot: Snapshot | None = None
+) -> tuple[str, ...]:
     """Return the names to credit, or none for an anonymous practice."""
     if attribution(practice) is Attribution.ANONYMOUS:
         return ()
-    names = (credited_person(practice), practice.content.organisation)
+    names = (credited_person(practice), _credited_organisation(practice, snapshot))
     return tuple(name for name in names if name)
+
+
+def _credited_organisation(practice: Practice, snapshot: Snapshot | None) -> str:
+    """Return the author's cluster; for a guest, the organisation that they named."""
+    if snapshot and (cluster := cluster_of(practice, snapshot)):
+        return snapshot.lineage.historic_name(cluster.key)
+    return practice.content.organisation
 
 
 def contributors(snapshot: Snapshot, printed: Sequence[Practice]) -> Contributors:
     """Group the printed practices by their credited organisation."""
-    credited = [practice for practice in printed if submitted_by(practice)]
+    credited = [practice for practice in printed if submitted_by(practice, snapshot)]
     by_organisation = defaultdict(list)
     for practice in credited:
-        by_organisation[practice.content.organisation].append(practice)
+        by_organisation[_credited_organisation(practice, snapshot)].append(practice)
     names = sorted(by_organisation, key=lambda name: (name.casefold(), name))
-    organisations = (_organisation(name, by_organisation[name]) for name in names)
+    organisations = (
+        _organisation(name, by_organisation[name], snapshot) for name in names
+    )
     kinds = Counter(external.kind for external in snapshot.externals)
     return Contributors(
         organisations=tuple(organisations),
@@ -129,10 +140,13 @@ def contributors(snapshot: Snapshot, printed: Sequence[Practice]) -> Contributor
     )
 
 
-def _organisation(name: str, practices: Sequence[Practice]) -> Organisation:
+def _organisation(
+    name: str, practices: Sequence[Practice], snapshot: Snapshot
+) -> Organisation:
+    origins = (cluster_of(each, snapshot) or each.content for each in practices)
     return Organisation(
         name=name,
-        countries=distinct(practice.content.country for practice in practices),
+        countries=distinct(origin.country for origin in origins),
         names=distinct(map(credited_person, practices)),
         practices=tuple(practice.number or 0 for practice in practices),
     )

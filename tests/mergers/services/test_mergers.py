@@ -81,7 +81,7 @@ def test_paper_keeps_historic_cluster_names(database, chair):
     # For another organisation, the cluster gets its own line.
     box = text.partition("{#p-7}")[2].partition("#### ")[0]
     assert "MTIC with hospitals and municipalities · Midtjylland, Denmark" in box
-    assert f"**Cluster:** MedTech Innovation Consortium {since}" in box
+    assert f"**Contributed by:** MedTech Innovation Consortium {since}" in box
     # The organisation already names the successor.
     box = text.partition("{#p-9}")[2].partition("#### ")[0]
     assert "**Cluster:**" not in box

@@ -202,3 +202,11 @@ def test_confirmation_explains_attribution(changes, expected):
     practice = make_practice(content=make_content(**changes))
 
     assert expected in practice_notifications.submitted_for_author(practice).text
+
+
+def test_confirmation_credits_the_cluster_rather_than_the_lead_organisation():
+    practice = make_practice(cluster_name="MedTech")
+
+    post = practice_notifications.submitted_for_author(practice)
+
+    assert "credited to MedTech." in post.text

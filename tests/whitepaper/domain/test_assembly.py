@@ -133,7 +133,7 @@ def test_only_consenting_contributor_is_named(corpus):
         if entry.names
     }
 
-    assert names == {(14,): ("biobank services manager (external)",)}
+    assert names == {(13, 14): ("biobank services manager (external)",)}
 
 
 def test_written_procedure_is_listed_without_meeting():

@@ -324,7 +324,7 @@ def test_rejected_recommendations_are_omitted(corpus):
 
 def test_anonymous_practice_has_no_submitter(corpus):
     box = re.search(r"(?s)\{#p-17\}.*?\n#### ", corpus.markdown)[0]
-    credited = [case for case in corpus.document.register if len(case.submitted_by) > 1]
+    credited = [case for case in corpus.document.register if case.submitted_by]
 
     assert "Contributed by" not in box
     assert corpus.markdown.count("**Contributed by:**") == len(credited) > 0

@@ -9,13 +9,17 @@ import pytest
 from pypdf import PdfReader
 
 from bot.domain.funding import FundingScheme
+from bot.domain.group.clusters import Cluster
+from bot.domain.practices import Attribution
+from bot.domain.whitepaper import assemble
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
 from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import publications
 from templates.whitepaper.documents.amounts import keep_amounts_together
+from templates.whitepaper.documents.fact_sheets import key_facts
 from templates.whitepaper.documents.pages import render_html
 
-from support.factories_paper import AS_OF, make_practice, make_snapshot
+from support.factories_paper import AS_OF, make_consent, make_practice, make_snapshot
 
 
 def draft_with(*practices):
@@ -96,3 +100,28 @@ def test_web_address_in_a_table_is_not_hyphenated():
 
     text = "".join(page.extract_text() for page in PdfReader(data).pages)
     assert text.count("medical") == text.count("devices") == 12 * len(links)
+
+
+@pytest.mark.parametrize("lead", ["A hospital", "MedTech", ""])
+@pytest.mark.parametrize("choice", Attribution)
+def test_authors_cluster_is_credited_whoever_leads_the_practice(choice, lead):
+    practice = make_practice(
+        organisation=lead,
+        attribution=choice,
+        consent=make_consent(attribution=choice),
+        author_name="Ada",
+        cluster_key="c",
+    )
+    cluster = Cluster(key="c", name="MedTech", country="DE")
+    snapshot = make_snapshot(practices=(practice,), clusters=(cluster,))
+
+    paper = assemble(snapshot, as_of=AS_OF)
+
+    (box,) = paper.register
+    is_credited = choice is not Attribution.ANONYMOUS
+    for text in (publications.practice_html(box), str(key_facts(box))):
+        assert ("MedTech" in text) == is_credited
+        assert ("Ada, MedTech" in text) == (choice is Attribution.NAME_AND_ORGANISATION)
+        assert text.count("A hospital") == (lead == "A hospital")
+    listed = [(each.name, each.countries) for each in paper.contributors.organisations]
+    assert listed == ([("MedTech", ("DE",))] if is_credited else [])
