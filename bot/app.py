@@ -36,7 +36,7 @@ from bot.slack.durable_jobs import runner as job_runner
 from bot.slack.durable_jobs.leases import JobLeases
 from bot.slack.home_tabs import HomeRefresher
 from bot.slack.oauth import OAuthWorkspaces
-from bot.slack.socket_mode import SocketConnection
+from bot.slack.socket_mode import NOT_CONNECTED, SocketConnection
 from bot.slack.workspaces import SingleWorkspace, client
 from handlers.group.setup import refresh_channels
 from handlers.overview import link_pages
@@ -344,7 +344,7 @@ class Convenor:
     def _slack_problems(self) -> list[str]:
         problems = []
         if self._socket is not None and not self._socket.is_healthy():
-            problems.append("Slack is not connected")
+            problems.append(NOT_CONNECTED)
         elif not self._is_identified:
             problems.append("Slack has not responded yet")
         # One workspace's errors must not mark the server as unready for the others.

@@ -1,6 +1,14 @@
-"""The result type that the checks of `convenor doctor` share."""
+"""What the checks of `convenor doctor` share."""
 
+import json
+from contextlib import closing
 from dataclasses import dataclass
+from http.client import HTTPConnection, HTTPException
+
+from bot.settings import Settings
+
+_TIMEOUT_SECONDS = 3
+_MAX_RESPONSE_BYTES = 10_000
 
 
 @dataclass(frozen=True, slots=True)
@@ -9,3 +17,18 @@ class CheckResult:
 
     name: str
     advice: str | None = None
+
+
+def running_bot_problems(settings: Settings) -> list[str] | None:
+    """Return why the bot on HOST and PORT isn't ready; None if there is no bot."""
+    try:
+        with closing(
+            HTTPConnection(settings.host, settings.port, timeout=_TIMEOUT_SECONDS)
+        ) as connection:
+            connection.request("GET", "/readyz")
+            body = json.loads(connection.getresponse().read(_MAX_RESPONSE_BYTES))
+    except (OSError, HTTPException, ValueError):
+        return None
+    if isinstance(body, dict) and body.keys() == {"ready", "problems"}:
+        return list(body["problems"])
+    return None

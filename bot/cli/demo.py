@@ -18,6 +18,7 @@ from bot import app as composition
 from bot.app import Convenor
 from bot.cli import demo_group, demo_steps, first_day, story
 from bot.cli.demo_group import CAST, CHAIR, CHANNEL, ZONE
+from bot.cli.environment import ignore_proxy
 from bot.cli.story import DemoStage, SimulatedClock
 from bot.domain.common.clock import Clock, system_clock
 from bot.domain.common.errors import ConvenorError
@@ -84,6 +85,7 @@ def demo(
     ] = False,
 ) -> None:
     """Try Convenor in a simulated Slack, empty or with a fictional sample group."""
+    ignore_proxy()
     try:
         with _folder(keep, keep_temporary=once) as folder:
             if once:

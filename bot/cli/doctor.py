@@ -1,7 +1,6 @@
 """`convenor doctor`: checks the installation and says how to fix problems."""
 
 import errno
-import json
 import logging
 import socket
 import sys
@@ -10,7 +9,6 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import closing
 from datetime import timedelta
 from http import HTTPStatus
-from http.client import HTTPConnection, HTTPException
 from pathlib import Path
 from typing import Annotated
 from urllib.error import HTTPError
@@ -23,9 +21,10 @@ from slack_sdk.errors import SlackApiError
 
 from bot import settings as bot_settings
 from bot.cli import extras
-from bot.cli.checks import CheckResult
+from bot.cli.checks import CheckResult, running_bot_problems
 from bot.cli.mail_checks import check_mail
 from bot.cli.search_checks import check_search_model
+from bot.cli.socket_checks import check_socket
 from bot.domain.common.clock import system_clock
 from bot.domain.common.errors import ConvenorError
 from bot.domain.meetings.calendars import parse_email_address
@@ -54,8 +53,6 @@ _BAD_APP_TOKEN = errors.WRONG_TOKEN | {"missing_scope"}
 _TOKEN_REJECTED = errors.UNINSTALLED | errors.WRONG_TOKEN
 _SLACK_ERRORS = (SlackApiError, *errors.CALL_ERRORS)
 _ZONES = ("Europe/Brussels", "Europe/Tallinn", "Europe/Lisbon")
-_TIMEOUT_SECONDS = 3
-_MAX_RESPONSE_BYTES = 10_000
 
 
 def doctor(
@@ -167,7 +164,7 @@ def _check_workspaces(settings: Settings) -> Iterator[CheckResult]:
     address = f"{settings.convenor_url}/slack/install"
     yield CheckResult(f"Workspaces can install the app at {address}")
     if token := settings.slack_app_token:
-        yield _check_app_token(workspaces.client(settings), token.get_secret_value())
+        yield from _check_socket_mode(settings, token.get_secret_value())
     if not migrate.is_current(settings.database_url):
         return
     with closing(open_database(settings.database_url)) as database:
@@ -204,7 +201,8 @@ def check_tokens(settings: Settings) -> Iterator[CheckResult]:
         else:
             yield CheckResult("Bot token")
     if token := settings.slack_app_token:
-        yield _check_app_token(workspaces.client(settings), token.get_secret_value())
+        result, _ = _check_app_token(settings, token.get_secret_value())
+        yield result
 
 
 def _bot_token_failure(settings: Settings, error: Exception) -> CheckResult:
@@ -227,7 +225,7 @@ def _check_slack(settings: Settings, client: WebClient) -> Iterator[CheckResult]
     headers = {name.lower(): value for name, value in response.headers.items()}
     yield from _check_scopes(headers)
     if token := settings.slack_app_token:
-        yield _check_app_token(client, token.get_secret_value())
+        yield from _check_socket_mode(settings, token.get_secret_value())
     channel = settings.convenor_channel
     if channel is None:
         yield CheckResult(
@@ -275,14 +273,22 @@ def _check_channel(client: WebClient, channel: str) -> CheckResult:
     return CheckResult(f"{name} (#{title})")
 
 
-def _check_app_token(client: WebClient, token: str) -> CheckResult:
+def _check_socket_mode(settings: Settings, token: str) -> Iterator[CheckResult]:
+    result, url = _check_app_token(settings, token)
+    yield result
+    if url is not None:
+        yield check_socket(settings, app_token=token, url=url)
+
+
+def _check_app_token(settings: Settings, token: str) -> tuple[CheckResult, str | None]:
+    """Return the result, and the WebSocket URL if Slack has issued one."""
     name = "App-level token for Socket Mode"
     try:
-        client.apps_connections_open(app_token=token)
+        response = workspaces.client(settings).apps_connections_open(app_token=token)
     except _SLACK_ERRORS as error:
         advice = "It needs the permission connections:write (Basic Information)."
-        return CheckResult(name, _advice_for(error, _BAD_APP_TOKEN, advice))
-    return CheckResult(name)
+        return CheckResult(name, _advice_for(error, _BAD_APP_TOKEN, advice)), None
+    return CheckResult(name), response["url"]
 
 
 def _advice_for(error: Exception, codes: Collection[str], advice: str) -> str:
@@ -402,21 +408,9 @@ def check_port(settings: Settings) -> CheckResult:
         if error.errno != errno.EADDRINUSE:
             advice = f"Can't listen on {settings.host}. Check HOST and PORT in .env."
             return CheckResult(name, advice)
-        if _is_convenor(settings.host, settings.port):
+        if running_bot_problems(settings) is not None:
             return CheckResult(f"{name} (Convenor is already running there)")
         return CheckResult(
             name, "Another program is using it. Set another PORT in .env."
         )
     return CheckResult(name)
-
-
-def _is_convenor(host: str, port: int) -> bool:
-    try:
-        with closing(
-            HTTPConnection(host, port, timeout=_TIMEOUT_SECONDS)
-        ) as connection:
-            connection.request("GET", "/readyz")
-            body = json.loads(connection.getresponse().read(_MAX_RESPONSE_BYTES))
-    except (OSError, HTTPException, ValueError):
-        return False
-    return isinstance(body, dict) and body.keys() == {"ready", "problems"}

@@ -5,7 +5,7 @@ import os
 from dotenv import dotenv_values
 
 # Slack's tokens must stay out of the environment, which child processes inherit.
-_LIBRARY_PREFIXES = ("HF_",)
+_LIBRARY_PREFIXES = ("HF_", "HTTPS_PROXY", "SSL_CERT_FILE")
 
 
 def export_library_settings() -> None:
@@ -17,3 +17,9 @@ def export_library_settings() -> None:
     for name, value in values.items():
         if value and name.startswith(_LIBRARY_PREFIXES):
             os.environ.setdefault(name, value)
+
+
+def ignore_proxy() -> None:
+    """Unset the proxy, which Slack's SDK would use even for a local simulator."""
+    for name in ("HTTPS_PROXY", "https_proxy", "HTTP_PROXY", "http_proxy"):
+        os.environ.pop(name, None)

@@ -144,6 +144,7 @@ def test_requests_are_answered_while_draining(slack, mentions, connect, pool):
 
 
 def test_unreadable_frame_is_logged_without_its_content(slack, connect, caplog):
+    caplog.set_level(logging.WARNING, "slack_sdk.socket_mode")
     connection = connect()
     (websocket,) = slack.sockets.connections
 

@@ -195,6 +195,7 @@ def test_missing_setting_prints_one_line(environment, capsys):
 
 
 def test_doctor_reports_port_in_use(environment):
+    environment.setattr("bot.cli.checks._TIMEOUT_SECONDS", 0.05)  # it never answers
     with socket.create_server(("127.0.0.1", 0)) as other:
         environment.setenv("PORT", str(other.getsockname()[1]))
 
