@@ -70,7 +70,10 @@ class FileUploader:
         """Generate a message's files from current data."""
         if message.kind is MessageKind.CALL_FILES:
             answers = surveys.load_message(self.db, message)
-            return survey_files.files(answers) if answers else ()
+            accent = delivery.load_accent(self.db, message)
+            if answers is None or accent is None:
+                return ()
+            return survey_files.files(answers, colour=f"#{accent}")
         invitation = calendars.load_file(self.db, message, now=self.clock())
         if invitation is None:
             return ()

@@ -28,6 +28,7 @@ class CallState(LabelledEnum):
 
     OPEN = "open", "Open calls"
     UPCOMING = "upcoming", "Upcoming calls"
+    UNDATED = "undated", "Schemes with no dates given"
     CLOSED = "closed", "Closed calls"
 
 
@@ -69,6 +70,8 @@ class FundingScheme(RegisterRecord):
 
     def state(self, today: date) -> CallState:
         """Return the call's state; it is open on its first and last days."""
+        if not self.starts_on and not self.ends_on:
+            return CallState.UNDATED
         if self.ends_on and self.ends_on < today:
             return CallState.CLOSED
         if self.starts_on and self.starts_on > today:
@@ -96,7 +99,7 @@ class FundingDirectory:
 def sort_schemes(
     schemes: Iterable[FundingScheme], today: date
 ) -> tuple[FundingScheme, ...]:
-    """Sort schemes into open, upcoming and closed, each by the nearest deadline."""
+    """Sort schemes by their state, and then by the nearest deadline."""
 
     def rank(scheme: FundingScheme) -> tuple[int, int, str]:
         position = list(CallState).index(scheme.state(today))

@@ -2,11 +2,16 @@
 
 from collections.abc import Sequence
 
+from bot.domain.common.text import shorten
+from bot.domain.overview.report_contents import HeldMeeting
 from bot.domain.overview.reports import YearReport
 from bot.domain.practices.images import Picture
+from bot.domain.surveys import SurveyView
 from bot.domain.whitepaper import colours
 from templates.common import charts
 from templates.common.charts import ChartPanel, ChartSeries
+from templates.common.words import long_date
+from templates.surveys import files as survey_files
 
 _QUARTERS = (
     "January to March",
@@ -14,9 +19,39 @@ _QUARTERS = (
     "July to September",
     "October to December",
 )
+_MAX_CHARTS = 2
+_MIN_THEMES = 3
 _MAX_THEMES = 6
+_MAX_MEETINGS = 12
+_MAX_ALT_TEXT = 1000  # Slack's limit
 _WIDTH_INCHES = 8
 _DPI = 175
+
+
+def select(report: YearReport) -> list[Picture]:
+    """Draw up to two charts. A young group has too few quarters or themes to compare.
+
+    Raises:
+        NotInstalledError: Typst is not installed.
+    """
+    pictures = [by_quarter(report)] if activities(report) else []
+    contents = report.contents
+    if contents is None:
+        return pictures
+    accent = contents.paper.accent
+    if len(contents.themes) >= _MIN_THEMES:
+        pictures.append(by_theme(contents.themes, accent=accent))
+    surveys = [
+        view
+        for view in contents.surveys
+        if view.survey.choices and len(view.answers) > 1
+    ]
+    if surveys and len(pictures) < _MAX_CHARTS:
+        pictures.append(_survey(surveys[0], accent))
+    recorded = [meeting for meeting in contents.meetings if meeting.clusters]
+    if len(recorded) > 1 and not pictures:
+        pictures.append(_attendance(recorded[-_MAX_MEETINGS:], accent))
+    return pictures
 
 
 def by_quarter(report: YearReport) -> Picture:
@@ -56,19 +91,41 @@ def by_theme(counts: Sequence[tuple[str, int]], *, accent: str) -> Picture:
     Raises:
         NotInstalledError: Typst is not installed.
     """
-    themes = dict(counts[:_MAX_THEMES])
-    content = charts.bar_charts(
+    return _bars(
+        "themes.png",
         "Main themes of the practices",
         "Practices cleared for publication, each counted under all of its themes.",
-        names=list(themes),
-        panels=[_panel("", list(themes.values()), accent)],
+        counts[:_MAX_THEMES],
+        accent,
+    )
+
+
+def _survey(view: SurveyView, accent: str) -> Picture:
+    note = f"Number of clusters. The survey closed on {long_date(view.last_day)}."
+    counts = survey_files.choice_totals(view)
+    return _bars("survey.png", view.survey.text, note, counts, accent)
+
+
+def _attendance(meetings: Sequence[HeldMeeting], accent: str) -> Picture:
+    counts = [(long_date(meeting.day), meeting.clusters) for meeting in meetings]
+    return _bars("attendance.png", "Clusters present", "", counts, accent)
+
+
+def _bars(
+    name: str, title: str, note: str, counts: Sequence[tuple[str, int]], accent: str
+) -> Picture:
+    content = charts.bar_charts(
+        title,
+        note,
+        names=[label for label, _ in counts],
+        panels=[_panel("", [number for _, number in counts], accent)],
         columns=1,
         width=_WIDTH_INCHES,
         dpi=_DPI,
     )
-    figures = "; ".join(f"{name}: {number}" for name, number in themes.items())
-    alt = f"Bar chart of practices by theme. {figures}."
-    return Picture(name="themes.png", alt=alt, content=content)
+    figures = "; ".join(f"{label}: {number}" for label, number in counts)
+    alt = shorten(f"Bar chart, “{title}”. {figures}.", _MAX_ALT_TEXT)
+    return Picture(name=name, alt=alt, content=content)
 
 
 def activities(report: YearReport) -> dict[str, list[int]]:

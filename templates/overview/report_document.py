@@ -6,15 +6,17 @@ from pathlib import Path
 from typing import TypeVar
 
 from bot.domain.common.text import normalise_line, shorten
-from bot.domain.overview.report_contents import HeldMeeting, ReportContents
+from bot.domain.overview.report_contents import ReportContents
 from bot.domain.overview.reports import YearReport
 from bot.domain.practices.images import Picture
+from bot.domain.surveys import SurveyView
 from bot.domain.whitepaper import Stamp
 from bot.domain.whitepaper.editions import PublicationKind
 from bot.domain.whitepaper.highlights import ranked_results, top_results
 from bot.domain.whitepaper.titled_references import with_titles
 from templates.common.text import markdown_inline
-from templates.common.words import long_date
+from templates.common.words import sentence_case, spelled
+from templates.surveys.files import choice_totals
 from templates.whitepaper.documents import words
 from templates.whitepaper.documents.paper_markdown import environment, front_matter
 
@@ -23,6 +25,7 @@ _MAX_RESULTS = 3
 # Lists are cut to these numbers of lines, so that a busy year still fits on four pages.
 _RECOMMENDATION_LINES = 28
 _DECISION_LINES = 18
+_SURVEY_LINES = 10
 _LINE_LENGTH = 90
 _T = TypeVar("_T")
 
@@ -51,6 +54,9 @@ def markdown(
     decisions = _fitting(
         latest, lambda item: with_titles(item.text, paper), _DECISION_LINES
     )
+    surveys = _fitting(
+        contents.surveys, lambda view: view.survey.text + _replies(view), _SURVEY_LINES
+    )
     template = environment().from_string(_TEMPLATE.read_text(encoding="utf-8"))
     body = template.render(
         title=title,
@@ -62,9 +68,8 @@ def markdown(
         results=top_results(ranked, language=paper.language, limit=_MAX_RESULTS),
         recommendations=recommendations,
         decisions=decisions[::-1],
-        by_title=_by_title,
-        period=_period,
-        attendance=_attendance,
+        surveys=surveys[::-1],
+        replies=_replies,
         quote=_quote,
         shorten=shorten,
     )
@@ -78,7 +83,7 @@ def _key_numbers(report: YearReport) -> dict[str, int]:
         (report.held, "meeting", "held"),
         (report.total.accepted, "practice", "accepted"),
         (report.total.recommendations, "recommendation", "adopted"),
-        (len(report.editions), "edition", "published"),
+        (len(report.editions), "version", "published"),
     ):
         if number:
             ending = "" if number == 1 else "s"
@@ -86,27 +91,13 @@ def _key_numbers(report: YearReport) -> dict[str, int]:
     return numbers
 
 
-def _by_title(meetings: Iterable[HeldMeeting]) -> dict[str, list[HeldMeeting]]:
-    by_title: dict[str, list[HeldMeeting]] = {}
-    for meeting in meetings:
-        by_title.setdefault(meeting.title, []).append(meeting)
-    return by_title
-
-
-def _period(meetings: Sequence[HeldMeeting]) -> str:
-    first = meetings[0].day
-    last = meetings[-1].day
-    if first == last:
-        return long_date(first)
-    return f"{long_date(first).removesuffix(f' {last.year}')} to {long_date(last)}"
-
-
-def _attendance(meetings: Sequence[HeldMeeting]) -> str:
-    counts = [meeting.clusters for meeting in meetings if meeting.clusters]
-    if not counts:
-        return "not recorded"
-    text = " to ".join(map(str, sorted({min(counts), max(counts)})))
-    return text if len(counts) == len(meetings) else f"{text}, where recorded"
+def _replies(view: SurveyView) -> str:
+    """Count the replies. Free text was written for the group, so it isn't quoted."""
+    clusters = sentence_case(spelled(len(view.answers), "cluster"))
+    if not view.survey.choices:
+        return f"{clusters} replied."
+    totals = "; ".join(f"{text} ({number})" for text, number in choice_totals(view))
+    return f"{clusters} replied: {totals}."
 
 
 def _quote(text: str) -> str:

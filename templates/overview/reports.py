@@ -24,14 +24,13 @@ from templates.whitepaper.documents.export import pdf_and_word
 
 CAUTION = (
     "The report quotes recent decisions, except the chair's own and those that name a "
-    "member or an unpublished record. Please check it for names and confidential "
-    "matters before you pass it on."
+    "member or an unpublished record. It also gives the totals of surveys. Please "
+    "check it for names and confidential matters before you pass it on."
 )
 _OTHERS = "Others"
 _ALL = "All together"
 _TEXT = 4000
 _NAME = 150
-_MIN_THEMES_FOR_CHART = 3
 _COLUMNS = (
     "Year",
     "Cluster",
@@ -173,7 +172,7 @@ def files(report: YearReport) -> FileBatch:
     pictures = []
     warning = ""
     try:
-        pictures = _charts(report)
+        pictures = report_charts.select(report)
     except UnavailableError as error:
         warning = str(error)
     if pictures:
@@ -186,17 +185,6 @@ def files(report: YearReport) -> FileBatch:
     return FileBatch(
         files=(*documents.files, *figures), warning=documents.warning or warning
     )
-
-
-def _charts(report: YearReport) -> list[Picture]:
-    pictures = []
-    if report_charts.activities(report):
-        pictures.append(report_charts.by_quarter(report))
-    contents = report.contents
-    if contents and len(contents.themes) >= _MIN_THEMES_FOR_CHART:
-        accent = contents.paper.accent
-        pictures.append(report_charts.by_theme(contents.themes, accent=accent))
-    return pictures
 
 
 def _documents(

@@ -17,7 +17,7 @@ _ALT_TEXT_LIMIT = 1000
 _TITLE_LIMIT = 60
 
 
-def files(view: SurveyView) -> tuple[OutgoingFile, ...]:
+def files(view: SurveyView, *, colour: str = charts.BLUE) -> tuple[OutgoingFile, ...]:
     """Return the chart, if available, and the table; none for a survey of practices."""
     if view.survey.is_for_practices or not view.answers:
         return ()
@@ -32,7 +32,7 @@ def files(view: SurveyView) -> tuple[OutgoingFile, ...]:
     if not view.survey.choices:
         return (table_file,)
     try:
-        image = chart(view)
+        image = chart(view, colour=colour)
     except UnavailableError:  # no typesetter; the message has the same figures
         return (table_file,)
     chart_file = OutgoingFile(
@@ -57,14 +57,16 @@ def table(view: SurveyView) -> bytes:
     return to_csv(_COLUMNS, *rows)
 
 
-def chart(view: SurveyView) -> bytes:
+def chart(view: SurveyView, *, colour: str = charts.BLUE) -> bytes:
     """Return a PNG bar chart of how many clusters selected each choice.
 
     Raises:
         UnavailableError: The typesetter is not installed.
     """
-    counts = _counts(view)
-    series = ChartSeries(label="clusters", values=[number for _, number in counts])
+    counts = choice_totals(view)
+    series = ChartSeries(
+        label="clusters", values=[number for _, number in counts], colour=colour
+    )
     source = f"{view.group_name} survey, {long_date(view.last_day)}."
     return charts.bar_charts(
         view.survey.text,
@@ -77,11 +79,12 @@ def chart(view: SurveyView) -> bytes:
 
 def alt_text(view: SurveyView) -> str:
     """Return the chart's alt text, within Slack's limit of 1,000 characters."""
-    parts = [f"{name}: {number}" for name, number in _counts(view)]
+    parts = [f"{name}: {number}" for name, number in choice_totals(view)]
     return truncate(f"{response_count(view)} {'; '.join(parts)}.", _ALT_TEXT_LIMIT)
 
 
-def _counts(view: SurveyView) -> Sequence[tuple[str, int]]:
+def choice_totals(view: SurveyView) -> Sequence[tuple[str, int]]:
+    """Return each choice with the number of clusters that selected it."""
     return [
         (group.text or NO_ANSWER_LABEL, len(group.clusters))
         for group in view.choice_counts

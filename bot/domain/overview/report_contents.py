@@ -14,12 +14,15 @@ from bot.domain.common.person_names import NameForm
 from bot.domain.meetings import Decision
 from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.recommendations import Recommendation
+from bot.domain.surveys import SurveyView
 from bot.domain.whitepaper.document import CaseBox, Document
 from bot.domain.whitepaper.numbering import references_in
 from bot.domain.whitepaper.titled_references import with_titles
 
 # A record's number or a Slack mention, neither of which an outsider can look up.
 _INTERNAL = re.compile(r"(?<![\w/-])[PRMAD][-\u2010\u2011]\d+\b|<[@#!]")
+# A procedural entry in the log, which only its stored text identifies.
+_REOPENING = re.compile(r"R-\d+ is reopened: ")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -40,6 +43,7 @@ class ReportContents:
     practices: tuple[CaseBox, ...]
     recommendations: tuple[Recommendation, ...]
     decisions: tuple[Decision, ...]
+    surveys: tuple[SurveyView, ...]
 
     @property
     def themes(self) -> list[tuple[str, int]]:
@@ -54,6 +58,7 @@ def select_contents(
     meetings: Iterable[HeldMeeting],
     accepted: Collection[int | None],
     decided: Mapping[int, date],
+    surveys: Iterable[SurveyView],
     member_names: Iterable[str],
 ) -> ReportContents:
     """Select what to name, given the year's practices and decisions by number."""
@@ -77,9 +82,20 @@ def select_contents(
             for decision in in_force
             if decision.number in decided
             and decision.kind != DecisionKind.RULING
+            and not _REOPENING.match(decision.text)
             and not _is_internal(_as_printed(decision, paper), searches)
         ),
+        surveys=tuple(view for view in surveys if _is_reported(view, searches)),
     )
+
+
+def _is_reported(view: SurveyView, searches: Iterable[NameSearch]) -> bool:
+    """Whether a survey has final answers to a question that outsiders may read."""
+    survey = view.survey
+    if view.is_open or survey.is_withdrawn or survey.is_for_practices:
+        return False
+    text = "\n".join([survey.text, *(survey.choices or ())])
+    return bool(view.answers) and not _is_internal(text, searches)
 
 
 def _as_printed(decision: Decision, paper: Document) -> str:

@@ -21,6 +21,7 @@ from bot.domain.overview.report_contents import (
 )
 from bot.domain.practices import Attribution, Practice
 from bot.domain.recommendations import Recommendation, RecommendationStatus
+from bot.domain.surveys import SurveyView
 from bot.domain.whitepaper import Document
 from bot.domain.whitepaper.selection import attribution, is_accepted
 
@@ -164,6 +165,7 @@ class ReportData:
     decided_on: Mapping[int, date | None] = field(default_factory=dict)
     heirs: Mapping[int, Collection[int]]
     editions: tuple[PublishedEdition, ...] = ()
+    surveys: tuple[SurveyView, ...] = ()
     paper: Document | None = None
     member_names: Collection[str] = ()
 
@@ -276,6 +278,7 @@ def _contents(
             if _years(shared, zone)["accepted"] == year
         },
         decided={number: day for number, day in days.items() if day.year == year},
+        surveys=[view for view in records.surveys if view.last_day.year == year],
         member_names=records.member_names,
     )
 

@@ -11,12 +11,14 @@ from bot.domain.common.outbox import FILE, MessageKind, MessageState, OutboxMess
 from bot.domain.common.permissions import Role
 from bot.domain.group.keys import NotReachedKey
 from bot.domain.group.models import ChannelState, ChannelStatus, PersonState
+from bot.domain.whitepaper import colours
 from bot.services.group import setup
 from bot.services.group.unit_of_work import UnitOfWork, message_loader
 from storage.common import outbox
 from storage.common.database import Database
 from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
+from storage.whitepaper import papers as paper_rows
 
 _LEADERS = (Role.CHAIR, Role.SECRETARIAT)
 # A persistent failure is reported at most this often.
@@ -152,6 +154,13 @@ def load_not_reached(
         if person.state is not PersonState.ERASED:
             names.append(person.display_name or f"the {title or 'former member'}")
     return (key.kind, names) if names else None
+
+
+@message_loader
+def load_accent(work: UnitOfWork, _message: OutboxMessage) -> str:
+    """Return the group's colour, for a chart that follows a message."""
+    paper = paper_rows.paper(work.session, work.sig.id)
+    return colours.accent(paper.accent if paper else None)
 
 
 def thread_of(db: Database, message: OutboxMessage) -> tuple[str, str] | None:

@@ -11,6 +11,8 @@ from bot.domain.practices.images import LOGO
 from bot.domain.whitepaper import Document, assemble
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
+from bot.services.surveys import views_of
+from storage import surveys as survey_rows
 from storage.common.database import Database
 from storage.group import sigs as sig_rows
 from storage.overview import reports as report_rows
@@ -45,6 +47,7 @@ def _load_report(work: UnitOfWork, year: str, names: SlackNames) -> YearReport:
     records = replace(
         records,
         meetings=meetings,
+        surveys=views_of(work, survey_rows.list_surveys(work.session, work.sig.id)),
         paper=_load_paper(work),
         member_names={*names.values(), *_stored_names(work)},
     )

@@ -6,7 +6,7 @@ written by editors becomes public once an edition is published.
 
 import uuid
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache, partial
 from html import escape
@@ -18,12 +18,12 @@ from bot.domain.practices.models import PracticeLabel
 from bot.domain.whitepaper import Document, Edition, colours
 from bot.domain.whitepaper.document import CaseBox
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind, by_country
-from bot.domain.whitepaper.highlights import lead_sentence
+from bot.domain.whitepaper.highlights import lead_sentence, whole_result
 from bot.domain.whitepaper.titled_references import with_titles
 from templates.common import words as wording
 from templates.common.text import safe_url
 from templates.whitepaper.documents import europe_map, words
-from templates.whitepaper.documents.amounts import keep_amounts_together
+from templates.whitepaper.documents.amounts import keep_amounts_together, unbreakable
 from templates.whitepaper.documents.drafts import PaperDraft
 from templates.whitepaper.documents.export import file_name
 from templates.whitepaper.documents.pages import (
@@ -39,6 +39,8 @@ if TYPE_CHECKING:
 Published = tuple[Edition, Sequence[Picture]] | None
 _FOLDER = Path(__file__).parent
 _MAX_FEATURED = 6
+# A result is never cut, so one of more than about ten lines is left to its own page.
+_MAX_CARD_RESULT = 350
 
 
 def files(
@@ -75,7 +77,7 @@ def files(
         "tint": colours.tint,
         "safe_url": safe_url,
         "titled": titled,
-        "leads": {box.number: titled(lead_sentence(box)) for box in paper.register},
+        "cards": {box.number: _card(box, images) for box in paper.register},
         "kinds": PublicationKind,
         "papers": papers,
         "featured": _featured(paper),
@@ -119,6 +121,17 @@ def _environment() -> "Environment":
         trim_blocks=True,
         keep_trailing_newline=True,
     )
+
+
+def _card(box: CaseBox, images: Mapping[str, Picture]) -> dict[str, Any]:
+    result = whole_result(box)
+    if len(result) > _MAX_CARD_RESULT:
+        result = ""
+    return {
+        "lead": unbreakable(lead_sentence(box)),
+        "result": unbreakable(result),
+        "picture": images.get(image_name(box.number)),
+    }
 
 
 def _featured(paper: Document) -> list[CaseBox]:

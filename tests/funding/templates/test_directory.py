@@ -31,7 +31,8 @@ def test_open_calls_come_first_by_deadline():
         make_scheme("A", ends_on=TODAY - 9 * DAY),
         make_scheme("B", ends_on=TODAY - DAY),
         make_scheme("C", starts_on=TODAY + DAY),
-        make_scheme("D"),
+        make_scheme("D", starts_on=TODAY),
+        make_scheme("F"),
         make_scheme("E", starts_on=TODAY, ends_on=TODAY),
     )
 
@@ -42,6 +43,8 @@ def test_open_calls_come_first_by_deadline():
         "D",
         "Upcoming calls",
         "C",
+        "Schemes with no dates given",
+        "F",
         "Closed calls",
         "B",
         "A",

@@ -19,10 +19,12 @@ from bot.domain.overview.reports import (
 )
 from bot.domain.practices import Attribution, Visibility
 from bot.domain.practices.models import PracticeLabel
+from bot.domain.surveys import Survey, SurveyAnswer, SurveyView
 from bot.domain.whitepaper import assemble
-from templates.overview import report_document
+from templates.overview import report_charts, report_document
 from templates.overview import reports as report_views
 
+from support.factories import NOW
 from support.factories_paper import (
     corpus_snapshot,
     make_consent,
@@ -39,7 +41,7 @@ EDITION = PublishedEdition(version="1.0", published_on=DAY, title="Our paper")
 RESULT = "Admissions fell by 31% in six months."
 
 
-def report_of(snapshot, year=2021):
+def report_of(snapshot, year=2021, surveys=()):
     meetings = [replace(m, id=index) for index, m in enumerate(snapshot.meetings)]
     records = ReportData(
         group=snapshot.group_name,
@@ -52,6 +54,7 @@ def report_of(snapshot, year=2021):
         recommendations=snapshot.recommendations,
         decided_in={d.number: m.id for m in meetings for d in m.decisions},
         heirs={},
+        surveys=surveys,
         editions=(EDITION,),
         paper=assemble(snapshot, as_of=TODAY),
     )
@@ -72,7 +75,7 @@ def test_report_names_only_the_records_of_its_year():
 
     text = text_of(**records)
 
-    assert "**Our paper**, edition 1.0, published on 1 May 2021" in text
+    assert "**Our paper**, version 1.0, published on 1 May 2021" in text
     assert "**Recommendation 1.** They should." in text
     assert "| 12 January 2021 | Meeting 1 |\n" in text
     assert "| 12 January 2021 | Decision 1. |" in text
@@ -153,13 +156,13 @@ def test_texts_are_quoted_whole_or_not_at_all():
     assert "Endless" not in text
 
 
-def test_meetings_with_one_title_share_a_row():
+def test_meetings_with_one_title_have_a_row_each():
     calls = [make_meeting(month, title="Call") for month in (1, 3, 4)]
 
     text = text_of(meetings=(*calls, make_meeting(2)))
 
-    assert "| 12 January to 12 April 2021 | Call (three meetings) |\n" in text
-    assert text.count("Call") == 1
+    assert "| 12 April 2021 | Call |\n" in text
+    assert text.count("Call") == 3
     assert "| 12 February 2021 | Meeting 2 |" in text
 
 
@@ -238,6 +241,7 @@ def test_decision_on_a_printed_record_names_it_by_title():
         make_decision(1, text="We will film P-3."),
         make_decision(2, text="Hidden: adopt R-1."),
         make_decision(3, text="Hidden: film P-3 and P-9."),
+        make_decision(4, text="R-1 is reopened: Hidden"),
     )
 
     text = text_of(
@@ -248,3 +252,47 @@ def test_decision_on_a_printed_record_names_it_by_title():
 
     assert "We will film “Alder”." in text
     assert "Hidden" not in text
+
+
+def survey_of(text, *answers, **fields):
+    return SurveyView(
+        sig_id=1,
+        survey=Survey(nonce="n", text=text, opened_at=NOW, closes_at=NOW, **fields),
+        last_day=DAY,
+        is_open=False,
+        answers=tuple(
+            SurveyAnswer(cluster="Hidden", text=answer, said_at=NOW)
+            for answer in answers
+        ),
+    )
+
+
+def test_closed_surveys_are_reported_without_names_or_free_text():
+    surveys = (
+        survey_of("Allowed?", "Yes", "Yes", choices=("Yes", "No")),
+        survey_of("How many?", "Hidden"),
+        survey_of("Hidden, as nobody answered"),
+        survey_of("Hidden", "Yes", is_withdrawn=True),
+        survey_of("Hidden", "", is_for_practices=True),
+        survey_of("Hidden", "P-9", choices=("P-9", "None")),
+        replace(survey_of("Hidden", "Yes"), is_open=True),
+        replace(survey_of("Hidden", "Yes"), last_day=TODAY),
+    )
+    report = report_of(make_snapshot(), surveys=surveys)
+
+    text = report_document.markdown(report, report.contents, ())
+
+    assert "**Allowed?** Two clusters replied: Yes (2); No (0)." in text
+    assert "**How many?** One cluster replied." in text
+    assert "Hidden" not in text
+    assert [chart.name for chart in report_charts.select(report)] == ["survey.png"]
+
+
+def test_attendance_is_charted_if_nothing_else_is():
+    report = report_of(make_snapshot(meetings=(make_meeting(1), make_meeting(2))))
+    meetings = [replace(meeting, clusters=3) for meeting in report.contents.meetings]
+    report = replace(report, contents=replace(report.contents, meetings=meetings))
+
+    (chart,) = report_charts.select(report)
+
+    assert chart.alt.endswith("12 January 2021: 3; 12 February 2021: 3.")

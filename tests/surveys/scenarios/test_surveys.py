@@ -1,15 +1,21 @@
 """`/sig ask`: from the chair's question to the results and their chart."""
 
+from dataclasses import replace
+from io import BytesIO
+
 import pytest
+from PIL import Image
 
 from bot.domain.common.permissions import Role
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.models import Membership
 from storage.group import clusters, members, sigs
 from storage.tables import SigRow
+from storage.whitepaper import papers
 
 from support.clocks import Clock
 from support.factories import NOW
+from support.factories_paper import default_paper
 from support.forms import messages_with
 from support.groups import TEAM
 
@@ -31,6 +37,8 @@ def convenor(start):
         sig = sigs.by_channel(session, TEAM, CHANNEL)
         row = session.get(SigRow, sig.id)
         row.quiet_until = row.quiet_from
+        paper = replace(default_paper(sig.name, 2026), accent="006400")
+        papers.add_paper(session, sig.id, paper)
         for user, key in (("UMEMBER", "ee"), ("UOTHER", "pt"), (None, "fr")):
             cluster = Cluster(key=key, name=f"Cluster {key}", country=key.upper())
             added = clusters.add_cluster(session, sig.id, cluster)
@@ -120,6 +128,8 @@ def test_survey_runs_from_question_to_results(slack, convenor, clock, people):
     clock.advance(days=40)
     convenor.tick()
     slack.wait_until(lambda: files_of(member))
+    chart = Image.open(BytesIO(files_of(member)[0].data)).convert("RGB")
+    assert bytes.fromhex("006400") * 20 in chart.tobytes()
     (result,) = channel_posts(member, "Survey results")
     blocks = str(result.blocks)
     assert "*Money for pilots:* 2 clusters (100 %)" in blocks

@@ -6,8 +6,10 @@ from dataclasses import replace
 import pytest
 
 from bot.domain.group.clusters import Cluster
+from bot.domain.practices.images import Picture, image_name
 from bot.domain.practices.models import PracticeLabel
 from bot.domain.whitepaper import PUBLISHED
+from templates.practices.image_files import shrink_image
 from templates.whitepaper.documents.drafts import build_draft
 from templates.whitepaper.site import builder, published
 
@@ -17,6 +19,7 @@ from support.factories_paper import (
     make_recommendation,
     make_snapshot,
 )
+from support.printed_paper import photo
 
 ADVICE = make_recommendation(
     7, title="Pay for outcomes", statement="First.\n\nSecond.", dissent="Too early."
@@ -145,3 +148,21 @@ def test_card_skips_the_headings_before_a_description(description, lead):
     practice = make_practice(summary="", description=description)
 
     assert f"<p>{lead}</p>" in front_page(draft(practices=(practice,)))
+
+
+def test_card_has_the_picture_and_the_whole_result_or_none():
+    practices = (
+        make_practice(1, evidence="Visits fell. Costs rose."),
+        make_practice(2, evidence="Endless. " * 60),
+    )
+    picture = Picture(
+        name=image_name(1), alt="Ward", content=shrink_image(photo((40, 40)))
+    )
+
+    page = builder.files(draft(practices=practices), [picture], None)[
+        "index.html"
+    ].decode()
+
+    assert f'<img src="{picture.name}" alt="Ward"' in page
+    assert "Visits fell. Costs rose." in page
+    assert "Endless" not in page

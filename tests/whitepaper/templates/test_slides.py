@@ -7,7 +7,9 @@ from io import BytesIO
 import pptx
 import pytest
 
+from bot.domain.group.clusters import Cluster
 from bot.domain.practices.images import LOGO, Picture
+from bot.domain.practices.models import PracticeLabel
 from bot.domain.whitepaper.editions import PublicationKind
 from templates.practices.image_files import shrink_image
 from templates.whitepaper.documents import publications
@@ -65,14 +67,15 @@ def test_deck_runs_from_the_group_to_its_contact(sample):
     assert names == [
         "Title",
         "Group",
+        "Opening",
         "Messages",
         "Columns",
         *["Recommendation"] * 10,
         *["Practice"] * 6,
         "Contact",
     ]
-    assert texts(sample.slides[2])["Text 1"] == "Talk before you tender."
-    assert texts(sample.slides[4])["Topic"].startswith("Recommendation 1 · For Europe")
+    assert texts(sample.slides[3])["Text 1"] == "Talk before you tender."
+    assert texts(sample.slides[5])["Topic"].startswith("Recommendation 1 · For Europe")
     assert "Estonia" in sample.slides[1].element.xpath("string(.//@descr)")
 
 
@@ -198,7 +201,7 @@ def test_overlong_name_is_cut_and_escaped():
         ("- **Pay** only after a trial.", ["Pay only after a trial."]),
         ("- Fund ~~all~~ 3[^1]\n\n[^1]: A source.", ["Fund 3"]),
         ("- Other\n\n### Key messages\n\n- Talk.", ["Talk."]),
-        ("Intro.\n\n### Reported results\n\n- Ten.", ["Intro."]),
+        ("Intro.\n\n### Reported results\n\n- Ten.", []),
         ("**What is new since version 1.0.** More.", []),
         (f"{LONG}\n\nThat is wrong.", []),
     ],
@@ -225,3 +228,68 @@ def test_shorter_text_is_preferred_to_small_type():
     assert (
         fitting.best_scale(frame, fitting.first_in_large_type(frame, *choices)) == 0.9
     )
+
+
+def type_size(slide, name):
+    (shape,) = (shape for shape in slide.shapes if shape.name == name)
+    return shape.text_frame.paragraphs[-1].runs[0].font.size.pt
+
+
+def test_short_text_grows_and_long_result_displaces_the_map():
+    practice = make_practice(title="Ward", evidence=LONG[-243:])
+
+    slide = slide_titled("Ward", practices=(practice,))
+
+    assert type_size(slide, "Result") > 18
+    assert type_size(slide, "Text") > 18
+
+
+@pytest.mark.parametrize(
+    "rest",
+    [
+        "### Key messages\n\n- Talk.",
+        "Two myths.\n\n- Talk.",
+        "Myths:\n\n**Talk.**",
+        LONG,
+    ],
+    ids=["heading", "list", "colon", "long"],
+)
+def test_editors_opening_has_a_slide(rest):
+    slide = slide_titled("In brief", paper=paper_with(f"Now is the time.\n\n{rest}"))
+
+    assert texts(slide)["Statement"] == "Now is the time."
+
+
+def test_few_recommendations_are_grouped_and_listed_once():
+    advice = tuple(
+        make_recommendation(number, title=text, statement=text, addressees=(to,))
+        for number, text, to in [
+            (1, "Pay", "eu"),
+            (2, "buy", "regional"),
+            (3, "Ask", "eu"),
+        ]
+    )
+
+    _, overview, *slides, _ = deck_of(make_snapshot(recommendations=advice)).slides
+
+    assert texts(overview)["Text 1"] == "Pay\nAsk"
+    assert [texts(slide)["Statement"] for slide in slides] == ["Pay.", "Ask.", "Buy."]
+
+
+def test_practice_credits_its_lead_and_its_cluster():
+    cluster = Cluster(key="a", name="Alder", country="EE")
+    practice = make_practice(title="Ward", organisation="Clinic", cluster_key="a")
+
+    slide = slide_titled("Ward", clusters=(cluster,), practices=(practice,))
+
+    assert re.search("Clinic.*Contributed by .*Alder", texts(slide)["Topic"])
+
+
+@pytest.mark.parametrize(
+    ("label", "topic"),
+    [(None, "In practice"), (PracticeLabel.PROMISING, "Promising practice")],
+)
+def test_category_comes_from_the_record(label, topic):
+    slide = slide_titled("Ward", practices=(make_practice(title="Ward", label=label),))
+
+    assert texts(slide)["Topic"].startswith(topic)

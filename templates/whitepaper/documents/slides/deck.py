@@ -9,8 +9,9 @@ from importlib.util import find_spec
 from itertools import groupby
 
 from bot.domain.common.errors import NotFoundError, NotInstalledError
+from bot.domain.common.html_tree import HtmlElement
 from bot.domain.practices.images import LOGO, Picture
-from bot.domain.whitepaper import Document, colours, prose
+from bot.domain.whitepaper import Document, Section, colours, prose
 from bot.domain.whitepaper.document import CaseBox
 from bot.domain.whitepaper.editions import key_message_sections
 from templates.common import words as wording
@@ -72,13 +73,13 @@ def _whole_paper(paper: Document, pictures: Mapping[str, Picture]) -> Iterator[S
     yield _cover(paper, pictures.get(LOGO))._replace(notes=notes)
     if paper.clusters or paper.objectives:
         yield _group(paper)
-    for blocks in sections:
-        for slide in _messages(paper, key_messages.find(blocks)):
-            yield slide._replace(notes=notes)
-    if paper.groups_recommendations:
+    for slide in _summary(paper, sections):
+        yield slide._replace(notes=notes)
+    if _has_overview(paper):
         yield from recommendations.overview(paper)
-    for item in paper.recommendations:
-        yield recommendations.slide(paper, item)
+    for group in paper.addressees:
+        for item in group.advice:
+            yield recommendations.slide(paper, item)
     for box in practices.selected(paper, pictures):
         yield practices.slide(paper, box, pictures)
     yield _contact(paper, pictures.get(LOGO))
@@ -128,6 +129,49 @@ def _group(paper: Document) -> Slide:
     return Slide(
         layout, texts, speaker_notes(paper, paper.objectives, "\n".join(names)), picture
     )
+
+
+def _summary(paper: Document, sections: Sequence[list[HtmlElement]]) -> Iterator[Slide]:
+    for section in key_message_sections(paper):
+        if opening := _opening(paper, section):
+            yield opening
+    for messages in map(key_messages.find, sections):
+        if not _only_repeat_overview(paper, messages):
+            yield from _messages(paper, messages)
+
+
+def _opening(paper: Document, section: Section) -> Slide | None:
+    """Return a slide with as many of a section's opening paragraphs as fit."""
+    shown: list[Paragraph] = []
+    printed = summaries.printed_text(paper, section)
+    for text in key_messages.opening(printed, paper.written_text(section)):
+        longer = shown + paragraphs(paper, text)
+        if not fits(layouts.OPENING.frames["Statement"], longer):
+            break
+        shown = longer
+    texts = {"Title": [Paragraph("In brief")], "Statement": shown}
+    return Slide(layouts.OPENING, texts) if shown else None
+
+
+def _has_overview(paper: Document) -> bool:
+    addressees = [group for group in paper.addressees if group.advice]
+    return paper.groups_recommendations or len(addressees) > 1
+
+
+def _only_repeat_overview(
+    paper: Document, messages: Sequence[key_messages.Message]
+) -> bool:
+    """Whether the messages are just the recommendations, which appear twice anyway."""
+
+    def comparable(text: str) -> str:
+        lines = [line.text for line in paragraphs(paper, text)]
+        return " ".join(lines).casefold().rstrip(".")
+
+    advice = {
+        comparable(item.recommendation.statement) for item in paper.recommendations
+    }
+    shown = {comparable(f"{item.statement} {item.explanation}") for item in messages}
+    return _has_overview(paper) and shown == advice
 
 
 def _messages(

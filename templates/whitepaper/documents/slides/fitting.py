@@ -31,6 +31,8 @@ _WIDE = 1.3
 def font_size(frame: Frame, style: Style, scale: float = 1) -> int:
     """Return the size of text in a placeholder; scaling never makes it unreadable."""
     size = frame.resolve(style).size * frame.zoom
+    if scale > 1 and size != Style.TEXT.size:  # only body text is enlarged
+        return round(size)
     return round(max(size * scale, min(size, _MIN_SIZE)))
 
 
@@ -42,7 +44,12 @@ def best_scale(frame: Frame, paragraphs: Sequence[Paragraph]) -> float | None:
     # Large type can shrink further than body text.
     smallest = 80 if has_body_text else 60
     height = frame.height - 2 * frame.padding[1]
-    for percent in range(100, smallest - 1, -10):
+    percentages = [*range(100, smallest - 1, -10)]
+    # Text that leaves a third of its box empty would look lost at the usual size.
+    is_short = sum(_height(frame, item, 1) for item in paragraphs) <= height * 2 / 3
+    if frame.is_plain and has_body_text and is_short:
+        percentages.insert(0, 130)
+    for percent in percentages:
         scale = percent / 100
         if sum(_height(frame, item, scale) for item in paragraphs) <= height:
             return scale

@@ -2,7 +2,6 @@
 
 import re
 from collections.abc import Iterator, Sequence
-from itertools import takewhile
 from typing import NamedTuple
 
 from bot.domain.common.html_tree import HtmlElement
@@ -21,8 +20,6 @@ _NEWS = "What is new since version "
 _RESULTS = "Reported results"
 _HEADINGS = {"h1", "h2", "h3", "h4", "h5", "h6"}
 _MAX_TITLE = 150
-_MAX_PARAGRAPH = 400
-_MAX_PARAGRAPHS = 3
 
 
 class Message(NamedTuple):
@@ -55,7 +52,7 @@ def plain(node: HtmlElement | str) -> str:
 
 
 def find(blocks: Sequence[HtmlElement]) -> list[Message]:
-    """Return the list items and paragraphs that stand out, or else a short opening."""
+    """Return the list items and paragraphs that stand out."""
     blocks = [block for block in blocks if not plain(block).startswith(_NEWS)]
     marked = [item for item in _marked(blocks) if item.statement]
     declared = [item for item in marked if _KEY_HEADING.fullmatch(item.heading)]
@@ -64,12 +61,23 @@ def find(blocks: Sequence[HtmlElement]) -> list[Message]:
         for item in marked
         if item.heading != _RESULTS
     ]
-    opening = takewhile(_is_short_paragraph, blocks[:_MAX_PARAGRAPHS])
-    return (
-        declared
-        or others
-        or [Message("Summary", "", _line(block)) for block in opening]
-    )
+    return declared or others
+
+
+def opening(printed: str, written: str) -> list[str]:
+    """Return the editors' own paragraphs before the first heading or message."""
+    own = {*map(_line, blocks_of(written))}
+    texts: list[str] = []
+    for block in blocks_of(printed):
+        text = _line(block)
+        if text.startswith(_NEWS):
+            continue
+        if block.tag in {"ul", "ol"}:
+            del texts[-1:]  # a lead-in is shown with its list
+        if block.tag != "p" or _bold_opening(block) or text.endswith(":"):
+            break
+        texts.append(text)
+    return [text for text in texts if text in own]
 
 
 def _marked(blocks: Sequence[HtmlElement]) -> Iterator[Message]:
@@ -114,10 +122,6 @@ def _bold_opening(block: HtmlElement) -> str:
     bold = next(map(_line, block.find("strong")), "")
     is_whole = bold.endswith((".", "!", "?", ":"))
     return bold if is_whole and _line(block).startswith(bold) else ""
-
-
-def _is_short_paragraph(block: HtmlElement) -> bool:
-    return block.tag == "p" and 0 < len(_line(block)) <= _MAX_PARAGRAPH
 
 
 def _line(block: HtmlElement) -> str:

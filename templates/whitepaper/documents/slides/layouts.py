@@ -60,6 +60,11 @@ class Frame(NamedTuple):
         """The horizontal and vertical distance between the edge and the text."""
         return (20, 10) if self.fill else (0, 0)
 
+    @property
+    def is_plain(self) -> bool:
+        """Whether it holds ordinary text in the master's sizes."""
+        return self.style is Style.TEXT and self.zoom == 1
+
     def resolve(self, style: Style) -> Style:
         """Return how a level looks in this placeholder."""
         return self.style if style is Style.TEXT else style
@@ -113,7 +118,7 @@ def _cover(name: str, foot: Mapping[str, Frame]) -> Layout:
         "Subtitle": Frame(
             _LEFT, 280, _BODY_WIDTH, 84, "subTitle", zoom=1.35, is_white=True
         ),
-        "Text": Frame(_LEFT, 396, 660, 102, anchor="ctr"),
+        "Text": Frame(_LEFT, 396, 660, 102, zoom=1.1, anchor="ctr"),
         "Picture": Frame(732, 404, 180, 86, "pic"),
     }
     return Layout(name, {**frames, **foot}, is_cover=True)
@@ -149,7 +154,7 @@ def _columns(count: int) -> Layout:
             top=_TOP,
             height=64,
             style=Style.LABEL,
-            zoom=1.1,
+            zoom=1.3,
             anchor="ctr",
             fill="accent1",
             is_white=True,
@@ -189,6 +194,9 @@ GROUP = _group("Group", _BODY_WIDTH, {})
 GROUP_WITH_MAP = _group(
     "Group with map", 504, {"Picture": _PICTURE, "Caption": _CAPTION}
 )
+OPENING = _layout(
+    "Opening", {"Statement": _BODY._replace(zoom=1.7, anchor="ctr", fill="bg2")}
+)
 ROWS = tuple(map(_rows, (1, 2, 3, 4)))
 COLUMNS = tuple(map(_columns, (1, 2, 3)))
 # A slide has no empty boxes, so there is a layout with and without each optional part.
@@ -201,6 +209,6 @@ PRACTICES = {
     for picture, result in product((True, False), repeat=2)
 }
 ALL = (
-    *(COVER, MASTER, GROUP, GROUP_WITH_MAP, *ROWS, *COLUMNS),
+    *(COVER, MASTER, GROUP, GROUP_WITH_MAP, OPENING, *ROWS, *COLUMNS),
     *(*RECOMMENDATIONS.values(), *PRACTICES.values(), CONTACT),
 )

@@ -71,8 +71,7 @@
     <p:txBody>
       <a:bodyPr wrap="square" lIns="{{ emu(x) }}" rIns="{{ emu(x) }}" tIns="{{ emu(y) }}" bIns="{{ emu(y) }}" anchor="{{ frame.anchor }}"><a:noAutofit/></a:bodyPr>
       {# Ordinary titles and text follow the master, so they can be restyled there. #}
-      {% set is_plain = frame.style.name == "TEXT" and frame.zoom == 1 %}
-      <a:lstStyle>{% if frame.kind != "title" and not is_plain %}{{ levels(frame) }}{% endif %}</a:lstStyle>
+      <a:lstStyle>{% if frame.kind != "title" and not frame.is_plain %}{{ levels(frame) }}{% endif %}</a:lstStyle>
       {% if frame.kind == "sldNum" %}
       <a:p><a:fld id="{C1FF6DA9-008F-8B48-92A6-B652298478BF}" type="slidenum"><a:t>#</a:t></a:fld></a:p>
       {% else %}

@@ -86,7 +86,7 @@ def _set_text(
     shape.text = "\n".join(item.text for item in paragraphs)
     for written, item in zip(shape.text_frame.paragraphs, paragraphs, strict=True):
         written.level = item.style.level
-        if scale < 1:
+        if scale != 1:
             written.runs[0].font.size = Pt(fitting.font_size(frame, item.style, scale))
     for run in shape.element.xpath(".//a:r"):
         run.get_or_add_rPr().set("lang", language)

@@ -8,10 +8,14 @@ from bot.domain.practices.images import Picture, image_name
 from bot.domain.practices.texts import readable_text
 from bot.domain.whitepaper import Document, colours, highlights, prose
 from bot.domain.whitepaper.document import CaseBox
-from templates.whitepaper.documents import words
+from templates.whitepaper.documents import fact_sheets, words
 from templates.whitepaper.documents.locator_map import locator
 from templates.whitepaper.documents.slides import layouts
-from templates.whitepaper.documents.slides.fitting import first_in_large_type, fits
+from templates.whitepaper.documents.slides.fitting import (
+    best_scale,
+    first_in_large_type,
+    fits,
+)
 from templates.whitepaper.documents.slides.layouts import Paragraph, Slide, Style
 from templates.whitepaper.documents.slides.texts import (
     SEE_PAPER,
@@ -19,6 +23,7 @@ from templates.whitepaper.documents.slides.texts import (
     labelled,
     note,
     paragraphs,
+    reservation,
     speaker_notes,
 )
 
@@ -26,6 +31,9 @@ _MAX_PRACTICES = 6
 _MAX_PARTS = 12
 # A longer text needs the room more than the map does.
 _MAX_BESIDE_MAP = 500
+# Any smaller, a result would stand out less than the text above it.
+_MIN_RESULT_SCALE = 0.8
+_RESULTS = "Reported results"
 
 
 def selected(paper: Document, pictures: Collection[str]) -> list[CaseBox]:
@@ -50,15 +58,11 @@ def slide(paper: Document, box: CaseBox, pictures: Mapping[str, Picture]) -> Sli
     parts = {name: readable_text(content, name) for name in FORMATTABLE}
     parts["evidence"] = highlights.whole_result(box)
     picture = pictures.get(image_name(box.number))
-    if not picture and len(content.summary or parts["description"]) <= _MAX_BESIDE_MAP:
+    is_short = len(content.summary or parts["description"]) <= _MAX_BESIDE_MAP
+    if not picture and is_short and _large_result(paper, box, has_picture=True):
         picture = locator([content.country or ""], colours.accent(paper.accent))
     layout, texts = _body(paper, box, has_picture=bool(picture))
-    byline = words.byline(content, has_lead=box.has_lead)
-    place = words.place(content)
-    if words.ends_with_place(byline, place):
-        place = ""
-    topic = joined(words.caution(box.label) or "In practice", byline, place)
-    texts["Topic"] = paragraphs(paper, topic)
+    texts["Topic"] = paragraphs(paper, _topic(box))
     texts["Title"] = paragraphs(paper, content.title)
     if content.evidence_level:
         parts["evidence_level"] = content.evidence_level.word
@@ -67,24 +71,47 @@ def slide(paper: Document, box: CaseBox, pictures: Mapping[str, Picture]) -> Sli
     return Slide(layout, texts, speaker_notes(paper, content.summary, *notes), picture)
 
 
+def _topic(box: CaseBox) -> str:
+    facts = fact_sheets.key_facts(box)
+    lead = facts.get("Led by", "")
+    place = words.place(box.content)
+    if words.ends_with_place(lead, place):
+        place = ""
+    contributor = facts.get("Contributed by") if box.submitted_by else ""
+    credit = f"Contributed by {contributor}" if contributor else ""
+    return joined(reservation(box.label) or "In practice", lead, place, credit)
+
+
+def _large_result(
+    paper: Document, box: CaseBox, *, has_picture: bool
+) -> list[Paragraph]:
+    """Return the text of the result's box, or nothing if it would need small type."""
+    result = paragraphs(paper, highlights.whole_result(box), Style.LEAD)
+    text = [Paragraph(_RESULTS, Style.DETAIL), *result]
+    scale = best_scale(layouts.PRACTICES[has_picture, True].frames["Result"], text)
+    return text if scale and scale >= _MIN_RESULT_SCALE else []
+
+
 def _body(
     paper: Document, box: CaseBox, *, has_picture: bool
 ) -> tuple[layouts.Layout, dict[str, list[Paragraph]]]:
     """Choose a layout: a short result is set large, and a long one follows the text."""
-    label = "Reported results"
     result = highlights.whole_result(box)
-    large = [Paragraph(label, Style.DETAIL), *paragraphs(paper, result, Style.LEAD)]
+    large = _large_result(paper, box, has_picture=has_picture)
     choices = [*_descriptions(paper, box)]
     layout = layouts.PRACTICES[has_picture, True]
-    if result and fits(layout.frames["Result"], large):
+    if result and large:
         text = first_in_large_type(layout.frames["Text"], *choices)
         return layout, {"Text": text, "Result": large}
     layout = layouts.PRACTICES[has_picture, False]
     frame = layout.frames["Text"]
-    ending = labelled(paper, label, result)
+    ending = labelled(paper, _RESULTS, result)
     if not fits(frame, choices[-1] + ending):
-        ending = labelled(paper, label, SEE_PAPER)
-    text = first_in_large_type(frame, *(choice + ending for choice in choices))
+        ending = labelled(paper, _RESULTS, SEE_PAPER)
+    texts = [choice + ending for choice in choices]
+    # Shorten the description before shrinking the result.
+    full_size = [text for text in texts[:-1] if (best_scale(frame, text) or 0) >= 1]
+    text = first_in_large_type(frame, *full_size, *texts)
     return layout, {"Text": text}
 
 
@@ -98,6 +125,8 @@ def _descriptions(paper: Document, box: CaseBox) -> Iterator[list[Paragraph]]:
     if summary := paragraphs(paper, content.summary):
         yield summary + problem
         yield summary
+    if description and "\n" not in description:
+        yield labelled(paper, LABELS["description"], description)
     yield _with_subheadings(paper, description)
     for excerpt in reversed([*islice(_openings(description), _MAX_PARTS)]):
         yield _with_subheadings(paper, f"{excerpt} {highlights.OMISSION}")

@@ -21,6 +21,7 @@ from templates.whitepaper.documents.slides.texts import (
     labelled,
     note,
     paragraphs,
+    reservation,
     speaker_notes,
 )
 
@@ -57,7 +58,11 @@ def _overview_columns(paper: Document) -> Iterator[tuple[str, list[Paragraph]]]:
         heading = _addressed((group.addressee,)) or "Further recommendations"
         column: list[Paragraph] = []
         for item in (*group.advice, *group.elsewhere):
-            names = (_whole_title(item), paper.numbering.apply(item.ref))
+            names = (
+                _whole_title(item),
+                _capitalised(item.recommendation.statement),
+                paper.numbering.apply(item.ref),
+            )
             title = first_that_fits(
                 frame, *(paragraphs(paper, name, Style.BULLET) for name in names)
             )
@@ -78,7 +83,10 @@ def slide(paper: Document, item: PrintedRecommendation) -> Slide:
     title = first_that_fits(
         layout.frames["Title"], paragraphs(paper, _whole_title(item))
     )
-    number = paper.numbering.apply(item.ref)
+    # A short paper doesn't number by addressee, so its numbers could run 1, 3, 2 here.
+    number = "Recommendation"
+    if paper.groups_recommendations:
+        number = paper.numbering.apply(item.ref)
     topic = joined(number, addressed, horizon)
     if not title or any(
         prose.repeats(title[0].text, line.text) for line in texts["Statement"]
@@ -95,7 +103,7 @@ def slide(paper: Document, item: PrintedRecommendation) -> Slide:
         note("Dissenting opinion", advice.dissent),
         note("Endorsed by", "; ".join(item.endorsed_by)),
         *(
-            joined(box.content.title, words.caution(box.label), whole_result(box))
+            joined(box.content.title, reservation(box.label), whole_result(box))
             for box in boxes
         ),
     )
@@ -137,7 +145,7 @@ def _evidence(
     for count, box in enumerate(boxes[:_MAX_EVIDENCE], start=1):
         content = box.content
         name = paragraphs(paper, content.title, Style.LABEL)
-        facts = joined(words.caution(box.label), words.place(content))
+        facts = joined(reservation(box.label), words.place(content))
         name += paragraphs(paper, facts, Style.DETAIL)
         brief += name
         full += name + paragraphs(paper, whole_result(box) or content.summary)
