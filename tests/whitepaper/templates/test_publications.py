@@ -78,7 +78,12 @@ def test_slides_show_key_messages_or_selected_practice(sample):
     ).slides
 
     titles = [slide.shapes.title.text for slide in deck.slides]
-    assert titles[1:4] == ["Who we are", "Key messages", "What we recommend"]
+    assert titles[1:5] == [
+        "Who we are",
+        "In brief",
+        "Key messages",
+        "What we recommend",
+    ]
     assert slide.element.xpath(".//p:pic//@descr") == [WARD.alt]
     with pytest.raises(NotFoundError, match="P-22 isn't in the paper"):
         render(sample, PublicationKind.SLIDES, numbers=[22])

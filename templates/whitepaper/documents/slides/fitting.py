@@ -44,7 +44,7 @@ def best_scale(frame: Frame, paragraphs: Sequence[Paragraph]) -> float | None:
     # Large type can shrink further than body text.
     smallest = 80 if has_body_text else 60
     height = frame.height - 2 * frame.padding[1]
-    percentages = [*range(100, smallest - 1, -10)]
+    percentages = list(range(100, smallest - 1, -10))
     # Text that leaves a third of its box empty would look lost at the usual size.
     is_short = sum(_height(frame, item, 1) for item in paragraphs) <= height * 2 / 3
     if frame.is_plain and has_body_text and is_short:

@@ -83,10 +83,10 @@ def slide(paper: Document, item: PrintedRecommendation) -> Slide:
     title = first_that_fits(
         layout.frames["Title"], paragraphs(paper, _whole_title(item))
     )
-    # A short paper doesn't number by addressee, so its numbers could run 1, 3, 2 here.
-    number = "Recommendation"
-    if paper.groups_recommendations:
-        number = paper.numbering.apply(item.ref)
+    number = paper.numbering.apply(item.ref)
+    # A short paper doesn't number by addressee, so its numbers may run 1, 3, 2 here.
+    if not paper.groups_recommendations:
+        number += " in the paper"
     topic = joined(number, addressed, horizon)
     if not title or any(
         prose.repeats(title[0].text, line.text) for line in texts["Statement"]
