@@ -22,6 +22,7 @@ from slack_sdk.errors import SlackApiError
 from bot import settings as bot_settings
 from bot.cli import extras
 from bot.cli.checks import CheckResult, running_bot_problems
+from bot.cli.live import command as live_command
 from bot.cli.mail_checks import check_mail
 from bot.cli.search_checks import check_search_model
 from bot.cli.socket_checks import check_socket
@@ -64,11 +65,34 @@ def doctor(
             help="Ask the mail server whether it accepts this address; send nothing.",
         ),
     ] = None,
+    live: Annotated[
+        bool,
+        typer.Option("--live", help="Then try messages, files and forms in Slack."),
+    ] = False,
+    user: Annotated[
+        str, typer.Option(metavar="ID", help="For --live: your own member ID.")
+    ] = "",
+    workspace: Annotated[
+        str, typer.Option(metavar="ID", help="For --live, with several workspaces.")
+    ] = "",
+    yes: Annotated[
+        bool, typer.Option("--yes", help="For --live: agree without being asked.")
+    ] = False,
 ) -> None:
     """Check tokens, permissions, channel, database, backups, mail, port and clock."""
     recipient = parse_email_address(mail_to) if mail_to else None
-    if failed := report(run_checks(mail_to=recipient)):
-        typer.echo(f"\n{failed} to fix. Run convenor doctor again afterwards.")
+    if (user or workspace or yes) and not live:
+        raise SettingsError("--user, --workspace and --yes need --live.")
+    failed = report(run_checks(mail_to=recipient))
+    if live and failed:
+        typer.echo("\nThe live check will start once these checks pass.")
+    elif live:
+        failed = live_command.run(
+            bot_settings.load(), report, user=user, workspace=workspace, has_consent=yes
+        )
+    if failed:
+        command = "doctor --live" if live else "doctor"
+        typer.echo(f"\n{failed} to fix. Run convenor {command} again afterwards.")
         raise typer.Exit(1)
     # If the virtual environment is not activated, the bare name is not on the PATH.
     program = sys.argv[0] if sys.argv[0].endswith("/convenor") else "convenor"

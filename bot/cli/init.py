@@ -38,7 +38,8 @@ _APP_STEP = """
    name, add the scope connections:write, and copy the token.
 """
 _NEXT = """\
-Then, in the group's Slack channel, type /invite @Convenor and /sig setup."""
+Then, in the group's Slack channel, type /invite @Convenor and /sig setup.
+Finally, test messages, files and forms in your Slack with: convenor doctor --live"""
 
 
 def init(

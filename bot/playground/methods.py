@@ -18,6 +18,8 @@ apps.connections.open
     forbidden_team insecure_request internal_error invalid_auth missing_args
 auth.test
     internal_error invalid_auth
+blocks.validate
+    invalid_blocks invalid_message invalid_view
 canvases.access.set (canvases:write): canvas_id access_level
     canvas_disabled_user_team canvas_not_found channel_not_found
     failed_to_update_user_ids invalid_parameters restricted_action user_not_found
@@ -92,6 +94,9 @@ files.completeUploadExternal (files:write): files
     access_denied channel_not_found channels_limit_exceeded file_not_found
     file_type_not_allowed file_update_failed file_uploads_except_images_disabled
     invalid_blocks invalid_channel not_in_channel posting_to_channel_denied
+files.delete (files:write): file
+    cant_delete_file delete_not_allowed file_deleted file_deleting_disabled
+    file_not_found
 files.getUploadURLExternal (files:write): filename
     alt_txt_too_large file_type_not_allowed file_upload_size_restricted
     file_uploads_disabled file_uploads_except_images_disabled missing_argument

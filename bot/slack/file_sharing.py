@@ -27,8 +27,10 @@ _MAX_WAIT_SECONDS = 30
 _SEND_SECONDS = 300
 
 
-def share(client: WebClient, files: Sequence[OutgoingFile], **message: Any) -> None:
-    """Post the files as one message, or raise one of ``errors.CALL_ERRORS``."""
+def share(
+    client: WebClient, files: Sequence[OutgoingFile], **message: Any
+) -> list[str]:
+    """Post the files as one message; return their ids or raise ``CALL_ERRORS``."""
     sent = [_with_retries(partial(_send, client, file)) for file in files]
     is_uncertain = False
 
@@ -45,6 +47,7 @@ def share(client: WebClient, files: Sequence[OutgoingFile], **message: Any) -> N
                 raise SlackRequestError("The upload is unconfirmed.") from None
 
     _with_retries(complete)
+    return [file["id"] for file in sent]
 
 
 def _send(client: WebClient, file: OutgoingFile) -> dict[str, Any]:

@@ -121,9 +121,9 @@ class FileUpload:
             return
         channel, old = self.location
         try:
-            if upload_ts := self._message_with(file_name, self.location):
+            if message := find_upload(self.client, file_name, after=self.location):
                 self._delete(channel, old)
-                self.location = MessageLocation(channel, upload_ts)
+                self.location = MessageLocation(channel, str(message["ts"]))
         except (SlackClientError, OSError) as error:
             logger.info("The progress message stays: %s", type(error).__name__)
 
@@ -133,18 +133,6 @@ class FileUpload:
         except SlackApiError as error:
             if errors.error_code(error) != "message_not_found":
                 raise
-
-    def _message_with(self, file_name: str, after: MessageLocation) -> str | None:
-        for pause in _SHARING_PAUSES:  # Slack posts an upload a moment after answering
-            time.sleep(pause)
-            history = self.client.conversations_history(
-                channel=after.channel, oldest=after.ts, limit=20
-            )
-            for message in history["messages"]:
-                names = {file.get("name") for file in message.get("files") or ()}
-                if file_name in names:
-                    return str(message["ts"])
-        return None
 
     def upload(
         self,
@@ -171,6 +159,22 @@ class FileUpload:
             logger.warning("The upload is uncertain: %s", type(error).__name__)
             return UploadOutcome.UNCERTAIN
         return UploadOutcome.DONE
+
+
+def find_upload(
+    client: WebClient, file_name: str, *, after: MessageLocation
+) -> Mapping[str, Any] | None:
+    """Return the message that carries a file that has just been uploaded."""
+    for pause in _SHARING_PAUSES:  # Slack posts an upload a moment after answering
+        time.sleep(pause)
+        history = client.conversations_history(
+            channel=after.channel, oldest=after.ts, limit=20
+        )
+        for message in history["messages"]:
+            names = {file.get("name") for file in message.get("files") or ()}
+            if file_name in names:
+                return dict(message)
+    return None
 
 
 def upload_failure(error: SlackApiError) -> UploadOutcome:

@@ -29,6 +29,7 @@ NO_CALLER = {
     "minutes.live.close_past": PERIODIC_JOB,
     "overview.home.record_opened": SLACK,
     "overview.home.record_published": HOME_PUBLISHER,
+    "overview.home.record_replaced": HOME_PUBLISHER,
     "overview.home.record_unchanged": HOME_PUBLISHER,
     "overview.home.turn_page": OWN_HOME,
     "overview.home.claim_message": SLACK,

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Mapping, Sequence
 
-from bot.playground.api import chat, conversations, files, oauth, views
+from bot.playground.api import blocks, chat, conversations, files, oauth, views
 from bot.playground.context import SimulatorContext
 from bot.playground.methods import METHODS, Args, SlackError
 from bot.playground.models import Json
@@ -27,6 +27,7 @@ _HANDLERS: Mapping[str, Callable[[SimulatorContext, Args], Json]] = {
     "conversations.open": conversations.open_direct,
     "conversations.replies": conversations.replies,
     "files.completeUploadExternal": files.complete_upload,
+    "files.delete": files.delete,
     "files.getUploadURLExternal": files.get_upload_url,
     "files.info": files.info,
     "users.info": conversations.user_info,
@@ -48,6 +49,8 @@ def call(sim: SimulatorContext, name: str, *, token: str | None, args: Args) -> 
         raise SlackError("unknown_method", req_method=name)
     if name == "api.test":  # needs no token
         return {"ok": True}
+    if name == "blocks.validate":  # nor does this
+        return {"ok": True, **blocks.validate(args)}
     sim = workspace_of(sim, token, args)
     if name == "oauth.v2.access":
         return {"ok": True, **oauth.access(sim, token, args)}

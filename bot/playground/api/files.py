@@ -71,6 +71,18 @@ def info(sim: SimulatorContext, args: Args) -> Json:
     return {"file": body, "comments": [], "response_metadata": {}}
 
 
+def delete(sim: SimulatorContext, args: Args) -> Json:
+    """Delete one of the bot's own files; its message stays."""
+    file = sim.workspace.files.get(args.text("file"))
+    if file is None:
+        raise SlackError("file_not_found")
+    if file.user != sim.workspace.bot.id:
+        raise SlackError("cant_delete_file")
+    with sim.workspace.change():
+        del sim.workspace.files[file.id]
+    return {}
+
+
 def share(
     sim: SimulatorContext, files: list[SlackFile], channel: Channel, **message: Any
 ) -> None:

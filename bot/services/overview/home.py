@@ -73,6 +73,16 @@ def record_opened(db: Database, clock: Clock, *, origin: Origin) -> None:
             )
 
 
+def record_replaced(db: Database, clock: Clock, *, origin: Origin) -> None:
+    """Record that a user's Home shows something else, so that it is republished."""
+    now = clock()
+    with db.begin() as session:
+        person = member_rows.find_person(session, origin.home_team_id, origin.user_id)
+        if person is not None:
+            unknown = dict.fromkeys(("read_at", "shown_hash", "fingerprint"))
+            home_rows.save_tab(session, person.id, now, opened_at=now, **unknown)
+
+
 def select_group(db: Database, clock: Clock, *, origin: Origin, sig_id: int) -> bool:
     """Switch Home to another group; return False if the user is not in it."""
     now = clock()

@@ -70,6 +70,12 @@ def view(screen: HomeScreen, *, notice: str = "") -> View:
     return View(type="home", callback_id=CALLBACK, private_metadata=meta, blocks=blocks)
 
 
+def placeholder() -> View:
+    """Return the Home view that `convenor doctor --live` publishes."""
+    text = "This is a test page. Open this tab again while Convenor is running."
+    return View(type="home", blocks=[section(text)])
+
+
 def _welcome(screen: HomeScreen) -> Iterator[Content]:
     if screen.needs_setup:
         yield _NEWCOMER.format(

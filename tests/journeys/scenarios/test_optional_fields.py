@@ -21,7 +21,7 @@ from templates.group import modals as group_modals
 from templates.mergers import modals as merger_modals
 from templates.practices import imports as practice_imports
 
-from support import every_button, every_message
+from support import every_button, every_message, slack_examples
 from support.interactions import CHANNEL, ButtonPress
 from who_may.scene import Scene, clock
 from who_may.seed import seed_scene
@@ -57,14 +57,22 @@ MAX_CHOICES = 5  # longer menus list records or countries
 
 
 @pytest.fixture
-def harness(sqlite_url):
-    database = open_database(sqlite_url, clock=clock)
-    scene = seed_scene(Scene(database), "Group")
-    posts = [post for _, post in every_message.posts(scene)]
+def scene(sqlite_url):
+    with closing(open_database(sqlite_url, clock=clock)) as database:
+        yield seed_scene(Scene(database), "Group")
+
+
+@pytest.fixture
+def messages(scene):
+    return list(every_message.posts(scene))
+
+
+@pytest.fixture
+def harness(scene, messages, sqlite_url):
+    posts = [post for _, post in messages]
     every_message.mark_all_sent(scene)
     with every_button.running(scene, sqlite_url, posts) as harness:
         yield harness
-    database.close()
 
 
 @pytest.fixture
@@ -223,9 +231,9 @@ def opened(harness, reset, finished):
     ]
 
 
-def test_no_optional_input_is_refused_for_being_empty(harness, reset, opened):
+def test_no_optional_input_is_refused_for_being_empty(harness, reset, opened, messages):
     pending = list(opened)
-    seen = set()
+    seen = {}
     refused = set()
     asked = set()
     while pending:
@@ -234,7 +242,7 @@ def test_no_optional_input_is_refused_for_being_empty(harness, reset, opened):
         shape = (name, len(inputs(form["blocks"])))
         if shape in seen or name not in harness.listeners.views:
             continue
-        seen.add(shape)
+        seen[shape] = form
         if not left_empty(filled(form, {})):
             continue
         for view in variants(form):
@@ -254,3 +262,10 @@ def test_no_optional_input_is_refused_for_being_empty(harness, reset, opened):
     assert [error for error in refused if "has just changed" not in error[-1]] == []
     assert asked == ALTERNATIVES
     assert harness.listeners.views.keys() - reached == WITHOUT_OPTIONAL_INPUTS | RETIRED
+
+    # Checked here because reaching every form a second time would take as long again.
+    reset()
+    examples = slack_examples.collect(harness.scene, messages, seen.values())
+    kinds = harness.listeners.views.keys()
+    assert {kind for kind in kinds if f"form {kind}" not in examples} == RETIRED
+    slack_examples.assert_shipped(examples)

@@ -11,6 +11,7 @@ import pytest
 
 from bot import app as composition
 from bot.cli import doctor
+from bot.cli.live import command as live_command
 from bot.domain.common.permissions import Role
 from bot.domain.group.models import Membership, Person, Sig
 from bot.playground.api.oauth import allow
@@ -278,6 +279,15 @@ def test_uninstalled_workspace_is_erased_after_thirty_days(host, clock):
     assert not [
         text for text in ("TEAMB", "UBADMIN", "Remote heart") if text in contents
     ]
+
+
+def test_live_check_uses_the_named_workspace(host):
+    host.group("B")
+    settings = load(None, **host.values)
+
+    assert live_command._client(settings, "TEAMB").auth_test()["team_id"] == "TEAMB"
+    with pytest.raises(SettingsError, match="Add --workspace"):
+        live_command._client(settings, "")
 
 
 def test_reinstall_keeps_data_despite_late_event(host, clock):

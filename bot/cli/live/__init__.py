@@ -1,0 +1,1 @@
+"""`convenor doctor --live`: tries in Slack what the simulator can only assume."""
