@@ -5,10 +5,12 @@ import re
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
+from itertools import pairwise
 
 from bot.domain.common.documents import TextBlock
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.text import shorten
+from bot.domain.practices.extraction.covers import ends_title, runs_on
 from bot.domain.whitepaper.markers import MAX_BYTES
 
 SAVE_AS = "Please save it as a Word (.docx) or PDF file, or paste the text."
@@ -18,6 +20,8 @@ _MAX_BOLD_HEADING = 100
 _EXCERPT_LENGTH = 150
 _WORD = re.compile(r"[^\W\d_]{2}")
 _ADDRESS = re.compile(r"(?<!\S)\S*?(?:://|www\.|@)\S*")
+# "Remote Heart" may go on in the next paragraph; a longer line is a title by itself.
+_MAX_FRAGMENT_WORDS = 3
 _MEGA = 1_000_000
 _HEADING_SIZE_RATIO = 1.15
 _TITLE_WINDOW = 12  # the title is the largest text among this many opening paragraphs
@@ -73,7 +77,26 @@ def with_visual_headings(
         for at, block in enumerate(blocks)
         if marked[at].level == 1 and not block.level
     ]
-    return _with_one_title(marked, titles)
+    return [
+        part for block in _with_one_title(marked, titles) for part in cut_title(block)
+    ]
+
+
+def cut_title(block: TextBlock) -> list[TextBlock]:
+    """Split a main heading at the line break before an author or another heading."""
+    if block.level != 1:
+        return [block]
+    lines = [line.strip() for line in block.text.splitlines() if line.strip()]
+    parts = lines[:1]
+    for above, line in pairwise(lines):
+        if ends_title(above, line):
+            parts.append(line)
+        else:
+            parts[-1] += f"\n{line}"
+    return [
+        replace(block, text=text, level=2 if at else 1)
+        for at, text in enumerate(parts or [""])
+    ]
 
 
 def _is_wording(text: str) -> bool:
@@ -91,7 +114,11 @@ def _with_one_title(blocks: list[TextBlock], titles: list[int]) -> list[TextBloc
         text = f"{blocks[first].text} {blocks[rest].text}"
         blocks[first] = replace(blocks[first], text=text)
         blocks[rest] = TextBlock("")
-    is_title = len({blocks[at].text for at in others}) <= 1
+    # Lines between the title and the body, such as the author, do not count.
+    large = {*titles}
+    below = range(first, len(blocks))
+    body = next((at for at in below if at not in large and blocks[at].text.strip()), 0)
+    is_title = not body or len({blocks[at].text for at in others if at > body}) <= 1
     for at in others if is_title else (first, *others):
         blocks[at] = replace(blocks[at], level=2)
     return blocks
@@ -101,7 +128,13 @@ def _continues_title(blocks: Sequence[TextBlock], first: int, other: int) -> boo
     is_adjacent = not any(block.text.strip() for block in blocks[first + 1 : other])
     length = len(blocks[first].text) + len(blocks[other].text)
     is_same_size = blocks[first].size == blocks[other].size
-    return is_adjacent and is_same_size and length < _MAX_BOLD_HEADING
+    if not is_adjacent or not is_same_size or length >= _MAX_BOLD_HEADING:
+        return False
+    title = blocks[first].text.strip()
+    line = blocks[other].text.strip()
+    words = title.split()
+    is_fragment = len(words) <= _MAX_FRAGMENT_WORDS and not words[-1].islower()
+    return (is_fragment or runs_on(title, line)) and not ends_title(title, line)
 
 
 def left_out(what: str, texts: Iterable[str]) -> str:

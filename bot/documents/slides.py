@@ -5,7 +5,12 @@ from dataclasses import dataclass, replace
 
 from bot.documents import graphics
 from bot.documents.archive import MC, A, OfficeArchive, P, R, Xml
-from bot.documents.blocks import IMAGES_LEFT_OUT, left_out, with_visual_headings
+from bot.documents.blocks import (
+    IMAGES_LEFT_OUT,
+    cut_title,
+    left_out,
+    with_visual_headings,
+)
 from bot.documents.layout import Box, reading_order
 from bot.domain.common.documents import Document, TextBlock, row
 
@@ -192,10 +197,11 @@ def _box(shape: Xml) -> Box | None:
 
 def _paragraphs(shape: Xml) -> Iterator[TextBlock]:
     kind = _kind(shape)
-    if kind in _TITLES:
-        yield TextBlock(graphics.text_of(shape), level=1)
-        return
     paragraphs = shape.findall(f"{P}txBody/{A}p")
+    if kind in _TITLES:
+        title = "\n".join(map(graphics.text_of, paragraphs))
+        yield from cut_title(TextBlock(title, level=1))
+        return
     is_list = kind == "body" and len(paragraphs) > 1
     for paragraph in paragraphs:
         settings = paragraph.find(f"{A}pPr")

@@ -7,13 +7,14 @@ import pptx
 import pytest
 from pptx.chart.data import CategoryChartData
 from pptx.enum.chart import XL_CHART_TYPE
-from pptx.util import Cm
+from pptx.util import Cm, Pt
 
 from bot import sandbox
 from bot.documents import open_file, read_document, read_text
 from bot.documents.pdf.hyphens import LineJoiner
 from bot.domain.common.content import ContentKind
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.practices.extraction import extract_practice
 from bot.paper_import.word.reader import read_word
 from bot.uploads import workbooks
 from bot.uploads.classification import classify
@@ -94,6 +95,139 @@ def test_repeated_headline_and_footer_are_kept_once():
     assert paragraphs(*pages) == [f"# {TITLE}", BODY, "Calls fell.", "Report | 1"]
 
 
+FOOTER = "Coastal Care Network, report of 2 March"
+
+
+@pytest.mark.parametrize("first", [1, 17])
+@pytest.mark.parametrize(
+    ("odd", "even"),
+    [
+        ("{footer} {page}", ""),
+        ("{footer} {page}", "{page} {footer}"),
+        ("{footer} - {page} - example.org", ""),
+        ("{footer}, Seite {page} von 3", ""),
+        ("{footer} [{page} of 30] Public", ""),
+        ("{footer}, blz. {page}. Openbaar", ""),
+        ("{footer}, p.{page}", ""),
+        ("{footer} / {page}", ""),
+    ],
+)
+def test_long_footer_with_a_page_number_comes_once_at_the_end(odd, even, first):
+    bodies = [BODY, "Calls fell.", "Homes kept it."]
+    footers = [
+        pattern.format(footer=FOOTER, page=page)
+        for page, pattern in enumerate([odd, even or odd, odd], start=first)
+    ]
+    pages = [
+        text(body, 50, 600) + text(footer, 50, 30)
+        for body, footer in zip(bodies, footers, strict=True)
+    ]
+
+    assert paragraphs(*pages) == [*bodies, footers[0]]
+
+
+@pytest.mark.parametrize(
+    "foot",
+    [
+        text(FOOTER, 50, 60) + text("{}", 300, 25),
+        text(FOOTER + " | {}", 50, 100),
+        text(FOOTER + " | {}", 50, 30, 12),
+        text(FOOTER + " no. {} public", 50, 30, 8),
+    ],
+    ids=["above the number", "close to the text", "large", "small print"],
+)
+def test_footer_is_found_in_any_position(foot):
+    bodies = [BODY, BODY.upper()]
+    pages = [
+        text(f"Pilot {at} of 2", 50, 780) + text(body, 50, 118) + foot.format(at)
+        for at, body in enumerate(bodies, start=1)
+    ]
+
+    *read, footer = paragraphs(*pages)
+
+    assert read == ["Pilot 1 of 2", bodies[0], "Pilot 2 of 2", bodies[1]]
+    assert footer.startswith(FOOTER)
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        "Patients who were tested in 202{}",
+        "Homes that have taken part: 1{}",
+        "Table {} shows the calls at night",
+        "The share of calls was 0.{}",
+        "The committee met again on 1{}/03/2026",
+    ],
+)
+def test_figure_that_rises_with_the_pages_is_kept(line):
+    pages = [text(BODY, 50, 600) + text(line.format(at), 50, 50) for at in (1, 2)]
+
+    assert {line.format(1), line.format(2)} <= {*paragraphs(*pages)}
+
+
+def word_cover(lines):
+    document = docx.Document()
+    for line in lines:
+        document.add_paragraph().add_run(line).font.size = Pt(18)
+    document.add_paragraph(BODY * 3)
+    return to_bytes(document)
+
+
+def word_cover_with_line_breaks(lines):
+    return word_cover(["\n".join(lines)])
+
+
+def slide_cover(lines):
+    deck, slide = slide_deck()
+    slide.shapes.title.text = "\n".join(lines)
+    return to_bytes(deck)
+
+
+def pdf_cover(lines):
+    page = "".join(text(line, 50, 780 - 22 * at, 18) for at, line in enumerate(lines))
+    return pdf_with((page + text(BODY * 3, 50, 600)).encode())
+
+
+def check_cover(build, title, rest):
+    content = extract_practice(read_text("a", build([*title, *rest])))
+
+    assert content.title == " ".join(title)
+    assert all(line in content.description for line in rest)
+
+
+@pytest.mark.parametrize(
+    "build", [word_cover, word_cover_with_line_breaks, slide_cover, pdf_cover]
+)
+def test_author_and_first_heading_are_not_part_of_the_title(build):
+    check_cover(build, ["NIGHT NURSES", "(A pilot)"], ["By Ada Example", "BACKGROUND"])
+
+
+def test_paragraph_below_a_complete_title_does_not_continue_it():
+    check_cover(word_cover, ["NIGHT NURSES ON VIDEO"], ["ADA EXAMPLE", "OUR HOMES"])
+
+
+@pytest.mark.parametrize(
+    ("title", "rest"),
+    [
+        (["Night nurses"], ["Ada Example", "Life on the coast"]),
+        (["Night Nurses"], ["Dr Ada Example"]),
+        (["Night Nurses"], ["Prepared by the county"]),
+        (["Night Nurses"], ["By", "Ada Example"]),
+        (["NIGHT NURSES"], ["BACKGROUND"]),
+        (["Nachtzorg op afstand"], ["door Ada van Voorbeeld", "Achtergrond"]),
+        (["Pflege per Video"], ["von A. Beispiel und Bo Muster"]),
+        (["Night nurses", "by video"], []),
+        (["Night nurses for", "North Example"], []),
+        (["Night Nurses Guided", "by Artificial Intelligence"], []),
+        (["Night Nursing", "Service"], []),
+        (["Safer Care Home", "Medication Reviews"], []),
+        (["Visiten in kleinen", "Pflegeheimen"], []),
+    ],
+)
+def test_title_ends_where_its_wording_does(title, rest):
+    check_cover(pdf_cover, title, rest)
+
+
 def test_table_without_rules_keeps_its_rows():
     rows = [("Budget", "EUR 5,000"), ("Homes", "14"), ("Nurses", "2")]
     page = "".join(
@@ -104,6 +238,51 @@ def test_table_without_rules_keeps_its_rows():
     assert paragraphs(page) == [
         "| Budget | EUR 5,000 |\n| Homes | 14 |\n| Nurses | 2 |"
     ]
+
+
+NAMES = ["Ada Example (acting chair)", "Bo van Voorbeeld, treasurer", "Cy Sample"]
+
+
+def column(lines, x, y):
+    return "".join(text(line, x, y - 14 * at) for at, line in enumerate(lines))
+
+
+def test_names_on_lines_of_their_own_stay_apart():
+    assert paragraphs(column(NAMES, 50, 700)) == NAMES
+
+
+def test_names_in_a_cell_stay_apart():
+    page = text("Present", 50, 700) + column(NAMES, 200, 700)
+    page += text("Place", 50, 650) + column(["North Example", "Town Hall"], 200, 650)
+
+    assert paragraphs(page) == [
+        f"| Present | {'; '.join(NAMES)} |\n| Place | North Example Town Hall |"
+    ]
+
+
+def test_wrapped_names_are_joined():
+    lines = ["Ada Example, Bo", "Van Voorbeeld, Cy Sample, Di", "Muster"]
+
+    assert paragraphs(column(lines, 50, 700)) == [" ".join(lines)]
+
+
+def test_numbered_items_keep_their_lists_and_owners():
+    items = [("1", "Budget", "- Send it", "AE"), ("2", "Events", "- Book it", "BV")]
+    page = "".join(
+        text(number, 50, y)
+        + text(heading, 96, y)
+        + text(point, 113, y - 14)
+        + text(owner, 512, y)
+        for y, (number, heading, point, owner) in zip((700, 664), items, strict=True)
+    )
+
+    assert paragraphs(page) == [*items[0], *items[1]]
+
+
+def test_deep_list_keeps_its_levels():
+    page = "".join(text("- Item", 50 + 36 * at, 700 - 14 * at) for at in range(5))
+
+    assert paragraphs(page) == ["\n".join("  " * at + "- Item" for at in range(5))]
 
 
 def test_drawn_bullets_and_turned_text_are_read():
@@ -120,6 +299,13 @@ def test_drawn_bullets_and_turned_text_are_read():
         (["See https://example.org/a-", "b now"], "See https://example.org/a-b now"),
         (["A follow-up, then a follow-", "up"], "A follow-up, then a follow-up"),
         (["Pflege-", "und Sozialdienste"], "Pflege- und Sozialdienste"),
+        (["face-", "to-face"], "face-to-face"),
+        (["hit-", "and-run"], "hit-and-run"),
+        (["drop-", "in clinic"], "drop-in clinic"),
+        (["je za mikro-", "in makro"], "je za mikro- in makro"),
+        (["type-", "A flu"], "type-A flu"),
+        (["Bera-", "tung in Famili-", "en hilft"], "Beratung in Familien hilft"),
+        (["often, so oft-", "en now"], "often, so often now"),
         (["a nurse-", "led clinic"], "a nurse-led clinic"),
         (["in 2020-", "2023"], "in 2020-2023"),
         (["The hospital is a hospi-", "tal"], "The hospital is a hospital"),
@@ -128,6 +314,21 @@ def test_drawn_bullets_and_turned_text_are_read():
 )
 def test_hyphen_is_dropped_only_if_the_typesetter_added_it(lines, joined):
     assert LineJoiner(lines).join(lines) == joined
+
+
+@pytest.mark.parametrize(
+    "phrase",
+    [
+        *("zorg- en welzijn", "ZORG- EN WELZIJN", "thuis- of dagzorg", "in- en/of uit"),
+        *("2- tot 4-jarigen", "pré- et postnatal", "pre- y posparto", "pré- e pós"),
+        *("mikro- i makro", "sote- tai", "egészség- és", "Kranken- u. Altenpflege"),
+        *("short- to long-term", "zorg- & welzijn", "микро- и макро", "προ- και μετα"),
+    ],
+)
+def test_suspended_hyphen_keeps_its_space(phrase):
+    lines = phrase.split(" ", 1)
+
+    assert LineJoiner(lines).join(lines) == phrase
 
 
 def slide_deck():

@@ -1,5 +1,6 @@
 """Reads a PDF in the order in which a person would."""
 
+import re
 from bisect import bisect
 from collections import Counter
 from collections.abc import Iterator, Sequence
@@ -27,6 +28,7 @@ _LETTERS_PER_PAGE = 10
 _LETTERS_PER_UNREADABLE = 4
 _MAX_HEADING_LINES = 2
 _PANELS = 3
+_ITEM_NUMBER = re.compile(r"\d{1,3}(?:[./]\d{1,3})*\.?")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -143,10 +145,32 @@ def _panels(lines: list[Line], page: Box) -> list[list[Line]]:
 def _in_reading_order(
     lines: Sequence[Line], tables: list[list[Line]], body_size: float
 ) -> list[Line]:
+    rows = (row for table in tables for row in table)
+    drawn = sorted([*lines, *rows], key=lambda line: line.order)
+    if _has_numbered_rows(drawn):
+        return drawn
     groups = [*_text_boxes(lines), *tables]
     boxes = [Box.around([line.box for line in group]) for group in groups]
     headings = [at for at, group in enumerate(groups) if _is_heading(group, body_size)]
     return [line for at in reading_order(boxes, headings) for line in groups[at]]
+
+
+def _has_numbered_rows(drawn: Sequence[Line]) -> bool:
+    """Whether a page is drawn item by item, with the items' numbers in its margin.
+
+    Layout analysis would read the numbers, the texts and the owners as three columns.
+    """
+    margin = min((line.box.left for line in drawn), default=0)
+    is_numbered = any(
+        _ITEM_NUMBER.fullmatch(line.text)
+        and line.box.left - margin < line.size
+        and line.is_level_with(following)
+        for line, following in pairwise(drawn)
+    )
+    return is_numbered and all(
+        following.baseline < line.baseline or following.box.left >= line.box.right
+        for line, following in pairwise(drawn)
+    )
 
 
 def _is_heading(lines: Sequence[Line], body_size: float) -> bool:

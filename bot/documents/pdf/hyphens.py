@@ -9,8 +9,17 @@ _BROKEN = re.compile(r"(?<![^\W\d_])([^\W\d_]{1,60})[-\u2010]$")
 _START = re.compile(r"[^\W\d_]+")
 _WORD = re.compile(r"[^\W\d_]+(?:-[^\W\d_]+)*")
 _ADDRESS = re.compile(r"://|www\.|\w@\w|\w\.[a-z]{2,6}/")
-# "Pflege- und Sozialdienste", "pre- and post-operative".
-_CONJUNCTIONS = {"and", "or", "und", "oder", "bzw", "sowie", "och", "og", "eller", "ja"}
+# A hyphen before these is suspended: "Pflege- und Sozialdienste", "pre- y posparto".
+_CONJUNCTION = re.compile(
+    r"and|or|und|oder|bzw|sowie|och|og|eller|samt|ja|sekä|või|és|vagy|oraz|lub|albo"
+    r"|nebo|alebo|arba|και|или|versus|vs|[&aeiouyήи]"
+)
+# These are also last syllables: "zorg- en welzijn", but "Famili-en".
+_CONJUNCTION_OR_SYLLABLE = re.compile(
+    r"en|of|tot|noch|als|to|nor|bis|wie|et|ou|ed|ni|till?|tai|ning|ir|bei|ar|un|vai"
+    r"|[șş]i|sau|ali|ili|czy|ani"
+)
+_FIRST_WORD = re.compile(r"(?:[^\W\d_]+|&)(?=[ /]|$)|(?:bzw|u|vs)(?=\.)")
 # No word starts like this, so the typesetter must have added the hyphen.
 _ENDING = re.compile(
     r"(?:[ts]ions?|tional|[a-z]?ings?|ments?|[a-z]?ity|[a-z]?ities|tives?|ly|ness|ous"
@@ -47,19 +56,35 @@ class LineJoiner:
         last_word = line.rpartition(" ")[2]
         if line.endswith(_SOFT_HYPHEN) or _is_broken_address(last_word, following):
             return line
+        if self._is_suspended(last_word, following):
+            return f"{line} "
         parts = _parts(line, following)
         if parts is None:
             is_attached = line.endswith(("-", "\u2010")) and len(last_word) > 1
             return line if is_attached else f"{line} "
         head, tail = parts
-        if tail in _CONJUNCTIONS and head + tail not in self._words:
-            return f"{line} "
         is_compound = "-" in last_word[:-1] or not following[0].islower()
         if self._is_one_word(head, tail):
             return line[:-1]
         if is_compound or not self._is_hyphenated or self._is_compound(head, tail):
             return line
         return line[:-1]
+
+    def _is_suspended(self, word: str, following: str) -> bool:
+        """Whether a word's final hyphen stands for a part of a later word."""
+        first = _FIRST_WORD.match(following)
+        if not first or not word.endswith(("-", "\u2010")):
+            return False
+        head = word[:-1].lstrip('("“„«').lower()
+        # A capital after a word in lower case is no conjunction: "type-A".
+        tail = first[0].lower() if word.isupper() else first[0]
+        if {head + tail, f"{head}-{tail}"} & self._words:
+            return False
+        if _CONJUNCTION_OR_SYLLABLE.fullmatch(tail):
+            return tail in self._words or not self._is_hyphenated
+        # Slovene "in" is "and", but English has "drop-in".
+        is_slovene = tail == "in" and {"je", "za"} <= self._words
+        return is_slovene or bool(_CONJUNCTION.fullmatch(tail))
 
     def _is_one_word(self, head: str, tail: str) -> bool:
         if f"{head}-{tail}" in self._words:

@@ -4,18 +4,21 @@ import re
 from bisect import bisect
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from itertools import groupby
+from itertools import groupby, pairwise, starmap
 from statistics import median_high
 
 from pdfminer.layout import LAParams, LTChar, LTLayoutContainer, LTTextLine
 
 from bot.documents.layout import Box
 from bot.documents.pdf.grids import Grid
+from bot.domain.practices.extraction.covers import is_name, runs_on
 
 BULLET = re.compile(
     r"[•▪●■◦○□☐❑❏◆◇‣▸▶➢➣➤►✓✔❖⇒⇨→\ue000-\uf8ff]\s*|[-\u2013*o·§\ufffd](?:\s+|$)"
 )
 _MARKER = re.compile(rf"{BULLET.pattern}|\(?(?:\d{{1,2}}|[a-z])[.)][\d.]*")
+_OFFICE = re.compile(r"[,(\[]| [-\u2013] ")
+_MAX_NAME_LINE = 60  # characters; a longer line may have wrapped
 _BOLD = re.compile(r"bold|black|heavy|demi|cmbx", re.IGNORECASE)
 _LIGATURES = str.maketrans({"ﬀ": "ff", "ﬁ": "fi", "ﬂ": "fl", "ﬃ": "ffi", "ﬄ": "ffl"})
 _SUPERSCRIPTS = str.maketrans("0123456789", "⁰¹²³⁴⁵⁶⁷⁸⁹")
@@ -76,6 +79,18 @@ def with_drawn_bullet(line: Line, dots: Sequence[Box]) -> Line:
         if is_level and is_before and not BULLET.match(line.text):
             return replace(line, text=f"• {line.text}")
     return line
+
+
+def are_names(lines: Sequence[Line]) -> bool:
+    """Return whether each line is one name, perhaps with an office after it."""
+    texts = [line.text for line in lines]
+    return all(map(_is_one_name, texts)) and not any(starmap(runs_on, pairwise(texts)))
+
+
+def _is_one_name(text: str) -> bool:
+    is_single = len(text) <= _MAX_NAME_LINE and text.count(",") <= 1 and ";" not in text
+    is_closed = text.count("(") == text.count(")")
+    return is_single and is_closed and is_name(_OFFICE.split(text)[0])
 
 
 def _split_at_borders(line: LTTextLine, grid: Grid) -> Iterator[list[LTChar]]:

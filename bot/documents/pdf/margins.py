@@ -3,24 +3,38 @@
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass
-from itertools import pairwise
+from itertools import islice, pairwise
 
 from bot.documents.pdf.lines import Line
 
-_PAGE = r"(?:page|seite|p[aá]gina|side|sida|strona|sivu|slide|folie|[ps]\.)"
+_PAGE = (
+    r"(?:page|seite|p[aá]gina|side|sida|str[oa]na|sivu|oldal|σελίδα|slide|folie"
+    r"|(?:p[aá]?g|blz|str|lk|psl|lpp|σελ|стр)\.?|[ps]\.)"
+)
+_TOTAL = r" ?(?:/|\||of|von|sur|de|di|din|van|af|av|ze?|od) ?\d{1,4}"
 _PAGE_NUMBER = re.compile(
-    rf"[-\u2013\s]*(?:{_PAGE} ?)?(?P<number>\d{{1,4}})"
-    r"(?: ?(?:/|\||of|von|sur|de|di|van|af|av|z) ?\d{1,4})?[-\u2013\s]*",
+    rf"[-\u2013\s]*(?:{_PAGE} ?)?(?P<number>\d{{1,4}})(?:{_TOTAL})?[-\u2013\s]*",
     re.IGNORECASE,
 )
-_NUMBER = re.compile(r"(?<![\d.,/])(?<!/ )(?<!of )\d{1,4}(?![\d.,%])")
-_PAGE_WORD = re.compile(rf"(?:\b{_PAGE}|[|·•]) ?#|^# ?[|·•]|# ?/ ?\d+$", re.IGNORECASE)
+# A whole number, unlike a part of "0.5" or "11/03/2026".
+_NUMBER = re.compile(
+    rf"(?P<word>\b{_PAGE}:? ?)?(?<!\d)(?<!\d[-.,/:])(?P<number>\d{{1,4}})"
+    rf"(?P<total>{_TOTAL})?(?![-.,/:]?\d|%)",
+    re.IGNORECASE,
+)
+_BARS = "|·•"
+_SEPARATORS = f"{_BARS}-\u2013\u2014/()[]"
 _EDGE_LINES = 4
+_FOOT_LINES = 14  # a letterhead's footer has several columns
 _SAME_HEIGHT = 4  # points
+_FOOT_HEIGHT = 72  # points: the usual bottom margin
 _MIN_GAP = 2  # times the font size, between the margin's text and the body
 _MIN_FOOTER_WORDS = 5
+_MAX_NUMBERS = 20  # in a line; each is compared with all those on nearby pages
 _FIRST_YEAR = 1900
 _MAX_NUMBER_SIZE = 1.5  # times the size of the text; a larger number is a figure
+# A line's text and, if a page number was taken out, its offset from the page's index.
+_Key = tuple[str, int | None]
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,17 +48,16 @@ class Pages:
 def split_margins(pages: Sequence[Sequence[Line]], body_size: float) -> Pages:
     """Remove page numbers and repeated lines. A headline stays where it first is."""
     edges = [_edge_lines(page) for page in pages]
-    keys = [
-        {line: _key(line, number) for line in edge}
-        for number, edge in enumerate(edges, start=1)
-    ]
+    keys = [_keys(page, edges[at], at, body_size) for at, page in enumerate(pages)]
     bodies = []
-    running: dict[str, Line] = {}
+    running: dict[_Key, Line] = {}
     for at, page in enumerate(pages):
         dropped = set()
-        for line, key in keys[at].items():
+        for line, key in keys[at]:
+            if line in dropped:
+                continue
             # Left and right pages may have different headers, but not headlines.
-            is_headline = line.size > body_size or line.is_bold
+            is_headline = _stands_out(line, body_size) and key[1] is None
             reach = 1 if is_headline else 2
             before = _occurs(line, key, keys[max(at - reach, 0) : at])
             after = _occurs(line, key, keys[at + 1 : at + 1 + reach])
@@ -65,32 +78,74 @@ def split_margins(pages: Sequence[Sequence[Line]], body_size: float) -> Pages:
 def _edge_lines(page: Sequence[Line]) -> list[Line]:
     """Return the first and last lines that a gap sets apart from the rest."""
     ordered = sorted(page, key=lambda line: line.baseline)
-    lines = []
-    for inward in (ordered[: _EDGE_LINES + 1], ordered[::-1][: _EDGE_LINES + 1]):
-        for at, (line, following) in enumerate(pairwise(inward), start=1):
-            gap = abs(line.baseline - following.baseline)
-            if gap > _MIN_GAP * min(line.size, following.size):
-                lines += inward[:at]
-                break
+    foot = _before_gap(ordered)
+    if len(foot) == 1 and _number(foot[0]) is not None:
+        # A footer may stand well above the page number.
+        above = _before_gap(ordered[1:])
+        foot += [line for line in above if line.baseline < _FOOT_HEIGHT]
+    lines = [*foot, *_before_gap(ordered[::-1])]
     return [line for line in lines or ordered[:1] if not line.cells]
 
 
-def _key(line: Line, page: int) -> str:
-    """Return a line's text without the page number, if that is what a number is.
+def _before_gap(inward: Sequence[Line]) -> list[Line]:
+    for at, (line, following) in enumerate(pairwise(inward[:_FOOT_LINES]), start=1):
+        if at > _EDGE_LINES and line.baseline >= _FOOT_HEIGHT:
+            break
+        gap = abs(line.baseline - following.baseline)
+        if gap > _MIN_GAP * min(line.size, following.size):
+            return [*inward[:at]]
+    return []
 
-    "Pilot 2" on page 2 is a heading, but "Annual report | 2" is a footer.
+
+def _stands_out(line: Line, body_size: float) -> bool:
+    return line.size > body_size or line.is_bold
+
+
+def _keys(
+    page: Sequence[Line], edge: Sequence[Line], at: int, body_size: float
+) -> list[tuple[Line, _Key]]:
+    """Return what the outer lines would share with their copies on other pages."""
+    ordered = sorted(page, key=lambda line: line.baseline)
+    keys: list[tuple[Line, _Key]] = []
+    # On a full page no gap sets the footer apart, but its number gives it away.
+    for line in dict.fromkeys([*edge, *ordered[:1], *ordered[-1:]]):
+        if line in edge:
+            keys.append((line, (line.text, None)))
+        for match in islice(_NUMBER.finditer(line.text), _MAX_NUMBERS):
+            if _may_count_pages(match, line, body_size):
+                rest = line.text[: match.start()] + line.text[match.end() :]
+                offset = int(match["number"]) - at
+                keys.append((line, (rest.strip(f"{_SEPARATORS} "), offset)))
+    return keys
+
+
+def _may_count_pages(match: re.Match[str], line: Line, body_size: float) -> bool:
+    """Whether a number stands where a page number would.
+
+    "Pilot 2" is a heading and "Homes: 2" a figure, but "Annual report | 2" is a footer.
     """
-    text = _NUMBER.sub(lambda n: "#" if int(n[0]) == page else n[0], line.text)
-    is_outermost = text.startswith("#") or text.endswith("#")
-    is_long = is_outermost and len(text.split()) >= _MIN_FOOTER_WORDS
-    return text if is_long or _PAGE_WORD.search(text) else line.text
+    before = line.text[: match.start()].rstrip()[-1:]
+    after = line.text[match.end() :].lstrip(". ")[:1]
+    if int(match["number"]) >= _FIRST_YEAR or line.size > body_size * _MAX_NUMBER_SIZE:
+        return False
+    if match["word"] or "/" in match[0] or {before, after} & {*_BARS}:
+        return True
+    is_in_foot = line.baseline < _FOOT_HEIGHT
+    if not is_in_foot and _stands_out(line, body_size):
+        return False
+    is_small_print = is_in_foot and line.size < body_size
+    is_apart = not before or not after or {before, after} <= {*_SEPARATORS}
+    is_long = len(line.text.split()) >= _MIN_FOOTER_WORDS
+    return (
+        bool(is_apart or is_small_print or match["total"]) and is_long and before != ":"
+    )
 
 
-def _occurs(line: Line, key: str, pages: Sequence[dict[Line, str]]) -> bool:
+def _occurs(line: Line, key: _Key, pages: Sequence[list[tuple[Line, _Key]]]) -> bool:
     return any(
         other_key == key and abs(other.baseline - line.baseline) <= _SAME_HEIGHT
         for page in pages
-        for other, other_key in page.items()
+        for other, other_key in page
     )
 
 

@@ -6,8 +6,9 @@ from itertools import pairwise
 from statistics import median
 
 from bot.documents.pdf.hyphens import LineJoiner
-from bot.documents.pdf.lines import BULLET, Line
+from bot.documents.pdf.lines import BULLET, Line, are_names
 from bot.domain.common.documents import TextBlock, row
+from bot.domain.practices.extraction.covers import ends_title
 
 _NUMBERED = re.compile(r"\d{1,2}[.)][\d.]*+\s")
 _LABEL = re.compile(r"[^\W\d][^:.,]{1,30}:\s")
@@ -41,9 +42,7 @@ def paragraphs(
         previous = None
         text = joiner.join([line.text for line in group])
         if bullet := BULLET.match(text):
-            left = first.box.left
-            outer = (x for x in indents if _is_indent((left - x) / first.size))
-            indents = [*outer, left]
+            indents = [*_outer_indents(indents, first), first.box.left]
             yield TextBlock(text[bullet.end() :], depth=len(indents), size=first.size)
         else:
             indents = []
@@ -51,8 +50,11 @@ def paragraphs(
             yield TextBlock(text, size=first.size, is_bold=is_bold)
 
 
-def _is_indent(distance: float) -> bool:
-    return _MIN_INDENT < distance < _MAX_INDENT
+def _outer_indents(indents: Sequence[float], item: Line) -> list[float]:
+    """Return where the items above an item's level start; none in a new column."""
+    outer = [x for x in indents if item.box.left - x > _MIN_INDENT * item.size]
+    is_nested = outer and item.box.left - outer[-1] < _MAX_INDENT * item.size
+    return outer if is_nested else []
 
 
 def _groups(lines: Sequence[Line], body_size: float) -> list[list[Line]]:
@@ -93,7 +95,8 @@ def _is_new_block(last: Line, line: Line) -> bool:
 def _continues_headline(last: Line, line: Line) -> bool:
     is_below = 0 < _step(last, line) <= _HEADLINE_LEADING
     is_labelled = _NUMBERED.match(line.text) or _LABEL.match(line.text)
-    return is_below and last.box.shares_column(line.box) and not is_labelled
+    is_new = is_labelled or ends_title(last.text, line.text)
+    return is_below and last.box.shares_column(line.box) and not is_new
 
 
 def _continues(
@@ -113,7 +116,16 @@ def _continues(
         return False
     if len(group) == 1 and last.is_bold != line.is_bold:
         return False
-    return is_full or (is_open and last.is_bold and line.is_bold)
+    if len(group) == 1 and _is_name_list(last, line, nearby):
+        return False
+    is_heading = is_open and last.is_bold and line.is_bold
+    return is_full or (is_heading and not ends_title(last.text, line.text))
+
+
+def _is_name_list(last: Line, line: Line, nearby: Sequence[Line]) -> bool:
+    """Whether the lines list people. Two bold ones alone are more often a heading."""
+    has_third = any(are_names([other]) for other in nearby if other not in {last, line})
+    return are_names([last, line]) and (has_third or not line.is_bold)
 
 
 def _is_full(line: Line, following: Line, nearby: Sequence[Line]) -> bool:

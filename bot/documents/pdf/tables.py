@@ -3,12 +3,13 @@
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
+from itertools import pairwise
 from statistics import median
 
 from bot.documents.layout import Box
 from bot.documents.pdf.grids import Grid
 from bot.documents.pdf.hyphens import LineJoiner
-from bot.documents.pdf.lines import BULLET, Line
+from bot.documents.pdf.lines import BULLET, Line, are_names
 
 # Larger type or more text in a cell means that the rules are the page's design.
 _MAX_FONT_SIZE = 20  # points
@@ -16,6 +17,7 @@ _MAX_CELL_LENGTH = 1500
 _HEADING_RATIO = 1.25
 _MAX_LABEL_LENGTH = 60
 _MAX_LABEL_WORDS = 7
+_MIN_NAMES = 3  # two lines are as often one name: "North Example / Town Hall"
 # Multiples of the font size.
 _MAX_LINE_STEP = 1.7
 _MAX_ROW_GAP = 3
@@ -59,9 +61,15 @@ def _box(lines: Sequence[Line]) -> Box:
 
 
 def _as_line(row: _Row, joiner: LineJoiner) -> Line:
-    cells = tuple(joiner.join([line.text for line in cell]) for cell in row)
+    cells = tuple(_cell_text(cell, joiner) for cell in row)
     lines = _lines(row)
     return replace(lines[0], text=" ".join(cells), cells=cells, box=_box(lines))
+
+
+def _cell_text(cell: _Cell, joiner: LineJoiner) -> str:
+    texts = [line.text for line in cell]
+    is_list = len(cell) >= _MIN_NAMES and are_names(cell)
+    return "; ".join(texts) if is_list else joiner.join(texts)
 
 
 def _ruled_rows(lines: Sequence[Line], grid: Grid) -> Iterator[_Row]:
@@ -103,7 +111,12 @@ def _is_next_row(above: _Row, row: _Row) -> bool:
 
 def _unruled_tables(lines: Sequence[Line]) -> Iterator[list[_Row]]:
     """Yield rows of cells that are drawn from left to right and start with a label."""
-    rows = [row for row in _drawn_rows(lines) if len(row) > 1]
+    # A row with an indented list below it heads that list, and must stay above it.
+    rows = [
+        row
+        for row, below in pairwise([*_drawn_rows(lines), []])
+        if len(row) > 1 and not (below and _is_indented_item(row[-1][0], below[0][0]))
+    ]
     for table in _group_rows(rows):
         if len(table) > 1 and all(map(_starts_with_label, table)):
             yield table
@@ -139,7 +152,14 @@ def _wraps(above: Line, line: Line) -> bool:
     offset = min(
         abs(above.box.left - line.box.left), abs(above.box.centre - line.box.centre)
     )
-    return is_below and offset <= line.size
+    return is_below and offset <= line.size and not _is_indented_item(above, line)
+
+
+def _is_indented_item(above: Line, line: Line) -> bool:
+    is_indented = line.box.left - above.box.left > line.size
+    return (
+        is_indented and line.baseline < above.baseline and bool(BULLET.match(line.text))
+    )
 
 
 def _starts_with_label(row: _Row) -> bool:

@@ -3,7 +3,7 @@
 import re
 
 from bot.domain.common.content import LINK, ContentKind
-from bot.domain.practices.extraction import extract_practice
+from bot.domain.practices.extraction.practice import extract_practice, mentions_result
 from bot.domain.practices.validation import LIMITS
 
 # Thresholds for ``looks_like_notes``: probably notes, and possibly notes.
@@ -47,4 +47,4 @@ def classify_prose(name: str, text: str, *, notes: float) -> ContentKind | None:
     is_titled_file = name and extracted.title and extracted.description
     if is_titled_file or extracted.evidence or extracted.problem:
         return ContentKind.PRACTICE
-    return None
+    return ContentKind.PRACTICE if mentions_result(text) else None

@@ -7,6 +7,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from bot.domain.common.content import ContentKind
+from bot.domain.imports.classification import classify_prose
 from bot.domain.practices.content import Funding, PracticeContent
 from bot.domain.practices.extraction import extract_practice
 from bot.domain.practices.validation import LIMITS, check_details, check_limits
@@ -117,6 +119,11 @@ def test_headings_are_recognised_across_languages_and_layouts(layout, headings):
         "CASE STUDY\n\nNight nurses",
         "Graz, 3 May 2021\n\nNight nurses",
         "Example Hospital\n\nPage 1\n\n# Night nurses",
+        "By Ada Example\n\nNight nurses",
+        "# Night nurses, by Ada Example",
+        "## Night nurses\n\n## By Ada Example\n\n## Our homes",
+        "# Night nurses\n\nName: Ada Example",
+        "# Entry form\n\nName: Night nurses",
         "From: Ada\nSubject: Night nurses",
         "---\ntitle: Night nurses\n---",
     ],
@@ -209,10 +216,14 @@ def test_place_is_extracted_only_if_unambiguous(text, country, place):
         "Los ingresos se redujeron a la mitad.",
     ],
 )
-def test_result_is_extracted_from_prose(result):
-    content = extract_practice(f"{BODY} {result} It is popular.")
+def test_result_needs_a_label_but_still_marks_a_practice(result):
+    text = f"{BODY} {result} It is popular."
 
-    assert content.evidence == result
+    content = extract_practice(text)
+
+    assert classify_prose("", text, notes=0) is ContentKind.PRACTICE
+    assert extract_practice(f"{BODY} Result: {result}").evidence == result
+    assert content.evidence == ""
     assert result in content.description
 
 
@@ -234,6 +245,23 @@ def test_result_is_extracted_from_prose(result):
 )
 def test_plans_and_background_are_not_results(text):
     assert extract_practice(f"{BODY}\n\n{text}").evidence == ""
+    assert classify_prose("", f"{BODY}\n\n{text}", notes=0) is None
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "In the 1990s its staff had been reduced by a third.",
+        "## Results of earlier studies\n\nCalls fell by 3%.",
+        "## Results (expected)\n\n30% fewer calls.",
+        "## Results\n\n### History\n\nIts staff was cut by 30%.",
+    ],
+)
+def test_history_and_other_results_stay_in_description(text):
+    content = extract_practice(f"{BODY}\n\n{text}")
+
+    assert content.evidence == ""
+    assert content.description.endswith(text.rpartition("\n")[2])
 
 
 @pytest.mark.parametrize("heading", ["Results (first year)", "Results of the pilot"])
@@ -328,9 +356,9 @@ def test_result_keeps_its_footnote():
     result = "Waiting fell by 90%.[1]"
     note = "[1] Never audited."
 
-    content = extract_practice(f"{BODY} {result} It is popular.\n\n{note}")
+    content = extract_practice(f"{BODY}\n\nResults of the pilot\n{result}\n\n{note}")
 
-    assert content.evidence == f"{result}\n{note}"
+    assert content.evidence == f"{result}\n\n{note}"
 
 
 @pytest.mark.parametrize(

@@ -1,8 +1,8 @@
 """Divides a text among the fields of a practice.
 
-The title, place and result, which the short form shows, may come from running text.
-Every other field is filled only from text under its label, which then leaves the
-description. When in doubt a field stays empty, and the text stays in the description.
+The title and place may come from running text. Every other field is filled only from
+text under its label, which then leaves the description. When in doubt a field stays
+empty, and the text stays in the description.
 """
 
 from collections.abc import Sequence
@@ -51,6 +51,16 @@ def extract_practice(text: str) -> PracticeContent:
     return _with_text(content, "description", _without_announcements(rest))
 
 
+def mentions_result(text: str) -> bool:
+    """Return whether running text seems to report a result.
+
+    This hints at the kind of text, but fills no field: history reads the same.
+    """
+    main = (s.body for s in sections_of(text) if s.topic not in {"plan", *_BACKGROUND})
+    prose = sentences.about_the_practice("\n".join(main)[:_SEARCH_LIMIT])
+    return bool(sentences.results(prose, LIMITS["evidence"]))
+
+
 def _move_section(
     content: PracticeContent, name: str, sections: list[TextSection]
 ) -> tuple[PracticeContent, list[TextSection]]:
@@ -87,9 +97,12 @@ def _is_outlook(section: TextSection) -> bool:
 
 
 def _result(sections: Sequence[TextSection]) -> str:
-    """Return sentences that report a result; they also stay in the description."""
+    """Return text from a section on results, which also stays in the description."""
     limit = LIMITS["evidence"]
     for section in sections:
+        # "Results of earlier studies" and "Results (expected)" were not achieved here.
+        if sentences.cites(section.heading) or sentences.is_outlook([section.heading]):
+            continue
         if section.topic == "evidence" and not _is_outlook(section):
             body = section.body[:_SEARCH_LIMIT]
             parts = sentences.split(body)
@@ -98,10 +111,7 @@ def _result(sections: Sequence[TextSection]) -> str:
                 text = sentences.results(parts, limit) or text
             if text := sentences.with_notes(text, body, limit):
                 return text
-    main = (s.body for s in sections if s.topic not in {"plan", *_BACKGROUND})
-    prose = "\n".join(main)[:_SEARCH_LIMIT]
-    text = sentences.results(sentences.about_the_practice(prose), limit)
-    return sentences.with_notes(text, prose, limit)
+    return ""
 
 
 def _without_announcements(sections: Sequence[TextSection]) -> Sequence[TextSection]:

@@ -8,6 +8,7 @@ from bot.domain.common import country_names
 from bot.domain.common.folding import fold
 from bot.domain.common.text import normalise_line
 from bot.domain.practices.extraction import sentences
+from bot.domain.practices.extraction.covers import is_byline, is_name
 from bot.domain.practices.extraction.facts import read_date
 from bot.domain.practices.extraction.outline import TextSection
 from bot.domain.practices.extraction.vocabulary import topic_of
@@ -15,6 +16,7 @@ from bot.domain.practices.validation import LIMITS
 
 _FORWARDED = re.compile(r"^(?:(?:re|fwd?|aw|wg|tr|rv|sv|vs|odp) ?: ?)+", re.IGNORECASE)
 _SUBTITLE = re.compile(r": | [-\u2013\u2014|] | \(")
+_SEPARATOR = re.compile(r", | [-\u2013\u2014|] | \(")
 _QUOTED = re.compile(r"[\"'“„«] ?([^\"“”„«»]+?) ?[\"'”“»]")
 _ADDRESS = re.compile(r"://|www\.|\w@\w|\.(?:docx?|pdf|pptx?)\b")
 # A postal address, a telephone number or a table row.
@@ -41,6 +43,7 @@ _NAMED_PROJECT = re.compile(
     r"|(?:Das|Im|Le|El|Il|Het|O) (?:[Pp]ro[jgy]e[ck]?t+o?|[Pp]rogramm?[ae]?) "
     rf"(?P<after>{_NAME}|[\"“„«][^\"“”„«»]{{3,100}}[\"”“»])"
 )
+_NAME_LABELS = {"name", "nom", "nombre", "nome", "naam", "nimi"}
 _MAX_SECTIONS = 12
 _MAX_WORDS = 16
 _LETTERHEAD_LENGTH = 200
@@ -63,13 +66,21 @@ def _candidates(
     sections: Sequence[TextSection],
 ) -> Iterator[tuple[int, str, TextSection]]:
     """Yield title candidates, best first: index, line and the rest of the section."""
+    has_headline = any(s.level == 1 and not s.topic for s in sections)
     for index, section in enumerate(sections):
-        if section.topic == "title":
+        # On a cover with a headline, "Name: Ada Example" is the author.
+        is_author = fold(section.heading) in _NAME_LABELS and is_name(section.body)
+        if section.topic == "title" and not (has_headline and is_author):
             yield index, section.body, TextSection()
     top = []
+    byline = 0  # a heading directly above the author is a title, of any rank
     for index, section in enumerate(sections):
         line, rest = _first_line(section)
-        top.append((index, line, rest))
+        if is_byline(line) and section.level != 1:
+            if not any(above.body for above in sections[:index]):
+                byline = index
+        else:
+            top.append((index, line, rest))
         if len(section.body) > _LETTERHEAD_LENGTH or _GREETING.match(fold(line[:30])):
             break
     # A main heading wins over the letterhead above it and the subheadings below it.
@@ -79,7 +90,7 @@ def _candidates(
         # The cover of a folded leaflet is its last column.
         main = [(headlines[0], *_first_line(sections[headlines[0]]))]
     for entry in main or top:
-        if _is_one_of_several(sections[entry[0]], sections):
+        if entry[0] >= byline and _is_one_of_several(sections[entry[0]], sections):
             return
         yield entry
 
@@ -109,11 +120,18 @@ def _bare(line: str) -> str:
     return quoted[1] if quoted else line
 
 
+def _without_byline(line: str) -> str:
+    for separator in _SEPARATOR.finditer(line):
+        if is_byline(line[separator.end() :]):
+            return line[: separator.start()]
+    return line
+
+
 def _title(line: str, *, is_marked: bool = False) -> str:
     """Return the title in a line; ``is_marked`` if it is labelled or a heading."""
     if len(line) > _MAX_LINE_LENGTH:
         return ""
-    title = _bare(line)
+    title = _without_byline(_bare(line))
     kind, *subtitles = _SUBTITLE.split(title, maxsplit=1)
     if subtitles and topic_of(kind) == "kind" and "(" not in title[: len(kind) + 2]:
         title = _bare(subtitles[0])

@@ -117,7 +117,7 @@ aside background, context, references, sources, author, authors, info, informati
   date, from, to, cc, sent, contents, table of contents, keywords, hintergrund,
   literatur, datum, von, an, gesendet, inhalt, inhaltsverzeichnis, contexte, sommaire,
   contexto, antecedentes, fecha, índice, contesto, achtergrond, baggrund,
-  bakgrund, tausta
+  bakgrund, tausta, history, geschichte, historique, historia, storia, geschiedenis
 kind practice, good practice, best practice, case study, success story, factsheet,
   fact sheet, press release, news, report, final report, template, draft, confidential,
   project, project details, project profile, steckbrief, projektsteckbrief, projekt,
