@@ -1,5 +1,6 @@
 """Files arrive in reading order and whole, or with a notice of what is missing."""
 
+import re
 from contextlib import closing
 
 import docx
@@ -283,6 +284,22 @@ def test_deep_list_keeps_its_levels():
     page = "".join(text("- Item", 50 + 36 * at, 700 - 14 * at) for at in range(5))
 
     assert paragraphs(page) == ["\n".join("  " * at + "- Item" for at in range(5))]
+
+
+def test_pdf_with_a_wrong_index_is_read():
+    data = pdf_with(text(BODY, 50, 700).encode())
+    number = re.search(rb"/Contents (\d+)", data)[1]
+    offset = data.index(b"\n%s 0 obj" % number) + 1
+    wrong = data.replace(b"%010d" % offset, b"%010d" % 0)
+
+    assert read_text("a.pdf", wrong) == BODY
+
+
+def test_pdf_without_its_content_is_damaged_and_no_scan():
+    data = pdf_with(text(BODY, 50, 700).encode())
+
+    with pytest.raises(InvalidInputError, match="damaged"):
+        read_text("a.pdf", re.sub(rb"/Contents \d", b"/Contents 9", data))
 
 
 def test_drawn_bullets_and_turned_text_are_read():

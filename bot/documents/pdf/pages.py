@@ -5,7 +5,7 @@ import math
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from io import BytesIO
-from itertools import pairwise
+from itertools import islice, pairwise
 from typing import Any
 
 from pdfminer.converter import PDFLayoutAnalyzer
@@ -13,7 +13,7 @@ from pdfminer.layout import LTChar
 from pdfminer.pdfdocument import PDFEncryptionError
 from pdfminer.pdfinterp import PDFPageInterpreter, PDFResourceManager
 from pdfminer.pdfpage import PDFPage
-from pdfminer.pdftypes import resolve1
+from pdfminer.pdftypes import PDFStream, resolve1
 from pdfminer.utils import Matrix, apply_matrix_pt, decode_text, mult_matrix
 
 from bot.documents import symbols
@@ -66,7 +66,7 @@ def read_pages(data: bytes) -> Iterator[Page]:
     interpreter = PDFPageInterpreter(resources, device)
     number = 0
     try:
-        for number, page in enumerate(PDFPage.get_pages(BytesIO(data)), start=1):
+        for number, page in enumerate(_find_pages(data), start=1):
             if number > _MAX_PAGES:
                 break
             interpreter.process_page(page)
@@ -84,6 +84,22 @@ def read_pages(data: bytes) -> Iterator[Page]:
         raise unreadable_file(TOO_LONG)
     if not number:
         raise unreadable_file(f"This PDF is damaged, so I can't open it. {PASTE_HINT}")
+
+
+def _find_pages(data: bytes) -> Iterator[PDFPage]:
+    """Return the pages, or none if the content of them all is missing."""
+    # The index of objects may be wrong. Without one, pdfminer searches the file.
+    for version in (data, data + b"\nstartxref\nnone\n"):
+        pages = islice(PDFPage.get_pages(BytesIO(version)), _MAX_PAGES)
+        if any(map(_has_content, pages)):
+            return PDFPage.get_pages(BytesIO(version))
+    return iter(())
+
+
+def _has_content(page: PDFPage) -> bool:
+    parts = (resolve1(part) for part in page.contents)
+    is_blank = not page.attrs.get("Contents")
+    return is_blank or any(isinstance(part, PDFStream) for part in parts)
 
 
 def _annotations(page: PDFPage) -> Iterator[str]:
