@@ -53,7 +53,7 @@ def test_headings_lists_and_tables_are_printed_after_the_form():
     [
         "## Results\n\n" + "A nurse is on call. " * 100 + "Calls fell by 28%.",
         "## Results of the pilot\n\n- 28% fewer calls\n- Calm nights",
-        "## Results in 2025\n\nCalls fell by 28%.[1] It is popular.\n\n[1] Never audited.",
+        "## Results in 2025\n\nCalls fell by 28%.[1] It works.\n\n[1] Never audited.",
     ],
 )
 def test_result_copied_from_the_description_counts_as_repeated(text):
