@@ -143,6 +143,7 @@ _JOINERS = re.compile("[\u200d\ufe0e\ufe0f\U0001f3fb-\U0001f3ff]")
 _FLAG = range(0x1F1E6, 0x1F200)
 _NAMED = re.compile(r":(?P<name>[a-z0-9_+-]+):", re.ASCII)
 _UNKNOWN = "?"
+_PLAIN = frozenset(map(chr, range(0x20, 0x7F)))
 
 
 @dataclass(frozen=True, slots=True)
@@ -168,7 +169,9 @@ class GlyphReplacer:
         """Return the text with unprintable characters replaced."""
         if text.isascii() and not self.without:
             return text
-        return "".join(map(self._replace, text))
+        # One no-break space must not cost a look-up for every letter of a paragraph.
+        suspects = (set(text) - _PLAIN) | self.without
+        return "".join([self._replace(c) if c in suspects else c for c in text])
 
     def _replace(self, character: str) -> str:
         is_known = character == "\n" or is_printable(character)

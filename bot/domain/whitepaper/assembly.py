@@ -10,7 +10,7 @@ from operator import attrgetter
 
 from bot.domain.common.permissions import Role
 from bot.domain.common.references import RecordKind
-from bot.domain.funding import sort_schemes
+from bot.domain.funding import CallState, sort_schemes
 from bot.domain.group.clusters import Cluster, FactSource, OrganisationStatus
 from bot.domain.matching import Offer, OfferKind
 from bot.domain.meetings import Decision, MeetingStatus
@@ -89,6 +89,7 @@ def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
     offers = offer_entries(snapshot, printed=numbers, as_of=as_of)
     clusters = cluster_profiles(snapshot, printed)
     sections = with_annex(_sections(snapshot), "offers", "offers and requests", offers)
+    schemes = [s for s in snapshot.schemes if s.state(as_of) is not CallState.CLOSED]
     is_default = outlines.has_default_title(paper, snapshot.group_name)
     document = Document(
         title=outlines.default_title(snapshot.group_name)
@@ -101,7 +102,7 @@ def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
         licence=paper.licence,
         status=paper.status,
         as_of=as_of,
-        sections=with_annex(sections, "schemes", "funding schemes", snapshot.schemes),
+        sections=with_annex(sections, "schemes", "funding schemes", schemes),
         counts=_counts(snapshot, groups, printed, len(decisions)),
         overview=overview(groups),
         clusters=clusters,
@@ -115,7 +116,7 @@ def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
         references=numbering.references(),
         former_clusters=former_clusters(snapshot, printed),
         offers=offers,
-        schemes=sort_schemes(snapshot.schemes, as_of),
+        schemes=sort_schemes(schemes, as_of),
         contributions=contributions(snapshot, clusters),
         credits=credit_entries(snapshot, clusters),
         contact=paper.contact or "",

@@ -43,8 +43,8 @@ _NOT_A_RESULT = re.compile(
 )
 _FOOTNOTE_MARK = re.compile(r"\[\d+\]")
 _AFTER_SENTENCE = re.compile(r"(?<=[.!?])\s")
-# Paragraphs without closing punctuation, and lines of one or two words.
-_HEADINGS = re.compile(r"\A(?:(?:.*\w\n\n|\w+(?: \w+)?\n)(?=[A-Z]))+")
+# Opening paragraphs without closing punctuation, such as "A project of X, 2024-2026".
+_PREAMBLE = re.compile(r"\A(?:.*\w\n\n(?=[A-Z]))+")
 _LEVELS = {level: rank for rank, level in enumerate(EvidenceLevel)}
 _TOPICS = {
     topic: re.compile(pattern)
@@ -190,7 +190,10 @@ def lead_sentence(box: CaseBox) -> str:
     if box.content.summary:
         return box.content.summary
     text = readable_text(box.content, "description")[: 4 * MAX_QUOTE_LENGTH]
-    first = next(iter(prose.sentences(_HEADINGS.sub("", text))), "")
+    lines = _PREAMBLE.sub("", text).split("\n")
+    headings = prose.subheadings(lines)
+    text = "\n".join(line for line in lines if line.strip() not in headings)
+    first = next(iter(prose.sentences(text)), "")
     result = prose.sentences(whole_result(box))
     if first in result and len(result) > 1:
         return ""

@@ -121,8 +121,10 @@ _YEAR = re.compile(r"\b20\d\d\b")
 _EARLIER_EDITION = re.compile(
     r"(?<!\bas in the )(?<!\blike the )(?<!\bsince the )(?<!\bthis )"
     r"\b(?:first|previous|earlier|last|last year['\u2019]s) (?:edition|paper)s?\b"
-    r"(?!.*\b(?:(?<!of )this (?:edition|paper|one)|now|still|describes|presents)\b)"
-    r"|\b(?:we|group|edition|paper) (?:has |have )?(?:no longer|drop|withdr[ae]w)",
+    r"(?!.*\b(?:(?<!of )this (?:edition|version|paper|one)"
+    r"|now|still|describes|presents)\b)"
+    r"|\b(?:we|group|edition|version|paper) "
+    r"(?:has |have )?(?:no longer|drop|withdr[ae]w)",
     re.IGNORECASE,
 )
 _EMPHASIS = str.maketrans("", "", "*_")
@@ -203,10 +205,16 @@ def subheadings(lines: Sequence[str]) -> set[str]:
     return {
         line
         for before, line, after in zip(["", *filled], filled, filled[1:], strict=False)
-        if _SUBHEADING.fullmatch(line)
-        and not any(map(_SUBHEADING.fullmatch, (before, after)))
+        if _is_heading_like(line)
+        and not any(map(_is_heading_like, (before, after)))
         and not after[0].islower()
     }
+
+
+def _is_heading_like(line: str) -> bool:
+    # "We met with" is the start of a wrapped sentence.
+    last_word = line.rpartition(" ")[2]
+    return bool(_SUBHEADING.fullmatch(line)) and not _DANGLING.fullmatch(last_word)
 
 
 def is_cut_off(text: str) -> bool:

@@ -10,6 +10,7 @@ from bot.domain.whitepaper.document import CaseBox
 from templates.whitepaper.documents import words
 
 MAP_PREFIX = "map-"
+MAP_WIDTH_MM = 30
 
 
 def maps(paper: Document) -> dict[str, Picture]:

@@ -48,7 +48,7 @@
 #show heading: set text(fill: accent, weight: 600, hyphenate: false, size: 10pt)
 #show heading: set par(leading: 0.55em)
 #show heading: set block(above: 1.6em, below: 0.9em, sticky: true)
-#show heading.where(level: 1): set text(size: 19pt)
+#show heading.where(level: 1): set text(size: if is-booklet { 14.5pt } else { 19pt })
 #show heading.where(level: 1): set block(
   width: 100%, above: 30pt, below: 14pt, inset: (bottom: 9pt),
   stroke: (bottom: 1.5pt + accent),
@@ -83,7 +83,7 @@
 #let details(nodes, walk) = block(above: 1.1em, breakable: not fits(nodes, 1500), {
   set text(size: 8pt, fill: quiet)
   if not is-first-design {
-    set par(leading: 0.55em, spacing: 0.7em)
+    set par(leading: 0.5em, spacing: 0.6em)
     let are-short = nodes.filter(has-label).all(node => fits(node.at(1).at(0), 28))
     for node in nodes { labelled(node, walk, if are-short { 21mm } else { 40mm }) }
   } else if nodes.all(node => node.at(0) == "par") {
@@ -134,7 +134,7 @@
     let head = if nodes.len() > 1 and nodes.at(1).at(0) == "par" { 2 } else { 1 }
     show heading: set text(size: 11.5pt, fill: ink)
     set text(size: 9pt)
-    set par(spacing: 1.15em)
+    set par(leading: 0.65em, spacing: 1.1em)
     block(sticky: true, breakable: false, width: 100%, {
       walk(nodes.slice(0, 1))
       text(size: 8.3pt, fill: accent, walk(nodes.slice(1, head)))
@@ -144,22 +144,23 @@
 )
 
 #let fact-sheet(nodes, walk) = {
-  show heading: set text(size: 14.5pt)
   show heading: set block(below: 11pt, inset: (bottom: 8pt))
   set par(spacing: 1.15em)
-  let sheet = {
+  // A long sheet continues overleaf rather than leave half a page empty. It starts only
+  // where this much room is left, which is enough for its map and most key facts.
+  let is-long = not (is-compact(nodes.slice(0, -1)) and fits(nodes, 1900))
+  let room = 100mm
+  if is-long {
+    block(above: 28pt, below: 0pt, height: room, breakable: false)
+    v(-room)
+  }
+  block(width: 100%, above: if is-long { 0pt } else { 28pt }, breakable: is-long, {
     walk(nodes.slice(0, 1))
     grid(
       columns: (1fr, 42mm), column-gutter: 7mm,
       [#walk(nodes.slice(1, -1))], walk(nodes.slice(-1)),
     )
-  }
-  context {
-    // Measuring lays a sheet out twice, so it is left to those that may not fit.
-    let is-small = is-compact(nodes.slice(0, -1)) and fits(nodes, 2100)
-    let is-tall = not is-small and measure(sheet, width: 210mm - 2 * margin).height > 245mm
-    block(width: 100%, above: 28pt, breakable: is-tall, sheet)
-  }
+  })
 }
 
 #let key-facts(nodes, walk) = {
@@ -198,7 +199,7 @@
   else if kind == "result" and is-booklet {
     set text(size: if fits(nodes, 240) { 13pt } else { 11pt }, fill: accent)
     set par(leading: 0.6em)
-    highlight(walk(nodes))
+    highlight(breakable: not fits(nodes, 900), walk(nodes))
   }
   else if kind == "result" {
     show strong: set text(fill: accent)
@@ -219,7 +220,11 @@
 // Footnotes are placed where they are cited; Python has resolved the citations.
 #let walk(nodes) = {
   for node in nodes {
-    if type(node) == str { node } else {
+    if type(node) == str {
+      // An empty box lets the line break too, but is not copied with a web address.
+      if is-first-design or "\u{200b}" not in node { node }
+      else { node.split("\u{200b}").join(box()) }
+    } else {
       let (kind, ..rest) = node
       if kind == "par" { par(walk(rest.at(0))) }
       else if kind == "strong" { strong(walk(rest.at(0))) }
@@ -258,9 +263,10 @@
         let (file, alt) = rest
         let it = paper.pictures.at(file)
         let width = if "width" in it { it.width * 1mm } else { auto }
-        if is-booklet and width != auto { width = calc.min(width, 113mm) }
-        let side = if file == "logo.jpg" { left } else { center }
-        align(side, image(bytes(it.data), alt: alt, width: width))
+        if is-booklet { width = if width == auto { 125mm } else { calc.min(width, 113mm) } }
+        let side = if file == "logo.jpg" or "file" in it { left } else { center }
+        let source = if "file" in it { it.file } else { bytes(it.data) }
+        align(side, image(source, alt: alt, width: width))
       }
       else if kind == "box" { boxed(..rest, walk) }
       else if kind == "landscape" { page(flipped: true, walk(rest.at(0))) }
@@ -341,8 +347,10 @@
     // A booklet has a section per practice: querying all on each would take gigabytes.
     let sections = if is-short or is-booklet { () }
       else { query(heading.where(level: 1, outlined: true)) }
-    // The first section that starts on this page, or else the one that continues.
-    let here-first = sections.find(it => it.location().page() == page)
+    // The section that opens this page, or else the one that continues. Below even one
+    // line of text, a heading is more than 35 mm from the edge.
+    let is-at-top(it) = is-first-design or it.location().position().y < 35mm
+    let here-first = sections.find(it => it.location().page() == page and is-at-top(it))
     let before = sections.filter(it => it.location().page() < page)
     let section = if here-first != none { here-first.body }
       else if before.len() > 0 { before.last().body }
@@ -389,9 +397,15 @@
 #let split = paper.body.len() - closing
 #for (index, node) in paper.body.slice(0, split).enumerate() {
   // A short paragraph stays with the box, list or table that it introduces.
-  let next = paper.body.at(index + 1, default: ("par",)).at(0)
-  if node.at(0) == "par" and next in ("box", "list", "table") and fits(node, 500) {
+  let next = paper.body.at(index + 1, default: ("end",))
+  let kinds = if is-booklet { ("list",) } else { ("box", "list", "table") }
+  let introduces = node.at(0) == "par" and next.at(0) in kinds and fits(node, 500)
+  // A short list stays with a labelled line after it, like the members with the contact.
+  let is-short-list = not is-first-design and node.at(0) == "list" and fits(node, 2000)
+  if introduces or (is-short-list and has-label(next)) {
     block(sticky: true, breakable: false, width: 100%, walk((node,)))
+  } else if is-short-list and is-booklet {
+    block(breakable: false, walk((node,)))
   } else { walk((node,)) }
 }
 #if closing > 0 { block(breakable: false, width: 100%, above: 1.3em, {

@@ -251,7 +251,20 @@ def environment(custom: CustomTemplates = NO_CUSTOM_TEMPLATES) -> Environment:
 def practice_text(content: PracticeContent, name: str) -> Markdown:
     """Return a text field of a practice, keeping its author's formatting."""
     text = getattr(content, name)
-    return markdown_rich(text) if name in content.formatted else markdown_block(text)
+    printed = markdown_rich(text) if name in content.formatted else markdown_block(text)
+    return with_bold_subheadings(printed) if name == "description" else printed
+
+
+def with_bold_subheadings(text: Markdown) -> Markdown:
+    """Set in bold the subheadings that an author typed as plain lines."""
+    lines = text.split("\n")
+    headings = prose.subheadings(lines)
+    for index, line in enumerate(lines):
+        if line.rstrip() in headings:
+            # With a bold colon, "Funding:" would be taken for the label of a field.
+            heading = line.rstrip(": ")
+            lines[index] = line.replace(heading, f"**{heading}**")
+    return Markdown("\n".join(lines))
 
 
 def _escape(value: object) -> str:

@@ -22,6 +22,7 @@ from bot.memory import budget
 from templates.common.text import truncate
 from templates.common.typesetter import GlyphReplacer, typeset
 from templates.practices.image_files import printed_width, size_of
+from templates.whitepaper.documents.fact_sheets import MAP_PREFIX, MAP_WIDTH_MM
 from templates.whitepaper.documents.nodes import NodeBuilder
 from templates.whitepaper.documents.pages import (
     UNTITLED,
@@ -70,6 +71,7 @@ def render_pdf(markdown: str, *, pictures: Sequence[Picture] = ()) -> ExportedFi
     path = _PROGRAM if content.front_matter.accent else _FORMER_PROGRAM
     program = path.read_text(encoding="utf-8")
     photos = {pasted_name(p.content): p.content for p in pictures if p.is_uploaded}
+    maps = {p.name: p.content for p in pictures if p.name.startswith(MAP_PREFIX)}
     unprintable = set[str]()
     for _ in range(_MAX_ATTEMPTS):
         replacer = GlyphReplacer(without=unprintable)
@@ -80,7 +82,7 @@ def render_pdf(markdown: str, *, pictures: Sequence[Picture] = ()) -> ExportedFi
                 files,
                 timestamp=int(timestamp.timestamp()),
                 budget=budget,
-                images=photos,
+                images=photos | maps,
             )
         if isinstance(result, bytes):
             return ExportedFile(content=result, replaced=replacer.replaced())
@@ -147,6 +149,8 @@ def _encode_image(picture: Picture) -> dict[str, Any]:
     A photo is an SVG that links to its file. Placing the file directly would change
     the bytes of published editions.
     """
+    if picture.name.startswith(MAP_PREFIX):
+        return {"file": picture.name, "width": MAP_WIDTH_MM}
     if not picture.is_uploaded:
         return {"data": list(picture.content)}
     width, height = size_of(picture)

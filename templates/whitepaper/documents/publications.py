@@ -34,7 +34,7 @@ from bot.domain.whitepaper.highlights import (
 )
 from bot.domain.whitepaper.markers import with_section_markers
 from bot.domain.whitepaper.outline import default_title
-from bot.domain.whitepaper.prose import is_covered, subheadings
+from bot.domain.whitepaper.prose import is_covered
 from templates.common import words as wording
 from templates.common.text import (
     Markdown,
@@ -50,6 +50,7 @@ from templates.whitepaper.documents.paper_markdown import (
     environment,
     front_matter,
     practice_text,
+    with_bold_subheadings,
 )
 from templates.whitepaper.documents.sanitised_html import (
     render_generated,
@@ -165,13 +166,13 @@ def markdown(
         ),
         "public_links": public_links,
     }
-    cover, body, back_page = (
+    cover, body = (
         environment().get_template(f"publications/{name}.md").render(values).strip()
-        for name in ("cover", kind, "about")
+        for name in ("cover", kind)
     )
     opening = _opening(paper) if kind is PublicationKind.POSITION else []
     head = front_matter(paper, stamp, layout=kind, title=title)
-    text = "\n\n".join(filter(None, [cover, *opening, body, back_page]))
+    text = "\n\n".join(filter(None, [cover, *opening, body]))
     return f"{head}\n\n{paper.numbering.apply(text)}\n"
 
 
@@ -188,28 +189,17 @@ def _sheet_texts(box: CaseBox, *, has_picture: bool) -> Mapping[str, str]:
     if box.content.evidence and box.repeats_result:
         names.remove("evidence")
     whole = "".join(readable_text(box.content, name) for name in names)
-    if _size(whole) > limit:
-        cut = main_texts(box, limit, box.content.summary)
-        texts = {label: markdown_block(text) for label, text in cut.items()}
-    else:
-        texts = {LABELS[name]: practice_text(box.content, name) for name in names}
+    if _size(whole) <= limit:
+        return {LABELS[name]: practice_text(box.content, name) for name in names}
+    cut = main_texts(box, limit, box.content.summary)
+    texts = {label: markdown_block(text) for label, text in cut.items()}
     if description := texts.get(LABELS["description"]):
-        texts[LABELS["description"]] = _with_bold_subheadings(description)
+        texts[LABELS["description"]] = with_bold_subheadings(description)
     return texts
 
 
 def _size(text: str) -> int:
     return len(text) + _LINE_END_CHARS * text.count("\n")
-
-
-def _with_bold_subheadings(text: Markdown) -> Markdown:
-    lines = text.split("\n")
-    headings = subheadings(lines)
-    for index, line in enumerate(lines):
-        if (heading := line.rstrip()) in headings:
-            # With its colon, "Funding:" would be taken for the label of a field.
-            lines[index] = line.replace(heading, f"**{heading.removesuffix(':')}**")
-    return Markdown("\n".join(lines))
 
 
 def _opening(paper: Document) -> list[str]:

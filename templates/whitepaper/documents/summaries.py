@@ -219,7 +219,7 @@ def _whats_new(paper: Document) -> str:
             clauses.append(f"{verb} {_named_or_counted(in_order, names)}")
     if clauses[1:]:  # with a comma, because each may have its own "and"
         clauses[-1] = f"and {clauses[-1]}"
-    sentence = f"This edition {', '.join(clauses)}."
+    sentence = f"This version {', '.join(clauses)}."
     label = (
         f"What is new since version {news.version} ({wording.long_date(news.as_of)})."
     )

@@ -10,16 +10,17 @@ from typing import Any
 
 from docx import Document
 from docx.enum.section import WD_ORIENTATION
+from docx.enum.text import WD_TAB_ALIGNMENT, WD_TAB_LEADER
 from docx.opc.packuri import PackURI
 from docx.opc.part import Part
 from docx.oxml.ns import qn
 from docx.oxml.parser import parse_xml
-from docx.shared import Mm, Pt, RGBColor
+from docx.shared import Emu, Mm, Pt, RGBColor
 
 from bot.domain.practices.images import Picture
 from bot.domain.whitepaper.editions import PublicationKind
 from templates.practices.image_files import printed_width, size_of
-from templates.whitepaper.documents.fact_sheets import MAP_PREFIX
+from templates.whitepaper.documents.fact_sheets import MAP_PREFIX, MAP_WIDTH_MM
 from templates.whitepaper.documents.nodes import NodeBuilder
 from templates.whitepaper.documents.pages import (
     ACCENT,
@@ -51,7 +52,6 @@ _NO_DATE = date(1980, 1, 1)
 _BODY = "<w:body>"  # in python-docx's empty document
 _WIDTH = 5_800_000  # EMU: 16.1 cm, the width of the text
 _SHEET_WIDTH = Mm(108)
-_LOCATOR_WIDTH = Mm(30)
 _FOOTNOTES = (
     "application/vnd.openxmlformats-officedocument.wordprocessingml.footnotes+xml"
 )
@@ -109,7 +109,10 @@ class WordDocumentBuilder:
         ]
         is_booklet = front_matter.layout == PublicationKind.BOOKLET
         if content.depth:
-            first += [_PAGE_BREAK, _contents(self.writer.headings, content.depth)]
+            contents = _contents(
+                self.writer.headings, content.depth, has_pages=is_booklet
+            )
+            first += [_PAGE_BREAK, contents]
         if front_matter.layout != PublicationKind.POSITION and not is_booklet:
             first.append(_PAGE_BREAK)
         self._fill("".join([*first, text]))
@@ -123,6 +126,8 @@ class WordDocumentBuilder:
             keep_ending_together(self.document)
         if accent and front_matter.design:
             style_facts(self.document.styles, accent, is_booklet=is_booklet)
+        if is_booklet:
+            _request_page_numbers(self.document)
         self._add_header_and_footer()
         self._set_properties()
         _set_compatibility_mode(self.document)
@@ -164,7 +169,7 @@ class WordDocumentBuilder:
         if image.is_uploaded:
             display_width = round(printed_width(image) * 36_000)
         if name.startswith(MAP_PREFIX):
-            display_width = _LOCATOR_WIDTH
+            display_width = Mm(MAP_WIDTH_MM)
         elif image.is_uploaded and self.front_matter.layout == PublicationKind.BOOKLET:
             display_width = min(display_width, _SHEET_WIDTH)
         picture = self.document.part.new_pic_inline(
@@ -213,27 +218,43 @@ def _styled(style: str, words: str) -> str:
     return f'<w:p><w:pPr><w:pStyle w:val="{style}"/></w:pPr>{words}</w:p>'
 
 
-def _contents(headings: Sequence[tuple[int, str, str]], depth: int) -> str:
-    """Return a table of contents field, filled with links to the headings.
+def _contents(
+    headings: Sequence[tuple[int, str, str]], depth: int, *, has_pages: bool
+) -> str:
+    """Return a table of contents with links to the headings.
 
-    Word adds page numbers when someone updates it. Requesting that update would make
-    Word ask about fields whenever the file is opened.
+    Word adds page numbers when someone updates it. Requesting that update makes Word
+    ask about fields when the file is opened, which editors of the paper are spared.
     """
     begin = field_start(rf'TOC \o "1-{depth}" \h \z \u')
     entries = [
         f'<w:hyperlink w:anchor="{name}" w:history="1">'
-        f'<w:r><w:t xml:space="preserve">{escape_xml(text)}</w:t></w:r></w:hyperlink>'
+        f'<w:r><w:t xml:space="preserve">{escape_xml(text)}</w:t></w:r>'
+        f"{_page_reference(name) if has_pages else ''}</w:hyperlink>"
         for level, name, text in headings
         if level <= depth
     ] or [""]
     levels = [level for level, _, _ in headings if level <= depth] or [1]
-    entries[0] = begin + entries[0]
-    entries[-1] += FIELD_END
+    if not has_pages:  # LibreOffice fills in no page reference within this field
+        entries[0] = begin + entries[0]
+        entries[-1] += FIELD_END
     lines = [
         _styled(f"TOC{level}", entry)
         for level, entry in zip(levels, entries, strict=True)
     ]
     return "".join([_styled("TOCHeading", "<w:r><w:t>Contents</w:t></w:r>"), *lines])
+
+
+def _page_reference(bookmark: str) -> str:
+    return "<w:r><w:tab/></w:r>" + field_start(rf"PAGEREF {bookmark} \h") + FIELD_END
+
+
+def _request_page_numbers(document: Any) -> None:
+    """Have the contents' page numbers filled in; only a word processor knows them."""
+    tabs = document.styles["toc 1"].paragraph_format.tab_stops
+    tabs.add_tab_stop(Emu(_WIDTH), WD_TAB_ALIGNMENT.RIGHT, WD_TAB_LEADER.DOTS)
+    update = _element('<w:updateFields {} w:val="true"/>')
+    document.settings.element.find(qn("w:compat")).addprevious(update)
 
 
 def _apply_layout(document: Any, language: str, accent: str) -> None:

@@ -28,6 +28,8 @@ _LANDSCAPE_END = _SECTION_END.format('<w:pgSz w:orient="landscape"/>')
 _SMALL_TABLE_SIZE = 8
 _CELL_MARGINS = 5  # characters; without them, a column of single words breaks some
 _SHORT_TABLE_ROWS = 8
+# Characters of nodes. Moving a longer fact sheet whole could leave half a page empty.
+_SHORT_SHEET = 2000
 _BAR = f'w:val="single" w:sz="12" w:space="8" w:color="{ACCENT}"'
 BOX_SHAPE = f'<w:pBdr><w:left {_BAR}/></w:pBdr><w:ind w:left="200"/>'
 _BOUNDARIES = {"own": REGION_START, "own.end": REGION_END}
@@ -207,7 +209,9 @@ class WordWriter:
             return markup.replace(tag, f"{tag}<w:keepNext/>", markup.count(tag) - 1)
         if body and body[-1][:2] == ["box", FACTS]:
             return self.blocks(body[:1]) + _FACT_SHEET.format(
-                text=self.blocks(body[1:-1]), facts=self.blocks(body[-1:])
+                keep="<w:cantSplit/>" if len(str(body)) < _SHORT_SHEET else "",
+                text=self.blocks(body[1:-1], ParagraphContext(_CASE)),
+                facts=self.blocks(body[-1:]),
             )
         if kind == "case" and [node[0] for node in body[:2]] == ["heading", "par"]:
             return (
@@ -338,7 +342,7 @@ _TABLE = (
 _FACT_SHEET = (
     '<w:tbl><w:tblPr><w:tblW w:w="5000" w:type="pct"/><w:tblLayout w:type="fixed"/>'
     '</w:tblPr><w:tblGrid><w:gridCol w:w="6450"/><w:gridCol w:w="2730"/></w:tblGrid>'
-    "<w:tr><w:trPr><w:cantSplit/></w:trPr>"
+    "<w:tr><w:trPr>{keep}</w:trPr>"
     "<w:tc>{text}<w:p/></w:tc><w:tc>{facts}</w:tc></w:tr></w:tbl>"
 )
 _NARROW_CELLS = (

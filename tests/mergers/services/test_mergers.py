@@ -82,9 +82,9 @@ def test_paper_keeps_historic_cluster_names(database, chair):
     box = text.partition("{#p-7}")[2].partition("#### ")[0]
     assert "MTIC with hospitals and municipalities · Midtjylland, Denmark" in box
     assert f"**Contributed by:** MedTech Innovation Consortium {since}" in box
-    # The organisation already names the successor.
+    # The author's cluster is credited even if its successor leads the practice.
     box = text.partition("{#p-9}")[2].partition("#### ")[0]
-    assert "**Cluster:**" not in box
+    assert since in box.partition("**Contributed by:**")[2]
     # The successor's profile lists all four; predecessors are listed with remarks.
     profile = text.partition(f"#### {SUCCESSOR}")[2].partition("#### ")[0]
     assert "[P-6](#p-6), [P-7](#p-7), [P-8](#p-8), [P-9](#p-9)" in profile

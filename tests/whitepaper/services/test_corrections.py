@@ -604,3 +604,16 @@ def test_accepted_edit_keeps_the_practices_label(paper):
         paper.do(practices.accept, paper.chair, practice_id=practice_id, label=label)
 
     assert paper.practice(1).label is PracticeLabel.GOOD
+
+
+@pytest.mark.parametrize("problem", ["", "Wards are far away."])
+def test_bold_of_printed_subheadings_is_not_imported(paper, problem):
+    text = "Why we started\nNurses asked us.\n\nFunding:\nThe region pays"
+    paper.edit_in_slack(1, description=text, problem=problem)
+    before = paper.practice(1).content
+    word = paper.word()
+    word.append("The region pays", " for it.")
+
+    paper.import_version(paper.read(word).plain, paper.chair)
+
+    assert paper.practice(1).content == replace(before, description=f"{text} for it.")

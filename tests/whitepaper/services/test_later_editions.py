@@ -266,7 +266,7 @@ def test_second_edition_says_what_is_new(paper):
     second = publish(paper)
 
     assert (
-        "This edition adds the practice “Day line” (Practice 3) and the recommendation "
+        "This version adds the practice “Day line” (Practice 3) and the recommendation "
         "“Share data” (Recommendation 3), and revises the practice “Night line"
     ) in second.markdown
     assert draft(paper) == second.markdown
@@ -280,7 +280,7 @@ def test_many_changes_are_only_counted(paper):
     adopt(paper, "Train buyers")
 
     assert (
-        "** This edition adds one practice and two recommendations, and drops one "
+        "** This version adds one practice and two recommendations, and drops one "
         "practice.\n"
     ) in without(paper, "P-1")
 
@@ -639,7 +639,7 @@ def test_reworded_message_outlasts_an_edit_while_it_is_out(paper, edit, number):
 def test_news_stays_current_if_only_its_subject_is_reworded(paper, edit, subject):
     publish(paper)
     paper.add(DAY_LINE)
-    edit(paper, lambda text: text.replace("This edition", subject))
+    edit(paper, lambda text: text.replace("This version", subject))
     adopt(paper)
 
     assert f"{subject} adds the practice “Day line” (P-3) and the rec" in shown(paper)
@@ -649,7 +649,7 @@ def test_news_stays_current_if_only_its_subject_is_reworded(paper, edit, subject
 def test_reworded_news_is_a_whole_sentence_when_nothing_is_new(paper):
     publish(paper)
     paper.add(DAY_LINE)
-    in_form(paper, lambda text: text.replace("This edition", "Our update"))
+    in_form(paper, lambda text: text.replace("This version", "Our update"))
     draft(paper)
 
     assert "Our update has the same practices and" in without(paper, "P-3")

@@ -448,7 +448,7 @@ def test_change_creates_next_edition(corpus):
     title = next(r.title for r in snapshot.recommendations if r.number == 9)
     titled = with_titles(draft.edition.summary, updated)
     assert titled == f"Removed: P-1. Updated: R-9 “{title}”."
-    assert "Earlier editions" not in draft.markdown  # 0.1 was only a draft
+    assert "Earlier versions" not in draft.markdown  # 0.1 was only a draft
     assert redraft.files() == draft.files()
 
 

@@ -10,6 +10,7 @@ from bot.domain.practices import Funding, PracticeContent, PracticeLabel
 from bot.domain.practices.short_form import ShortFormAnswers
 from bot.domain.whitepaper import highlights
 from bot.domain.whitepaper.editions import PublicationKind
+from bot.domain.whitepaper.highlights import lead_sentence
 from templates.whitepaper.documents import pdf, publications, words
 from templates.whitepaper.documents.drafts import build_draft
 
@@ -132,3 +133,13 @@ def test_facts_say_nothing_twice():
 
     assert words.place(PracticeContent(country="DE", nuts_name=place)) == place
     assert words.funding(funding) == "EUR 900 from the EU"
+
+
+def test_paper_and_lead_sentence_recognise_the_same_subheadings():
+    description = "Why we started\nWe met with\nPorto's nurses.\n\nFunding:\nWe paid."
+
+    draft = draft_with(description=description)
+
+    assert "**Why we started**  \nWe met with  \n" in draft.markdown
+    assert "\n**Funding**:  \n" in draft.markdown
+    assert lead_sentence(draft.document.register[0]) == "We met with Porto's nurses."

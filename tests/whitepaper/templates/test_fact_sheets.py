@@ -2,9 +2,11 @@
 
 import re
 from dataclasses import replace
+from datetime import timedelta
 from io import BytesIO
 
 import docx
+import pypdfium2
 import pytest
 from pypdf import PdfReader
 
@@ -18,6 +20,7 @@ from templates.whitepaper.documents import publications
 from templates.whitepaper.documents.amounts import keep_amounts_together
 from templates.whitepaper.documents.fact_sheets import key_facts
 from templates.whitepaper.documents.pages import render_html
+from templates.whitepaper.documents.pdf import render_pdf
 
 from support.factories_paper import AS_OF, make_consent, make_practice, make_snapshot
 
@@ -60,8 +63,8 @@ def test_practice_of_many_short_lines_continues_on_the_next_page():
     assert sum("zq\nzq" in page.extract_text() for page in pages) > 1
 
 
-@pytest.mark.parametrize(("count", "rows"), [(4, 0), (5, 5), (61, 0)])
-def test_overview_lists_each_practice_unless_too_few_or_many(count, rows):
+@pytest.mark.parametrize(("count", "rows"), [(9, 0), (10, 10), (61, 0)])
+def test_overview_lists_each_result_unless_too_few_or_many(count, rows):
     practices = [make_practice(n, evidence="It works.") for n in range(1, count + 1)]
 
     assert draft_with(*practices).markdown.count("| Estonia | It works. |") == rows
@@ -100,6 +103,9 @@ def test_web_address_in_a_table_is_not_hyphenated():
 
     text = "".join(page.extract_text() for page in PdfReader(data).pages)
     assert text.count("medical") == text.count("devices") == 12 * len(links)
+    with pypdfium2.PdfDocument(data.getvalue()) as file:
+        copied = "".join(page.get_textpage().get_text_range() for page in file)
+    assert "\u200b" not in copied
 
 
 @pytest.mark.parametrize("lead", ["A hospital", "MedTech", ""])
@@ -125,3 +131,58 @@ def test_authors_cluster_is_credited_whoever_leads_the_practice(choice, lead):
         assert text.count("A hospital") == (lead == "A hospital")
     listed = [(each.name, each.countries) for each in paper.contributors.organisations]
     assert listed == ([("MedTech", ("DE",))] if is_credited else [])
+
+
+@pytest.mark.parametrize(("count", "rows"), [(4, 0), (5, 5)])
+def test_small_paper_prints_a_result_at_most_twice(count, rows):
+    result = "Waiting times fell by 30%."
+    others = map(make_practice, range(2, count + 1))
+
+    text = draft_with(make_practice(1, evidence=result), *others).markdown
+
+    assert text.count(result) == 2
+    assert text.count("| Estonia | An organisation |") == rows
+
+
+def test_long_sheet_fills_a_half_empty_page_and_states_its_resources():
+    long = make_practice(2, description="We met the nurses. " * 108, resources="A van")
+    draft = draft_with(long, make_practice(3))
+
+    _, first, second = PdfReader(render(draft, ExportFormat.PDF)).pages
+    sheets = docx.Document(render(draft, ExportFormat.DOCX)).tables
+
+    assert "Licence:" in first.extract_text()
+    assert "We met the nurses." in first.extract_text()
+    assert "A van" in second.extract_text()
+    assert ["cantSplit" in sheet._tbl.xml for sheet in sheets] == [False, True]
+
+
+def test_contents_of_the_word_booklet_refer_to_pages():
+    document = docx.Document(render(draft_with(make_practice(1)), ExportFormat.DOCX))
+
+    targets = re.findall(r"PAGEREF (\w+)", document.element.xml)
+
+    assert len(targets) == 2
+    assert targets == document.element.xpath("//w:bookmarkStart/@w:name")
+    assert "updateFields" in document.settings.element.xml
+
+
+@pytest.mark.parametrize(("days_left", "is_listed"), [(-1, False), (0, True)])
+def test_annex_omits_closed_calls(days_left, is_listed):
+    scheme = FundingScheme(slug="s", name="Aid", ends_on=AS_OF + timedelta(days_left))
+
+    text = documents.build_draft(make_snapshot(schemes=(scheme,)), as_of=AS_OF).markdown
+
+    assert ("**Aid**" in text) == ("funding schemes" in text) == is_listed
+
+
+def test_contact_stays_with_the_members_under_the_header_of_their_section():
+    head = "---\ndate: 2026-01-05\nlayout: report\naccent: 123F73\ndesign: 2\n---\n\n"
+    filler = "Text.\n\n" * 33
+    about = f"## About\n\n{filler}- Porto\n- Ostend\n\n**Contact:** Ada\n\n"
+    markdown = f"{head}{about}## Annex\n\n{filler}"
+
+    page = PdfReader(BytesIO(render_pdf(markdown).content)).pages[2]
+
+    words = re.findall(r"\w\w+", page.extract_text())
+    assert words[2:8] == ["About", "Text", "Porto", "Ostend", "Contact", "Ada"]
