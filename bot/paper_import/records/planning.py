@@ -9,7 +9,7 @@ from bot.domain.common.diff import similarity
 from bot.domain.common.merging import merge_texts
 from bot.domain.practices import former_wording
 from bot.domain.recommendations.amendments import Wording, needs_kind, with_wording
-from bot.domain.whitepaper.prose import is_answer
+from bot.domain.whitepaper.prose import is_answer, subheadings
 from bot.domain.whitepaper.record_fields import (
     ADDRESSED_TO,
     FACTS,
@@ -242,11 +242,30 @@ def wording_of(texts: Mapping[str, str]) -> Wording:
     )
 
 
+def _without_automatic_bold(
+    record: StoredRecord, name: str, changes: FieldChanges
+) -> Passage:
+    """Return a field's lines without the bold that printing gave to its subheadings.
+
+    Otherwise, merging a reworded subheading would keep only half of its markup.
+    """
+    printed = changes.printed[name]
+    stored = (line for texts in record.versions for line in lines_of(texts[name]))
+    plain = {line.text for line in stored if line == line.without_bold()}
+    headings = plain & subheadings([line.text for line in printed])
+    automatic = [line for line in printed if line.text in headings]
+
+    def restored(lines: Sequence[Line]) -> list[Line]:
+        return [line.without_bold() if line in automatic else line for line in lines]
+
+    return Passage(restored(printed), restored(changes.edited[name]))
+
+
 def _field_edit(record: StoredRecord, name: str, changes: FieldChanges) -> BodyEdit:
     key = FieldKey(record.key, name)
-    printed = changes.printed[name]
+    printed, typed = _without_automatic_bold(record, name, changes)
     base = key.field.text_of(document_from(printed))
-    edited = key.field.text_of(document_from(changes.edited[name]))
+    edited = key.field.text_of(document_from(typed))
     current = record.text(name)
     stored = [line.key for line in lines_of(record.versions[0][name])]
     is_repeated = name == STATEMENT and record.has_derived_title

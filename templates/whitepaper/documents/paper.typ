@@ -203,7 +203,8 @@
   }
   else if kind == "result" {
     show strong: set text(fill: accent)
-    highlight(breakable: not fits(nodes, 900), walk(nodes))
+    let inset = (x: 12pt, y: if is-first-design { 11pt } else { 8pt })
+    highlight(inset: inset, breakable: not fits(nodes, 900), walk(nodes))
   }
   else if kind == "advice" {
     show heading: set text(size: 11.5pt)

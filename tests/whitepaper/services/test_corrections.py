@@ -617,3 +617,12 @@ def test_bold_of_printed_subheadings_is_not_imported(paper, problem):
     paper.import_version(paper.read(word).plain, paper.chair)
 
     assert paper.practice(1).content == replace(before, description=f"{text} for it.")
+
+
+def test_reworded_subheading_keeps_whole_markup(paper):
+    paper.edit_in_slack(1, description="Why we started\n\nNurses asked us.")
+
+    import_edits(paper, ("we started", "we began"), caller=paper.chair)
+
+    text = paper.practice(1).content.description
+    assert text == "**Why we began**\n\nNurses asked us."
