@@ -66,7 +66,7 @@ _LINES = {
 _TABLES = {
     f"sec-{SUMMARY}": "These numbers are counted from the group's records.",
     "sec-practices": (
-        "This table repeats each practice's title, country and result. To change one, "
+        "This table repeats details of each practice. To change one, "
         "edit the practice itself, further down."
     ),
 }

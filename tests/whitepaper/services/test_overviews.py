@@ -52,11 +52,17 @@ def paper(sqlite_database):
     return paper
 
 
+def add_enough_for_results_in_the_table(paper):
+    for number in range(5):
+        paper.add(replace(PANEL, title=f"Panel {number}"))
+
+
 def import_word(paper, word):
     return paper.import_version(paper.read(word).plain, paper.chair)
 
 
 def test_corrected_result_reaches_the_table(paper):
+    add_enough_for_results_in_the_table(paper)
     word = paper.word()
     word.append("Results. Donors", " More followed.")
 
@@ -132,6 +138,7 @@ def test_total_follows_an_amount_that_is_all_from_the_eu(paper):
 
 
 def test_lessons_learnt_are_labelled_in_the_table_and_not_highlighted(paper):
+    add_enough_for_results_in_the_table(paper)
     paper.edit_in_slack(1, paper.author, transfer="Do not try this.")
     label = PracticeLabel.LESSONS_LEARNT
     paper.do(
