@@ -210,10 +210,11 @@ def _remarks(view: NotesPreview, start: int) -> Iterator[str]:
 
 
 def _items(view: NotesPreview, start: int) -> Iterator[Content]:
-    kind = None
+    previous = ""
     for index, item in _page(view, start):
-        heading = "" if item.kind is kind else f"*{_HEADINGS[item.kind]}*\n"
-        kind = item.kind
+        title = "Reported as cancelled" if item.is_cancelled else _HEADINGS[item.kind]
+        heading = "" if title == previous else f"*{title}*\n"
+        previous = title
         checkbox = option("on", _tick_label(item))
         tick = CheckboxesElement(
             action_id=TICK,
@@ -258,7 +259,7 @@ def _tick_label(item: NotesItem) -> str:
 
 def _changes(view: NotesPreview, item: NotesItem) -> Iterator[str]:
     """Yield what saving would change in a stored record, and what it would keep."""
-    if item.kind is NotesItemKind.DONE:
+    if item.kind in {NotesItemKind.DONE, NotesItemKind.CANCEL}:
         if item.is_conflict:
             yield ":warning: It was reopened or left open after the last notes."
         return

@@ -15,7 +15,7 @@ PARTICLES = frozenset(
     "van von de der den del della di da du le la ter ten al el dos of".split()  # noqa: SIM905
 )
 _TITLES = frozenset(
-    "the dr prof mr mrs ms mme herr frau dhr mevr mw sr sra dna".split()  # noqa: SIM905
+    "the dr prof mr mrs ms mme herr frau dhr mevr mw sr sra dna cllr".split()  # noqa: SIM905
 )
 _MAX_MIDDLE_NAMES = 2
 _ADDRESS = re.compile(r"[<(\[]?(?:mailto:)?([\w.+-]+)@[\w.-]+[>)\]]?")

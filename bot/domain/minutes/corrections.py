@@ -105,14 +105,14 @@ def review(
     actions: Iterable[ActionItem],
     imports: Iterable[NotesImport],
 ) -> Iterator[NotesItem]:
-    """Yield actions for the preview; a reopened one is not ticked as done again."""
+    """Yield actions for the preview; a reopened one is not closed again."""
     reported: set[int] = set()
     for record in imports:
         for old in record.items:
-            if old.kind is NotesItemKind.DONE:
+            if old.kind in {NotesItemKind.DONE, NotesItemKind.CANCEL}:
                 reported.update(old.numbers)
     for item in apply_review(items, actions):
-        if item.kind is not NotesItemKind.DONE:
+        if item.kind is NotesItemKind.ACTION:
             yield item
             continue
         is_reopened = not reported.isdisjoint(item.numbers)

@@ -30,7 +30,8 @@ class NotesItem:
     possible matches to labels. ``numbers`` are the stored decisions or actions that it
     duplicates, and ``current`` their values when it was previewed. ``read`` is the item
     as the notes have it; None if it was added by hand. ``is_conflict`` means that
-    saving it would replace a correction made since the last notes.
+    saving it would replace a correction made since the last notes. ``is_cancelled``
+    means that the notes report it as cancelled.
     """
 
     kind: NotesItemKind
@@ -46,6 +47,7 @@ class NotesItem:
     read: ImportedItem | None = None
     current: ItemValues | None = None
     is_conflict: bool = False
+    is_cancelled: bool = False
 
     @property
     def values(self) -> ItemValues:
@@ -247,15 +249,15 @@ def apply_review(
 ) -> Iterator[NotesItem]:
     """Yield linked actions as the preview offers them.
 
-    An action that the notes report as done becomes a DONE item if it is still open.
+    An action that the notes report as done or cancelled becomes a DONE or CANCEL item
+    if it is still open.
     """
     open_numbers = {action.number for action in stored if action.is_open}
     for item in items:
         still_open = tuple(n for n in item.numbers if n in open_numbers)
         if item.is_done and still_open:
-            yield replace(
-                item, kind=NotesItemKind.DONE, selected=True, numbers=still_open
-            )
+            kind = NotesItemKind.CANCEL if item.is_cancelled else NotesItemKind.DONE
+            yield replace(item, kind=kind, selected=True, numbers=still_open)
         elif not item.is_done and not (
             item.is_review and item.numbers and not still_open
         ):

@@ -205,3 +205,35 @@ def test_unticked_item_stays_unticked_when_notes_are_resent(group):
     group.save(group.paste(NOTES))
 
     assert len(group.actions()) == 4
+
+
+def test_same_words_under_two_agenda_items_stay_two_actions(group):
+    fair = "# Spring fair\nACTION: Piet to get two quotes\n"
+    website = "# Website\nACTION: Piet to get two quotes\n"
+    group.save(group.paste(fair + website))
+    group.save(group.paste(website + fair))
+
+    assert [action.title for action in group.actions()] == [
+        "Get two quotes (Spring fair)",
+        "Get two quotes (Website)",
+    ]
+    preview = text_of(group.paste(fair))
+    assert "Already saved as A-1: no change" in preview
+    assert "Cancel A-2" in preview
+
+
+def test_status_beneath_an_action_reaches_its_record(group):
+    tasks = ["book the hall", "ask the insurer", "draft the programme"]
+    notes = "".join(f"- ACTION: Piet to {task}\n  - {{}}\n" for task in tasks)
+    group.save(group.paste(notes.format("New", "New", "New")))
+    group.advance_to(SECOND + timedelta(hours=2))
+
+    preview = group.paste(notes.format("Completed", "Cancelled", "Carried forward"))
+    assert "Reported as cancelled" in text_of(preview)
+    group.save(preview)
+
+    assert [(action.status, action.reason) for action in group.actions()] == [
+        (ActionStatus.DONE, ""),
+        (ActionStatus.CANCELLED, "Cancelled in the minutes."),
+        (ActionStatus.OPEN, ""),
+    ]

@@ -8,7 +8,7 @@ from itertools import islice
 from bot.domain.common import dates
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.person_names import MAX_NAME
-from bot.domain.minutes.notes import vocabulary
+from bot.domain.minutes.notes import statuses, vocabulary
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, MAX_ITEMS, ProposedAction
 from bot.domain.minutes.notes.people import (
     EDGES,
@@ -41,11 +41,11 @@ _FIELD = (
     rf"(?:^|[(\[] ?| )(?:({vocabulary.OWNER})|({vocabulary.DUE})|{vocabulary.STATUS}) "
     r"?: ?"
 )
-_STATE = f"(?:(?:has been|is|was|now|still) )?({vocabulary.DONE}|{vocabulary.OPEN})"
+_STATE = f"{statuses.LEAD}({statuses.STATE})"
 _STATUS = (
     rf"^[(\[]?{_STATE}(?:[)\]]:?|:| -) "
     rf"|(?:[(\[]|[:.,] | [-→>=]+ ){_STATE}"
-    r"(?:[)\].!]*$|[)\],.;:] | -| \(| (?:on|by|in|am|le|op) "
+    r"(?:[)\].!]*$|[)\],.;:] | -| \(| (?:on|by|in|am|le|op) |(?<=ward|over) (?:to|from) "
     r"|(?<=done|eted|shed|digt) (?:\d|last |this |yesterday|today|already))"
 )
 _NUMBER_DONE = (
@@ -73,8 +73,10 @@ class ActionReader:
                 text = text[: reference.start()] + text[reference.end() :]
         elif numbering := _NUMBERING.match(text):
             text = text[numbering.end() :]
-        text, done = _without_status(strip_edges(text))
-        action = self._with_fields(replace(action, text=text, is_done=done))
+        text, status = _without_status(strip_edges(text))
+        action = self._with_fields(
+            statuses.with_status(replace(action, text=text), status)
+        )
         if action.owners:
             action = replace(action, text=strip_modal_verb(action.text))
         else:
@@ -145,6 +147,7 @@ class ActionReader:
                 parsed = replace(action, due=due) if (due := self.due(value)) else None
             else:
                 parsed = replace(action, is_done=is_done(value))
+                parsed = statuses.with_status(parsed, statuses.status_of(value))
             if parsed is None and not label.start():
                 break
             # Words that could not be read as a date or an owner stay in the text.
@@ -235,15 +238,15 @@ def as_sentence(text: str) -> str:
     return text[0].upper() + text[1:] if first.isalpha() and first.islower() else text
 
 
-def _without_status(text: str) -> tuple[str, bool]:
-    """Return the text without a status such as "- done", and whether it is done."""
+def _without_status(text: str) -> tuple[str, str]:
+    """Return the text without a status such as "- done", and that status."""
     if text.endswith(("✓", " DONE")):
-        return text.removesuffix("✓").removesuffix(" DONE"), True
+        return text.removesuffix("✓").removesuffix(" DONE"), "done"
     match = pattern(_STATUS).search(fold_aligned(text))
     if match is None:
-        return text, False
+        return text, ""
     rest = text[match.end() :] if match[1] else text[: match.start()]
-    return rest, is_done(match[1] or match[2])
+    return rest, match[1] or match[2]
 
 
 def _day(reading: dates.DateReading | None) -> date | None:

@@ -1,6 +1,7 @@
 """Recognises an action or decision that is already known, even when it is reworded."""
 
 import re
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import TypeVar
@@ -42,12 +43,15 @@ def match_existing(texts: Sequence[str], existing: Mapping[K, str]) -> list[K | 
 def deduplicate(items: Sequence[tuple[int, Item]]) -> tuple[Item, ...]:
     """Merge duplicate items; each comes with the number of the list it is in.
 
-    Within one list, only identical keywords count as a duplicate.
+    Within one list, only identical keywords count as a duplicate. Items under
+    different agenda items never do.
     """
     unique: list[tuple[int, Keywords, Item]] = []
     for number, item in items:
         words = keywords(item.text)
-        for index, (other_number, other_words, other) in enumerate(unique):
+        # Other lists go first: a summary may list the same words once for each item.
+        candidates = sorted(enumerate(unique), key=lambda entry: entry[1][0] == number)
+        for index, (other_number, other_words, other) in candidates:
             is_same_owner = _owners(item) & _owners(other)
             threshold = _SAME_OWNER_SCORE if is_same_owner else DUPLICATE_SCORE
             is_same = words == other_words or (
@@ -61,8 +65,21 @@ def deduplicate(items: Sequence[tuple[int, Item]]) -> tuple[Item, ...]:
     return tuple(item for _, _, item in unique)
 
 
+def tell_apart(actions: Sequence[ProposedAction]) -> tuple[ProposedAction, ...]:
+    """Add the agenda item to actions that have the same words and owners."""
+    keys = [(keywords(action.text), frozenset(_owners(action))) for action in actions]
+    places = set(zip(keys, (action.agenda_item for action in actions), strict=True))
+    counts = Counter(key for key, agenda_item in places if agenda_item)
+    return tuple(
+        replace(action, text=action.distinct_text) if counts[key] > 1 else action
+        for key, action in zip(keys, actions, strict=True)
+    )
+
+
 def _merge(first: Item, second: Item) -> Item | None:
     """Combine two mentions; None if they are the same task for different people."""
+    if len({first.agenda_item, second.agenda_item} - {""}) > 1:
+        return None
     main, other = (
         (second, first) if second.selected > first.selected else (first, second)
     )
@@ -80,6 +97,8 @@ def _merge(first: Item, second: Item) -> Item | None:
         due=second.due or first.due,
         number=main.number or other.number,
         is_done=main.is_done or other.is_done,
+        is_cancelled=main.is_cancelled or other.is_cancelled,
+        agenda_item=main.agenda_item or other.agenda_item,
         selected=main.selected and not other.is_done,
     )
 

@@ -7,11 +7,10 @@ from collections.abc import Iterable, Iterator
 from bot.domain.common.folding import fold_aligned
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.attendance import (
-    MAX_ENTRY_LENGTH,
     Attendees,
-    parse_attendee,
     unique,
 )
+from bot.domain.minutes.notes.attendees import MAX_ENTRY_LENGTH, parse_attendee
 from bot.domain.minutes.notes.vocabulary import pattern
 
 _TIME = r"\d\d?:\d\d(?::\d\d)?"

@@ -4,7 +4,7 @@ import re
 from dataclasses import replace
 
 from bot.domain.common.folding import fold_aligned
-from bot.domain.minutes.notes import prose, tables, vocabulary
+from bot.domain.minutes.notes import motions, prose, tables, vocabulary
 from bot.domain.minutes.notes.actions import (
     ActionReader,
     as_sentence,
@@ -12,10 +12,12 @@ from bot.domain.minutes.notes.actions import (
     is_done,
     is_reported_done,
 )
-from bot.domain.minutes.notes.duplicates import deduplicate
+from bot.domain.minutes.notes.decisions import DecisionCollector
+from bot.domain.minutes.notes.duplicates import deduplicate, tell_apart
 from bot.domain.minutes.notes.lines import NotesLine
-from bot.domain.minutes.notes.markers import marked_items
+from bot.domain.minutes.notes.markers import before_markers, marked_items
 from bot.domain.minutes.notes.models import (
+    MAX_GUESSES,
     MAX_ITEM_LENGTH,
     MAX_ITEMS,
     ProposedAction,
@@ -23,10 +25,10 @@ from bot.domain.minutes.notes.models import (
 )
 from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.sections import ATTENDANCE, NotesSection
+from bot.domain.minutes.notes.statuses import status_of, with_status
 from bot.domain.minutes.notes.vocabulary import pattern
 
 _LISTS = set(NotesSection) - ATTENDANCE - {NotesSection.OTHER, NotesSection.UNDECIDED}
-_MAX_GUESSES = 10
 _DECISION_NUMBER = re.compile(r"^D-?\d[\d./-]*:? ")
 _OLD_ACTION = rf"{vocabulary.ACTION}\b"
 
@@ -38,10 +40,8 @@ class ItemCollector:
         self._reader = reader
         # Items carry their list's number, because duplicates only occur across lists.
         self._actions: list[tuple[int, ProposedAction]] = []
-        self._decisions: list[tuple[int, ProposedDecision]] = []
+        self._decisions = DecisionCollector()
         self._guessed_actions: list[ProposedAction] = []
-        self._guessed_decisions: list[ProposedDecision] = []
-        self._clear_decisions: list[ProposedDecision] = []
         self._list = 0
         self._section = NotesSection.OTHER
         self._previous = ""
@@ -58,7 +58,7 @@ class ItemCollector:
     @property
     def is_truncated(self) -> bool:
         """Whether there are more items than are kept."""
-        return max(len(self._actions), len(self._decisions)) > MAX_ITEMS
+        return len(self._actions) > MAX_ITEMS or self._decisions.is_truncated
 
     def add(self, section: NotesSection, line: NotesLine | None) -> None:
         """Consume the next line. None stands for a heading that starts a section."""
@@ -70,12 +70,14 @@ class ItemCollector:
             self._has_bullets = False
             self._has_action_table = False
             self._has_remarks = False
+            self._decisions.end_list()
         if line is None or not line.cells:
             self._columns = None
         if line is None or line.label or self.is_truncated:
             return
         if pattern(vocabulary.RECAP_BOILERPLATE).fullmatch(fold_aligned(line.text)):
             return
+        self._decisions.move_to(line.agenda_item)
         if line.cells:
             self._add_row(line)
         else:
@@ -85,18 +87,12 @@ class ItemCollector:
     def actions(self) -> tuple[ProposedAction, ...]:
         """Return the actions, without those repeated in a closing summary."""
         guesses = [(0, guess) for guess in self._guessed_actions]
-        return deduplicate(self._actions[:MAX_ITEMS] + guesses)
+        actions = [(n, _as_offered(action)) for n, action in self._actions[:MAX_ITEMS]]
+        return tell_apart(deduplicate(actions + guesses))
 
     def decisions(self) -> tuple[ProposedDecision, ...]:
-        """Return the decisions, each once.
-
-        If the notes mark their decisions, those that are only in the prose are guesses.
-        """
-        is_marked = any(decision.selected for _, decision in self._decisions)
-        clear = [replace(d, selected=not is_marked) for d in self._clear_decisions]
-        # Each sentence counts as its own list, because a recap repeats its summary.
-        in_prose = enumerate(clear + self._guessed_decisions, start=self._list + 1)
-        return deduplicate([*self._decisions[:MAX_ITEMS], *in_prose])[:MAX_ITEMS]
+        """Return the decisions, each once."""
+        return self._decisions.decisions()
 
     def _add_line(self, line: NotesLine) -> None:
         item = self._item
@@ -106,19 +102,30 @@ class ItemCollector:
                 self._collect(action, line)
             self._add_marked(line)
             return
-        if self._add_marked(line) or (item and self._add_detail(line)):
+        if self._add_status(line) or self._add_marked(line):
+            return
+        if self._decisions.add_entry(line) or (item and self._add_detail(line)):
             return
         self._has_remarks = True
         is_separate = self._section in _LISTS and self._is_commitment(line.text)
         if is_nested and not is_separate:
             self._guess(line)
-        elif self._section in _LISTS:
+        elif self._section in _LISTS and not self._is_formal(line):
             self._add_list_entry(line)
         elif self._section not in ATTENDANCE and line.checked is not None:
             self._collect(self._reader.read(line.text), line)
         elif not self._add_commitment(line):
             self._item = None
             self._guess(line)
+
+    def _is_formal(self, line: NotesLine) -> bool:
+        """Whether a line in a list is a recital, or a resolution in a review."""
+        text = line.text[:MAX_ITEM_LENGTH]
+        if self._section is NotesSection.REVIEW:
+            is_carried = motions.result_of(text, has_motion=False)
+            return bool(is_carried) or motions.is_resolution(text)
+        is_recital = vocabulary.mentions(vocabulary.RECITAL, text)
+        return is_recital or motions.introduces_resolutions(text)
 
     def _add_commitment(self, line: NotesLine) -> bool:
         """Add "- Anna will ... by 3 March", and the commitments listed after it."""
@@ -138,6 +145,16 @@ class ItemCollector:
 
     def _add_marked(self, line: NotesLine) -> bool:
         items = list(marked_items(line.text, self._previous, self._reader))
+        if items:
+            lead = before_markers(line.text, self._reader)
+            if isinstance(items[0], ProposedDecision):
+                if motions.introduces_resolutions(line.text[-MAX_ITEM_LENGTH:]):
+                    return False
+                # The marked words replace the rest of their own sentence.
+                is_replaced = not motions.is_formality(items[0].text)
+                lead = lead.rpartition(". ")[0] if is_replaced else lead
+            self._add_prose(lead)
+            self._decisions.end_list()
         # A review lists the old actions first; one that follows a remark is new.
         is_old = (
             self._section is NotesSection.REVIEW
@@ -148,6 +165,25 @@ class ItemCollector:
             self._collect(replace(item, selected=False) if is_old else item, line)
         return bool(items)
 
+    def _add_status(self, line: NotesLine) -> bool:
+        """Apply a line such as "Action completed" to the action above it."""
+        status = status_of(line.text)
+        item = self._item
+        is_list = self._section is NotesSection.DECISIONS
+        if not (status and item and self._actions) or line.level or is_list:
+            return False
+        # "Completed:" heads a list, and "Done: Anna to pay" is an entry of its own.
+        is_heading = line.has_children or line.text.endswith(":")
+        if line.indent <= item.indent and (
+            is_heading or self._reader.read(line.text).owners
+        ):
+            return False
+        number, action = self._actions[-1]
+        self._actions[-1] = number, with_status(action, status)
+        if before_markers(line.text, self._reader):  # "Done. ACTION: Anna to pay"
+            self._add_marked(line)
+        return True
+
     def _add_detail(self, line: NotesLine) -> bool:
         """Apply an owner, date or status on this line to the previous action."""
         if not self._actions or line.level or line.text[MAX_ITEM_LENGTH:]:
@@ -155,17 +191,14 @@ class ItemCollector:
         number, action = self._actions[-1]
         is_nested = self._item is not None and line.indent > self._item.indent
         is_review = self._section is NotesSection.REVIEW
-        if is_done(line.text) or (
-            is_nested and is_review and is_reported_done(line.text)
-        ):
-            action = replace(action, is_done=True, selected=False)
+        if is_nested and is_review and is_reported_done(line.text):
+            action = replace(action, is_done=True)
         elif ":" in line.text and not (detail := self._reader.read(line.text)).text:
             action = replace(
                 action,
                 owners=detail.owners or action.owners,
                 due=detail.due or action.due,
                 is_done=action.is_done or detail.is_done,
-                selected=action.selected and not detail.is_done,
             )
         else:
             return False
@@ -250,15 +283,28 @@ class ItemCollector:
             text = tables.as_list_item(line.cells)
             self._add_line(NotesLine(text=text, is_bullet=True))
             return
+        # A table with owners may sum up the actions of every agenda item.
+        row = replace(line, agenda_item="") if "owner" in self._columns else line
         for item in items:
             is_old = self._section is NotesSection.REVIEW and isinstance(
                 item, ProposedAction
             )
-            self._collect(replace(item, selected=item.selected and not is_old), line)
-        for cell in () if items else line.cells:
-            for paragraph in cell.split("; "):
-                self._add_marked(NotesLine(text=paragraph))
-                self._previous = paragraph or self._previous
+            self._collect(replace(item, selected=item.selected and not is_old), row)
+        if not items:
+            self._add_cells(line)
+        elif not self._columns.keys() & {"owner", "decision"}:
+            self._add_prose(max(line.cells, key=len))
+
+    def _add_cells(self, row: NotesLine) -> None:
+        """Read minutes that are laid out as a table, paragraph by paragraph."""
+        self._item = None
+        for cell in filter(None, row.cells):
+            for text in cell.split("; "):
+                line = NotesLine(text=text, agenda_item=row.agenda_item)
+                is_read = self._add_status(line) or self._add_marked(line)
+                if not (is_read or self._decisions.add_entry(line)):
+                    self._add_prose(text)
+                self._previous = text or self._previous
 
     def _starts_table(self, line: NotesLine) -> bool:
         """Whether a row belongs to a new table, directly after the current one."""
@@ -273,26 +319,21 @@ class ItemCollector:
 
     def _guess(self, line: NotesLine) -> None:
         """Offer sentences like "we agreed that ..." and "Anna will ..."."""
-        may_decide = self._section is not NotesSection.UNDECIDED
+        others = []
         for sentence in prose.SENTENCE_END.split(line.text):
-            if len(sentence) > MAX_ITEM_LENGTH or sentence.endswith("?"):
-                continue
-            if len(self._guessed_actions) < _MAX_GUESSES and self._is_commitment(
-                sentence
-            ):
+            is_statement = not (sentence[MAX_ITEM_LENGTH:] or sentence.endswith("?"))
+            is_task = is_statement and self._is_commitment(sentence)
+            if not is_task or motions.is_motion(sentence):
+                others.append(sentence)
+            elif len(self._guessed_actions) < MAX_GUESSES:
                 action = self._reader.read(sentence)
                 self._guessed_actions.append(replace(action, selected=False))
-            elif may_decide and prose.mentions_decision(sentence):
-                self._guess_decision(sentence)
+        self._add_prose(" ".join(others))
 
-    def _guess_decision(self, sentence: str) -> None:
-        decision = ProposedDecision(text=as_sentence(sentence), selected=False)
-        is_current = self._section is not NotesSection.REVIEW
-        if is_current and prose.is_clear_decision(sentence):
-            if len(self._clear_decisions) < MAX_ITEMS:
-                self._clear_decisions.append(decision)
-        elif len(self._guessed_decisions) < _MAX_GUESSES:
-            self._guessed_decisions.append(decision)
+    def _add_prose(self, text: str) -> None:
+        if self._section is not NotesSection.UNDECIDED:
+            is_review = self._section is NotesSection.REVIEW
+            self._decisions.add_prose(text, is_review=is_review)
 
     def _is_commitment(self, sentence: str) -> bool:
         people = self._reader.people
@@ -308,19 +349,25 @@ class ItemCollector:
         )
         if isinstance(item, ProposedDecision):
             if not is_empty:
-                self._decisions.append((self._list, item))
+                self._decisions.add_marked(item, self._list)
         elif not is_empty or item.number:
             is_review = self._section is NotesSection.REVIEW
             done = item.is_done or line.is_struck or bool(line.checked)
             done = done or (is_review and is_reported_done(item.text))
             item = replace(
                 item,
-                selected=item.selected and not done,
+                agenda_item=line.agenda_item,
                 is_done=done,
                 is_review=is_review,
             )
             self._actions.append((self._list, item))
             self._item = line
+
+
+def _as_offered(action: ProposedAction) -> ProposedAction:
+    """Tick an action that is carried forward, and untick one that is closed."""
+    is_wanted = action.selected or action.is_carried_forward
+    return replace(action, selected=is_wanted and not action.is_done)
 
 
 def _listed_decision(line: NotesLine) -> ProposedDecision:

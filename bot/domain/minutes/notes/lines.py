@@ -7,6 +7,7 @@ from dataclasses import dataclass, replace
 from bot.domain.common.text import clean_with_tabs
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.markup import strip_markup
+from bot.domain.minutes.notes.statuses import status_of
 
 _SPACES = re.compile(r"[^\S\n\t]")
 QUOTE = re.compile(r"(?: {0,3}>(?![\d=]) ?)+")
@@ -14,7 +15,10 @@ _HEADING = re.compile(r"(#{1,6})\s+|(={1,6})\s*+(?=[^=]++=++$)")
 _HEADING_END = re.compile(r"(?: #{1,6}|={1,6})$")
 _BULLET = re.compile(
     r"(?:--|[-*+o\u2013\u2014])\s+|[•◦▪▫■●○‣·➢➔→⇒❖]\s*|[-=]{1,2}>\s*|-(?=[^\W\d])"
-    r"|(?P<number>\(?\d\d?(?:\.[1-9]?\d){0,3}[.)]|[a-z][.)]"
+    r"|(?P<number>\(?\d\d?(?:\.[1-9]?\d){0,3}\\?[.)]|\(?(?:[a-z]|[ivx]{2,4})[.)]"
+    # Minute numbers: "TOP 3:", "27/014", "02.27.03" and "114."
+    r"|(?i:item|top|point|punto?) \d\d?(?:\.\d)?[.:]?(?: [-\u2013])?|\d{3}\."
+    r"|(?:\d{2,4}/\d{2,3}|\d{4}\.\d\d|\d\d\.[2-9]\d\.\d\d)\.?(?= +[A-Z][A-Za-z]{3}| +To )"
     # "2.5 Budget" is a numbered item, but "2.5 million" is an amount.
     r"|\d\d?(?:\.[1-9]?\d){1,3}(?! +(?:[a-z\d%€$£]|EUR|CHF|GBP|USD|FTE|Mio)))\s+"
 )
@@ -53,6 +57,7 @@ class NotesLine:
     text: str
     label: str = ""
     topic: str = ""
+    agenda_item: str = ""
     indent: int = 0
     level: int = 0
     is_bullet: bool = False
@@ -189,6 +194,8 @@ def _continues(
     is_new = line.follows_blank or line.is_bullet or line.level or line.cells
     is_closed = first.level or first.cells or last.is_bold or last.text.endswith(":")
     if is_new or is_closed or _LABEL.match(line.text):
+        return False
+    if line.text[0].isupper() and status_of(line.text):
         return False
     if first.is_bullet and line.indent > first.indent:
         return True

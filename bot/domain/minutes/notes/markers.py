@@ -45,8 +45,7 @@ def marked_items(
     text: str, previous: str, reader: ActionReader
 ) -> Iterator[ProposedAction | ProposedDecision]:
     """Yield the marked items of a line; ``previous`` is the line before it."""
-    matches = islice(pattern(_MARKER).finditer(fold_aligned(text)), 5 * MAX_ITEMS)
-    markers = [marker for match in matches if (marker := _marker(text, match, reader))]
+    markers = _markers(text, reader)
     ends = [marker.match.start() for marker in markers[1:]] + [len(text)]
     begin = 0
     for marker, end in zip(markers, ends, strict=False):
@@ -61,14 +60,36 @@ def marked_items(
             body = f"{inside}: {after.lstrip(' :-')}" if is_prefix and after else inside
         sentence = SENTENCE_END.split(before or previous)[-1]
         if marker.match["decision"]:
-            yield ProposedDecision(
-                text=as_sentence(body.removeprefix("that ") or sentence)
-            )
+            yield _decision(body, before, marker, text)
         else:
             actions = reader.read_all(body, marker.owners)
             yield from (
                 actions if actions[1:] else [_action(body, sentence, marker, reader)]
             )
+
+
+def before_markers(text: str, reader: ActionReader) -> str:
+    """Return the text up to its first marker."""
+    markers = _markers(text, reader)
+    return text[: markers[0].match.start()].strip() if markers else text
+
+
+def _markers(text: str, reader: ActionReader) -> list[_Marker]:
+    matches = islice(pattern(_MARKER).finditer(fold_aligned(text)), 5 * MAX_ITEMS)
+    return [marker for match in matches if (marker := _marker(text, match, reader))]
+
+
+def _decision(body: str, before: str, marker: _Marker, text: str) -> ProposedDecision:
+    """Read a decision; in "The fee was AGREED as proposed" it is the whole sentence."""
+    lead = SENTENCE_END.split(before)[-1]
+    word = text[marker.match.start() : marker.item_start].strip()
+    is_verb = word.isalpha() and lead[-1:].isalpha() and body[:1].islower()
+    if is_verb and not vocabulary.mentions(vocabulary.CLAUSE, body):
+        body = f"{lead} {word} {body}"
+    return ProposedDecision(
+        text=as_sentence(body.removeprefix("that ") or word),
+        selected=not vocabulary.mentions("^(?:proposed|draft)$|not$", lead),
+    )
 
 
 def _action(
@@ -118,7 +139,7 @@ def _marker(text: str, match: re.Match[str], reader: ActionReader) -> _Marker | 
     if starts_clause or word.isupper():
         end += len(" on") if rest.startswith(" on ") else 1
         body = text[end : end + MAX_ITEM_LENGTH].strip()
-        if rest.startswith((" ", ". ")) and _marks_without_colon(
+        if rest.startswith((" ", ". ", ", that", ", That")) and _marks_without_colon(
             match, word, body, reader
         ):
             return _Marker(match, end)

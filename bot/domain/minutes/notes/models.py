@@ -5,6 +5,7 @@ from datetime import date
 from enum import StrEnum
 
 MAX_ITEMS = 200
+MAX_GUESSES = 10
 MAX_ITEM_LENGTH = 1000
 
 
@@ -30,6 +31,7 @@ class ProposedDecision:
 
     text: str
     selected: bool = True
+    agenda_item: str = ""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -37,7 +39,8 @@ class ProposedAction:
     """An action, ``selected`` if the notes mark it as still to be done.
 
     ``owners`` are as written. ``is_review`` means that it appears in a review of
-    earlier actions. ``number`` is 13 if the notes call it A-13.
+    earlier actions. ``number`` is 13 if the notes call it A-13. ``is_done`` means
+    that it is closed, and with ``is_cancelled`` that it was closed without being done.
     """
 
     text: str
@@ -47,6 +50,15 @@ class ProposedAction:
     is_done: bool = False
     is_review: bool = False
     number: int | None = None
+    is_cancelled: bool = False
+    is_carried_forward: bool = False
+    agenda_item: str = ""
+
+    @property
+    def distinct_text(self) -> str:
+        """The text with its agenda item: "Get two quotes (Website)"."""
+        suffix = f" ({self.agenda_item})" if self.agenda_item else ""
+        return self.text[: MAX_ITEM_LENGTH - len(suffix)] + suffix
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -4,12 +4,14 @@ import re
 
 from bot.domain.common.folding import fold_aligned
 from bot.domain.group.owners import means_everyone
-from bot.domain.minutes.notes import vocabulary
+from bot.domain.minutes.notes import motions, vocabulary
 from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
 from bot.domain.minutes.notes.vocabulary import pattern
 
 SENTENCE_END = re.compile(
-    r"(?:(?<=[\w)\"”%€]{2}[.!?])|(?<=\w[.!?][\"”]))(?<!\b[DM]r\.) (?=[A-ZÀ-Ý])"
+    r"(?:(?<=[\w)\"”%€]{2}[.!?])|(?<=\w[.!?][\"”])|(?<=\d-\d\.))"
+    r"(?<!\b[DMS][rs]\.)(?<!\b(?:Mrs|Mme|Dhr|Sra|Rev)\.)(?<!\b(?:Cllr|Prof)\.)"
+    r"(?<!\bCllrs\.) (?=[A-ZÀ-Ý])"
 )
 _MAX_SUBJECT = 60
 _COMMITS = rf" (?:{vocabulary.WILL}|{vocabulary.WILL_IN_SENTENCE}) "
@@ -22,6 +24,11 @@ _GROUP_DECIDES = (
     r"(?:(?P<firm>(?:decided|resolved|voted) (?:to|not|that|on|against)"
     r"|approved|adopted)"
     r"|agreed (?:(?P<to>to|not to)|that|on)) (?P<rest>.+)"
+)
+_IMPERSONAL = (
+    rf"\b(?:{vocabulary.IT_WAS_DECIDED}(?=,? \S+ \S)"
+    r"|(?:accounts|payments?|invoices|budget|precept|report|policy)(?: \S+){0,6}"
+    r" (?:was|were) (?:\w+ and )?(?:approved|adopted|authorised)(?! by| at| in| last))\b"
 )
 _MODAL = r"\b(?:will|would|shall|should|must)\b"
 
@@ -37,8 +44,10 @@ def is_clear_decision(sentence: str) -> bool:
     text = fold_aligned(sentence)
     if is_undecided(sentence) or pattern(rf"\b{vocabulary.PROCEDURAL}\b").search(text):
         return False
-    if pattern(rf"{_OPENING}{vocabulary.IT_WAS_DECIDED}\b").match(text):
-        return True
+    if vocabulary.mentions(vocabulary.PUT_OFF, sentence):
+        return False
+    if match := pattern(_IMPERSONAL).search(text):
+        return motions.is_about_this_meeting(text[: match.start()])
     match = pattern(_GROUP_DECIDES).match(text)
     if match is None:
         return False

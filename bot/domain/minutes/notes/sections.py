@@ -2,14 +2,16 @@
 
 import re
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import Enum, auto
 from functools import lru_cache
+from itertools import pairwise
 
 from bot.domain.common.folding import fold_aligned
-from bot.domain.minutes.notes import vocabulary
+from bot.domain.minutes.notes import attendees, vocabulary
 from bot.domain.minutes.notes.lines import NotesLine
-from bot.domain.minutes.notes.vocabulary import pattern
+from bot.domain.minutes.notes.statuses import status_of
+from bot.domain.minutes.notes.vocabulary import mentions, pattern
 
 _MAX_HEADING_LENGTH = 90
 _MAX_HEADING_WORDS = 10
@@ -18,9 +20,10 @@ _BRACKETED = re.compile(r"\([^()]*\)|\[[^\[\]]*\]")
 _NUMBERING = re.compile(r"(?:topic|top|item|punt|punto|[ivx]+|[b-z]) ")
 _NO_HEADING = re.compile(r"(?:[.?]|: ?[-/0\u2013\u2014])$")
 _WORD = re.compile(r"[a-zß]+(?:['-][a-z]+)*")
-_FULL_NAME = re.compile(
-    r"(?:[A-ZÀ-Ž][\w.'-]* (?:[a-z]{2,3} ){0,2}){1,3}"
-    r"[A-ZÀ-Ž][\w'-]+ *(?:$|[(<,:\u2013-])"
+_LIST_LABEL = (
+    rf"\b(?:{vocabulary.ATTENDANCE_FILLERS} ){{0,2}}"
+    rf"(?:{vocabulary.ABSENT}|{vocabulary.PRESENT})"
+    rf"(?: (?:{vocabulary.ATTENDANCE_FILLERS}|{vocabulary.ABSENT})){{0,3}} ?:"
 )
 
 
@@ -61,6 +64,11 @@ _HEADINGS = (
     (NotesSection.DECISIONS, vocabulary.ALIGNED),
     (NotesSection.ABSENT, _heading(vocabulary.ABSENT, vocabulary.ATTENDANCE_FILLERS)),
     (NotesSection.PRESENT, _heading(vocabulary.PRESENT, vocabulary.ATTENDANCE_FILLERS)),
+    (
+        NotesSection.PRESENT,
+        rf"{vocabulary.PRESENT_WERE}|the following .* (?:present|attendance|attended)"
+        rf"|(?:\w+ )?{vocabulary.PRESENT} (?:and |et |ou )(?:{vocabulary.ABSENT}|quorum)",
+    ),
     (
         NotesSection.DECISIONS,
         _heading(vocabulary.DECISIONS, vocabulary.HEADING_FILLERS),
@@ -110,10 +118,12 @@ class _OpenSection:
     heading: NotesLine
     in_list: bool
     first: NotesLine | None = None
+    last: NotesLine | None = None
     has_subheadings: bool = False
 
     def add_line(self, line: NotesLine) -> None:
         """Infer the list's layout from its first lines."""
+        self.last = line
         first = self.first
         is_heading = (
             first and not first.is_bullet and (first.is_title or first.is_short)
@@ -125,6 +135,10 @@ class _OpenSection:
 
     def ends_at(self, line: NotesLine) -> bool:
         heading = self.heading
+        if self.section in ATTENDANCE and attendees.is_office(line.text):
+            return line.is_numbered or 0 < line.level <= heading.level
+        if heading.label:
+            return not self._continues_names(line)
         if line.level:
             return line.level <= heading.level or not heading.level
         is_closing = pattern(rf"{vocabulary.NEXT_MEETING} ?:").match(
@@ -136,15 +150,50 @@ class _OpenSection:
         )
         if is_ruled_off or (is_closing and not line.is_bullet):
             return True
+        if self._ends_resolution(line):
+            return True
         if heading.level and self.section not in ATTENDANCE:
             return False
         if line.is_bullet:
             is_outside = line.is_numbered or not heading.is_numbered
         else:
-            is_outside = self.in_list and not line.cells
+            is_names = self.section in ATTENDANCE and attendees.lists_people(line.text)
+            is_outside = self.in_list and not line.cells and not is_names
         if heading.is_bullet and line.indent <= heading.indent and is_outside:
             return True
         return self._ends_list(line)
+
+    def _continues_names(self, line: NotesLine) -> bool:
+        """Whether a line goes on with the names that began after "Present:"."""
+        last = self.last or self.heading
+        if line.cells:
+            return bool(self.heading.cells) and not line.cells[0]
+        is_sibling = self.heading.is_bullet and line.indent <= self.heading.indent
+        if line.level or line.is_numbered or line.is_title or is_sibling:
+            return False
+        label, colon, _ = line.text.partition(":")
+        if colon and not attendees.is_office(label):
+            return False
+        if attendees.ends_inside_name(last.text) and not line.follows_blank:
+            return True
+        if not attendees.lists_people(line.text):
+            return False
+        # After a complete list, "Spring Fair" is a heading.
+        is_open = last.text.endswith((",", ";", " and", "&"))
+        is_one_per_line = len(attendees.parse_list(last.text)) == 1 and (
+            self.section is NotesSection.PRESENT or not line.follows_blank
+        )
+        is_list = attendees.has_title(line.text) or attendees.parse_list(line.text)[1:]
+        return is_open or is_one_per_line or bool(is_list)
+
+    def _ends_resolution(self, line: NotesLine) -> bool:
+        """Whether a paragraph follows the one that "Resolved:" introduces."""
+        if self.section is not NotesSection.DECISIONS or self.last is None:
+            return False
+        is_entry = line.is_bullet or line.cells or not line.follows_blank
+        if is_entry or mentions(vocabulary.CLAUSE, line.text):
+            return False
+        return mentions(r"resol\w+|beschluss|besluit|acuerdo", self.heading.text)
 
     def _ends_list(self, line: NotesLine) -> bool:
         first = self.first
@@ -162,7 +211,10 @@ class _OpenSection:
             return False
         # Every Word paragraph is set apart, so rely on the wording instead.
         if self.section in ATTENDANCE:
-            is_entry = first.text.count(",") <= 1 and bool(_FULL_NAME.match(line.text))
+            is_entry = bool(line.cells) or (
+                attendees.lists_people(line.text)
+                and (first.text.count(",") <= 1 or self._continues_names(line))
+            )
         else:
             is_entry = first.follows_blank and not line.is_short
         return (
@@ -196,6 +248,12 @@ def with_sections(
             yield section, None
         elif labelled := list(_inline_attendance(line)):
             yield from labelled
+            kind, names = labelled[-1]
+            heading = replace(line, text=names.text, label=names.label)
+            stack = [outer for outer in stack if not outer.heading.label]
+            if not names.text:  # the list starts on the next line
+                heading = line
+            stack.append(_OpenSection(kind, heading, in_list=False))
         else:
             if stack:
                 stack[-1].add_line(line)
@@ -205,6 +263,8 @@ def with_sections(
 def _section_started_by(line: NotesLine) -> NotesSection | None:
     """Return the section that a line is the heading of."""
     if sum(map(bool, line.cells)) > 1 or line.checked is False:
+        return None
+    if status_of(line.text) and not line.level:  # "Action completed"
         return None
     section = section_of(line.text)
     if section is None and line.is_title and line.text.count(" ") < _MAX_TOPIC_WORDS:
@@ -219,19 +279,33 @@ def _section_started_by(line: NotesLine) -> NotesSection | None:
     return section
 
 
-def _inline_attendance(line: NotesLine) -> Iterator[SectionLine]:
+def _inline_attendance(line: NotesLine) -> Iterator[tuple[NotesSection, NotesLine]]:
     """Yield the names after "Present:" and the like, also from the cells of a row."""
     cells = [cell for cell in line.cells if cell]
-    if len(cells) == len(("label", "names")) and section_of(cells[0]):
-        is_header = pattern(f"{vocabulary.NAME}|{vocabulary.ORGANISATION}").match(
-            fold_aligned(cells[1])
+    if cells[1:] and (section := section_of(cells[0])) and section in ATTENDANCE:
+        is_header = mentions(
+            f"^(?:{vocabulary.NAME}|{vocabulary.ORGANISATION})", cells[1]
         )
-        cells = [] if is_header else [f"{cells[0].rstrip(':')}: {cells[1]}"]
-    # "Present: Anna, Piet. Excused: Jon" has two lists.
-    cut = pattern(rf"[,.;] (?={vocabulary.ABSENT} ?:)").search(fold_aligned(line.text))
-    parts = [line.text[: cut.start()], line.text[cut.end() :]] if cut else [line.text]
-    for text in cells or parts:
-        label, *rest = re.split(r" ?[:;] ?| [-\u2013] ", text, maxsplit=1)
-        section = section_of(label) if rest else None
-        if section and section in ATTENDANCE:
-            yield section, NotesLine(text=rest[0], label=label)
+        if not (is_header or section_of(cells[1])):
+            others = (*cells[1:],) if cells[2:] else ()
+            yield section, NotesLine(text=cells[1], label=cells[0], cells=others)
+        return
+    for cell in cells or [line.text]:
+        for text in _split_lists(cell):
+            label, *rest = re.split(r" ?[:;]-? ?| [-\u2013] ", text, maxsplit=1)
+            section = section_of(label) if rest else None
+            if section and section in ATTENDANCE:
+                yield section, NotesLine(text=rest[0].strip(), label=label)
+
+
+def _split_lists(text: str) -> list[str]:
+    """Split "Held in Porto. Present: Anna, Piet. Excused: Jon" before each label."""
+    if ":" not in text:
+        return [text]
+    is_list = section_of(text.partition(":")[0]) in ATTENDANCE
+    starts = [0]
+    for label in pattern(_LIST_LABEL).finditer(fold_aligned(text)):
+        is_own = is_list and label.start() < text.index(":")
+        if not is_own and (is_list or text[label.start()].isupper()):
+            starts.append(label.start())
+    return [text[start:end] for start, end in pairwise([*starts, len(text)])]

@@ -12,6 +12,7 @@ from bot.domain.minutes.notes.models import ProposedAction, ProposedDecision
 from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.prose import SENTENCE_END
 from bot.domain.minutes.notes.sections import NotesSection
+from bot.domain.minutes.notes.statuses import status_of, with_status
 from bot.domain.minutes.notes.vocabulary import pattern
 
 _COLUMNS = {
@@ -90,7 +91,8 @@ def row_items(
     # A column "Action" on its own may also report what has happened.
     is_assigned = is_listed or bool(row.keys() & {"owner", "due"})
     reference = next(filter(None, map(_REFERENCE.fullmatch, cells)), None)
-    for action in reader.read_all(text, owners):
+    for read in reader.read_all(text, owners):
+        action = with_status(read, status_of(row.get("status", "")))
         yield replace(
             action,
             due=due or action.due,

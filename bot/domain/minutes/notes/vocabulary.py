@@ -6,6 +6,7 @@ Patterns match folded text (see ``fold_aligned``): lower case, without accents.
 import re
 from functools import cache
 
+from bot.domain.common.folding import fold_aligned
 from bot.domain.common.person_names import PARTICLES
 
 
@@ -15,9 +16,20 @@ def pattern(source: str) -> re.Pattern[str]:
     return re.compile(source)
 
 
+def mentions(source: str, text: str) -> bool:
+    """Whether a pattern matches whole words anywhere in a text."""
+    return bool(_words(source).search(fold_aligned(text)))
+
+
+@cache
+def _words(source: str) -> re.Pattern[str]:
+    return re.compile(rf"\b(?:{source})\b")
+
+
 def _any(phrases: str) -> str:
     """Return a pattern for any of some comma-separated patterns, the longest first."""
-    options = (" ".join(phrase.split()) for phrase in phrases.split(","))
+    # The commas in "{0,3}" and ",?" belong to their pattern.
+    options = (" ".join(phrase.split()) for phrase in re.split(r",\s", phrases))
     return f"(?:{'|'.join(sorted(options, key=len, reverse=True))})"
 
 
@@ -75,24 +87,35 @@ EARLIER = _any("""review(?:ed|ing)?, previous, prior, last, past, old, earlier, 
     check, tracking, follow[ -]?up (?:on|of|from), suivi des?, revue, precedente?s?,
     derniere?, en cours, offenen?, letzten?, vorherige[nr]?, kontrolle, stand,
     ruckblick, vorige?, openstaande, revision, seguimiento, anterior(?:es)?""")
+SUMMARY = _any("summary, recap, overview, zusammenfassung, samenvatting, resumen?")
 REVIEW = _any("matters arising.*, offene punkte")
 PRESENT = _any("""attendees?, attendance, attending, attended, in attendance, roll call,
     participants?, participating, who'?s here, presente?s?, presences?, anwesenheit,
     anwesend(?:e|en)?, teilnehmer(?:innen|liste)?, teilnehmende, aanwezig(?:en)?,
     deelnemers, asistentes, asisten, asistencia, participantes, guests?, observers,
-    invites, gaste, gasten, invitados""")
+    invitee?s?, gaste?, gasten, invitados, visitors, presentie(?:lijst)?, sederunt,
+    anwesenheitsliste, assistai?ent, assistent""")
 ABSENT = _any("""absentees, apologies, regrets, excused, not present, not attending,
     not in attendance, (?:could not|did not|cannot|unable to) attend, absente?s?,
     excusee?s?, abwesende?, nicht anwesend, entschuldigt, afwezig(?:en)?, afgemeld,
-    verontschuldigd, verhinderd, ausentes, ausencias, excusad[oa]s, disculpas""")
+    verontschuldigd, verhinderd, ausentes, ausencias, excusad[oa]s, disculpas,
+    apology, absences?, unentschuldigt, entschuldigte, fehl(?:t|en|end|ten?), excusan?,
+    excusan? su (?:asistencia|ausencia), no asisten?, afmeldingen, niet aanwezig,
+    representee?s, pouvoirs?, procurations?, proxies""")
 ATTENDANCE_FILLERS = _any("""list, view, of, the, meeting, members?, board, committee,
     voting, non-voting, others?, also, staff, directors, people, were, for, absence,
     received, from, with, online, in person, remote(?:ly)?, liste, des, etaient, sont,
     membres, personnes, e, s, es, innen, waren, mitglieder, met, kennisgeving, leden,
-    lista, de, miembros""")
+    lista, de, miembros, trustees?, councill?ors?, cllrs?, officers?, governors, those,
+    council, parish, executive, and, in, by, via, (?:tele)?phone, zoom, invitation, to,
+    receive, accept, record, egalement, et, du, bureau, conseil, administrateurs, ca,
+    vorstand(?:smitglieder)?, weitere, stimmberechtigte?, sind, bestuur(?:sleden)?,
+    zonder, bericht, overige?, m, k, socios, junta, directiva""")
 CHAIR = _any("""(?:co-)?chair(?:s|ed by|person)?, scribes?, (?:note|minute)[ -]?takers?,
     facilitator, moderator, moderation, vorsitz, (?:sitzungs)?leitung, voorzitter,
-    notulist, protokollant(?:in)?, preside""")
+    notulist, protokollant(?:in)?, preside, chairman, in the chair,
+    versammlungsleit(?:er|erin|ung), protokollfuhr(?:er|erin|ung),
+    (?:presidente?|secretaire) de seance""")
 NEXT_MEETING = _any("""(?:date of (?:the )?)?next (?:meeting|call), prochaine reunion,
     nachste[rs]? (?:sitzung|termin|treffen), volgende vergadering, proxima reunion""")
 SIGN_OFF = _any("""(?:best |kind |warm )?(?:regards|wishes), (?:all the )?best, cheers,
@@ -109,17 +132,42 @@ PRESENT_WERE = _any("""(?:those |also )?(?:present|attending|in attendance)(?: t
     (?:were|was|are), (?:the )?(?:participants|attendees) (?:were|included),
     (?:the (?:meeting|call) was )?attended by, etaient presente?s,
     (?:anwesend|dabei) waren, teilgenommen haben, aanwezig waren, asistieron,
-    estuvieron presentes""")
+    estuvieron presentes, sont presente?s, anwesend sind, aanwezig zijn,
+    the following (?:[a-z]+ ){0,4}(?:were present|attended)[^:.]{0,60}(?=:)""")
 WERE_PRESENT = _any("""(?:were|was) (?:present|there|in attendance),
     (?:attended|took part|joined)(?:(?: in)? the (?:meeting|call))?, etaient presente?s,
     waren (?:anwesend|dabei|aanwezig), nahmen teil, asistieron""")
-ABSENT_WERE = _any("""apologies(?: for absence)?(?: were)?(?: received)? from,
+ABSENT_WERE = _any("""apologies(?: for absence)?(?: were| ha(?:d|ve) been)?
+    (?:(?:received|accepted|noted|given|and) ){0,3}from,
     (?:absent|excused) (?:were|was), etai(?:en)?t excusee?s?, entschuldigt
     (?:waren|war), afwezig (?:waren|was)""")
 WERE_ABSENT = _any("""(?:sent|sends?|gave) (?:his |her |their )?(?:apologies|regrets),
     (?:were|was) (?:absent|excused), (?:could not|couldn't) (?:attend|join|make it),
     etai(?:en)?t excusee?s?, (?:waren|war) entschuldigt, (?:waren|was) afwezig""")
 MYSELF = _any("i, me, myself, moi, moi-meme, ich, ik, ikzelf, yo")
+HONORIFIC = _any("""mrs?, ms, miss, mx, drs?, prof(?:essor)?, rev(?:d|erend)?, sir, dame,
+    (?:[cd]/?)?cllrs?, clr, messrs, mmes?, mlle, mm(?=[.]), madame, monsieur, mesdames,
+    messieurs, herrn?, frau, dhr, mevr(?:ouw)?, mw, de he(?:er|ren), sra?, dna, dona""")
+OFFICE = _any("""chair(?:man|woman|person|s)?, secretary, treasurer, clerk, rfo,
+    president[ea]?, councill?ors?, trustees?, directors?, officers?, members?, mayor,
+    manager, co-?ordinator, governors?, conven[eo]r, supervisor, chief executive,
+    c[eoft]o(?![ a-z]), head(?= of), representative, administrator, minute[ -]taker,
+    counsel, observer, staff, secretaire, tresorier?e?, conseill(?:er|ere)s?, membres?,
+    maire, direct(?:eur|rice), adjointe?, vorsitzender?, vorstand, beisitzer(?:in)?,
+    (?:schriftfuhrer|schatzmeister|kassenwart|kassierer|geschaftsfuhrer)(?:in)?,
+    mitglied(?:er)?, voorzitter, secretaris, penningmeester, (?:bestuurs)?l(?:id|eden),
+    secretari[oa], tesorer[oa], vocal(?:es)?""")
+OFFICE_PREFIX = _any(r"""the, vice, deputy, acting, interim, assistant, hon(?:orary)?, co,
+    parish, town, district, county, borough, city, community, company, board, committee,
+    general, chief, executive, non, managing, medical, financ(?:e|ial), operating,
+    associate, independent, past, l[ae], \d, stellv(?:ertretender?)?, algemeen""")
+AFTER_NAME = _any("""[mocj]be, jp, phd, presiding, in the chair, via, from, until, arrived,
+    joined, left, were, was, by, for, as, ab, bis, vanaf""")
+NOT_A_PERSON = _any(f"""{ABSENT}, present, attendance, residents?, parishioners?, quorum,
+    public$, press$, meeting, minutes, agenda, welcome, opening, introductions?, report,
+    business, declarations?, approval, order, matters, others, guests, ^(?:date|time)$,
+    location, venue, position, role, title, ^[mo]be, ^phd, ^[js]r, tagesordnung,
+    begru(?:ss|ß)ung, beginn, ^ort, protokoll, personen, personnes, seance""")
 
 # The top of the notes, and the e-mail around them.
 TITLE = _any(r"""minutes, meeting notes, notes (?:of|from), call notes, recap,
@@ -168,8 +216,15 @@ NOT_THERE = _any(f"{ABSENT}, no, non, nein, nee, [❌✗✘]")
 DONE = _any("""done, completed?, closed, finished, faite?, terminee?, realisee?,
     erledigt, abgeschlossen, gedaan, afgerond, afgehandeld, gesloten, klaar, gereed,
     hech[oa], completad[oa], realizad[oa]""")
-OPEN = _any("""new, open, ongoing, in progress, pending, continue[sd],
-    carried (?:over|forward), not (?:yet )?(?:done|started)(?: yet)?, en cours, offen,
+CANCELLED = _any("""cancell?ed, dropped, withdrawn, superseded, abandoned, obsolete,
+    (?:no longer|not) (?:needed|required|relevant|necessary), annulee?, abandonnee?,
+    sans objet, entfallt, gestrichen, hinfallig, verval(?:t|len), geannuleerd,
+    geschrapt, (?:cancel|anul)ad[oa]""")
+CARRIED_FORWARD = _any("""(?:to be )?(?:carr(?:y|ied)|brought|rolled) (?:over|forwards?),
+    c/f(?:wd)?, reportee?(?!d), reconduite?, ubertragen, bleibt offen, blijft staan,
+    doorgeschoven, se mantiene""")
+OPEN = _any(f"""new, open, ongoing, in progress, pending, continue[sd],
+    {CARRIED_FORWARD}, not (?:yet )?(?:done|started)(?: yet)?, en cours, offen,
     in arbeit, loopt, pendiente""")
 NOTHING = _any("""none(?: .*)?, n/?a, nil, tb[acd], nothing(?: .*)?, nobody, aucune?,
     no (?:new |further |formal )?(?:action|decision|next step).*, neant, keine, niemand,
@@ -186,20 +241,21 @@ DECIDED = _any("""(?:we|it was|it
     is|group|team|members|committee|board|all|everyone|they) (?:has |have |also
     |unanimously )*(?:agreed|decided|resolved|approved|adopted), (?:agreed|decided)
     (?:that|to|on), (?:was|were) (?:unanimously )?(?:approved|adopted), consensus
-    (?:is|was|to|that), decision to, motion (?:carried|passe[sd]),
+    (?:is|was|to|that), decision to, seconded, (?:true|correct|accurate) record,
     (?:est|ete|avons|a|ont) (?:decide|convenu|approuve|adopte|valide)e?s?, beschlossen,
     beschlie(?:ss|ß)t, vereinbart, einstimmig, besloten, afgesproken, besluit
     (?:om|dat), (?:is|gaat) akkoord, se
     (?:acuerda|acordo|decide|decidio|aprueba|aprobo)""")
-IT_WAS_DECIDED = _any("""it was (?:unanimously |also )?(?:decided|resolved|agreed), (?:a
-    |the )?decision was (?:made|taken) (?:to|that), il a ete (?:decide|convenu),
+IT_WAS_DECIDED = _any("""it was(?: [a-z]+ly| also| then| therefore| further){0,2}
+    (?:decided|agreed), (?:a |the )?decision was (?:made|taken) (?:to|that), il a ete (?:decide|convenu),
     (?:l'equipe|le groupe) a decide, nous avons decide, es wurde
     (?:beschlossen|vereinbart), (?:das team|die gruppe) (?:beschloss|hat beschlossen),
     wir haben beschlossen, (?:er is|er werd|we hebben) (?:besloten|afgesproken), het
     team besloot, se (?:acordo|decidio), el (?:equipo|grupo) (?:acordo|decidio)""")
 GROUP = _any("""we, they, everyone, all,
     (?:the |all )?(?:team|group|members|participants|attendees|clusters|partners),
-    (?:the )?(?:committee|board|council|meeting)""")
+    (?:the )?(?:committee|board|(?:parish )?council|meeting|trustees|councill?ors),
+    (?:the )?(?:directors|governors|assembly|cllrs)""")
 LEFT_OPEN = _any("""(?:left|remains?|still) (?:open|unresolved|undecided),
     (?:needs?|requires?) (?:further|more) discussion, no decision, to be decided,
     not (?:yet )?(?:been )?(?:decided|agreed)""")
@@ -218,6 +274,79 @@ NOT_A_TASK = _any("""(?:probably |also |unfortunately )?(?:be(?! responsible| in
     leave (?:the|us|her|his), im urlaub, abwesend, op vakantie, afwezig, en
     (?:conges?|vacances), absente?, de vacaciones""")
 
+# Motions and votes.
+BODY = _any("""board, council, committee, trustees, councill?ors, directors, members,
+    assembly, meeting, conseil(?: d'administration| municipal)?, bureau, comite, ca, ag,
+    assemblee(?: generale)?, membres, vorstand, [a-z]{0,12}versammlung, mitglieder,
+    bestuur, (?:leden)?vergadering, alv, leden, raad, junta(?: directiva)?,
+    asamblea(?: general)?, pleno, consejo""")
+RESOLVES = _any("""resolve[sd], agreed, decided, resolu, decide(?:nt)?, beschlossen,
+    beschlie(?:ss|ß)(?:t|en), besluit, besloten, acuerdan?, acordo""")
+RESOLVED = _any(rf"""it (?:was|is) (?:\w+,? ){{0,4}}(?<!not )resolved(?=,? \S+ \S+ \S),
+    (?<!was )(?<!were )(?<!been )(?<!be )(?<!is )(?<!now )resolve[sd](?: \w+ly)?,?
+    (?:(?:by|with) [^.]{{1,40}} )?(?:to|not to|that|against), be it (?:further )?resolved,
+    {BODY} (?:\w+ )?(?:ratified|voted (?:\w+ly |[\d-]+ )?(?:not )?to),
+    (?:was|were) (?:\w+ly )(?:re-?)?(?:elected|co-opted),
+    (?:was|were) (?:re-?)?(?:elected|co-opted) (?:as|unopposed|{OFFICE}),
+    (?:est|ete|et) (?:\w+ )?(?:resolu|decide) (?:a l'unanimite|de|d|que|qu),
+    {BODY}(?:,? [^.]{{0,120}}[,])? (?:a |ont )?(?:decide|approuve|adopte|autorise|valide|elit|donne
+    quitus)(?:nt)?(?! to| on| whether),
+    (?:est|sont) (?:donc )?(?:adopte|approuve|(?:re)?elu)e?s?,
+    beschlie(?:ss|ß)t, (?:mitglieder|anwesenden|wir) beschlie(?:ss|ß)en, beschloss,
+    (?:wird|wurde|werden|wurden|hat|haben) (?:(?!nicht|kein)\S+ ){{0,12}}beschlossen,
+    (?:wird|werden) (?:(?!nicht|kein)\S+ ){{0,12}}(?:genehmigt|entlastet),
+    {BODY} (?:genehmigt|entlastet|wahlt|besluit|besloot|keurt|benoemt|verleent),
+    {BODY} (?:gaat akkoord|stemt in), (?:besluit|besloot) (?:het|de) {BODY},
+    besluiten (?:we|wij), (?:we|wij) besluiten, besloten (?:wordt|werd|is),
+    (?:wordt|werd|heeft) (?:(?!niet)\w+ ){{0,3}}besloten,
+    word(?:t|en) (?:(?!niet)\w+ ){{0,4}}(?:goedgekeurd|vastgesteld|aangenomen|herkozen),
+    (?:se|{BODY}) (?:acuerdan?|acordo|aprueban?|aprobo|resuelve|decide(?= \w+r)),
+    quedan? aprobad[oa]s?""")
+MOTION = _any("motions?, resolution, beschluss(?:antrag|vorschlag), motie, mocion")
+PROPOSAL = _any(f"""{MOTION}, propos(?:al|ed|ition), moved, amendment, deliberation,
+    antrag, vorschlag, voorstel, propuesta""")
+THE_MOTION = _any(rf"""(?:^|(?:the|this|der|dem|la|cette|het|dit) ){PROPOSAL}(?!
+    (?:to|that|for|of|de|d|auf|zur?|om|voor)\b), (?:this|it) was""")
+MOVED = _any(rf"""(?<!been )(?<!has )(?<!be )(?:move[sd]|motion(?:ed|s)?) (?:to|that|for),
+    (?<!the )(?<!a )propose[sd]?, (?:moved|motion)(?: was)?(?: made)? by, made a motion,
+    (?:moved|seconded) (?:and|to|that), moved (?:approval|adoption|acceptance), nominated,
+    ^(?:{PROPOSAL}|vote|abstimmung)(?: [\d./-]+)?(?= ?[:-]), beantragt, schlagt,
+    stellt den antrag, abstimmung uber, stel(?:t|len) voor, voorgesteld, propone""")
+ALL_IN_FAVOUR = _any("""(?:all|everyone|majority)(?: [a-z]+){0,3} in favou?r, all ayes?,
+    unanimous(?:ly in favou?r)?, nem con, einstimmig(?=[ .)]*$), unanimite(?=[ .)]*$)""")
+VOTE = _any(r"""(?:l')?unanim\w+, unaniem, second(?:ed|er), show of hands, in favou?r,
+    vote[sd]?, nem con, all ayes?, abstentions?, a[ck]{1,2}lama\w+, ^carried,
+    without (?:objection|dissent), einstimmig, mehrheitlich, (?:gegen)?stimmen?,
+    enthaltung(?:en)?, abstimmung(?:sergebnis)?, voix, majorite, stemmen, meerderheid,
+    votos?, mayoria, votacion""")
+PASSED = _any("""carrie[sd](?! (?:out|over|forwards?|on to)), approve[sd], adopted,
+    passe[sd](?! (?:on to|to|away)), accepted, agreed, resolved, ratified, decided,
+    (?:re)?(?:elected|appointed), (?:adopte|approuve|accepte|valide|elu|reelu)e?s?,
+    angenommen, beschlossen, genehmigt, zugestimmt, (?:wieder)?gewahlt, entlastet,
+    bestatigt, aangenomen, goedgekeurd, (?:ge|her|ver)kozen, benoemd, akkoord,
+    (?:aprobad|elegid)[oa]s?, aprueban?""")
+FAILED = _any("""fail(?:ed|s), lost, defeated, rejected, fell, die[sd], withdrawn,
+    deferred, postponed, tabled(?! a| the| by), voted down, no seconder,
+    (?:rejete|refuse|reporte|ajourne|retire)(?:es?|s)?(?! [a-z]{3}), abgelehnt, vertagt,
+    zuruckgezogen, zuruckgestellt, verworpen, afgewezen, ingetrokken, aangehouden,
+    uitgesteld, (?:rechazad|aplazad|retirad)[oa]s?, se (?:rechaza|aplaza)""")
+AYES = _any("for, in favou?r, yes, ayes?, yeas?, ja, dafur, pour, voor, a favor")
+NOES = _any("""against, opposed, no(?:es)?, nays?, nein, dagegen, gegenstimmen?, contre,
+    tegen, en contra""")
+# Before a verb, these make it a condition, a denial or a report of another meeting.
+NOT_DECIDED_HERE = _any(r"""^(?:if|unless|once|until|should|whereas|wenn|falls|si|indien),
+    (?:had|not|never|previously|already|would|no|ne|n'a|if|once)(?= (?:been )?$),
+    n(?='$), (?:at|in) (?:the|its|their) (?:last|previous|\w+(?:ber|ary)) meeting,
+    ^last (?:year|month|time), ^in (?:19|20)\d\d, (?:reported|recalled|reminded \w+)
+    that(?!.* and ), (?:in|auf|bei) der letzten, lors d\w+ (?:la )?(?:dernier|precedent)e?,
+    (?:in|op) de vorige""")
+# Carried, but nothing for the group's register.
+PUT_OFF = _any(r"""adjourn\w*, (?:close|end) the (?:\w+ ){0,2}meeting, be deferred,
+    to (?:defer|table), to postpone (?:the |a |this )?(?:item|decision|motion|vote),
+    vertagen""")
+RECITAL = _any("^whereas, ^attendu, ^considerant, ^vu, ^overwegende, ^considerando")
+CLAUSE = _any("^that, ^to, ^not to, ^d(?='), ^que, ^dass, ^dat")
+
 NAME_PARTICLES = PARTICLES
 ARTICLES = _set("the le la les die der de het el")
 TEAMS = _set("""team group chair chairs editors members leads secretariat secretary
@@ -226,6 +355,16 @@ FILLERS = _set("""a an the to of for on in at by with and or is are be will shal
     that this it its their our his her we all from about up out le la les un une de des
     du d l et au aux der die das den dem ein eine einen und zu fur het een en van voor
     te el los las y del para que""")
+VOTE_FILLERS = (
+    FILLERS
+    | _set("""was were been being has had then duly so as not none
+    nil one two three four five six seven eight nine ten result outcome put made taken
+    second present majority objection objections consent voice roll call after following
+    discussion further there therefore which abstain abstained voting other affirmative
+    presented amended those but due lack wird wurde ist mit bei ohne damit somit keine
+    nicht dieser dies ergebnis cette est pas par mise presents resultat ete wordt werd
+    met algemene bij dit niet onthoudingen onthouding se por con queda es abstenciones""")
+)
 VERBS = _set("""accept add address adjust agree align allow analyse analyze announce
     apply approach approve arrange ask assess assign attempt attend begin book bring
     build call chase change check circulate clarify clean close collect come comment

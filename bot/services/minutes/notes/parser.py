@@ -274,9 +274,12 @@ def _action(
         or action.is_review
         or match_existing([action.text], {1: titles[number]})[0]
     )
+    # It was saved with its agenda item if other notes had the same words twice.
+    is_distinct = action.distinct_text in titles.values()
+    text = action.distinct_text if is_distinct else action.text
     return NotesItem(
         kind=NotesItemKind.ACTION,
-        text=action.text or titles.get(number, ""),
+        text=text or titles.get(number, ""),
         selected=action.selected,
         owners=tuple(dict.fromkeys(keys)),
         written=", ".join(m.text for m in matches if not m.owner),
@@ -287,5 +290,6 @@ def _action(
         due=action.due,
         numbers=(number,) if is_ours else (),
         is_done=action.is_done,
+        is_cancelled=action.is_cancelled,
         is_review=action.is_review,
     )

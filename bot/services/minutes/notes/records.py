@@ -26,6 +26,7 @@ from storage.actions import records as action_rows
 from storage.meetings import decisions as decision_rows
 
 _CANCEL_REASON = "Not in the corrected minutes."
+_REPORTED_CANCELLED = "Cancelled in the minutes."
 
 
 @dataclass(slots=True)
@@ -108,7 +109,8 @@ def _save_action(
     """Add, update or finish an action, and return the numbers of its copies."""
     stored = [action_rows.find(work.session, work.sig.id, n) for n in item.numbers]
     if item.kind is not NotesItemKind.ACTION:
-        if _finish(work, meeting, item.kind, stored):
+        reason = _REPORTED_CANCELLED if item.is_cancelled else _CANCEL_REASON
+        if _finish(work, meeting, item.kind, stored, reason):
             counts["done" if item.kind is NotesItemKind.DONE else "updated"] += 1
         return item.numbers
     if stored:
@@ -202,7 +204,7 @@ def _update(
             for copy in copies
             if copy not in surplus
         ]
-    _finish(work, meeting, NotesItemKind.CANCEL, surplus)
+    _finish(work, meeting, NotesItemKind.CANCEL, surplus, _CANCEL_REASON)
     is_changed = _store(work, stored, copies)
     numbers = (*(copy.number for copy in copies), *added)
     return numbers, is_changed or bool(added or surplus)
@@ -234,13 +236,12 @@ def _finish(
     meeting: Meeting,
     kind: NotesItemKind,
     actions: Sequence[ActionItem],
+    reason: str,
 ) -> bool:
     """Mark open actions as done or cancel them; return whether there were any."""
     is_done = kind is NotesItemKind.DONE
     still_open = [a for a in actions if a.is_open]
-    event, comment = (
-        (ActionEvent.DONE, "") if is_done else (ActionEvent.CANCEL, _CANCEL_REASON)
-    )
+    event, comment = (ActionEvent.DONE, "") if is_done else (ActionEvent.CANCEL, reason)
     day = meeting.starts_local.date()
     by = work.caller.person.id
     for action in still_open:

@@ -1,0 +1,83 @@
+"""Work out which agenda item each line of the notes comes under."""
+
+import re
+from collections import Counter
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from bot.domain.common.text import shorten
+from bot.domain.minutes.notes import vocabulary
+from bot.domain.minutes.notes.lines import NotesLine
+from bot.domain.minutes.notes.motions import is_formality
+from bot.domain.minutes.notes.sections import NotesSection, section_of
+from bot.domain.minutes.notes.vocabulary import mentions
+
+_MAX_TITLE = 50
+_MAX_WORDS = 10
+_TITLE_END = re.compile(r"[.:;] | [-\u2013\u2014] | \(")
+_LISTS = {NotesSection.ACTIONS, NotesSection.DECISIONS, NotesSection.MIXED}
+# Markdown's six levels rank first.
+_NUMBERED = 7
+_EMPHASISED = 8
+_PLAIN = 9
+
+
+def with_agenda_items(lines: Sequence[NotesLine]) -> Iterator[NotesLine]:
+    """Yield the lines with their ``agenda_item``. A summary or review has none."""
+    sections = [section_of(line.text) for line in lines]
+    counts = Counter(sections)
+    item = ""
+    item_rank = _PLAIN
+    summary_rank = None
+    for section, line in zip(sections, lines, strict=True):
+        title = _title(line)
+        rank = _rank(line, title)
+        if section in _LISTS and counts[section] > 1 and not _is_summary(line):
+            # Each item has its own "Actions:", unless this one ranks with the items.
+            if rank and rank <= min(item_rank, _NUMBERED):
+                item = ""
+                summary_rank = rank
+        elif section in _LISTS or (rank and _is_summary(line)):
+            item = ""
+            summary_rank = min(rank or _NUMBERED, _NUMBERED)
+        elif rank and rank <= (summary_rank or _PLAIN) and _is_topic(line, title):
+            is_minor = section is not None or rank >= _EMPHASISED
+            if rank <= item_rank or not is_minor or item_rank == 1:
+                item = shorten(title, _MAX_TITLE)
+                item_rank = rank
+                summary_rank = None
+        yield replace(line, agenda_item=item)
+
+
+def _title(line: NotesLine) -> str:
+    text = line.cells[1] if line.cells[1:] else line.text
+    return _TITLE_END.split(text, maxsplit=1)[0].rstrip(" .:")
+
+
+def _rank(line: NotesLine, title: str) -> int | None:
+    """Return a heading's rank, the lowest for the most prominent; None for text."""
+    if line.level:
+        return line.level
+    if line.indent or title.count(" ") >= _MAX_WORDS:
+        return None
+    if line.is_numbered or (line.cells and line.cells[0][:1].isdigit()):
+        return _NUMBERED
+    if line.is_title:
+        return _EMPHASISED
+    is_set_apart = line.has_children if line.is_bullet else line.follows_blank
+    return _PLAIN if is_set_apart and line.is_short and not line.cells else None
+
+
+def _is_summary(line: NotesLine) -> bool:
+    """Whether a heading announces items that the notes may also have elsewhere."""
+    section = section_of(line.text)
+    if section is NotesSection.REVIEW or mentions(vocabulary.SUMMARY, line.text):
+        return True
+    is_heading = section is None and ": " not in line.text
+    return is_heading and mentions(vocabulary.ACTION_LIST, line.text)
+
+
+def _is_topic(line: NotesLine, title: str) -> bool:
+    """Whether a heading names a subject, unlike "CARRIED" or "1. Anna to pay"."""
+    is_item = mentions(rf"^{vocabulary.ACTION}|^(?:\S+ ){{1,2}}(?:to|will)", title)
+    return not is_formality(title[:200]) and bool(line.level or not is_item)

@@ -1,0 +1,157 @@
+"""Minutes as councils, boards and associations write them. All are fictional."""
+
+from datetime import date
+
+import pytest
+
+from bot.domain.minutes.notes import parse_notes
+
+HEAD = "Minutes, 12 January 2027\nPresent: Anna Example, Piet van Proef\n\n"
+EVERYONE = ["Anna Example", "Piet van Proef", "Eva Muster"]
+QUOTES = "Piet to get two quotes"
+
+
+def parse(text):
+    return parse_notes(text, held_on=date(2027, 1, 12))
+
+
+def ticked(items):
+    return [item.text for item in items if item.selected]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "The trustees resolved to buy a laptop.",
+        "Prices fell and it was therefore resolved, by four to one, to buy a laptop.",
+        "The Councillors resolved not to buy a laptop.",
+        "Proposed, seconded and carried that a laptop be bought.",
+        "A laptop is to be bought. Proposed, seconded and carried.",
+        "Cllr. Example proposed a new laptop, seconded by Cllr. Doe. All in favour.",
+        "Anna moved to buy a laptop. Piet seconded. Jo had doubts. Motion passed 4-1.",
+        "Motion: Buy a laptop\n- Moved: Anna\n- Seconded: Piet\n- Result: Carried",
+        "Anna proposed that we buy one. RESOLVED: to buy a laptop. Motion carried.",
+        "The trustees therefore resolved:\n\n(a) to buy a laptop\n\nJo left.",
+        "RESOLVED, that a laptop be bought.",
+        "| 4 | Office; The trustees resolved to buy a laptop. |",
+        "Der Vorstand beschließt einstimmig, einen Laptop zu kaufen.",
+        "Antrag: Kauf eines Laptops\n\nJa: 5, Nein: 1, Enthaltungen: 0",
+        "Der Kauf des Laptops wurde mit 5 Ja-Stimmen angenommen.",
+        "Après en avoir délibéré, le conseil décide d'acheter un laptop.",
+        "L'assemblée autorise l'achat du laptop.\n\nCette résolution est adoptée.",
+        "Het bestuur besluit een laptop te kopen.",
+        "Anna stelt voor een laptop te kopen. Het voorstel wordt unaniem aangenomen.",
+        "La Junta Directiva acuerda por unanimidad comprar un laptop.",
+    ],
+)
+def test_resolution_is_ticked_once_beside_marked_decisions(text):
+    notes = parse(f"{HEAD}## Fee\nDecision: The fee stays\n\n## Office\n{text}")
+    _, resolution = ticked(notes.decisions)
+    assert "laptop" in resolution.lower()
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Anna moved to buy a laptop. Piet seconded. The motion failed.",
+        "A motion to buy a laptop was seconded but not carried.",
+        "Anna proposed that we buy a laptop. Piet seconded.",
+        "Resolution: Buy a laptop\n\nThe motion was deferred.",
+        "Resolution: Buy a laptop. The motion was lost.",
+        "Proposed resolution: Buy a laptop",
+        "Motion: Buy a laptop\nFor: 2, Against: 5",
+        "Anna moved to adjourn. Motion carried.",
+        "The fault was resolved to everyone's satisfaction.",
+        "The proposed repairs were carried out.",
+        "At the last meeting the trustees resolved to buy a laptop.",
+        "If the trustees resolved to buy a laptop, it would be insured.",
+        "Beschluss: Kauf eines Laptops\n\nDer Antrag wurde einstimmig abgelehnt.",
+        "Der Kauf soll im Mai beschlossen werden.",
+        "La proposition d'achat n'est pas adoptée.",
+        "Het voorstel voor een laptop is verworpen.",
+        "No se aprueba la compra.",
+    ],
+)
+def test_what_was_not_carried_is_not_ticked(text):
+    assert ticked(parse(HEAD + text).decisions) == []
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Present: {0}, {1} and {2}, Secretary\nApologies: Jo Doe",
+        "Present: Mrs {0} - Chair\n\nMr {1}\n\nMs {2}\n\n1. Apologies\n\nMr Jo Doe",
+        "Present: Cllrs {0}, (Chair), {1} and the Parish Clerk, {2}\nAbsent: Jo Doe",
+        "Present: {0} (Chair), Piet van\nProef, {2}\nApologies: Jo Doe\n\nSpring Fair",
+        "Present: Cllr {0} Cllr {1} (Chair) {2} Apologies: Cllr Jo Doe",
+        "Trustees present\n{0}, Hon. Treasurer\n{1} and {2}\nJo Doe (apologies)",
+        "Present\nChair: {0}\nVice-Chair {1}\n{2}\nTwo residents\nAbsent\nJo Doe",
+        "| Present: | {0} | Chair |\n| | {1} | |\n| | {2} | |\n| Absent | Jo Doe | |",
+        "| Present | Apologies |\n| {0} | Jo Doe |\n| {1} | |\n| {2} | |",
+        "Present\n| Chair | {0} |\n| Mr {1} | Ms {2} |\n| Jo Doe | Apologies |",
+        "| Name | Present |\n| {0} | Y |\n| {1} | Y |\n| {2} | Y |\n| Jo Doe | N |",
+        "Anwesend: Frau {0}, 1. Vorsitzende, {1} sowie {2}\nEs fehlten: Jo Doe",
+        "Présents : Mme {0}, présidente, M. {1} et {2}\nAbsents excusés : Jo Doe",
+        "Aanwezig: mevrouw {0}, de heer {1} en {2}, secretaris\nAfwezig: Jo Doe",
+        "Asistentes:\nDña. {0}, Presidenta\nD. {1}\n{2}\nExcusan su asistencia: Jo Doe",
+    ],
+)
+def test_attendance(text):
+    notes = parse(text.format(*EVERYONE))
+    assert [person.name for person in notes.present] == EVERYONE
+    assert [person.name for person in notes.absent] == ["Jo Doe"]
+
+
+@pytest.mark.parametrize(
+    "layout",
+    [
+        "- ACTION Anna: Book the hall\n    - {}",
+        "- ACTION Anna: Book the hall\n  {}",
+        "ACTION: Anna to book the hall\n\n{}",
+        "Matters arising\n- Anna to book the hall. {}",
+        "Previous actions\n| Action | Who | Status |\n| Book the hall | Anna | {} |",
+    ],
+)
+@pytest.mark.parametrize(
+    ("status", "expected"),
+    [
+        ("Action completed", (False, True, False)),
+        ("Update: no longer required", (False, True, True)),
+        ("Entfällt", (False, True, True)),
+        ("Action carried forward", (True, False, False)),
+    ],
+)
+def test_status_of_action(layout, status, expected):
+    (action,) = parse(HEAD + layout.format(status)).actions
+    assert action.text == "Book the hall"
+    assert (action.selected, action.is_done, action.is_cancelled) == expected
+
+
+@pytest.mark.parametrize(
+    "remark", ["Cancelled bookings are refunded", "Not completed", "Completed forms go"]
+)
+def test_remark_is_not_a_status(remark):
+    assert ticked(parse(f"ACTION: Anna to book the hall\n  - {remark}").actions)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "## Fair\nACTION: {0}\n## Website\nACTION: {0}",
+        "1. Fair\n\nACTION: {0}\n\n2. Website\n\nACTION: {0}\n\nActions:\n- {0}\n- {0}",
+        "# Fair\n## Actions\n- {0}\n# Website\n## Actions\n- {0}\n# Actions\n- {0}",
+        "27/14 Fair\nACTION: {0}\n27/15 Website\nACTION: {0}",
+        "| 1 | Fair; ACTION: {0} |\n| 2 | Website; ACTION: {0} |",
+    ],
+)
+def test_same_words_under_two_agenda_items_are_two_actions(text):
+    assert ticked(parse(HEAD + text.format(QUOTES)).actions) == [
+        "Get two quotes (Fair)",
+        "Get two quotes (Website)",
+    ]
+
+
+@pytest.mark.parametrize("heading", ["Actions:", "## Summary", "## Actions in brief"])
+def test_closing_summary_is_not_an_agenda_item(heading):
+    text = f"## Fair\nACTION: {QUOTES}\n## Website\n{heading}\nACTION: {QUOTES}"
+    assert ticked(parse(HEAD + text).actions) == ["Get two quotes"]
