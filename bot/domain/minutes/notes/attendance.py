@@ -26,6 +26,7 @@ from bot.domain.minutes.notes.vocabulary import mentions, pattern
 
 MAX_ATTENDEES = 500
 _HEAD_LINES = 30
+_PERSON_AND_ORGANISATION = 2
 _INITIALS = re.compile(r"\(?([A-Z]{2,3})[):] (?=[A-Z])")
 _GROUP = re.compile(r"([^:,()]{2,50}): ([^(].*)")
 _SENTENCES = (
@@ -34,6 +35,7 @@ _SENTENCES = (
         NotesSection.PRESENT,
         rf"(?=.* (?:and|und|et|en|y) )(.+?) {vocabulary.WERE_PRESENT}\.?",
     ),
+    (NotesSection.PRESENT, r".{0,120}? with (.+) (?:present|in attendance)\.?"),
     (NotesSection.ABSENT, rf"{vocabulary.ABSENT_WERE}:? (.+)"),
     (NotesSection.ABSENT, rf"(.+?) {vocabulary.WERE_ABSENT}\.?"),
 )
@@ -69,6 +71,8 @@ def _unwrapped(lines: Iterable[SectionLine]) -> list[SectionLine]:
 def _listed(lines: Sequence[SectionLine]) -> Iterator[tuple[NotesSection, Attendee]]:
     """Yield everyone who is named, with the list that they are in."""
     header: list[str] = []
+    # After a line of several people, "Anna Berg, Piet Smit" is two more.
+    is_running = False
     for index, (section, line) in enumerate(lines):
         if line is None or line.label or not line.cells:
             header = []
@@ -83,11 +87,22 @@ def _listed(lines: Sequence[SectionLine]) -> Iterator[tuple[NotesSection, Attend
         elif line.cells:
             yield from _parse_table_row(section, line.cells, header)
         else:
-            yield from _parse_text(section, line)
+            is_whole = _is_whole_list(lines[max(0, index - 1) : index + 2])
+            yield from _parse_text(section, line, is_running=is_running or is_whole)
+            if section in ATTENDANCE:
+                is_running = len(parse_list(line.text)) > _PERSON_AND_ORGANISATION
+
+
+def _is_whole_list(around: Sequence[SectionLine]) -> bool:
+    """Whether the middle line is the only one under its heading, with full names."""
+    entries = [
+        n for section, n in around if section in ATTENDANCE and n and not n.label
+    ]
+    return len(entries) == 1 and all(" " in p.name for p in parse_list(entries[0].text))
 
 
 def _parse_text(
-    section: NotesSection, line: NotesLine
+    section: NotesSection, line: NotesLine, *, is_running: bool
 ) -> Iterator[tuple[NotesSection, Attendee]]:
     stated = list(_parse_sentences(line.text[:MAX_LIST_LENGTH]))
     if stated and line.label:  # "Present: Anna, Piet. Jo sent apologies."
@@ -95,7 +110,9 @@ def _parse_text(
     is_list = section in ATTENDANCE and not line.text.endswith(":")
     if is_list and (line.label or not (stated or line.level)):
         kind = NotesSection.ABSENT if line.checked is False else section
-        yield from ((kind, person) for person in _parse_line(line))
+        yield from (
+            (kind, person) for person in _parse_line(line, is_running=is_running)
+        )
     for kind, people in stated:
         yield from ((kind, person) for person in people)
 
@@ -166,7 +183,7 @@ def _parse_sentences(text: str) -> Iterator[tuple[NotesSection, list[Attendee]]]
                     yield section, people
 
 
-def _parse_line(line: NotesLine) -> Iterator[Attendee]:
+def _parse_line(line: NotesLine, *, is_running: bool) -> Iterator[Attendee]:
     """Read a line of a list: "Anna Berg, THC", "THC: Anna, Piet" or just names."""
     text = ADDRESS.sub("", line.text[:MAX_LIST_LENGTH]).strip(" :,")
     if (short := _INITIALS.match(text)) and text[short.end()] == short[1][0]:
@@ -184,8 +201,12 @@ def _parse_line(line: NotesLine) -> Iterator[Attendee]:
             yield from (Attendee(n.name, n.organisation or group[1]) for n in names)
             return
     first, *others = ENTRY.findall(text) or [""]
-    is_single = not line.label and " " in first and "(" not in first and ";" not in text
-    if is_single and (len(others) == 1 or (line.is_bullet and others[2:] == [])):
+    is_single = not line.label and " " in first and ";" not in text
+    if line.is_bullet:
+        is_single &= not others[2:]
+    else:
+        is_single &= attendees.is_one_person(text) and not is_running
+    if is_single and not ("(" in first and attendees.lists_people("".join(others))):
         yield from attendees.parse_entry(text)
     else:
         yield from parse_list(text)
@@ -195,6 +216,8 @@ def _parse_row(cells: Sequence[str], header: Sequence[str]) -> Iterator[Attendee
     """Read a row by its table's header, or else as a name and an organisation."""
     filled = [cell for cell in cells if cell[1:] and not cell.isdigit()]
     filled = [cell for cell in filled if not attendees.is_office(cell)]
+    if filled[1:] and re.fullmatch("[A-Z]{2,3}", filled[0]) and not header:
+        filled = [filled[1], filled[0]] if " " in filled[1] else filled
     if filled[1:] and all(mentions(f"^{vocabulary.HONORIFIC}", c) for c in filled):
         yield from parse_list("; ".join(filled))  # a list in columns
         return

@@ -15,7 +15,10 @@ ENTRY = re.compile(r"(?:\([^()]{0,150}\)|[^,])+")
 _MAX_WORDS = 6
 _OUTSIDE_BRACKETS = r"(?![^()]{0,150}\))"
 _SEMICOLON = re.compile(rf"[;•●·]{_OUTSIDE_BRACKETS}")
-_AND = re.compile(rf"(?:^| )(?:and|und|sowie|et|en|y|&|plus|\+) {_OUTSIDE_BRACKETS}")
+_DASH = re.compile(r" [-\u2013/] ")
+_AND = re.compile(
+    rf"(?:^| )(?:and|und|sowie|et|en|y|&|plus|\+)(?: |$){_OUTSIDE_BRACKETS}"
+)
 _ORGANISATION = re.compile(
     r" ?[(\[]| [-\u2013\u2014|/] ?|[-\u2013] |, | ?: \(?| (?=@\S+$)"
 )
@@ -27,11 +30,11 @@ _TAG = re.compile(
 _OFFICE = rf"(?:{vocabulary.OFFICE_PREFIX}[ .-]{{0,2}}){{0,4}}{vocabulary.OFFICE}\b"
 # "M." and "D." are initials unless a whole name follows.
 _TITLE = rf"(?:{vocabulary.HONORIFIC}\b\.?|[md]\.(?= [\w-]{{2,}} \w))"
-_BEFORE_NAME = rf"(?:(?:{_OFFICE}(?! (?:of|for|to|du)\b)|{_TITLE})[ :.-]*)+"
+_BEFORE_NAME = rf"(?:(?:{_OFFICE}(?! (?:of|for|to|du)\b)|{_TITLE})[ :./-]*)+"
 _AFTER_NAME = rf" (?:{_OFFICE}|{vocabulary.AFTER_NAME}\b).*"
 # A PDF's lines may run together: "Anna Berg (Chair) Piet Smit Mrs Jo Doe".
 _NEXT_PERSON = (
-    r"(?:(?<=[)\]])\.? (?=[A-ZÀ-Ž]\S{0,30} (?:[a-z]{2,3} )?[A-ZÀ-Ž])|(?<=[a-z]{4})\. "
+    r"(?:(?<=[)\]])\.? (?=[A-ZÀ-Ž]\S{0,30} (?:[a-z]{2,3} )?[A-ZÀ-Ž])|(?<=[a-z]{2})\. "
     rf"| (?=[A-Z])(?=(?i:{vocabulary.HONORIFIC}|councillor)\.? [A-ZÀ-Ž])){_OUTSIDE_BRACKETS}"
 )
 
@@ -52,6 +55,7 @@ def parse_attendee(entry: str) -> Attendee | None:
         0 < len(parts) <= _MAX_WORDS
         and name.lstrip("@")[:1].isalpha()
         and (len(lower) <= 1 or len(parts) == len(("first", "last")))
+        and not (parts[-1] in vocabulary.FILLERS or vocabulary.FILLERS & {*lower})
         and not (prefix and name.islower())
         and not mentions(rf"{vocabulary.NOT_A_PERSON}|^{_OFFICE}", name)
         and not pattern(
@@ -65,10 +69,21 @@ def parse_attendee(entry: str) -> Attendee | None:
 def parse_list(text: str) -> list[Attendee]:
     """Read "Anna Berg (THC), Piet and Mrs Marie Roy, Secretary"."""
     text = ADDRESS.sub("", text[:MAX_LIST_LENGTH])
-    entries = _SEMICOLON.split(text)
-    if len(entries) == 1:
-        entries = ENTRY.findall(text)
-    return [person for entry in entries for person in parse_entry(entry)]
+    if "," not in text and _DASH.findall(text)[1:] and not has_title(text):
+        text = _DASH.sub(", ", text)
+    groups = _SEMICOLON.split(text)
+    people: list[Attendee] = []
+    for group in groups:
+        is_single = groups[1:] and is_one_person(group)
+        for entry in [group] if is_single else ENTRY.findall(group):
+            people += parse_entry(entry)
+    return people
+
+
+def is_one_person(text: str) -> bool:
+    """Whether it may be a name with an organisation, or with an office and one."""
+    _, *others = ENTRY.findall(text) or [""]
+    return not others[1:] or (not others[2:] and parse_attendee(others[0]) is None)
 
 
 def parse_entry(text: str) -> Iterator[Attendee]:
@@ -131,4 +146,4 @@ def has_title(text: str) -> bool:
 
 def is_office(text: str) -> bool:
     """Whether a text is only an office, such as "Hon. Treasurer" or "Members:"."""
-    return bool(pattern(rf"{_OFFICE}[ :.]*").fullmatch(fold_aligned(text)))
+    return bool(pattern(rf"(?:\w+ )?{_OFFICE}[ :.]*").fullmatch(fold_aligned(text)))

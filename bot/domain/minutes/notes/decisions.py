@@ -16,6 +16,8 @@ from bot.domain.minutes.notes.vocabulary import mentions
 
 # Resolutions in the prose are a list of their own, which marked ones may repeat.
 _IN_PROSE = -1
+_MAX_ENTRIES = 10
+_MAX_VOTE_LENGTH = 200
 
 
 class DecisionCollector:
@@ -26,10 +28,11 @@ class DecisionCollector:
         self._clear: list[ProposedDecision] = []
         self._guessed: list[ProposedDecision] = []
         self._agenda_item = ""
-        # What a bare "Carried" refers to: a motion, a decision or the last sentence.
+        # What a bare "Carried" refers to: a motion, a decision or the last sentences.
         self._motion = ""
         self._follows_decision = False
-        self._sentence = ""
+        self._context: list[str] = []
+        self._is_new_paragraph = True
         self._formalities = ""
         # A line such as "It was resolved:", and the first entry under it.
         self._has_lead_in = False
@@ -59,12 +62,12 @@ class DecisionCollector:
         if agenda_item != self._agenda_item:
             self._agenda_item = agenda_item
             self._motion = ""
-            self._sentence = ""
+            self._context = []
+            self._formalities = ""
             self._follows_decision = False
 
     def add_marked(self, decision: ProposedDecision, list_number: int) -> None:
         """Add a decision that has a marker, or is in a list of decisions."""
-        first, *others = prose.SENTENCE_END.split(decision.text)
         if motions.is_formality(decision.text):  # "Decision: approved"
             self._add_formality(decision.text, is_marked=True)
             return
@@ -73,15 +76,16 @@ class DecisionCollector:
             self._stated.append((list_number, decision))
             return
         self._state(decision.text, list_number)
-        results = [motions.result_of(text, has_motion=True) for text in others]
-        if False in [motions.result_of(first, has_motion=False), *results]:
-            self._untick_last()
+        for text in prose.SENTENCE_END.split(decision.text):
+            if motions.result_of(text, has_motion=motions.is_formality(text)) is False:
+                self._untick_last()
 
     def add_entry(self, line: NotesLine) -> bool:
-        """Add a line if it belongs to the list or paragraph under "It was resolved:"."""
+        """Add a line if it is in the list or paragraph under "It was resolved:"."""
         first = self._first_entry
         is_entry = first is None or _is_same_list(first, line)
-        if not self._has_lead_in or line.level or not is_entry:
+        is_preamble = line.level or mentions(vocabulary.RECITAL, line.text)
+        if not self._has_lead_in or is_preamble or not is_entry:
             self.end_list()
             return False
         self._first_entry = first or line
@@ -94,63 +98,89 @@ class DecisionCollector:
 
     def add_prose(self, paragraph: str, *, is_review: bool) -> None:
         """Add what the sentences of a paragraph decide."""
+        self._is_new_paragraph = True
         for sentence in prose.SENTENCE_END.split(paragraph):
             text = sentence[:MAX_ITEM_LENGTH]
-            if not text or text.endswith("?") or self.is_truncated:
+            is_question = text.endswith("?") and not motions.is_motion(text)
+            if not text or is_question or self.is_truncated:
                 continue
             if motions.introduces_resolutions(text):
                 self._has_lead_in = True
                 self._first_entry = None
+            elif mentions(rf"^{vocabulary.PROPOSAL}(?= ?:$)", text):
+                self._motion = text
             elif motions.is_formality(text):
-                self._add_formality(text)
+                self._add_formality(text, is_marked=text.startswith("RESOLVED"))
             else:
                 self._add_sentence(text, is_review=is_review)
 
     def _add_sentence(self, text: str, *, is_review: bool) -> None:
         is_motion = motions.is_motion(text)
         result = motions.result_of(text, has_motion=is_motion or bool(self._motion))
-        if self._sentence.endswith(":") and self._sentence == self._motion:
-            self._motion = f"{self._motion} {text}"[:MAX_ITEM_LENGTH]
-        self._sentence = text
+        refers_back = not is_motion and mentions(vocabulary.THE_MOTION, text)
+        is_resolution = motions.is_resolution(text)
+        has_subject = self._motion or self._follows_decision
         self._formalities = ""
-        if result is False and not mentions("resolved", text):
-            self._close_motion(text, is_carried=False, has_subject=is_motion)
-        elif motions.is_resolution(text):
-            self._resolve(text)
-        elif result:
-            self._close_motion(text, is_carried=True, has_subject=is_motion)
+        if result is not None and refers_back and has_subject and not is_resolution:
+            self._apply(is_carried=result)
+        elif result is False and not mentions("resolved", text):
+            self._motion = ""
+        elif result or is_resolution:
+            self._resolve(self._in_context(text))
         else:
             self._follows_decision = False
-            self._motion = text if is_motion else self._motion
+            if self._motion.endswith(":"):
+                self._motion = f"{self._motion} {text}"[:MAX_ITEM_LENGTH]
+            elif is_motion:
+                self._motion = self._in_context(text)
             self._guess(text, is_review=is_review)
+            self._remember(text)
+
+    def _remember(self, sentence: str) -> None:
+        """Keep a paragraph's last two sentences, or a list with its introduction."""
+        context = self._context
+        is_listed = context and context[0].endswith(":") and not context[_MAX_ENTRIES:]
+        if is_listed and not sentence.endswith("."):
+            context.append(f"{sentence};")
+        else:
+            earlier = [] if self._is_new_paragraph else context[-1:]
+            self._context = [*earlier, sentence]
+        self._is_new_paragraph = False
 
     def _add_formality(self, text: str, *, is_marked: bool = False) -> None:
         # The votes for and against may each have a line.
-        self._formalities = f"{self._formalities} {text}"[-MAX_ITEM_LENGTH:]
+        self._formalities = f"{self._formalities} {text}"[-_MAX_VOTE_LENGTH:].strip()
         has_motion = is_marked or self._follows_decision or bool(self._motion)
         result = motions.result_of(self._formalities, has_motion=has_motion)
-        subject = self._motion or self._sentence or self._agenda_item
-        if self._follows_decision and not self._motion:
-            if result is False:
-                self._untick_last()
-        elif result is False:
-            self._motion = ""
-            self._sentence = ""
-        elif result or (is_marked and not mentions("second\\w*", text)):
-            self._resolve(subject or text)
-        elif mentions("second(?:ed|er|s)", text):
-            self._motion = subject
-            self._offer(subject)
+        if result is not None:
+            self._apply(is_carried=result)
+        elif is_marked and not self._follows_decision:
+            self._resolve(self._subject() or text)
+        elif mentions("second(?:ed|er|s)", text) and not self._follows_decision:
+            self._motion = self._subject()
+            self._offer(self._motion)
 
-    def _close_motion(self, text: str, *, is_carried: bool, has_subject: bool) -> None:
-        """Apply a result that may refer back: "After a break the motion was carried"."""
-        refers_back = not has_subject and mentions(vocabulary.THE_MOTION, text)
-        if refers_back and self._follows_decision and not self._motion:
+    def _apply(self, *, is_carried: bool) -> None:
+        """Apply a result such as "The motion failed" to what came before it."""
+        if self._follows_decision and not self._motion:
             if not is_carried:
                 self._untick_last()
         elif is_carried:
-            self._resolve(self._motion if refers_back and self._motion else text)
-        self._motion = ""
+            self._resolve(self._subject() or self._formalities)
+        else:
+            self._state(as_sentence(self._subject() or self._formalities), _IN_PROSE)
+            self._untick_last()
+
+    def _subject(self) -> str:
+        """Return the open motion, or else the agenda item and its last sentences."""
+        context = " ".join(self._context)
+        if self._motion or self._agenda_item.rstrip("…") in context:
+            return self._motion or context
+        return f"{self._agenda_item}: {context}".removesuffix(": ")
+
+    def _in_context(self, text: str) -> str:
+        subject = self._subject().rstrip(".")[: MAX_ITEM_LENGTH // 2]
+        return f"{subject}. {text}" if subject and motions.is_vague(text) else text
 
     def _resolve(self, text: str) -> None:
         self._state(as_sentence(text), _IN_PROSE)
@@ -162,6 +192,7 @@ class DecisionCollector:
         self._stated.append((list_number, decision))
         self._motion = ""
         self._formalities = ""
+        self._context = []
         self._follows_decision = True
 
     def _untick_last(self) -> None:

@@ -30,6 +30,7 @@ from bot.domain.minutes.notes.vocabulary import pattern
 
 _LISTS = set(NotesSection) - ATTENDANCE - {NotesSection.OTHER, NotesSection.UNDECIDED}
 _DECISION_NUMBER = re.compile(r"^D-?\d[\d./-]*:? ")
+_PUT_TO_VOTE = "motion|resolutions|seconded|^antrag"
 _OLD_ACTION = rf"{vocabulary.ACTION}\b"
 
 
@@ -119,11 +120,15 @@ class ItemCollector:
             self._guess(line)
 
     def _is_formal(self, line: NotesLine) -> bool:
-        """Whether a line in a list is a recital, or a resolution in a review."""
+        """Whether a line in a list is a recital, a motion or a vote, not an entry."""
         text = line.text[:MAX_ITEM_LENGTH]
         if self._section is NotesSection.REVIEW:
             is_carried = motions.result_of(text, has_motion=False)
             return bool(is_carried) or motions.is_resolution(text)
+        if self._section is NotesSection.DECISIONS and (
+            motions.is_formality(text) or vocabulary.mentions(_PUT_TO_VOTE, text)
+        ):
+            return True
         is_recital = vocabulary.mentions(vocabulary.RECITAL, text)
         return is_recital or motions.introduces_resolutions(text)
 
@@ -179,7 +184,12 @@ class ItemCollector:
         ):
             return False
         number, action = self._actions[-1]
-        self._actions[-1] = number, with_status(action, status)
+        changed = with_status(action, status)
+        if changed == action and not fold_aligned(line.text).rstrip(".").endswith(
+            status
+        ):
+            return False  # "Open to all: plan the fair"
+        self._actions[-1] = number, changed
         if before_markers(line.text, self._reader):  # "Done. ACTION: Anna to pay"
             self._add_marked(line)
         return True
@@ -266,6 +276,9 @@ class ItemCollector:
     def _add_row(self, line: NotesLine) -> None:
         if self._starts_table(line):
             self._columns = None
+        if tally := motions.tally_in_table(self._previous, line.cells):
+            self._add_prose(tally)
+            return
         self._width = len(line.cells)
         columns = tables.read_header(line.cells)
         if len(columns) > 1 or (columns and self._columns is None):
@@ -283,6 +296,11 @@ class ItemCollector:
             text = tables.as_list_item(line.cells)
             self._add_line(NotesLine(text=text, is_bullet=True))
             return
+        if items and "owner" not in self._columns:  # the row has the minutes, too
+            others = (
+                c for i, c in enumerate(line.cells) if i not in self._columns.values()
+            )
+            self._add_prose(max(others, key=len, default=""))
         # A table with owners may sum up the actions of every agenda item.
         row = replace(line, agenda_item="") if "owner" in self._columns else line
         for item in items:
@@ -292,8 +310,6 @@ class ItemCollector:
             self._collect(replace(item, selected=item.selected and not is_old), row)
         if not items:
             self._add_cells(line)
-        elif not self._columns.keys() & {"owner", "decision"}:
-            self._add_prose(max(line.cells, key=len))
 
     def _add_cells(self, row: NotesLine) -> None:
         """Read minutes that are laid out as a table, paragraph by paragraph."""

@@ -8,6 +8,7 @@ from itertools import islice
 from bot.domain.common.folding import fold_aligned
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.actions import ActionReader, as_sentence
+from bot.domain.minutes.notes.attendees import is_office
 from bot.domain.minutes.notes.models import (
     MAX_ITEM_LENGTH,
     MAX_ITEMS,
@@ -96,6 +97,9 @@ def _action(
     body: str, before: str, marker: _Marker, reader: ActionReader
 ) -> ProposedAction:
     owners = () if marker.owners else reader.people.names(body)
+    first = SENTENCE_END.split(body)[0]
+    if marker.match.start() and not marker.owners and reader.people.is_person(first):
+        owners = reader.people.names(first)  # "... Action: Anna. The next sentence"
     if owners or not body:  # "... will ask the board. Action: Anna"
         action = reader.read(before)
         return replace(action, owners=owners or marker.owners or action.owners)
@@ -176,7 +180,7 @@ def _marks_without_colon(
         return bool(match["open"]) and reader.people.is_person(name)
     if is_capitals and (body[:1].isupper() or starts_with_verb(body)):
         return True
-    if reader.people.is_person(name):
+    if reader.people.is_person(name) or (word.istitle() and is_office(name)):
         return True
     if not word[0].isupper():
         return False

@@ -1,45 +1,62 @@
 """Recognise resolutions, motions and the results of votes in single sentences."""
 
 import re
+from collections.abc import Sequence
 
 from bot.domain.common.folding import fold_aligned
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.vocabulary import mentions, pattern
 
-_NAME = r"(?:the )?[A-ZÀ-Ž@][\w.'\u2019-]{0,30}+(?: (?:van |de |von )?[A-ZÀ-Ž][\w.'-]*+){0,3}"
+_WORD = r"[A-ZÀ-Ž@][\w.'\u2019-]{0,30}+"
+_NAME = rf"(?:the )?{_WORD}(?: (?:van |de |von |and )?{_WORD}){{0,3}}"
 _ROLE = (
-    r"(?i:propose[dr]|second(?:ed|er|s)?|move[dr]|motion(?: made)?(?= by)"
-    r"|abstain(?:ed|ing|s)|proposée?|appuyée?)"
+    r"(?i:propose[dr]|second(?:ed|er|s)?|2nd|move[dr]|(?:motion|made)(?= by)|motioned"
+    r"|(?:made|initiated) (?:a |the )?motion|abstain(?:ed|ing|s)|opposed|proposée?|appuyée?)"
 )
-_MOVERS = (
-    rf"\b{_ROLE}(?i: by| par)?(?: ?[:\u2013-])? {_NAME}|\b{_NAME} {_ROLE}\b"
-    r"|\([^()]{0,80}\)"
+# Movers, seconders and roll calls.
+_PEOPLE = (
+    rf"\b{_NAME} {_ROLE}\b(?! by|:)|\b{_ROLE}(?i: by| par)?(?: ?[:\u2013-])? {_NAME}"
+    rf"|\([^()]{{0,80}}\)|(?i:ayes|yeas|nays|abstain): {_NAME}(?:, {_NAME}){{0,20}}"
 )
-# "Yes: 5, No: 1" and "5 for, 1 against".
-_TALLIES = (
-    rf"\b{vocabulary.AYES} ?[:=-]? ?(\d{{1,4}})\b\D{{0,25}}?"
-    rf"\b{vocabulary.NOES} ?[:=-]? ?(\d{{1,4}})\b",
-    rf"\b(\d{{1,4}})x? (?:\w+ )?{vocabulary.AYES}\b\D{{0,25}}"
-    rf"(\d{{1,4}})x? (?:\w+ )?{vocabulary.NOES}\b",
+# "Yes: 5, No: 1", "5 for, 1 against", and "Vote: 5/1/0" with the abstentions last.
+_TALLY = (
+    rf"\b{vocabulary.AYES} ?[:=-]? ?(\d{{1,3}})\b\D{{0,25}}?"
+    rf"\b{vocabulary.NOES} ?[:=-]? ?(\d{{1,3}})\b"
+    rf"|\b(\d{{1,3}}) ?x? (?:\w+ )?{vocabulary.AYES}\b\D{{0,25}}"
+    rf"(\d{{1,3}}) ?x? (?:\w+ )?{vocabulary.NOES}\b"
+    r"|(?:(?:vote|abstimmung|ergebnis):? \(?|\((?=[\d/:-]{5,8}\) angenommen))"
+    r"(\d\d?) ?[/:-] ?(\d\d?) ?[/:-] ?\d\b"
 )
 _RESULT = rf"(?:{vocabulary.PASSED}|{vocabulary.ALL_IN_FAVOUR})"
 # "... that the accounts be approved" is the motion, not its result.
 _PASSED = (
-    rf"(?<!\bbe )(?<!be re-)(?<!etre )(?<!\bas )(?<!\bthe ){_RESULT}(?! w[eo]rden\b)"
+    r"(?<!\bbe )(?<!be re-)(?<!etre )(?<!\bas )(?<!\bthe )"
+    rf"(?!(?<=\bto )\w+e\b){_RESULT}(?! w[eo]rden\b)"
 )
 _FAILED = (
-    rf"(?<!\bbe ){vocabulary.FAILED}"
-    rf"|(?:not|nicht|pas|niet|no se|no fue)(?: \w+)? (?<!\bbe )(?:{_RESULT}|seconded)"
+    rf"\b(?:(?<!\bbe )(?<!\bthe ){vocabulary.FAILED}|(?:not|nicht|pas|niet|no se|no fue)"
+    rf"(?: \w+)? (?<!\bbe )(?:{_RESULT}|seconded|pass|carry))\b"
+)
+_VOTING = (
+    rf"{_RESULT}|{vocabulary.FAILED}|{vocabulary.VOTE}|{vocabulary.DECISION}"
+    rf"|{vocabulary.MOTION}|second|move[dr]|propose[dr]|ayes|nays"
+    rf"|^(?:\d+ )?(?:{vocabulary.AYES}|{vocabulary.NOES})(?=$|,| ?:| \d)"
 )
 _FORMALITY = (
-    rf"\b(?:{_RESULT}|{vocabulary.FAILED}|{vocabulary.VOTE}|{vocabulary.PROPOSAL}"
-    rf"|{vocabulary.DECISION}|{vocabulary.AYES}|{vocabulary.NOES}|{vocabulary.BODY})\b"
+    rf"\b(?:{_VOTING}|{vocabulary.PROPOSAL}|{vocabulary.AYES}|{vocabulary.NOES}"
+    rf"|(?!meeting){vocabulary.BODY})\b"
 )
 _LEAD_IN = (
     rf"\b{vocabulary.RESOLVES}(?:,? (?:{vocabulary.VOTE}|a|por|that|to|as follows"
-    r"|the following(?: \w+)?|ce qui suit|folgendes|de|que|om)){0,3} ?:-?$"
-    r"|\b(?:resolved (?:that|to)|resolu(?: a l'unanimite)?)$"
+    r"|the following|ce qui suit|folgendes|de|que|om)){0,3} ?:-?$"
+    r"|\b(?:resolved (?:that|to)|(?:and|it was) resolved|resolu(?: a l'unanimite)?)$"
+    r"|\bavoir delibere[^:]{0,80}:$"
+    rf"|\b(?:following|folgenden?|siguientes?|volgende) {vocabulary.DECISION}[^:]{{0,40}}:$"
 )
+_PROMISE = rf"\b(?!(?i:all|{vocabulary.BODY})\b)(?:{_WORD}|s?he|who) agreed to\b"
+_ANSWER = rf"^approved|(?:all|this was|{vocabulary.BODY}) (?:agreed|approved)"
+# "Jo seconded the suggestion, all in favour" has one word besides the formalities.
+_VAGUE_WORDS = 2
 
 
 def is_resolution(sentence: str) -> bool:
@@ -55,15 +72,20 @@ def is_motion(sentence: str) -> bool:
 def introduces_resolutions(sentence: str) -> bool:
     """Whether a sentence such as "The board resolved:" goes on in the next lines."""
     is_open = pattern(_LEAD_IN).search(fold_aligned(sentence))
-    return bool(is_open) and _states(vocabulary.RESOLVES, sentence)
+    return bool(is_open) and _states(
+        f"{vocabulary.RESOLVES}|{_RESULT}|voted|delibere|fasst|gefasst", sentence
+    )
 
 
 def is_formality(sentence: str) -> bool:
     """Whether a sentence says who moved and how the vote went, but not on what."""
-    text = fold_aligned(pattern(_MOVERS).sub(" vote ", sentence))
-    rest, count = pattern(_FORMALITY).subn("", text)
-    words = set(re.findall(r"[a-z]{2,}", rest))
-    return bool(count) and words <= vocabulary.VOTE_FILLERS
+    return mentions(_VOTING, sentence) and not _subject_words(sentence)
+
+
+def is_vague(sentence: str) -> bool:
+    """Whether a sentence such as "Jo proposed that we do this" needs the one before."""
+    refers_back = mentions(vocabulary.REFERS_BACK, sentence)
+    return refers_back and len(_subject_words(sentence)) <= _VAGUE_WORDS
 
 
 def result_of(sentence: str, *, has_motion: bool) -> bool | None:
@@ -72,23 +94,46 @@ def result_of(sentence: str, *, has_motion: bool) -> bool | None:
     ``has_motion`` means that one is waiting for its result.
     """
     tally = _tally(sentence)
-    has_failed = mentions(_FAILED, sentence)
-    if not (has_failed or _states(_PASSED, sentence)):
+    has_failed = _has_failed(sentence)
+    # "Tom agreed to ask" is his promise.
+    without_promises = pattern(_PROMISE).sub("", sentence)
+    if not (has_failed or _states(_PASSED, without_promises)):
         return tally
     # Without a motion, "our proposal was accepted" may be news from a funder.
     is_proposal = mentions(vocabulary.PROPOSAL, sentence)
+    # A lone "Agreed" may be one speaker's remark.
+    is_answer = has_motion or is_proposal or mentions(_ANSWER, sentence)
     is_vote = (
         tally is not None
         or mentions(rf"{vocabulary.VOTE}|{vocabulary.MOTION}", sentence)
         or (has_motion and is_proposal)
-        or ((has_motion or is_proposal) and is_formality(sentence))
+        or (is_answer and is_formality(sentence))
     )
-    return not has_failed if is_vote else None
+    return (not has_failed and tally is not False) if is_vote else None
+
+
+def tally_in_table(header: str, cells: Sequence[str]) -> str:
+    """Return "For: 5, Against: 1" for a row of votes under its header, or nothing."""
+    titles = header[:200].strip("|").split("|")
+    text = ", ".join(f"{t.strip()}: {n}" for t, n in zip(titles, cells, strict=False))
+    return text if all(map(str.isdigit, cells)) and _tally(text) is not None else ""
 
 
 def is_about_this_meeting(before: str) -> bool:
     """Whether the words before a verb leave it a fact, unlike "If" or "Last year"."""
     return not mentions(vocabulary.NOT_DECIDED_HERE, before)
+
+
+def _subject_words(sentence: str) -> set[str]:
+    text = fold_aligned(pattern(_PEOPLE).sub(" ", sentence))
+    words = re.findall(r"[a-z]{2,}", pattern(_FORMALITY).sub("", text))
+    return set(words) - vocabulary.VOTE_FILLERS
+
+
+def _has_failed(sentence: str) -> bool:
+    """The last result counts: "Motion to replace a lost key: carried" has not."""
+    *before, after = pattern(_FAILED).split(fold_aligned(sentence))
+    return bool(before) and not mentions(f"{vocabulary.PASSED}|all in favou?r", after)
 
 
 def _states(source: str, sentence: str) -> bool:
@@ -98,7 +143,8 @@ def _states(source: str, sentence: str) -> bool:
 
 def _tally(sentence: str) -> bool | None:
     """Return whether more voted for than against, if the sentence has the numbers."""
-    text = fold_aligned(sentence)
-    matches = filter(None, (pattern(source).search(text) for source in _TALLIES))
-    first = min(matches, key=lambda match: match.start(), default=None)
-    return int(first[1]) > int(first[2]) if first else None
+    match = pattern(_TALLY).search(fold_aligned(sentence))
+    if match is None:
+        return None
+    ayes, noes = map(int, filter(None, match.groups()))
+    return ayes > noes

@@ -17,7 +17,9 @@ _MAX_SUBJECT = 60
 _COMMITS = rf" (?:{vocabulary.WILL}|{vocabulary.WILL_IN_SENTENCE}) "
 _TENTATIVE = frozenset({"can", "could", "would", "should"})
 # Recaps put a topic first, and minutes an introduction such as "After discussion,".
-_OPENING = r"(?:[^:.]{1,80}: )?(?:(?:after|following|finally|ultimately)[^,]{0,60}, )?"
+_OPENING = (
+    r"(?:[^:.]{1,80}: )?(?:(?:after|following|finally|ultimately)[^,]{0,60}?,? )?"
+)
 _GROUP_DECIDES = (
     rf"{_OPENING}(?P<subject>{vocabulary.GROUP})(?: \w+ed .{{1,300}}? and)?"
     r"(?: has| have| also| then| unanimously| ultimately| therefore| all)* "
@@ -27,8 +29,9 @@ _GROUP_DECIDES = (
 )
 _IMPERSONAL = (
     rf"\b(?:{vocabulary.IT_WAS_DECIDED}(?=,? \S+ \S)"
-    r"|(?:accounts|payments?|invoices|budget|precept|report|policy)(?: \S+){0,6}"
-    r" (?:was|were) (?:\w+ and )?(?:approved|adopted|authorised)(?! by| at| in| last))\b"
+    r"|(?:accounts|payments?|invoices|budget|precept|report|policy|purchase|quote)(?: \S+){0,6}"
+    r" (?:was|were) (?:\w+ and )?(?:approved|adopted|authorised)(?! by| at| in| last)"
+    r"|(?<=\w - )(?:approved|agreed)(?=\.?$))\b"
 )
 _MODAL = r"\b(?:will|would|shall|should|must)\b"
 

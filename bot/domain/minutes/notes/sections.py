@@ -66,8 +66,10 @@ _HEADINGS = (
     (NotesSection.PRESENT, _heading(vocabulary.PRESENT, vocabulary.ATTENDANCE_FILLERS)),
     (
         NotesSection.PRESENT,
-        rf"{vocabulary.PRESENT_WERE}|the following .* (?:present|attendance|attended)"
-        rf"|(?:\w+ )?{vocabulary.PRESENT} (?:and |et |ou )(?:{vocabulary.ABSENT}|quorum)",
+        (
+            rf"{vocabulary.PRESENT_WERE}|the following .* (?:present|attendance|attended)"
+            rf"|(?:\w+ )?{vocabulary.PRESENT} (?:and |et |ou )(?:{vocabulary.ABSENT}|quorum)"
+        ),
     ),
     (
         NotesSection.DECISIONS,
@@ -134,11 +136,17 @@ class _OpenSection:
             self.first = line
 
     def ends_at(self, line: NotesLine) -> bool:
+        if self.section in ATTENDANCE:
+            if attendees.is_office(line.text):  # a subheading such as "Staff"
+                return line.is_numbered or 0 < line.level <= self.heading.level
+            if self._ends_block(line):
+                return True
+            if self.heading.label:
+                return not self._continues_names(line)
+        return self._ends_resolution(line) or self._ends_layout(line)
+
+    def _ends_layout(self, line: NotesLine) -> bool:
         heading = self.heading
-        if self.section in ATTENDANCE and attendees.is_office(line.text):
-            return line.is_numbered or 0 < line.level <= heading.level
-        if heading.label:
-            return not self._continues_names(line)
         if line.level:
             return line.level <= heading.level or not heading.level
         is_closing = pattern(rf"{vocabulary.NEXT_MEETING} ?:").match(
@@ -149,8 +157,6 @@ class _OpenSection:
             self.first or not (line.is_bullet or line.cells or line.is_short)
         )
         if is_ruled_off or (is_closing and not line.is_bullet):
-            return True
-        if self._ends_resolution(line):
             return True
         if heading.level and self.section not in ATTENDANCE:
             return False
@@ -163,11 +169,31 @@ class _OpenSection:
             return True
         return self._ends_list(line)
 
+    def _ends_block(self, line: NotesLine) -> bool:
+        """Whether an agenda item follows, or a gap after names that had none."""
+        last = self.last
+        if line.is_numbered and not (
+            line.is_short or attendees.lists_people(line.text)
+        ):
+            return True
+        if last is None or last.follows_blank or not line.follows_blank:
+            return False
+        if line.cells:  # another table, unless a page break has split this one
+            return line.cells[0][:1].isdigit() or mentions(
+                f"item|{vocabulary.ACTION}", line.text
+            )
+        return (line.is_numbered and last is not self.first) or bool(
+            self.heading.label and line.is_short and not attendees.has_title(line.text)
+        )
+
     def _continues_names(self, line: NotesLine) -> bool:
         """Whether a line goes on with the names that began after "Present:"."""
         last = self.last or self.heading
         if line.cells:
-            return bool(self.heading.cells) and not line.cells[0]
+            is_column = not attendees.parse_list(self.heading.text)
+            return bool(self.heading.cells) and (
+                is_column or line.indent > 0 or not line.cells[0]
+            )
         is_sibling = self.heading.is_bullet and line.indent <= self.heading.indent
         if line.level or line.is_numbered or line.is_title or is_sibling:
             return False
@@ -300,8 +326,11 @@ def _inline_attendance(line: NotesLine) -> Iterator[tuple[NotesSection, NotesLin
 
 def _split_lists(text: str) -> list[str]:
     """Split "Held in Porto. Present: Anna, Piet. Excused: Jon" before each label."""
-    if ":" not in text:
-        return [text]
+    if ":" not in text:  # "Present Anna Berg, Piet Smit"
+        label, _, names = text.partition(" ")
+        is_label = section_of(label) in ATTENDANCE and "," in names
+        is_list = is_label and names[0].isupper() and attendees.lists_people(names)
+        return [f"{label}: {names}" if is_list else text]
     is_list = section_of(text.partition(":")[0]) in ATTENDANCE
     starts = [0]
     for label in pattern(_LIST_LABEL).finditer(fold_aligned(text)):

@@ -14,10 +14,11 @@ LEAD = (
     r"(?:(?:has|been|is|was|now|still|ist|wird|wurde|est) ){0,3}"
 )
 STATE = f"{vocabulary.DONE}|{vocabulary.CANCELLED}|{vocabulary.OPEN}"
-# "Cancelled bookings are refunded" is not a status.
+# Not a status: "Cancelled bookings are refunded", "Complete by May", "Closed at 9".
 _STATUS = (
-    rf"[(\[]?{LEAD}({STATE})(?:$| ?[-.,;:!()\]]| \d| (?:on|by|in|as|at|to|and|from|due"
-    r"|because|last|this|yesterday|today|already|see|am|le|op|el)\b)"
+    rf"[(\[]?{LEAD}(?!complete (?!on\b)\w|closed at)({STATE})"
+    r"(?:$| ?[.,;:!()\]✓]| -| \d|(?<=done|digt) | (?:on|by|in|as|at|to|and|from|due"
+    r"|with|via|but|because|last|this|yesterday|today|already|see|am|le|op|el)\b)"
 )
 
 

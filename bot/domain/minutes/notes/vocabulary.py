@@ -108,12 +108,13 @@ ATTENDANCE_FILLERS = _any("""list, view, of, the, meeting, members?, board, comm
     membres, personnes, e, s, es, innen, waren, mitglieder, met, kennisgeving, leden,
     lista, de, miembros, trustees?, councill?ors?, cllrs?, officers?, governors, those,
     council, parish, executive, and, in, by, via, (?:tele)?phone, zoom, invitation, to,
-    receive, accept, record, egalement, et, du, bureau, conseil, administrateurs, ca,
+    receive, accept(?:ed)?, record, egalement, et, du, bureau, conseil, administrateurs, ca,
     vorstand(?:smitglieder)?, weitere, stimmberechtigte?, sind, bestuur(?:sleden)?,
-    zonder, bericht, overige?, m, k, socios, junta, directiva""")
+    zonder, bericht, namens, het, conference, call, video, (?:home)?owners, supervisors,
+    overige?, m, k, socios, junta, directiva""")
 CHAIR = _any("""(?:co-)?chair(?:s|ed by|person)?, scribes?, (?:note|minute)[ -]?takers?,
     facilitator, moderator, moderation, vorsitz, (?:sitzungs)?leitung, voorzitter,
-    notulist, protokollant(?:in)?, preside, chairman, in the chair,
+    notulist, protokollant(?:in)?, preside, chairman, in the chair, clerk,
     versammlungsleit(?:er|erin|ung), protokollfuhr(?:er|erin|ung),
     (?:presidente?|secretaire) de seance""")
 NEXT_MEETING = _any("""(?:date of (?:the )?)?next (?:meeting|call), prochaine reunion,
@@ -128,11 +129,11 @@ OTHER_HEADING = _any(f"""{NEXT_MEETING}, agenda, summary, quick recap, details, 
     zusammenfassung, sonstiges, verschiedenes, rondvraag, samenvatting, sluiting,
     orden del dia, resumen, ruegos y preguntas, {SIGN_OFF}, thanks""")
 # Attendance in a sentence: what comes before or after the names.
-PRESENT_WERE = _any("""(?:those |also )?(?:present|attending|in attendance)(?: today)?
+PRESENT_WERE = _any("""(?:[a-z]+ ){0,2}(?:present|attending|in attendance)(?: today)?
     (?:were|was|are), (?:the )?(?:participants|attendees) (?:were|included),
     (?:the (?:meeting|call) was )?attended by, etaient presente?s,
     (?:anwesend|dabei) waren, teilgenommen haben, aanwezig waren, asistieron,
-    estuvieron presentes, sont presente?s, anwesend sind, aanwezig zijn,
+    estuvieron presentes, sont presente?s, .{0,200}con (?:la )?asistencia de, anwesend sind, aanwezig zijn,
     the following (?:[a-z]+ ){0,4}(?:were present|attended)[^:.]{0,60}(?=:)""")
 WERE_PRESENT = _any("""(?:were|was) (?:present|there|in attendance),
     (?:attended|took part|joined)(?:(?: in)? the (?:meeting|call))?, etaient presente?s,
@@ -150,7 +151,7 @@ HONORIFIC = _any("""mrs?, ms, miss, mx, drs?, prof(?:essor)?, rev(?:d|erend)?, s
     messieurs, herrn?, frau, dhr, mevr(?:ouw)?, mw, de he(?:er|ren), sra?, dna, dona""")
 OFFICE = _any("""chair(?:man|woman|person|s)?, secretary, treasurer, clerk, rfo,
     president[ea]?, councill?ors?, trustees?, directors?, officers?, members?, mayor,
-    manager, co-?ordinator, governors?, conven[eo]r, supervisor, chief executive,
+    manager, co-?ordinator, governors?, conven[eo]r, supervisors?, chief [a-z]+,
     c[eoft]o(?![ a-z]), head(?= of), representative, administrator, minute[ -]taker,
     counsel, observer, staff, secretaire, tresorier?e?, conseill(?:er|ere)s?, membres?,
     maire, direct(?:eur|rice), adjointe?, vorsitzender?, vorstand, beisitzer(?:in)?,
@@ -167,7 +168,7 @@ NOT_A_PERSON = _any(f"""{ABSENT}, present, attendance, residents?, parishioners?
     public$, press$, meeting, minutes, agenda, welcome, opening, introductions?, report,
     business, declarations?, approval, order, matters, others, guests, ^(?:date|time)$,
     location, venue, position, role, title, ^[mo]be, ^phd, ^[js]r, tagesordnung,
-    begru(?:ss|ß)ung, beginn, ^ort, protokoll, personen, personnes, seance""")
+    begru(?:ss|ß)ung, beginn, ^(?:one|two|three|four|five|six|several|no), ^ort, received, vacancy, protokoll, personen, personnes, seance""")
 
 # The top of the notes, and the e-mail around them.
 TITLE = _any(r"""minutes, meeting notes, notes (?:of|from), call notes, recap,
@@ -254,7 +255,7 @@ IT_WAS_DECIDED = _any("""it was(?: [a-z]+ly| also| then| therefore| further){0,2
     team besloot, se (?:acordo|decidio), el (?:equipo|grupo) (?:acordo|decidio)""")
 GROUP = _any("""we, they, everyone, all,
     (?:the |all )?(?:team|group|members|participants|attendees|clusters|partners),
-    (?:the )?(?:committee|board|(?:parish )?council|meeting|trustees|councill?ors),
+    (?:the (?:(?:finance|executive|steering|management) )?)?(?:committee|board|(?:parish )?council|meeting|trustees|councill?ors),
     (?:the )?(?:directors|governors|assembly|cllrs)""")
 LEFT_OPEN = _any("""(?:left|remains?|still) (?:open|unresolved|undecided),
     (?:needs?|requires?) (?:further|more) discussion, no decision, to be decided,
@@ -284,15 +285,19 @@ RESOLVES = _any("""resolve[sd], agreed, decided, resolu, decide(?:nt)?, beschlos
     beschlie(?:ss|ß)(?:t|en), besluit, besloten, acuerdan?, acordo""")
 RESOLVED = _any(rf"""it (?:was|is) (?:\w+,? ){{0,4}}(?<!not )resolved(?=,? \S+ \S+ \S),
     (?<!was )(?<!were )(?<!been )(?<!be )(?<!is )(?<!now )resolve[sd](?: \w+ly)?,?
-    (?:(?:by|with) [^.]{{1,40}} )?(?:to|not to|that|against), be it (?:further )?resolved,
+    (?:(?:by |with |\()[^.]{{1,40}} )?(?:to(?! the\b| an?\b| \d)|not to|that|against),
+    ^m/?s/?[cp](?=:| \(| to),
+    {BODY} stimm(?:t|en) (?:(?!nicht)\S+ ){{0,12}}zu(?=[.,]|$), vot(?:e|ent) a l'unanimite,
+    {BODY} (?:stemmen in|gaan akkoord|beslist), wordt beslist, goedgekeurd door \w+ {BODY},
+    be it (?:further )?resolved,
     {BODY} (?:\w+ )?(?:ratified|voted (?:\w+ly |[\d-]+ )?(?:not )?to),
     (?:was|were) (?:\w+ly )(?:re-?)?(?:elected|co-opted),
     (?:was|were) (?:re-?)?(?:elected|co-opted) (?:as|unopposed|{OFFICE}),
     (?:est|ete|et) (?:\w+ )?(?:resolu|decide) (?:a l'unanimite|de|d|que|qu),
     {BODY}(?:,? [^.]{{0,120}}[,])? (?:a |ont )?(?:decide|approuve|adopte|autorise|valide|elit|donne
     quitus)(?:nt)?(?! to| on| whether),
-    (?:est|sont) (?:donc )?(?:adopte|approuve|(?:re)?elu)e?s?,
-    beschlie(?:ss|ß)t, (?:mitglieder|anwesenden|wir) beschlie(?:ss|ß)en, beschloss,
+    (?:est|sont|ete(?! \w+ (?:par|en|le)\b)) (?:donc )?(?:adopte|approuve|(?:re)?elu)e?s?,
+    beschlie(?:ss|ß)t(?! (?:\w+ ){{0,3}}uber), (?:mitglieder|anwesenden|wir) beschlie(?:ss|ß)en, beschloss,
     (?:wird|wurde|werden|wurden|hat|haben) (?:(?!nicht|kein)\S+ ){{0,12}}beschlossen,
     (?:wird|werden) (?:(?!nicht|kein)\S+ ){{0,12}}(?:genehmigt|entlastet),
     {BODY} (?:genehmigt|entlastet|wahlt|besluit|besloot|keurt|benoemt|verleent),
@@ -307,13 +312,18 @@ PROPOSAL = _any(f"""{MOTION}, propos(?:al|ed|ition), moved, amendment, deliberat
     antrag, vorschlag, voorstel, propuesta""")
 THE_MOTION = _any(rf"""(?:^|(?:the|this|der|dem|la|cette|het|dit) ){PROPOSAL}(?!
     (?:to|that|for|of|de|d|auf|zur?|om|voor)\b), (?:this|it) was""")
-MOVED = _any(rf"""(?<!been )(?<!has )(?<!be )(?:move[sd]|motion(?:ed|s)?) (?:to|that|for),
-    (?<!the )(?<!a )propose[sd]?, (?:moved|motion)(?: was)?(?: made)? by, made a motion,
-    (?:moved|seconded) (?:and|to|that), moved (?:approval|adoption|acceptance), nominated,
+MOVED = _any(rf"""(?<!been )(?<!has )(?<!be )(?:move[sd]|motion(?:ed|s)?)
+    (?:to(?! the| an? | next| \w{{3,}}ing| \d)|that|for),
+    (?<!the )(?<!a )propose[sd]?, (?:moved|motion)(?: was)?(?: made)? by, ma[dk]es? a motion,
+    motion was made, (?:up)?on (?:a )?motion,
+    moved and seconded, seconded (?:to|that), moved (?:approval|adoption|acceptance), nominated,
     ^(?:{PROPOSAL}|vote|abstimmung)(?: [\d./-]+)?(?= ?[:-]), beantragt, schlagt,
     stellt den antrag, abstimmung uber, stel(?:t|len) voor, voorgesteld, propone""")
+REFERS_BACK = _any("""this, these, those, it(?! was), they, them, he, she, so, seconded,
+    motion, approval, in favou?r, dies, dem, cette, ceci, dit, hiermee, esto""")
 ALL_IN_FAVOUR = _any("""(?:all|everyone|majority)(?: [a-z]+){0,3} in favou?r, all ayes?,
-    unanimous(?:ly in favou?r)?, nem con, einstimmig(?=[ .)]*$), unanimite(?=[ .)]*$)""")
+    unanimous(?=[ .)]*$| (?:consent|vote|approval|decision|agreement|yes)),
+    unanimously in favou?r, nem con, einstimmig dafur, einstimmig(?=[ .)]*$), unanimite(?=[ .)]*$)""")
 VOTE = _any(r"""(?:l')?unanim\w+, unaniem, second(?:ed|er), show of hands, in favou?r,
     vote[sd]?, nem con, all ayes?, abstentions?, a[ck]{1,2}lama\w+, ^carried,
     without (?:objection|dissent), einstimmig, mehrheitlich, (?:gegen)?stimmen?,
@@ -335,15 +345,15 @@ NOES = _any("""against, opposed, no(?:es)?, nays?, nein, dagegen, gegenstimmen?,
     tegen, en contra""")
 # Before a verb, these make it a condition, a denial or a report of another meeting.
 NOT_DECIDED_HERE = _any(r"""^(?:if|unless|once|until|should|whereas|wenn|falls|si|indien),
-    (?:had|not|never|previously|already|would|no|ne|n'a|if|once)(?= (?:been )?$),
-    n(?='$), (?:at|in) (?:the|its|their) (?:last|previous|\w+(?:ber|ary)) meeting,
+    (?:had|not|never|previously|already|would|^no|ne|n'a|if|once)(?= (?:been )?$),
+    n(?='$), (?<=[a-z] )no(?= $), (?:at|in) (?:the|its|their) (?:last|previous|\w+(?:ber|ary)) meeting,
     ^last (?:year|month|time), ^in (?:19|20)\d\d, (?:reported|recalled|reminded \w+)
     that(?!.* and ), (?:in|auf|bei) der letzten, lors d\w+ (?:la )?(?:dernier|precedent)e?,
     (?:in|op) de vorige""")
 # Carried, but nothing for the group's register.
 PUT_OFF = _any(r"""adjourn\w*, (?:close|end) the (?:\w+ ){0,2}meeting, be deferred,
-    to (?:defer|table), to postpone (?:the |a |this )?(?:item|decision|motion|vote),
-    vertagen""")
+    to (?:defer|table), deferring, to postpone (?:the |a |this )?(?:item|decision|motion|vote),
+    vertagen, de reporter (?:le|ce|la) (?:vote|point|decision), aplazar""")
 RECITAL = _any("^whereas, ^attendu, ^considerant, ^vu, ^overwegende, ^considerando")
 CLAUSE = _any("^that, ^to, ^not to, ^d(?='), ^que, ^dass, ^dat")
 
@@ -361,7 +371,7 @@ VOTE_FILLERS = (
     nil one two three four five six seven eight nine ten result outcome put made taken
     second present majority objection objections consent voice roll call after following
     discussion further there therefore which abstain abstained voting other affirmative
-    presented amended those but due lack wird wurde ist mit bei ohne damit somit keine
+    presented amended pass carry did does upon those but due lack wird wurde ist mit bei ohne damit somit keine
     nicht dieser dies ergebnis cette est pas par mise presents resultat ete wordt werd
     met algemene bij dit niet onthoudingen onthouding se por con queda es abstenciones""")
 )
