@@ -32,6 +32,11 @@ def ticked(items):
         "Motion: Buy a laptop\n- Moved: Anna\n- Seconded: Piet\n- Result: Carried",
         "Anna proposed that we buy one. RESOLVED: to buy a laptop. Motion carried.",
         "The trustees therefore resolved:\n\n(a) to buy a laptop\n\nJo left.",
+        "Motion by Jo to replace the lost laptop. Roll call: Jo yes. Motion carried.",
+        "Motion:\n\nBuy a laptop.\n\nJo proposed a break.\n\nPassed unanimously",
+        "Jo needs a laptop. Anna proposed this, seconded by Piet, all in favour.",
+        "Anna moved to buy a laptop.\n\n| For | Against |\n| 5 | 1 |",
+        "RESOLVED\n\nThat a laptop be bought.\n\nJo left the room at that point.",
         "RESOLVED, that a laptop be bought.",
         "| 4 | Office; The trustees resolved to buy a laptop. |",
         "Der Vorstand beschließt einstimmig, einen Laptop zu kaufen.",
@@ -62,6 +67,8 @@ def test_resolution_is_ticked_once_beside_marked_decisions(text):
         "Motion: Buy a laptop\nFor: 2, Against: 5",
         "Anna moved to adjourn. Motion carried.",
         "The fault was resolved to everyone's satisfaction.",
+        "Our Interreg proposal was accepted.",
+        "Anna proposed a laptop, and Piet agreed to compare prices.",
         "The proposed repairs were carried out.",
         "At the last meeting the trustees resolved to buy a laptop.",
         "If the trustees resolved to buy a laptop, it would be insured.",
@@ -128,7 +135,7 @@ def test_status_of_action(layout, status, expected):
 
 
 @pytest.mark.parametrize(
-    "remark", ["Cancelled bookings are refunded", "Not completed", "Completed forms go"]
+    "remark", ["Cancelled bookings are refunded", "Not completed", "Complete by May"]
 )
 def test_remark_is_not_a_status(remark):
     assert ticked(parse(f"ACTION: Anna to book the hall\n  - {remark}").actions)
@@ -140,6 +147,8 @@ def test_remark_is_not_a_status(remark):
         "## Fair\nACTION: {0}\n## Website\nACTION: {0}",
         "1. Fair\n\nACTION: {0}\n\n2. Website\n\nACTION: {0}\n\nActions:\n- {0}\n- {0}",
         "# Fair\n## Actions\n- {0}\n# Website\n## Actions\n- {0}\n# Actions\n- {0}",
+        "# Fair\n|Action|Who|\n|{0}||\n# Website\n|Action|Who|\n|{0}||",
+        "| Topic | Action | Who |\n| Fair | {0} | |\n| Website | {0} | |",
         "27/14 Fair\nACTION: {0}\n27/15 Website\nACTION: {0}",
         "| 1 | Fair; ACTION: {0} |\n| 2 | Website; ACTION: {0} |",
     ],

@@ -45,7 +45,8 @@ _STATE = f"{statuses.LEAD}({statuses.STATE})"
 _STATUS = (
     rf"^[(\[]?{_STATE}(?:[)\]]:?|:| -) "
     rf"|(?:[(\[]|[:.,] | [-→>=]+ ){_STATE}"
-    r"(?:[)\].!]*$|[)\],.;:] | -| \(| (?:on|by|in|am|le|op) |(?<=ward|over) (?:to|from) "
+    r"(?:[)\].!]*$|[)\],.;:] | -| \(| (?:on|by|in|am|le|op) "
+    r"|(?<=ward|over) (?:to|from) "
     r"|(?<=done|eted|shed|digt) (?:\d|last |this |yesterday|today|already))"
 )
 _NUMBER_DONE = (

@@ -10,6 +10,7 @@ from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.lines import NotesLine
 from bot.domain.minutes.notes.motions import is_formality
 from bot.domain.minutes.notes.sections import NotesSection, section_of
+from bot.domain.minutes.notes.tables import read_header
 from bot.domain.minutes.notes.vocabulary import mentions
 
 _MAX_TITLE = 50
@@ -29,7 +30,15 @@ def with_agenda_items(lines: Sequence[NotesLine]) -> Iterator[NotesLine]:
     item = ""
     item_rank = _PLAIN
     summary_rank = None
+    header: tuple[str, ...] = ()
     for section, line in zip(sections, lines, strict=True):
+        if not line.cells or "owner" in read_header(line.cells):
+            header = line.cells
+        if header:  # a table of actions, whose rows may name their item
+            cells = zip(header, line.cells, strict=False)
+            topics = (cell for name, cell in cells if mentions(vocabulary.TOPIC, name))
+            yield replace(line, agenda_item=shorten(next(topics, item), _MAX_TITLE))
+            continue
         title = _title(line)
         rank = _rank(line, title)
         if section in _LISTS and counts[section] > 1 and not _is_summary(line):
@@ -80,4 +89,5 @@ def _is_summary(line: NotesLine) -> bool:
 def _is_topic(line: NotesLine, title: str) -> bool:
     """Whether a heading names a subject, unlike "CARRIED" or "1. Anna to pay"."""
     is_item = mentions(rf"^{vocabulary.ACTION}|^(?:\S+ ){{1,2}}(?:to|will)", title)
-    return not is_formality(title[:200]) and bool(line.level or not is_item)
+    has_subject = any(map(str.isalpha, title)) and not is_formality(title[:_MAX_TITLE])
+    return has_subject and bool(line.level or not is_item)

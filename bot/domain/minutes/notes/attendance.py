@@ -3,8 +3,10 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from itertools import islice
 
 from bot.domain.common.folding import fold_aligned
+from bot.domain.common.person_names import initials
 from bot.domain.minutes.notes import attendees, vocabulary
 from bot.domain.minutes.notes.attendees import (
     ADDRESS,
@@ -25,6 +27,7 @@ from bot.domain.minutes.notes.sections import (
 from bot.domain.minutes.notes.vocabulary import mentions, pattern
 
 MAX_ATTENDEES = 500
+_MAX_MENTIONS = 4 * MAX_ATTENDEES
 _HEAD_LINES = 30
 _PERSON_AND_ORGANISATION = 2
 _INITIALS = re.compile(r"\(?([A-Z]{2,3})[):] (?=[A-Z])")
@@ -47,10 +50,13 @@ def read_attendance(
 ) -> tuple[Attendees, Attendees]:
     """Return who was present, and who was absent. ``author`` is who "me" stands for."""
     lists: dict[NotesSection, list[Attendee]] = {section: [] for section in ATTENDANCE}
-    for section, person in _listed(_unwrapped(lines)):
+    for section, person in islice(_listed(_unwrapped(lines)), _MAX_MENTIONS):
         is_excused = mentions(rf"^{vocabulary.ABSENT}", person.organisation)
         lists[NotesSection.ABSENT if is_excused else section].append(person)
-    present = _with_author(lists[NotesSection.PRESENT], author)
+    named = list(_with_author(lists[NotesSection.PRESENT], author))
+    # "Chair: AB" is the Anna Berg who is listed too.
+    short = {letters.upper() for person in named for letters in initials(person.name)}
+    present = (person for person in named if person.name not in short)
     return unique(present), unique(lists[NotesSection.ABSENT])
 
 

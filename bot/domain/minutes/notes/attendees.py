@@ -35,7 +35,8 @@ _AFTER_NAME = rf" (?:{_OFFICE}|{vocabulary.AFTER_NAME}\b).*"
 # A PDF's lines may run together: "Anna Berg (Chair) Piet Smit Mrs Jo Doe".
 _NEXT_PERSON = (
     r"(?:(?<=[)\]])\.? (?=[A-ZÀ-Ž]\S{0,30} (?:[a-z]{2,3} )?[A-ZÀ-Ž])|(?<=[a-z]{2})\. "
-    rf"| (?=[A-Z])(?=(?i:{vocabulary.HONORIFIC}|councillor)\.? [A-ZÀ-Ž])){_OUTSIDE_BRACKETS}"
+    rf"| (?=[A-Z])(?=(?i:{vocabulary.HONORIFIC}|councillor)\.? [A-ZÀ-Ž]))"
+    rf"{_OUTSIDE_BRACKETS}"
 )
 
 
@@ -127,9 +128,9 @@ def ends_inside_name(text: str) -> bool:
     """Whether a list of full names breaks off in one: "Anna Berg, Piet van"."""
     if text[MAX_LIST_LENGTH:] or "," not in text:
         return False
-    if text.count("(") > text.count(")"):
+    if text.rfind("(") > max(text.rfind(")"), len(text) - MAX_ENTRY_LENGTH):
         return True
-    people = parse_list(text)
+    people = parse_list(",".join(text.rsplit(",", 3)[-3:]))
     if not people[1:] or not text.endswith(people[-1].name):
         return False
     *others, last = (person.name.split() for person in people)

@@ -17,6 +17,9 @@ from bot.domain.minutes.notes.vocabulary import mentions
 # Resolutions in the prose are a list of their own, which marked ones may repeat.
 _IN_PROSE = -1
 _MAX_ENTRIES = 10
+_FORMAL = f"{vocabulary.MOTION}|^{vocabulary.PROPOSAL}|move[sd]|seconded|beantragt"
+# Five sentences after "Anna proposed ...", "All agreed" is about something else.
+_MAX_DEBATE = 4
 _MAX_VOTE_LENGTH = 200
 
 
@@ -30,6 +33,7 @@ class DecisionCollector:
         self._agenda_item = ""
         # What a bare "Carried" refers to: a motion, a decision or the last sentences.
         self._motion = ""
+        self._debate = 0
         self._follows_decision = False
         self._context: list[str] = []
         self._is_new_paragraph = True
@@ -129,12 +133,21 @@ class DecisionCollector:
             self._resolve(self._in_context(text))
         else:
             self._follows_decision = False
-            if self._motion.endswith(":"):
-                self._motion = f"{self._motion} {text}"[:MAX_ITEM_LENGTH]
-            elif is_motion:
-                self._motion = self._in_context(text)
+            self._follow_motion(text, is_motion=is_motion)
             self._guess(text, is_review=is_review)
             self._remember(text)
+
+    def _follow_motion(self, text: str, *, is_motion: bool) -> None:
+        """Keep a formal motion through its debate; a mere suggestion soon lapses."""
+        is_formal = mentions(_FORMAL, self._motion)
+        self._debate += 1
+        if self._motion.endswith(":"):
+            self._motion = f"{self._motion} {text}"[:MAX_ITEM_LENGTH]
+        elif is_motion and (not is_formal or mentions(_FORMAL, text)):
+            self._motion = self._in_context(text)
+            self._debate = 0
+        elif self._debate > _MAX_DEBATE and not is_formal:
+            self._motion = ""
 
     def _remember(self, sentence: str) -> None:
         """Keep a paragraph's last two sentences, or a list with its introduction."""
@@ -158,6 +171,7 @@ class DecisionCollector:
             self._resolve(self._subject() or text)
         elif mentions("second(?:ed|er|s)", text) and not self._follows_decision:
             self._motion = self._subject()
+            self._debate = 0
             self._offer(self._motion)
 
     def _apply(self, *, is_carried: bool) -> None:

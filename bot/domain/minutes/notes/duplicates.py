@@ -8,7 +8,11 @@ from typing import TypeVar
 
 from bot.domain.common.folding import fold_aligned
 from bot.domain.minutes.notes import vocabulary
-from bot.domain.minutes.notes.models import ProposedAction, ProposedDecision
+from bot.domain.minutes.notes.models import (
+    MAX_ITEM_LENGTH,
+    ProposedAction,
+    ProposedDecision,
+)
 
 K = TypeVar("K")
 Item = TypeVar("Item", ProposedAction, ProposedDecision)
@@ -65,15 +69,21 @@ def deduplicate(items: Sequence[tuple[int, Item]]) -> tuple[Item, ...]:
     return tuple(item for _, _, item in unique)
 
 
-def tell_apart(actions: Sequence[ProposedAction]) -> tuple[ProposedAction, ...]:
-    """Add the agenda item to actions that have the same words and owners."""
-    keys = [(keywords(action.text), frozenset(_owners(action))) for action in actions]
-    places = set(zip(keys, (action.agenda_item for action in actions), strict=True))
+def tell_apart(items: Sequence[Item]) -> tuple[Item, ...]:
+    """Add the agenda item to items that have the same words and owners."""
+    keys = [(keywords(item.text), frozenset(_owners(item))) for item in items]
+    places = set(zip(keys, (item.agenda_item for item in items), strict=True))
     counts = Counter(key for key, agenda_item in places if agenda_item)
     return tuple(
-        replace(action, text=action.distinct_text) if counts[key] > 1 else action
-        for key, action in zip(keys, actions, strict=True)
+        replace(item, text=distinct_text(item)) if counts[key] > 1 else item
+        for key, item in zip(keys, items, strict=True)
     )
+
+
+def distinct_text(item: ProposedAction | ProposedDecision) -> str:
+    """Return an item's text with its agenda item: "Get two quotes (Website)"."""
+    suffix = f" ({item.agenda_item})" if item.agenda_item else ""
+    return item.text[: MAX_ITEM_LENGTH - len(suffix)] + suffix
 
 
 def _merge(first: Item, second: Item) -> Item | None:

@@ -30,7 +30,8 @@ from bot.domain.minutes.notes.vocabulary import pattern
 
 _LISTS = set(NotesSection) - ATTENDANCE - {NotesSection.OTHER, NotesSection.UNDECIDED}
 _DECISION_NUMBER = re.compile(r"^D-?\d[\d./-]*:? ")
-_PUT_TO_VOTE = "motion|resolutions|seconded|^antrag"
+_PUT_TO_VOTE = "^(?:a |the )?motion|resolutions|seconded|^antrag(?=:)"
+_VOTED = f"{vocabulary.VOTE}|{vocabulary.PROPOSAL}|resolved|carried"
 _OLD_ACTION = rf"{vocabulary.ACTION}\b"
 
 
@@ -52,6 +53,7 @@ class ItemCollector:
         self._has_action_table = False
         self._has_remarks = False
         self._follows_commitment = False
+        self._has_actions_in_text = False
         # The last action's line, and the owner subheading currently in effect.
         self._item: NotesLine | None = None
         self._subheading: tuple[NotesLine, tuple[str, ...]] | None = None
@@ -93,7 +95,7 @@ class ItemCollector:
 
     def decisions(self) -> tuple[ProposedDecision, ...]:
         """Return the decisions, each once."""
-        return self._decisions.decisions()
+        return tell_apart(self._decisions.decisions())
 
     def _add_line(self, line: NotesLine) -> None:
         item = self._item
@@ -301,8 +303,9 @@ class ItemCollector:
                 c for i, c in enumerate(line.cells) if i not in self._columns.values()
             )
             self._add_prose(max(others, key=len, default=""))
-        # A table with owners may sum up the actions of every agenda item.
-        row = replace(line, agenda_item="") if "owner" in self._columns else line
+        # A table with owners may sum up the actions in the text before it.
+        is_summary = "owner" in self._columns and self._has_actions_in_text
+        row = replace(line, agenda_item="") if is_summary else line
         for item in items:
             is_old = self._section is NotesSection.REVIEW and isinstance(
                 item, ProposedAction
@@ -335,13 +338,15 @@ class ItemCollector:
 
     def _guess(self, line: NotesLine) -> None:
         """Offer sentences like "we agreed that ..." and "Anna will ..."."""
+        # "Anna agreed to ask" is no decision, unless the meeting voted on it.
+        has_vote = vocabulary.mentions(_VOTED, line.text)
         others = []
         for sentence in prose.SENTENCE_END.split(line.text):
             is_statement = not (sentence[MAX_ITEM_LENGTH:] or sentence.endswith("?"))
             is_task = is_statement and self._is_commitment(sentence)
-            if not is_task or motions.is_motion(sentence):
+            if not is_task or has_vote:
                 others.append(sentence)
-            elif len(self._guessed_actions) < MAX_GUESSES:
+            if is_task and len(self._guessed_actions) < MAX_GUESSES:
                 action = self._reader.read(sentence)
                 self._guessed_actions.append(replace(action, selected=False))
         self._add_prose(" ".join(others))
@@ -377,6 +382,7 @@ class ItemCollector:
                 is_review=is_review,
             )
             self._actions.append((self._list, item))
+            self._has_actions_in_text |= not line.cells
             self._item = line
 
 

@@ -18,7 +18,8 @@ _BULLET = re.compile(
     r"|(?P<number>\(?\d\d?(?:\.[1-9]?\d){0,3}\\?[.)]|\(?(?:[a-z]|[ivx]{2,4})[.)]"
     # Minute numbers: "TOP 3:", "27/014", "02.27.03" and "114."
     r"|(?i:item|top|point|punto?) \d\d?(?:\.\d)?[.:]?(?: [-\u2013])?|\d{3}\."
-    r"|(?:\d{2,4}/\d{2,3}|\d{4}\.\d\d|\d\d\.[2-9]\d\.\d\d)\.?(?= +[A-Z][A-Za-z]{3}| +To )"
+    r"|(?:\d{2,4}/\d{2,3}|\d{4}\.\d\d|\d\d\.[2-9]\d\.\d\d)\.?"
+    r"(?= +[A-Z][A-Za-z]{3}| +To )"
     # "2.5 Budget" is a numbered item, but "2.5 million" is an amount.
     r"|\d\d?(?:\.[1-9]?\d){1,3}(?! +(?:[a-z\d%€$£]|EUR|CHF|GBP|USD|FTE|Mio)))\s+"
 )

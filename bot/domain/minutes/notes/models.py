@@ -54,12 +54,6 @@ class ProposedAction:
     is_carried_forward: bool = False
     agenda_item: str = ""
 
-    @property
-    def distinct_text(self) -> str:
-        """The text with its agenda item: "Get two quotes (Website)"."""
-        suffix = f" ({self.agenda_item})" if self.agenda_item else ""
-        return self.text[: MAX_ITEM_LENGTH - len(suffix)] + suffix
-
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ParsedNotes:

@@ -11,7 +11,8 @@ _WORD = r"[A-ZÀ-Ž@][\w.'\u2019-]{0,30}+"
 _NAME = rf"(?:the )?{_WORD}(?: (?:van |de |von |and )?{_WORD}){{0,3}}"
 _ROLE = (
     r"(?i:propose[dr]|second(?:ed|er|s)?|2nd|move[dr]|(?:motion|made)(?= by)|motioned"
-    r"|(?:made|initiated) (?:a |the )?motion|abstain(?:ed|ing|s)|opposed|proposée?|appuyée?)"
+    r"|(?:made|initiated) (?:a |the )?motion"
+    r"|abstain(?:ed|ing|s)|opposed|proposée?|appuyée?)"
 )
 # Movers, seconders and roll calls.
 _PEOPLE = (
@@ -34,7 +35,8 @@ _PASSED = (
     rf"(?!(?<=\bto )\w+e\b){_RESULT}(?! w[eo]rden\b)"
 )
 _FAILED = (
-    rf"\b(?:(?<!\bbe )(?<!\bthe ){vocabulary.FAILED}|(?:not|nicht|pas|niet|no se|no fue)"
+    rf"\b(?:(?<!\bbe )(?<!\bthe ){vocabulary.FAILED}"
+    r"|(?:not|nicht|pas|niet|no se|no fue)"
     rf"(?: \w+)? (?<!\bbe )(?:{_RESULT}|seconded|pass|carry))\b"
 )
 _VOTING = (
@@ -51,7 +53,8 @@ _LEAD_IN = (
     r"|the following|ce qui suit|folgendes|de|que|om)){0,3} ?:-?$"
     r"|\b(?:resolved (?:that|to)|(?:and|it was) resolved|resolu(?: a l'unanimite)?)$"
     r"|\bavoir delibere[^:]{0,80}:$"
-    rf"|\b(?:following|folgenden?|siguientes?|volgende) {vocabulary.DECISION}[^:]{{0,40}}:$"
+    rf"|\b(?:following|folgenden?|siguientes?|volgende) "
+    rf"{vocabulary.DECISION}[^:]{{0,40}}:$"
 )
 _PROMISE = rf"\b(?!(?i:all|{vocabulary.BODY})\b)(?:{_WORD}|s?he|who) agreed to\b"
 _ANSWER = rf"^approved|(?:all|this was|{vocabulary.BODY}) (?:agreed|approved)"
@@ -127,7 +130,7 @@ def is_about_this_meeting(before: str) -> bool:
 def _subject_words(sentence: str) -> set[str]:
     text = fold_aligned(pattern(_PEOPLE).sub(" ", sentence))
     words = re.findall(r"[a-z]{2,}", pattern(_FORMALITY).sub("", text))
-    return set(words) - vocabulary.VOTE_FILLERS
+    return set(words) - vocabulary.FILLERS - vocabulary.VOTE_FILLERS
 
 
 def _has_failed(sentence: str) -> bool:

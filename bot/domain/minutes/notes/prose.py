@@ -29,10 +29,12 @@ _GROUP_DECIDES = (
 )
 _IMPERSONAL = (
     rf"\b(?:{vocabulary.IT_WAS_DECIDED}(?=,? \S+ \S)"
-    r"|(?:accounts|payments?|invoices|budget|precept|report|policy|purchase|quote)(?: \S+){0,6}"
+    r"|(?:accounts|payments?|invoices|budget|precept|report|policy|purchase|quote)"
+    r"(?: \S+){0,6}"
     r" (?:was|were) (?:\w+ and )?(?:approved|adopted|authorised)(?! by| at| in| last)"
     r"|(?<=\w - )(?:approved|agreed)(?=\.?$))\b"
 )
+_AGREED_OPINION = rf" (?:that )?(?:this|it) (?:(?:is|would be) )?{vocabulary.OPINION}\b"
 _MODAL = r"\b(?:will|would|shall|should|must)\b"
 
 
@@ -45,12 +47,12 @@ def mentions_decision(sentence: str) -> bool:
 def is_clear_decision(sentence: str) -> bool:
     """Whether a sentence says that this meeting as a whole decided something."""
     text = fold_aligned(sentence)
-    if is_undecided(sentence) or pattern(rf"\b{vocabulary.PROCEDURAL}\b").search(text):
-        return False
-    if vocabulary.mentions(vocabulary.PUT_OFF, sentence):
+    excluded = f"{vocabulary.PROCEDURAL}|{vocabulary.PUT_OFF}"
+    if is_undecided(sentence) or vocabulary.mentions(excluded, sentence):
         return False
     if match := pattern(_IMPERSONAL).search(text):
-        return motions.is_about_this_meeting(text[: match.start()])
+        is_opinion = pattern(_AGREED_OPINION).match(text, match.end())
+        return not is_opinion and motions.is_about_this_meeting(text[: match.start()])
     match = pattern(_GROUP_DECIDES).match(text)
     if match is None:
         return False

@@ -20,6 +20,8 @@ _BRACKETED = re.compile(r"\([^()]*\)|\[[^\[\]]*\]")
 _NUMBERING = re.compile(r"(?:topic|top|item|punt|punto|[ivx]+|[b-z]) ")
 _NO_HEADING = re.compile(r"(?:[.?]|: ?[-/0\u2013\u2014])$")
 _WORD = re.compile(r"[a-zß]+(?:['-][a-z]+)*")
+_OPENING = f"{vocabulary.TITLE}|(?!call){vocabulary.MEETING}|{vocabulary.DATE}|held"
+_BUSINESS = f"{vocabulary.ACTION}|{vocabulary.DECISION}|{vocabulary.VOTE}|motion"
 _LIST_LABEL = (
     rf"\b(?:{vocabulary.ATTENDANCE_FILLERS} ){{0,2}}"
     rf"(?:{vocabulary.ABSENT}|{vocabulary.PRESENT})"
@@ -67,8 +69,10 @@ _HEADINGS = (
     (
         NotesSection.PRESENT,
         (
-            rf"{vocabulary.PRESENT_WERE}|the following .* (?:present|attendance|attended)"
-            rf"|(?:\w+ )?{vocabulary.PRESENT} (?:and |et |ou )(?:{vocabulary.ABSENT}|quorum)"
+            rf"{vocabulary.PRESENT_WERE}"
+            r"|the following .* (?:present|attendance|attended)"
+            rf"|(?:\w+ )?{vocabulary.PRESENT} (?:and |et |ou )"
+            rf"(?:{vocabulary.ABSENT}|quorum)"
         ),
     ),
     (
@@ -327,11 +331,15 @@ def _inline_attendance(line: NotesLine) -> Iterator[tuple[NotesSection, NotesLin
 def _split_lists(text: str) -> list[str]:
     """Split "Held in Porto. Present: Anna, Piet. Excused: Jon" before each label."""
     if ":" not in text:  # "Present Anna Berg, Piet Smit"
-        label, _, names = text.partition(" ")
+        label, _, names = text.removeprefix("Those ").partition(" ")
         is_label = section_of(label) in ATTENDANCE and "," in names
         is_list = is_label and names[0].isupper() and attendees.lists_people(names)
         return [f"{label}: {names}" if is_list else text]
     is_list = section_of(text.partition(":")[0]) in ATTENDANCE
+    # Only the opening sentence runs on into a list. "Roll call:" also records votes.
+    is_opening = mentions(_OPENING, text) and not mentions(_BUSINESS, text)
+    if not (is_list or is_opening):
+        return [text]
     starts = [0]
     for label in pattern(_LIST_LABEL).finditer(fold_aligned(text)):
         is_own = is_list and label.start() < text.index(":")

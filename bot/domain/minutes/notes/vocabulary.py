@@ -108,8 +108,8 @@ ATTENDANCE_FILLERS = _any("""list, view, of, the, meeting, members?, board, comm
     membres, personnes, e, s, es, innen, waren, mitglieder, met, kennisgeving, leden,
     lista, de, miembros, trustees?, councill?ors?, cllrs?, officers?, governors, those,
     council, parish, executive, and, in, by, via, (?:tele)?phone, zoom, invitation, to,
-    receive, accept(?:ed)?, record, egalement, et, du, bureau, conseil, administrateurs, ca,
-    vorstand(?:smitglieder)?, weitere, stimmberechtigte?, sind, bestuur(?:sleden)?,
+    receive, accept(?:ed)?, record, egalement, et, du, bureau, conseil, administrateurs,
+    ca, vorstand(?:smitglieder)?, weitere, stimmberechtigte?, sind, bestuur(?:sleden)?,
     zonder, bericht, namens, het, conference, call, video, (?:home)?owners, supervisors,
     overige?, m, k, socios, junta, directiva""")
 CHAIR = _any("""(?:co-)?chair(?:s|ed by|person)?, scribes?, (?:note|minute)[ -]?takers?,
@@ -133,7 +133,8 @@ PRESENT_WERE = _any("""(?:[a-z]+ ){0,2}(?:present|attending|in attendance)(?: to
     (?:were|was|are), (?:the )?(?:participants|attendees) (?:were|included),
     (?:the (?:meeting|call) was )?attended by, etaient presente?s,
     (?:anwesend|dabei) waren, teilgenommen haben, aanwezig waren, asistieron,
-    estuvieron presentes, sont presente?s, .{0,200}con (?:la )?asistencia de, anwesend sind, aanwezig zijn,
+    estuvieron presentes, sont presente?s, .{0,200}con (?:la )?asistencia de,
+    anwesend sind, aanwezig zijn,
     the following (?:[a-z]+ ){0,4}(?:were present|attended)[^:.]{0,60}(?=:)""")
 WERE_PRESENT = _any("""(?:were|was) (?:present|there|in attendance),
     (?:attended|took part|joined)(?:(?: in)? the (?:meeting|call))?, etaient presente?s,
@@ -146,9 +147,10 @@ WERE_ABSENT = _any("""(?:sent|sends?|gave) (?:his |her |their )?(?:apologies|reg
     (?:were|was) (?:absent|excused), (?:could not|couldn't) (?:attend|join|make it),
     etai(?:en)?t excusee?s?, (?:waren|war) entschuldigt, (?:waren|was) afwezig""")
 MYSELF = _any("i, me, myself, moi, moi-meme, ich, ik, ikzelf, yo")
-HONORIFIC = _any("""mrs?, ms, miss, mx, drs?, prof(?:essor)?, rev(?:d|erend)?, sir, dame,
-    (?:[cd]/?)?cllrs?, clr, messrs, mmes?, mlle, mm(?=[.]), madame, monsieur, mesdames,
-    messieurs, herrn?, frau, dhr, mevr(?:ouw)?, mw, de he(?:er|ren), sra?, dna, dona""")
+HONORIFIC = _any("""mrs?, ms, miss, mx, drs?, prof(?:essor)?, rev(?:d|erend)?, sir,
+    dame, (?:[cd]/?)?cllrs?, clr, pcso, sgt, messrs, mmes?, mlle, mm(?=[.]), madame,
+    monsieur, mesdames, messieurs, herrn?, frau, dhr, mevr(?:ouw)?, mw, de he(?:er|ren),
+    sra?, dna, dona""")
 OFFICE = _any("""chair(?:man|woman|person|s)?, secretary, treasurer, clerk, rfo,
     president[ea]?, councill?ors?, trustees?, directors?, officers?, members?, mayor,
     manager, co-?ordinator, governors?, conven[eo]r, supervisors?, chief [a-z]+,
@@ -158,17 +160,20 @@ OFFICE = _any("""chair(?:man|woman|person|s)?, secretary, treasurer, clerk, rfo,
     (?:schriftfuhrer|schatzmeister|kassenwart|kassierer|geschaftsfuhrer)(?:in)?,
     mitglied(?:er)?, voorzitter, secretaris, penningmeester, (?:bestuurs)?l(?:id|eden),
     secretari[oa], tesorer[oa], vocal(?:es)?""")
-OFFICE_PREFIX = _any(r"""the, vice, deputy, acting, interim, assistant, hon(?:orary)?, co,
-    parish, town, district, county, borough, city, community, company, board, committee,
-    general, chief, executive, non, managing, medical, financ(?:e|ial), operating,
-    associate, independent, past, l[ae], \d, stellv(?:ertretender?)?, algemeen""")
-AFTER_NAME = _any("""[mocj]be, jp, phd, presiding, in the chair, via, from, until, arrived,
-    joined, left, were, was, by, for, as, ab, bis, vanaf""")
-NOT_A_PERSON = _any(f"""{ABSENT}, present, attendance, residents?, parishioners?, quorum,
-    public$, press$, meeting, minutes, agenda, welcome, opening, introductions?, report,
-    business, declarations?, approval, order, matters, others, guests, ^(?:date|time)$,
-    location, venue, position, role, title, ^[mo]be, ^phd, ^[js]r, tagesordnung,
-    begru(?:ss|ß)ung, beginn, ^(?:one|two|three|four|five|six|several|no), ^ort, received, vacancy, protokoll, personen, personnes, seance""")
+OFFICE_PREFIX = _any(r"""the, vice, deputy, acting, interim, assistant, hon(?:orary)?,
+    co, parish, town, district, county, borough, city, community, company, board,
+    committee, general, chief, executive, non, managing, medical, financ(?:e|ial),
+    operating, associate, independent, past, l[ae], \d, stellv(?:ertretender?)?,
+    algemeen""")
+AFTER_NAME = _any("""[mocj]be, jp, phd, presiding, in the chair, via, from, until,
+    arrived, joined, together, with, yes, aye, left, were, was, by, for, as, ab, bis,
+    vanaf""")
+NOT_A_PERSON = _any(f"""{ABSENT}, present, attendance, residents?, parishioners?,
+    quorum, public$, press$, meeting, minutes, agenda, welcome, opening, introductions?,
+    report, business, declarations?, approval, order, matters, others, guests,
+    ^(?:date|time)$, location, venue, position, role, title, ^[mo]be, ^phd, ^[js]r,
+    tagesordnung, begru(?:ss|ß)ung, beginn, ^(?:one|two|three|four|five|six|several|no),
+    ^there, ^ort, received, vacancy, protokoll, personen, personnes, seance""")
 
 # The top of the notes, and the e-mail around them.
 TITLE = _any(r"""minutes, meeting notes, notes (?:of|from), call notes, recap,
@@ -204,6 +209,7 @@ RAISED = _any("""raised, added, opened, created, logged, since, assigned on, erf
     erstellt, seit, depuis, sinds, desde""")
 TASK = _any("""what, description, activity, quoi, was, beschreibung, wat, omschrijving,
     que, descripcion""")
+TOPIC = _any("agenda item, topic, subject, sujet, thema, onderwerp, agendapunt, tema")
 STATUS = _any("status, state, progress, update, statut, etat, stand, estado")
 NAME = _any("""(?:full |participant |vollstandiger )?names?, nom(?: complet)?, naam,
     nombre, attendees?, participants?, representatives?""")
@@ -221,9 +227,9 @@ CANCELLED = _any("""cancell?ed, dropped, withdrawn, superseded, abandoned, obsol
     (?:no longer|not) (?:needed|required|relevant|necessary), annulee?, abandonnee?,
     sans objet, entfallt, gestrichen, hinfallig, verval(?:t|len), geannuleerd,
     geschrapt, (?:cancel|anul)ad[oa]""")
-CARRIED_FORWARD = _any("""(?:to be )?(?:carr(?:y|ied)|brought|rolled) (?:over|forwards?),
-    c/f(?:wd)?, reportee?(?!d), reconduite?, ubertragen, bleibt offen, blijft staan,
-    doorgeschoven, se mantiene""")
+CARRIED_FORWARD = _any("""(?:to be )?(?:carr(?:y|ied)|brought|rolled)
+    (?:over|forwards?), c/f(?:wd)?, reportee?(?!d), reconduite?, ubertragen,
+    bleibt offen, blijft staan, doorgeschoven, se mantiene""")
 OPEN = _any(f"""new, open, ongoing, in progress, pending, continue[sd],
     {CARRIED_FORWARD}, not (?:yet )?(?:done|started)(?: yet)?, en cours, offen,
     in arbeit, loopt, pendiente""")
@@ -248,14 +254,16 @@ DECIDED = _any("""(?:we|it was|it
     (?:om|dat), (?:is|gaat) akkoord, se
     (?:acuerda|acordo|decide|decidio|aprueba|aprobo)""")
 IT_WAS_DECIDED = _any("""it was(?: [a-z]+ly| also| then| therefore| further){0,2}
-    (?:decided|agreed), (?:a |the )?decision was (?:made|taken) (?:to|that), il a ete (?:decide|convenu),
-    (?:l'equipe|le groupe) a decide, nous avons decide, es wurde
-    (?:beschlossen|vereinbart), (?:das team|die gruppe) (?:beschloss|hat beschlossen),
-    wir haben beschlossen, (?:er is|er werd|we hebben) (?:besloten|afgesproken), het
-    team besloot, se (?:acordo|decidio), el (?:equipo|grupo) (?:acordo|decidio)""")
+    (?:decided|agreed), (?:a |the )?decision was (?:made|taken) (?:to|that),
+    il a ete (?:decide|convenu), (?:l'equipe|le groupe) a decide, nous avons decide,
+    es wurde (?:beschlossen|vereinbart),
+    (?:das team|die gruppe) (?:beschloss|hat beschlossen), wir haben beschlossen,
+    (?:er is|er werd|we hebben) (?:besloten|afgesproken), het team besloot,
+    se (?:acordo|decidio), el (?:equipo|grupo) (?:acordo|decidio)""")
 GROUP = _any("""we, they, everyone, all,
     (?:the |all )?(?:team|group|members|participants|attendees|clusters|partners),
-    (?:the (?:(?:finance|executive|steering|management) )?)?(?:committee|board|(?:parish )?council|meeting|trustees|councill?ors),
+    the (?:finance|executive|steering|management) committee,
+    (?:the )?(?:committee|board|(?:parish )?council|meeting|trustees|councill?ors),
     (?:the )?(?:directors|governors|assembly|cllrs)""")
 LEFT_OPEN = _any("""(?:left|remains?|still) (?:open|unresolved|undecided),
     (?:needs?|requires?) (?:further|more) discussion, no decision, to be decided,
@@ -267,7 +275,7 @@ PROCEDURAL = _any("""(?:approved|adopted) the (?:[a-z']+ )?(?:minutes|agenda),
     to continue (?:the |this )?discuss[a-z]+""")
 OPINION = _any("""importan(?:t|ce), value, needs?, good, best, better, useful,
     difficult, challeng[a-z]+, might, could, may, seems?, was, were, interesting,
-    crucial""")
+    valuable, beneficial, crucial""")
 # What follows "will" in a sentence that gives no one anything to do.
 NOT_A_TASK = _any("""(?:probably |also |unfortunately )?(?:be(?! responsible| in charge|
     (?!travell?ing|leaving|retiring|missing)[a-z]+ing)|not|no longer|miss|retire),
@@ -283,47 +291,56 @@ BODY = _any("""board, council, committee, trustees, councill?ors, directors, mem
     asamblea(?: general)?, pleno, consejo""")
 RESOLVES = _any("""resolve[sd], agreed, decided, resolu, decide(?:nt)?, beschlossen,
     beschlie(?:ss|ß)(?:t|en), besluit, besloten, acuerdan?, acordo""")
-RESOLVED = _any(rf"""it (?:was|is) (?:\w+,? ){{0,4}}(?<!not )resolved(?=,? \S+ \S+ \S),
+# Not "the fault was resolved to ..." or "the name resolves to the server".
+_RESOLVED_ENGLISH = rf"""it (?:was|is) (?:\w+,? ){{0,4}}(?<!not )resolved(?=,?
+    (?!by|in|with|on|when|after|last)\S+ \S),
     (?<!was )(?<!were )(?<!been )(?<!be )(?<!is )(?<!now )resolve[sd](?: \w+ly)?,?
     (?:(?:by |with |\()[^.]{{1,40}} )?(?:to(?! the\b| an?\b| \d)|not to|that|against),
-    ^m/?s/?[cp](?=:| \(| to),
-    {BODY} stimm(?:t|en) (?:(?!nicht)\S+ ){{0,12}}zu(?=[.,]|$), vot(?:e|ent) a l'unanimite,
-    {BODY} (?:stemmen in|gaan akkoord|beslist), wordt beslist, goedgekeurd door \w+ {BODY},
-    be it (?:further )?resolved,
+    be it (?:further )?resolved, ^m/?s/?[cp](?=:| \(| to),
+    ^(?:approved|ratified|adopted) the(?! minutes| agenda),
     {BODY} (?:\w+ )?(?:ratified|voted (?:\w+ly |[\d-]+ )?(?:not )?to),
-    (?:was|were) (?:\w+ly )(?:re-?)?(?:elected|co-opted),
-    (?:was|were) (?:re-?)?(?:elected|co-opted) (?:as|unopposed|{OFFICE}),
+    (?:was|were) (?:duly|unanimously) (?:re-?)?(?:elected|co-opted),
+    (?:was|were) (?:re-?)?(?:elected|co-opted) (?:as|unopposed|{OFFICE})"""
+_RESOLVED_FRENCH = rf"""vot(?:e|ent) a l'unanimite, donne(?:nt)? quitus,
     (?:est|ete|et) (?:\w+ )?(?:resolu|decide) (?:a l'unanimite|de|d|que|qu),
-    {BODY}(?:,? [^.]{{0,120}}[,])? (?:a |ont )?(?:decide|approuve|adopte|autorise|valide|elit|donne
-    quitus)(?:nt)?(?! to| on| whether),
-    (?:est|sont|ete(?! \w+ (?:par|en|le)\b)) (?:donc )?(?:adopte|approuve|(?:re)?elu)e?s?,
-    beschlie(?:ss|ß)t(?! (?:\w+ ){{0,3}}uber), (?:mitglieder|anwesenden|wir) beschlie(?:ss|ß)en, beschloss,
+    (?:les? |l'){BODY}(?:,? [^.]{{0,120}}[,])? (?:a |ont
+    )?(?:decide|approuve|adopte|autorise|accepte|valide|elit|fixe|nomme)(?:nt)?,
+    (?:est|sont|ete(?! \w+ (?:par|en|le)\b))
+    (?:donc )?(?:adopte|approuve|(?:re)?elu)e?s?"""
+_RESOLVED_GERMAN = rf"""beschlie(?:ss|ß)t(?! (?:\w+ ){{0,3}}uber), beschloss,
+    (?:mitglieder|anwesenden|wir) beschlie(?:ss|ß)en,
     (?:wird|wurde|werden|wurden|hat|haben) (?:(?!nicht|kein)\S+ ){{0,12}}beschlossen,
     (?:wird|werden) (?:(?!nicht|kein)\S+ ){{0,12}}(?:genehmigt|entlastet),
-    {BODY} (?:genehmigt|entlastet|wahlt|besluit|besloot|keurt|benoemt|verleent),
-    {BODY} (?:gaat akkoord|stemt in), (?:besluit|besloot) (?:het|de) {BODY},
+    {BODY} (?:genehmigt|entlastet|wahlt),
+    {BODY} stimm(?:t|en) (?:(?!nicht)\S+ ){{0,12}}zu(?=[.,]|$)"""
+_RESOLVED_DUTCH = rf"""{BODY} (?:besluit|besloot|beslist|keurt|benoemt|verleent),
+    {BODY} (?:gaa[nt] akkoord|stem(?:t|men) in), (?:besluit|besloot) (?:het|de) {BODY},
     besluiten (?:we|wij), (?:we|wij) besluiten, besloten (?:wordt|werd|is),
-    (?:wordt|werd|heeft) (?:(?!niet)\w+ ){{0,3}}besloten,
+    (?:wordt|werd|heeft|is er) (?:(?!niet)\w+ ){{0,3}}(?:besloten|beslist),
     word(?:t|en) (?:(?!niet)\w+ ){{0,4}}(?:goedgekeurd|vastgesteld|aangenomen|herkozen),
-    (?:se|{BODY}) (?:acuerdan?|acordo|aprueban?|aprobo|resuelve|decide(?= \w+r)),
-    quedan? aprobad[oa]s?""")
+    goedgekeurd door \w+ {BODY}"""
+_RESOLVED_SPANISH = rf"""quedan? aprobad[oa]s?,
+    (?:se|{BODY}) (?:acuerdan?|acordo|aprueban?|aprobo|resuelve|decide(?= \w+r\b))"""
+RESOLVED = _any(f"""{_RESOLVED_ENGLISH}, {_RESOLVED_FRENCH}, {_RESOLVED_GERMAN},
+    {_RESOLVED_DUTCH}, {_RESOLVED_SPANISH}""")
 MOTION = _any("motions?, resolution, beschluss(?:antrag|vorschlag), motie, mocion")
 PROPOSAL = _any(f"""{MOTION}, propos(?:al|ed|ition), moved, amendment, deliberation,
     antrag, vorschlag, voorstel, propuesta""")
 THE_MOTION = _any(rf"""(?:^|(?:the|this|der|dem|la|cette|het|dit) ){PROPOSAL}(?!
     (?:to|that|for|of|de|d|auf|zur?|om|voor)\b), (?:this|it) was""")
-MOVED = _any(rf"""(?<!been )(?<!has )(?<!be )(?:move[sd]|motion(?:ed|s)?)
-    (?:to(?! the| an? | next| \w{{3,}}ing| \d)|that|for),
-    (?<!the )(?<!a )propose[sd]?, (?:moved|motion)(?: was)?(?: made)? by, ma[dk]es? a motion,
-    motion was made, (?:up)?on (?:a )?motion,
-    moved and seconded, seconded (?:to|that), moved (?:approval|adoption|acceptance), nominated,
+MOVED = _any(rf"""(?<!been )(?<!has )(?<!be )(?:move[sd]|motion(?:ed|s)?) (?:to(?! the|
+    an? | next| \w{{3,}}ing| \d)|that|for), (?<!the )(?<!a )propose[sd]?,
+    (?:moved|motion)(?: was)?(?: made)? by, ma[dk]es? a motion, motion was made,
+    (?:up)?on (?:a )?motion, moved and seconded, seconded (?:to|that),
+    moved (?:approval|adoption|acceptance), nominated,
     ^(?:{PROPOSAL}|vote|abstimmung)(?: [\d./-]+)?(?= ?[:-]), beantragt, schlagt,
     stellt den antrag, abstimmung uber, stel(?:t|len) voor, voorgesteld, propone""")
 REFERS_BACK = _any("""this, these, those, it(?! was), they, them, he, she, so, seconded,
     motion, approval, in favou?r, dies, dem, cette, ceci, dit, hiermee, esto""")
-ALL_IN_FAVOUR = _any("""(?:all|everyone|majority)(?: [a-z]+){0,3} in favou?r, all ayes?,
-    unanimous(?=[ .)]*$| (?:consent|vote|approval|decision|agreement|yes)),
-    unanimously in favou?r, nem con, einstimmig dafur, einstimmig(?=[ .)]*$), unanimite(?=[ .)]*$)""")
+ALL_IN_FAVOUR = _any(r"""(?:all|everyone|majority)(?: [a-z]+){0,3} in favou?r,
+    all ayes?, unanimous(?=[ .)]*$| (?:consent|vote|approval|decision|agreement|yes)),
+    unanimously in favou?r, nem con, (?<=\W )mc(?=\.?$), einstimmig dafur,
+    einstimmig(?=[ .)]*$), unanimite(?=[ .)]*$)""")
 VOTE = _any(r"""(?:l')?unanim\w+, unaniem, second(?:ed|er), show of hands, in favou?r,
     vote[sd]?, nem con, all ayes?, abstentions?, a[ck]{1,2}lama\w+, ^carried,
     without (?:objection|dissent), einstimmig, mehrheitlich, (?:gegen)?stimmen?,
@@ -336,24 +353,28 @@ PASSED = _any("""carrie[sd](?! (?:out|over|forwards?|on to)), approve[sd], adopt
     bestatigt, aangenomen, goedgekeurd, (?:ge|her|ver)kozen, benoemd, akkoord,
     (?:aprobad|elegid)[oa]s?, aprueban?""")
 FAILED = _any("""fail(?:ed|s), lost, defeated, rejected, fell, die[sd], withdrawn,
-    deferred, postponed, tabled(?! a| the| by), voted down, no seconder,
-    (?:rejete|refuse|reporte|ajourne|retire)(?:es?|s)?(?! [a-z]{3}), abgelehnt, vertagt,
-    zuruckgezogen, zuruckgestellt, verworpen, afgewezen, ingetrokken, aangehouden,
-    uitgesteld, (?:rechazad|aplazad|retirad)[oa]s?, se (?:rechaza|aplaza)""")
+    deferred, postponed, tabled(?! a| the| by), voted down, no seconder, rejette, lehnt,
+    verwerpt, (?:rejete|refuse|reporte|ajourne|retire)(?:es?|s)?(?! [a-z]{3}),
+    abgelehnt, vertagt, zuruckgezogen, zuruckgestellt, verworpen, afgewezen,
+    ingetrokken, aangehouden, uitgesteld, (?:rechazad|aplazad|retirad)[oa]s?,
+    se (?:rechaza|aplaza)""")
 AYES = _any("for, in favou?r, yes, ayes?, yeas?, ja, dafur, pour, voor, a favor")
 NOES = _any("""against, opposed, no(?:es)?, nays?, nein, dagegen, gegenstimmen?, contre,
     tegen, en contra""")
 # Before a verb, these make it a condition, a denial or a report of another meeting.
-NOT_DECIDED_HERE = _any(r"""^(?:if|unless|once|until|should|whereas|wenn|falls|si|indien),
+NOT_DECIDED_HERE = _any(r"""^(?:if|unless|once|until|should|whereas),
+    ^(?:wenn|falls|si|indien),
     (?:had|not|never|previously|already|would|^no|ne|n'a|if|once)(?= (?:been )?$),
-    n(?='$), (?<=[a-z] )no(?= $), (?:at|in) (?:the|its|their) (?:last|previous|\w+(?:ber|ary)) meeting,
-    ^last (?:year|month|time), ^in (?:19|20)\d\d, (?:reported|recalled|reminded \w+)
-    that(?!.* and ), (?:in|auf|bei) der letzten, lors d\w+ (?:la )?(?:dernier|precedent)e?,
-    (?:in|op) de vorige""")
+    n(?='$), (?<=[a-z] )no(?= $),
+    (?:at|in) (?:the|its|their) (?:last|previous|\w+(?:ber|ary)) meeting,
+    ^last (?:year|month|time), ^in (?:19|20)\d\d,
+    (?:reported|recalled|reminded \w+) that(?!.* and ), (?:in|auf|bei) der letzten,
+    lors d\w+ (?:la )?(?:dernier|precedent)e?, (?:in|op) de vorige""")
 # Carried, but nothing for the group's register.
 PUT_OFF = _any(r"""adjourn\w*, (?:close|end) the (?:\w+ ){0,2}meeting, be deferred,
-    to (?:defer|table), deferring, to postpone (?:the |a |this )?(?:item|decision|motion|vote),
-    vertagen, de reporter (?:le|ce|la) (?:vote|point|decision), aplazar""")
+    to (?:defer|table), deferring,
+    to postpone (?:the |a |this )?(?:item|decision|motion|vote), vertagen,
+    de reporter (?:le|ce|la) (?:vote|point|decision), aplazar""")
 RECITAL = _any("^whereas, ^attendu, ^considerant, ^vu, ^overwegende, ^considerando")
 CLAUSE = _any("^that, ^to, ^not to, ^d(?='), ^que, ^dass, ^dat")
 
@@ -365,16 +386,14 @@ FILLERS = _set("""a an the to of for on in at by with and or is are be will shal
     that this it its their our his her we all from about up out le la les un une de des
     du d l et au aux der die das den dem ein eine einen und zu fur het een en van voor
     te el los las y del para que""")
-VOTE_FILLERS = (
-    FILLERS
-    | _set("""was were been being has had then duly so as not none
-    nil one two three four five six seven eight nine ten result outcome put made taken
-    second present majority objection objections consent voice roll call after following
+VOTE_FILLERS = _set("""was were been being has had then duly so as not none nil one two
+    three four five six seven eight nine ten result outcome put made taken second
+    present majority objection objections consent voice roll call after following
     discussion further there therefore which abstain abstained voting other affirmative
-    presented amended pass carry did does upon those but due lack wird wurde ist mit bei ohne damit somit keine
-    nicht dieser dies ergebnis cette est pas par mise presents resultat ete wordt werd
-    met algemene bij dit niet onthoudingen onthouding se por con queda es abstenciones""")
-)
+    presented amended pass carry did does upon those but due lack wird wurde ist mit bei
+    ohne damit somit keine nicht dieser dies ergebnis cette est pas par mise presents
+    resultat ete wordt werd met algemene bij dit niet onthoudingen onthouding se por con
+    queda es abstenciones""")
 VERBS = _set("""accept add address adjust agree align allow analyse analyze announce
     apply approach approve arrange ask assess assign attempt attend begin book bring
     build call chase change check circulate clarify clean close collect come comment

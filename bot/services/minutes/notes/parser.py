@@ -25,6 +25,7 @@ from bot.domain.minutes.notes import (
     match_existing,
     parse_notes,
 )
+from bot.domain.minutes.notes.duplicates import distinct_text
 from bot.sandbox import run
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
@@ -275,8 +276,8 @@ def _action(
         or match_existing([action.text], {1: titles[number]})[0]
     )
     # It was saved with its agenda item if other notes had the same words twice.
-    is_distinct = action.distinct_text in titles.values()
-    text = action.distinct_text if is_distinct else action.text
+    distinct = distinct_text(action)
+    text = distinct if distinct in titles.values() else action.text
     return NotesItem(
         kind=NotesItemKind.ACTION,
         text=text or titles.get(number, ""),

@@ -51,9 +51,14 @@ def save_items(work: UserUnitOfWork, meeting: Meeting, draft: NotesDraft) -> Sav
         source = f"notes:{draft.token}:{work.caller.person.id}:{index}"
         item = _as_previewed(match, proposed[index])
         saved.numbers[index] = _save_decision(work, meeting, item, source, saved.counts)
+    # An unticked action's record is not that of a similar one under another heading.
+    shown = {
+        n for i in draft.items if i.kind is NotesItemKind.ACTION for n in i.numbers
+    }
+    stored = action_rows.all_actions(work.session, work.sig.id, meeting_id=meeting.id)
     linked = minutes_drafts.link_actions(
         [*actions.values()],
-        action_rows.all_actions(work.session, work.sig.id, meeting_id=meeting.id),
+        [action for action in stored if action.number not in shown],
         meeting=meeting.number,
         cluster_of=owners.clusters_by_key(work),
     )
