@@ -73,6 +73,7 @@ def test_resolution_is_ticked_once_beside_marked_decisions(text):
         "At the last meeting the trustees resolved to buy a laptop.",
         "If the trustees resolved to buy a laptop, it would be insured.",
         "Beschluss: Kauf eines Laptops\n\nDer Antrag wurde einstimmig abgelehnt.",
+        "Beschluss: Kauf eines Laptops (abgelehnt)",
         "Der Kauf soll im Mai beschlossen werden.",
         "La proposition d'achat n'est pas adoptée.",
         "Het voorstel voor een laptop is verworpen.",
@@ -115,6 +116,7 @@ def test_attendance(text):
         "- ACTION Anna: Book the hall\n    - {}",
         "- ACTION Anna: Book the hall\n  {}",
         "ACTION: Anna to book the hall\n\n{}",
+        "ACTION: Anna to book the hall\n  - She rang twice.\n  - {}",
         "Matters arising\n- Anna to book the hall. {}",
         "Previous actions\n| Action | Who | Status |\n| Book the hall | Anna | {} |",
     ],
@@ -124,6 +126,7 @@ def test_attendance(text):
     [
         ("Action completed", (False, True, False)),
         ("Update: no longer required", (False, True, True)),
+        ("Not done, carried forward", (True, False, False)),
         ("Entfällt", (False, True, True)),
         ("Action carried forward", (True, False, False)),
     ],
@@ -164,3 +167,12 @@ def test_same_words_under_two_agenda_items_are_two_actions(text):
 def test_closing_summary_is_not_an_agenda_item(heading):
     text = f"## Fair\nACTION: {QUOTES}\n## Website\n{heading}\nACTION: {QUOTES}"
     assert ticked(parse(HEAD + text).actions) == ["Get two quotes"]
+
+
+def test_numbered_entry_of_a_summary_is_not_an_agenda_item():
+    text = f"1. Fair\nACTION: {QUOTES}\n\nActions:\n1. Get two quotes (Piet)"
+    assert ticked(parse(HEAD + text).actions) == ["Get two quotes"]
+
+
+def test_bare_answer_keeps_its_words_and_gets_its_subject():
+    assert ticked(parse("# Higher fee\nDecision: No").decisions) == ["Higher fee: No"]

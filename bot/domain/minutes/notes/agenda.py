@@ -9,7 +9,8 @@ from bot.domain.common.text import shorten
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.lines import NotesLine
 from bot.domain.minutes.notes.motions import is_formality
-from bot.domain.minutes.notes.sections import NotesSection, section_of
+from bot.domain.minutes.notes.people import starts_with_verb
+from bot.domain.minutes.notes.sections import NotesSection, section_of, with_sections
 from bot.domain.minutes.notes.tables import read_header
 from bot.domain.minutes.notes.vocabulary import mentions
 
@@ -27,6 +28,7 @@ def with_agenda_items(lines: Sequence[NotesLine]) -> Iterator[NotesLine]:
     """Yield the lines with their ``agenda_item``. A summary or review has none."""
     sections = [section_of(line.text) for line in lines]
     counts = Counter(sections)
+    entries = {line for section, line in with_sections(lines) if section in _LISTS}
     item = ""
     item_rank = _PLAIN
     summary_rank = None
@@ -40,7 +42,7 @@ def with_agenda_items(lines: Sequence[NotesLine]) -> Iterator[NotesLine]:
             yield replace(line, agenda_item=shorten(next(topics, item), _MAX_TITLE))
             continue
         title = _title(line)
-        rank = _rank(line, title)
+        rank = None if line in entries else _rank(line, title)
         if section in _LISTS and counts[section] > 1 and not _is_summary(line):
             # Each item has its own "Actions:", unless this one ranks with the items.
             if rank and rank <= min(item_rank, _NUMBERED):
@@ -88,6 +90,10 @@ def _is_summary(line: NotesLine) -> bool:
 
 def _is_topic(line: NotesLine, title: str) -> bool:
     """Whether a heading names a subject, unlike "CARRIED" or "1. Anna to pay"."""
-    is_item = mentions(rf"^{vocabulary.ACTION}|^(?:\S+ ){{1,2}}(?:to|will)", title)
+    is_task = starts_with_verb(title.partition(" to ")[2])
+    is_sentence = (
+        line.text == f"{title}." and title.count(" ") > 1 and title[1:].islower()
+    )
+    is_item = is_task or is_sentence or mentions(f"^{vocabulary.ACTION}|will", title)
     has_subject = any(map(str.isalpha, title)) and not is_formality(title[:_MAX_TITLE])
     return has_subject and bool(line.level or not is_item)

@@ -1,5 +1,6 @@
 """Collect decisions, and match each motion with the result of its vote."""
 
+import re
 from dataclasses import replace
 
 from bot.domain.minutes.notes import motions, prose, vocabulary
@@ -16,6 +17,7 @@ from bot.domain.minutes.notes.vocabulary import mentions
 
 # Resolutions in the prose are a list of their own, which marked ones may repeat.
 _IN_PROSE = -1
+_BEFORE_RESULT = re.compile(r"\. | [(\[]| [-\u2013] ")
 _MAX_ENTRIES = 10
 _FORMAL = f"{vocabulary.MOTION}|^{vocabulary.PROPOSAL}|move[sd]|seconded|beantragt"
 # Five sentences after "Anna proposed ...", "All agreed" is about something else.
@@ -80,7 +82,7 @@ class DecisionCollector:
             self._stated.append((list_number, decision))
             return
         self._state(decision.text, list_number)
-        for text in prose.SENTENCE_END.split(decision.text):
+        for text in _BEFORE_RESULT.split(decision.text):
             if motions.result_of(text, has_motion=motions.is_formality(text)) is False:
                 self._untick_last()
 
@@ -120,7 +122,8 @@ class DecisionCollector:
 
     def _add_sentence(self, text: str, *, is_review: bool) -> None:
         is_motion = motions.is_motion(text)
-        result = motions.result_of(text, has_motion=is_motion or bool(self._motion))
+        has_motion = is_motion or mentions(_FORMAL, self._motion)
+        result = motions.result_of(text, has_motion=has_motion)
         refers_back = not is_motion and mentions(vocabulary.THE_MOTION, text)
         is_resolution = motions.is_resolution(text)
         has_subject = self._motion or self._follows_decision
@@ -168,7 +171,7 @@ class DecisionCollector:
         if result is not None:
             self._apply(is_carried=result)
         elif is_marked and not self._follows_decision:
-            self._resolve(self._subject() or text)
+            self._resolve(f"{self._subject().rstrip('.')}: {text}")
         elif mentions("second(?:ed|er|s)", text) and not self._follows_decision:
             self._motion = self._subject()
             self._debate = 0

@@ -211,5 +211,9 @@ def _continues(
     is_open = width in _WRAP_WIDTHS and not last.text.endswith((".", "!", "?", ")"))
     # After "ACTION: ..." in a wrapped e-mail, a capital is more often a name.
     is_labelled = is_mail and _LABEL.match(first.text) and not first.is_bullet
-    is_same_sentence = last.text.endswith(",") or not line.text[0].isupper()
+    is_same_sentence = (
+        last.text.endswith(",")
+        or not line.text[0].isupper()
+        or vocabulary.mentions(f"{vocabulary.HONORIFIC}$", last.text)
+    )
     return is_open and bool(is_same_sentence or is_labelled)

@@ -341,8 +341,8 @@ def _split_lists(text: str) -> list[str]:
     if not (is_list or is_opening):
         return [text]
     starts = [0]
-    for label in pattern(_LIST_LABEL).finditer(fold_aligned(text)):
-        is_own = is_list and label.start() < text.index(":")
-        if not is_own and (is_list or text[label.start()].isupper()):
-            starts.append(label.start())
+    for match in pattern(_LIST_LABEL).finditer(fold_aligned(text)):
+        is_own = is_list and match.start() < text.index(":")
+        if not is_own and (is_list or text[match.start()].isupper()):
+            starts.append(match.start())
     return [text[start:end] for start, end in pairwise([*starts, len(text)])]

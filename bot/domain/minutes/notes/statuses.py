@@ -12,6 +12,8 @@ LEAD = (
     rf"(?:{vocabulary.STATUS}[^:]{{0,20}}: )?(?:this |the )?"
     r"(?:(?:action|item|aktion|aufgabe|actie|actiepunt|accion)(?: ?[:-])? )?"
     r"(?:(?:has|been|is|was|now|still|ist|wird|wurde|est) ){0,3}"
+    rf"(?:(?:not(?: \w+){{1,2}}|ongoing|outstanding) ?[,;.-] "
+    rf"(?={vocabulary.CARRIED_FORWARD}))?"
 )
 STATE = f"{vocabulary.DONE}|{vocabulary.CANCELLED}|{vocabulary.OPEN}"
 # Not a status: "Cancelled bookings are refunded", "Complete by May", "Closed at 9".

@@ -87,7 +87,8 @@ EARLIER = _any("""review(?:ed|ing)?, previous, prior, last, past, old, earlier, 
     check, tracking, follow[ -]?up (?:on|of|from), suivi des?, revue, precedente?s?,
     derniere?, en cours, offenen?, letzten?, vorherige[nr]?, kontrolle, stand,
     ruckblick, vorige?, openstaande, revision, seguimiento, anterior(?:es)?""")
-SUMMARY = _any("summary, recap, overview, zusammenfassung, samenvatting, resumen?")
+SUMMARY = _any("""(?:^|meeting |executive |action )(?:summary|overview), recap,
+    zusammenfassung, samenvatting, ^resumen?""")
 REVIEW = _any("matters arising.*, offene punkte")
 PRESENT = _any("""attendees?, attendance, attending, attended, in attendance, roll call,
     participants?, participating, who'?s here, presente?s?, presences?, anwesenheit,
