@@ -37,6 +37,7 @@ def ticked(items):
         "Jo needs a laptop. Anna proposed this, seconded by Piet, all in favour.",
         "Anna moved to buy a laptop.\n\n| For | Against |\n| 5 | 1 |",
         "RESOLVED\n\nThat a laptop be bought.\n\nJo left the room at that point.",
+        "The trustees resolved:\n\n2\n\nto buy a laptop",
         "RESOLVED, that a laptop be bought.",
         "| 4 | Office; The trustees resolved to buy a laptop. |",
         "Der Vorstand beschließt einstimmig, einen Laptop zu kaufen.",

@@ -94,8 +94,9 @@ class DecisionCollector:
         if not self._has_lead_in or is_preamble or not is_entry:
             self.end_list()
             return False
-        self._first_entry = first or line
-        self.add_marked(ProposedDecision(text=as_sentence(line.text)), _IN_PROSE)
+        if any(map(str.isalpha, line.text)):  # not a page number
+            self._first_entry = first or line
+            self.add_marked(ProposedDecision(text=as_sentence(line.text)), _IN_PROSE)
         return True
 
     def end_list(self) -> None:
