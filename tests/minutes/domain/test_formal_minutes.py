@@ -38,6 +38,7 @@ def ticked(items):
         "Anna moved to buy a laptop.\n\n| For | Against |\n| 5 | 1 |",
         "RESOLVED\n\nThat a laptop be bought.\n\nJo left the room at that point.",
         "The trustees resolved:\n\n2\n\nto buy a laptop",
+        "A laptop is to be bought.\n\n.\n\nCarried",
         "RESOLVED, that a laptop be bought.",
         "| 4 | Office; The trustees resolved to buy a laptop. |",
         "Der Vorstand beschließt einstimmig, einen Laptop zu kaufen.",

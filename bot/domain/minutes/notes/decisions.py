@@ -109,7 +109,8 @@ class DecisionCollector:
         for sentence in prose.SENTENCE_END.split(paragraph):
             text = sentence[:MAX_ITEM_LENGTH]
             is_question = text.endswith("?") and not motions.is_motion(text)
-            if not text or is_question or self.is_truncated:
+            has_words = any(map(str.isalpha, text))
+            if not has_words or is_question or self.is_truncated:
                 continue
             if motions.introduces_resolutions(text):
                 self._has_lead_in = True
