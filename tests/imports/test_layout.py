@@ -295,6 +295,14 @@ def test_pdf_with_a_wrong_index_is_read():
     assert read_text("a.pdf", wrong) == BODY
 
 
+def test_pdf_whose_streams_lack_endobj_is_read():
+    data = pdf_with(text(BODY, 50, 700).encode())
+    broken = data.replace(b"endstream\nendobj", b"endstream\n      ")
+
+    assert broken != data
+    assert read_text("a.pdf", broken) == BODY
+
+
 def test_pdf_without_its_content_is_damaged_and_no_scan():
     data = pdf_with(text(BODY, 50, 700).encode())
 

@@ -2,6 +2,7 @@
 
 import logging
 import math
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
 from io import BytesIO
@@ -31,6 +32,8 @@ _MAX_PAGE_CHARACTERS = 50_000
 _MAX_CHARACTERS = 500_000
 _MAX_COORDINATE = 100_000
 _MAX_DOTS = 300
+# Some PDFs from macOS omit "endobj", so pdfminer reads on into the next object.
+_UNCLOSED_STREAM = re.compile(rb"endstream(?!\s*endobj)")
 _MAX_DOT_SEGMENTS = 20
 _MIN_DOT_SIZE = 2  # points
 _MAX_DOT_SIZE = 14
@@ -88,12 +91,18 @@ def read_pages(data: bytes) -> Iterator[Page]:
 
 def _find_pages(data: bytes) -> Iterator[PDFPage]:
     """Return the pages, or none if the content of them all is missing."""
-    # The index of objects may be wrong. Without one, pdfminer searches the file.
-    for version in (data, data + b"\nstartxref\nnone\n"):
+    for version in _original_then_repaired(data):
         pages = islice(PDFPage.get_pages(BytesIO(version)), _MAX_PAGES)
         if any(map(_has_content, pages)):
             return PDFPage.get_pages(BytesIO(version))
     return iter(())
+
+
+def _original_then_repaired(data: bytes) -> Iterator[bytes]:
+    yield data
+    closed = _UNCLOSED_STREAM.sub(b"endstream\nendobj", data)
+    # The index of objects may be wrong. Without one, pdfminer searches the file.
+    yield closed + b"\nstartxref\nnone\n"
 
 
 def _has_content(page: PDFPage) -> bool:
