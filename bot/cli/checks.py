@@ -17,6 +17,7 @@ class CheckResult:
 
     name: str
     advice: str | None = None
+    is_untested: bool = False
 
 
 def running_bot_problems(settings: Settings) -> list[str] | None:

@@ -9,6 +9,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from contextlib import closing
 from datetime import timedelta
 from http import HTTPStatus
+from itertools import tee
 from pathlib import Path
 from typing import Annotated
 from urllib.error import HTTPError
@@ -83,7 +84,8 @@ def doctor(
     recipient = parse_email_address(mail_to) if mail_to else None
     if (user or workspace or yes) and not live:
         raise SettingsError("--user, --workspace and --yes need --live.")
-    failed = report(run_checks(mail_to=recipient))
+    checks, results = tee(run_checks(mail_to=recipient))
+    failed = report(checks)
     if live and failed:
         typer.echo("\nThe live check will start once these checks pass.")
     elif live:
@@ -94,6 +96,9 @@ def doctor(
         command = "doctor --live" if live else "doctor"
         typer.echo(f"\n{failed} to fix. Run convenor {command} again afterwards.")
         raise typer.Exit(1)
+    if any(result.is_untested for result in results):
+        typer.echo("\nNothing failed, but the check marked ? couldn't be made.")
+        return
     # If the virtual environment is not activated, the bare name is not on the PATH.
     program = sys.argv[0] if sys.argv[0].endswith("/convenor") else "convenor"
     typer.echo(f"\nAll checks passed. Start the bot with: {program} run")
@@ -105,7 +110,9 @@ def report(results: Iterable[CheckResult]) -> int:
     logging.getLogger("slack_sdk").setLevel(logging.CRITICAL)
     failed = 0
     for result in results:
-        if result.advice is None:
+        if result.is_untested:
+            typer.echo(f"? {result.name}")
+        elif result.advice is None:
             typer.echo(f"✓ {result.name}")
         else:
             typer.echo(f"✗ {result.name}\n    {result.advice}")

@@ -5,7 +5,7 @@ from urllib.parse import urlsplit
 from bot.cli.checks import CheckResult, running_bot_problems
 from bot.domain.common.clock import system_clock
 from bot.domain.common.errors import ConvenorError
-from bot.jobs import restore
+from bot.jobs import restore as job_restore
 from bot.settings import Settings
 from bot.slack import socket_mode, workspaces
 
@@ -25,7 +25,8 @@ def check_socket(settings: Settings, *, app_token: str, url: str) -> CheckResult
         return CheckResult(name, f"{advice} {socket_mode.FIREWALL_ADVICE}")
     if problems or _may_run_elsewhere(settings):
         return CheckResult(
-            f"{name} (not tested, as a bot may be connected: check its /readyz)"
+            f"{name} (not tested, as a bot may be connected: check its /readyz)",
+            is_untested=True,
         )
     try:
         socket_mode.probe(workspaces.client(settings), app_token=app_token, url=url)
@@ -37,7 +38,7 @@ def check_socket(settings: Settings, *, app_token: str, url: str) -> CheckResult
 def _may_run_elsewhere(settings: Settings) -> bool:
     """Whether a bot is writing its heartbeat, or the database can't be read."""
     try:
-        restore.require_stopped(
+        job_restore.require_stopped(
             settings.database_url, system_clock, on_wait=lambda: None
         )
     except ConvenorError:

@@ -83,6 +83,7 @@ class Poster:
     """Posts, updates and finds outbox messages in Slack."""
 
     client: WebClient
+    clock_error: timedelta = _MAX_CLOCK_ERROR
 
     def post(
         self, message: OutboxMessage, post: Post, destination: Destination
@@ -154,7 +155,7 @@ class Poster:
         self, message: OutboxMessage, destination: Destination, channel: str
     ) -> Iterator[Mapping[str, Any]]:
         """Yield the messages since the first attempt, newest pages first."""
-        since = (message.first_tried_at or message.due_at) - _MAX_CLOCK_ERROR
+        since = (message.first_tried_at or message.due_at) - self.clock_error
         return history(
             self.client, channel, destination.thread_ts, f"{since.timestamp():.6f}"
         )

@@ -1,10 +1,12 @@
 """Sends a message and a file to one person, reads them back and deletes them."""
 
+import signal
 import time
 import uuid
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import replace
+from datetime import timedelta
 from functools import partial
 
 from slack_sdk import WebClient
@@ -32,6 +34,8 @@ _BY_HAND = (
 )
 _NOT_FOUND = "It wasn't found, but may arrive late."
 _ARRIVAL_SECONDS = 3
+# The clock has just been checked, so the lookup needn't read earlier conversations.
+_CLOCK_ERROR = timedelta(minutes=5)
 _NO_HISTORY = (
     "Convenor can't read the direct message. Add the im:history and im:write "
     "permissions under OAuth & Permissions and reinstall the app."
@@ -50,7 +54,7 @@ class RoundTrip:
     ) -> None:
         nonce = uuid.uuid4().hex[:8]
         self._client = client
-        self._poster = Poster(client)
+        self._poster = Poster(client, clock_error=_CLOCK_ERROR)
         self._show = show
         self._destination = Destination(recipient=user_id)
         self._message = OutboxMessage(  # never stored
@@ -69,11 +73,13 @@ class RoundTrip:
 
     def run(self) -> None:
         """Run the steps that are possible, and clean up however they end."""
-        try:
+        with ExitStack() as afterwards:
+            for number in (signal.SIGTERM, signal.SIGHUP):  # treated like Ctrl-C
+                previous = signal.signal(number, signal.default_int_handler)
+                afterwards.callback(signal.signal, number, previous)
+            afterwards.callback(self._clean_up)  # also if the one below is interrupted
             self._send_and_read()
             self._clean_up()
-        finally:
-            self._clean_up()  # also if Ctrl-C has interrupted the first one
 
     def _send_and_read(self) -> None:
         self._step("Post a message", self._post)

@@ -102,7 +102,7 @@ def test_proxy_is_read_from_env_file_and_can_be_ignored(monkeypatch, tmp_path):
 def test_doctor_does_not_connect_if_it_cannot_look_for_a_bot(environment):
     output = doctor(environment | {"DATABASE_URL": "sqlite:///missing/convenor.db"})
 
-    assert "WebSocket to 127.0.0.1 (not tested" in output
+    assert "? WebSocket to 127.0.0.1 (not tested" in output
 
 
 def test_blocked_bot_says_so_and_backs_off(
@@ -152,6 +152,8 @@ def test_doctor_opens_no_connection_beside_a_running_bot(environment, slack, tmp
         slack.faults.clear()
         wait_for(lambda: http_get(ready)[0] == 200)
         assert "(the running bot is connected)" in doctor(environment)
-        assert "(not tested" in doctor(environment | {"PORT": str(free_port())})
+        elsewhere = doctor(environment | {"PORT": str(free_port())})
+        assert "(not tested" in elsewhere
+        assert "All checks passed" not in elsewhere
 
     assert len(handshakes) == 1

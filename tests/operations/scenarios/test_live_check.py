@@ -1,6 +1,7 @@
 """`convenor doctor --live`."""
 
 import re
+import signal
 import time
 
 import pytest
@@ -157,6 +158,27 @@ def test_unconfirmed_deletion_is_not_reported_as_done(slack, client, method):
     slack.faults.server_error(99, method=method)
 
     assert "may arrive late" in str(failures(client))
+
+
+@pytest.mark.parametrize("number", [signal.SIGTERM, signal.SIGHUP])
+def test_stop_signal_cleans_up(slack, client, number):
+    def stop(step):
+        if step == "Upload a file":
+            assert signal.getsignal(number) is signal.default_int_handler
+            signal.raise_signal(number)
+
+    with pytest.raises(KeyboardInterrupt):
+        failures(client, stop)
+
+    assert left_behind(slack) == []
+
+
+def test_earlier_messages_are_not_read(slack, client):
+    failures(client)
+
+    reads = [call for call in slack.calls if call.method == "conversations.history"]
+    starts = [float(call.args["oldest"]) for call in reads]
+    assert max(starts) - min(starts) < 600
 
 
 def test_optional_permission_is_not_required(slack, client):
