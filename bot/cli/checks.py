@@ -4,6 +4,7 @@ import json
 from contextlib import closing
 from dataclasses import dataclass
 from http.client import HTTPConnection, HTTPException
+from urllib.parse import urlsplit
 
 from bot.settings import Settings
 
@@ -18,6 +19,15 @@ class CheckResult:
     name: str
     advice: str | None = None
     is_untested: bool = False
+
+
+def error_page_advice(url: str, status: int) -> str:
+    """Say what to do when a request gets a web page instead of Slack's answer."""
+    return (
+        f"A request to {urlsplit(url).hostname} got an error page (HTTP {status}). If "
+        "this happens again, check that your firewall or proxy allows this host; see "
+        "docs/install.md."
+    )
 
 
 def running_bot_problems(settings: Settings) -> list[str] | None:

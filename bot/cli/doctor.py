@@ -22,7 +22,7 @@ from slack_sdk.errors import SlackApiError
 
 from bot import settings as bot_settings
 from bot.cli import extras
-from bot.cli.checks import CheckResult, running_bot_problems
+from bot.cli.checks import CheckResult, error_page_advice, running_bot_problems
 from bot.cli.live import command as live_command
 from bot.cli.mail_checks import check_mail
 from bot.cli.search_checks import check_search_model
@@ -98,6 +98,9 @@ def doctor(
         raise typer.Exit(1)
     if any(result.is_untested for result in results):
         typer.echo("\nNothing failed, but the check marked ? couldn't be made.")
+        return
+    if running_bot_problems(bot_settings.load()) is not None:
+        typer.echo("\nAll checks passed.")
         return
     # If the virtual environment is not activated, the bare name is not on the PATH.
     program = sys.argv[0] if sys.argv[0].endswith("/convenor") else "convenor"
@@ -326,6 +329,8 @@ def _advice_for(error: Exception, codes: Collection[str], advice: str) -> str:
     """Return ``advice`` if Slack's error is one of ``codes``, else general advice."""
     if not isinstance(error, SlackApiError):
         return _connection_advice(error)
+    if errors.is_error_page(error):
+        return error_page_advice(error.response.api_url, error.response.status_code)
     refusal = errors.classify(error)
     if refusal.code in codes:
         hint = advice

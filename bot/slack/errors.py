@@ -86,10 +86,12 @@ def classify(error: SlackApiError) -> SlackFailure:
     code = str(error.response.get("error"))
     status = error.response.status_code
     if status == HTTPStatus.TOO_MANY_REQUESTS or code in _RATE_LIMITED:
+        # A proxy's page can name the user, so it must not become the code.
+        code = "ratelimited" if is_error_page(error) else code
         return SlackFailure(
             code=code, policy=RetryPolicy.LATER, wait=_retry_after(error)
         )
-    if not _ERROR_CODE.fullmatch(code):
+    if is_error_page(error):
         return SlackFailure(
             code="service_unavailable", policy=RetryPolicy.LATER, is_uncertain=True
         )
@@ -100,6 +102,11 @@ def classify(error: SlackApiError) -> SlackFailure:
         is_unavailable=code in _UNAVAILABLE,
         channel_status=_CHANNEL_STATUS.get(code),
     )
+
+
+def is_error_page(error: SlackApiError) -> bool:
+    """Whether the response is a web page, such as a proxy's, instead of the API's."""
+    return not _ERROR_CODE.fullmatch(str(error.response.get("error")))
 
 
 def error_code(error: Exception) -> str:

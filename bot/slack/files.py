@@ -17,7 +17,7 @@ from slack_sdk.errors import SlackApiError, SlackClientError
 
 from bot.domain.common.clock import system_clock
 from bot.domain.common.content import MAX_BYTES
-from bot.domain.common.errors import NotFoundError, UnavailableError
+from bot.domain.common.errors import ConvenorError, NotFoundError, UnavailableError
 from bot.domain.practices.offline_form import require_form_size
 from bot.slack import canvas_export, errors, file_sharing
 from bot.slack.names import NameCache
@@ -27,8 +27,8 @@ from templates.common.messages import Post
 
 logger = logging.getLogger(__name__)
 _TIMEOUT_SECONDS = 8
-# Without pauses, because some forms download within Slack's three seconds.
-_DOWNLOAD_ATTEMPTS = 3
+# Short, because some forms download within Slack's three seconds.
+_DOWNLOAD_PAUSES = (0, 0.1, 0.5)
 _FILES_PER_UPLOAD = 10
 _SHARING_PAUSES = (0, 0.5, 0.5, 1, 1)
 _DELETED = {"file_not_found", "file_deleted"}
@@ -38,6 +38,11 @@ _SIGNED_HOSTS = ("slack-files.com", "slack-edge.com")
 _NOT_PERMITTED = (
     "I don't have permission to read files here. Ask your Convenor administrator to "
     "add the files:read permission and reinstall the app."
+)
+# Slack's sign-in page and a firewall's block page can't be told apart.
+_REFUSED = (
+    "The download was refused, so I can't read this file. Ask your Convenor "
+    "administrator to check the files:read permission and the firewall."
 )
 _FILE_DELETED = "This file is no longer available. Please share it again."
 _HIDDEN = (
@@ -217,15 +222,7 @@ def fetch(
     try:
         file = client.files_info(file=file_id)["file"]
     except SlackApiError as error:
-        failure = errors.classify(error)
-        logger.warning("A shared file could not be looked up: %s.", failure.code)
-        if failure.code in _DELETED:
-            raise NotFoundError(_FILE_DELETED) from None
-        if failure.code == "not_visible":
-            raise UnavailableError(_NOT_VISIBLE) from None
-        raise UnavailableError(
-            _DOWNLOAD_FAILED if failure.is_temporary else _NOT_PERMITTED
-        ) from None
+        raise _lookup_failure(error) from None
     except (SlackClientError, OSError) as error:
         logger.warning(
             "A shared file could not be looked up: %s.", type(error).__name__
@@ -243,7 +240,7 @@ def fetch(
     data, is_html = _download(client, url, size=size)
     # Slack returns its sign-in page if the token may not read the file.
     if is_html and len(data) != size:
-        raise UnavailableError(_NOT_PERMITTED)
+        raise UnavailableError(_REFUSED)
     require(len(data))
     name, data = workbooks.to_original_format(str(file.get("name") or "file"), data)
     return SharedFile(name=name, user=str(file.get("user") or ""), data=data)
@@ -276,7 +273,8 @@ def _download(client: WebClient, url: str, *, size: int = 0) -> tuple[bytes, boo
         raise UnavailableError(
             "This file is stored outside Slack, so I can't open it. Please upload it."
         )
-    for _ in range(_DOWNLOAD_ATTEMPTS):
+    for pause in _DOWNLOAD_PAUSES:
+        time.sleep(pause)
         if download := _try_download(client, url, size=size):
             return download
         logger.warning("The download of a shared file ended early.")
@@ -301,12 +299,7 @@ def _try_download(
         code = error.code
         error.close()
         logger.warning("A shared file could not be downloaded: HTTP %s.", code)
-        message = (
-            _DOWNLOAD_FAILED
-            if code >= HTTPStatus.INTERNAL_SERVER_ERROR
-            else _NOT_PERMITTED
-        )
-        raise UnavailableError(message) from None
+        raise _http_failure(code) from None
     except (OSError, HTTPException) as error:
         logger.warning(
             "A shared file could not be downloaded: %s.", type(error).__name__
@@ -322,6 +315,26 @@ def _try_download(
     if len(data) < min(expected, MAX_BYTES + 1):
         return None
     return data, is_html
+
+
+def _http_failure(status: int) -> UnavailableError:
+    is_busy = status == HTTPStatus.TOO_MANY_REQUESTS
+    is_temporary = is_busy or status >= HTTPStatus.INTERNAL_SERVER_ERROR
+    return UnavailableError(_DOWNLOAD_FAILED if is_temporary else _REFUSED)
+
+
+def _lookup_failure(error: SlackApiError) -> ConvenorError:
+    failure = errors.classify(error)
+    logger.warning("A shared file could not be looked up: %s.", failure.code)
+    if errors.is_error_page(error):
+        return _http_failure(error.response.status_code)
+    if failure.code in _DELETED:
+        return NotFoundError(_FILE_DELETED)
+    if failure.code == "not_visible":
+        return UnavailableError(_NOT_VISIBLE)
+    return UnavailableError(
+        _DOWNLOAD_FAILED if failure.is_temporary else _NOT_PERMITTED
+    )
 
 
 def _is_slack_url(client: WebClient, url: str) -> bool:

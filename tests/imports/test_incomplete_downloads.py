@@ -36,6 +36,11 @@ class FileHost(BaseHTTPRequestHandler):
         self.wfile.write(self.server.responses.pop(0))
 
 
+@pytest.fixture(autouse=True)
+def no_pauses(monkeypatch):
+    monkeypatch.setattr("time.sleep", lambda _: None)
+
+
 def fetch(*responses):
     with HTTPServer(("127.0.0.1", 0), FileHost) as server:
         server.responses = list(responses)

@@ -61,14 +61,21 @@ def test_fetch_returns_name_owner_and_data(slack, client):
 @pytest.mark.parametrize(
     ("under", "message"),
     [
-        ("/sign-in", "I don't have permission to read files here."),
-        ("/forbidden", "I don't have permission to read files here."),
+        ("/sign-in", "download was refused.*files:read.*firewall"),
+        ("/forbidden", "download was refused.*files:read.*firewall"),
         ("/broken", "I couldn't download the file from Slack."),
     ],
 )
 def test_failed_download_is_reported(slack, client, under, message):
     with pytest.raises(UnavailableError, match=message):
         slack_files.fetch(client, make_file(slack, under=under))
+
+
+def test_block_page_is_not_taken_for_an_outage(slack, client):
+    slack.faults.server_error(status=403, method="files.info")
+
+    with pytest.raises(UnavailableError, match="firewall"):
+        slack_files.fetch(client, make_file(slack))
 
 
 def test_redirect_within_slack_is_followed(slack, client):

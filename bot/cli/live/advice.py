@@ -1,7 +1,10 @@
 """What to do when a live check fails."""
 
+from urllib.error import HTTPError
+
 from slack_sdk.errors import SlackApiError
 
+from bot.cli.checks import error_page_advice
 from bot.slack import errors
 
 REPORT = "Please send this report to Convenor's maintainers."
@@ -29,8 +32,12 @@ NETWORK = "Check that your firewall or proxy allows slack.com and files.slack.co
 def for_error(error: Exception) -> str:
     """Explain a failed call without the error's text, which may hold a signed URL."""
     code = errors.error_code(error)
+    if isinstance(error, HTTPError):
+        return error_page_advice(error.url, error.code)
     if not isinstance(error, SlackApiError):
         return f"The connection failed ({code}). {NETWORK}"
+    if errors.is_error_page(error):
+        return error_page_advice(error.response.api_url, error.response.status_code)
     if scope := errors.missing_scope(error):
         hint = (
             f"Add the {scope} permission under OAuth & Permissions and reinstall the "

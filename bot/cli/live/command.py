@@ -60,9 +60,13 @@ def run(
     def show(result: CheckResult) -> None:
         failures.append(report([result]))
 
-    RoundTrip(client, origin.user_id, show).run()
-    show(_check_home(settings, client, origin))
-    show(examples.check(workspaces.client(settings), examples.load()))
+    try:
+        RoundTrip(client, origin.user_id, show).run()
+        show(_check_home(settings, client, origin))
+        show(examples.check(workspaces.client(settings), examples.load()))
+    except KeyboardInterrupt:
+        typer.echo("\nInterrupted: the remaining checks haven't been made.")
+        raise
     return sum(failures)
 
 

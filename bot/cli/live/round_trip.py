@@ -8,6 +8,7 @@ from contextlib import ExitStack, contextmanager, suppress
 from dataclasses import replace
 from datetime import timedelta
 from functools import partial
+from urllib.error import HTTPError
 
 from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
@@ -84,6 +85,7 @@ class RoundTrip:
     def _send_and_read(self) -> None:
         self._step("Post a message", self._post)
         if not (posted := self._posted):
+            self._skip("The other steps with messages and files")
             return
         self._step("Update the message", partial(self._update, posted))
         self._step("Find the message by its metadata", partial(self._find, posted))
@@ -91,6 +93,11 @@ class RoundTrip:
         if self._file_id:
             self._step("Find the file's message", partial(self._find_file, posted))
             self._step("Download the file", partial(self._download, self._file_id))
+        else:
+            self._skip("Find and download the file")
+
+    def _skip(self, name: str) -> None:
+        self._show(CheckResult(f"{name} (not tested)", is_untested=True))
 
     def _clean_up(self) -> None:
         while self._deletions:
@@ -118,6 +125,9 @@ class RoundTrip:
         except SlackApiError as error:
             if not errors.is_temporary(error):
                 self._deletions.pop()
+            raise
+        except HTTPError:  # the file's content was refused, so it was never shared
+            self._deletions.pop()
             raise
 
     def _post(self) -> None:

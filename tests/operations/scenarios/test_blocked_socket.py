@@ -151,7 +151,9 @@ def test_doctor_opens_no_connection_beside_a_running_bot(environment, slack, tmp
 
         slack.faults.clear()
         wait_for(lambda: http_get(ready)[0] == 200)
-        assert "(the running bot is connected)" in doctor(environment)
+        beside = doctor(environment)
+        assert "(the running bot is connected)" in beside
+        assert beside.endswith("All checks passed.\n")
         elsewhere = doctor(environment | {"PORT": str(free_port())})
         assert "(not tested" in elsewhere
         assert "All checks passed" not in elsewhere

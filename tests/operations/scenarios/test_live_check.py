@@ -181,6 +181,27 @@ def test_earlier_messages_are_not_read(slack, client):
     assert max(starts) - min(starts) < 600
 
 
+@pytest.mark.parametrize("status", [403, 429, 503])
+def test_error_page_is_reported_by_its_status(slack, client, status):
+    slack.faults.server_error(99, status=status, method="chat.update")
+    slack.faults.server_error(99, status=status, method="auth.test")
+
+    for advice in (failures(client)["Update the message"], doctor().output):
+        assert re.search(
+            f"127.0.0.1 got an error page .HTTP {status}.*firewall", advice
+        )
+        assert "upstream error" not in advice
+
+
+def test_skipped_steps_are_named(slack, client):
+    slack.faults.refuse("access_denied", method="chat.postMessage")
+    steps = []
+
+    failures(client, steps.append)
+
+    assert "not tested" in steps[-1]
+
+
 def test_optional_permission_is_not_required(slack, client):
     slack.installation.scopes -= {"im:write", "mpim:write"}
 
