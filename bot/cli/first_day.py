@@ -53,7 +53,8 @@ _FORM_VALUES = {
 _COMMAND_TEXT = (
     "Digital discharge letters for care homes\n"
     "Hospitals in Bremen, Germany, send discharge letters straight to the care home's "
-    "software. The pilot cut phone calls about medication by 40 %."
+    "software.\n"
+    "Result: The pilot cut phone calls about medication by 40 %."
 )
 _DIRECT_MESSAGE = (
     "Video visits for wound care\n"
@@ -65,7 +66,8 @@ _DIRECT_MESSAGE = (
 _CHANNEL_MESSAGE = (
     "A test lab for health apps\n"
     "Our project in Braga, Portugal, lets developers try their apps against a copy of "
-    "the national health record. It reduced integration time by 55 % in 2025."
+    "the national health record.\n"
+    "Result: It reduced integration time by 55 % in 2025."
 )
 _WORD_PARAGRAPHS = (
     "Data stewards for small hospitals",
