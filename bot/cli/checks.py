@@ -3,6 +3,7 @@
 import json
 from contextlib import closing
 from dataclasses import dataclass
+from http import HTTPStatus
 from http.client import HTTPConnection, HTTPException
 from urllib.parse import urlsplit
 
@@ -23,6 +24,10 @@ class CheckResult:
 
 def error_page_advice(url: str, status: int) -> str:
     """Say what to do when a request gets a web page instead of Slack's answer."""
+    if status == HTTPStatus.PROXY_AUTHENTICATION_REQUIRED:
+        return (
+            "The proxy refused the request (HTTP 407). Check the login in HTTPS_PROXY."
+        )
     return (
         f"A request to {urlsplit(url).hostname} got an error page (HTTP {status}). If "
         "this happens again, check that your firewall or proxy allows this host; see "

@@ -349,7 +349,10 @@ def _connection_advice(error: Exception) -> str:
             f"{system_clock():%Y-%m-%d}, so the system clock is probably wrong. "
             f"{_SET_CLOCK} {clocks.PAUSED} until then."
         )
-    return f"Slack isn't responding: {reason}. Is this machine online?"
+    return (
+        f"Slack isn't responding: {reason}. Is this machine online? If it is, check "
+        "the firewall and HTTPS_PROXY; see docs/install.md."
+    )
 
 
 def _check_scopes(headers: Mapping[str, str]) -> Iterator[CheckResult]:

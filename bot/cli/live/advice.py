@@ -16,7 +16,9 @@ _ALLOW_UPLOADS = "Ask a workspace admin to allow file uploads of all types."
 MEMBER_ID = (
     "In Slack, open your profile, click the three dots and select Copy member ID."
 )
+NETWORK = "Check that your firewall or proxy allows slack.com and files.slack.com."
 _HINTS = {
+    "file_not_found": NETWORK,  # a block page can swallow the upload
     "user_not_found": MEMBER_ID,
     "messages_tab_disabled": "In the app's settings, turn on App Home, Messages Tab.",
     "not_enabled": "In the app's settings, turn on App Home, Home Tab.",
@@ -26,7 +28,6 @@ _HINTS = {
     "storage_limit_reached": "Ask a workspace admin to free up file storage.",
     "unknown_method": REPORT,
 }
-NETWORK = "Check that your firewall or proxy allows slack.com and files.slack.com."
 
 
 def for_error(error: Exception) -> str:

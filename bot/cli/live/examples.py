@@ -56,7 +56,8 @@ def check(client: WebClient, examples: Mapping[str, Any]) -> CheckResult:
         lines.append(advice.REPORT)
     if failure:
         lines.append(failure)
-    title = f"Validate messages and forms ({accepted} of {len(examples)} accepted)"
+    outcome = "unfinished" if failure else f"{accepted} of {len(examples)} accepted"
+    title = f"Validate messages and forms ({outcome})"
     return CheckResult(title, "\n    ".join(lines) or None)
 
 

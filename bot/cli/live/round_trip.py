@@ -33,7 +33,9 @@ _BY_HAND = (
     "If it's still in your direct message with Convenor, a workspace admin may be able "
     "to delete it."
 )
-_NOT_FOUND = "It wasn't found, but may arrive late."
+_NOT_FOUND = (
+    "It couldn't be found. It may arrive late, or the history may be unreadable."
+)
 _ARRIVAL_SECONDS = 3
 # The clock has just been checked, so the lookup needn't read earlier conversations.
 _CLOCK_ERROR = timedelta(minutes=5)
@@ -157,7 +159,11 @@ class RoundTrip:
 
     def _upload(self, posted: MessageLocation) -> None:
         file = OutgoingFile(name=self._file_name, title="Test file", content=_CONTENT)
-        with self._deleted_later("Delete the file", partial(self._delete_file, posted)):
+        delete_message = partial(self._delete_file_message, posted)
+        with (
+            self._deleted_later("Delete the file's message", delete_message),
+            self._deleted_later("Delete the file", partial(self._delete_file, posted)),
+        ):
             (self._file_id,) = file_sharing.share(
                 self._client, [file], channel_id=posted.channel
             )
@@ -188,23 +194,18 @@ class RoundTrip:
             )
 
     def _delete_file(self, posted: MessageLocation) -> None:
-        # Each of the three is tried even if the one before it fails.
-        with ExitStack() as then:
-            then.callback(self._delete_file_message, posted.channel)
-            then.callback(self._delete_file_content)
+        # Once the file is deleted, its message can no longer be found by its name.
+        with suppress(_StepFailedError, *errors.CALL_ERRORS):
             if not self._file_ts:
-                with suppress(_StepFailedError):
-                    self._find_file(posted)
+                self._find_file(posted)
+        if not self._file_id:
+            raise _StepFailedError(_NOT_FOUND)
+        _delete(self._client.files_delete, file=self._file_id)
+
+    def _delete_file_message(self, posted: MessageLocation) -> None:
         if not self._file_ts:
             raise _StepFailedError(_NOT_FOUND)
-
-    def _delete_file_content(self) -> None:
-        if self._file_id:
-            _delete(self._client.files_delete, file=self._file_id)
-
-    def _delete_file_message(self, channel: str) -> None:
-        if self._file_ts:
-            _delete(self._client.chat_delete, channel=channel, ts=self._file_ts)
+        _delete(self._client.chat_delete, channel=posted.channel, ts=self._file_ts)
 
     def _delete_message(self) -> None:
         if not self._posted:

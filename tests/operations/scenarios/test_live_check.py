@@ -202,6 +202,22 @@ def test_skipped_steps_are_named(slack, client):
     assert "not tested" in steps[-1]
 
 
+def test_each_deletion_reports_its_own_error(slack, client):
+    slack.faults.refuse("cant_delete_file", method="files.delete")
+    slack.faults.refuse("cant_delete_message", method="chat.delete")
+
+    found = failures(client)
+
+    assert "cant_delete_file" in found["Delete the file"]
+    assert "cant_delete_message" in found["Delete the file's message"]
+
+
+def test_rejected_proxy_login_is_named(slack):
+    slack.faults.server_error(status=407, method="auth.test")
+
+    assert "login in HTTPS_PROXY" in doctor().output
+
+
 def test_optional_permission_is_not_required(slack, client):
     slack.installation.scopes -= {"im:write", "mpim:write"}
 
