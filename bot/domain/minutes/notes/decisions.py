@@ -3,7 +3,7 @@
 import re
 from dataclasses import replace
 
-from bot.domain.minutes.notes import motions, prose, vocabulary
+from bot.domain.minutes.notes import motions, prose, vote_words
 from bot.domain.minutes.notes.actions import as_sentence
 from bot.domain.minutes.notes.duplicates import deduplicate
 from bot.domain.minutes.notes.lines import NotesLine
@@ -19,7 +19,7 @@ from bot.domain.minutes.notes.vocabulary import mentions
 _IN_PROSE = -1
 _BEFORE_RESULT = re.compile(r"\. | [(\[]| [-\u2013] ")
 _MAX_ENTRIES = 10
-_FORMAL = f"{vocabulary.MOTION}|^{vocabulary.PROPOSAL}|move[sd]|seconded|beantragt"
+_FORMAL = f"{vote_words.MOTION}|^{vote_words.PROPOSAL}|move[sd]|seconded|beantragt"
 # Five sentences after "Anna proposed ...", "All agreed" is about something else.
 _MAX_DEBATE = 4
 _MAX_VOTE_LENGTH = 200
@@ -90,7 +90,7 @@ class DecisionCollector:
         """Add a line if it is in the list or paragraph under "It was resolved:"."""
         first = self._first_entry
         is_entry = first is None or _is_same_list(first, line)
-        is_preamble = line.level or mentions(vocabulary.RECITAL, line.text)
+        is_preamble = line.level or mentions(vote_words.RECITAL, line.text)
         if not self._has_lead_in or is_preamble or not is_entry:
             self.end_list()
             return False
@@ -115,7 +115,7 @@ class DecisionCollector:
             if motions.introduces_resolutions(text):
                 self._has_lead_in = True
                 self._first_entry = None
-            elif mentions(rf"^{vocabulary.PROPOSAL}(?= ?:$)", text):
+            elif mentions(rf"^{vote_words.PROPOSAL}(?= ?:$)", text):
                 self._motion = text
             elif motions.is_formality(text):
                 self._add_formality(text, is_marked=text.startswith("RESOLVED"))
@@ -126,7 +126,7 @@ class DecisionCollector:
         is_motion = motions.is_motion(text)
         has_motion = is_motion or mentions(_FORMAL, self._motion)
         result = motions.result_of(text, has_motion=has_motion)
-        refers_back = not is_motion and mentions(vocabulary.THE_MOTION, text)
+        refers_back = not is_motion and mentions(vote_words.THE_MOTION, text)
         is_resolution = motions.is_resolution(text)
         has_subject = self._motion or self._follows_decision
         self._formalities = ""
@@ -203,7 +203,7 @@ class DecisionCollector:
 
     def _resolve(self, text: str) -> None:
         self._state(as_sentence(text), _IN_PROSE)
-        if mentions(vocabulary.PUT_OFF, text):
+        if mentions(vote_words.PUT_OFF, text):
             self._untick_last()
 
     def _state(self, text: str, list_number: int) -> None:
@@ -235,7 +235,7 @@ class DecisionCollector:
 
 def _is_same_list(first: NotesLine, line: NotesLine) -> bool:
     if not first.is_bullet:
-        return mentions(vocabulary.CLAUSE, line.text)
+        return mentions(vote_words.CLAUSE, line.text)
     # A numbered line of a few words is the next agenda item.
     is_heading = line.is_numbered and (line.is_short or line.is_title)
     return line.is_bullet and line.indent >= first.indent and not is_heading

@@ -4,7 +4,7 @@ import re
 from dataclasses import replace
 
 from bot.domain.common.folding import fold_aligned
-from bot.domain.minutes.notes import motions, prose, tables, vocabulary
+from bot.domain.minutes.notes import motions, prose, tables, vocabulary, vote_words
 from bot.domain.minutes.notes.actions import (
     ActionReader,
     as_sentence,
@@ -31,7 +31,7 @@ from bot.domain.minutes.notes.vocabulary import pattern
 _LISTS = set(NotesSection) - ATTENDANCE - {NotesSection.OTHER, NotesSection.UNDECIDED}
 _DECISION_NUMBER = re.compile(r"^D-?\d[\d./-]*:? ")
 _PUT_TO_VOTE = "^(?:a |the )?motion|resolutions|seconded|^antrag(?=:)"
-_VOTED = f"{vocabulary.VOTE}|{vocabulary.PROPOSAL}|resolved|carried"
+_VOTED = f"{vote_words.VOTE}|{vote_words.PROPOSAL}|resolved|carried"
 _OLD_ACTION = rf"{vocabulary.ACTION}\b"
 
 
@@ -131,7 +131,7 @@ class ItemCollector:
             motions.is_formality(text) or vocabulary.mentions(_PUT_TO_VOTE, text)
         ):
             return True
-        is_recital = vocabulary.mentions(vocabulary.RECITAL, text)
+        is_recital = vocabulary.mentions(vote_words.RECITAL, text)
         return is_recital or motions.introduces_resolutions(text)
 
     def _add_commitment(self, line: NotesLine) -> bool:

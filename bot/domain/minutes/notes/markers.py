@@ -6,7 +6,7 @@ from dataclasses import dataclass, replace
 from itertools import islice
 
 from bot.domain.common.folding import fold_aligned
-from bot.domain.minutes.notes import vocabulary
+from bot.domain.minutes.notes import vocabulary, vote_words
 from bot.domain.minutes.notes.actions import ActionReader, as_sentence
 from bot.domain.minutes.notes.attendees import is_office
 from bot.domain.minutes.notes.models import (
@@ -85,7 +85,7 @@ def _decision(body: str, before: str, marker: _Marker, text: str) -> ProposedDec
     lead = SENTENCE_END.split(before)[-1]
     word = text[marker.match.start() : marker.item_start].strip()
     is_verb = word.isalpha() and lead[-1:].isalpha() and body[:1].islower()
-    if is_verb and not vocabulary.mentions(vocabulary.CLAUSE, body):
+    if is_verb and not vocabulary.mentions(vote_words.CLAUSE, body):
         body = f"{lead} {word} {body}"
     return ProposedDecision(
         text=as_sentence(body.removeprefix("that ") or word),

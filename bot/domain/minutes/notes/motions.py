@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 
 from bot.domain.common.folding import fold_aligned
-from bot.domain.minutes.notes import vocabulary
+from bot.domain.minutes.notes import vocabulary, vote_words
 from bot.domain.minutes.notes.vocabulary import mentions, pattern
 
 _WORD = r"[A-ZÀ-Ž@][\w.'\u2019-]{0,30}+"
@@ -21,62 +21,62 @@ _PEOPLE = (
 )
 # "Yes: 5, No: 1", "5 for, 1 against", and "Vote: 5/1/0" with the abstentions last.
 _TALLY = (
-    rf"\b{vocabulary.AYES} ?[:=-]? ?(\d{{1,3}})\b\D{{0,25}}?"
-    rf"\b{vocabulary.NOES} ?[:=-]? ?(\d{{1,3}})\b"
-    rf"|\b(\d{{1,3}}) ?x? (?:\w+ )?{vocabulary.AYES}\b\D{{0,25}}"
-    rf"(\d{{1,3}}) ?x? (?:\w+ )?{vocabulary.NOES}\b"
+    rf"\b{vote_words.AYES} ?[:=-]? ?(\d{{1,3}})\b\D{{0,25}}?"
+    rf"\b{vote_words.NOES} ?[:=-]? ?(\d{{1,3}})\b"
+    rf"|\b(\d{{1,3}}) ?x? (?:\w+ )?{vote_words.AYES}\b\D{{0,25}}"
+    rf"(\d{{1,3}}) ?x? (?:\w+ )?{vote_words.NOES}\b"
     r"|(?:(?:vote|abstimmung|ergebnis):? \(?|\((?=[\d/:-]{5,8}\) angenommen))"
     r"(\d\d?) ?[/:-] ?(\d\d?) ?[/:-] ?\d\b"
 )
-_RESULT = rf"(?:{vocabulary.PASSED}|{vocabulary.ALL_IN_FAVOUR})"
+_RESULT = rf"(?:{vote_words.PASSED}|{vote_words.ALL_IN_FAVOUR})"
 # "... that the accounts be approved" is the motion, not its result.
 _PASSED = (
     r"(?<!\bbe )(?<!be re-)(?<!etre )(?<!\bas )(?<!\bthe )"
     rf"(?!(?<=\bto )\w+e\b){_RESULT}(?! w[eo]rden\b)"
 )
 _FAILED = (
-    rf"\b(?:(?<!\bbe )(?<!\bthe ){vocabulary.FAILED}"
+    rf"\b(?:(?<!\bbe )(?<!\bthe ){vote_words.FAILED}"
     r"|(?:not|nicht|pas|niet|no se|no fue)"
     rf"(?: \w+)? (?<!\bbe )(?:{_RESULT}|seconded|pass|carry))\b"
 )
 _VOTING = (
-    rf"{_RESULT}|{vocabulary.FAILED}|{vocabulary.VOTE}|{vocabulary.DECISION}"
-    rf"|{vocabulary.MOTION}|second|move[dr]|propose[dr]|ayes|nays"
-    rf"|^(?:\d+ )?(?:{vocabulary.AYES}|{vocabulary.NOES})(?=$|,| ?:| \d)"
+    rf"{_RESULT}|{vote_words.FAILED}|{vote_words.VOTE}|{vocabulary.DECISION}"
+    rf"|{vote_words.MOTION}|second|move[dr]|propose[dr]|ayes|nays"
+    rf"|^(?:\d+ )?(?:{vote_words.AYES}|{vote_words.NOES})(?=$|,| ?:| \d)"
 )
 _FORMALITY = (
-    rf"\b(?:{_VOTING}|{vocabulary.PROPOSAL}|{vocabulary.AYES}|{vocabulary.NOES}"
-    rf"|(?!meeting){vocabulary.BODY})\b"
+    rf"\b(?:{_VOTING}|{vote_words.PROPOSAL}|{vote_words.AYES}|{vote_words.NOES}"
+    rf"|(?!meeting){vote_words.BODY})\b"
 )
 _LEAD_IN = (
-    rf"\b{vocabulary.RESOLVES}(?:,? (?:{vocabulary.VOTE}|a|por|that|to|as follows"
+    rf"\b{vote_words.RESOLVES}(?:,? (?:{vote_words.VOTE}|a|por|that|to|as follows"
     r"|the following|ce qui suit|folgendes|de|que|om)){0,3} ?:-?$"
     r"|\b(?:resolved (?:that|to)|(?:and|it was) resolved|resolu(?: a l'unanimite)?)$"
     r"|\bavoir delibere[^:]{0,80}:$"
     rf"|\b(?:following|folgenden?|siguientes?|volgende) "
     rf"{vocabulary.DECISION}[^:]{{0,40}}:$"
 )
-_PROMISE = rf"\b(?!(?i:all|{vocabulary.BODY})\b)(?:{_WORD}|s?he|who) agreed to\b"
-_ANSWER = rf"^approved|(?:all|this was|{vocabulary.BODY}) (?:agreed|approved)"
+_PROMISE = rf"\b(?!(?i:all|{vote_words.BODY})\b)(?:{_WORD}|s?he|who) agreed to\b"
+_ANSWER = rf"^approved|(?:all|this was|{vote_words.BODY}) (?:agreed|approved)"
 # "Jo seconded the suggestion, all in favour" has one word besides the formalities.
 _VAGUE_WORDS = 2
 
 
 def is_resolution(sentence: str) -> bool:
     """Whether a sentence such as "The trustees resolved to pay" needs no vote."""
-    return _states(vocabulary.RESOLVED, sentence)
+    return _states(vote_words.RESOLVED, sentence)
 
 
 def is_motion(sentence: str) -> bool:
     """Whether a sentence puts something to the meeting."""
-    return mentions(vocabulary.MOVED, sentence)
+    return mentions(vote_words.MOVED, sentence)
 
 
 def introduces_resolutions(sentence: str) -> bool:
     """Whether a sentence such as "The board resolved:" goes on in the next lines."""
     is_open = pattern(_LEAD_IN).search(fold_aligned(sentence))
     return bool(is_open) and _states(
-        f"{vocabulary.RESOLVES}|{_RESULT}|voted|delibere|fasst|gefasst", sentence
+        f"{vote_words.RESOLVES}|{_RESULT}|voted|delibere|fasst|gefasst", sentence
     )
 
 
@@ -87,7 +87,7 @@ def is_formality(sentence: str) -> bool:
 
 def is_vague(sentence: str) -> bool:
     """Whether a sentence such as "Jo proposed that we do this" needs the one before."""
-    refers_back = mentions(vocabulary.REFERS_BACK, sentence)
+    refers_back = mentions(vote_words.REFERS_BACK, sentence)
     return refers_back and len(_subject_words(sentence)) <= _VAGUE_WORDS
 
 
@@ -103,12 +103,12 @@ def result_of(sentence: str, *, has_motion: bool) -> bool | None:
     if not (has_failed or _states(_PASSED, without_promises)):
         return tally
     # Without a motion, "our proposal was accepted" may be news from a funder.
-    is_proposal = mentions(vocabulary.PROPOSAL, sentence)
+    is_proposal = mentions(vote_words.PROPOSAL, sentence)
     # A lone "Agreed" may be one speaker's remark.
     is_answer = has_motion or is_proposal or mentions(_ANSWER, sentence)
     is_vote = (
         tally is not None
-        or mentions(rf"{vocabulary.VOTE}|{vocabulary.MOTION}", sentence)
+        or mentions(rf"{vote_words.VOTE}|{vote_words.MOTION}", sentence)
         or (has_motion and is_proposal)
         or (is_answer and is_formality(sentence))
     )
@@ -124,19 +124,19 @@ def tally_in_table(header: str, cells: Sequence[str]) -> str:
 
 def is_about_this_meeting(before: str) -> bool:
     """Whether the words before a verb leave it a fact, unlike "If" or "Last year"."""
-    return not mentions(vocabulary.NOT_DECIDED_HERE, before)
+    return not mentions(vote_words.NOT_DECIDED_HERE, before)
 
 
 def _subject_words(sentence: str) -> set[str]:
     text = fold_aligned(pattern(_PEOPLE).sub(" ", sentence))
     words = re.findall(r"[a-z]{2,}", pattern(_FORMALITY).sub("", text))
-    return set(words) - vocabulary.FILLERS - vocabulary.VOTE_FILLERS
+    return set(words) - vocabulary.FILLERS - vote_words.VOTE_FILLERS
 
 
 def _has_failed(sentence: str) -> bool:
     """The last result counts: "Motion to replace a lost key: carried" has not."""
     *before, after = pattern(_FAILED).split(fold_aligned(sentence))
-    return bool(before) and not mentions(f"{vocabulary.PASSED}|all in favou?r", after)
+    return bool(before) and not mentions(f"{vote_words.PASSED}|all in favou?r", after)
 
 
 def _states(source: str, sentence: str) -> bool:

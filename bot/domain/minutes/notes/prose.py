@@ -4,7 +4,7 @@ import re
 
 from bot.domain.common.folding import fold_aligned
 from bot.domain.group.owners import means_everyone
-from bot.domain.minutes.notes import motions, vocabulary
+from bot.domain.minutes.notes import motions, vocabulary, vote_words
 from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
 from bot.domain.minutes.notes.vocabulary import pattern
 
@@ -47,7 +47,7 @@ def mentions_decision(sentence: str) -> bool:
 def is_clear_decision(sentence: str) -> bool:
     """Whether a sentence says that this meeting as a whole decided something."""
     text = fold_aligned(sentence)
-    excluded = f"{vocabulary.PROCEDURAL}|{vocabulary.PUT_OFF}"
+    excluded = f"{vocabulary.PROCEDURAL}|{vote_words.PUT_OFF}"
     if is_undecided(sentence) or vocabulary.mentions(excluded, sentence):
         return False
     if match := pattern(_IMPERSONAL).search(text):

@@ -8,7 +8,7 @@ from functools import lru_cache
 from itertools import pairwise
 
 from bot.domain.common.folding import fold_aligned
-from bot.domain.minutes.notes import attendees, vocabulary
+from bot.domain.minutes.notes import attendees, vocabulary, vote_words
 from bot.domain.minutes.notes.lines import NotesLine
 from bot.domain.minutes.notes.statuses import status_of
 from bot.domain.minutes.notes.vocabulary import mentions, pattern
@@ -21,7 +21,7 @@ _NUMBERING = re.compile(r"(?:topic|top|item|punt|punto|[ivx]+|[b-z]) ")
 _NO_HEADING = re.compile(r"(?:[.?]|: ?[-/0\u2013\u2014])$")
 _WORD = re.compile(r"[a-zß]+(?:['-][a-z]+)*")
 _OPENING = f"{vocabulary.TITLE}|(?!call){vocabulary.MEETING}|{vocabulary.DATE}|held"
-_BUSINESS = f"{vocabulary.ACTION}|{vocabulary.DECISION}|{vocabulary.VOTE}|motion"
+_BUSINESS = f"{vocabulary.ACTION}|{vocabulary.DECISION}|{vote_words.VOTE}|motion"
 _LIST_LABEL = (
     rf"\b(?:{vocabulary.ATTENDANCE_FILLERS} ){{0,2}}"
     rf"(?:{vocabulary.ABSENT}|{vocabulary.PRESENT})"
@@ -221,7 +221,7 @@ class _OpenSection:
         if self.section is not NotesSection.DECISIONS or self.last is None:
             return False
         is_entry = line.is_bullet or line.cells or not line.follows_blank
-        if is_entry or mentions(vocabulary.CLAUSE, line.text):
+        if is_entry or mentions(vote_words.CLAUSE, line.text):
             return False
         return mentions(r"resol\w+|beschluss|besluit|acuerdo", self.heading.text)
 

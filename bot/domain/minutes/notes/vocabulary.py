@@ -8,6 +8,8 @@ from functools import cache
 
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.person_names import PARTICLES
+from bot.domain.minutes.notes.phrases import any_of as _any
+from bot.domain.minutes.notes.phrases import set_of as _set
 
 
 @cache
@@ -24,17 +26,6 @@ def mentions(source: str, text: str) -> bool:
 @cache
 def _words(source: str) -> re.Pattern[str]:
     return re.compile(rf"\b(?:{source})\b")
-
-
-def _any(phrases: str) -> str:
-    """Return a pattern for any of some comma-separated patterns, the longest first."""
-    # The commas in "{0,3}" and ",?" belong to their pattern.
-    options = (" ".join(phrase.split()) for phrase in re.split(r",\s", phrases))
-    return f"(?:{'|'.join(sorted(options, key=len, reverse=True))})"
-
-
-def _set(words: str) -> frozenset[str]:
-    return frozenset(words.split())
 
 
 # Item markers. The weak ones also have other meanings: "Task 3.2", "AI".
@@ -284,101 +275,6 @@ NOT_A_TASK = _any("""(?:probably |also |unfortunately )?(?:be(?! responsible| in
     leave (?:the|us|her|his), im urlaub, abwesend, op vakantie, afwezig, en
     (?:conges?|vacances), absente?, de vacaciones""")
 
-# Motions and votes.
-BODY = _any("""board, council, committee, trustees, councill?ors, directors, members,
-    assembly, meeting, conseil(?: d'administration| municipal)?, bureau, comite, ca, ag,
-    assemblee(?: generale)?, membres, vorstand, [a-z]{0,12}versammlung, mitglieder,
-    bestuur, (?:leden)?vergadering, alv, leden, raad, junta(?: directiva)?,
-    asamblea(?: general)?, pleno, consejo""")
-RESOLVES = _any("""resolve[sd], agreed, decided, resolu, decide(?:nt)?, beschlossen,
-    beschlie(?:ss|ß)(?:t|en), besluit, besloten, acuerdan?, acordo""")
-# Not "the fault was resolved to ..." or "the name resolves to the server".
-_RESOLVED_ENGLISH = rf"""it (?:was|is) (?:\w+,? ){{0,4}}(?<!not )resolved(?=,?
-    (?!by|in|with|on|when|after|last)\S+ \S),
-    (?<!was )(?<!were )(?<!been )(?<!be )(?<!is )(?<!now )resolve[sd](?: \w+ly)?,?
-    (?:(?:by |with |\()[^.]{{1,40}} )?(?:to(?! the\b| an?\b| \d)|not to|that|against),
-    be it (?:further )?resolved, ^m/?s/?[cp](?=:| \(| to),
-    ^(?:approved|ratified|adopted) the(?! minutes| agenda),
-    {BODY} (?:\w+ )?(?:ratified|voted (?:\w+ly |[\d-]+ )?(?:not )?to),
-    (?:was|were) (?:duly|unanimously) (?:re-?)?(?:elected|co-opted),
-    (?:was|were) (?:re-?)?(?:elected|co-opted) (?:as|unopposed|{OFFICE})"""
-_RESOLVED_FRENCH = rf"""vot(?:e|ent) a l'unanimite, donne(?:nt)? quitus,
-    (?:est|ete|et) (?:\w+ )?(?:resolu|decide) (?:a l'unanimite|de|d|que|qu),
-    (?:les? |l'){BODY}(?:,? [^.]{{0,120}}[,])? (?:a |ont
-    )?(?:decide|approuve|adopte|autorise|accepte|valide|elit|fixe|nomme)(?:nt)?,
-    (?:est|sont|ete(?! \w+ (?:par|en|le)\b))
-    (?:donc )?(?:adopte|approuve|(?:re)?elu)e?s?"""
-_RESOLVED_GERMAN = rf"""beschlie(?:ss|ß)t(?! (?:\w+ ){{0,3}}uber), beschloss,
-    (?:mitglieder|anwesenden|wir) beschlie(?:ss|ß)en,
-    (?:wird|wurde|werden|wurden|hat|haben) (?:(?!nicht|kein)\S+ ){{0,12}}beschlossen,
-    (?:wird|werden) (?:(?!nicht|kein)\S+ ){{0,12}}(?:genehmigt|entlastet),
-    {BODY} (?:genehmigt|entlastet|wahlt),
-    {BODY} stimm(?:t|en) (?:(?!nicht)\S+ ){{0,12}}zu(?=[.,]|$)"""
-_RESOLVED_DUTCH = rf"""{BODY} (?:besluit|besloot|beslist|keurt|benoemt|verleent),
-    {BODY} (?:gaa[nt] akkoord|stem(?:t|men) in), (?:besluit|besloot) (?:het|de) {BODY},
-    besluiten (?:we|wij), (?:we|wij) besluiten, besloten (?:wordt|werd|is),
-    (?:wordt|werd|heeft|is er) (?:(?!niet)\w+ ){{0,3}}(?:besloten|beslist),
-    word(?:t|en) (?:(?!niet)\w+ ){{0,4}}(?:goedgekeurd|vastgesteld|aangenomen|herkozen),
-    goedgekeurd door \w+ {BODY}"""
-_RESOLVED_SPANISH = rf"""quedan? aprobad[oa]s?,
-    (?:se|{BODY}) (?:acuerdan?|acordo|aprueban?|aprobo|resuelve|decide(?= \w+r\b))"""
-RESOLVED = _any(f"""{_RESOLVED_ENGLISH}, {_RESOLVED_FRENCH}, {_RESOLVED_GERMAN},
-    {_RESOLVED_DUTCH}, {_RESOLVED_SPANISH}""")
-MOTION = _any("motions?, resolution, beschluss(?:antrag|vorschlag), motie, mocion")
-PROPOSAL = _any(f"""{MOTION}, propos(?:al|ed|ition), moved, amendment, deliberation,
-    antrag, vorschlag, voorstel, propuesta""")
-THE_MOTION = _any(rf"""(?:^|(?:the|this|der|dem|la|cette|het|dit) ){PROPOSAL}(?!
-    (?:to|that|for|of|de|d|auf|zur?|om|voor)\b), (?:this|it) was""")
-MOVED = _any(rf"""(?<!been )(?<!has )(?<!be )(?:move[sd]|motion(?:ed|s)?) (?:to(?! the|
-    an? | next| \w{{3,}}ing| \d)|that|for), (?<!the )(?<!a )propose[sd]?,
-    (?:moved|motion)(?: was)?(?: made)? by, ma[dk]es? a motion, motion was made,
-    (?:up)?on (?:a )?motion, moved and seconded, seconded (?:to|that),
-    moved (?:approval|adoption|acceptance), nominated,
-    ^(?:{PROPOSAL}|vote|abstimmung)(?: [\d./-]+)?(?= ?[:-]), beantragt, schlagt,
-    stellt den antrag, abstimmung uber, stel(?:t|len) voor, voorgesteld, propone""")
-REFERS_BACK = _any("""this, these, those, it(?! was), they, them, he, she, so, seconded,
-    motion, approval, in favou?r, dies, dem, cette, ceci, dit, hiermee, esto""")
-ALL_IN_FAVOUR = _any(r"""(?:all|everyone|majority)(?: [a-z]+){0,3} in favou?r,
-    all ayes?, unanimous(?=[ .)]*$| (?:consent|vote|approval|decision|agreement|yes)),
-    unanimously in favou?r, nem con, (?<=\W )mc(?=\.?$), einstimmig dafur,
-    einstimmig(?=[ .)]*$), unanimite(?=[ .)]*$)""")
-VOTE = _any(r"""(?:l')?unanim\w+, unaniem, second(?:ed|er), show of hands, in favou?r,
-    vote[sd]?, nem con, all ayes?, abstentions?, a[ck]{1,2}lama\w+, ^carried,
-    without (?:objection|dissent), einstimmig, mehrheitlich, (?:gegen)?stimmen?,
-    enthaltung(?:en)?, abstimmung(?:sergebnis)?, voix, majorite, stemmen, meerderheid,
-    votos?, mayoria, votacion""")
-PASSED = _any("""carrie[sd](?! (?:out|over|forwards?|on to)), approve[sd], adopted,
-    passe[sd](?! (?:on to|to|away)), accepted, agreed, resolved, ratified, decided,
-    (?:re)?(?:elected|appointed), (?:adopte|approuve|accepte|valide|elu|reelu)e?s?,
-    angenommen, beschlossen, genehmigt, zugestimmt, (?:wieder)?gewahlt, entlastet,
-    bestatigt, aangenomen, goedgekeurd, (?:ge|her|ver)kozen, benoemd, akkoord,
-    (?:aprobad|elegid)[oa]s?, aprueban?""")
-FAILED = _any("""fail(?:ed|s), lost, defeated, rejected, fell, die[sd], withdrawn,
-    deferred, postponed, tabled(?! a| the| by), voted down, no seconder, rejette, lehnt,
-    verwerpt, (?:rejete|refuse|reporte|ajourne|retire)(?:es?|s)?(?! [a-z]{3}),
-    abgelehnt, vertagt, zuruckgezogen, zuruckgestellt, verworpen, afgewezen,
-    ingetrokken, aangehouden, uitgesteld, (?:rechazad|aplazad|retirad)[oa]s?,
-    se (?:rechaza|aplaza)""")
-AYES = _any("for, in favou?r, yes, ayes?, yeas?, ja, dafur, pour, voor, a favor")
-NOES = _any("""against, opposed, no(?:es)?, nays?, nein, dagegen, gegenstimmen?, contre,
-    tegen, en contra""")
-# Before a verb, these make it a condition, a denial or a report of another meeting.
-NOT_DECIDED_HERE = _any(r"""^(?:if|unless|once|until|should|whereas),
-    ^(?:wenn|falls|si|indien),
-    (?:had|not|never|previously|already|would|^no|ne|n'a|if|once)(?= (?:been )?$),
-    n(?='$), (?<=[a-z] )no(?= $),
-    (?:at|in) (?:the|its|their) (?:last|previous|\w+(?:ber|ary)) meeting,
-    ^last (?:year|month|time), ^in (?:19|20)\d\d,
-    (?:reported|recalled|reminded \w+) that(?!.* and ), (?:in|auf|bei) der letzten,
-    lors d\w+ (?:la )?(?:dernier|precedent)e?, (?:in|op) de vorige""")
-# Carried, but nothing for the group's register.
-PUT_OFF = _any(r"""adjourn\w*, (?:close|end) the (?:\w+ ){0,2}meeting, be deferred,
-    to (?:defer|table), deferring,
-    to postpone (?:the |a |this )?(?:item|decision|motion|vote), vertagen,
-    de reporter (?:le|ce|la) (?:vote|point|decision), aplazar""")
-RECITAL = _any("^whereas, ^attendu, ^considerant, ^vu, ^overwegende, ^considerando")
-CLAUSE = _any("^that, ^to, ^not to, ^d(?='), ^que, ^dass, ^dat")
-
 NAME_PARTICLES = PARTICLES
 ARTICLES = _set("the le la les die der de het el")
 TEAMS = _set("""team group chair chairs editors members leads secretariat secretary
@@ -387,14 +283,6 @@ FILLERS = _set("""a an the to of for on in at by with and or is are be will shal
     that this it its their our his her we all from about up out le la les un une de des
     du d l et au aux der die das den dem ein eine einen und zu fur het een en van voor
     te el los las y del para que""")
-VOTE_FILLERS = _set("""was were been being has had then duly so as not none nil one two
-    three four five six seven eight nine ten result outcome put made taken second
-    present majority objection objections consent voice roll call after following
-    discussion further there therefore which abstain abstained voting other affirmative
-    presented amended pass carry did does upon those but due lack wird wurde ist mit bei
-    ohne damit somit keine nicht dieser dies ergebnis cette est pas par mise presents
-    resultat ete wordt werd met algemene bij dit niet onthoudingen onthouding se por con
-    queda es abstenciones""")
 VERBS = _set("""accept add address adjust agree align allow analyse analyze announce
     apply approach approve arrange ask assess assign attempt attend begin book bring
     build call chase change check circulate clarify clean close collect come comment
