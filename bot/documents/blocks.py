@@ -10,7 +10,7 @@ from itertools import pairwise
 from bot.domain.common.documents import TextBlock
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.text import shorten
-from bot.domain.practices.extraction.covers import ends_title, runs_on
+from bot.domain.practices.extraction.covers import ends_title, is_name, runs_on
 from bot.domain.whitepaper.markers import MAX_BYTES
 
 SAVE_AS = "Please save it as a Word (.docx) or PDF file, or paste the text."
@@ -29,11 +29,18 @@ _TITLE_WINDOW = 12  # the title is the largest text among this many opening para
 
 def as_cell(blocks: Iterable[TextBlock]) -> str:
     """Join the paragraphs of a cell on one line, with semicolons where needed."""
-    texts = [text for block in blocks if (text := block.text.strip())]
+    texts = [text for block in blocks if (text := _with_names_apart(block))]
     for at, text in enumerate(texts[:-1]):
         if text[-1].isalnum():
             texts[at] = f"{text};"
     return " ".join(texts)
+
+
+def _with_names_apart(block: TextBlock) -> str:
+    """Separate names on three or more lines; two lines are as often one name."""
+    lines = block.text.strip().split("\n")
+    is_list = lines[2:] and all(is_name(re.split("[(,]", line)[0]) for line in lines)
+    return ("; " if is_list else "\n").join(lines)
 
 
 def link_note(label: str, address: str) -> str:

@@ -1,12 +1,19 @@
 """Minutes as councils, boards and associations write them. All are fictional."""
 
 from datetime import date
+from io import BytesIO
 
+import docx
 import pytest
 
+from bot.documents.reader import read_text
 from bot.domain.minutes.notes import parse_notes
 
 HEAD = "Minutes, 12 January 2027\nPresent: Anna Example, Piet van Proef\n\n"
+FORMAL = (
+    "Minutes of Sampleton Town Council\n"
+    "Present: Anna Example (Treasurer), Dirk Oefen\nApologies: Jo Doe\n\n## Office\n"
+)
 EVERYONE = ["Anna Example", "Piet van Proef", "Eva Muster"]
 QUOTES = "Piet to get two quotes"
 
@@ -41,6 +48,12 @@ def ticked(items):
         "A laptop is to be bought.\n\n.\n\nCarried",
         "RESOLVED, that a laptop be bought.",
         "| 4 | Office; The trustees resolved to buy a laptop. |",
+        "ACTION: Anna to ask. The trustees resolved to buy a laptop.",
+        "Le bureau vote pour l'achat du laptop.",
+        "Antrag: Kauf eines Laptops\n\n4 Ja-Stimmen, keine Gegenstimme",
+        "Achat du laptop ?\n\nContre : 0\nPour : 3",
+        "Die Mehrheit will einen Laptop (4 Jastimmen, 1 Enthaltung).",
+        "- VOTE on a laptop\n  - Nobody against",
         "Der Vorstand beschließt einstimmig, einen Laptop zu kaufen.",
         "Antrag: Kauf eines Laptops\n\nJa: 5, Nein: 1, Enthaltungen: 0",
         "Der Kauf des Laptops wurde mit 5 Ja-Stimmen angenommen.",
@@ -68,6 +81,9 @@ def test_resolution_is_ticked_once_beside_marked_decisions(text):
         "Proposed resolution: Buy a laptop",
         "Motion: Buy a laptop\nFor: 2, Against: 5",
         "Anna moved to adjourn. Motion carried.",
+        "RESOLVED to defer the purchase.",
+        "The County Council voted unanimously to close the school.",
+        "The motion on buses was carried by the Regional Assembly.",
         "The fault was resolved to everyone's satisfaction.",
         "Our Interreg proposal was accepted.",
         "Anna proposed a laptop, and Piet agreed to compare prices.",
@@ -100,6 +116,20 @@ def test_what_was_not_carried_is_not_ticked(text):
         "| Present | Apologies |\n| {0} | Jo Doe |\n| {1} | |\n| {2} | |",
         "Present\n| Chair | {0} |\n| Mr {1} | Ms {2} |\n| Jo Doe | Apologies |",
         "| Name | Present |\n| {0} | Y |\n| {1} | Y |\n| {2} | Y |\n| Jo Doe | N |",
+        "Members:\n- {0}\n- {1}\n- {2}\n\nApologies: Jo Doe",
+        "Members: {0}, {1}\nStaff: {2}\nApologies: Jo Doe",
+        "Present\n\n{0}\n\nAbsent\n\nJo Doe\n\nStaff\n\n{1}, {2}",
+        "Present\n{0}\n{1}\n{2}\n\nAbsent\nStaff\nJo Doe",
+        "Present:<br>{0}<br>{1}<br/>{2}<br>Apologies: Jo Doe",
+        "| Present | {0}<br>{1}<br>{2} |\n| Apologies | Jo Doe |",
+        "Present\n| {0} | {1} | {2} |\n\nApologies: Jo Doe",
+        "Present\n| {0} (Chair) | {1} |\n| {2} | |\n\nApologies: Jo Doe",
+        "Present\n|{0}|Blue Valley|\n|{1}|Green Bay|\n|{2}|Red Hill|\nAbsent: Jo Doe",
+        "Present: Chair, {0}; At Large, {1}; Member-at-Large {2}\nAbsent: Jo Doe",
+        "| Present: | {0} | {1} |\n| | {2} | |\n| Regrets: | Jo Doe |",
+        "Present:\t{0}\tChair\n\n{1}\tClerk\n\nGuests: - {2}\nAbsent: Jo Doe",
+        "Present:\n{0}\tChair\n{1}\n{2}\n\nAbsent: Jo Doe",
+        "Present\n1. {0}\n\n| 2. {1} | Ghent |\n| 3. {2} | Bonn |\n\nAbsent: Jo Doe",
         "Anwesend: Frau {0}, 1. Vorsitzende, {1} sowie {2}\nEs fehlten: Jo Doe",
         "Présents : Mme {0}, présidente, M. {1} et {2}\nAbsents excusés : Jo Doe",
         "Aanwezig: mevrouw {0}, de heer {1} en {2}, secretaris\nAfwezig: Jo Doe",
@@ -119,6 +149,7 @@ def test_attendance(text):
         "- ACTION Anna: Book the hall\n  {}",
         "ACTION: Anna to book the hall\n\n{}",
         "ACTION: Anna to book the hall\n  - She rang twice.\n  - {}",
+        "ACTION: Anna to book the hall\n\nShe rang them twice.\n\n{}",
         "Matters arising\n- Anna to book the hall. {}",
         "Previous actions\n| Action | Who | Status |\n| Book the hall | Anna | {} |",
     ],
@@ -178,3 +209,107 @@ def test_numbered_entry_of_a_summary_is_not_an_agenda_item():
 
 def test_bare_answer_keeps_its_words_and_gets_its_subject():
     assert ticked(parse("# Higher fee\nDecision: No").decisions) == ["Higher fee: No"]
+
+
+@pytest.mark.parametrize(
+    ("text", "is_decision"),
+    [
+        ("As prices had fallen it was agreed that a laptop would be best.", True),
+        ("Anna showed a laptop and members then agreed it should be bought.", True),
+        ("Prices have fallen. Agreed to buy a laptop.", True),
+        ("The Town Council read the offers and accepted one for a laptop.", True),
+        ("The TC endorsed the choice of laptop.", True),
+        ("The cheaper laptop was approved by the trustees.", True),
+        ("Anna recommended a laptop. The Council agreed with this advice.", True),
+        ("Anna suggested a laptop. This was agreed.", True),
+        ("A new laptop - ALL AGREED - about 500", True),
+        ("Purchase of laptop approved.", True),
+        ("L'achat du laptop a été validé par le bureau.", True),
+        ("Man einigt sich auf einen Laptop.", True),
+        ("Dirk read the offers and agreed to buy a laptop.", False),
+        ("Members agreed that the laptop was slow.", False),
+        ("The District Council agreed to lend a laptop.", False),
+        ("The laptop was approved by the insurer.", False),
+        ("The laptop was approved last year.", False),
+        ("Anna said that the laptop was approved.", False),
+        ("The laptop comes when the price is agreed.", False),
+        ("## Laptops approved", False),
+        ("Last spring we agreed to buy a laptop.", False),
+        ("Anna said that it broke so it was agreed that a laptop is bought.", True),
+        ("Anna offered a laptop and Dirk accepted.", False),
+        ("The grant for a laptop has been approved.", False),
+        ("Some members agreed to share a laptop.", False),
+        ("Motion: The Council approves a laptop\n\nJo spoke.\n\nWithdrawn", False),
+        ("No laptop was approved.", False),
+        ("The agreed laptop has yet to be approved.", False),
+        ("The laptop fault was resolved.", False),
+        ("Planning permission for the laptop shop was approved.", False),
+        ("It was agreed to defer the laptop.", False),
+    ],
+)
+def test_agreement_in_formal_minutes(text, is_decision):
+    _, *others = ticked(parse(f"{FORMAL}Decision: The fee stays\n\n{text}").decisions)
+    assert ["laptop" in other.lower() for other in others] == [True] * is_decision
+
+
+@pytest.mark.parametrize(
+    "layout",
+    [
+        "{}\n\n### ACTION: DO",
+        "{} DO to action.",
+        "{} DO",
+        "{} Action by: DO",
+        "{} Action: DO to action",
+        "{} Action: DO by 3 March",
+        "{}\n\nDO",
+        "{}\tDO",
+        "| Item | Minute | Action |\n| 4 | {} | DO |",
+        "| Item | Minute | Action by |\n| 4 | {} | DO |",
+    ],
+)
+def test_owner_beside_a_paragraph_gets_its_task(layout):
+    paragraph = "It rained. The hall roof will be mended in spring. Jo was thanked."
+    (action,) = parse(FORMAL + layout.format(paragraph)).actions
+    assert action.text == "The hall roof will be mended in spring"
+    assert (action.owners, action.selected) == (("DO",), True)
+
+
+def test_initials_beside_a_report_are_no_action():
+    assert not parse(f"{FORMAL}| 4 | The roof was mended in spring. | DO |").actions
+
+
+@pytest.mark.parametrize(
+    ("text", "owner"),
+    [("Taak Anna: Sell tickets", "Anna"), ("Sell tickets.\n\nAction: All", "All")],
+)
+def test_marker_with_an_owner(text, owner):
+    (action,) = parse(HEAD + text).actions
+    assert (action.text, action.owners) == ("Sell tickets", (owner,))
+
+
+@pytest.mark.parametrize("name", ["Anna Mayor", "Dona Lee", "Jo Press", "Minh To"])
+def test_name_that_is_also_a_word_survives(name):
+    notes = parse(f"Present: Piet Proef, {name}, Events Officer, Deputy Mayor")
+    assert [person.name for person in notes.present] == ["Piet Proef", name]
+
+
+def test_word_file_with_an_action_column():
+    document = docx.Document()
+    for rows in (
+        [("Present:", "\n".join(EVERYONE))],
+        [
+            ("Minute", "Action"),
+            ("It leaks. Eva will get quotes. AE to tell the insurer.", "EM\nAE"),
+            ("It made 400. Action: Eva to bank it", "EM"),
+        ],
+    ):
+        table = document.add_table(0, 2)
+        for row in rows:
+            for cell, text in zip(table.add_row().cells, row, strict=True):
+                cell.text = text
+    document.save(file := BytesIO())
+
+    notes = parse(read_text("minutes.docx", file.getvalue()))
+
+    assert [person.name for person in notes.present] == EVERYONE
+    assert ticked(notes.actions) == ["Get quotes", "Tell the insurer", "Bank it"]

@@ -94,6 +94,8 @@ def _is_topic(line: NotesLine, title: str) -> bool:
     is_sentence = (
         line.text == f"{title}." and title.count(" ") > 1 and title[1:].islower()
     )
+    if mentions(f"^{vocabulary.ACTION}(?= ?:)", line.text):  # bold, so like a heading
+        return False
     is_item = is_task or is_sentence or mentions(f"^{vocabulary.ACTION}|will", title)
     has_subject = any(map(str.isalpha, title)) and not is_formality(title[:_MAX_TITLE])
     return has_subject and bool(line.level or not is_item)

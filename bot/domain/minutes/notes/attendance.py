@@ -31,6 +31,8 @@ _MAX_MENTIONS = 4 * MAX_ATTENDEES
 _HEAD_LINES = 30
 _PERSON_AND_ORGANISATION = 2
 _INITIALS = re.compile(r"\(?([A-Z]{2,3})[):] (?=[A-Z])")
+# The two lines of a cell, run together.
+_TWO_NAMES = re.compile(r"^(?!Mrs|Cllr)([A-Z]\w{2,} [A-Z]\w+) ([A-Z]\w+ [A-Z]\w+)$")
 _GROUP = re.compile(r"([^:,()]{2,50}): ([^(].*)")
 _SENTENCES = (
     (NotesSection.PRESENT, rf"(?:.{{0,80}}[,;] )?{vocabulary.PRESENT_WERE}:? (.+)"),
@@ -79,6 +81,9 @@ def _listed(lines: Sequence[SectionLine]) -> Iterator[tuple[NotesSection, Attend
     header: list[str] = []
     # After a line of several people, "Anna Berg, Piet Smit" is two more.
     is_running = False
+    is_grid = _is_grid(
+        [n for s, n in lines if n and n.cells and s is NotesSection.PRESENT]
+    )
     for index, (section, line) in enumerate(lines):
         if line is None or line.label or not line.cells:
             header = []
@@ -90,6 +95,9 @@ def _listed(lines: Sequence[SectionLine]) -> Iterator[tuple[NotesSection, Attend
             yield from ((NotesSection.PRESENT, person) for person in parse_list(names))
         elif _is_header(line.cells):
             header = [fold_aligned(cell) for cell in line.cells]
+        elif line.cells and is_grid and section in ATTENDANCE and not header:
+            cells = (_TWO_NAMES.sub(r"\1, \2", cell) for cell in line.cells)
+            yield from ((section, p) for cell in cells for p in parse_list(cell))
         elif line.cells:
             yield from _parse_table_row(section, line.cells, header)
         else:
@@ -97,6 +105,28 @@ def _listed(lines: Sequence[SectionLine]) -> Iterator[tuple[NotesSection, Attend
             yield from _parse_text(section, line, is_running=is_running or is_whole)
             if section in ATTENDANCE:
                 is_running = len(parse_list(line.text)) > _PERSON_AND_ORGANISATION
+
+
+def _is_grid(rows: Sequence[NotesLine]) -> bool:
+    """Whether every column has people, rather than people and their organisations.
+
+    "Blue Valley" looks like a name too, so two columns need another sign: "Present:"
+    beside them, "(Chair)" or an initial in the second, or a last row that is not full.
+    """
+    filled = [[cell for cell in row.cells if cell] for row in rows[:MAX_ATTENDEES]]
+    others = [cell for row in filled for cell in row[1:]]
+    if not others or len(set(others)) < len(others):
+        return False
+    for cell in (cell for row in filled for cell in row):
+        name = cell.partition("(")[0]
+        if not attendees.lists_people(name) or mentions(vocabulary.INSTITUTION, name):
+            return False
+    has_sign = bool(rows[0].label) or any(
+        re.search(r"\(|^[A-Z]\b", cell) for cell in others
+    )
+    return (
+        has_sign or len(filled[-1]) != _PERSON_AND_ORGANISATION or bool(filled[0][2:])
+    )
 
 
 def _is_whole_list(around: Sequence[SectionLine]) -> bool:

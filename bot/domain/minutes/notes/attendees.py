@@ -42,10 +42,14 @@ _NEXT_PERSON = (
 
 def parse_attendee(entry: str) -> Attendee | None:
     """Parse one name and its organisation, or return None if it is not a name."""
-    entry = _TAG.sub("", ADDRESS.sub("", entry[:MAX_ENTRY_LENGTH])).strip(" .,*✓")
+    entry = _TAG.sub("", ADDRESS.sub("", entry[:MAX_ENTRY_LENGTH])).strip(" .,*✓-")
+    entry = re.sub(r"^\d\d?[.)] ", "", entry)
     if prefix := pattern(_BEFORE_NAME).match(fold_aligned(entry)):
         entry = entry[prefix.end() :].lstrip(",( ")
     name, *rest = _ORGANISATION.split(entry, maxsplit=1)
+    organisation = re.split(r"[)\]]| / ", rest[0])[0].strip() if rest else ""
+    if _has_word_as_surname(name):
+        return Attendee(name, organisation)
     if not prefix and pattern(rf"\S+ {_OFFICE}").fullmatch(fold_aligned(name)):
         return None  # "Events Officer"
     if suffix := pattern(_AFTER_NAME).search(fold_aligned(name)):
@@ -63,7 +67,6 @@ def parse_attendee(entry: str) -> Attendee | None:
             rf"{vocabulary.NOTHING}|{vocabulary.NAME}|{vocabulary.OFFICE_PREFIX}|.*[:=_].*"
         ).fullmatch(fold_aligned(name))
     )
-    organisation = re.split(r"[)\]]| / ", rest[0])[0].strip() if rest else ""
     return Attendee(name.strip(" )"), organisation) if is_name else None
 
 
@@ -147,4 +150,13 @@ def has_title(text: str) -> bool:
 
 def is_office(text: str) -> bool:
     """Whether a text is only an office, such as "Hon. Treasurer" or "Members:"."""
-    return bool(pattern(rf"(?:\w+ )?{_OFFICE}[ :.]*").fullmatch(fold_aligned(text)))
+    match = pattern(rf"(?:\w+ )?{_OFFICE}[ :.]*").fullmatch(fold_aligned(text))
+    return bool(match) and not _has_word_as_surname(text)
+
+
+def _has_word_as_surname(name: str) -> bool:
+    """Whether it is like "Anna Mayor", unlike "Deputy Mayor" or "Anna Berg Mayor"."""
+    first, _, last = name.partition(" ")
+    others = f"{vocabulary.OFFICE_PREFIX}|{_OFFICE}|{vocabulary.NOT_A_PERSON}|chaired"
+    is_surname = name.istitle() and mentions(f"^{vocabulary.SURNAME}$", last)
+    return is_surname and first.rstrip(".").isalpha() and not mentions(others, first)

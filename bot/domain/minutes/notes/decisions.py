@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from bot.domain.minutes.notes import motions, prose, vote_words
 from bot.domain.minutes.notes.actions import as_sentence
+from bot.domain.minutes.notes.agreements import Assembly
 from bot.domain.minutes.notes.duplicates import deduplicate
 from bot.domain.minutes.notes.lines import NotesLine
 from bot.domain.minutes.notes.models import (
@@ -15,8 +16,9 @@ from bot.domain.minutes.notes.models import (
 )
 from bot.domain.minutes.notes.vocabulary import mentions
 
-# Resolutions in the prose are a list of their own, which marked ones may repeat.
+# Resolutions and agreements in the prose are lists of their own, as they may repeat.
 _IN_PROSE = -1
+_AGREED = -2
 _BEFORE_RESULT = re.compile(r"\. | [(\[]| [-\u2013] ")
 _MAX_ENTRIES = 10
 _FORMAL = f"{vote_words.MOTION}|^{vote_words.PROPOSAL}|move[sd]|seconded|beantragt"
@@ -28,7 +30,8 @@ _MAX_VOTE_LENGTH = 200
 class DecisionCollector:
     """Consumes marked decisions and the sentences between them, in order."""
 
-    def __init__(self) -> None:
+    def __init__(self, assembly: Assembly) -> None:
+        self._assembly = assembly
         self._stated: list[tuple[int, ProposedDecision]] = []
         self._clear: list[ProposedDecision] = []
         self._guessed: list[ProposedDecision] = []
@@ -82,6 +85,9 @@ class DecisionCollector:
             self._stated.append((list_number, decision))
             return
         self._state(decision.text, list_number)
+        is_resolution = self._assembly.is_formal or list_number == _IN_PROSE
+        if is_resolution and motions.is_put_off(decision.text):
+            self._untick_last()
         for text in _BEFORE_RESULT.split(decision.text):
             if motions.result_of(text, has_motion=motions.is_formality(text)) is False:
                 self._untick_last()
@@ -110,9 +116,14 @@ class DecisionCollector:
             text = sentence[:MAX_ITEM_LENGTH]
             is_question = text.endswith("?") and not motions.is_motion(text)
             has_words = any(map(str.isalpha, text))
-            if not has_words or is_question or self.is_truncated:
+            if not has_words or self.is_truncated:
                 continue
-            if motions.introduces_resolutions(text):
+            if is_question:  # it may be put to the vote
+                self._follows_decision = False
+                self._remember(text)
+            elif self._assembly.is_other_body(text):
+                self._offer(text)
+            elif motions.introduces_resolutions(text):
                 self._has_lead_in = True
                 self._first_entry = None
             elif mentions(rf"^{vote_words.PROPOSAL}(?= ?:$)", text):
@@ -127,20 +138,29 @@ class DecisionCollector:
         has_motion = is_motion or mentions(_FORMAL, self._motion)
         result = motions.result_of(text, has_motion=has_motion)
         refers_back = not is_motion and mentions(vote_words.THE_MOTION, text)
+        if has_motion and not is_motion:
+            refers_back |= mentions(vote_words.ALL_IN_FAVOUR + r"(?=\.?$)", text)
         is_resolution = motions.is_resolution(text)
         has_subject = self._motion or self._follows_decision
         self._formalities = ""
         if result is not None and refers_back and has_subject and not is_resolution:
             self._apply(is_carried=result)
-        elif result is False and not mentions("resolved", text):
+        elif result is False and not mentions("resolved|decided", text):
             self._motion = ""
         elif result or is_resolution:
             self._resolve(self._in_context(text))
+        elif self._assembly.agrees(text) and not self._is_only_moved(text):
+            self._resolve(self._in_context(text), _AGREED)
         else:
             self._follows_decision = False
             self._follow_motion(text, is_motion=is_motion)
             self._guess(text, is_review=is_review)
             self._remember(text)
+
+    def _is_only_moved(self, text: str) -> bool:
+        """Whether "the board approves ..." is the wording of a motion."""
+        is_moved = motions.is_motion(text) or self._motion.endswith(":")
+        return is_moved and not mentions("agreed|was|were", text)
 
     def _follow_motion(self, text: str, *, is_motion: bool) -> None:
         """Keep a formal motion through its debate; a mere suggestion soon lapses."""
@@ -169,6 +189,7 @@ class DecisionCollector:
         # The votes for and against may each have a line.
         self._formalities = f"{self._formalities} {text}"[-_MAX_VOTE_LENGTH:].strip()
         has_motion = is_marked or self._follows_decision or bool(self._motion)
+        has_motion = has_motion or self._assembly.agrees(text)
         result = motions.result_of(self._formalities, has_motion=has_motion)
         if result is not None:
             self._apply(is_carried=result)
@@ -193,6 +214,8 @@ class DecisionCollector:
     def _subject(self) -> str:
         """Return the open motion, or else the agenda item and its last sentences."""
         context = " ".join(self._context)
+        if context.endswith(":"):  # a candidate's name needs the votes beside it
+            context = f"{context} {self._formalities}"
         if self._motion or self._agenda_item.rstrip("…") in context:
             return self._motion or context
         return f"{self._agenda_item}: {context}".removesuffix(": ")
@@ -201,8 +224,8 @@ class DecisionCollector:
         subject = self._subject().rstrip(".")[: MAX_ITEM_LENGTH // 2]
         return f"{subject}. {text}" if subject and motions.is_vague(text) else text
 
-    def _resolve(self, text: str) -> None:
-        self._state(as_sentence(text), _IN_PROSE)
+    def _resolve(self, text: str, list_number: int = _IN_PROSE) -> None:
+        self._state(as_sentence(text), list_number)
         if mentions(vote_words.PUT_OFF, text):
             self._untick_last()
 
@@ -219,7 +242,8 @@ class DecisionCollector:
         self._stated[-1] = number, replace(decision, selected=False)
 
     def _guess(self, sentence: str, *, is_review: bool) -> None:
-        if not is_review and prose.is_clear_decision(sentence):
+        is_informal = not (is_review or self._assembly.is_formal)
+        if is_informal and prose.is_clear_decision(sentence):
             if len(self._clear) < MAX_ITEMS:
                 text = as_sentence(sentence)
                 decision = ProposedDecision(text=text, agenda_item=self._agenda_item)

@@ -12,10 +12,16 @@ from bot.domain.minutes.notes.actions import (
     is_done,
     is_reported_done,
 )
+from bot.domain.minutes.notes.agreements import Assembly
+from bot.domain.minutes.notes.assignments import with_marker
 from bot.domain.minutes.notes.decisions import DecisionCollector
 from bot.domain.minutes.notes.duplicates import deduplicate, tell_apart
 from bot.domain.minutes.notes.lines import NotesLine
-from bot.domain.minutes.notes.markers import before_markers, marked_items
+from bot.domain.minutes.notes.markers import (
+    before_markers,
+    marked_items,
+    split_after_markers,
+)
 from bot.domain.minutes.notes.models import (
     MAX_GUESSES,
     MAX_ITEM_LENGTH,
@@ -38,11 +44,12 @@ _OLD_ACTION = rf"{vocabulary.ACTION}\b"
 class ItemCollector:
     """Consumes lines in order and collects the items that they mark or imply."""
 
-    def __init__(self, reader: ActionReader) -> None:
+    def __init__(self, reader: ActionReader, assembly: Assembly | None = None) -> None:
+        self._assembly = assembly or Assembly()
         self._reader = reader
         # Items carry their list's number, because duplicates only occur across lists.
         self._actions: list[tuple[int, ProposedAction]] = []
-        self._decisions = DecisionCollector()
+        self._decisions = DecisionCollector(self._assembly)
         self._guessed_actions: list[ProposedAction] = []
         self._list = 0
         self._section = NotesSection.OTHER
@@ -54,8 +61,10 @@ class ItemCollector:
         self._has_remarks = False
         self._follows_commitment = False
         self._has_actions_in_text = False
-        # The last action's line, and the owner subheading currently in effect.
+        # The last action's line, the same if one paragraph has followed it, and
+        # the owner subheading currently in effect.
         self._item: NotesLine | None = None
+        self._discussed: NotesLine | None = None
         self._subheading: tuple[NotesLine, tuple[str, ...]] | None = None
 
     @property
@@ -68,6 +77,7 @@ class ItemCollector:
         if line is None or section is not self._section:
             self._section = section
             self._item = None
+            self._discussed = None
             self._subheading = None
             self._list = self._list + 1
             self._has_bullets = False
@@ -85,7 +95,9 @@ class ItemCollector:
             self._add_row(line)
         else:
             self._add_line(line)
-        self._previous = line.text
+        # Several owners may each have a line beneath the same paragraph.
+        if self._item is not line or " " in line.text.rpartition(": ")[2]:
+            self._previous = line.text
 
     def actions(self) -> tuple[ProposedAction, ...]:
         """Return the actions, without those repeated in a closing summary."""
@@ -118,6 +130,8 @@ class ItemCollector:
         elif self._section not in ATTENDANCE and line.checked is not None:
             self._collect(self._reader.read(line.text), line)
         elif not self._add_commitment(line):
+            is_remark = not (line.is_bullet or line.is_title or line.is_short)
+            self._discussed = item if is_remark else None
             self._item = None
             self._guess(line)
 
@@ -125,8 +139,7 @@ class ItemCollector:
         """Whether a line in a list is a recital, a motion or a vote, not an entry."""
         text = line.text[:MAX_ITEM_LENGTH]
         if self._section is NotesSection.REVIEW:
-            is_carried = motions.result_of(text, has_motion=False)
-            return bool(is_carried) or motions.is_resolution(text)
+            return any(map(self._is_business, prose.SENTENCE_END.split(text)))
         if self._section is NotesSection.DECISIONS and (
             motions.is_formality(text) or vocabulary.mentions(_PUT_TO_VOTE, text)
         ):
@@ -151,9 +164,15 @@ class ItemCollector:
         return bool(action.due) or self._follows_commitment
 
     def _add_marked(self, line: NotesLine) -> bool:
-        items = list(marked_items(line.text, self._previous, self._reader))
+        text = self._with_marker(line.text)
+        items = list(marked_items(text, self._previous, self._reader))
+        rest = ""
+        if items and isinstance(items[-1], ProposedAction):
+            text, rest = split_after_markers(text, self._reader, self._is_business)
+        if rest:
+            items = list(marked_items(text, self._previous, self._reader))
         if items:
-            lead = before_markers(line.text, self._reader)
+            lead = before_markers(text, self._reader)
             if isinstance(items[0], ProposedDecision):
                 if motions.introduces_resolutions(line.text[-MAX_ITEM_LENGTH:]):
                     return False
@@ -165,17 +184,36 @@ class ItemCollector:
         # A review lists the old actions first; one that follows a remark is new.
         is_old = (
             self._section is NotesSection.REVIEW
-            and not self._has_remarks
+            and not (self._has_remarks or self._assembly.is_formal)
             and pattern(_OLD_ACTION).match(fold_aligned(line.text))
         )
         for item in items:
             self._collect(replace(item, selected=False) if is_old else item, line)
+        if rest:
+            self._add_prose(rest)
         return bool(items)
+
+    def _with_marker(self, text: str) -> str:
+        """Spell out an implied marker. In a list, initials head or end an entry."""
+        is_prose = self._section in {NotesSection.OTHER, NotesSection.REVIEW}
+        if not is_prose or before_markers(text, self._reader) != text:
+            return text
+        is_formal = self._assembly.is_formal
+        return with_marker(
+            text, self._previous, self._reader.people, is_formal=is_formal
+        )
+
+    def _is_business(self, sentence: str) -> bool:
+        """Whether a sentence is a decision or a vote, and so no part of an action."""
+        is_carried = bool(motions.result_of(sentence, has_motion=False))
+        is_agreed = self._assembly.agrees(sentence)
+        return is_carried or is_agreed or motions.is_resolution(sentence)
 
     def _add_status(self, line: NotesLine) -> bool:
         """Apply a line such as "Action completed" to the action above it."""
         status = status_of(line.text)
-        item = self._item
+        is_bare = fold_aligned(line.text).rstrip(".").endswith(status)
+        item = self._item or (self._discussed if is_bare else None)
         is_list = self._section is NotesSection.DECISIONS
         if not (status and item and self._actions) or line.level or is_list:
             return False
@@ -187,9 +225,7 @@ class ItemCollector:
             return False
         number, action = self._actions[-1]
         changed = with_status(action, status)
-        if changed == action and not fold_aligned(line.text).rstrip(".").endswith(
-            status
-        ):
+        if changed == action and not is_bare:
             return False  # "Open to all: plan the fair"
         self._actions[-1] = number, changed
         if before_markers(line.text, self._reader):  # "Done. ACTION: Anna to pay"
@@ -298,11 +334,15 @@ class ItemCollector:
             text = tables.as_list_item(line.cells)
             self._add_line(NotesLine(text=text, is_bullet=True))
             return
-        if items and "owner" not in self._columns:  # the row has the minutes, too
-            others = (
-                c for i, c in enumerate(line.cells) if i not in self._columns.values()
+        if not items:
+            self._add_cells(line)
+        elif "owner" not in self._columns:  # the row has the minutes, too
+            count = len(self._actions)
+            self._add_cells(
+                replace(line, cells=tables.narrative(line.cells, self._columns))
             )
-            self._add_prose(max(others, key=len, default=""))
+            if self._actions[count:]:  # the column only repeats their owners
+                items = [item for item in items if isinstance(item, ProposedDecision)]
         # A table with owners may sum up the actions in the text before it.
         is_summary = "owner" in self._columns and self._has_actions_in_text
         row = replace(line, agenda_item="") if is_summary else line
@@ -311,8 +351,6 @@ class ItemCollector:
                 item, ProposedAction
             )
             self._collect(replace(item, selected=item.selected and not is_old), row)
-        if not items:
-            self._add_cells(line)
 
     def _add_cells(self, row: NotesLine) -> None:
         """Read minutes that are laid out as a table, paragraph by paragraph."""
@@ -338,13 +376,18 @@ class ItemCollector:
 
     def _guess(self, line: NotesLine) -> None:
         """Offer sentences like "we agreed that ..." and "Anna will ..."."""
+        is_heading = (
+            line.level and line.is_short and not motions.is_formality(line.text)
+        )
+        if is_heading and self._assembly.agrees(line.text):  # "Payments approved"
+            return
         # "Anna agreed to ask" is no decision, unless the meeting voted on it.
         has_vote = vocabulary.mentions(_VOTED, line.text)
         others = []
         for sentence in prose.SENTENCE_END.split(line.text):
             is_statement = not (sentence[MAX_ITEM_LENGTH:] or sentence.endswith("?"))
             is_task = is_statement and self._is_commitment(sentence)
-            if not is_task or has_vote:
+            if not is_task or has_vote or self._assembly.agrees(sentence):
                 others.append(sentence)
             if is_task and len(self._guessed_actions) < MAX_GUESSES:
                 action = self._reader.read(sentence)
@@ -364,6 +407,7 @@ class ItemCollector:
         self, item: ProposedAction | ProposedDecision, line: NotesLine
     ) -> None:
         self._item = None
+        self._discussed = None
         has_words = any(char.isalpha() for char in item.text)
         is_empty = not has_words or pattern(vocabulary.NOTHING).fullmatch(
             fold_aligned(item.text)

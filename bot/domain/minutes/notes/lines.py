@@ -1,7 +1,7 @@
 """Split pasted text, Markdown or an extracted document into structured lines."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
 from bot.domain.common.text import clean_with_tabs
@@ -32,6 +32,8 @@ _CHECKBOX = re.compile(
 _EMOJI = re.compile(
     r"(?:[\u2190-\u21ff\u2300-\u2bff\U0001f300-\U0001faff]\ufe0f?|:[a-z_]{3,30}:)\s*"
 )
+_BREAK = re.compile(r"<br ?/?> ?")
+_BREAK_IN_LIST = re.compile(rf"(?<=[\w)]) ?{_BREAK.pattern}(?=[A-ZÀ-Þ])")
 _RULE = re.compile(r"[-=_*~ ]{3,}")
 _TABLE_RULE = re.compile(r"[-:| +]+")
 _BOLD = re.compile(r"([*_]{1,3})[^*_]+\1:?")
@@ -117,7 +119,7 @@ def _physical_lines(text: str) -> Iterator[tuple[NotesLine, int]]:
     """Yield each non-empty line with its length, and each heading underline."""
     follows_blank = True
     follows_rule = False
-    for raw in _with_table_edges(text.split("\n")):
+    for raw in _with_breaks(_with_table_edges(text.split("\n"))):
         content = raw[quote.end() :] if (quote := QUOTE.match(raw)) else raw
         bare = content.strip()
         if not bare or _RULE.fullmatch(bare):
@@ -133,6 +135,18 @@ def _physical_lines(text: str) -> Iterator[tuple[NotesLine, int]]:
             if line.text:
                 yield line, len(content)
                 follows_blank = follows_rule = False
+
+
+def _with_breaks(lines: Iterable[str]) -> Iterator[str]:
+    """Start a new line at "<br>", except in a table's cell or a list item."""
+    for line in lines:
+        parts = [part for part in _BREAK.split(line) if part.strip()]
+        if line.startswith("|"):
+            yield _BREAK.sub(" ", _BREAK_IN_LIST.sub("; ", line))
+        elif not parts or _BULLET.match(line.lstrip()):
+            yield " ".join(parts)
+        else:
+            yield from parts
 
 
 def _with_table_edges(lines: list[str]) -> Iterator[str]:

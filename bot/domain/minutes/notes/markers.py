@@ -1,13 +1,14 @@
 """Find items marked by "ACTION:", "(Action Anna)", "Decision:" and similar."""
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
 from itertools import islice
 
 from bot.domain.common.folding import fold_aligned
 from bot.domain.minutes.notes import vocabulary, vote_words
 from bot.domain.minutes.notes.actions import ActionReader, as_sentence
+from bot.domain.minutes.notes.assignments import assigned_actions, owners_in
 from bot.domain.minutes.notes.attendees import is_office
 from bot.domain.minutes.notes.models import (
     MAX_ITEM_LENGTH,
@@ -15,6 +16,7 @@ from bot.domain.minutes.notes.models import (
     ProposedAction,
     ProposedDecision,
 )
+from bot.domain.minutes.notes.motions import is_put_off
 from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.prose import SENTENCE_END
 from bot.domain.minutes.notes.vocabulary import pattern
@@ -25,7 +27,7 @@ _MARKER = (
     rf"|(?P<short>{vocabulary.ABBREVIATED_ACTION}))"
     r"(?P<number> ?(?:#|[ad]-?|-)?\d[\d./-]{0,12})?(?![\w'])"
 )
-_COLON = re.compile(r"[)\]>]? ?(?::|[-=]+>|-+ |→)|(?P<bracket>[)\]>])")
+_COLON = re.compile(r"(?:[)\]>]| by)? ?(?::|[-=]+>|-+ |→)|(?P<bracket>[)\]>])")
 _OWNER_AFTER_MARKER = re.compile(
     r" ?[(\[]([^()\[\]]{1,80})[)\]] ?:?"
     r"| (?:for |on |pour |voor |für |para )?([^:]{1,60}):"
@@ -49,6 +51,8 @@ def marked_items(
     markers = _markers(text, reader)
     ends = [marker.match.start() for marker in markers[1:]] + [len(text)]
     begin = 0
+    if markers and any(not m.match["decision"] for m in _markers(previous, reader)):
+        previous = ""  # its task has been taken
     for marker, end in zip(markers, ends, strict=False):
         before = text[begin : marker.match.start()].strip()
         body = text[marker.item_start : end].strip()
@@ -62,6 +66,11 @@ def marked_items(
         sentence = SENTENCE_END.split(before or previous)[-1]
         if marker.match["decision"]:
             yield _decision(body, before, marker, text)
+        elif (owners := _bare_owners(body, marker, reader)) or not body:
+            due = reader.due(body.partition(" by ")[2])
+            owners = owners or marker.owners
+            for action in assigned_actions(before or previous, owners, reader):
+                yield replace(action, due=due or action.due)
         else:
             actions = reader.read_all(body, marker.owners)
             yield from (
@@ -75,6 +84,18 @@ def before_markers(text: str, reader: ActionReader) -> str:
     return text[: markers[0].match.start()].strip() if markers else text
 
 
+def split_after_markers(
+    text: str, reader: ActionReader, is_other: Callable[[str], bool]
+) -> tuple[str, str]:
+    """Split a marked text at the first other sentence after its last marker."""
+    start = _markers(text, reader)[-1].item_start
+    sentences = SENTENCE_END.split(text[start:])
+    for at, sentence in enumerate(sentences[:MAX_ITEMS]):
+        if at and is_other(sentence[:MAX_ITEM_LENGTH]):
+            return text[:start] + " ".join(sentences[:at]), " ".join(sentences[at:])
+    return text, ""
+
+
 def _markers(text: str, reader: ActionReader) -> list[_Marker]:
     matches = islice(pattern(_MARKER).finditer(fold_aligned(text)), 5 * MAX_ITEMS)
     return [marker for match in matches if (marker := _marker(text, match, reader))]
@@ -85,24 +106,33 @@ def _decision(body: str, before: str, marker: _Marker, text: str) -> ProposedDec
     lead = SENTENCE_END.split(before)[-1]
     word = text[marker.match.start() : marker.item_start].strip()
     is_verb = word.isalpha() and lead[-1:].isalpha() and body[:1].islower()
-    if is_verb and not vocabulary.mentions(vote_words.CLAUSE, body):
+    is_result = vocabulary.mentions(
+        r"\w.* all$", lead
+    )  # "A new sign - ALL AGREED - £50"
+    if (is_verb or is_result) and not vocabulary.mentions(vote_words.CLAUSE, body):
         body = f"{lead} {word} {body}"
+    is_deferred = vocabulary.mentions("resolved", word) and is_put_off(body)
+    is_draft = vocabulary.mentions("^(?:proposed|draft)$|not$", lead)
     return ProposedDecision(
         text=as_sentence(body.removeprefix("that ") or word),
-        selected=not vocabulary.mentions("^(?:proposed|draft)$|not$", lead),
+        selected=not (is_draft or is_deferred),
     )
+
+
+def _bare_owners(body: str, marker: _Marker, reader: ActionReader) -> tuple[str, ...]:
+    """Return the owners after a marker that has no task of its own: "Action: Anna"."""
+    if marker.owners:
+        return ()
+    first = SENTENCE_END.split(body)[0]
+    if marker.match.start() and (reader.people.is_person(first) or is_office(first)):
+        body = first  # "... Action: Anna. The next sentence"
+    names, _, day = body.rstrip(".").removesuffix(" to action").partition(" by ")
+    return () if day and not reader.due(day) else owners_in(names, reader.people)
 
 
 def _action(
     body: str, before: str, marker: _Marker, reader: ActionReader
 ) -> ProposedAction:
-    owners = () if marker.owners else reader.people.names(body)
-    first = SENTENCE_END.split(body)[0]
-    if marker.match.start() and not marker.owners and reader.people.is_person(first):
-        owners = reader.people.names(first)  # "... Action: Anna. The next sentence"
-    if owners or not body:  # "... will ask the board. Action: Anna"
-        action = reader.read(before)
-        return replace(action, owners=owners or marker.owners or action.owners)
     action = reader.read(body, marker.owners)
     if number := re.fullmatch(r" a-(\d+)", marker.match["number"] or ""):
         action = replace(action, number=int(number[1][:6]))
@@ -122,6 +152,9 @@ def _marker(text: str, match: re.Match[str], reader: ActionReader) -> _Marker | 
     starts_clause = bool(match["open"]) or not before[-1:].isalnum()
     stands_out = starts_clause or word.isupper()
     colon = _COLON.match(fold_aligned(rest))
+    name, has_colon, _ = rest.partition(":")
+    if match["weak"] and not start and has_colon and reader.people.is_person(name):
+        return _Marker(match, end + len(name) + 1, reader.people.names(name))
     if _is_ordinary_word(match, word, colon, starts_clause=starts_clause):
         return None
     if colon:

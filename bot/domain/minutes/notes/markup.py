@@ -2,7 +2,7 @@
 
 import re
 
-_BREAK = re.compile(r"<br ?/?>|&nbsp;|&#x20;")
+_SPACE = re.compile(r"&nbsp;|&#x20;")
 _LINK = re.compile(
     r"!?\[([^\[\]]{0,300})\]\((?:https?:|mailto:|[#./?])[^()\s]{0,500}\)"
 )
@@ -29,7 +29,7 @@ _ESCAPE = re.compile(r"\\([!-/:-@\[\]^_`{-~]|$)")
 
 def strip_markup(text: str) -> str:
     """Return a line as it would be displayed, with single spaces."""
-    text = _BREAK.sub(" ", text)
+    text = _SPACE.sub(" ", text)
     text = _LINK.sub(r"\1", text)
     text = _TAG.sub("", text)
     text = _DOUBLED.sub("", text)

@@ -28,11 +28,15 @@ _TALLY = (
     r"|(?:(?:vote|abstimmung|ergebnis):? \(?|\((?=[\d/:-]{5,8}\) angenommen))"
     r"(\d\d?) ?[/:-] ?(\d\d?) ?[/:-] ?\d\b"
 )
+_NOES_FIRST = (
+    rf"{vote_words.NOES} ?: ?(\d{{1,3}})\b.*\b{vote_words.AYES} ?: ?(\d{{1,3}})"
+)
+_UNOPPOSED = rf"[1-9]\d? {vote_words.AYES}\b\D{{1,15}}\d+ (?:abst|[eo]nth)\w+(?!.*\d)"
 _RESULT = rf"(?:{vote_words.PASSED}|{vote_words.ALL_IN_FAVOUR})"
 # "... that the accounts be approved" is the motion, not its result.
 _PASSED = (
     r"(?<!\bbe )(?<!be re-)(?<!etre )(?<!\bas )(?<!\bthe )"
-    rf"(?!(?<=\bto )\w+e\b){_RESULT}(?! w[eo]rden\b)"
+    rf"(?!(?<=\bto )\w+e\b){_RESULT}(?! werden\b|(?<!t) worden\b)"
 )
 _FAILED = (
     rf"\b(?:(?<!\bbe )(?<!\bthe ){vote_words.FAILED}"
@@ -64,7 +68,7 @@ _VAGUE_WORDS = 2
 
 def is_resolution(sentence: str) -> bool:
     """Whether a sentence such as "The trustees resolved to pay" needs no vote."""
-    return _states(vote_words.RESOLVED, sentence)
+    return states(vote_words.RESOLVED, sentence)
 
 
 def is_motion(sentence: str) -> bool:
@@ -75,9 +79,14 @@ def is_motion(sentence: str) -> bool:
 def introduces_resolutions(sentence: str) -> bool:
     """Whether a sentence such as "The board resolved:" goes on in the next lines."""
     is_open = pattern(_LEAD_IN).search(fold_aligned(sentence))
-    return bool(is_open) and _states(
+    return bool(is_open) and states(
         f"{vote_words.RESOLVES}|{_RESULT}|voted|delibere|fasst|gefasst", sentence
     )
+
+
+def is_put_off(decision: str) -> bool:
+    """Whether a decision only defers the matter, to judge by its first sentence."""
+    return mentions(vote_words.PUT_OFF, decision.partition(". ")[0])
 
 
 def is_formality(sentence: str) -> bool:
@@ -100,7 +109,7 @@ def result_of(sentence: str, *, has_motion: bool) -> bool | None:
     has_failed = _has_failed(sentence)
     # "Tom agreed to ask" is his promise.
     without_promises = pattern(_PROMISE).sub("", sentence)
-    if not (has_failed or _states(_PASSED, without_promises)):
+    if not (has_failed or states(_PASSED, without_promises)):
         return tally
     # Without a motion, "our proposal was accepted" may be news from a funder.
     is_proposal = mentions(vote_words.PROPOSAL, sentence)
@@ -139,15 +148,19 @@ def _has_failed(sentence: str) -> bool:
     return bool(before) and not mentions(f"{vote_words.PASSED}|all in favou?r", after)
 
 
-def _states(source: str, sentence: str) -> bool:
+def states(source: str, sentence: str) -> bool:
+    """Whether a sentence has a pattern, as a fact about this meeting."""
     match = pattern(rf"\b(?:{source})\b").search(fold_aligned(sentence))
     return match is not None and is_about_this_meeting(sentence[: match.start()])
 
 
 def _tally(sentence: str) -> bool | None:
     """Return whether more voted for than against, if the sentence has the numbers."""
-    match = pattern(_TALLY).search(fold_aligned(sentence))
+    text = re.sub(r"\b(?:none|keine|aucune?|geen)\b", "0", fold_aligned(sentence))
+    match = pattern(_TALLY).search(text)
+    if reverse := not match and pattern(_NOES_FIRST).search(text):
+        return int(reverse[2]) > int(reverse[1])
     if match is None:
-        return None
+        return mentions(_UNOPPOSED, text) or None
     ayes, noes = map(int, filter(None, match.groups()))
     return ayes > noes

@@ -12,6 +12,7 @@ from bot.domain.group.owners import OwnerIndex
 from bot.domain.minutes.notes import exports, vocabulary
 from bot.domain.minutes.notes.actions import ActionReader
 from bot.domain.minutes.notes.agenda import with_agenda_items
+from bot.domain.minutes.notes.agreements import Assembly
 from bot.domain.minutes.notes.attendance import read_attendance
 from bot.domain.minutes.notes.items import ItemCollector
 from bot.domain.minutes.notes.lines import NotesLine, normalise_spaces, read_lines
@@ -133,7 +134,8 @@ def _parse(
     people = NameRecogniser(
         "\n".join(line.text for line in lines), present + absent, group, message.sender
     )
-    items = ItemCollector(ActionReader(stated_on or held_on, people))
+    assembly = Assembly.of([line.text for line in lines], [p.name for p in present])
+    items = ItemCollector(ActionReader(stated_on or held_on, people), assembly)
     for section, line in with_sections([*with_agenda_items(lines)], people.is_person):
         items.add(section, line)
     numbers = (_MEETING.search(line) for line in _head(lines))

@@ -154,6 +154,8 @@ class NameRecogniser:
         )
 
     def _is_name(self, text: str) -> bool:
+        if text.isupper() and text in self._names:  # initials such as DO and AS
+            return True
         parts = _PARENTHESES.sub("", text).split()
         if parts[1:] and fold_aligned(parts[0]) in vocabulary.ARTICLES:
             parts = parts[1:]

@@ -15,10 +15,13 @@ from bot.domain.minutes.notes.vocabulary import mentions, pattern
 
 _MAX_HEADING_LENGTH = 90
 _MAX_HEADING_WORDS = 10
+_OPENING_LINES = 25
 _MAX_TOPIC_WORDS = 6
 _BRACKETED = re.compile(r"\([^()]*\)|\[[^\[\]]*\]")
 _NUMBERING = re.compile(r"(?:topic|top|item|punt|punto|[ivx]+|[b-z]) ")
-_NO_HEADING = re.compile(r"(?:[.?]|: ?[-/0\u2013\u2014])$")
+_NO_HEADING = re.compile(
+    r"(?:[.?]|: ?[-/0\u2013\u2014])$|(?i:^action ?[:\u2013-] ?\w{1,3}$)"
+)
 _WORD = re.compile(r"[a-zß]+(?:['-][a-z]+)*")
 _OPENING = f"{vocabulary.TITLE}|(?!call){vocabulary.MEETING}|{vocabulary.DATE}|held"
 _BUSINESS = f"{vocabulary.ACTION}|{vocabulary.DECISION}|{vote_words.VOTE}|motion"
@@ -183,9 +186,10 @@ class _OpenSection:
         if last is None or last.follows_blank or not line.follows_blank:
             return False
         if line.cells:  # another table, unless a page break has split this one
-            return line.cells[0][:1].isdigit() or mentions(
-                f"item|{vocabulary.ACTION}", line.text
+            is_item = line.cells[0][:1].isdigit() and not attendees.lists_people(
+                line.cells[0]
             )
+            return is_item or mentions(f"item|{vocabulary.ACTION}", line.text)
         return (line.is_numbered and last is not self.first) or bool(
             self.heading.label and line.is_short and not attendees.has_title(line.text)
         )
@@ -194,7 +198,9 @@ class _OpenSection:
         """Whether a line goes on with the names that began after "Present:"."""
         last = self.last or self.heading
         if line.cells:
-            is_column = not attendees.parse_list(self.heading.text)
+            is_column = attendees.lists_people(
+                line.cells[0]
+            ) or not attendees.parse_list(self.heading.text)
             return bool(self.heading.cells) and (
                 is_column or line.indent > 0 or not line.cells[0]
             )
@@ -235,7 +241,8 @@ class _OpenSection:
         if first.is_bullet and line.is_bullet:
             is_sibling = line.indent == first.indent
             return line.indent < first.indent or (is_sibling and is_next_topic)
-        if first.is_bullet or first.cells:
+        is_attached = self.section in ATTENDANCE and not line.follows_blank
+        if first.is_bullet or (first.cells and not is_attached):
             return not line.cells and line.indent <= first.indent
         if line.is_bullet and (first.is_title or not line.is_numbered):
             return False
@@ -260,7 +267,7 @@ def with_sections(
     In a list of actions, a person's name is a subheading however it is formatted.
     """
     stack: list[_OpenSection] = []
-    for previous, line in zip([NotesLine(text=""), *lines], lines, strict=False):
+    for previous, line in pairwise([NotesLine(text=""), *_with_roll_headings(lines)]):
         section = _section_started_by(line)
         in_actions = stack and stack[-1].section is NotesSection.ACTIONS
         if in_actions and line.is_short and not line.is_bullet and is_person(line.text):
@@ -288,6 +295,30 @@ def with_sections(
             if stack:
                 stack[-1].add_line(line)
             yield (stack[-1].section if stack else NotesSection.OTHER), line
+
+
+def _with_roll_headings(lines: Sequence[NotesLine]) -> Iterator[NotesLine]:
+    """Read "Members:" or "Staff" above the opening names as "Members present"."""
+    opening = lines[:_OPENING_LINES]
+    kinds = [section_of(line.text.partition(":")[0]) for line in opening]
+    seen = set()
+    for at, line in enumerate(opening):
+        label, colon, names = line.text.partition(":")
+        if mentions(f"^{vocabulary.ROLL}$", label.strip()):
+            below = "".join(other.text for other in lines[at + 1 : at + 2])
+            # It is a subheading straight under "Absent", or when it comes again. Before
+            # a list of those present, it names everyone who belongs to the body.
+            is_first = not ATTENDANCE.intersection(kinds[:at]) and not any(
+                mentions("present|attendees", other.text[:20]) for other in opening[at:]
+            )
+            is_resumed = NotesSection.ABSENT in kinds[max(0, at - 3) : max(0, at - 1)]
+            is_new = label not in seen and (is_first or is_resumed)
+            seen.add(label)
+            if is_new and attendees.lists_people(names or below):
+                yield replace(line, text=f"{label} present{colon}{names}")
+                continue
+        yield line
+    yield from lines[_OPENING_LINES:]
 
 
 def _section_started_by(line: NotesLine) -> NotesSection | None:

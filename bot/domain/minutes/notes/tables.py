@@ -8,9 +8,9 @@ from datetime import date
 from bot.domain.common.folding import fold_aligned
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.actions import ActionReader, as_sentence, is_done
+from bot.domain.minutes.notes.assignments import assigned_actions, owners_in
 from bot.domain.minutes.notes.models import ProposedAction, ProposedDecision
 from bot.domain.minutes.notes.people import starts_with_verb
-from bot.domain.minutes.notes.prose import SENTENCE_END
 from bot.domain.minutes.notes.sections import NotesSection
 from bot.domain.minutes.notes.statuses import status_of, with_status
 from bot.domain.minutes.notes.vocabulary import pattern
@@ -78,20 +78,20 @@ def row_items(
     if "action" not in row:
         is_plan = {"owner", "task"} <= row.keys() and ("due" in row or "status" in row)
         text = longest if is_listed or is_plan else ""
-    elif "owner" not in row and (names := reader.people.names(text)) and longest:
+    actions = reader.read_all(text, owners) if text else []
+    if (
+        "action" in row
+        and "owner" not in row
+        and (names := owners_in(text, reader.people))
+    ):
         # British minutes have a column "Action" with the owner's initials.
-        action = reader.read(SENTENCE_END.split(longest)[-1])
-        text = action.text
-        owners = names
-        row.setdefault("due", str(action.due or ""))
-    if not text:
-        return
+        actions = assigned_actions(longest, names, reader) if longest else actions
     due = _due(row, reader)
     is_closed = is_done(row.get("status", "")) or _is_closed(row.get("closed", ""))
     # A column "Action" on its own may also report what has happened.
     is_assigned = is_listed or bool(row.keys() & {"owner", "due"})
     reference = next(filter(None, map(_REFERENCE.fullmatch, cells)), None)
-    for read in reader.read_all(text, owners):
+    for read in actions:
         action = with_status(read, status_of(row.get("status", "")))
         yield replace(
             action,
@@ -100,6 +100,13 @@ def row_items(
             is_done=action.is_done or is_closed,
             number=int(reference[1]) if reference else action.number,
         )
+
+
+def narrative(cells: Sequence[str], columns: Mapping[str, int]) -> tuple[str, ...]:
+    """Return the cells of a row that may hold the minutes themselves."""
+    taken = {index for name, index in columns.items() if name != "task"}
+    known = taken if "action" in columns else columns.values()
+    return tuple(cell for index, cell in enumerate(cells) if index not in known)
 
 
 def continues_table(

@@ -103,7 +103,10 @@ ATTENDANCE_FILLERS = _any("""list, view, of, the, meeting, members?, board, comm
     receive, accept(?:ed)?, record, egalement, et, du, bureau, conseil, administrateurs,
     ca, vorstand(?:smitglieder)?, weitere, stimmberechtigte?, sind, bestuur(?:sleden)?,
     zonder, bericht, namens, het, conference, call, video, (?:home)?owners, supervisors,
+    en, visio(?:conference)?, presentiel, a, distance, virtual(?:ly)?, teams, at, on,
     overige?, m, k, socios, junta, directiva""")
+ROLL = _any("""(?:board |committee |council )?members, trustees, directors, officers,
+    councill?ors, staff, membres, mitglieder, leden, miembros""")
 CHAIR = _any("""(?:co-)?chair(?:s|ed by|person)?, scribes?, (?:note|minute)[ -]?takers?,
     facilitator, moderator, moderation, vorsitz, (?:sitzungs)?leitung, voorzitter,
     notulist, protokollant(?:in)?, preside, chairman, in the chair, clerk,
@@ -142,11 +145,12 @@ MYSELF = _any("i, me, myself, moi, moi-meme, ich, ik, ikzelf, yo")
 HONORIFIC = _any("""mrs?, ms, miss, mx, drs?, prof(?:essor)?, rev(?:d|erend)?, sir,
     dame, (?:[cd]/?)?cllrs?, clr, pcso, sgt, messrs, mmes?, mlle, mm(?=[.]), madame,
     monsieur, mesdames, messieurs, herrn?, frau, dhr, mevr(?:ouw)?, mw, de he(?:er|ren),
-    sra?, dna, dona""")
+    sra?, dna, dona(?= [a-z]+ [a-z])""")
 OFFICE = _any("""chair(?:man|woman|person|s)?, secretary, treasurer, clerk, rfo,
     president[ea]?, councill?ors?, trustees?, directors?, officers?, members?, mayor,
     manager, co-?ordinator, governors?, conven[eo]r, supervisors?, chief [a-z]+,
     c[eoft]o(?![ a-z]), head(?= of), representative, administrator, minute[ -]taker,
+    (?:(?:member|director)s?[ -])?at[ -]large,
     counsel, observer, staff, secretaire, tresorier?e?, conseill(?:er|ere)s?, membres?,
     maire, direct(?:eur|rice), adjointe?, vorsitzender?, vorstand, beisitzer(?:in)?,
     (?:schriftfuhrer|schatzmeister|kassenwart|kassierer|geschaftsfuhrer)(?:in)?,
@@ -155,8 +159,13 @@ OFFICE = _any("""chair(?:man|woman|person|s)?, secretary, treasurer, clerk, rfo,
 OFFICE_PREFIX = _any(r"""the, vice, deputy, acting, interim, assistant, hon(?:orary)?,
     co, parish, town, district, county, borough, city, community, company, board,
     committee, general, chief, executive, non, managing, medical, financ(?:e|ial),
+    lord, locum, minutes?, local, ward,
     operating, associate, independent, past, l[ae], \d, stellv(?:ertretender?)?,
     algemeen""")
+# Offices and other words of an attendance list that are surnames too.
+SURNAME = _any("mayor, maire, press, clerk, welcome, via, aye, by, to, as")
+INSTITUTION = _any("""cluster, health, care, council, university, hospital, group, ltd,
+    inc, gmbh, trust, network, foundation, association, institute, hub, valley""")
 AFTER_NAME = _any("""[mocj]be, jp, phd, presiding, in the chair, via, from, until,
     arrived, joined, together, with, yes, aye, left, were, was, by, for, as, ab, bis,
     vanaf""")
@@ -236,6 +245,9 @@ WILL = _any("""to, will(?: also)?, shall, should, must, needs? to, is to, are to
 WILL_IN_SENTENCE = _any(r"""can, could, would, se charge, s'occupe, \w\w+[ei]r(?:a|ont),
     wird, werden, soll, sollen, kummert, ubernimmt, zal, zullen, gaat, gaan, om,
     se encargan?, \w\w\w+[aei]ran?""")
+UNDERTAKING = _any("""will, would, shall, should, must, needs?, to be, agreed, resolved,
+    asked, requested, offered, volunteered, undertook, suggested,
+    doit, va, soll, zal""")
 DECIDED = _any("""(?:we|it was|it
     is|group|team|members|committee|board|all|everyone|they) (?:has |have |also
     |unanimously )*(?:agreed|decided|resolved|approved|adopted), (?:agreed|decided)

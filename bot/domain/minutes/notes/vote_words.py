@@ -2,7 +2,7 @@
 
 from bot.domain.minutes.notes.phrases import any_of as _any
 from bot.domain.minutes.notes.phrases import set_of as _set
-from bot.domain.minutes.notes.vocabulary import OFFICE
+from bot.domain.minutes.notes.vocabulary import IT_WAS_DECIDED, OFFICE
 
 BODY = _any("""board, council, committee, trustees, councill?ors, directors, members,
     assembly, meeting, conseil(?: d'administration| municipal)?, bureau, comite, ca, ag,
@@ -24,7 +24,7 @@ _RESOLVED_ENGLISH = rf"""it (?:was|is) (?:\w+,? ){{0,4}}(?<!not )resolved(?=,?
 _RESOLVED_FRENCH = rf"""vot(?:e|ent) a l'unanimite, donne(?:nt)? quitus,
     (?:est|ete|et) (?:\w+ )?(?:resolu|decide) (?:a l'unanimite|de|d|que|qu),
     (?:les? |l'){BODY}(?:,? [^.]{{0,120}}[,])? (?:a |ont
-    )?(?:decide|approuve|adopte|autorise|accepte|valide|elit|fixe|nomme)(?:nt)?,
+    )?(?:decide|approuve|adopte|autorise|accepte|valide|elit|fixe|nomme|vote)(?:nt)?,
     (?:est|sont|ete(?! \w+ (?:par|en|le)\b))
     (?:donc )?(?:adopte|approuve|(?:re)?elu)e?s?"""
 _RESOLVED_GERMAN = rf"""beschlie(?:ss|ß)t(?! (?:\w+ ){{0,3}}uber), beschloss,
@@ -43,6 +43,38 @@ _RESOLVED_SPANISH = rf"""quedan? aprobad[oa]s?,
     (?:se|{BODY}) (?:acuerdan?|acordo|aprueban?|aprobo|resuelve|decide(?= \w+r\b))"""
 RESOLVED = _any(f"""{_RESOLVED_ENGLISH}, {_RESOLVED_FRENCH}, {_RESOLVED_GERMAN},
     {_RESOLVED_DUTCH}, {_RESOLVED_SPANISH}""")
+# Verbs that record a decision in formal minutes, if the meeting is their subject.
+AGREES = _any("""agree[sd]?, approve[sd], resolve[sd], decide[sd], accept(?:ed|s),
+    adopt(?:ed|s), ratified, endorse[sd], authori[sz]e[sd], (?:re-?)?elected,
+    (?:re-?)?appointed, co-?opted, voted(?= to| for| in| that| not), in agreement,
+    (?:confirmed|signed)(?= as an? (?:true|correct|accurate))""")
+# Phrases that need no subject.
+AGREEMENT = _any(rf"""(?:est|sont|ete|avons)(?: donc)?
+    (?:valide|approuve|adopte|accepte|decide|convenu|vote|acte)e?s?(?!
+    par (?!l\w*.{BODY})),
+    nous (?:decidons|validons), einig(?:t|te|en|ten) (?:\w+ )?(?:sich|uns), geeinigt,
+    (?:wird|wurde|werden|wurden)(?: (?!nicht|kein)\S+){{0,12}}
+    (?:vereinbart|angenommen|zugestimmt|gewahlt|beauftragt|ermachtigt|gefasst),
+    (?:wordt|is) afgesproken, afgesproken (?:wordt|is), spreken af,
+    (?:is|zijn|gaa[nt]) (?:akkoord|goedgekeurd), se (?:decide|decidio|acepta|elige),
+    (?:es|son|fue) (?:aprobad|elegid)[oa]s?, (?!it was){IT_WAS_DECIDED},
+    (?<!no )(?:agreement|consensus) was (?:reached|to|that),
+    there was (?:(?!no )\w+ )?(?:agreement|consensus) (?:to|that)""")
+# Without a subject, these report what happened elsewhere.
+NEWS = _any(r"""planning, permission, \d+/\d{4}\w*, our, apologies, resolved$,
+    (?<!it )been \w+$, are accepted""")
+OWN_BODY = _any("""the, this, our, full, parish, community, executive, management,
+    steering, general""")
+OTHER_BODY = _any("""county, district, borough, city, regional, national, european,
+    planning, sub""")
+# The beginnings of words that recaps and working notes rarely have.
+FORMAL_SIGN = _any("""apologies, seconded, trustee, councill?or, cllr, treasurer, clerk,
+    secretar, chairman, quorum, matters arising, other business, aob, to order, adjourn,
+    minutes of, previous minutes, committee meeting, board meeting, agm, unanim,
+    it was (?:agreed|resolved), tresori, conseil, assemblee, ordre du jour,
+    excusee?s,
+    vorstand, einstimmig, tagesordnung, beschlussfahig, entschuldigt, bestuur,
+    voorzitter, penningmeester, rondvraag, notulen, junta, asamblea, tesorer""")
 MOTION = _any("motions?, resolution, beschluss(?:antrag|vorschlag), motie, mocion")
 PROPOSAL = _any(f"""{MOTION}, propos(?:al|ed|ition), moved, amendment, deliberation,
     antrag, vorschlag, voorstel, propuesta""")
@@ -54,15 +86,18 @@ MOVED = _any(rf"""(?<!been )(?<!has )(?<!be )(?:move[sd]|motion(?:ed|s)?) (?:to(
     (?:up)?on (?:a )?motion, moved and seconded, seconded (?:to|that),
     moved (?:approval|adoption|acceptance), nominated,
     ^(?:{PROPOSAL}|vote|abstimmung)(?: [\d./-]+)?(?= ?[:-]), beantragt, schlagt,
+    ^vote,
     stellt den antrag, abstimmung uber, stel(?:t|len) voor, voorgesteld, propone""")
 REFERS_BACK = _any("""this, these, those, it(?! was), they, them, he, she, so, seconded,
     motion, approval, in favou?r, dies, dem, cette, ceci, dit, hiermee, esto""")
 ALL_IN_FAVOUR = _any(r"""(?:all|everyone|majority)(?: [a-z]+){0,3} in favou?r,
+    all agree(?=\W*$), (?:none|nobody|no one) (?:opposed|against),
     all ayes?, unanimous(?=[ .)]*$| (?:consent|vote|approval|decision|agreement|yes)),
     unanimously in favou?r, nem con, (?<=\W )mc(?=\.?$), einstimmig dafur,
     einstimmig(?=[ .)]*$), unanimite(?=[ .)]*$)""")
 VOTE = _any(r"""(?:l')?unanim\w+, unaniem, second(?:ed|er), show of hands, in favou?r,
-    vote[sd]?, nem con, all ayes?, abstentions?, a[ck]{1,2}lama\w+, ^carried,
+    vote[sd]?, all agreed?(?=\W*$),
+    nem con, all ayes?, abstentions?, a[ck]{1,2}lama\w+, ^carried,
     without (?:objection|dissent), einstimmig, mehrheitlich, (?:gegen)?stimmen?,
     enthaltung(?:en)?, abstimmung(?:sergebnis)?, voix, majorite, stemmen, meerderheid,
     votos?, mayoria, votacion""")
@@ -78,22 +113,24 @@ FAILED = _any("""fail(?:ed|s), lost, defeated, rejected, fell, die[sd], withdraw
     abgelehnt, vertagt, zuruckgezogen, zuruckgestellt, verworpen, afgewezen,
     ingetrokken, aangehouden, uitgesteld, (?:rechazad|aplazad|retirad)[oa]s?,
     se (?:rechaza|aplaza)""")
-AYES = _any("for, in favou?r, yes, ayes?, yeas?, ja, dafur, pour, voor, a favor")
-NOES = _any("""against, opposed, no(?:es)?, nays?, nein, dagegen, gegenstimmen?, contre,
-    tegen, en contra""")
+AYES = _any("""for, in favou?r, yes, ayes?, yeas?, ja(?:stimmen)?,
+    dafur, pour, voor, a favor""")
+NOES = _any("""against, opposed, no(?:es)?, nays?, nein(?:stimmen?)?, dagegen,
+    gegenstimmen?, contre, tegen, en contra""")
 # Before a verb, these make it a condition, a denial or a report of another meeting.
 NOT_DECIDED_HERE = _any(r"""^(?:if|unless|once|until|should|whereas),
     ^(?:wenn|falls|si|indien),
     (?:had|not|never|previously|already|would|^no|ne|n'a|if|once)(?= (?:been )?$),
     n(?='$), (?<=[a-z] )no(?= $),
     (?:at|in) (?:the|its|their) (?:last|previous|\w+(?:ber|ary)) meeting,
-    ^last (?:year|month|time), ^in (?:19|20)\d\d,
+    ^last \w+, ^in (?:19|20)\d\d,
     (?:reported|recalled|reminded \w+) that(?!.* and ), (?:in|auf|bei) der letzten,
     lors d\w+ (?:la )?(?:dernier|precedent)e?, (?:in|op) de vorige""")
 # Carried, but nothing for the group's register.
 PUT_OFF = _any(r"""adjourn\w*, (?:close|end) the (?:\w+ ){0,2}meeting, be deferred,
     to (?:defer|table), deferring,
-    to postpone (?:the |a |this )?(?:item|decision|motion|vote), vertagen,
+    to postpone (?:the |a |this )?(?:item|decision|motion|vote|debate|discussion),
+    vertagen,
     de reporter (?:le|ce|la) (?:vote|point|decision), aplazar""")
 RECITAL = _any("^whereas, ^attendu, ^considerant, ^vu, ^overwegende, ^considerando")
 CLAUSE = _any("^that, ^to, ^not to, ^d(?='), ^que, ^dass, ^dat")
@@ -103,5 +140,6 @@ VOTE_FILLERS = _set("""was were been being has had then duly so as not none nil 
     discussion further there therefore which abstain abstained voting other affirmative
     presented amended pass carry did does upon those but due lack wird wurde ist mit bei
     ohne damit somit keine nicht dieser dies ergebnis cette est pas par mise presents
+    es gab nobody erfolgte per handzeichen
     resultat ete wordt werd met algemene bij dit niet onthoudingen onthouding se por con
     queda es abstenciones""")

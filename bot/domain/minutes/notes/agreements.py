@@ -1,0 +1,120 @@
+"""Tell what a meeting agreed from what someone else did, by the verb's subject."""
+
+import re
+from collections.abc import Sequence
+from dataclasses import dataclass
+from itertools import takewhile
+
+from bot.domain.common.folding import fold_aligned
+from bot.domain.minutes.notes import motions, vocabulary, vote_words
+from bot.domain.minutes.notes.vocabulary import mentions, pattern
+
+_TITLE_LINES = 10
+_TITLE_WIDTH = 150
+_ADVERBS = (
+    r"\b(?:(?!assembly|previously|recently|subsequently|july)\w+ly|also|then|now"
+    r"|therefore|further|however|thus|hereby|present|ha(?:s|ve))\b,? "
+)
+_MEETING = rf"(?:{vocabulary.GROUP}|{vote_words.BODY}|those|majority|consensus)"
+_KIND = "council|committee|board|assembly|cabinet|authority"
+_NAMED_BODY = rf"(\w+) ({_KIND})"
+_OTHER_SUBJECT = (
+    rf"\b{_NAMED_BODY} (?:ha[sd] |have )?(?:\w+ly )?"
+    rf"(?:{vote_words.AGREES}|voted|passed)"
+    rf"|\b{vote_words.PASSED} (?:\w+ly )?(?:by|at) (?:\w+ ){{0,3}}?{_NAMED_BODY}"
+)
+_PERSON = rf"[a-z]{{1,3}}|they|{vocabulary.OFFICE}"
+_PASSIVE = r"\b(?:was|were|is|are|been)(?: all)? (?:(?:\w+, )*\w+,? and )?$"
+# In the verb's own clause, these make it a plan, a condition or hearsay.
+_NOT_A_FACT = (
+    r"\b(?:be|being|to|as|the|an?|not|yet|will|subsequently|had)(?: \w+ed and)? $"
+    r"|\b(?:if|when|once|until|whether|nothing|who|^no|(?:some|several|two) members"
+    r"|said|noted|advised|stated|explained|confirmed|informed|reported|recommended)\b"
+    r"(?!.*(?:[,;]| and | it was $))"
+)
+_EARLIER = r" (?:(?:at|in|during) \w+ \w+ meeting|last \w+|in (?:19|20)\d\d|previously)"
+# "... agreed that the fair was a success" has nothing to be done.
+_OPINION = (
+    r"(?! on | and |.*\b(?:will|would|shall|should|must|be|can|could|to|minutes|record"
+    r"|(?:is|are|was) \w+(?:ed|ght))\b).*\b(?:was|were|is|are|had|looked)\b"
+)
+
+
+@dataclass(frozen=True, slots=True)
+class Assembly:
+    """The body that met: the ``title`` of its minutes, and whether they are formal."""
+
+    title: str = ""
+    is_formal: bool = False
+    names: frozenset[str] = frozenset()
+
+    @classmethod
+    def of(cls, lines: Sequence[str], present: Sequence[str]) -> "Assembly":
+        """Describe the body from the lines of its minutes and who was present."""
+        text = fold_aligned("\n".join(lines))
+        signs = set(pattern(rf"\b{vote_words.FORMAL_SIGN}").findall(text))
+        head = (line[:_TITLE_WIDTH] for line in lines[:_TITLE_LINES])
+        title = " ".join(takewhile(lambda t: not mentions(vocabulary.PRESENT, t), head))
+        names = frozenset(fold_aligned(" ".join(present)).split())
+        # A recap may mention a treasurer and a quorum, but it has no attendance list.
+        return cls(fold_aligned(title), len(signs) > (1 if present else 2), names)
+
+    def is_other_body(self, sentence: str) -> bool:
+        """Whether a body that the title does not name decides: "the County Council"."""
+        match = pattern(_OTHER_SUBJECT).search(fold_aligned(sentence))
+        if match is None or mentions("(?:and|it was) (?:agreed|resolved)", sentence):
+            return False
+        name, kind = filter(None, match.groups())
+        if mentions(vote_words.OWN_BODY, name) or name in self.title:
+            return False
+        is_other_kind = mentions(_KIND, self.title) and kind not in self.title
+        is_named = f"{name} {kind}".title() in sentence
+        return mentions(vote_words.OTHER_BODY, name) or (is_named and is_other_kind)
+
+    def agrees(self, sentence: str) -> bool:
+        """Whether formal minutes say that this meeting agreed or approved something."""
+        if not self.is_formal:
+            return False
+        text = pattern(_ADVERBS).sub("", fold_aligned(sentence))
+        return motions.states(vote_words.AGREEMENT, sentence) or any(
+            self._is_decision(text[: verb.start()], verb[0], text[verb.end() :])
+            for verb in pattern(rf"\b{vote_words.AGREES}\b").finditer(text)
+        )
+
+    def _is_decision(self, before: str, verb: str, after: str) -> bool:
+        before = re.split(r" (?:so|but) ", before)[-1]
+        is_fact = motions.is_about_this_meeting(before) and not (
+            pattern(_NOT_A_FACT).search(before) or pattern(_EARLIER).match(after)
+        )
+        if not is_fact or (verb.startswith("agree") and pattern(_OPINION).match(after)):
+            return False
+        if after.startswith(" by "):
+            return self._is_meeting(after, r"^ by (?:\w+ ){0,2}", r"\b")
+        # "The board agreed", and "The board read the offer and agreed".
+        if self._is_meeting(before, r"\b", "(?:,[^,]+,)? $") or self._is_meeting(
+            before, r"(?:^|[,:-] )(?:the \w+ )?", r" (?:.* )?and $"
+        ):
+            return True
+        if not verb.endswith("ed") or mentions(vote_words.NEWS, before + verb):
+            return False
+        if pattern(_PASSIVE).search(before):
+            return True
+        # Notes leave words out: "Agreed to pay", "Accounts approved".
+        has_no_subject = re.search(r"(?:^|[-:;.\d] |discuss\w+,? (?:and )?)$", before)
+        if has_no_subject or mentions("^(?:the )?minutes", before):
+            return True
+        subject = before.rstrip().rpartition(" ")[2]
+        is_person = subject in self.names or mentions(_PERSON, subject)
+        # A person is elected, but agrees or approves.
+        is_object = not is_person or verb.endswith(("elected", "appointed"))
+        is_reply = verb == "agreed" and before.count(" ") == 1  # "Jo agreed"
+        return is_object and not is_reply and bool(re.match(r"\W*$| as ", after))
+
+    def _is_meeting(self, text: str, start: str, end: str) -> bool:
+        """Whether the meeting is named between two patterns, perhaps as "the PC"."""
+        if pattern(rf"{start}(?!they){_MEETING}{end}").search(text):
+            return True
+        short = pattern(rf"{start}the (\w{{2,4}}){end}").search(text)
+        words = self.title.split()
+        initials = "".join(word[0] for word in words)
+        return short is not None and (short[1] in initials or short[1] in words)

@@ -1,0 +1,81 @@
+"""Find the task in a paragraph that has only its owners beside or beneath it."""
+
+import re
+from dataclasses import replace
+
+from bot.domain.minutes.notes import vocabulary
+from bot.domain.minutes.notes.actions import ActionReader
+from bot.domain.minutes.notes.attendees import is_office
+from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, ProposedAction
+from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
+from bot.domain.minutes.notes.prose import SENTENCE_END
+from bot.domain.minutes.notes.vocabulary import mentions
+
+_OWNER = r"(?:[A-Z]{2,3}|Clerk|All)"
+_MARGIN = re.compile(rf"(?:^|(?<=\. )){_OWNER}(?:(?: ?[/,;&] ?| ){_OWNER}){{0,5}}$")
+_TO_ACTION = re.compile(
+    r"(?:^|(?<=[.,;\u2013-] )|(?<=\())([\w/& ]{2,40}) to action(?: this)?(?=[.)]|$)"
+)
+_SUBJECT_INITIAL = re.compile(r"\b(?!Th[ie]|It )([A-Z])[a-z]+ (?:will|would|to|agreed)")
+_MAX_SENTENCES = 30
+# "Jo offered to help" and "Jo will look into this" need the sentence before them.
+_VAGUE = r"(?:this|it|them|these|so|help|assist)(?=(?: \w+)?\W*$)|^this (?:to|will)"
+
+
+def with_marker(
+    text: str, previous: str, people: NameRecogniser, *, is_formal: bool
+) -> str:
+    """Rewrite "AB to action", or initials in the margin, as "Action: AB"."""
+    margin = _MARGIN.search(text) if is_formal else None
+    if margin and (owners := owners_in(margin[0], people)):
+        paragraph = text[: margin.start()]
+        # Beside a report, the initials are those of the speaker.
+        is_known = any(people.is_known(o) or is_office(o) for o in owners)
+        if is_known and _has_task(paragraph or previous):
+            return f"{paragraph}Action: {margin[0]}"
+    return _TO_ACTION.sub(
+        lambda match: f"Action: {match[1]}" if people.names(match[1]) else match[0],
+        text,
+    )
+
+
+def owners_in(text: str, people: NameRecogniser) -> tuple[str, ...]:
+    """Return the owners if a text is only names, initials or an office."""
+    if _MARGIN.fullmatch(text):
+        return people.names(",".join(re.findall(_OWNER, text)), is_certain=True)
+    return people.names(text, is_certain=is_office(text) and not starts_with_verb(text))
+
+
+def assigned_actions(
+    paragraph: str, owners: tuple[str, ...], reader: ActionReader
+) -> list[ProposedAction]:
+    """Return an action for each owner who has a sentence, or else one for them all."""
+    sentences = SENTENCE_END.split(paragraph)[-_MAX_SENTENCES:]
+    tasks = [at for at, sentence in enumerate(sentences) if _has_task(sentence)]
+    shares: dict[tuple[int, ...], tuple[str, ...]] = {}
+    for owner in owners:
+        own = tuple(at for at in tasks if _names(sentences[at], owner))
+        shares[own] = (*shares.get(own, ()), owner)
+    if not all(shares) or not shares:
+        shares = {tuple(tasks or [len(sentences) - 1]): owners}
+    actions = []
+    for share, names in shares.items():
+        chosen = [sentences[at] for at in share]
+        if share[0] and mentions(_VAGUE, chosen[0]):
+            chosen.insert(0, sentences[share[0] - 1])
+        action = reader.read(" ".join(chosen))
+        actions.append(replace(action, owners=names or action.owners))
+    return actions
+
+
+def _has_task(text: str) -> bool:
+    is_instruction = re.search(r"\b[A-Z]\w+ to (?!the |an? )[a-z]", text)
+    return bool(is_instruction) or mentions(vocabulary.UNDERTAKING, text)
+
+
+def _names(sentence: str, owner: str) -> bool:
+    """Whether a sentence names an owner; "AB" may be "Anna Berg" or "Anna will"."""
+    words = re.findall(r"\w+", sentence[:MAX_ITEM_LENGTH])
+    letters = "".join(word[0] for word in words)
+    is_subject = owner.isupper() and owner[0] in _SUBJECT_INITIAL.findall(sentence)
+    return is_subject or owner.rsplit(maxsplit=1)[-1] in words or owner in letters
