@@ -97,9 +97,12 @@ class Assembly:
             return True
         if not verb.endswith("ed") or mentions(vote_words.NEWS, before + verb):
             return False
-        if pattern(_PASSIVE).search(before):
-            return True
-        # Notes leave words out: "Agreed to pay", "Accounts approved".
+        return bool(pattern(_PASSIVE).search(before)) or self._is_terse(
+            before, verb, after
+        )
+
+    def _is_terse(self, before: str, verb: str, after: str) -> bool:
+        """Whether the meeting is left out: "Agreed to pay", "Accounts approved"."""
         has_no_subject = re.search(r"(?:^|[-:;.\d] |discuss\w+,? (?:and )?)$", before)
         if has_no_subject or mentions("^(?:the )?minutes", before):
             return True

@@ -38,6 +38,7 @@ _LISTS = set(NotesSection) - ATTENDANCE - {NotesSection.OTHER, NotesSection.UNDE
 _DECISION_NUMBER = re.compile(r"^D-?\d[\d./-]*:? ")
 _PUT_TO_VOTE = "^(?:a |the )?motion|resolutions|seconded|^antrag(?=:)"
 _VOTED = f"{vote_words.VOTE}|{vote_words.PROPOSAL}|resolved|carried"
+_MAX_PARAGRAPH = 2000  # it is read again for each owner beneath it
 _OLD_ACTION = rf"{vocabulary.ACTION}\b"
 
 
@@ -97,7 +98,7 @@ class ItemCollector:
             self._add_line(line)
         # Several owners may each have a line beneath the same paragraph.
         if self._item is not line or " " in line.text.rpartition(": ")[2]:
-            self._previous = line.text
+            self._previous = line.text[-_MAX_PARAGRAPH:]
 
     def actions(self) -> tuple[ProposedAction, ...]:
         """Return the actions, without those repeated in a closing summary."""

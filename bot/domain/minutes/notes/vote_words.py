@@ -101,7 +101,8 @@ VOTE = _any(r"""(?:l')?unanim\w+, unaniem, second(?:ed|er), show of hands, in fa
     without (?:objection|dissent), einstimmig, mehrheitlich, (?:gegen)?stimmen?,
     enthaltung(?:en)?, abstimmung(?:sergebnis)?, voix, majorite, stemmen, meerderheid,
     votos?, mayoria, votacion""")
-PASSED = _any("""carrie[sd](?! (?:out|over|forwards?|on to)), approve[sd], adopted,
+PASSED = _any("""carrie[sd](?! (?:out|over|forwards?|on to)), approved, adopted,
+    approves(?! the | an? ), (?<=ly )approves,
     passe[sd](?! (?:on to|to|away)), accepted, agreed, resolved, ratified, decided,
     (?:re)?(?:elected|appointed), (?:adopte|approuve|accepte|valide|elu|reelu)e?s?,
     angenommen, beschlossen, genehmigt, zugestimmt, (?:wieder)?gewahlt, entlastet,
