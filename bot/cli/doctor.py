@@ -29,6 +29,7 @@ from bot.cli.search_checks import check_search_model
 from bot.cli.socket_checks import check_socket
 from bot.domain.common.clock import system_clock
 from bot.domain.common.errors import ConvenorError
+from bot.domain.group.models import SigState
 from bot.domain.meetings.calendars import parse_email_address
 from bot.jobs import clocks
 from bot.services.overview import backups
@@ -38,6 +39,7 @@ from bot.slack.oauth import OAuthWorkspaces
 from storage import migrate
 from storage.common.database import open_database
 from storage.common.heartbeat import BackupStatus
+from storage.group import sigs as sig_rows
 from templates.whitepaper.documents import custom_templates
 
 # Slack refuses signatures that are older than five minutes.
@@ -141,7 +143,7 @@ def run_checks(*, mail_to: str | None = None) -> Iterator[CheckResult]:
     yield from _check_clock(settings)
     if token := settings.slack_bot_token:
         slack = workspaces.client(settings, token.get_secret_value())
-        yield from _check_slack(settings, slack)
+        yield from _check_slack(settings, slack, has_database=database.advice is None)
     elif database.advice is None:
         yield from _check_workspaces(settings)
     yield check_search_model(settings.convenor_search_model)
@@ -247,7 +249,9 @@ def _bot_token_failure(settings: Settings, error: Exception) -> CheckResult:
     return CheckResult("Bot token", advice)
 
 
-def _check_slack(settings: Settings, client: WebClient) -> Iterator[CheckResult]:
+def _check_slack(
+    settings: Settings, client: WebClient, *, has_database: bool
+) -> Iterator[CheckResult]:
     try:
         response = client.auth_test()
     except errors.CALL_ERRORS as error:
@@ -260,16 +264,32 @@ def _check_slack(settings: Settings, client: WebClient) -> Iterator[CheckResult]
     yield from _check_scopes(headers)
     if token := settings.slack_app_token:
         yield from _check_socket_mode(settings, token.get_secret_value())
-    channel = settings.convenor_channel
-    if channel is None:
+    channels = _channels(settings, response["team_id"], has_database=has_database)
+    for channel in channels:
+        yield _check_channel(client, channel)
+    if settings.convenor_channel:
+        for chair in settings.convenor_chairs:
+            yield _check_chair(client, chair)
+    elif not channels:
         yield CheckResult(
-            "Channel (not configured: a workspace admin or owner can type /sig setup "
-            "in Slack)"
+            "Channel (none found: to start a group, a workspace admin or owner can "
+            "type /sig setup in Slack)"
         )
-        return
-    yield _check_channel(client, channel)
-    for chair in settings.convenor_chairs:
-        yield _check_chair(client, chair)
+
+
+def _channels(settings: Settings, team_id: str, *, has_database: bool) -> list[str]:
+    """Return the configured channel and those of the workspace's groups."""
+    channels = {settings.convenor_channel}
+    if has_database and migrate.is_current(settings.database_url):
+        with (
+            closing(open_database(settings.database_url)) as database,
+            database.read() as session,
+        ):
+            groups = sig_rows.of_team(session, team_id)
+        # A group that has ended must not fail the check while others are working.
+        active = [group for group in groups if group.state is SigState.ACTIVE]
+        channels |= {group.channel_id for group in active or groups}
+    return sorted(filter(None, channels))
 
 
 def _check_chair(client: WebClient, chair: str) -> CheckResult:

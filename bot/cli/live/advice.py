@@ -16,7 +16,10 @@ _ALLOW_UPLOADS = "Ask a workspace admin to allow file uploads of all types."
 MEMBER_ID = (
     "In Slack, open your profile, click the three dots and select Copy member ID."
 )
-NETWORK = "Check that your firewall or proxy allows slack.com and files.slack.com."
+NETWORK = (
+    "Check that your firewall or proxy allows slack.com, files.slack.com and the other "
+    "hosts in docs/install.md."
+)
 _HINTS = {
     "file_not_found": NETWORK,  # a block page can swallow the upload
     "user_not_found": MEMBER_ID,

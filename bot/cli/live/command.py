@@ -3,7 +3,7 @@
 import platform
 import re
 from collections.abc import Callable, Iterable
-from contextlib import closing, suppress
+from contextlib import closing
 from importlib import metadata
 
 import typer
@@ -45,10 +45,8 @@ def run(
     client = _client(settings, workspace)
     origin, name = _administrator(client, user or _ask_for_user())
     typer.echo(_PLAN.format(name=name))
-    with suppress(typer.Abort):  # not interactive
-        has_consent = has_consent or typer.confirm(f"Are you {name}, and do you agree?")
     if not has_consent:
-        raise SettingsError("Nothing has been sent. To agree in advance, add --yes.")
+        _require_consent(name)
     typer.echo(
         "\nYou can paste the following into a bug report. It has no tokens or names.\n"
         f"\nConvenor {metadata.version('convenor')}, "
@@ -80,6 +78,17 @@ def _client(settings: Settings, team_id: str) -> WebClient:
     if workspace is None:
         raise SettingsError(_NO_WORKSPACE)
     return workspace.client
+
+
+def _require_consent(name: str) -> None:
+    try:
+        has_consent = typer.confirm(f"Are you {name}, and do you agree?")
+    except typer.Abort:  # not interactive
+        raise SettingsError(
+            "Nothing has been sent. To agree in advance, add --yes."
+        ) from None
+    if not has_consent:
+        raise SettingsError("Nothing has been sent.")
 
 
 def _ask_for_user() -> str:

@@ -212,6 +212,15 @@ def test_each_deletion_reports_its_own_error(slack, client):
     assert "cant_delete_message" in found["Delete the file's message"]
 
 
+@pytest.mark.slow
+def test_channel_of_a_stored_group_is_checked(slack, convenor, monkeypatch):
+    monkeypatch.delenv("CONVENOR_CHANNEL")
+    assert "✓ Channel CSIG" in doctor().output
+
+    slack.workspace.channels["CSIG"].archived = True
+    assert "✗ Channel CSIG" in doctor().output
+
+
 def test_rejected_proxy_login_is_named(slack):
     slack.faults.server_error(status=407, method="auth.test")
 
@@ -261,6 +270,7 @@ def test_home_and_validation_failures_are_reported(slack):
     assert result.exit_code == 1
 
 
+@pytest.mark.slow
 def test_running_bot_restores_the_home_tab(slack, convenor):
     slack.faults.refuse("unknown_method", method="blocks.validate")
     slack.event("app_home_opened", user="UCHAIR", tab="home")
