@@ -20,7 +20,7 @@ from bot.domain.group.registers import RecordCard
 
 _AMOUNT_HINT = "For example: Up to €20,000, covering 70% of costs."
 _COUNTRY_HINT = "Leave blank if it's open to several countries."
-_DEADLINE_HINT = "The last day to apply. Leave blank if there's no deadline."
+_DEADLINE_HINT = "The last day to apply. Leave blank if the call stays open."
 
 
 class CallState(LabelledEnum):
@@ -28,7 +28,6 @@ class CallState(LabelledEnum):
 
     OPEN = "open", "Open calls"
     UPCOMING = "upcoming", "Upcoming calls"
-    UNDATED = "undated", "Schemes with no dates given"
     CLOSED = "closed", "Closed calls"
 
 
@@ -70,8 +69,6 @@ class FundingScheme(RegisterRecord):
 
     def state(self, today: date) -> CallState:
         """Return the call's state; it is open on its first and last days."""
-        if not self.starts_on and not self.ends_on:
-            return CallState.UNDATED
         if self.ends_on and self.ends_on < today:
             return CallState.CLOSED
         if self.starts_on and self.starts_on > today:

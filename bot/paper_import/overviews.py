@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 
 _TABLE = re.compile(
-    r"^\| Practice \| Where \| (?:Reported result|Organisation) \|(?:\n\|.*)+"
+    r"^\| Practice \| Where \| Reported result \|(?:\n\|.*)+"
     r"|^(?:\| \d+ )+\|\n\|.*\n.*\| practices \|.*",
     re.MULTILINE,
 )

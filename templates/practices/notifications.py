@@ -301,7 +301,10 @@ def _attribution_note(practice: Practice) -> str:
     if content.attribution is Attribution.ANONYMOUS:
         note = "It will be published without naming a contributor."
         if organisation:
-            note += f" {organisation} will be named as the lead organisation."
+            note += (
+                f" {organisation} will be named as the lead organisation "
+                "unless it's a member cluster."
+            )
         return note
     organisation = mrkdwn(practice.cluster_name or "") or organisation
     if content.attribution is Attribution.NAME_AND_ORGANISATION:

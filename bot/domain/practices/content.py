@@ -148,7 +148,10 @@ class Attribution(LabelledEnum):
 
     ORGANISATION = "organisation", "My organisation only"
     NAME_AND_ORGANISATION = "name_and_organisation", "My name and my organisation"
-    ANONYMOUS = "anonymous", "No one (the lead organisation is still named)"
+    ANONYMOUS = (
+        "anonymous",
+        "No one (the lead organisation is named unless it's a member cluster)",
+    )
 
 
 class Visibility(LabelledEnum):

@@ -84,7 +84,7 @@ def assemble(snapshot: Snapshot, *, as_of: date) -> Document:
         "R": {item.number for item in snapshot.printed_recommendations},
     }
     numbering = ReferenceNumbering({source.key: source for source in snapshot.sources})
-    groups = theme_groups(snapshot, attributed, numbering)
+    groups = theme_groups(snapshot, attributed, numbering, as_of)
     decisions = decision_log(snapshot, printed_numbers)
     offers = offer_entries(snapshot, printed=numbers, as_of=as_of)
     clusters = cluster_profiles(snapshot, printed)
@@ -267,7 +267,10 @@ def _by_number(ref: str) -> tuple[str, int]:
 
 
 def theme_groups(
-    snapshot: Snapshot, printed: Iterable[Practice], numbering: ReferenceNumbering
+    snapshot: Snapshot,
+    printed: Iterable[Practice],
+    numbering: ReferenceNumbering,
+    as_of: date | None = None,
 ) -> tuple[ThemeGroup, ...]:
     """Group practices under their first known theme; other themes cross-refer."""
     themes = {
@@ -284,7 +287,11 @@ def theme_groups(
     for practice in sorted(printed, key=lambda practice: order.position(practice.ref)):
         slugs = (slug for slug in practice.content.themes if slug in themes)
         by_theme[next(slugs, "")].append(practice)
-    led = {entry.number for entry in snapshot.practices if entry.content.organisation}
+    led = {
+        entry.number
+        for entry in snapshot.practices
+        if is_answer(entry.content.organisation)
+    }
 
     def box(practice: Practice) -> CaseBox:
         content = practice.content
@@ -301,6 +308,8 @@ def theme_groups(
             carries=tuple(citing[number]),
             accepted_at=practice.accepted_at,
             has_lead=number in led,
+            is_planned=_compare(content.start, as_of) > 0,
+            has_ended=_compare(content.end, as_of) < 0,
         )
 
     boxes = {slug: tuple(map(box, by_theme[slug])) for slug in (*themes, "")}
@@ -312,6 +321,14 @@ def theme_groups(
             theme = themes.get(slug)
             groups.append(ThemeGroup(theme=theme, boxes=own_boxes, elsewhere=elsewhere))
     return tuple(groups)
+
+
+def _compare(partial_date: str | None, day: date | None) -> int:
+    """Return 1 for a year, month or day after ``day``, -1 for one before, or else 0."""
+    if not partial_date or not day:
+        return 0
+    current = day.isoformat()[: len(partial_date)]
+    return (partial_date > current) - (partial_date < current)
 
 
 def _cross_referred(slug: str, boxes: Iterable[CaseBox]) -> tuple[CaseBox, ...]:

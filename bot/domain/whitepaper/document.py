@@ -16,7 +16,7 @@ from bot.domain.funding import FundingScheme
 from bot.domain.group.clusters import Cluster, Network, Theme
 from bot.domain.matching import OfferKind
 from bot.domain.meetings import Decision, Meeting
-from bot.domain.practices import PracticeContent, PracticeLabel
+from bot.domain.practices import PracticeContent, PracticeLabel, PracticeStage
 from bot.domain.practices.images import Picture
 from bot.domain.practices.repeats import is_result_repeated
 from bot.domain.recommendations import Recommendation
@@ -92,6 +92,7 @@ class CaseBox:
     was accepted as. ``cluster`` names its cluster and any later merger, unless the
     organisation already does. ``carries`` are the printed recommendations that cite it.
     ``has_lead`` is false if the organisation is only the cluster that is credited.
+    ``is_planned`` and ``has_ended`` compare its period with the date of the paper.
     """
 
     number: int
@@ -105,6 +106,17 @@ class CaseBox:
     carries: tuple[Recommendation, ...] = ()
     accepted_at: datetime | None = None
     has_lead: bool = True
+    is_planned: bool = False
+    has_ended: bool = False
+
+    @property
+    def may_be_highlighted(self) -> bool:
+        """Whether it may be singled out, which readers take as a sign of success."""
+        return not (
+            self.label is PracticeLabel.LESSONS_LEARNT
+            or self.content.stage is PracticeStage.STOPPED
+            or self.is_planned
+        )
 
     @property
     def ref(self) -> str:

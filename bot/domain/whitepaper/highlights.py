@@ -10,7 +10,7 @@ from itertools import islice
 from typing import NamedTuple
 
 from bot.domain.common.documents import table_of
-from bot.domain.practices import EvidenceLevel, PracticeLabel
+from bot.domain.practices import EvidenceLevel
 from bot.domain.practices.extraction.sentences import split
 from bot.domain.practices.texts import readable_text
 from bot.domain.practices.validation import LIMITS
@@ -73,11 +73,8 @@ class QuotedResult(NamedTuple):
 
 
 def ranked_results(boxes: Sequence[CaseBox]) -> list[QuotedResult]:
-    """Return the results that contain figures, best supported first.
-
-    Those of lessons learnt are left out, as a highlight reads like a success.
-    """
-    boxes = [box for box in boxes if box.label != PracticeLabel.LESSONS_LEARNT]
+    """Return the results that contain figures, best supported first."""
+    boxes = [box for box in boxes if box.may_be_highlighted]
     results = [QuotedResult(box, quote) for box in boxes if (quote := _quote(box))]
     return sorted(results, key=_strength, reverse=True)
 

@@ -3,10 +3,11 @@
 from dataclasses import replace
 from functools import lru_cache
 
-from bot.domain.practices.content import LABELS, EvidenceLevel
+from bot.domain.practices.content import LABELS
 from bot.domain.practices.images import Picture
 from bot.domain.whitepaper import Document, colours
 from bot.domain.whitepaper.document import CaseBox
+from templates.common.words import partial_date
 from templates.whitepaper.documents import words
 
 MAP_PREFIX = "map-"
@@ -37,15 +38,19 @@ def key_facts(box: CaseBox) -> dict[str, str]:
         "Where": words.place(content),
         "Led by": lead,
         "Type": words.category(content),
-        "Period": words.sentence_case(words.period(content)),
+        "Period": words.sentence_case(words.period(content, is_planned=box.is_planned)),
+        LABELS["stage"]: words.stage(content, is_planned=box.is_planned),
     }
     if box.label:
         facts["Category"] = words.sentence_case(box.label.word)
     if content.funding:
         facts[LABELS["funding"]] = words.funding(content.funding)
     level = content.evidence_level
-    if content.evidence and level and level is not EvidenceLevel.NONE:
+    if content.evidence and level:
         facts[LABELS["evidence_level"]] = level.word
+    if content.valid_as_of:
+        facts["Information as of"] = partial_date(content.valid_as_of)
+    facts[LABELS["interest_disclosure"]] = content.interest_disclosure
     if not lead or contributor != lead:
         facts["Contributed by"] = contributor or "A member of the group"
     return {label: fact for label, fact in facts.items() if fact}

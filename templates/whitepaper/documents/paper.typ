@@ -38,6 +38,8 @@
   width: 100%, fill: tint, inset: 8pt, radius: 2pt, it,
 )
 #show link: set text(fill: accent)
+// A number stays on the line of its noun.
+#show regex("(Practice|Recommendation) [0-9]{1,4}"): it => if is-first-design { it } else { box(it) }
 // A hyphen would become part of the address.
 #show link: set text(hyphenate: false) if not is-first-design
 #show quote.where(block: true): it => block(

@@ -29,6 +29,7 @@ from bot.domain.whitepaper.highlights import (
     description_without_result,
     lead_sentence,
     ranked_results,
+    short_result,
     top_results,
     whole_result,
 )
@@ -216,11 +217,11 @@ def _gist(box: CaseBox, paper: Document) -> str:
     """Summarise a practice in a line or two, with a result if the list is short."""
     ranked = ranked_results([box]) if len(paper.register) <= _MAX_WITH_RESULTS else []
     results = top_results(ranked, language=paper.language, limit=1)
+    quotes = [result.quote for result in results]
+    if not box.may_be_highlighted:  # the opening alone would read like a success
+        quotes = [short_result(box)]
     first = lead_sentence(box)
-    parts = [
-        first,
-        *(result.quote for result in results if not is_covered(result.quote, first)),
-    ]
+    parts = [first, *(quote for quote in quotes if not is_covered(quote, first))]
     return " ".join(words.full_stop(part) for part in parts if part)
 
 

@@ -11,9 +11,17 @@ from bot.domain.common.references import RecordKind, label
 from bot.domain.group.clusters import Cluster
 from bot.domain.matching import OfferKind
 from bot.domain.meetings import Decision, Meeting, MeetingStatus
-from bot.domain.practices import Funding, PracticeContent, PracticeLabel, TwinningRole
+from bot.domain.practices import (
+    EvidenceLevel,
+    Funding,
+    PracticeContent,
+    PracticeLabel,
+    PracticeStage,
+    TwinningRole,
+)
 from bot.domain.whitepaper.credit import CreditRole
 from bot.domain.whitepaper.document import (
+    CaseBox,
     CreditEntry,
     DecisionEntry,
     Document,
@@ -152,15 +160,26 @@ def twinning(content: PracticeContent) -> tuple[str, str]:
     return "Twinning", f"{role}."
 
 
-def period(content: PracticeContent) -> str:
+def period(content: PracticeContent, *, is_planned: bool = False) -> str:
     """Return a practice's period: since 2010, 2016 to 2018, until 2020."""
     start = partial_date(content.start) if content.start else ""
     end = partial_date(content.end) if content.end else ""
     if start and end:
         return start if start == end else f"{start} to {end}"
     if start:
-        return f"since {start}"
+        if content.stage is PracticeStage.STOPPED and not is_planned:
+            return f"started {start}"
+        return f"from {start}" if is_planned else f"since {start}"
     return f"until {end}" if end else ""
+
+
+def stage(content: PracticeContent, *, is_planned: bool) -> str:
+    """Return a practice's stage, unless it is in regular use, as readers assume."""
+    if content.stage is PracticeStage.STOPPED:
+        return content.stage.word
+    if is_planned:
+        return "Planned"
+    return content.stage.word if content.stage is PracticeStage.PILOT else ""
 
 
 def place(content: PracticeContent) -> str:
@@ -176,9 +195,11 @@ def cluster_place(cluster: Cluster) -> str:
 def member(cluster: Cluster) -> str:
     """Return a cluster's name, with as much of its location as the name lacks."""
     parts = cluster_place(cluster).split(", ")
-    # A name that is only a place, such as "Estonia", still gets its location.
-    ending = cluster.name.partition(" ")[2]
-    rest = ", ".join(part for part in parts if not ends_with_place(ending, part))
+    # A name that is only a country, such as "Estonia", still gets its location.
+    name = "" if cluster.name == parts[-1] else cluster.name
+    rest = ", ".join(
+        part for part in parts if not re.search(rf"\b{re.escape(part)}\b", name)
+    )
     return f"{cluster.name} ({rest})" if rest else cluster.name
 
 
@@ -214,11 +235,22 @@ def category(content: PracticeContent) -> str:
     return f"{labels.SCOPES[content.scope]} {kind.lower() or 'scope'}"
 
 
-def caution(accepted_as: PracticeLabel | None) -> str:
-    """Return the category of a practice that must not be taken for a success."""
-    if accepted_as is PracticeLabel.LESSONS_LEARNT:
-        return sentence_case(accepted_as.word)
-    return ""
+def reservations(box: CaseBox) -> str:
+    """Return what an excerpt must add so as not to imply a proven, running practice."""
+    content = box.content
+    level = content.evidence_level
+    items = [
+        box.label.word if box.label and box.label is not PracticeLabel.GOOD else "",
+        stage(content, is_planned=box.is_planned),
+        f"ended in {content.end[:4]}" if content.end and box.has_ended else "",
+        level.word if level is EvidenceLevel.NONE else "",
+    ]
+    return ", ".join(filter(None, items)).capitalize()
+
+
+def with_reservations(box: CaseBox, excerpt: str) -> str:
+    """Return an excerpt from a practice, after any reservations."""
+    return ". ".join(filter(None, [reservations(box), excerpt]))
 
 
 def key_numbers(paper: Document) -> list[tuple[int, str]]:
@@ -238,15 +270,20 @@ def facts(
     accepted_as: PracticeLabel | None = None,
     *,
     has_lead: bool = True,
+    is_credited_below: bool = False,
+    is_planned: bool = False,
 ) -> list[str]:
     """Return the key facts shown under a practice's title."""
     lead = byline(content, has_lead=has_lead)
+    if is_credited_below and not has_lead:
+        lead = ""
     items = [
         sentence_case(labels.ACCEPTED_AS[accepted_as]) if accepted_as else "",
         lead,
         "" if ends_with_place(lead, place(content)) else place(content),
         category(content),
-        sentence_case(period(content)),
+        sentence_case(period(content, is_planned=is_planned)),
+        stage(content, is_planned=is_planned),
         f"TRL {content.trl}" if content.trl else "",
         f"Information as of {partial_date(content.valid_as_of)}"
         if content.valid_as_of
@@ -287,10 +324,12 @@ def subtitle(paper: Document) -> str:
     """Return the subtitle; until a title is set, it describes the contents."""
     if paper.subtitle or not paper.has_default_title:
         return paper.subtitle
+    are_good = all(box.may_be_highlighted for box in paper.register)
+    practices = "Good practices" if are_good else "Practices"
     if paper.register and paper.addressees:
-        return "Good practices and policy recommendations"
+        return f"{practices} and policy recommendations"
     if paper.register:
-        return "Good practices from the member clusters"
+        return f"{practices} from the member clusters"
     return "Policy recommendations" if paper.addressees else ""
 
 

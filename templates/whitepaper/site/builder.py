@@ -14,7 +14,6 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from bot.domain.practices.images import LOGO, Picture, image_name
-from bot.domain.practices.models import PracticeLabel
 from bot.domain.whitepaper import Document, Edition, colours
 from bot.domain.whitepaper.document import CaseBox
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind, by_country
@@ -136,7 +135,7 @@ def _card(box: CaseBox, images: Mapping[str, Picture]) -> dict[str, Any]:
 
 def _featured(paper: Document) -> list[CaseBox]:
     """Return the front page's practices, taken from each main theme in turn."""
-    boxes = [box for box in paper.register if box.label != PracticeLabel.LESSONS_LEARNT]
+    boxes = [box for box in paper.register if box.may_be_highlighted]
     seen = Counter[tuple[str, ...]]()
     turns = {}
     for box in boxes:

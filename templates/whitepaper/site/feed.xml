@@ -12,7 +12,7 @@
 <title>{{ titled(box.content.title) }}</title>
 <link href="p-{{ box.number }}.html"/>
 <updated>{{ box.accepted_at.isoformat() if box.accepted_at else today }}</updated>
-<summary>{{ titled(cards[box.number].lead) }}</summary>
+<summary>{{ words.with_reservations(box, titled(cards[box.number].lead)) }}</summary>
 </entry>
 {% endfor %}
 </feed>

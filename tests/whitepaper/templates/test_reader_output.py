@@ -72,7 +72,7 @@ def test_new_group_prints_no_internal_sections_or_unused_themes():
     ]
     assert [table[0] for table in page.tables] == [
         ["4", "5", "4", "2"],
-        ["Practice", "Where", "Organisation"],
+        ["Practice", "Where", "Reported result"],
     ]
     assert not re.search("Genomics|Further practices|meeting|met once", page.text)
 

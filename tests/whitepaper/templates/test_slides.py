@@ -260,7 +260,7 @@ def test_editors_opening_has_a_slide(rest):
     assert texts(slide)["Statement"] == "Now is the time."
 
 
-def test_few_recommendations_are_grouped_and_listed_once():
+def test_few_recommendations_are_listed_once_and_follow_the_paper():
     advice = tuple(
         make_recommendation(number, title=text, statement=text, addressees=(to,))
         for number, text, to in [
@@ -272,8 +272,27 @@ def test_few_recommendations_are_grouped_and_listed_once():
 
     _, overview, *slides, _ = deck_of(make_snapshot(recommendations=advice)).slides
 
-    assert texts(overview)["Text 1"] == "Pay\nAsk"
-    assert [texts(slide)["Statement"] for slide in slides] == ["Pay.", "Ask.", "Buy."]
+    assert texts(overview)["Text 1"] == "Pay."
+    assert [texts(slide)["Statement"] for slide in slides] == ["Pay.", "Buy.", "Ask."]
+
+
+def test_overview_has_every_addressee():
+    to = ("eu", "regional")
+    advice = tuple(make_recommendation(n, addressees=to) for n in range(1, 6))
+
+    slide = slide_titled("What we recommend", recommendations=advice)
+
+    assert texts(slide)["Heading 2"] == "For regional authorities"
+
+
+def test_long_approach_is_shortened_below_its_challenge():
+    text = "The port checked the fees with ship owners and changed the tariff. " * 40
+    practice = make_practice(title="Ward", summary="", description=text)
+
+    shown = texts(slide_titled("Ward", practices=(practice,)))["Text"]
+
+    assert shown.startswith("The challenge\nA problem.\nThe approach\nThe port")
+    assert len(shown) < 550
 
 
 def test_practice_credits_its_lead_and_its_cluster():

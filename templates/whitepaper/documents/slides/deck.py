@@ -75,11 +75,10 @@ def _whole_paper(paper: Document, pictures: Mapping[str, Picture]) -> Iterator[S
         yield _group(paper)
     for slide in _summary(paper, sections):
         yield slide._replace(notes=notes)
-    if _has_overview(paper):
+    if paper.groups_recommendations:
         yield from recommendations.overview(paper)
-    for group in paper.addressees:
-        for item in group.advice:
-            yield recommendations.slide(paper, item)
+    for item in paper.recommendations:
+        yield recommendations.slide(paper, item)
     for box in practices.selected(paper, pictures):
         yield practices.slide(paper, box, pictures)
     yield _contact(paper, pictures.get(LOGO))
@@ -153,11 +152,6 @@ def _opening(paper: Document, section: Section) -> Slide | None:
     return Slide(layouts.OPENING, texts) if shown else None
 
 
-def _has_overview(paper: Document) -> bool:
-    addressees = [group for group in paper.addressees if group.advice]
-    return paper.groups_recommendations or len(addressees) > 1
-
-
 def _only_repeat_overview(
     paper: Document, messages: Sequence[key_messages.Message]
 ) -> bool:
@@ -171,7 +165,7 @@ def _only_repeat_overview(
         comparable(item.recommendation.statement) for item in paper.recommendations
     }
     shown = {comparable(f"{item.statement} {item.explanation}") for item in messages}
-    return _has_overview(paper) and shown == advice
+    return paper.groups_recommendations and shown == advice
 
 
 def _messages(

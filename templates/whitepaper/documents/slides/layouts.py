@@ -181,8 +181,12 @@ def _practice(*, has_picture: bool, has_result: bool) -> Layout:
     area = _BODY._replace(width=504 if has_picture else _BODY_WIDTH)
     frames = {"Text": area}
     if has_result:
-        frames["Text"] = area._replace(height=216)
-        frames["Result"] = area._replace(top=350, height=138, anchor="ctr", fill="bg2")
+        height = 138 if has_picture else 118  # a wide result needs fewer lines
+        rest = _BODY_HEIGHT - height
+        frames["Text"] = area._replace(height=rest - _GAP // 2)
+        frames["Result"] = area._replace(
+            top=_TOP + rest, height=height, anchor="ctr", fill="bg2"
+        )
     if has_picture:
         frames["Picture"] = _PICTURE._replace(height=_BODY_HEIGHT)
     return _layout(f"Practice: {', '.join(frames).lower()}", frames)

@@ -23,12 +23,13 @@ from templates.whitepaper.documents.slides.texts import (
     labelled,
     note,
     paragraphs,
-    reservation,
     speaker_notes,
 )
 
 _MAX_PRACTICES = 6
 _MAX_PARTS = 12
+# About five lines; an audience will not read more of a text that is cut anyway.
+_MAX_EXCERPT = 520
 # A longer text needs the room more than the map does.
 _MAX_BESIDE_MAP = 500
 # Any smaller, a result would stand out less than the text above it.
@@ -67,6 +68,7 @@ def slide(paper: Document, box: CaseBox, pictures: Mapping[str, Picture]) -> Sli
     if content.evidence_level:
         parts["evidence_level"] = content.evidence_level.word
     parts["difficulties"] = content.difficulties or ""
+    parts["interest_disclosure"] = content.interest_disclosure
     notes = [note(LABELS[name], text) for name, text in parts.items()]
     return Slide(layout, texts, speaker_notes(paper, content.summary, *notes), picture)
 
@@ -79,7 +81,7 @@ def _topic(box: CaseBox) -> str:
         place = ""
     contributor = facts.get("Contributed by") if box.submitted_by else ""
     credit = f"Contributed by {contributor}" if contributor else ""
-    return joined(reservation(box.label) or "In practice", lead, place, credit)
+    return joined(words.reservations(box) or "In practice", lead, place, credit)
 
 
 def _large_result(
@@ -121,15 +123,19 @@ def _descriptions(paper: Document, box: CaseBox) -> Iterator[list[Paragraph]]:
     description = highlights.description_without_result(box)
     problem = labelled(paper, LABELS["problem"], readable_text(content, "problem"))
     if problem:
-        yield problem + labelled(paper, LABELS["description"], description)
+        yield problem + _approach(paper, description)
     if summary := paragraphs(paper, content.summary):
         yield summary + problem
         yield summary
-    if description and "\n" not in description:
-        yield labelled(paper, LABELS["description"], description)
-    yield _with_subheadings(paper, description)
-    for excerpt in reversed([*islice(_openings(description), _MAX_PARTS)]):
-        yield _with_subheadings(paper, f"{excerpt} {highlights.OMISSION}")
+    excerpts = [
+        _approach(paper, f"{opening} {highlights.OMISSION}")
+        for opening in reversed([*islice(_openings(description), _MAX_PARTS)])
+        if len(opening) <= _MAX_EXCERPT and opening.split() != description.split()
+    ]
+    if problem:
+        yield from (problem + excerpt for excerpt in excerpts)
+    yield _approach(paper, description)
+    yield from excerpts
     yield [Paragraph(SEE_PAPER)]
 
 
@@ -144,9 +150,12 @@ def _openings(text: str) -> Iterator[str]:
         opening += "\n"
 
 
-def _with_subheadings(paper: Document, text: str) -> list[Paragraph]:
+def _approach(paper: Document, text: str) -> list[Paragraph]:
+    """Return a description under its own subheadings, or else under its label."""
     lines = paragraphs(paper, text)
     headings = prose.subheadings([line.text for line in lines])
+    if not headings:
+        return labelled(paper, LABELS["description"], text)
     return [
         line._replace(style=Style.LABEL) if line.text in headings else line
         for line in lines

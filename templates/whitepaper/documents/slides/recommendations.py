@@ -21,7 +21,6 @@ from templates.whitepaper.documents.slides.texts import (
     labelled,
     note,
     paragraphs,
-    reservation,
     speaker_notes,
 )
 
@@ -53,7 +52,7 @@ def overview(paper: Document) -> Iterator[Slide]:
 def _overview_columns(paper: Document) -> Iterator[tuple[str, list[Paragraph]]]:
     frame = layouts.COLUMNS[-1].frames["Text 1"]
     for group in paper.addressees:
-        if not group.advice:
+        if not (group.advice or group.elsewhere):
             continue
         heading = _addressed((group.addressee,)) or "Further recommendations"
         column: list[Paragraph] = []
@@ -84,9 +83,6 @@ def slide(paper: Document, item: PrintedRecommendation) -> Slide:
         layout.frames["Title"], paragraphs(paper, _whole_title(item))
     )
     number = paper.numbering.apply(item.ref)
-    # A short paper doesn't number by addressee, so its numbers may run 1, 3, 2 here.
-    if not paper.groups_recommendations:
-        number += " in the paper"
     topic = joined(number, addressed, horizon)
     if not title or any(
         prose.repeats(title[0].text, line.text) for line in texts["Statement"]
@@ -103,7 +99,7 @@ def slide(paper: Document, item: PrintedRecommendation) -> Slide:
         note("Dissenting opinion", advice.dissent),
         note("Endorsed by", "; ".join(item.endorsed_by)),
         *(
-            joined(box.content.title, reservation(box.label), whole_result(box))
+            joined(box.content.title, words.reservations(box), whole_result(box))
             for box in boxes
         ),
     )
@@ -145,7 +141,7 @@ def _evidence(
     for count, box in enumerate(boxes[:_MAX_EVIDENCE], start=1):
         content = box.content
         name = paragraphs(paper, content.title, Style.LABEL)
-        facts = joined(reservation(box.label), words.place(content))
+        facts = joined(words.reservations(box), words.place(content))
         name += paragraphs(paper, facts, Style.DETAIL)
         brief += name
         full += name + paragraphs(paper, whole_result(box) or content.summary)

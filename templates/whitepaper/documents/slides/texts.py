@@ -3,10 +3,8 @@
 import re
 
 from bot.domain.common.text import normalise_line
-from bot.domain.practices.models import PracticeLabel
 from bot.domain.whitepaper import Document
 from bot.domain.whitepaper.titled_references import with_titles
-from templates.common.words import sentence_case
 from templates.whitepaper.documents.amounts import unbreakable
 from templates.whitepaper.documents.slides.layouts import Paragraph, Style
 
@@ -38,13 +36,6 @@ def speaker_notes(paper: Document, *texts: str | None) -> list[str]:
 def note(label: str, text: str | None) -> str:
     """Return a text after its label, or nothing if it is empty."""
     return f"{label}: {text}" if text else ""
-
-
-def reservation(label: PracticeLabel | None) -> str:
-    """Return the category that a practice was accepted in, unless it is "good"."""
-    if label is None or label is PracticeLabel.GOOD:
-        return ""
-    return sentence_case(label.word)
 
 
 def joined(*parts: str | None) -> str:
