@@ -20,7 +20,7 @@ from bot.domain.group.registers import RecordCard
 
 _AMOUNT_HINT = "For example: Up to €20,000, covering 70% of costs."
 _COUNTRY_HINT = "Leave blank if it's open to several countries."
-_DEADLINE_HINT = "The last day to apply. Leave blank if the call stays open."
+_DEADLINE_HINT = "The last day to apply. Leave blank if there's no deadline."
 
 
 class CallState(LabelledEnum):

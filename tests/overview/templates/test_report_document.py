@@ -139,6 +139,17 @@ def test_lessons_learnt_are_not_presented_as_a_success():
     assert not re.search("Good practices|Admissions", text_of(practices=(failure,)))
 
 
+def test_reservations_and_dissent_are_mentioned():
+    text = text_of(
+        practices=(make_practice(evidence=RESULT, label=PracticeLabel.PROMISING),),
+        meetings=(make_meeting(decisions=(make_decision(1),)),),
+        recommendations=(make_recommendation(decision=1, dissent="Too early."),),
+    )
+
+    assert "Promising practice. Admissions" in text
+    assert "A dissenting opinion was recorded." in text
+
+
 def test_texts_are_quoted_whole_or_not_at_all():
     long = "Pay for it. " * 40 + "But only after a trial."
     texts = dict(enumerate(["Endless. " * 400, long, "Endless. " * 400], start=1))

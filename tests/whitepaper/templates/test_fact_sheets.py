@@ -63,7 +63,7 @@ def test_practice_of_many_short_lines_continues_on_the_next_page():
     assert sum("zq\nzq" in page.extract_text() for page in pages) > 1
 
 
-@pytest.mark.parametrize(("count", "rows"), [(9, 0), (10, 10), (61, 0)])
+@pytest.mark.parametrize(("count", "rows"), [(4, 0), (5, 5), (61, 0)])
 def test_overview_lists_each_result_unless_too_few_or_many(count, rows):
     practices = [make_practice(n, evidence="It works.") for n in range(1, count + 1)]
 
@@ -131,17 +131,6 @@ def test_authors_cluster_is_credited_whoever_leads_the_practice(choice, lead):
         assert text.count("A hospital") == (lead == "A hospital")
     listed = [(each.name, each.countries) for each in paper.contributors.organisations]
     assert listed == ([("MedTech", ("DE",))] if is_credited else [])
-
-
-@pytest.mark.parametrize(("count", "rows"), [(4, 0), (5, 5)])
-def test_small_paper_prints_a_result_at_most_twice(count, rows):
-    result = "Waiting times fell by 30%."
-    others = map(make_practice, range(2, count + 1))
-
-    text = draft_with(make_practice(1, evidence=result), *others).markdown
-
-    assert text.count(result) == 2
-    assert text.count("| Estonia | An organisation |") == rows
 
 
 def test_long_sheet_fills_a_half_empty_page_and_states_its_resources():

@@ -69,13 +69,13 @@ def test_deck_runs_from_the_group_to_its_contact(sample):
         "Group",
         "Opening",
         "Messages",
-        "Columns",
+        *["Columns"] * 2,
         *["Recommendation"] * 10,
         *["Practice"] * 6,
         "Contact",
     ]
     assert texts(sample.slides[3])["Text 1"] == "Talk before you tender."
-    assert texts(sample.slides[5])["Topic"].startswith("Recommendation 1 · For Europe")
+    assert texts(sample.slides[6])["Topic"].startswith("Recommendation 1 · For Europe")
     assert "Estonia" in sample.slides[1].element.xpath("string(.//@descr)")
 
 
