@@ -241,11 +241,12 @@ def reservations(box: CaseBox) -> str:
     level = content.evidence_level
     items = [
         box.label.word if box.label and box.label is not PracticeLabel.GOOD else "",
-        stage(content, is_planned=box.is_planned),
-        f"ended in {content.end[:4]}" if content.end and box.has_ended else "",
-        level.word if level is EvidenceLevel.NONE else "",
+        stage(content, is_planned=box.is_planned).lower(),
+        # Not "ended": the dates may be those of its funding.
+        f"period: {period(content)}" if box.has_ended else "",
+        level.word.lower() if level is EvidenceLevel.NONE else "",
     ]
-    return ", ".join(filter(None, items)).capitalize()
+    return sentence_case(", ".join(filter(None, items)))
 
 
 def with_reservations(box: CaseBox, excerpt: str) -> str:

@@ -133,6 +133,15 @@ def test_authors_cluster_is_credited_whoever_leads_the_practice(choice, lead):
     assert listed == ([("MedTech", ("DE",))] if is_credited else [])
 
 
+def test_number_stays_with_its_noun_in_the_pdf():
+    text = " ".join(f"{'so ' * (n % 7)}see Practice 4." for n in range(60))
+    draft = draft_with(make_practice(description=text))
+
+    pages = PdfReader(render(draft, ExportFormat.PDF, PublicationKind.REPORT)).pages
+
+    assert sum(page.extract_text().count("Practice 4") for page in pages) == 60
+
+
 def test_long_sheet_fills_a_half_empty_page_and_states_its_resources():
     long = make_practice(2, description="We met the nurses. " * 108, resources="A van")
     draft = draft_with(long, make_practice(3))

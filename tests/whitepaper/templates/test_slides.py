@@ -69,13 +69,13 @@ def test_deck_runs_from_the_group_to_its_contact(sample):
         "Group",
         "Opening",
         "Messages",
-        *["Columns"] * 2,
+        "Columns",
         *["Recommendation"] * 10,
         *["Practice"] * 6,
         "Contact",
     ]
     assert texts(sample.slides[3])["Text 1"] == "Talk before you tender."
-    assert texts(sample.slides[6])["Topic"].startswith("Recommendation 1 · For Europe")
+    assert texts(sample.slides[5])["Topic"].startswith("Recommendation 1 · For Europe")
     assert "Estonia" in sample.slides[1].element.xpath("string(.//@descr)")
 
 
@@ -282,7 +282,7 @@ def test_overview_has_every_addressee():
 
     slide = slide_titled("What we recommend", recommendations=advice)
 
-    assert texts(slide)["Heading 2"] == "For regional authorities"
+    assert texts(slide)["Topic"].endswith("also addressed to regional authorities")
 
 
 def test_long_approach_is_shortened_below_its_challenge():

@@ -36,7 +36,15 @@ def overview(paper: Document) -> Iterator[Slide]:
     topic = wording.sentence_case(
         wording.spelled(len(paper.recommendations), "recommendation")
     )
-    if any(group.elsewhere for group in paper.addressees):
+    # Those who are never the main addressee would get a nearly empty column.
+    others = tuple(
+        group.addressee
+        for group in paper.addressees
+        if group.elsewhere and not group.advice
+    )
+    if others:
+        topic += f", some also addressed to {words.addressees(others)}"
+    elif any(group.elsewhere for group in paper.addressees):
         topic += ", some with several addressees"
     for part in even_parts(len(columns), len(layouts.COLUMNS)):
         texts = {
@@ -52,7 +60,7 @@ def overview(paper: Document) -> Iterator[Slide]:
 def _overview_columns(paper: Document) -> Iterator[tuple[str, list[Paragraph]]]:
     frame = layouts.COLUMNS[-1].frames["Text 1"]
     for group in paper.addressees:
-        if not (group.advice or group.elsewhere):
+        if not group.advice:
             continue
         heading = _addressed((group.addressee,)) or "Further recommendations"
         column: list[Paragraph] = []
