@@ -134,7 +134,7 @@ def test_authors_cluster_is_credited_whoever_leads_the_practice(choice, lead):
 
 
 def test_number_stays_with_its_noun_in_the_pdf():
-    text = " ".join(f"{'so ' * (n % 7)}see Practice 4." for n in range(60))
+    text = "\n\n".join(f"{'i ' * n}Practice 4 is one." for n in range(50, 110))
     draft = draft_with(make_practice(description=text))
 
     pages = PdfReader(render(draft, ExportFormat.PDF, PublicationKind.REPORT)).pages
