@@ -313,3 +313,75 @@ def test_word_file_with_an_action_column():
 
     assert [person.name for person in notes.present] == EVERYONE
     assert ticked(notes.actions) == ["Get quotes", "Tell the insurer", "Bank it"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Cluster leads present: {0}, {1}, {2}\nCluster leads not present: Jo Doe",
+        "Élus présents : {0}, {1}\nExcusé : Jo Doe\nSalariée présente : {2}",
+        "We met online. These clusters took part:\n- North: {0}\n- South: {1}, {2}",
+        "Reunidos en Vigo los socios que se citan:\n\n* {0}\n* {1}\n* {2}",
+        "Vom Beirat anwesend\n\n{0}\n\n{1}\n\n{2}\n\nDie Sitzung beginnt um neun.",
+        "Present: {0}\n\n### Landlord\n\n{1}, Director\n\n{2}",
+        "Attendees\n\n# Minutes of 12 January\n\n{0}\n\n{1}\n\n{2}",
+        "| Present | {0} | AE | {1} | PP |\n| | {2} | EM | | |",
+        "| Present. Cllrs. {0} | {1} | {2} |",
+        "| Present: | {0} | {1} |\n\n{2}\n\nMissing: Jo Doe",
+        "Present: {0}\n\n### Mr {1}\n\n### {2} (EM)\n\n### Spring Fair",
+        "Present: {0}, {1}, {2}\nGuest: asked if we could pay for ink, paper, stamps",
+        "Present\n- {0} @anna (North)\n- {1}\n- {2}\n\nTea and cake for all members.",
+        "Present:\n\n**{0}**\n\n**{1}**\n\n**{2}**",
+        "Attendees\n\n**North**\n- {0}\n\n**South**\n- {1}\n- {2}",
+        "Present at the meeting were {0}, {1} and {2}.",
+        "Present: {0}, {1}\nOnline: {2}\n\n| Blue Valley | 400 |",
+        "Present: {0}, {1}, {2}\n- Budget Review\n- Website",
+        "Present:\n  - {0}\n  - {1}\n  - {2}\n\n- Website",
+        "Present: {0}, {1}, {2}\nApologies for lateness: {2}",
+        "Present: {0}, {1}, {2}\nThe participants chose a tool: Blue Docs",
+        "Chairman: Jo Doe\nPresent: {0}, {1}, {2}\nApologies: Jo Doe",
+        "Present: {0}, {1}, {2}\n\n## Candidates\n\nMax Beispiel, Treasurer",
+        "Present: {0}, {1}, {2}\n\n## Fair\n\nStand holders present: Max Beispiel",
+        "Present: {0}, {1}, {2}\nAttending the next meeting: Max Beispiel",
+        "Present: {0}, {1}, {2}\nSlides to present: Annual Plan",
+    ],
+)
+def test_any_opening_label_starts_a_list_that_lasts_until_business(text):
+    notes = parse(text.format(*EVERYONE))
+    assert [person.name for person in notes.present] == EVERYONE
+    assert [person.name for person in notes.absent] == ["Jo Doe"] * ("Doe" in text)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "- Anna Example - approved\n- Dirk Oefen: agreed",
+        "A laptop costs £400. Anna moved to have it tabled. Motion carried.",
+        "Action\n\n| 1. | Declarations of interest | |\n| 2. | Finance | |",
+    ],
+)
+def test_roll_calls_and_agenda_headings_are_not_ticked(text):
+    notes = parse(FORMAL + text)
+    assert ticked(notes.decisions + notes.actions) == []
+
+
+@pytest.mark.parametrize(
+    "entries",
+    ["- Rent £40\n- Ink £9", "| Rent | £40 |\n| Ink | £9 |", "Rent £40\n\nInk £9"],
+)
+def test_decision_keeps_the_list_that_it_announces(entries):
+    lead = "The following payments were approved:"
+    notes = parse(f"{FORMAL}{lead}\n\n{entries}\n\n5. Fair\n\n- Cakes £3")
+    assert ticked(notes.decisions) == [f"{lead} Rent £40; Ink £9"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "- It leaks. AE to get quotes.\n- DO will pay.\n- No news.\n\n## AE\n\n## DO",
+        "Action\n\n|1|Welcome||\n|2|Anna will get quotes.|AE|\n|3|Dirk will pay.|DO|",
+    ],
+)
+def test_action_column_that_a_pdf_has_broken_up(text):
+    actions = [(a.text, a.owners) for a in parse(FORMAL + text).actions if a.selected]
+    assert actions == [("Get quotes", ("AE",)), ("Pay", ("DO",))]

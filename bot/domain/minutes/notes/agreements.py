@@ -23,6 +23,7 @@ _OTHER_SUBJECT = (
     rf"(?:{vote_words.AGREES}|voted|passed)"
     rf"|\b{vote_words.PASSED} (?:\w+ly )?(?:by|at) (?:\w+ ){{0,3}}?{_NAMED_BODY}"
 )
+_SINGLE_VOTE = r"(.{2,60}?)(?::| -) (?:approve[sd]?|agree[sd]?|in favou?r)\.?"
 _PERSON = rf"[a-z]{{1,3}}|they|{vocabulary.OFFICE}"
 _PASSIVE = r"\b(?:was|were|is|are|been)(?: all)? (?:(?:\w+, )*\w+,? and )?$"
 # In the verb's own clause, these make it a plan, a condition or hearsay.
@@ -70,6 +71,11 @@ class Assembly:
         is_other_kind = mentions(_KIND, self.title) and kind not in self.title
         is_named = f"{name} {kind}".title() in sentence
         return mentions(vote_words.OTHER_BODY, name) or (is_named and is_other_kind)
+
+    def is_single_vote(self, sentence: str) -> bool:
+        """Whether a sentence is a line of a roll call: "Anna Berg - approved"."""
+        vote = pattern(_SINGLE_VOTE).fullmatch(fold_aligned(sentence))
+        return vote is not None and self.names.issuperset(vote[1].split())
 
     def agrees(self, sentence: str) -> bool:
         """Whether formal minutes say that this meeting agreed or approved something."""

@@ -12,21 +12,23 @@ from bot.domain.minutes.notes.prose import SENTENCE_END
 from bot.domain.minutes.notes.vocabulary import mentions
 
 _OWNER = r"(?:[A-Z]{2,3}|Clerk|All)"
-_MARGIN = re.compile(rf"(?:^|(?<=\. )){_OWNER}(?:(?: ?[/,;&] ?| ){_OWNER}){{0,5}}$")
+MARGIN = re.compile(rf"(?:^|(?<=\. )){_OWNER}(?:(?: ?[/,;&] ?| ){_OWNER}){{0,5}}$")
 _TO_ACTION = re.compile(
     r"(?:^|(?<=[.,;\u2013-] )|(?<=\())([\w/& ]{2,40}) to action(?: this)?(?=[.)]|$)"
 )
 _SUBJECT_INITIAL = re.compile(r"\b(?!Th[ie]|It )([A-Z])[a-z]+ (?:will|would|to|agreed)")
 _MAX_SENTENCES = 30
 # "Jo offered to help" and "Jo will look into this" need the sentence before them.
-_VAGUE = r"(?:this|it|them|these|so|help|assist)(?=(?: \w+)?\W*$)|^this (?:to|will)"
+_VAGUE = (
+    r"(?:this|it|them|these|so|help|assist)(?=(?: \w+)?\W*$)|^this (?:to|will)|^to be"
+)
 
 
 def with_marker(
     text: str, previous: str, people: NameRecogniser, *, is_formal: bool
 ) -> str:
     """Rewrite "AB to action", or initials in the margin, as "Action: AB"."""
-    margin = _MARGIN.search(text) if is_formal else None
+    margin = MARGIN.search(text) if is_formal else None
     if margin and (owners := owners_in(margin[0], people)):
         paragraph = text[: margin.start()]
         # Beside a report, the initials are those of the speaker.
@@ -41,7 +43,7 @@ def with_marker(
 
 def owners_in(text: str, people: NameRecogniser) -> tuple[str, ...]:
     """Return the owners if a text is only names, initials or an office."""
-    if _MARGIN.fullmatch(text):
+    if MARGIN.fullmatch(text):
         return people.names(",".join(re.findall(_OWNER, text)), is_certain=True)
     return people.names(text, is_certain=is_office(text) and not starts_with_verb(text))
 
@@ -66,6 +68,15 @@ def assigned_actions(
         action = reader.read(" ".join(chosen))
         actions.append(replace(action, owners=names or action.owners))
     return actions
+
+
+def gives_task(paragraph: str, margin: str) -> bool:
+    """Whether a sentence has both a task and one of the initials in the margin."""
+    owners = set(re.findall(_OWNER, margin))
+    return any(
+        owners.intersection(re.findall(_OWNER, sentence)) and _has_task(sentence)
+        for sentence in SENTENCE_END.split(paragraph[:MAX_ITEM_LENGTH])
+    )
 
 
 def _has_task(text: str) -> bool:

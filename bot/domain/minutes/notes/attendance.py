@@ -3,11 +3,11 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from itertools import islice
+from itertools import islice, pairwise
 
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.person_names import initials
-from bot.domain.minutes.notes import attendees, vocabulary
+from bot.domain.minutes.notes import attendees, rolls, vocabulary
 from bot.domain.minutes.notes.attendees import (
     ADDRESS,
     ENTRY,
@@ -34,6 +34,8 @@ _INITIALS = re.compile(r"\(?([A-Z]{2,3})[):] (?=[A-Z])")
 # The two lines of a cell, run together.
 _TWO_NAMES = re.compile(r"^(?!Mrs|Cllr)([A-Z]\w{2,} [A-Z]\w+) ([A-Z]\w+ [A-Z]\w+)$")
 _GROUP = re.compile(r"([^:,()]{2,50}): ([^(].*)")
+# Five words in lower case, outside brackets.
+_CLAUSE = re.compile(r"(?: [a-z]+){5}(?![^()]{0,150}\))")
 _SENTENCES = (
     (NotesSection.PRESENT, rf"(?:.{{0,80}}[,;] )?{vocabulary.PRESENT_WERE}:? (.+)"),
     (
@@ -58,7 +60,10 @@ def read_attendance(
     named = list(_with_author(lists[NotesSection.PRESENT], author))
     # "Chair: AB" is the Anna Berg who is listed too.
     short = {letters.upper() for person in named for letters in initials(person.name)}
-    present = (person for person in named if person.name not in short)
+    # A letterhead names the chair even if she sent her apologies.
+    excused = {p.name for p in lists[NotesSection.ABSENT] if " " in p.name}
+    skipped = short | excused
+    present = (person for person in named if person.name not in skipped)
     return unique(present), unique(lists[NotesSection.ABSENT])
 
 
@@ -84,6 +89,9 @@ def _listed(lines: Sequence[SectionLine]) -> Iterator[tuple[NotesSection, Attend
     is_grid = _is_grid(
         [n for s, n in lines if n and n.cells and s is NotesSection.PRESENT]
     )
+    # Beside "North Bay: Anna, Piet", the person in "South Bay: Jo" is Jo.
+    groups = (_GROUP.fullmatch(n.text) for s, n in lines if n and s in ATTENDANCE)
+    is_grouped = any(parse_list(group[2])[1:] for group in groups if group)
     for index, (section, line) in enumerate(lines):
         if line is None or line.label or not line.cells:
             header = []
@@ -96,13 +104,15 @@ def _listed(lines: Sequence[SectionLine]) -> Iterator[tuple[NotesSection, Attend
         elif _is_header(line.cells):
             header = [fold_aligned(cell) for cell in line.cells]
         elif line.cells and is_grid and section in ATTENDANCE and not header:
-            cells = (_TWO_NAMES.sub(r"\1, \2", cell) for cell in line.cells)
+            cells = (_TWO_NAMES.sub(r"\1, \2", cell) for cell in _name_cells(line))
             yield from ((section, p) for cell in cells for p in parse_list(cell))
         elif line.cells:
             yield from _parse_table_row(section, line.cells, header)
         else:
             is_whole = _is_whole_list(lines[max(0, index - 1) : index + 2])
-            yield from _parse_text(section, line, is_running=is_running or is_whole)
+            yield from _parse_text(
+                section, line, is_running=is_running or is_whole, is_grouped=is_grouped
+            )
             if section in ATTENDANCE:
                 is_running = len(parse_list(line.text)) > _PERSON_AND_ORGANISATION
 
@@ -113,7 +123,7 @@ def _is_grid(rows: Sequence[NotesLine]) -> bool:
     "Blue Valley" looks like a name too, so two columns need another sign: "Present:"
     beside them, "(Chair)" or an initial in the second, or a last row that is not full.
     """
-    filled = [[cell for cell in row.cells if cell] for row in rows[:MAX_ATTENDEES]]
+    filled = [_name_cells(row) for row in rows[:MAX_ATTENDEES]]
     others = [cell for row in filled for cell in row[1:]]
     if not others or len(set(others)) < len(others):
         return False
@@ -129,6 +139,15 @@ def _is_grid(rows: Sequence[NotesLine]) -> bool:
     )
 
 
+def _name_cells(row: NotesLine) -> list[str]:
+    """Return the filled cells, without the initials in "| Anna Berg | AB |"."""
+    return [
+        cell
+        for before, cell in pairwise(("", *row.cells))
+        if cell and not (re.fullmatch("[A-Z]{2,3}", cell) and cell[0] == before[:1])
+    ]
+
+
 def _is_whole_list(around: Sequence[SectionLine]) -> bool:
     """Whether the middle line is the only one under its heading, with full names."""
     entries = [
@@ -138,17 +157,22 @@ def _is_whole_list(around: Sequence[SectionLine]) -> bool:
 
 
 def _parse_text(
-    section: NotesSection, line: NotesLine, *, is_running: bool
+    section: NotesSection, line: NotesLine, *, is_running: bool, is_grouped: bool
 ) -> Iterator[tuple[NotesSection, Attendee]]:
     stated = list(_parse_sentences(line.text[:MAX_LIST_LENGTH]))
     if stated and line.label:  # "Present: Anna, Piet. Jo sent apologies."
         line = replace(line, text=SENTENCE_END.split(line.text)[0])
     is_list = section in ATTENDANCE and not line.text.endswith(":")
-    if is_list and (line.label or not (stated or line.level)):
+    is_word = line.is_title and not line.is_bullet and " " not in line.text
+    is_subheading = (line.level or is_word) and not rolls.is_emphasised_name(line)
+    if is_list and (line.label or not (stated or is_subheading)):
         kind = NotesSection.ABSENT if line.checked is False else section
-        yield from (
-            (kind, person) for person in _parse_line(line, is_running=is_running)
-        )
+        has_clause = _CLAUSE.search(line.text[:MAX_LIST_LENGTH])
+        for person in _parse_line(line, is_running=is_running, is_grouped=is_grouped):
+            # "anna" may be a nickname, unlike "thanked them" or a word in a sentence.
+            is_phrase = has_clause or (" " in person.name and not line.text.islower())
+            if not (person.name.islower() and is_phrase and person.name[0] != "@"):
+                yield kind, person
     for kind, people in stated:
         yield from ((kind, person) for person in people)
 
@@ -219,7 +243,9 @@ def _parse_sentences(text: str) -> Iterator[tuple[NotesSection, list[Attendee]]]
                     yield section, people
 
 
-def _parse_line(line: NotesLine, *, is_running: bool) -> Iterator[Attendee]:
+def _parse_line(
+    line: NotesLine, *, is_running: bool, is_grouped: bool
+) -> Iterator[Attendee]:
     """Read a line of a list: "Anna Berg, THC", "THC: Anna, Piet" or just names."""
     text = ADDRESS.sub("", line.text[:MAX_LIST_LENGTH]).strip(" :,")
     if (short := _INITIALS.match(text)) and text[short.end()] == short[1][0]:
@@ -233,7 +259,7 @@ def _parse_line(line: NotesLine, *, is_running: bool) -> Iterator[Attendee]:
             return  # "Venue: Town Hall"
         if not names and " " in group[1]:  # "Anna Berg: Treasurer"
             names = parse_list(group[1])
-        if names[1:] or " " not in group[1] or group[2].count(" ") == 1:
+        if names[1:] or " " not in group[1] or group[2].count(" ") == 1 or is_grouped:
             yield from (Attendee(n.name, n.organisation or group[1]) for n in names)
             return
     first, *others = ENTRY.findall(text) or [""]

@@ -20,7 +20,7 @@ _AND = re.compile(
     rf"(?:^| )(?:and|und|sowie|et|en|y|&|plus|\+)(?: |$){_OUTSIDE_BRACKETS}"
 )
 _ORGANISATION = re.compile(
-    r" ?[(\[]| [-\u2013\u2014|/] ?|[-\u2013] |, | ?: \(?| (?=@\S+$)"
+    r" ?[(\[]| [-\u2013\u2014|/] ?|[-\u2013] |, | ?: \(?| (?=@\S+(?:$| \())"
 )
 _TAG = re.compile(
     r" ?\((?:guest|external|unverified|host|organi[sz]er|gast|externe?|invit\w+|chair"
@@ -64,7 +64,7 @@ def parse_attendee(entry: str) -> Attendee | None:
         and not (prefix and name.islower())
         and not mentions(rf"{vocabulary.NOT_A_PERSON}|^{_OFFICE}", name)
         and not pattern(
-            rf"{vocabulary.NOTHING}|{vocabulary.NAME}|{vocabulary.OFFICE_PREFIX}|.*[:=_].*"
+            rf"{vocabulary.NOTHING}|{vocabulary.NAME}|{vocabulary.OFFICE_PREFIX}|.*[:=_£$€].*"
         ).fullmatch(fold_aligned(name))
     )
     return Attendee(name.strip(" )"), organisation) if is_name else None

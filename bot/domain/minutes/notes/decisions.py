@@ -3,7 +3,8 @@
 import re
 from dataclasses import replace
 
-from bot.domain.minutes.notes import motions, prose, vote_words
+from bot.domain.common.text import shorten
+from bot.domain.minutes.notes import motions, prose, vocabulary, vote_words
 from bot.domain.minutes.notes.actions import as_sentence
 from bot.domain.minutes.notes.agreements import Assembly
 from bot.domain.minutes.notes.duplicates import deduplicate
@@ -25,6 +26,17 @@ _FORMAL = f"{vote_words.MOTION}|^{vote_words.PROPOSAL}|move[sd]|seconded|beantra
 # Five sentences after "Anna proposed ...", "All agreed" is about something else.
 _MAX_DEBATE = 4
 _MAX_VOTE_LENGTH = 200
+_MAX_ENTRY_LENGTH = 200
+# "the following payments", but not "the following year" or a list on the same line.
+_ANNOUNCES_LIST = (
+    r"(?:the following(?! day| week| month| year| meeting)|as follows|suivante?s"
+    r"|folgende|siguientes)(?!.*: )"
+)
+_AMOUNT = re.compile(r"(?:[£$€] ?[\d,.]*\d|\d[.,]\d\d|\d ?€)$")
+_OWN_ITEM = (
+    f"{vocabulary.ACTION}|{vocabulary.DECISION}|{vote_words.PROPOSAL}|will"
+    f"|{vote_words.VOTE}|{vote_words.PASSED}|{vote_words.FAILED}"
+)
 
 
 class DecisionCollector:
@@ -46,11 +58,18 @@ class DecisionCollector:
         # A line such as "It was resolved:", and the first entry under it.
         self._has_lead_in = False
         self._first_entry: NotesLine | None = None
+        # What joins the next entry to "The following payments were approved".
+        self._separator = ""
 
     @property
     def is_truncated(self) -> bool:
         """Whether there are more decisions than are kept."""
         return len(self._stated) > MAX_ITEMS
+
+    @property
+    def awaits_list(self) -> bool:
+        """Whether the last decision announces a list that has not ended."""
+        return bool(self._separator)
 
     def decisions(self) -> tuple[ProposedDecision, ...]:
         """Return the decisions, each once.
@@ -105,9 +124,25 @@ class DecisionCollector:
             self.add_marked(ProposedDecision(text=as_sentence(line.text)), _IN_PROSE)
         return True
 
+    def extend_last(self, line: NotesLine) -> bool:
+        """Append a line to the last decision, if it is in the list that it announces."""
+        text = " ".join(filter(None, line.cells)) or line.text
+        is_entry = line.is_bullet or line.cells or _AMOUNT.search(text)
+        is_topic = line.level or line.agenda_item != self._agenda_item
+        is_other = (is_topic and not _AMOUNT.search(text)) or text[_MAX_ENTRY_LENGTH:]
+        if not is_entry or is_other or mentions(_OWN_ITEM, text):
+            self._separator = ""
+            return False
+        number, decision = self._stated[-1]
+        text = shorten(decision.text + self._separator + text, MAX_ITEM_LENGTH)
+        self._stated[-1] = number, replace(decision, text=text)
+        self._separator = "; "
+        return True
+
     def end_list(self) -> None:
         """Take no more lines as entries under "It was resolved:"."""
         self._has_lead_in = False
+        self._separator = ""
 
     def add_prose(self, paragraph: str, *, is_review: bool) -> None:
         """Add what the sentences of a paragraph decide."""
@@ -116,7 +151,11 @@ class DecisionCollector:
             text = sentence[:MAX_ITEM_LENGTH]
             is_question = text.endswith("?") and not motions.is_motion(text)
             has_words = any(map(str.isalpha, text))
-            if not has_words or self.is_truncated:
+            if (
+                not has_words
+                or self.is_truncated
+                or self._assembly.is_single_vote(text)
+            ):
                 continue
             if is_question:  # it may be put to the vote
                 self._follows_decision = False
@@ -126,8 +165,8 @@ class DecisionCollector:
             elif motions.introduces_resolutions(text):
                 self._has_lead_in = True
                 self._first_entry = None
-            elif mentions(rf"^{vote_words.PROPOSAL}(?= ?:$)", text):
-                self._motion = text
+            elif mentions(rf"^{vote_words.PROPOSAL}(?= ?:$)|^proposal(?=\.$)", text):
+                self._motion = text.replace(".", ":")
             elif motions.is_formality(text):
                 self._add_formality(text, is_marked=text.startswith("RESOLVED"))
             else:
@@ -145,6 +184,8 @@ class DecisionCollector:
         self._formalities = ""
         if result is not None and refers_back and has_subject and not is_resolution:
             self._apply(is_carried=result)
+        elif is_motion and result is False and motions.is_put_off(text):
+            self._motion = text  # the next vote is on deferring, not on the matter
         elif result is False and not mentions("resolved|decided", text):
             self._motion = ""
         elif result or is_resolution:
@@ -236,6 +277,7 @@ class DecisionCollector:
         self._formalities = ""
         self._context = []
         self._follows_decision = True
+        self._separator = ": " if mentions(_ANNOUNCES_LIST, text) else ""
 
     def _untick_last(self) -> None:
         number, decision = self._stated[-1]

@@ -91,6 +91,8 @@ class ItemCollector:
             return
         if pattern(vocabulary.RECAP_BOILERPLATE).fullmatch(fold_aligned(line.text)):
             return
+        if self._decisions.awaits_list and self._extends_decision(line):
+            return
         self._decisions.move_to(line.agenda_item)
         if line.cells:
             self._add_row(line)
@@ -109,6 +111,12 @@ class ItemCollector:
     def decisions(self) -> tuple[ProposedDecision, ...]:
         """Return the decisions, each once."""
         return tell_apart(self._decisions.decisions())
+
+    def _extends_decision(self, line: NotesLine) -> bool:
+        is_task = line.checked is not None or self._is_commitment(line.text)
+        return not (is_task or self._section in _LISTS) and self._decisions.extend_last(
+            line
+        )
 
     def _add_line(self, line: NotesLine) -> None:
         item = self._item

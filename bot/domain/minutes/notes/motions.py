@@ -11,6 +11,7 @@ _WORD = r"[A-ZÀ-Ž@][\w.'\u2019-]{0,30}+"
 _NAME = rf"(?:the )?{_WORD}(?: (?:van |de |von |and )?{_WORD}){{0,3}}"
 _ROLE = (
     r"(?i:propose[dr]|second(?:ed|er|s)?|2nd|move[dr]|(?:motion|made)(?= by)|motioned"
+    r"|motion(?=,)"
     r"|(?:made|initiated) (?:a |the )?motion"
     r"|abstain(?:ed|ing|s)|opposed|proposée?|appuyée?)"
 )

@@ -17,6 +17,7 @@ from bot.domain.minutes.notes.attendance import read_attendance
 from bot.domain.minutes.notes.items import ItemCollector
 from bot.domain.minutes.notes.lines import NotesLine, normalise_spaces, read_lines
 from bot.domain.minutes.notes.mail import MailMessage, split_thread
+from bot.domain.minutes.notes.margins import with_margin_restored
 from bot.domain.minutes.notes.models import ParsedNotes, TextKind
 from bot.domain.minutes.notes.people import NameRecogniser
 from bot.domain.minutes.notes.sections import with_sections
@@ -135,6 +136,8 @@ def _parse(
         "\n".join(line.text for line in lines), present + absent, group, message.sender
     )
     assembly = Assembly.of([line.text for line in lines], [p.name for p in present])
+    if assembly.is_formal:
+        lines = with_margin_restored(lines)
     items = ItemCollector(ActionReader(stated_on or held_on, people), assembly)
     for section, line in with_sections([*with_agenda_items(lines)], people.is_person):
         items.add(section, line)

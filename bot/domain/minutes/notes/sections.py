@@ -2,13 +2,13 @@
 
 import re
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from enum import Enum, auto
 from functools import lru_cache
 from itertools import pairwise
 
 from bot.domain.common.folding import fold_aligned
-from bot.domain.minutes.notes import attendees, vocabulary, vote_words
+from bot.domain.minutes.notes import attendees, rolls, vocabulary, vote_words
 from bot.domain.minutes.notes.lines import NotesLine
 from bot.domain.minutes.notes.statuses import status_of
 from bot.domain.minutes.notes.vocabulary import mentions, pattern
@@ -17,6 +17,7 @@ _MAX_HEADING_LENGTH = 90
 _MAX_HEADING_WORDS = 10
 _OPENING_LINES = 25
 _MAX_TOPIC_WORDS = 6
+_NO_LINE = NotesLine(text="")
 _BRACKETED = re.compile(r"\([^()]*\)|\[[^\[\]]*\]")
 _NUMBERING = re.compile(r"(?:topic|top|item|punt|punto|[ivx]+|[b-z]) ")
 _NO_HEADING = re.compile(
@@ -127,29 +128,24 @@ class _OpenSection:
     heading: NotesLine
     in_list: bool
     first: NotesLine | None = None
-    last: NotesLine | None = None
+    entries: list[NotesLine] = field(default_factory=list)
     has_subheadings: bool = False
 
     def add_line(self, line: NotesLine) -> None:
         """Infer the list's layout from its first lines."""
-        self.last = line
+        self.entries.append(line)
         first = self.first
         is_heading = (
             first and not first.is_bullet and (first.is_title or first.is_short)
         )
-        if is_heading and line.is_bullet and self.section not in ATTENDANCE:
+        if is_heading and line.is_bullet:
             self.has_subheadings = True
         if first is None or first.is_title:
             self.first = line
 
-    def ends_at(self, line: NotesLine) -> bool:
+    def ends_at(self, line: NotesLine, below: NotesLine) -> bool:
         if self.section in ATTENDANCE:
-            if attendees.is_office(line.text):  # a subheading such as "Staff"
-                return line.is_numbered or 0 < line.level <= self.heading.level
-            if self._ends_block(line):
-                return True
-            if self.heading.label:
-                return not self._continues_names(line)
+            return not rolls.continues(self.heading, self.entries, line, below)
         return self._ends_resolution(line) or self._ends_layout(line)
 
     def _ends_layout(self, line: NotesLine) -> bool:
@@ -165,66 +161,19 @@ class _OpenSection:
         )
         if is_ruled_off or (is_closing and not line.is_bullet):
             return True
-        if heading.level and self.section not in ATTENDANCE:
+        if heading.level:
             return False
         if line.is_bullet:
             is_outside = line.is_numbered or not heading.is_numbered
         else:
-            is_names = self.section in ATTENDANCE and attendees.lists_people(line.text)
-            is_outside = self.in_list and not line.cells and not is_names
+            is_outside = self.in_list and not line.cells
         if heading.is_bullet and line.indent <= heading.indent and is_outside:
             return True
         return self._ends_list(line)
 
-    def _ends_block(self, line: NotesLine) -> bool:
-        """Whether an agenda item follows, or a gap after names that had none."""
-        last = self.last
-        if line.is_numbered and not (
-            line.is_short or attendees.lists_people(line.text)
-        ):
-            return True
-        if last is None or last.follows_blank or not line.follows_blank:
-            return False
-        if line.cells:  # another table, unless a page break has split this one
-            is_item = line.cells[0][:1].isdigit() and not attendees.lists_people(
-                line.cells[0]
-            )
-            return is_item or mentions(f"item|{vocabulary.ACTION}", line.text)
-        return (line.is_numbered and last is not self.first) or bool(
-            self.heading.label and line.is_short and not attendees.has_title(line.text)
-        )
-
-    def _continues_names(self, line: NotesLine) -> bool:
-        """Whether a line goes on with the names that began after "Present:"."""
-        last = self.last or self.heading
-        if line.cells:
-            is_column = attendees.lists_people(
-                line.cells[0]
-            ) or not attendees.parse_list(self.heading.text)
-            return bool(self.heading.cells) and (
-                is_column or line.indent > 0 or not line.cells[0]
-            )
-        is_sibling = self.heading.is_bullet and line.indent <= self.heading.indent
-        if line.level or line.is_numbered or line.is_title or is_sibling:
-            return False
-        label, colon, _ = line.text.partition(":")
-        if colon and not attendees.is_office(label):
-            return False
-        if attendees.ends_inside_name(last.text) and not line.follows_blank:
-            return True
-        if not attendees.lists_people(line.text):
-            return False
-        # After a complete list, "Spring Fair" is a heading.
-        is_open = last.text.endswith((",", ";", " and", "&"))
-        is_one_per_line = len(attendees.parse_list(last.text)) == 1 and (
-            self.section is NotesSection.PRESENT or not line.follows_blank
-        )
-        is_list = attendees.has_title(line.text) or attendees.parse_list(line.text)[1:]
-        return is_open or is_one_per_line or bool(is_list)
-
     def _ends_resolution(self, line: NotesLine) -> bool:
         """Whether a paragraph follows the one that "Resolved:" introduces."""
-        if self.section is not NotesSection.DECISIONS or self.last is None:
+        if self.section is not NotesSection.DECISIONS or not self.entries:
             return False
         is_entry = line.is_bullet or line.cells or not line.follows_blank
         if is_entry or mentions(vote_words.CLAUSE, line.text):
@@ -241,19 +190,12 @@ class _OpenSection:
         if first.is_bullet and line.is_bullet:
             is_sibling = line.indent == first.indent
             return line.indent < first.indent or (is_sibling and is_next_topic)
-        is_attached = self.section in ATTENDANCE and not line.follows_blank
-        if first.is_bullet or (first.cells and not is_attached):
+        if first.is_bullet or first.cells:
             return not line.cells and line.indent <= first.indent
         if line.is_bullet and (first.is_title or not line.is_numbered):
             return False
         # Every Word paragraph is set apart, so rely on the wording instead.
-        if self.section in ATTENDANCE:
-            is_entry = bool(line.cells) or (
-                attendees.lists_people(line.text)
-                and (first.text.count(",") <= 1 or self._continues_names(line))
-            )
-        else:
-            is_entry = first.follows_blank and not line.is_short
+        is_entry = first.follows_blank and not line.is_short
         return (
             line.is_title or line.is_numbered or (line.follows_blank and not is_entry)
         )
@@ -267,14 +209,15 @@ def with_sections(
     In a list of actions, a person's name is a subheading however it is formatted.
     """
     stack: list[_OpenSection] = []
-    for previous, line in pairwise([NotesLine(text=""), *_with_roll_headings(lines)]):
+    padded = [_NO_LINE, *_with_roll_headings([*_with_plain_labels(lines)]), _NO_LINE]
+    for previous, line, below in zip(padded, padded[1:], padded[2:], strict=False):
         section = _section_started_by(line)
         in_actions = stack and stack[-1].section is NotesSection.ACTIONS
         if in_actions and line.is_short and not line.is_bullet and is_person(line.text):
             stack[-1].first = None
             yield NotesSection.ACTIONS, line
             continue
-        while stack and stack[-1].ends_at(line):
+        while stack and stack[-1].ends_at(line, below):
             stack.pop()
         if section is not None:
             stack = [outer for outer in stack if line.level or outer.heading.level]
@@ -295,6 +238,31 @@ def with_sections(
             if stack:
                 stack[-1].add_line(line)
             yield (stack[-1].section if stack else NotesSection.OTHER), line
+
+
+def _with_plain_labels(lines: Sequence[NotesLine]) -> Iterator[NotesLine]:
+    """Reduce any label about presence to "Present:" or "Absent:", until business."""
+    has_list = False
+    remaining = _OPENING_LINES
+    for at, (line, below) in enumerate(pairwise([*lines, _NO_LINE])):
+        first, *others = line.cells or [line.text]
+        following = NotesLine(text=others[0]) if others else below
+        # Within a list, "Anna Berg absent" is an entry.
+        is_label = not has_list or ":" in first or line.is_title
+        if section_of(first) in ATTENDANCE or any(_inline_attendance(line)):
+            has_list = True
+        elif is_label and (text := rolls.with_plain_label(first, following)):
+            has_list = True
+            cells = (*text.split(": ", 1), *others) if others else ()
+            yield replace(line, text=" | ".join(cells) or text, cells=cells)
+            continue
+        elif not rolls.has_names(line):
+            remaining -= 1
+            is_topic = has_list and (line.is_title or line.is_numbered)
+            if is_topic or not remaining or mentions(_BUSINESS, line.text):
+                yield from lines[at:]
+                return
+        yield line
 
 
 def _with_roll_headings(lines: Sequence[NotesLine]) -> Iterator[NotesLine]:

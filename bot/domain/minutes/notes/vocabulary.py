@@ -87,13 +87,23 @@ PRESENT = _any("""attendees?, attendance, attending, attended, in attendance, ro
     deelnemers, asistentes, asisten, asistencia, participantes, guests?, observers,
     invitee?s?, gaste?, gasten, invitados, visitors, presentie(?:lijst)?, sederunt,
     anwesenheitsliste, assistai?ent, assistent""")
-ABSENT = _any("""absentees, apologies, regrets, excused, not present, not attending,
+ABSENT = _any("""absentees, app?ologies, regrets, excused, not present, not attending,
     not in attendance, (?:could not|did not|cannot|unable to) attend, absente?s?,
     excusee?s?, abwesende?, nicht anwesend, entschuldigt, afwezig(?:en)?, afgemeld,
     verontschuldigd, verhinderd, ausentes, ausencias, excusad[oa]s, disculpas,
     apology, absences?, unentschuldigt, entschuldigte, fehl(?:t|en|end|ten?), excusan?,
     excusan? su (?:asistencia|ausencia), no asisten?, afmeldingen, niet aanwezig,
     representee?s, pouvoirs?, procurations?, proxies""")
+TOOK_PART = _any("""took part, taking part, represented, in the room, on the call,
+    participe, reunie?s, teilgenommen, erschienene?n?, anwesender, teilnehmenden,
+    aanwezige, deelgenomen, reunid[oa]s, se reunen, asistieron, asistiendo""")
+ATTENDEE_GROUP = _any("""(?:(?:via|by|on|per|en) )?(?:online|zoom|teams|phone|visio),
+    remote(?:ly)?, in person, secretariat, others, public""")
+# With these, the names are not of people who came to this meeting.
+NOT_A_ROLL = _any(r"""next, last, previous, will, to present, presents? (?:the|an?|l[ae]s?),
+    presente par, expected, potential, possible, proposed, suggested, invite, new,
+    late(?:ness)?, absence of, workshop, event, survey, training, speakers?, candida\w+, elect(?:ed|ions?),
+    nomin\w+, prochaine?, nachste[nr]?, volgende vergadering, proxima""")
 ATTENDANCE_FILLERS = _any("""list, view, of, the, meeting, members?, board, committee,
     voting, non-voting, others?, also, staff, directors, people, were, for, absence,
     received, from, with, online, in person, remote(?:ly)?, liste, des, etaient, sont,
@@ -124,8 +134,8 @@ OTHER_HEADING = _any(f"""{NEXT_MEETING}, agenda, summary, quick recap, details, 
     zusammenfassung, sonstiges, verschiedenes, rondvraag, samenvatting, sluiting,
     orden del dia, resumen, ruegos y preguntas, {SIGN_OFF}, thanks""")
 # Attendance in a sentence: what comes before or after the names.
-PRESENT_WERE = _any("""(?:[a-z]+ ){0,2}(?:present|attending|in attendance)(?: today)?
-    (?:were|was|are), (?:the )?(?:participants|attendees) (?:were|included),
+PRESENT_WERE = _any("""(?:[a-z]+ ){0,2}(?:present|attending|in attendance)
+    (?:today |(?:at|for|in) th[a-z]+ [a-z]+ )?(?:were|was|are), (?:the )?(?:participants|attendees) (?:were|included),
     (?:the (?:meeting|call) was )?attended by, etaient presente?s,
     (?:anwesend|dabei) waren, teilgenommen haben, aanwezig waren, asistieron,
     estuvieron presentes, sont presente?s, .{0,200}con (?:la )?asistencia de,
@@ -174,7 +184,7 @@ NOT_A_PERSON = _any(f"""{ABSENT}, present, attendance, residents?, parishioners?
     report, business, declarations?, approval, order, matters, others, guests,
     ^(?:date|time)$, location, venue, position, role, title, ^[mo]be, ^phd, ^[js]r,
     tagesordnung, begru(?:ss|ß)ung, beginn, ^(?:one|two|three|four|five|six|several|no),
-    ^there, ^ort, received, vacancy, protokoll, personen, personnes, seance""")
+    ^there, following, ^ort, received, vacancy, protokoll, personen, personnes, seance""")
 
 # The top of the notes, and the e-mail around them.
 TITLE = _any(r"""minutes, meeting notes, notes (?:of|from), call notes, recap,

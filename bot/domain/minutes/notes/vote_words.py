@@ -129,7 +129,7 @@ NOT_DECIDED_HERE = _any(r"""^(?:if|unless|once|until|should|whereas),
     lors d\w+ (?:la )?(?:dernier|precedent)e?, (?:in|op) de vorige""")
 # Carried, but nothing for the group's register.
 PUT_OFF = _any(r"""adjourn\w*, (?:close|end) the (?:\w+ ){0,2}meeting, be deferred,
-    to (?:defer|table), deferring,
+    to (?:defer|table), deferring, to have (?:\w+ ){1,2}(?:tabled|deferred),
     to postpone (?:the |a |this )?(?:item|decision|motion|vote|debate|discussion),
     vertagen,
     de reporter (?:le|ce|la) (?:vote|point|decision), aplazar""")
