@@ -88,7 +88,7 @@ def _facts(view: DecisionView) -> Iterator[str]:
     if recorded.is_open:
         yield from _open_vote_lines(view)
     else:
-        yield f"{method_label(decision)}{where}{when}: *{_state(recorded)}*."
+        yield f"{_method(recorded)}{where}{when}: *{_state(recorded)}*."
         yield f"Votes: {votes_line(decision)}." if decision.votes else ""
         yield _quorum(view)
     yield from _supersession(view)
@@ -356,7 +356,7 @@ STATES = {
 
 def _state(recorded: RecordedDecision) -> str:
     decision = recorded.decision
-    # A consensus only leaves its meeting when the minutes are withdrawn.
+    # A consensus only leaves its meeting when it is withdrawn from the minutes.
     is_detached = decision.kind == DecisionKind.CONSENSUS and recorded.meeting is None
     if is_detached and decision.status is DecisionStatus.REJECTED:
         return "withdrawn"
@@ -389,6 +389,10 @@ def method_label(decision: Decision) -> str:
     return sentence_case(plain_words(DecisionKind.said(decision.kind)))
 
 
+def _method(recorded: RecordedDecision) -> str:
+    return "Minuted" if recorded.is_from_notes else method_label(recorded.decision)
+
+
 def votes_line(decision: Decision) -> str:
     """Return the vote totals, or an empty string if there was no vote."""
     if decision.votes is None:
@@ -404,7 +408,7 @@ def decision_line(recorded: RecordedDecision) -> str:
     """Return a decision on one line."""
     decision = recorded.decision
     facts = [
-        method_label(decision).lower(),
+        _method(recorded).lower(),
         _state(recorded),
         votes_line(decision),
     ]

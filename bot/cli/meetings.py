@@ -52,6 +52,7 @@ _HEADINGS = {
     NotesItemKind.ACTION: "Actions",
     NotesItemKind.DONE: "Reported as done",
     NotesItemKind.CANCEL: "Saved earlier, but not in these notes (they stay open)",
+    NotesItemKind.WITHDRAW: "Not clearly decided in these notes (they stay adopted)",
 }
 
 
@@ -204,6 +205,8 @@ def preview_lines(preview: NotesPreview) -> Iterator[str]:
     yield f"Present: {', '.join(_attendees(preview)) or 'no members named'}"
     if draft.attendance.apologies:
         yield f"Apologies: {', '.join(_names(preview, draft.attendance.apologies))}"
+    if draft.without_cluster:
+        yield f"Not counted (no cluster): {', '.join(draft.without_cluster)}"
     if draft.strangers:
         yield f"Not recognised: {', '.join(draft.strangers)}"
     for kind, heading in _HEADINGS.items():
@@ -249,10 +252,11 @@ def saved_summary(result: ImportedNotes) -> str:
     if result.is_attendance_only:
         present = count(len(meeting.attendance.present), "cluster")
         return f"Attendance saved for {meeting.ref}: {present} present."
+    cancelled = f", {result.cancelled} cancelled" if result.cancelled else ""
     changes = (
         f"{count(result.decisions, 'new decision')}, "
         f"{count(result.actions, 'new action')}, {result.updated} updated, "
-        f"{result.done} marked as done."
+        f"{result.done} marked as done{cancelled}."
     )
     if not result.is_posted:
         return f"The minutes of {meeting.ref} are already up to date: {changes}"
@@ -284,7 +288,8 @@ def _due(preview: NotesPreview, item: NotesItem) -> date | None:
 
 
 def _references(item: NotesItem) -> str:
-    letter = "D" if item.kind is NotesItemKind.DECISION else "A"
+    is_decision = item.kind in {NotesItemKind.DECISION, NotesItemKind.WITHDRAW}
+    letter = "D" if is_decision else "A"
     return ", ".join(f"{letter}-{number}" for number in item.numbers)
 
 

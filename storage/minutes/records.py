@@ -164,6 +164,11 @@ def detach_decision(session: Session, decision_id: int) -> None:
     update_rows(session, DecisionRow, values, id=decision_id)
 
 
+def attach_decision(session: Session, decision_id: int, meeting_id: int) -> None:
+    """Put a decision back into a meeting's record."""
+    update_rows(session, DecisionRow, {"meeting_id": meeting_id}, id=decision_id)
+
+
 def list_feedback(session: Session, meeting_id: int) -> tuple[MinutesFeedback, ...]:
     """Return the feedback on a meeting's minutes, oldest first."""
     return _FEEDBACK.all(session, meeting_id=meeting_id)

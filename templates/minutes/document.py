@@ -117,7 +117,9 @@ def compose(record: MinutesSource, notes: str) -> str:
 def _head(record: MinutesSource) -> tuple[str, str]:
     meeting = record.meeting
     title = f"# Minutes of {meeting.ref}: {markdown_inline(meeting.title)}"
-    return title, f"{markdown_inline(record.group)}, {_when(meeting)}."
+    day = long_date(meeting.starts_local.date())
+    when = _when(meeting) if record.is_time_known else day
+    return title, f"{markdown_inline(record.group)}, {when}."
 
 
 def _block(text: str) -> str:
@@ -137,7 +139,8 @@ def _when(meeting: Meeting) -> str:
 
 def _present(record: MinutesSource) -> Iterator[str]:
     present = record.present
-    yield _bullets(markdown_inline(name) for name in present.clusters)
+    clusters = [markdown_inline(name) for name in present.clusters]
+    yield _bullets(clusters) if clusters else "*No clusters were recorded as present.*"
     if present.apologies:
         yield f"Apologies: {markdown_inline(', '.join(present.apologies))}."
     if present.guests:
@@ -173,7 +176,8 @@ def _notes(notes: Sequence[Note], meeting: Meeting) -> Iterator[str]:
 
 def _decision(recorded: RecordedDecision) -> str:
     decision = recorded.decision
-    facts = [method_label(decision), STATES[decision.status], votes_line(decision)]
+    method = "" if recorded.is_from_notes else method_label(decision)
+    facts = [method, STATES[decision.status], votes_line(decision)]
     if decision.quorum_met is not None:
         facts.append("quorum met" if decision.quorum_met else "no quorum")
     text = f"**{decision.ref}** {markdown_inline(decision.text)} "

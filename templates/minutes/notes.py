@@ -169,6 +169,8 @@ def saved(result: ImportedNotes) -> Post:
         result.actions and count(result.actions, "new action"),
         result.updated and f"{result.updated} updated",
         result.done and f"{result.done} marked as done",
+        result.cancelled and f"{result.cancelled} cancelled",
+        result.withdrawn and f"{result.withdrawn} withdrawn",
     ]
     changes = series([text for text in counts if text])
     text = f":white_check_mark: The minutes of {bold_title(meeting)} have been posted"

@@ -46,6 +46,7 @@ _HEADINGS = {
     NotesItemKind.ACTION: "Actions",
     NotesItemKind.DONE: "Reported as done",
     NotesItemKind.CANCEL: "Saved earlier, but not in these notes",
+    NotesItemKind.WITHDRAW: "Saved earlier, but not clearly decided in these notes",
 }
 _SOURCES = {
     TextKind.ATTENDANCE_REPORT: "I'll only save the attendance from this report.",
@@ -134,7 +135,11 @@ def _meeting(view: NotesPreview) -> Iterator[str]:
     yield f"{name}, {long_date(draft.held_on)}"
     attendance = draft.attendance
     present = _names(view, (*attendance.present, *attendance.external_present))
-    yield f"*Present:* {present or 'not stated'}"
+    nobody = "no clusters" if draft.strangers or draft.without_cluster else "not stated"
+    yield f"*Present:* {present or nobody}"
+    if draft.without_cluster:
+        others = truncate(mrkdwn(", ".join(draft.without_cluster)), _MAX_OWNERS)
+        yield f"*Not counted (no cluster):* {others}"
     if attendance.apologies:
         yield f"*Apologies:* {_names(view, attendance.apologies)}"
     if draft.strangers:
@@ -178,6 +183,12 @@ def _warnings(view: NotesPreview) -> Iterator[str]:
                 f"{meeting.ref} already has minutes. These will replace them; the "
                 "earlier version is kept." + (_EDITS_KEPT if view.has_edits else "")
             )
+    dropped = [i for i in draft.items if i.kind is NotesItemKind.WITHDRAW]
+    if dropped:  # they may be on a later page
+        yield (
+            f"I couldn't confirm {count(len(dropped), 'saved decision')} from these "
+            "notes. To withdraw a decision, tick it at the end of the list."
+        )
     for reply in draft.replies[:_MAX_REPLIES]:
         yield (
             "A later email may correct these notes. I haven't applied it, so please "
@@ -242,6 +253,8 @@ def _page(view: NotesPreview, start: int) -> list[tuple[int, NotesItem]]:
 
 
 def _tick_label(item: NotesItem) -> str:
+    if item.kind is NotesItemKind.WITHDRAW:
+        return f"Withdraw D-{item.numbers[0]}"
     letter = "D" if item.kind is NotesItemKind.DECISION else "A"
     refs = " to ".join(
         f"{letter}-{n}" for n in (*item.numbers[:1], *item.numbers[1:][-1:])

@@ -435,3 +435,10 @@ def test_no_step_parses_an_opened_file_again():
     assert classify(name, data).kind is ContentKind.TABLE
     assert workbooks.sheets(data)[0].rows[0][:2] == ["Task", "Owner"]
     assert read_word(data).accepted.blocks[0].text == BODY
+
+
+def test_footer_of_two_lines_keeps_its_order():
+    foot = text(FOOTER, 50, 42) + text("Subject to approval", 50, 30)
+    pages = [text(body, 50, 600) + foot for body in (BODY, "Calls fell.")]
+
+    assert paragraphs(*pages)[-2:] == [FOOTER, "Subject to approval"]

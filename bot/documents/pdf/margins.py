@@ -53,7 +53,7 @@ def split_margins(pages: Sequence[Sequence[Line]], body_size: float) -> Pages:
     running: dict[_Key, Line] = {}
     for at, page in enumerate(pages):
         dropped = set()
-        for line, key in keys[at]:
+        for line, key in sorted(keys[at], key=lambda pair: -pair[0].baseline):
             if line in dropped:
                 continue
             # Left and right pages may have different headers, but not headlines.

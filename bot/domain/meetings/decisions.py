@@ -26,6 +26,7 @@ class VoteChoice(LabelledEnum):
     ABSTAIN = "abstain", "Abstain"
 
 
+NOTES_SOURCE = "notes:"
 BALLOTED = {DecisionKind.VOTE, DecisionKind.WRITTEN}
 IN_FORCE = {DecisionStatus.ADOPTED, DecisionStatus.SUPERSEDED}
 
@@ -43,7 +44,8 @@ class ClusterVote:
 class RecordedDecision:
     """A decision with its context. ``meeting`` is None if taken outside a meeting.
 
-    ``superseded_by`` is the number of the adopted decision that replaced it.
+    ``superseded_by`` is the number of the adopted decision that replaced it. One that
+    ``is_from_notes`` is stored as a consensus, but its method is unknown.
     """
 
     sig_id: int
@@ -52,6 +54,7 @@ class RecordedDecision:
     meeting_id: int | None = None
     superseded_by: int | None = None
     ballots: tuple[ClusterVote, ...] = ()
+    is_from_notes: bool = False
 
     @property
     def ref(self) -> str:

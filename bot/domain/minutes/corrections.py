@@ -4,13 +4,14 @@ Only what differs from the earlier notes is a change. Everything else keeps its 
 value, so that a reassigned action, for example, is not reverted.
 """
 
+import re
 from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from bot.domain.actions import ALL_CLUSTERS, ActionItem
-from bot.domain.meetings import Meeting, MinutesStatus
-from bot.domain.meetings.decisions import DecisionKind
+from bot.domain.meetings import DecisionStatus, Meeting, MinutesStatus
+from bot.domain.meetings.decisions import DecisionKind, RecordedDecision
 from bot.domain.minutes.drafts import (
     ITEM_FIELDS,
     OWNER_NOTE,
@@ -27,6 +28,8 @@ from bot.domain.minutes.imports import (
 )
 from bot.domain.minutes.models import MinutesVersion
 from bot.domain.minutes.notes import match_existing
+
+_FIGURE = re.compile(r"\d+")
 
 
 def imports_in_force(versions: Iterable[MinutesVersion]) -> list[NotesImport]:
@@ -59,6 +62,21 @@ def match_decisions(
             )
         )
     return matched
+
+
+def propose_withdrawals(
+    items: Iterable[NotesItem], stored: Iterable[RecordedDecision]
+) -> Iterator[NotesItem]:
+    """Offer, unticked, to withdraw what earlier notes decided and these do not."""
+    stated = {n for i in items if i.selected or i.is_conflict for n in i.numbers}
+    for decision in (each.decision for each in stored if each.is_from_notes):
+        if decision.status is DecisionStatus.ADOPTED and decision.number not in stated:
+            yield NotesItem(
+                kind=NotesItemKind.WITHDRAW,
+                text=decision.text,
+                selected=False,
+                numbers=(decision.number,),
+            )
 
 
 def match_actions(
@@ -174,6 +192,15 @@ def _pair_with_earlier(
     candidates = {old: old.read.text for old in remaining}
     matches = match_existing([items[index].text for index in others], candidates)
     similar = dict(zip(others, matches, strict=True))
+    if kind is NotesItemKind.DECISION:  # "EUR 450" may have been corrected to "EUR 475"
+        unpaired = [index for index in others if similar[index] is None]
+        candidates = {
+            old: _FIGURE.sub("", old.read.text)
+            for old in remaining
+            if old not in matches
+        }
+        texts = [_FIGURE.sub("", items[index].text) for index in unpaired]
+        similar.update(zip(unpaired, match_existing(texts, candidates), strict=True))
     return [pairs.get(index) or similar[index] for index in range(len(items))]
 
 

@@ -86,7 +86,7 @@ class NotesDraft:
     unrecognised attendees. ``read_attendance`` is what the notes say, and
     ``stored_attendance`` what the meeting had when they were read. ``replies`` are
     emails that may correct the notes, and ``omissions`` say what could not be read from
-    their file.
+    their file. ``without_cluster`` are members who attended for no cluster.
     """
 
     token: str
@@ -106,6 +106,7 @@ class NotesDraft:
     stored_attendance: Attendance | None = None
     replies: tuple[str, ...] = ()
     omissions: tuple[str, ...] = ()
+    without_cluster: tuple[str, ...] = ()
 
     @property
     def is_attendance_only(self) -> bool:
@@ -173,6 +174,8 @@ class ImportedNotes:
     is_posted: bool = False
     is_attendance_only: bool = False
     replaced_edits: int = 0
+    cancelled: int = 0
+    withdrawn: int = 0
 
 
 def match_meeting(

@@ -16,6 +16,7 @@ class NotesItemKind(StrEnum):
     ACTION = "action"
     DONE = "done"
     CANCEL = "cancel"
+    WITHDRAW = "withdraw"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -69,6 +70,7 @@ class ChangedDecision:
     number: int
     before: str | None
     after: str
+    is_withdrawn: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -112,14 +114,16 @@ def changed_actions(
 def changed_decisions(
     before: Iterable[Decision], after: Iterable[Decision]
 ) -> Iterator[ChangedDecision]:
-    """Yield the decisions that are new or reworded."""
+    """Yield the decisions that are new, reworded or withdrawn."""
     texts = {decision.number: decision.text for decision in before}
     for decision in after:
-        old = texts.get(decision.number)
+        old = texts.pop(decision.number, None)
         if decision.text != old:
             yield ChangedDecision(
                 number=decision.number, before=old, after=decision.text
             )
+    for number, text in texts.items():
+        yield ChangedDecision(number=number, before=text, after=text, is_withdrawn=True)
 
 
 def restore_action(

@@ -136,6 +136,7 @@ class MinutesSource:
     """Everything recorded about a meeting, from which its minutes are generated.
 
     ``read_out`` holds the actions completed since the previous meeting.
+    ``is_time_known`` is False if notes added the meeting, as they only give its day.
     """
 
     group: str
@@ -148,6 +149,7 @@ class MinutesSource:
     versions: tuple[MinutesVersion, ...] = ()
     answers: tuple[MinutesFeedback, ...] = ()
     approval: MinutesApproval | None = None
+    is_time_known: bool = True
 
     @property
     def newest(self) -> MinutesVersion | None:

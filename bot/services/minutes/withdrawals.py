@@ -25,7 +25,7 @@ from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command
 from bot.services.meetings import reminders as meeting_reminders
 from bot.services.meetings.lookup import get_by_number, meeting_loader
 from bot.services.minutes import commands as minutes_commands
-from bot.services.minutes.notes import drafts
+from bot.services.minutes.notes import drafts, records
 from bot.services.scheduling import commands as scheduling_commands
 from storage.actions import records as action_rows
 from storage.common import outbox
@@ -170,7 +170,7 @@ def _undo_import(work: UserUnitOfWork, meeting: Meeting, record: NotesImport) ->
     for action in record.actions:
         _undo_action(work, meeting, action)
     for decision in record.decisions:
-        _undo_decision(work, decision)
+        _undo_decision(work, meeting, decision)
     current = get_by_number(work, meeting.number).attendance
     attendance = imports.merge_attendance(
         current, old=record.attendance_after, new=record.attendance_before
@@ -214,15 +214,18 @@ def _cancelled(work: UnitOfWork, meeting: Meeting, action: ActionItem) -> Action
     return replace(cancelled, meeting=None, agenda_item=None)
 
 
-def _undo_decision(work: UnitOfWork, change: ChangedDecision) -> None:
+def _undo_decision(work: UnitOfWork, meeting: Meeting, change: ChangedDecision) -> None:
     decision = decision_rows.lock(work.session, work.sig.id, change.number).decision
-    if change.before is not None:
+    if change.is_withdrawn:
+        decisions.store(
+            work, replace(decision, status=DecisionStatus.ADOPTED), "recorded"
+        )
+        minutes_rows.attach_decision(work.session, decision.id, meeting.id)
+    elif change.before is not None:
         if decision.text == change.after:
             decisions.store(work, replace(decision, text=change.before), "reworded")
-    elif decision.status is DecisionStatus.ADOPTED and decision.supersedes is None:
-        withdrawn = replace(decision, status=DecisionStatus.REJECTED)
-        decisions.store(work, withdrawn, "withdrew")
-        minutes_rows.detach_decision(work.session, decision.id)
+    else:
+        records.withdraw_decision(work, decision)
 
 
 def _remove_added(work: UserUnitOfWork, number: int) -> Meeting:

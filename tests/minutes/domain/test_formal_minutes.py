@@ -385,3 +385,55 @@ def test_decision_keeps_the_list_that_it_announces(entries):
 def test_action_column_that_a_pdf_has_broken_up(text):
     actions = [(a.text, a.owners) for a in parse(FORMAL + text).actions if a.selected]
     assert actions == [("Get quotes", ("AE",)), ("Pay", ("DO",))]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Le conseil décide de louer un bureau.\n\nLe vote est reporté au mois de mai.",
+        "RESOLVED: to rent an office.\n\nThe decision was postponed until May.",
+        "Beschluss: Wir mieten ein Büro.\nDie Abstimmung wird auf Mai vertagt.",
+        "A motion to merge had 3 votes for and 2 against, short of the two-thirds.",
+        "Motion: to merge. For: 3, Against: 2. The required majority was not reached.",
+        "Über die Satzung wird erst im Januar beschlossen.",
+        "Der Haushalt wird in der nächsten Sitzung beschlossen.",
+    ],
+)
+def test_what_is_left_unsettled_is_not_ticked(text):
+    assert ticked(parse(FORMAL + text).decisions) == []
+
+
+@pytest.mark.parametrize(
+    ("before", "after"),
+    [("The login works again.", ""), ("", "The decision on the logo was postponed.")],
+)
+def test_resolution_is_independent_of_its_neighbours(before, after):
+    text = "Proposed by Jo, seconded by Eva and carried, that the website be rebuilt"
+    assert ticked(parse(f"{FORMAL}{before}\n\n{text}.\n\n{after}").decisions) == [text]
+
+
+@pytest.mark.parametrize("status", ["Noch nicht erledigt.", "Pas encore fait."])
+def test_open_status_is_no_action(status):
+    (action,) = parse(f"{HEAD}## Matters arising\nACTION: {QUOTES}\n{status}").actions
+    assert not action.is_done
+
+
+@pytest.mark.parametrize(
+    ("text", "is_excused"),
+    [
+        ("Apologies for absence: Jo Doe", True),
+        ("Absent\n- Jo Doe (excused)", True),
+        ("Afwezig met kennisgeving: Jo Doe", True),
+        ("Absent: Jo Doe", False),
+        ("Absent without apologies: Jo Doe", False),
+        ("Es fehlten unentschuldigt:\nJo Doe", False),
+    ],
+)
+def test_absence_is_not_always_an_apology(text, is_excused):
+    assert [person.is_excused for person in parse(HEAD + text).absent] == [is_excused]
+
+
+def test_closing_list_completes_a_terse_action():
+    table = "| Action | Owner |\n| Order new signs | AE |"
+    notes = parse(f"{FORMAL}Signs - AE to action\n\n{table}")
+    assert ticked(notes.actions) == ["Order new signs"]

@@ -1,10 +1,15 @@
-"""What saving notes does to the actions that are already stored."""
+"""What saving notes does to the records that are already stored."""
+
+from datetime import date
 
 import pytest
 
 from bot.domain.actions import ActionStatus
+from bot.domain.meetings import DecisionStatus
+from bot.services.minutes import withdrawals
 from bot.services.minutes.notes import commands, drafts
 from storage.actions import records as action_rows
+from templates.minutes import document
 
 from support.live_meeting import make_meeting_group
 
@@ -23,7 +28,7 @@ def group(database):
 def save(group, text, ticks=None):
     draft = group.do(drafts.parse, "chair", text=text, names={}, held=group.number)
     group.do(drafts.store, "chair", draft=draft)
-    group.do(
+    return group.do(
         commands.save, "chair", token=draft.token, compose=lambda *_: text, ticks=ticks
     )
 
@@ -44,3 +49,44 @@ def test_action_reported_as_cancelled_is_cancelled(group, database):
     save(group, f"{FAIR}  - No longer needed")
 
     assert statuses(group, database) == [ActionStatus.CANCELLED]
+
+
+def test_cancellation_is_counted_as_one(group):
+    result = save(group, f"{FAIR}  - No longer needed")
+
+    assert (result.cancelled, result.updated) == (1, 0)
+
+
+def test_corrected_figure_rewords_the_decision(group):
+    save(group, "Decision: Raise the fee to EUR 450")
+
+    record = save(group, "Decision: Raise the fee to EUR 475").record
+
+    assert [d.text for d in record.meeting.decisions] == ["Raise the fee to EUR 475"]
+    assert "consensus" not in document.generate(record)
+
+
+@pytest.mark.parametrize("text", ["No news.", "Decision: Buy a van\nMotion failed."])
+def test_dropped_decision_can_be_withdrawn_and_put_back(group, text):
+    save(group, "Decision: Buy a van")
+    draft = group.do(drafts.parse, "chair", text=text, names={}, held=group.number)
+    assert not draft.items[-1].selected
+
+    record = save(group, text, ticks={len(draft.items) - 1: True}).record
+    assert not record.decisions
+
+    undone, _ = group.do(
+        withdrawals.undo, "chair", number=group.number, revision=record.revision
+    )
+    assert [d.status for d in undone.meeting.decisions] == [DecisionStatus.ADOPTED]
+
+
+def test_minutes_of_an_added_meeting_state_no_time(group):
+    draft = group.do(drafts.parse, "chair", text=FAIR, names={}, held=date(2026, 1, 5))
+    group.do(drafts.store, "chair", draft=draft)
+
+    saved = group.do(
+        commands.save, "chair", token=draft.token, compose=document.compose
+    )
+
+    assert "January 2026.\n" in saved.record.newest.body

@@ -82,3 +82,12 @@ def test_posted_notes_are_escaped():
         posts.append(minutes.channel_post((saved, 1)))
 
     assert_slack_shows_text(posts=posts)
+
+
+def test_preview_names_attendees_who_have_no_cluster():
+    draft = NotesDraft(token="t", held_on=TODAY, without_cluster=("Anna Example",))
+
+    text = str(preview.preview(NotesPreview(sig_id=1, draft=draft, today=TODAY)).blocks)
+
+    assert "Anna Example" in text
+    assert "not stated" not in text

@@ -167,12 +167,15 @@ def _parse_text(
     is_subheading = (line.level or is_word) and not rolls.is_emphasised_name(line)
     if is_list and (line.label or not (stated or is_subheading)):
         kind = NotesSection.ABSENT if line.checked is False else section
+        words = f"{line.heading} {line.label} {line.text}"
+        is_away = mentions(vocabulary.AWAY, words)
+        is_excused = not is_away or mentions(vocabulary.EXCUSED, words)
         has_clause = _CLAUSE.search(line.text[:MAX_LIST_LENGTH])
         for person in _parse_line(line, is_running=is_running, is_grouped=is_grouped):
             # "anna" may be a nickname, unlike "thanked them" or a word in a sentence.
             is_phrase = has_clause or (" " in person.name and not line.text.islower())
             if not (person.name.islower() and is_phrase and person.name[0] != "@"):
-                yield kind, person
+                yield kind, replace(person, is_excused=is_excused)
     for kind, people in stated:
         yield from ((kind, person) for person in people)
 

@@ -32,6 +32,7 @@ _ANNOUNCES_LIST = (
     r"(?:the following(?! day| week| month| year| meeting)|as follows|suivante?s"
     r"|folgende|siguientes)(?!.*: )"
 )
+_UNSETTLED = f"{vote_words.VOTE_PUT_OFF}|{vote_words.NO_MAJORITY}"
 _AMOUNT = re.compile(r"(?:[£$€] ?[\d,.]*\d|\d[.,]\d\d|\d ?€)$")
 _OWN_ITEM = (
     f"{vocabulary.ACTION}|{vocabulary.DECISION}|{vote_words.PROPOSAL}|will"
@@ -125,7 +126,7 @@ class DecisionCollector:
         return True
 
     def extend_last(self, line: NotesLine) -> bool:
-        """Append a line to the last decision, if it is in the list that it announces."""
+        """Append a line to the last decision, if that announces a list."""
         text = " ".join(filter(None, line.cells)) or line.text
         is_entry = line.is_bullet or line.cells or _AMOUNT.search(text)
         is_topic = line.level or line.agenda_item != self._agenda_item
@@ -160,7 +161,11 @@ class DecisionCollector:
             if is_question:  # it may be put to the vote
                 self._follows_decision = False
                 self._remember(text)
-            elif self._assembly.is_other_body(text):
+            elif mentions(_UNSETTLED, text) and not motions.is_resolution(text):
+                self._add_unsettled(text)
+            elif self._assembly.is_other_body(text) or mentions(
+                vote_words.DECIDED_LATER, text
+            ):
                 self._offer(text)
             elif motions.introduces_resolutions(text):
                 self._has_lead_in = True
@@ -197,6 +202,13 @@ class DecisionCollector:
             self._follow_motion(text, is_motion=is_motion)
             self._guess(text, is_review=is_review)
             self._remember(text)
+
+    def _add_unsettled(self, text: str) -> None:
+        """Untick what a vote was put off on, or found too small a majority for."""
+        if motions.is_motion(text) or not (self._follows_decision or self._motion):
+            self._offer(text)
+        else:
+            self._apply(is_carried=False)
 
     def _is_only_moved(self, text: str) -> bool:
         """Whether "the board approves ..." is the wording of a motion."""

@@ -61,6 +61,12 @@ def deduplicate(items: Sequence[tuple[int, Item]]) -> tuple[Item, ...]:
             is_same = words == other_words or (
                 number != other_number and similarity(words, other_words) >= threshold
             )
+            # A closing list spells out "Signs - AB to action" as "Order new signs".
+            is_summary = item.selected and other.agenda_item and not item.agenda_item
+            is_fuller = is_same_owner and len(other_words) == 1 and other_words < words
+            if is_summary and is_fuller and (merged := _merge(other, item)):
+                unique[index] = number, words, replace(merged, text=item.text)
+                break
             if is_same and (merged := _merge(other, item)):
                 unique[index] = number, other_words, merged
                 break

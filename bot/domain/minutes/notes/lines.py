@@ -54,12 +54,14 @@ class NotesLine:
     ``level`` is 1 to 6 for a marked heading. ``checked`` is None without a checkbox.
     ``follows_blank`` and ``follows_rule`` mean that a blank line or a horizontal rule
     precedes it. ``label`` is the prefix in lines such as "Present: ...", and
-    ``topic`` the bold words before a list item's first sentence.
+    ``topic`` the bold words before a list item's first sentence. An absentee has the
+    ``heading`` of the list.
     """
 
     text: str
     label: str = ""
     topic: str = ""
+    heading: str = ""
     agenda_item: str = ""
     indent: int = 0
     level: int = 0

@@ -1,6 +1,6 @@
 """The results of parsing meeting notes."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from enum import StrEnum
 
@@ -19,10 +19,14 @@ class TextKind(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Attendee:
-    """A name and an organisation, both as written."""
+    """A name and an organisation, both as written.
+
+    ``is_excused`` is False for someone who is listed as absent without apologies.
+    """
 
     name: str
     organisation: str = ""
+    is_excused: bool = field(default=True, compare=False)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

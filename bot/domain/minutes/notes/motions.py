@@ -98,6 +98,8 @@ def is_formality(sentence: str) -> bool:
 def is_vague(sentence: str) -> bool:
     """Whether a sentence such as "Jo proposed that we do this" needs the one before."""
     refers_back = mentions(vote_words.REFERS_BACK, sentence)
+    if mentions(r"that (?:the|an?) \w+ be (?!accepted|approved|adopted)\w+", sentence):
+        return False  # "that the roof be mended", unlike "that the offer be accepted"
     return refers_back and len(_subject_words(sentence)) <= _VAGUE_WORDS
 
 

@@ -3,11 +3,10 @@
 import re
 from collections.abc import Sequence
 
-from bot.domain.common.folding import fold_aligned
 from bot.domain.minutes.notes import attendees, vocabulary
 from bot.domain.minutes.notes.lines import NotesLine
 from bot.domain.minutes.notes.prose import SENTENCE_END
-from bot.domain.minutes.notes.vocabulary import mentions, pattern
+from bot.domain.minutes.notes.vocabulary import mentions
 
 _MAX_LABEL_WORDS = 7
 _PRESENCE = f"{vocabulary.PRESENT}|{vocabulary.TOOK_PART}"
@@ -45,9 +44,10 @@ def with_plain_label(text: str, below: NotesLine) -> str:
         return ""
     if not has_names(NotesLine(text=names) if names else below):
         return ""
-    absence = pattern(rf"\b(?:{vocabulary.ABSENT})\b").findall(fold_aligned(label))
-    state = "Absent" if mentions(_ABSENCE, label) else "Present"
-    return f"{' '.join(absence).capitalize() or state}: {names}".strip()
+    if not mentions(_ABSENCE, label):
+        return f"Present: {names}".strip()
+    state = "Apologies" if mentions(vocabulary.EXCUSED, label) else "Absent"
+    return f"{state}: {names}".strip()
 
 
 def has_names(line: NotesLine) -> bool:
@@ -83,11 +83,10 @@ def continues(
     if not (entries or heading.label):
         return not line.level or has_names(below) or attendees.is_office(line.text)
     last = entries[-1] if entries else heading
-    if entries and _is_like(entries[0], line, below):
-        return True
+    is_alike = bool(entries) and _is_like(entries[0], line, below)
     if _is_subheading(line):
-        return _heads_group(heading, line, below)
-    return _is_same_block(heading, last, line) or _adds_names(last, line)
+        return is_alike or _heads_group(heading, line, below)
+    return is_alike or _is_same_block(heading, last, line) or _adds_names(last, line)
 
 
 def _is_subheading(line: NotesLine) -> bool:
@@ -114,7 +113,7 @@ def _is_like(first: NotesLine, line: NotesLine, below: NotesLine) -> bool:
 
 
 def _is_prose(text: str) -> bool:
-    """Whether it is a sentence that is mostly in lower case: "Anna, our chair, left."."""
+    """Whether it is a sentence, mostly in lower case: "Anna, our chair, left."."""
     words = _BRACKETED.sub("", text).split()
     return text.endswith(".") and sum(map(str.islower, words)) * 3 > len(words) * 2
 
@@ -172,15 +171,11 @@ def _adds_names(last: NotesLine, line: NotesLine) -> bool:
         )
     if colon and mentions(f"^{vocabulary.ATTENDEE_GROUP}$", label.strip()):
         return attendees.lists_people(names) and not _is_prose(names)
-    if (colon and not attendees.is_office(label)) or not attendees.lists_people(
-        line.text
-    ):
+    is_other_label = colon and not attendees.is_office(label)
+    if is_other_label or _is_prose(line.text) or not attendees.lists_people(line.text):
         return False
-    if _is_prose(line.text):
-        return False
-    if attendees.has_title(line.text) or attendees.parse_list(line.text)[1:]:
-        return True
-    if last.cells:  # a PDF drops a last row with one name out of its table
+    is_list = attendees.has_title(line.text) or attendees.parse_list(line.text)[1:]
+    if is_list or last.cells:  # a PDF drops a last row with one name out of its table
         return True
     # After a complete list, or a gap that is new, "Spring Fair" is a heading.
     is_open = last.text.endswith((",", ";", " and", "&"))

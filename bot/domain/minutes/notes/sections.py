@@ -234,6 +234,13 @@ def with_sections(
             if not names.text:  # the list starts on the next line
                 heading = line
             stack.append(_OpenSection(kind, heading, in_list=False))
+        elif stack and stack[-1].section is NotesSection.ABSENT:
+            stack[-1].add_line(line)
+            heading = stack[-1].heading
+            yield (
+                NotesSection.ABSENT,
+                replace(line, heading=heading.label or heading.text),
+            )
         else:
             if stack:
                 stack[-1].add_line(line)

@@ -100,10 +100,16 @@ TOOK_PART = _any("""took part, taking part, represented, in the room, on the cal
 ATTENDEE_GROUP = _any("""(?:(?:via|by|on|per|en) )?(?:online|zoom|teams|phone|visio),
     remote(?:ly)?, in person, secretariat, others, public""")
 # With these, the names are not of people who came to this meeting.
-NOT_A_ROLL = _any(r"""next, last, previous, will, to present, presents? (?:the|an?|l[ae]s?),
-    presente par, expected, potential, possible, proposed, suggested, invite, new,
-    late(?:ness)?, absence of, workshop, event, survey, training, speakers?, candida\w+, elect(?:ed|ions?),
-    nomin\w+, prochaine?, nachste[nr]?, volgende vergadering, proxima""")
+NOT_A_ROLL = _any(r"""next, last, previous, will, to present, presente par, expected,
+    presents? (?:the|an?|l[ae]s?), potential, possible, proposed, suggested, invite,
+    new, late(?:ness)?, absence of, workshop, event, survey, training, speakers?,
+    candida\w+, elect(?:ed|ions?), nomin\w+, prochaine?, nachste[nr]?,
+    volgende vergadering, proxima""")
+# Someone who is only listed as away has sent no apologies.
+AWAY = _any(r"""absent\w*, missing, not present, abwesende?, fehl(?:t|en|end|ten?),
+    unentschuldigt, afwezig(?:en)?, ausentes""")
+EXCUSED = r"(?<!without )(?<!no )(?<!no[nt] )(?<!nicht )" + _any(r"""app?olog\w+,
+    regrets, excus\w+, entschuldigte?, met \w+, m\.?k, afgemeld, justificad\w+""")
 ATTENDANCE_FILLERS = _any("""list, view, of, the, meeting, members?, board, committee,
     voting, non-voting, others?, also, staff, directors, people, were, for, absence,
     received, from, with, online, in person, remote(?:ly)?, liste, des, etaient, sont,
@@ -114,7 +120,7 @@ ATTENDANCE_FILLERS = _any("""list, view, of, the, meeting, members?, board, comm
     ca, vorstand(?:smitglieder)?, weitere, stimmberechtigte?, sind, bestuur(?:sleden)?,
     zonder, bericht, namens, het, conference, call, video, (?:home)?owners, supervisors,
     en, visio(?:conference)?, presentiel, a, distance, virtual(?:ly)?, teams, at, on,
-    overige?, m, k, socios, junta, directiva""")
+    without, overige?, m, k, socios, junta, directiva""")
 ROLL = _any("""(?:board |committee |council )?members, trustees, directors, officers,
     councill?ors, staff, membres, mitglieder, leden, miembros""")
 CHAIR = _any("""(?:co-)?chair(?:s|ed by|person)?, scribes?, (?:note|minute)[ -]?takers?,
@@ -135,7 +141,8 @@ OTHER_HEADING = _any(f"""{NEXT_MEETING}, agenda, summary, quick recap, details, 
     orden del dia, resumen, ruegos y preguntas, {SIGN_OFF}, thanks""")
 # Attendance in a sentence: what comes before or after the names.
 PRESENT_WERE = _any("""(?:[a-z]+ ){0,2}(?:present|attending|in attendance)
-    (?:today |(?:at|for|in) th[a-z]+ [a-z]+ )?(?:were|was|are), (?:the )?(?:participants|attendees) (?:were|included),
+    (?:today |(?:at|for|in) th[a-z]+ [a-z]+ )?(?:were|was|are),
+    (?:the )?(?:participants|attendees) (?:were|included),
     (?:the (?:meeting|call) was )?attended by, etaient presente?s,
     (?:anwesend|dabei) waren, teilgenommen haben, aanwezig waren, asistieron,
     estuvieron presentes, sont presente?s, .{0,200}con (?:la )?asistencia de,
@@ -184,7 +191,8 @@ NOT_A_PERSON = _any(f"""{ABSENT}, present, attendance, residents?, parishioners?
     report, business, declarations?, approval, order, matters, others, guests,
     ^(?:date|time)$, location, venue, position, role, title, ^[mo]be, ^phd, ^[js]r,
     tagesordnung, begru(?:ss|ß)ung, beginn, ^(?:one|two|three|four|five|six|several|no),
-    ^there, following, ^ort, received, vacancy, protokoll, personen, personnes, seance""")
+    ^there, following, ^ort, received, vacancy, protokoll, personen, personnes,
+    seance""")
 
 # The top of the notes, and the e-mail around them.
 TITLE = _any(r"""minutes, meeting notes, notes (?:of|from), call notes, recap,
@@ -243,6 +251,7 @@ CARRIED_FORWARD = _any("""(?:to be )?(?:carr(?:y|ied)|brought|rolled)
     bleibt offen, blijft staan, doorgeschoven, se mantiene""")
 OPEN = _any(f"""new, open, ongoing, in progress, pending, continue[sd],
     {CARRIED_FORWARD}, not (?:yet )?(?:done|started)(?: yet)?, en cours, offen,
+    (?:(?:noch )?nicht|pas(?: encore)?|(?:nog )?niet|(?:aun )?no) {DONE},
     in arbeit, loopt, pendiente""")
 NOTHING = _any("""none(?: .*)?, n/?a, nil, tb[acd], nothing(?: .*)?, nobody, aucune?,
     no (?:new |further |formal )?(?:action|decision|next step).*, neant, keine, niemand,

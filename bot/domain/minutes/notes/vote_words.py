@@ -133,6 +133,26 @@ PUT_OFF = _any(r"""adjourn\w*, (?:close|end) the (?:\w+ ){0,2}meeting, be deferr
     to postpone (?:the |a |this )?(?:item|decision|motion|vote|debate|discussion),
     vertagen,
     de reporter (?:le|ce|la) (?:vote|point|decision), aplazar""")
+# "The vote was postponed", unlike "The vote on the logo was postponed".
+VOTE_PUT_OFF = (
+    r"^(?:\w+,? ){1,2}(?:vote|decision|item|matter|point|abstimmung|entscheidung"
+    r"|stemming|besluit|votacion) (?:was|is|has|est|a|wird|wurde|wordt|werd|se|fue)"
+    r"(?: (?!not|nicht|niet)\w+){0,5}"
+    r" (?:deferred|postponed|reportee?"
+    r"|ajournee?|vertagt|verschoben|uitgesteld|aplaz\w+)"
+)
+# More votes for than against are not always enough.
+NO_MAJORITY = _any(r"""(?:short of|(?:not|failed to) (?:reach|achieve|obtain))
+    (?:\S+ ){0,3}(?:majority|two.thirds|three.quarters),
+    (?:majority|majorite|\w*mehrheit|meerderheid)
+    (?:\S+ ){0,3}(?:verfehlt|(?:not|pas|nicht|niet)
+    (?:reached|achieved|atteinte|erreicht|gehaald)), no (?:se )?alcanz\w+ la mayoria""")
+# German and Dutch have the present tense for "will be decided in January".
+DECIDED_LATER = (
+    r"(?:wird|werden|wordt) (?:erst|spater|pas|later"
+    r"|(?:\w+ ){1,2}(?:nachsten|volgende))"
+    r"(?: \w+){0,4} (?:beschlossen|genehmigt|gewahlt|besloten|vastgesteld)"
+)
 RECITAL = _any("^whereas, ^attendu, ^considerant, ^vu, ^overwegende, ^considerando")
 CLAUSE = _any("^that, ^to, ^not to, ^d(?='), ^que, ^dass, ^dat")
 VOTE_FILLERS = _set("""was were been being has had then duly so as not none nil one two

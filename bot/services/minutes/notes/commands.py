@@ -86,6 +86,8 @@ def save(
         actions=saved.counts["actions"],
         updated=saved.counts["updated"],
         done=saved.counts["done"],
+        cancelled=saved.counts["cancelled"],
+        withdrawn=saved.counts["withdrawn"],
         replaced_edits=text.replaced_edits,
     )
 
@@ -98,6 +100,9 @@ def _publish(
     notes_import: NotesImport,
 ) -> tuple[MergedText, bool]:
     """Save a version made from the notes; return its text and whether it was posted."""
+    all_imports = [notes_import, *(v.notes_import for v in record.versions)]
+    if any(each and each.added_meeting for each in all_imports):
+        record = replace(record, is_time_known=False)
     composed = minutes_text.tidy_body(compose(record, draft.text))
     text = edits.keep_edits(composed, record.versions if draft.text else ())
     if text.body != composed:

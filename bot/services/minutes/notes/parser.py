@@ -1,7 +1,7 @@
 """Parse a text into a draft: its meeting, attendance, decisions and actions."""
 
 import uuid
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import date
 from functools import partial
@@ -32,6 +32,7 @@ from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UnitOfWork
 from storage.actions import records as action_rows
 from storage.group.directory import Directory
+from storage.meetings import decisions as decision_rows
 from storage.meetings import records as meeting_rows
 from storage.minutes import records as minutes_rows
 
@@ -99,7 +100,7 @@ def read(
     if notes and is_notes:
         replies = "\n\n".join(note.text for note in notes)
         parsed = _merge_replies(parsed, _parse(replies, day, index))
-    attendance, strangers = _attendance(work, parsed, index, meeting)
+    attendance, strangers, without_cluster = _attendance(work, parsed, index, meeting)
     versions = minutes_rows.versions(work.session, meeting.id) if meeting else ()
     earlier = corrections.imports_in_force(versions)
     return NotesDraft(
@@ -117,6 +118,7 @@ def read(
         stored_attendance=meeting.attendance if meeting else None,
         replies=parsed.replies,
         strangers=strangers,
+        without_cluster=without_cluster,
         items=_items(work, parsed, index, meeting, earlier, has_text=bool(text))
         if is_notes
         else (),
@@ -161,8 +163,8 @@ def _merge_replies(notes: ParsedNotes, replies: ParsedNotes) -> ParsedNotes:
 
 def _attendance(
     work: UnitOfWork, parsed: ParsedNotes, index: OwnerIndex, meeting: Meeting | None
-) -> tuple[Attendance, tuple[str, ...]]:
-    """Return the attendance and any unrecognised attendees.
+) -> tuple[Attendance, tuple[str, ...], tuple[str, ...]]:
+    """Return the attendance, any unrecognised attendees and those without a cluster.
 
     A list in the notes replaces the stored attendance; a report or transcript adds to
     it.
@@ -175,33 +177,37 @@ def _attendance(
 
     def resolve(
         attendees: Iterable[Attendee],
-    ) -> tuple[list[str], list[str], list[str]]:
+    ) -> tuple[list[str], list[str], list[str], list[str]]:
         clusters = list[str]()
         externals = list[str]()
         unknown = list[str]()
+        without_cluster = list[str]()
         for attendee in attendees:
             match = index.attendee(attendee.name, attendee.organisation)
             keys = {c.cluster.key if c.cluster else "" for c in match.candidates}
             person = match.owner.person if match.owner else None
             if person and person.id in external:
                 externals.append(people[person.id])
+            elif keys == {""}:
+                without_cluster.append(attendee.name)
             elif len(keys) == 1:
-                clusters += filter(None, keys)
+                clusters += keys
             elif not match.is_all:
                 unknown.append(attendee.name or attendee.organisation)
-        return clusters, externals, unknown
+        return clusters, externals, unknown, without_cluster
 
-    present, externals, unknown = resolve(parsed.present)
+    present, externals, unknown, without_cluster = resolve(parsed.present)
     if parsed.kind is not TextKind.NOTES or not present:
         present = [*stored.present, *present]
         externals = [*stored.external_present, *externals]
-    excused = resolve(parsed.absent)[0] or stored.apologies
+    excused = resolve(p for p in parsed.absent if p.is_excused)[0] or stored.apologies
     attendance = Attendance(
         present=tuple(dict.fromkeys(present)),
         apologies=tuple(key for key in dict.fromkeys(excused) if key not in present),
         external_present=tuple(dict.fromkeys(externals)),
     )
-    return attendance, tuple(dict.fromkeys(unknown))[:_MAX_UNRECOGNISED]
+    strangers = tuple(dict.fromkeys(unknown))[:_MAX_UNRECOGNISED]
+    return attendance, strangers, tuple(without_cluster)
 
 
 def _corrected(
@@ -239,16 +245,19 @@ def _items(
         meeting=meeting,
         cluster_of=owners.clusters_by_key(work),
     )
-    dropped: Iterator[NotesItem] = iter(())
+    decision_items = corrections.match_decisions(decisions, meeting, earlier)
+    dropped: list[NotesItem] = []
     if has_text and meeting and meeting.minutes_status is not MinutesStatus.NONE:
-        dropped = minutes_drafts.propose_cancellations(
+        dropped += minutes_drafts.propose_cancellations(
             actions, (a for a in stored if a.meeting == number)
+        )
+        dropped += corrections.propose_withdrawals(
+            decision_items, decision_rows.of_meeting(work.session, meeting.id)
         )
     action_items = sorted(
         corrections.review(actions, stored, earlier),
         key=lambda item: (item.kind, not item.selected),
     )
-    decision_items = corrections.match_decisions(decisions, meeting, earlier)
     return (
         *sorted(decision_items, key=lambda i: not i.selected),
         *action_items,

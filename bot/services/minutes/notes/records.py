@@ -11,7 +11,7 @@ from bot.domain.actions.rules import ActionChange, ActionEvent
 from bot.domain.common.text import shorten
 from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.meetings import Decision, DecisionStatus, Meeting
-from bot.domain.meetings.decisions import DecisionKind
+from bot.domain.meetings.decisions import NOTES_SOURCE, DecisionKind
 from bot.domain.minutes import corrections
 from bot.domain.minutes import drafts as minutes_drafts
 from bot.domain.minutes.drafts import OWNER_NOTE, NotesDraft, NotesItem
@@ -20,10 +20,11 @@ from bot.services import decisions
 from bot.services.actions import common as action_common
 from bot.services.actions import creation
 from bot.services.group import owners
-from bot.services.group.unit_of_work import UserUnitOfWork
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
 from bot.services.minutes.notes import drafts
 from storage.actions import records as action_rows
 from storage.meetings import decisions as decision_rows
+from storage.minutes import records as minutes_rows
 
 _CANCEL_REASON = "Not in the corrected minutes."
 _REPORTED_CANCELLED = "Cancelled in the minutes."
@@ -44,13 +45,21 @@ def save_items(work: UserUnitOfWork, meeting: Meeting, draft: NotesDraft) -> Sav
     proposed = {
         i: item for i, item in ticked.items() if item.kind is NotesItemKind.DECISION
     }
-    actions = {i: item for i, item in ticked.items() if i not in proposed}
+    dropped = {
+        i: item.numbers[0]
+        for i, item in ticked.items()
+        if item.kind is NotesItemKind.WITHDRAW
+    }
+    actions = {i: ticked[i] for i in ticked if i not in proposed and i not in dropped}
     # Match again, as someone may have saved the same notes since the preview.
     linked = minutes_drafts.link_decisions([*proposed.values()], meeting.decisions)
     for index, match in zip(proposed, linked, strict=True):
-        source = f"notes:{draft.token}:{work.caller.person.id}:{index}"
+        source = f"{NOTES_SOURCE}{draft.token}:{work.caller.person.id}:{index}"
         item = _as_previewed(match, proposed[index])
         saved.numbers[index] = _save_decision(work, meeting, item, source, saved.counts)
+    for number in dropped.values():
+        decision = decision_rows.lock(work.session, work.sig.id, number).decision
+        saved.counts["withdrawn"] += withdraw_decision(work, decision)
     # An unticked action's record is not that of a similar one under another heading.
     shown = {
         n for i in draft.items if i.kind is NotesItemKind.ACTION for n in i.numbers
@@ -66,6 +75,15 @@ def save_items(work: UserUnitOfWork, meeting: Meeting, draft: NotesDraft) -> Sav
         item = _as_previewed(match, actions[index])
         saved.numbers[index] = _save_action(work, meeting, item, saved.counts)
     return saved
+
+
+def withdraw_decision(work: UnitOfWork, decision: Decision) -> bool:
+    """Withdraw a decision unless another depends on it; return whether it was."""
+    if decision.status is not DecisionStatus.ADOPTED or decision.supersedes is not None:
+        return False
+    decisions.store(work, replace(decision, status=DecisionStatus.REJECTED), "withdrew")
+    minutes_rows.detach_decision(work.session, decision.id)
+    return True
 
 
 def _as_previewed(linked: NotesItem, previewed: NotesItem) -> NotesItem:
@@ -116,7 +134,7 @@ def _save_action(
     if item.kind is not NotesItemKind.ACTION:
         reason = _REPORTED_CANCELLED if item.is_cancelled else _CANCEL_REASON
         if _finish(work, meeting, item.kind, stored, reason):
-            counts["done" if item.kind is NotesItemKind.DONE else "updated"] += 1
+            counts["done" if item.kind is NotesItemKind.DONE else "cancelled"] += 1
         return item.numbers
     if stored:
         numbers, is_updated = _update(work, meeting, item, stored)
