@@ -200,7 +200,8 @@ def _pair_with_earlier(
             if old not in matches
         }
         texts = [_FIGURE.sub("", items[index].text) for index in unpaired]
-        similar.update(zip(unpaired, match_existing(texts, candidates), strict=True))
+        matches = match_existing(texts, candidates)
+        similar.update(zip(unpaired, matches, strict=True))
     return [pairs.get(index) or similar[index] for index in range(len(items))]
 
 
