@@ -83,11 +83,8 @@ def read(
     if parsed.kind is TextKind.NOTES and len(text) > MAX_NOTES:
         raise InvalidInputError({"text": _TOO_LONG})
     meeting = find_meeting(past, held)
-    day = (
-        held
-        if isinstance(held, date)
-        else min(parsed.held_on or work.today, work.today)
-    )
+    stated = min(parsed.held_on or work.today, work.today)
+    day = held if isinstance(held, date) else stated
     if meeting is None and not isinstance(held, date):
         meeting = minutes_drafts.match_meeting(parsed, past, today=work.today)
     day = meeting.starts_local.date() if meeting else day
