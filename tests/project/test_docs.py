@@ -34,6 +34,14 @@ def page(*names):
 
 # The pages about using the bot in Slack.
 MANUAL = page("members", "chairs", "meetings", "white-paper")
+DEVELOPER_PAGES = (
+    "../CONTRIBUTING",
+    "architecture",
+    "design-decisions",
+    "mechanisms",
+    "recipes",
+    "testing",
+)
 SETTINGS = page("settings")
 PERMISSIONS = page("privacy")
 COMMANDS = page("running")
@@ -238,9 +246,9 @@ def test_every_page_is_reachable_from_readme():
     assert reached >= set(PAGES)
 
 
-@pytest.mark.parametrize("name", ["architecture.md", "developers.md"])
+@pytest.mark.parametrize("name", DEVELOPER_PAGES)
 def test_paths_in_developer_docs_exist(name):
-    text = (ROOT / "docs" / name).read_text("utf-8")
+    text = page(name)
     paths = re.findall(r"`((?:bot|handlers|storage|templates|tests)/[\w/.]*)`", text)
 
     assert paths
@@ -255,7 +263,7 @@ def test_tests_cited_by_security_page_exist():
 
 
 def test_names_in_developer_guide_are_in_the_files_it_cites():
-    citations = re.findall(r"`(\w+)`\s+\(`([\w/]+\.py)`\)", page("developers"))
+    citations = re.findall(r"`(\w+)`\s+\(`([\w/]+\.py)`\)", page(*DEVELOPER_PAGES))
 
     assert citations
     for name, path in citations:
