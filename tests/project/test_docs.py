@@ -3,6 +3,7 @@
 import json
 import os
 import re
+from functools import cache
 from itertools import pairwise
 from pathlib import Path
 from urllib.parse import unquote
@@ -197,6 +198,7 @@ def test_readme_starts_with_setup_commands():
     assert "make test" in screen
 
 
+@cache
 def links_and_anchors(text):
     """Return the link targets and anchors of a Markdown page."""
     links = []

@@ -139,6 +139,7 @@ def reminder_days(
     )
     # A snooze that ends on the weekend of the due date is also reminded on a weekend.
     last = max(task.due_on if on_weekend else _weekday(task.due_on, -_DAY), snooze_end)
+    # Both can fall on one day: snoozed until its due date, an action gets only one.
     if first < last:
         yield ReminderStep.SOON, first
     if last <= task.due_on:

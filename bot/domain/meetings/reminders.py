@@ -162,6 +162,8 @@ def plan_reminders(
         # A reminder that was brought forward replaces those that it has overtaken.
         if due < end:
             key = reminder_key(meeting.id, minutes, meeting.starts_at)
+            # Monday's meeting is recalled on Friday. If it was only scheduled on
+            # Saturday, the reminder comes on Monday morning.
             is_early = meeting.starts_at - due > timedelta(minutes=minutes)
             fallback = _morning_of(meeting) if is_early else None
             planned.append(

@@ -92,6 +92,8 @@ def without_correction(
             restored = with_texts_of(restored, before, [name])
             continue
         merged = None
+        # Plain and formatted text cannot be merged: “*” is a character in one and
+        # markup in the other.
         if name in LIMITS and name not in {*before.formatted} ^ {*content.formatted}:
             texts = (getattr(each, name) or "" for each in (after, content, before))
             merged = merge_texts(*texts)

@@ -77,6 +77,7 @@ def is_digest_due(
         return True
     if last_sent and today - last_sent < DIGEST_INTERVAL:
         return False
+    # An item without a due date counts as near, or it would never be mentioned.
     is_any_near = any((day or today) <= today + DIGEST_INTERVAL for day in due_dates)
     return is_any_near or bool(waiting.inbox)
 

@@ -322,6 +322,7 @@ def _heading_as_statement(record: StoredRecord, edit: BodyEdit) -> BodyEdit:
 def _checked(record: StoredRecord, edit: BodyEdit) -> BodyEdit:
     """Hold back an edit that cannot be saved, so that both texts are kept."""
     key = FieldKey.parse(edit.key)
+    # During a consultation on R-3, every cluster must reply to the same wording.
     if record.is_locked:
         return held_back(edit)
     if key and edit.is_saved and key.field.problem(edit.result):

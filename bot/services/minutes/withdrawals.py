@@ -52,6 +52,8 @@ def undo(
         return _describe(work, meeting, revision), None
     minutes_rules.require_open(meeting)
     latest = minutes.latest_version(versions)
+    # The button of version 1 stays in Slack after a colleague has saved version 2,
+    # whose text builds on it.
     if latest is None or latest.revision != revision:
         raise StaleVersionError(
             f"The minutes of {meeting.ref} have been changed since, so this can't be "
@@ -128,6 +130,8 @@ def _withdraw(
     )
     outbox.cancel(work.session, *keys, reason="it was withdrawn")
     changes: list[ChangedAction] = []
+    # Newest first: after “spring” became “summer” and then “autumn”, each step back
+    # finds the wording that it left.
     for version in reversed(minutes_rows.versions(work.session, meeting.id)):
         changed = version
         record = version.notes_import
@@ -183,6 +187,7 @@ def _undo_import(work: UserUnitOfWork, meeting: Meeting, record: NotesImport) ->
 def _undo_action(work: UserUnitOfWork, meeting: Meeting, change: ChangedAction) -> None:
     action = action_rows.find(work.session, work.sig.id, change.number)
     if change.before is None:
+        # An action that someone has started or finished is their work, and stays.
         if action.status is ActionStatus.OPEN:
             action_common.store(
                 work, _cancelled(work, meeting, action), ActionChange.CANCELLED
@@ -222,6 +227,7 @@ def _undo_decision(work: UnitOfWork, meeting: Meeting, change: ChangedDecision) 
         )
         minutes_rows.attach_decision(work.session, decision.id, meeting.id)
     elif change.before is not None:
+        # Any other text is a later rewording, e.g. by the chair, and stays.
         if decision.text == change.after:
             decisions.store(work, replace(decision, text=change.before), "reworded")
     else:
@@ -232,6 +238,9 @@ def _remove_added(work: UserUnitOfWork, number: int) -> Meeting:
     """Cancel a meeting that the notes had added, unless it has records of its own."""
     meeting = get_by_number(work, number)
     if meeting.decisions or meeting.minutes_status is not MinutesStatus.NONE:
+        return meeting
+    # An action that its owner has started survives the undo, and names this meeting.
+    if action_rows.all_actions(work.session, work.sig.id, meeting_id=meeting.id):
         return meeting
     action_rows.uncarry(work.session, meeting.id)
     return scheduling_commands.cancel_meeting(

@@ -131,6 +131,7 @@ def choose(
     """Update the caller's name, and any consents that have changed."""
     person = member_rows.person(work.session, work.caller.person.id)
     form = FormReader({"name": name})
+    # Someone who takes part by email has no Slack name to be shown by instead.
     is_needed = consents.get(Consent.NAME) or not person.user_id
     missing = "Please enter your name or role." if is_needed else ""
     name = form.line("name", NAME_LIMIT, missing=missing) or ""
@@ -143,6 +144,8 @@ def choose(
         work.audit("renamed", "person", person.id)
     subject_key = work.session, work.sig.id, person.id
     for consent, before in privacy_queries.consents_of(*subject_key).items():
+        # One box covers all their practices. Saving the form unchanged must not name
+        # them on P-2 just because they are named on P-1.
         if consents.get(consent, before) == before:
             continue
         if consent is Consent.PRINT:
@@ -402,6 +405,7 @@ def _erase_former_members(
             work = UnitOfWork(
                 session=session, sig=sig_rows.lock(session, sig.id), now=clock()
             )
+            # They may have been restored during the search, which holds no lock.
             if person.id not in erasure_rows.former_people(session, sig.id, before):
                 continue
             _erase_person(work, person, identifiers, redacted)

@@ -176,6 +176,8 @@ def object_to(
         objection=objection,
     )
     work.audit("objected", "practice", correction.practice_id)
+    # A form that is submitted twice repeats the key and notifies nobody again. A new
+    # reason gets a new key, as the chair decides by it.
     is_reworded = correction.objector_id and objection != correction.objection
     event = f"reworded-{work.now:%Y%m%d%H%M%S}" if is_reworded else "objected"
     for leader in work.people_with(Permission.REJECT_PRACTICE.roles):
@@ -254,6 +256,7 @@ def open_objections(work: UnitOfWork) -> tuple[CorrectionView, ...]:
         work.session, work.sig.id, state=CorrectionState.OBJECTED
     )
     views = (_view(work, correction) for correction in objected)
+    # A practice that was withdrawn, say, has no text left to decide on.
     return tuple(view for view in views if view.practice.status in EDITABLE)
 
 
@@ -277,6 +280,8 @@ def load_correction(work: UnitOfWork, message: OutboxMessage) -> CorrectionView:
 def load_batch(work: UnitOfWork, message: OutboxMessage) -> list[CorrectionView]:
     """Load all corrections that one file made to the recipient's practices."""
     first = correction_rows.ROWS.get(work.session, work.sig.id, message.object_id)
+    # One file may correct the practices of several authors, and each can object only
+    # for their own.
     author_id = practice_rows.by_id(work.session, first.practice_id).author_id
     batch = correction_rows.ROWS.all(work.session, work.sig.id, batch=first.batch)
     views = (_view(work, correction) for correction in batch)

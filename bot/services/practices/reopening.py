@@ -106,6 +106,8 @@ def _require_allowed(
     if event is PracticeEvent.RESTORE:
         _require_may_restore(work, practice)
     require_event_permission(work.clock, work.caller, practice, event)
+    # An editor may not accept a practice of their own cluster, and has the same
+    # conflict of interest in undoing that.
     if event is PracticeEvent.REOPEN and not may_accept(work, practice):
         raise NotAllowedError(
             f"{practice.ref} is from your own cluster or its guest, so please ask the "

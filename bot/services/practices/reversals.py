@@ -2,7 +2,6 @@
 
 from typing import NamedTuple
 
-from bot.domain.common.permissions import Permission
 from bot.domain.practices import Practice
 from bot.domain.practices.corrections import without_correction
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
@@ -31,9 +30,11 @@ def reverse(
     accepted = printed = None
     if revision := practice.accepted_revision:
         accepted = printed = revision_content(work.session, practice, revision)
-        if revision > since and _may_change_print(work, practice):
+        # A text that was accepted before the corrections cannot contain them.
+        if revision > since:
             printed, _ = without_correction(accepted, before=before, after=after)
-        elif revision > since:
+        if printed != accepted and not _may_change_print(work, practice):
+            printed = accepted
             is_whole = False
     if content == practice.content and printed == accepted:
         return Reversal(practice, is_whole)
@@ -53,4 +54,4 @@ def reverse(
 def _may_change_print(work: UnitOfWork, practice: Practice) -> bool:
     if not isinstance(work, UserUnitOfWork):
         return True  # the operator acts as the secretariat
-    return work.may(Permission.REJECT_PRACTICE) or may_accept(work, practice)
+    return may_accept(work, practice)

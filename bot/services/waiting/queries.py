@@ -129,6 +129,7 @@ def _actions(work: UserUnitOfWork) -> tuple[tuple[ActionView, ...], frozenset[in
     active = action_rows.all_actions(work.session, work.sig.id, number=list(is_owner))
     waiting = []
     for action in active:
+        # Snoozed until Friday means back on Friday, which may be its due date.
         is_snoozed = action.snoozed_until and action.snoozed_until > work.today
         if not is_snoozed and not overdue.is_escalated(action, work.today):
             waiting.append(action)

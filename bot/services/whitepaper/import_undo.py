@@ -216,6 +216,7 @@ class _Undo:
             value = " ".join(merge_order(*orders))
             if change.aspect is Aspect.RECORD_ORDER and current == change.after:
                 value = change.before
+        # Changed again since, e.g. a chapter renamed once more: the later value stays.
         elif current not in {change.after, change.before}:
             value = None
         if value is None:
@@ -282,6 +283,7 @@ class _Undo:
             self._work, practice, since=since, until=until, needed=self._needed
         )
         if revised.revision != practice.revision:
+            # An objection stays open while any of the disputed words are left.
             undone = range(since + 1, until + 1) if is_whole else range(0)
             corrections.record_undo(self._work, revised, undone, batch=self._batch)
         if not is_whole:

@@ -45,6 +45,8 @@ def erase(
     """
     run = session.connection().execute
     pseudonym = member_rows.add_person(session, Person(state=PersonState.ERASED)).id
+    # Their practices stay, credited to the organisation. The role goes too, as “head
+    # nurse” at a named hospital identifies a person.
     privacy_queries.set_named_in_print(session, sig_id, person.id, is_printed=False)
     redaction.update_keeping_timestamp(
         session,
@@ -54,6 +56,8 @@ def erase(
     )
     _drop_organisation(session, sig_id, person.id)
     channels = _channels(session, sig_id, person)
+    # The outbox names recipients by text, such as a Slack id, so the references below
+    # do not find these rows.
     run(sa.delete(OUTBOX).where(privacy_queries.sent_to(sig_id, person)))
     for link in personal_data.person_references():
         table = link.column.table
@@ -218,6 +222,7 @@ def former_people(session: Session, sig_id: int, before: datetime) -> Sequence[i
     is_over = sa.and_(
         col(member.role) == Role.EXTERNAL,
         col(member.expires_on) < before.date(),
+        # The period restarts with any change, e.g. a last day that was backdated.
         col(member.updated_at) < before,
         col(member.invited_by).is_not(None) | col(member.key).is_(None),
     )

@@ -122,7 +122,7 @@ def test_snoozing_overdue_action_requires_moving_due_date():
     assert (moved.due_on, moved.snoozed_until) == (until, until)
 
 
-@pytest.mark.parametrize("days", [0, -1, 400])
+@pytest.mark.parametrize("days", [0, -1, 367])
 def test_snooze_date_must_be_within_next_year(days):
     with pytest.raises(InvalidInputError):
         action_rules.snooze(
@@ -222,3 +222,13 @@ def test_events_are_idempotent(status, event):
         action_rules.apply_event(once, event, today=later, by=8, words="Again") == once
     )
     assert replace(once, status=before.status).title == before.title
+
+
+@pytest.mark.parametrize("days", [1, 366])
+def test_snooze_ends_on_the_chosen_day_which_may_become_the_due_date(days):
+    until = TODAY + timedelta(days)
+
+    snoozed = action_rules.snooze(make_action(due_on=None), until, today=TODAY)
+
+    assert (snoozed.snoozed_until, snoozed.due_on) == (until, None)
+    assert action_rules.set_due_date(snoozed, until, today=TODAY).snoozed_until == until

@@ -7,7 +7,7 @@ from zoneinfo import ZoneInfo
 import pytest
 
 from bot.domain.actions import ActionStatus
-from bot.domain.common.outbox import MessageState
+from bot.domain.common.outbox import MessageKind, MessageState
 from bot.domain.common.permissions import Role
 from bot.domain.group.models import PersonState
 from bot.services.actions import jobs as action_jobs
@@ -15,8 +15,10 @@ from bot.services.group.unit_of_work import UnitOfWork
 from storage.actions import records as actions
 from storage.group import members, sigs
 
-from support.groups import remove_membership
+from support import stored
+from support.groups import add_caller, remove_membership
 from support.reminder_group import (
+    MONDAY,
     START,
     add_action,
     add_group,
@@ -272,3 +274,85 @@ def test_friday_reminder_is_not_repeated_at_weekend(database, sig, owner):
     sent = run_between(database, START, START + timedelta(days=4))
 
     assert [day[:10] for day, _, _ in sent] == ["2026-11-19", "2026-11-20"]
+
+
+def test_reminder_is_planned_exactly_eight_days_ahead(database, sig, owner):
+    # Three days before this Wednesday is a Sunday, so the reminder is five days early.
+    add_action(database, sig, owner, date(2026, 12, 9))
+    horizon = START.replace(day=26, hour=8)
+
+    action_jobs.plan_all(database, lambda: horizon - timedelta(seconds=1))
+    assert planned(database) == []
+    action_jobs.plan_all(database, lambda: horizon)
+    assert planned(database) == [("UOWNER", "2026-12-04 08:00")]
+
+
+def test_reminder_is_not_planned_once_its_window_has_closed(database, sig, owner):
+    add_action(database, sig, owner, DUE)
+    first, last = stored.messages(database, "action_reminder")
+
+    add_action(database, sig, owner, DUE, now=first.not_after)
+    add_action(database, sig, owner, DUE, now=last.not_after)
+
+    assert planned(database) == [*BOTH, BOTH[1]]
+
+
+def test_planning_keeps_todays_reminder_and_leaves_expired_ones_to_the_worker(
+    database, sig, owner
+):
+    add_action(database, sig, owner, DUE)
+
+    action_jobs.plan_all(database, lambda: START.replace(day=DUE.day))
+
+    assert planned(database) == BOTH
+
+
+@pytest.mark.parametrize(
+    ("state", "hours", "expected"),
+    [
+        ("cancelled", -1, "pending"),
+        ("cancelled", 0, "cancelled"),
+        ("missed", 1, "missed"),
+        ("missed", 24, "pending"),
+        ("sent", 24, "sent"),
+    ],
+)
+def test_digest_is_revived_only_before_its_time_or_for_tuesday(
+    database, owner, state, hours, expected
+):
+    action_jobs.plan_all(database, lambda: START)
+    stored.update(database, "outbox", {"state": state})
+
+    action_jobs.plan_all(database, lambda: MONDAY + timedelta(hours=hours))
+
+    assert stored.column(database, "outbox.state") == [expected]
+
+
+@pytest.mark.parametrize(("days", "count"), [(13, 1), (14, 0)])
+def test_reminder_is_refreshed_for_two_weeks(database, sig, owner, days, count):
+    action = add_action(database, sig, owner, DUE)
+    first = stored.messages(database, "action_reminder")[0]
+    stored.update(database, "outbox", {"state": "sent"}, id=first.id)
+
+    change(database, sig, action, title="New", now=first.due_at + timedelta(days))
+
+    assert len(stored.messages(database, MessageKind.ACTION_REMINDER_REFRESH)) == count
+
+
+def test_change_refreshes_the_digests_of_the_owner_and_of_whoever_made_it(
+    database, sig, owner
+):
+    add_member(database, sig, "UOTHER")
+    chair = add_caller(database, sig, Role.CHAIR, "UCHAIR")
+    add_action(database, sig, owner)
+    action_jobs.plan_all(database, lambda: START)
+    stored.update(database, "outbox", {"state": "sent"})
+
+    with database.begin() as session:
+        work = UnitOfWork(
+            session=session, sig=sig, now=MONDAY, actor_id=chair.person.id
+        )
+        action_jobs.replan(work, [1])
+
+    refreshes = stored.messages(database, MessageKind.ACTION_DIGEST_REFRESH)
+    assert sorted(message.recipient for message in refreshes) == ["UCHAIR", "UOWNER"]

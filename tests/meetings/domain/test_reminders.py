@@ -1,5 +1,6 @@
 """Meeting reminder timing, as a pure function of the meeting and the time."""
 
+from dataclasses import replace
 from datetime import UTC, datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
@@ -156,3 +157,74 @@ def test_day_before_is_previous_working_day(start, places, due, total):
 
     assert planned[-2].due_at == datetime.fromisoformat(due)
     assert len(planned) == total
+
+
+def december(day, hour):
+    """Return a time in UTC; the 7th is a Monday, and Brussels is an hour ahead."""
+    return datetime(2026, 12, day, hour, tzinfo=UTC)
+
+
+@pytest.mark.parametrize(
+    ("minutes", "stage"),
+    [
+        (119, "now"),
+        (120, "soon"),
+        (DAY, "soon"),
+        (DAY + 1, "agenda"),
+        (5 * DAY, "agenda"),
+        (5 * DAY + 1, "call"),
+    ],
+)
+def test_stage_boundaries(minutes, stage):
+    assert reminders.reminder_stage(minutes) == stage
+
+
+def test_only_positive_lead_times_count_and_each_once():
+    meeting = make_meeting(december(8, 13), ladder=(0, 1, 1))
+
+    (planned,) = reminders.plan_reminders(meeting)
+
+    assert (planned.due_at, planned.fallback_at) == (december(8, 13) - HOUR / 60, None)
+
+
+@pytest.mark.parametrize(("ended", "count"), [(14, 4), (15, 0)])
+def test_only_a_meeting_that_closed_by_itself_keeps_its_reminders(ended, count):
+    meeting = make_meeting(
+        december(8, 13), status=MeetingStatus.HELD, ended_at=december(8, ended)
+    )
+
+    assert len(list(reminders.plan_reminders(meeting))) == count
+
+
+@pytest.mark.parametrize(("start", "fallback"), [(13, 9), (10, 8)])
+def test_missed_friday_reminder_falls_back_to_monday_morning(start, fallback):
+    planned = reminders.email_reminder(
+        make_meeting(december(7, start)), (), reader_id=3
+    )
+    friday = december(4, start)
+    monday = december(7, fallback)
+
+    assert planned.key == reminders.reminder_key(7, DAY, december(7, start), 3)
+    assert planned.or_fallback({}, friday).due_at == friday
+    assert planned.or_fallback({}, friday + HOUR).due_at == monday
+    assert planned.or_fallback({planned.key: monday}, friday + HOUR).due_at == monday
+    assert replace(planned, not_after=monday).or_fallback({}, monday).due_at == friday
+
+
+@pytest.mark.parametrize(
+    ("day", "warning", "second", "third"),
+    [(7, 4, 10, 15), (9, 4, 14, 17), (11, 8, 14, 21)],
+)
+def test_days_of_link_warning_and_notes_requests(day, warning, second, third):
+    arguments = make_meeting(december(day, 13)), Sig(name="Group")
+    reader = {"reader_id": 1, "zone": "Europe/Lisbon"}
+
+    requests = list(reminders.notes_requests(*arguments, **reader))
+
+    assert [request.due_at for request in requests] == [
+        december(day, 14),
+        december(second, 9),
+        december(third, 9),
+    ]
+    assert requests[-1].not_after == december(day + 14, 14)
+    assert reminders.link_warning(*arguments, **reader).due_at == december(warning, 9)

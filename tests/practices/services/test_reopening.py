@@ -11,7 +11,7 @@ from bot.domain.common.errors import (
 from bot.domain.practices import PracticeLabel
 from bot.domain.practices import PracticeStatus as Status
 from bot.services import inbox, practices
-from bot.services.practices import reviews
+from bot.services.practices import reopening, reviews
 from storage.practices import records as practice_rows
 
 from support.review_group import ACCEPT, CHANGES, ReviewGroup
@@ -160,3 +160,31 @@ def test_invalid_comment_sends_nothing(group, comment):
         group.run(practices.request_changes, "chair", group.submit(), comment=comment)
 
     assert group.messages("practice_changes") == []
+
+
+def test_undoing_several_acceptances_names_those_that_stay(group, accepted):
+    others = [group.submit("member", title=title) for title in ("Edited", "Plain")]
+    for practice in others:
+        group.run(practices.accept, "chair", practice)
+    group.edit("chair", others[0], summary="Changed since.")
+    revisions = {practice.id: 1 for practice in (accepted, *others)}
+
+    own, changed = reopening.reopen_all(
+        group.database, group.clock, group.people["near_editor"], revisions=revisions
+    )
+
+    assert own.startswith("P-1 is from your own cluster")
+    assert changed.startswith("P-2 has changed since then")
+    assert printed(group) == ["First", "Edited"]
+
+
+@pytest.mark.parametrize("use_case", [practices.reopen, reopening.require_reopenable])
+def test_refusal_does_not_reveal_the_status(group, use_case):
+    with pytest.raises(NotAllowedError):
+        group.run(use_case, "denmark", group.submit())
+
+
+def test_check_before_reopening_refuses_the_same_people(group, accepted):
+    group.run(reopening.require_reopenable, "france", accepted)
+    with pytest.raises(NotAllowedError, match="own cluster"):
+        group.run(reopening.require_reopenable, "near_editor", accepted)

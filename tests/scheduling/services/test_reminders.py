@@ -17,6 +17,7 @@ from storage.meetings import records as meetings
 from storage.tables import MeetingRow, MeetingSeriesRow, OutboxRow
 from templates.scheduling import messages as meeting_views
 
+from support import stored
 from support.factories_meetings import make_meeting
 from support.groups import TEAM, add_caller, assign_role
 from support.planned_meetings import (
@@ -327,3 +328,50 @@ def test_reminder_avoids_the_clusters_holidays_by_default(database, sig):
     meeting = schedule(database, sig, make_meeting(MONDAY - timedelta(weeks=1)))
 
     assert (CHANNEL, meeting.starts_at - timedelta(days=4)) in planned(database)
+
+
+@pytest.fixture
+def leaders(database, sig):
+    add_caller(database, sig, Role.CHAIR, "UCHAIR")
+    add_caller(database, sig, Role.SECRETARIAT, "USECRETARIAT")
+
+
+@pytest.mark.usefixtures("leaders")
+@pytest.mark.parametrize(
+    "changes",
+    [{"join_url": "https://meet.example.org"}, {"status": MeetingStatus.CANCELLED}],
+)
+def test_chair_is_warned_while_an_upcoming_meeting_lacks_a_link(database, sig, changes):
+    meeting = schedule(database, sig, make_meeting(mode="hybrid", join_url=""))
+    (warning,) = stored.messages(database, "meeting_link_missing")
+    assert warning.recipient == "UCHAIR"
+    assert meeting_reminders.load_missing_link(database, warning) == (sig.id, meeting)
+
+    change(database, sig, meeting, **changes)
+
+    assert meeting_reminders.load_missing_link(database, warning) is None
+    assert stored.messages(database, "meeting_link_missing", state="pending") == []
+
+
+@pytest.mark.usefixtures("leaders")
+@pytest.mark.parametrize(
+    ("now", "steps"),
+    [
+        (START - timedelta(seconds=1), []),
+        (START, [0, 1, 2]),
+        (START.replace(day=11, hour=8), [1, 2]),
+        (START.replace(day=11, hour=9), [1, 2]),
+    ],
+)
+def test_secretariat_gets_the_notes_requests_that_have_not_expired(
+    database, sig, now, steps
+):
+    schedule(database, sig)
+
+    meeting_reminders.plan_all(database, lambda: now)
+
+    requests = stored.messages(database, "minutes_missing", recipient="USECRETARIAT")
+    loaded = [meeting_reminders.load_missing_minutes(database, m) for m in requests]
+    assert [(each.step, each.is_last) for each in loaded] == [
+        (step, step == 2) for step in steps
+    ]

@@ -15,10 +15,12 @@ from bot.domain.recommendations.amendments import ChangeKind, Wording
 from bot.domain.whitepaper import PUBLISHED
 from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
 from bot.domain.whitepaper.markers import parse_draft
+from bot.domain.whitepaper.reimport import MergeOutcome
 from bot.domain.whitepaper.tracking import KnownNames
 from bot.services import inbox, practices
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.practices import images
+from bot.services.recommendations import rounds
 from bot.services.recommendations.amendments import amend
 from bot.services.whitepaper import editions as whitepaper
 from bot.services.whitepaper import import_bases, import_suggestions, imports
@@ -28,6 +30,7 @@ from storage.whitepaper import comments as comment_rows
 from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents.template_sources import CustomTemplates
 
+from support import stored
 from support.corrected_paper import (
     NIGHT_LINE,
     ONE_SENTENCE,
@@ -626,3 +629,25 @@ def test_reworded_subheading_keeps_whole_markup(paper):
 
     text = paper.practice(1).content.description
     assert text == "**Why we began**\n\nNurses asked us."
+
+
+def test_recommendation_is_not_edited_while_clusters_reply_to_it(paper):
+    markdown = edited(paper.draft(), ("Pilots die", "Pilots end"))
+    stored.update(
+        paper.group.database, "recommendation", {"status": "proposed"}, number=1
+    )
+    before = paper.recommendation(1)
+    values = {"closes_on": "2026-12-01"}
+    paper.do(
+        rounds.open_round, paper.chair, number=1, version=before.version, values=values
+    )
+
+    (edit,) = paper.import_draft(markdown).plan.records
+
+    assert [(field.fate, field.edited) for field in edit.fields] == [
+        (MergeOutcome.LOCKED, "Pilots end when the grant ends.")
+    ]
+    assert (
+        paper.recommendation(1).recommendation.rationale
+        == before.recommendation.rationale
+    )

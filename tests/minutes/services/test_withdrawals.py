@@ -1,0 +1,269 @@
+"""What withdrawing minutes puts back, what it keeps, and who is told."""
+
+from datetime import timedelta
+
+import pytest
+
+from bot.domain.actions import ActionStatus
+from bot.domain.common.errors import InvalidTransitionError, StaleVersionError
+from bot.domain.meetings import Attendance, MinutesStatus
+from bot.domain.meetings.decisions import DecisionKind
+from bot.services.minutes import commands as minutes
+from bot.services.minutes import withdrawals
+from bot.services.minutes.notes import commands, drafts
+
+from support import stored
+from support.live_meeting import make_meeting_group
+
+NAMES = {"UMEMBER": "Anna Tamm", "UOTHER": "Piet Sousa", "UCHAIR": "Zora Quill"}
+LICENCE = "The paper is published under an open licence in spring"
+DECISION = f"Decision: {LICENCE}\n"
+ACTION = "ACTION: Anna Tamm to book a room\n"
+OTHER_ACTION = "ACTION: Piet Sousa to send the slides\n"
+UNSCHEDULED = "Monthly meeting, 6 October 2026\n\n"
+
+
+@pytest.fixture
+def group(database):
+    group = make_meeting_group(database)
+    group.start()
+    group.end()
+    return group
+
+
+def save(group, text, held=1):
+    draft = group.do(drafts.parse, "chair", text=text, names=NAMES, held=held)
+    group.do(drafts.store, "chair", draft=draft)
+    return group.do(commands.save, "chair", token=draft.token, compose=lambda *_: text)
+
+
+def deliver(group, **where):
+    stored.update(group.database, "outbox", {"state": "sent"}, state="pending", **where)
+
+
+def undo(group, revision=1, number=1, **options):
+    return group.do(
+        withdrawals.undo, "chair", number=number, revision=revision, **options
+    )
+
+
+def withdraw(group, **options):
+    return group.do(withdrawals.withdraw, "chair", number=1, **options)
+
+
+def told(group):
+    """Return each correction's recipient, with the records that it lists."""
+    listed = {}
+    for message in stored.messages(group.database, "minutes_withdrawn"):
+        loaded = withdrawals.load_correction(group.database, message)
+        records = [*loaded.decisions, *(view.action for view in loaded.actions)]
+        listed[message.recipient] = [record.ref for record in records]
+    return listed
+
+
+def test_unsent_post_is_cancelled_and_needs_no_correction(group, database):
+    save(group, ACTION)
+
+    withdrawal = withdraw(group)
+
+    assert stored.column(database, "outbox.state", kind="minutes_circulated") == [
+        "cancelled"
+    ]
+    assert (withdrawal.was_posted, told(group)) == (False, {})
+    assert withdrawal.meeting.minutes_status is MinutesStatus.NONE
+    assert stored.verbs(database, "meeting")[-1] == "withdrew minutes"
+
+
+def test_channel_hears_of_everything_and_owners_of_their_own_actions(group, database):
+    save(group, f"{DECISION}{ACTION}{OTHER_ACTION}ACTION: Zora Quill to pay the bill")
+    deliver(group)
+    group.moment = group.moment.replace(hour=23)
+
+    withdrawal = withdraw(group, reason=" Wrong\nfile ")
+
+    assert told(group) == {
+        "CSIG": ["D-1", "A-1", "A-2", "A-3"],
+        "UMEMBER": ["A-1"],
+        "UOTHER": ["A-2"],
+    }
+    assert (withdrawal.reason, withdrawal.revision, withdrawal.kept) == (
+        "Wrong file",
+        0,
+        (),
+    )
+    assert withdrawal.meeting.decisions == ()
+    assert stored.column(database, "action_item.meeting_id") == [None] * 3
+    last = stored.messages(database, "minutes_withdrawn")[-1]
+    assert (last.due_at, last.not_after) == (
+        group.moment,
+        group.moment + timedelta(days=14),
+    )
+    assert withdraw(group) == withdrawal
+    assert undo(group) == (withdrawal, None)
+
+
+def test_only_the_owner_who_was_told_gets_a_correction(group):
+    save(group, ACTION + OTHER_ACTION)
+    deliver(group, recipient="UOTHER")
+
+    withdraw(group)
+
+    assert told(group) == {"UOTHER": ["A-2"]}
+
+
+def test_posted_version_is_corrected_although_the_next_is_unsent(group):
+    group.circulate()
+    deliver(group)
+    group.circulate("# Second", revision=1)
+
+    assert withdraw(group).was_posted
+
+
+def test_draft_is_withdrawn_without_a_correction(group):
+    group.edit("# Draft", revision=0)
+
+    assert (withdraw(group).was_posted, told(group)) == (False, {})
+
+
+@pytest.mark.parametrize("later", [None, "Reworded by the chair."])
+def test_wording_is_put_back_unless_it_was_changed_again(group, database, later):
+    save(group, DECISION)
+    save(group, DECISION.replace("spring", "summer"))
+    assert stored.column(database, "decision.text") == [
+        LICENCE.replace("spring", "summer")
+    ]
+    if later:
+        stored.update(database, "decision", {"text": later})
+
+    withdrawal, _ = undo(group, 2)
+
+    assert [decision.text for decision in withdrawal.decisions] == [later or LICENCE]
+    assert withdrawal.revision == 1
+    assert withdrawal.meeting.minutes_status is MinutesStatus.CIRCULATED
+
+
+def test_records_that_someone_has_acted_on_are_kept(group, database):
+    save(group, DECISION + ACTION)
+    group.decide(kind=DecisionKind.RULING, supersedes=1)
+    stored.update(database, "action_item", {"status": ActionStatus.IN_PROGRESS})
+
+    withdrawal = withdraw(group)
+
+    assert withdrawal.kept == ("D-1", "A-1")
+    assert (withdrawal.decisions, withdrawal.actions) == ((), ())
+
+
+def test_action_that_the_notes_closed_is_reopened(group, database):
+    save(group, ACTION)
+    save(group, f"{ACTION}  - No longer needed")
+
+    withdrawal, _ = undo(group, 2)
+
+    assert [view.action.status for view in withdrawal.actions] == [ActionStatus.OPEN]
+    assert stored.verbs(database, "action")[-1] == "reopened"
+
+
+def test_earlier_owner_gets_the_action_back_and_both_are_told(group, database):
+    save(group, ACTION)
+    save(group, ACTION.replace("Anna Tamm", "Piet Sousa"))
+    deliver(group)
+
+    undo(group, 2)
+
+    assert stored.column(database, "action_item.owner_person_id") == [
+        group.people["member"].person.id
+    ]
+    assert stored.verbs(database, "action")[-1] == "edited"
+    assert told(group) == {"CSIG": ["A-1"], "UMEMBER": ["A-1"], "UOTHER": ["A-1"]}
+
+
+def test_undo_puts_back_the_attendance_and_returns_the_preview(group, database):
+    saved = save(group, f"Present: Anna Tamm\n\n{DECISION}")
+    assert saved.record.meeting.attendance.present
+
+    withdrawal, preview = undo(group)
+
+    assert withdrawal.meeting.attendance == Attendance()
+    assert stored.verbs(database, "meeting")[-2:] == [
+        "marked attendance",
+        "withdrew minutes",
+    ]
+    assert not withdrawal.meeting.is_cancelled
+    assert len(preview.draft.items) == 1
+
+
+def test_records_can_be_kept(group, database):
+    save(group, ACTION)
+
+    withdrawal = withdraw(group, with_records=False)
+
+    assert (withdrawal.actions, withdrawal.kept) == ((), ())
+    assert stored.column(database, "action_item.status") == [ActionStatus.OPEN]
+
+
+def test_text_can_become_a_draft_again_and_be_withdrawn_later(group, database):
+    save(group, ACTION)
+
+    withdrawal, preview = undo(group, keep_draft=True)
+
+    assert (withdrawal.revision, preview) == (0, None)
+    assert withdrawal.meeting.minutes_status is MinutesStatus.DRAFT
+    assert stored.column(database, "action_item.status") == [ActionStatus.OPEN]
+    group.moment += timedelta(hours=1)
+    assert [view.action.status for view in withdraw(group).actions] == [
+        ActionStatus.CANCELLED
+    ]
+
+
+def test_withdrawal_does_not_repeat_an_earlier_one(group):
+    save(group, ACTION)
+    undo(group)
+    group.moment += timedelta(hours=1)
+    save(group, OTHER_ACTION)
+
+    assert [view.action.ref for view in withdraw(group).actions] == ["A-2"]
+
+
+def test_meeting_that_the_notes_added_is_cancelled_silently(group, database):
+    save(group, UNSCHEDULED + DECISION, held=None)
+
+    withdrawal, _ = undo(group, number=2)
+
+    assert withdrawal.meeting.is_cancelled
+    assert stored.messages(database, "meeting_cancelled") == []
+
+
+def test_added_meeting_stays_if_it_has_a_decision_of_its_own(group):
+    save(group, UNSCHEDULED + DECISION, held=None)
+    group.decide(kind=DecisionKind.RULING, supersedes=1)
+
+    withdrawal, _ = undo(group, number=2)
+
+    assert withdrawal.kept == ("D-1",)
+    assert not withdrawal.meeting.is_cancelled
+
+
+def test_added_meeting_stays_if_it_has_an_action_of_its_own(group, database):
+    save(group, UNSCHEDULED + ACTION, held=None)
+    stored.update(database, "action_item", {"status": ActionStatus.IN_PROGRESS})
+
+    withdrawal, _ = undo(group, number=2)
+
+    assert withdrawal.kept == ("A-1",)
+    assert not withdrawal.meeting.is_cancelled
+
+
+def test_missing_changed_or_approved_minutes_are_refused(group):
+    with pytest.raises(InvalidTransitionError, match="no minutes"):
+        withdraw(group)
+    with pytest.raises(StaleVersionError):
+        undo(group)
+    group.circulate()
+    group.circulate("# Second", revision=1)
+    with pytest.raises(StaleVersionError):
+        undo(group)
+    group.do(minutes.approve, "chair", number=1, revision=2)
+    with pytest.raises(InvalidTransitionError, match="approved"):
+        undo(group, 2)
+    with pytest.raises(InvalidTransitionError, match="approved"):
+        withdraw(group)

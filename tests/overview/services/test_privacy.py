@@ -1,0 +1,511 @@
+"""Consent, erasure and retention in a small group."""
+
+from dataclasses import replace
+from datetime import date, timedelta
+
+import pytest
+
+from bot.domain.common.errors import (
+    ConvenorError,
+    InvalidInputError,
+    NotAllowedError,
+    NotFoundError,
+)
+from bot.domain.common.outbox import MessageKind
+from bot.domain.common.permissions import Role
+from bot.domain.common.privacy import Consent, RetentionCategory, RetentionPeriods
+from bot.domain.group.models import Membership
+from bot.domain.practices import Attribution
+from bot.services import practices, surveys
+from bot.services.group.members import commands as members
+from bot.services.overview import privacy, privacy_reviews
+from storage.common import audit
+from storage.group import members as member_rows
+from storage.overview.privacy import erasure
+from storage.practices import records as practice_rows
+
+from support import stored
+from support.factories import NOW
+from support.groups import TEAM, enqueue
+from support.home_group import origin
+from support.reminder_group import add_action, add_group, add_member
+from support.review_group import ReviewGroup
+
+NAME = "Maarja Kivisild"
+ADDRESS = "quay@example.org"
+NAMED = Attribution.NAME_AND_ORGANISATION
+UNNAMED = Attribution.ORGANISATION
+MONTH = timedelta(days=30)
+SECOND = timedelta(seconds=1)
+
+
+@pytest.fixture
+def group(database):
+    group = ReviewGroup(database)
+    choose(group, {})
+    return group
+
+
+@pytest.fixture
+def author(group):
+    return group.people["author"].person
+
+
+def do(group, use_case, who="author", **arguments):
+    return use_case(group.database, group.clock, group.people[who], **arguments)
+
+
+def choose(group, consents, who="author", name=NAME):
+    do(group, privacy.choose, who, name=name, consents=consents)
+
+
+def consents(group, who="author"):
+    return do(group, privacy.choices, who).consents
+
+
+def all_practices(group):
+    with group.database.read() as session:
+        return practice_rows.list_numbered(session, group.sig.id)
+
+
+def credits_of(group):
+    """Return each practice's credit, which its text and its consent must agree on."""
+    found = all_practices(group)
+    in_texts = [practice.content.attribution for practice in found]
+    assert [practice.consent.attribution for practice in found] == in_texts
+    return in_texts
+
+
+def mention(group, *titles):
+    for title in titles:
+        add_action(group.database, group.sig, title=title)
+
+
+def unfinished(database):
+    with database.read() as session:
+        return erasure.unfinished(session)
+
+
+def join_other_group(database, person):
+    other = add_group(database, "Other", "COTHER")
+    membership = Membership(sig_id=other.id, person_id=person.id, role=Role.MEMBER)
+    with database.begin() as session:
+        member_rows.set_membership(session, membership)
+    return other
+
+
+def test_name_consent_covers_own_practices_except_anonymous_ones(group, database):
+    group.submit(attribution=Attribution.ANONYMOUS)
+    assert Consent.NAME not in consents(group)
+    group.submit()
+    group.submit("member")
+
+    for is_given, credit in ((True, NAMED), (True, NAMED), (False, UNNAMED)):
+        choose(group, {Consent.NAME: is_given})
+        assert credits_of(group) == [Attribution.ANONYMOUS, credit, UNNAMED]
+        assert consents(group) == {
+            Consent.PRINT: True,
+            Consent.NAME: is_given,
+            Consent.REMINDERS: True,
+        }
+
+    assert stored.verbs(database, "person") == [
+        "renamed",
+        "gave_consent_name",
+        "withdrew_consent_name",
+    ]
+
+
+def test_print_consent_leaves_a_withdrawn_practice_alone(group):
+    group.run(practices.withdraw, "author", group.submit())
+    assert Consent.PRINT not in consents(group)
+    withdrawn_on = all_practices(group)[0].consent.withdrawn_on
+    group.submit()
+    group.submit("member")
+    group.moment += MONTH
+
+    for is_given, day in ((False, group.moment.date()), (True, None)):
+        choose(group, {Consent.PRINT: is_given})
+        days = [practice.consent.withdrawn_on for practice in all_practices(group)]
+        assert days == [withdrawn_on, day, None]
+        assert consents(group)[Consent.PRINT] is is_given
+
+
+def test_one_named_practice_is_enough_to_show_the_consent(group):
+    group.submit()
+    choose(group, {Consent.NAME: True})
+    group.submit()
+
+    assert consents(group)[Consent.NAME]
+
+
+def test_reminders_stay_off_until_they_are_chosen_again(group):
+    choose(group, {Consent.REMINDERS: False})
+    choose(group, {}, name="")
+
+    assert consents(group) == {Consent.REMINDERS: False}
+    assert do(group, privacy.choices).name == ""
+
+
+def test_name_is_needed_for_print_and_without_a_slack_account(group, database, author):
+    with pytest.raises(InvalidInputError):
+        choose(group, {Consent.NAME: True}, name="")
+    stored.update(database, "person", {"user_id": None, "team_id": None}, id=author.id)
+    with pytest.raises(InvalidInputError):
+        choose(group, {}, name="")
+
+
+def test_copy_has_own_data_without_bookkeeping(group, database, author):
+    enqueue(database, group.submit(title="Mine"), recipient=author.user_id)
+    group.submit("member", title="Theirs")
+
+    copy = do(group, privacy.copy)
+
+    rows = [row for category in copy.values() for row in category]
+    assert all(copy.values())
+    assert [row["title"] for row in rows if "title" in row] == ["Mine"]
+    assert [row["display_name"] for row in rows if "user_id" in row] == [NAME]
+    assert {row["cluster"] for row in rows if "cluster" in row} == {"Cluster EE"}
+    assert {"kind": "practice_submitted", "due_at": NOW, "state": "pending"} in rows
+    for row in rows:
+        assert row.keys().isdisjoint({"id", "version", "nonce", "author", "person"})
+        assert None not in row.values()
+
+
+def test_erasure_deletes_the_messages_to_the_person(group, database, author):
+    practice = group.submit("member")
+    account = author.user_id
+    theirs = [account, f"mail:{author.id}", f"group:UX,{account}", f"CSIG:{account}"]
+    others = [f"{account}X", f"mail:{author.id}0"]
+    for number, recipient in enumerate(theirs + others):
+        enqueue(
+            database,
+            practice,
+            f"{number}:{account}",
+            recipient=recipient,
+            kind=MessageKind.RETENTION,
+        )
+
+    do(group, privacy.erase, person_id=author.id)
+
+    left = stored.messages(database, "retention")
+    (pseudonym,) = stored.column(database, "person.id", state="erased")
+    assert [message.recipient for message in left] == others
+    assert [message.key for message in left] == [f"4:X{pseudonym}", f"5:X{pseudonym}"]
+
+
+def test_erasure_keeps_a_practice_without_the_consent_to_be_named(
+    group, database, author
+):
+    for who, name in (("author", NAME), ("member", "Piet Sousa")):
+        group.submit(who, submitter_role="Head nurse")
+        choose(group, {Consent.NAME: True}, who, name)
+    preview = do(group, privacy.preview, person_id=author.id, names=["mari"])
+
+    assert do(group, privacy.erase, "chair", person_id=author.id) == 0
+
+    assert preview.deleted == {
+        "Slack id, name and time zone": 1,
+        "role, cluster and address": 1,
+    }
+    assert preview.retained == {
+        "log of changes": 3,
+        "consents": 2,
+        "practices and drafts": 1,
+    }
+    assert (preview.names, preview.nicknames) == ([NAME], ["Mari"])
+    assert (preview.published, preview.is_elsewhere) == ([], False)
+    assert credits_of(group) == [UNNAMED, NAMED]
+    assert [p.content.submitter_role for p in all_practices(group)] == [
+        "",
+        "Head nurse",
+    ]
+    assert stored.column(database, "person.id", id=author.id) == []
+    assert stored.verbs(database, "person")[-1] == "erased"
+    assert len(do(group, privacy.people, "chair")) == len(group.people) - 1
+    assert group.messages("erasure_review") == []
+
+
+def test_erasure_redacts_their_addresses_but_not_a_members(group, database, author):
+    member = group.people["member"].person
+    stored.update(database, "membership", {"email": ADDRESS}, person_id=author.id)
+    stored.update(
+        database, "membership", {"email": "Desk@example.org"}, person_id=member.id
+    )
+    mention(
+        group,
+        f"{NAME} <home@example.org>, {NAME} <DESK@example.org>",
+        f"<@{author.user_id}>, {ADDRESS}, home@example.org, desk@example.org",
+    )
+    changed_at = stored.column(database, "action_item.updated_at")
+
+    do(group, privacy.erase, person_id=author.id)
+
+    assert (
+        stored.column(database, "action_item.title")[1]
+        == "[…], […], […], desk@example.org"
+    )
+    assert stored.column(database, "action_item.updated_at") == changed_at
+
+
+def test_name_is_kept_only_until_the_channels_are_cleaned(group, database, author):
+    practice = group.submit("member")
+    channels = {"UX": "DOTHER", author.user_id: "DOWN", "CSIG:UX": "CEPHEMERAL"}
+    for recipient, channel in channels.items():
+        enqueue(database, practice, channel, recipient=recipient)
+        stored.update(database, "outbox", {"channel_id": channel}, key=channel)
+    choose(group, {}, "member", "Maarja Sousa")
+    do(group, privacy.erase, person_id=author.id)
+    (pending,) = unfinished(database)
+    assert (pending.team_id, pending.cursors) == (TEAM, {"CSIG": "", "DOTHER": ""})
+
+    for cursors, expected in (
+        ({"CSIG": "1.2"}, (author.user_id, [NAME], ["Maarja Sousa"])),
+        ({}, ("", [], ())),
+    ):
+        with database.begin() as session:
+            erasure.save_progress(session, pending.id, cursors)
+        (saved,) = unfinished(database)
+        known = saved.identifiers
+        assert saved.cursors == cursors
+        assert (known.account, known.names, known.namesakes) == expected
+
+    with database.begin() as session:
+        erasure.finish(session, pending.id)
+    assert unfinished(database) == []
+
+
+def test_erasure_leaves_their_other_group_alone(group, database, author):
+    other = join_other_group(database, author)
+    add_action(database, other, title=NAME)
+    enqueue(database, group.submit(), recipient=author.user_id)
+    stored.update(database, "outbox", {"sig_id": other.id}, key="first")
+    assert do(group, privacy.preview, person_id=author.id).is_elsewhere
+
+    do(group, privacy.erase, person_id=author.id)
+
+    assert stored.column(database, "membership.sig_id", person_id=author.id) == [
+        other.id
+    ]
+    assert stored.column(database, "outbox.recipient", key="first") == [author.user_id]
+    assert stored.column(database, "action_item.title") == [NAME]
+    with pytest.raises(NotFoundError):
+        do(group, privacy.preview, "chair", person_id=author.id)
+
+
+def test_refused_erasure_redacts_nothing(group, database, author):
+    mention(group, NAME)
+
+    with pytest.raises(NotAllowedError):
+        do(group, privacy.erase, "member", person_id=author.id)
+    with pytest.raises(ConvenorError, match="chair"):
+        do(
+            group,
+            privacy.erase,
+            "chair",
+            person_id=group.people["chair"].person.id,
+            names=[NAME],
+        )
+
+    assert stored.column(database, "action_item.title") == [NAME]
+
+
+def test_deleting_a_group_keeps_only_the_people_of_other_groups(
+    group, database, author
+):
+    other = join_other_group(database, author)
+    with database.begin() as session:
+        for person in (author, group.people["member"].person):
+            audit.claim_idempotency_key(session, f"form:{person.user_id}", NOW)
+    assert privacy.row_counts(database, group.sig)["person"] == len(group.people)
+
+    privacy.erase_group(database, group.sig)
+
+    assert stored.column(database, "sig.id") == [other.id]
+    assert stored.column(database, "person.id") == [author.id]
+    assert stored.column(database, "inbound.key") == [f"form:{author.user_id}"]
+    assert len(unfinished(database)) == 1
+
+
+@pytest.mark.parametrize(
+    ("who", "readers"),
+    [("author", ["chair"]), ("secretariat", ["chair", "secretariat"])],
+)
+def test_doubtful_mentions_are_left_to_the_chair(group, database, author, who, readers):
+    long = f"{'before ' * 8}Maarja{' later' * 8}"
+    mention(group, long, "Ask Maarja and Maarja Sousa", "Thank Maarja Sousa")
+    names = {group.people["member"].person.user_id: "Maarja Sousa"}
+
+    assert do(group, privacy.erase, who, person_id=author.id, member_names=names) == 2
+
+    assert group.messages("erasure_review") == readers
+    message = stored.messages(database, "erasure_review")[0]
+    review = privacy_reviews.load_review(database, message)
+    assert message.not_after == message.due_at + MONTH
+    assert [(place.label, place.excerpt) for place in review.places.values()] == [
+        ("A-2", "Ask Maarja and Maarja Sousa"),
+        ("A-1", f"…{'before ' * 5}Maarja{' later' * 6}…"),
+    ]
+
+    def settle(**choice):
+        return do(
+            group,
+            privacy_reviews.settle,
+            "chair",
+            token=review.token,
+            member_names=names,
+            **choice,
+        )
+
+    assert settle(keep=[1]).kept == ("A-1",)
+    mention(group, "Copied for Maarja")
+    assert {n: place.label for n, place in settle(remove=[0]).places.items()} == {
+        2: "A-4"
+    }
+    assert settle(keep=[2]).places == {}
+    assert stored.column(database, "action_item.title") == [
+        long,
+        "Ask […] and Maarja Sousa",
+        "Thank Maarja Sousa",
+        "Copied for Maarja",
+    ]
+    assert stored.verbs(database, "sig") == ["redacted a name"]
+    with pytest.raises(NotFoundError):
+        settle(remove=[1])
+
+
+def expire(group, category, after, use_case=privacy.delete_expired):
+    retention = RetentionPeriods(
+        days={category: MONTH.days, RetentionCategory.DRAFTS: 0}
+    )
+    counts = use_case(group.database, lambda: NOW + after, retention)[group.sig]
+    assert list(counts) == [category]
+    return counts[category]
+
+
+def test_former_member_is_erased_after_the_retention_period(group, database, author):
+    mention(group, f"Ask {NAME}", "Thank Maarja")
+    do(group, members.leave)
+    do(group, members.leave, "member")
+    do(group, members.restore, "chair", person_id=group.people["member"].person.id)
+    stored.update(database, "former_member", {"ended_at": NOW})
+
+    assert expire(group, RetentionCategory.FORMER, MONTH) == 0
+    assert group.messages("retention") == []
+    assert expire(group, RetentionCategory.FORMER, MONTH + SECOND) == 1
+
+    assert stored.column(database, "person.id", id=author.id) == []
+    assert stored.column(database, "action_item.title") == ["Ask […]", "Thank Maarja"]
+    assert group.messages("retention") == ["secretariat"]
+    assert group.messages("erasure_review") == ["chair"]
+
+
+def test_retention_of_a_deactivated_account_starts_when_it_changed(
+    group, database, author
+):
+    stored.update(
+        database, "person", {"state": "left", "updated_at": NOW}, id=author.id
+    )
+
+    for after, count in ((MONTH, 0), (MONTH + SECOND, 1), (2 * MONTH, 1)):
+        assert (
+            expire(group, RetentionCategory.FORMER, after, privacy.count_expired)
+            == count
+        )
+
+
+def test_guest_expires_unless_recent_or_only_an_imported_role(group, database, author):
+    guest = group.people["external"].person
+    yesterday = NOW - timedelta(days=1)
+    ended = {
+        "expires_on": yesterday.date(),
+        "updated_at": yesterday,
+        "key": None,
+        "invited_by": None,
+    }
+
+    for change, count in (
+        ({}, 1),
+        ({"expires_on": NOW.date()}, 0),
+        ({"updated_at": NOW}, 0),
+        ({"key": "speaker"}, 0),
+        ({"key": "speaker", "invited_by": author.id}, 1),
+    ):
+        stored.update(database, "membership", ended | change, person_id=guest.id)
+        assert (
+            expire(group, RetentionCategory.FORMER, MONTH, privacy.count_expired)
+            == count
+        ), change
+
+
+def test_log_retention_deletes_only_old_finished_direct_messages(group, database):
+    practice = group.submit()
+    for recipient in ("USENT", "UPENDING", "CSIG"):
+        enqueue(
+            database,
+            practice,
+            recipient,
+            recipient=recipient,
+            kind=MessageKind.CALL_ASKED,
+        )
+        state = "pending" if recipient == "UPENDING" else "sent"
+        stored.update(
+            database, "outbox", {"state": state, "updated_at": NOW}, key=recipient
+        )
+    with database.begin() as session:
+        audit.claim_idempotency_key(session, "old", NOW)
+
+    assert expire(group, RetentionCategory.LOG, MONTH) == 0
+    assert expire(group, RetentionCategory.LOG, MONTH + SECOND) == 1
+
+    assert stored.column(database, "outbox.key", kind="call_asked") == [
+        "UPENDING",
+        "CSIG",
+    ]
+    assert stored.column(database, "inbound.key") == []
+
+
+def test_answers_consent_covers_only_own_answers(group, database):
+    question = {"text": "What is new?", "until": "2026-12-01"}
+    survey = do(group, surveys.send_survey, "chair", nonce="1", values=question).survey
+    for who in ("author", "member"):
+        answer = {"text": "Little.", "name": ["named"]}
+        do(group, surveys.answer, who, survey_id=survey.id, values=answer)
+
+    for is_given in (False, True):
+        choose(group, {Consent.ANSWERS: is_given})
+        assert consents(group)[Consent.ANSWERS] is is_given
+        assert stored.column(database, "call_answer.is_named") == [is_given, True]
+
+
+def test_chair_is_not_shown_unsent_drafts(group, database, author):
+    group.submit("member", title="First", description="Before.\nAsk Maarja.\nAfter.")
+    unsent = group.submit("member", summary="Thank Maarja.")
+    stored.update(
+        database, "practice", {"number": None, "status": "draft"}, id=unsent.id
+    )
+
+    do(group, privacy.erase, person_id=author.id)
+
+    (message,) = stored.messages(database, "erasure_review")
+    (place,) = privacy_reviews.load_review(database, message).places.values()
+    assert (place.label, place.excerpt, place.words) == (
+        "P-1",
+        "Ask Maarja.",
+        ("Maarja",),
+    )
+
+
+def test_only_someone_with_data_in_the_group_is_a_data_subject(group, database, author):
+    add_member(database, add_group(database, "Other", "COTHER"), "UELSEWHERE")
+
+    def subject(account):
+        return privacy.subject(database, replace(origin(account), channel_id="CSIG"))
+
+    assert subject(author.user_id).actor.role is Role.MEMBER
+    do(group, members.leave)
+    former = subject(author.user_id).actor
+    assert (former.role, former.expires_on) == (Role.EXTERNAL, date.min)
+    for account in ("UNOBODY", "UELSEWHERE"):
+        with pytest.raises(NotFoundError, match="any data about you"):
+            subject(account)

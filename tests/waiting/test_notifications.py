@@ -1,0 +1,275 @@
+"""Snoozes, pauses and the weekly limit, at their boundaries."""
+
+from dataclasses import replace
+from datetime import timedelta
+
+import pytest
+
+from bot.domain.actions.keys import ActionReminderKey
+from bot.domain.actions.reminders import digest_key
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.message_limits import WEEK
+from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.services.group.unit_of_work import UserUnitOfWork
+from bot.services.overview import message_limits
+from bot.services.waiting import notifications, queries, settings
+from storage.common import outbox
+
+from support import stored
+from support.action_group import TODAY, days, make_action_fixture
+from support.factories import NOW
+from support.groups import onboard
+from support.home_group import screen
+from support.reminder_group import LEASE, MONDAY, WORKER
+
+DAY = timedelta(days=1)
+SECOND = timedelta(seconds=1)
+REMINDER = MessageKind.ACTION_REMINDER
+SURVEY = MessageKind.CALL_ASKED
+QUESTION = MessageKind.PRACTICE_QUESTION
+
+
+@pytest.fixture
+def group(database):
+    return make_action_fixture(database)
+
+
+def member_id(group):
+    return group.meeting.people["member"].person.id
+
+
+def add(group, kind, due_at, state="pending", *, key=None, to="UMEMBER", **fields):
+    key = key or f"{kind}:{due_at}:{to}"
+    message = OutboxMessage(
+        key=key,
+        kind=kind,
+        sig_id=group.sig.id,
+        object_id=1,
+        recipient=to,
+        due_at=due_at,
+        **fields,
+    )
+    with group.database.begin() as session:
+        outbox.enqueue(session, message)
+    if state == "sent":
+        stored.update(
+            group.database, "outbox", {"state": state, "sent_at": due_at}, key=key
+        )
+    return stored.messages(group.database, kind, key=key)[0]
+
+
+def add_digest(group, due_at=MONDAY, state="pending"):
+    key = digest_key(group.sig.id, member_id(group), due_at.date())
+    return add(group, MessageKind.ACTION_DIGEST, due_at, state, key=key)
+
+
+def limit(group, message):
+    """Claim a message when it is due; return its row if the limit holds it back."""
+    now = message.due_at
+    with group.database.begin() as session:
+        claimed = outbox.claim(session, now, LEASE, WORKER)
+    assert claimed.key == message.key
+    if not message_limits.hold_back(group.database, claimed, worker=WORKER, now=now):
+        return None
+    return stored.messages(group.database, message.kind, key=message.key)[0]
+
+
+def refreshes(group):
+    return stored.messages(group.database, MessageKind.ACTION_DIGEST_REFRESH)
+
+
+def test_snoozed_action_is_waiting_again_on_the_chosen_day(group):
+    for until in (days(-1), TODAY, days(1)):
+        group.add(snoozed_until=until)
+
+    waiting = group.do(queries.read, "member")
+
+    assert [view.action.snoozed_until for view in waiting.actions] == [days(-1), TODAY]
+
+
+def test_actions_wait_by_due_date_until_they_go_to_the_chair(group):
+    group.add(due_on=days(2))
+    group.add(due_on=days(1), owner="other", co_owners=(group.key("member"),))
+    group.add(due_on=days(-40))
+
+    waiting = group.do(queries.read, "member")
+
+    assert [view.action.number for view in waiting.actions] == [2, 1]
+    assert waiting.helping == {2}
+
+
+def test_pause_lasts_from_today_to_a_year_ahead(group):
+    def pause(count):
+        return group.do(
+            settings.set_reminders, "member", enabled=True, paused_until=days(count)
+        )
+
+    for count in (0, 366):
+        assert pause(count).paused_until == days(count)
+    for count in (-1, 367):
+        with pytest.raises(InvalidInputError):
+            pause(count)
+
+
+def test_only_turning_the_digest_on_overrides_other_settings(group):
+    def change(use_case, **arguments):
+        person = group.do(use_case, "member", **arguments)
+        return person.is_reminded, person.paused_until, person.wants_digest
+
+    assert change(settings.set_reminders, enabled=False) == (False, None, True)
+    assert change(settings.set_reminders, enabled=True, paused_until=TODAY) == (
+        False,
+        TODAY,
+        True,
+    )
+    assert change(settings.set_digest, enabled=False) == (False, TODAY, False)
+    assert change(settings.set_digest, enabled=True) == (True, None, True)
+
+
+def test_pause_ends_at_the_readers_midnight(group, database):
+    group.do(settings.set_reminders, "member", enabled=True, paused_until=TODAY)
+    stored.update(database, "person", {"zone": "Europe/Tallinn"}, id=member_id(group))
+    midnight = NOW.replace(hour=22)
+
+    for message, is_unwanted in (
+        (add(group, REMINDER, midnight - SECOND), True),
+        (add(group, REMINDER, midnight), False),
+        (add(group, REMINDER, NOW, to=f"mail:{member_id(group)}"), True),
+        (add(group, REMINDER, NOW, to="UOTHER"), False),
+        (add(group, MessageKind.PRACTICE_CORRECTED, NOW), False),
+    ):
+        assert notifications.is_unwanted(database, message) is is_unwanted, message.key
+
+
+def test_two_reminders_ignored_for_a_week_leave_the_rest_to_the_digest(group, database):
+    suffix = ActionReminderKey.suffix(person_id=member_id(group))
+    add(group, REMINDER, NOW - DAY, "sent", key=f"first{suffix}")
+    add(group, REMINDER, NOW - DAY, "sent", key=f"colleague{suffix}0")
+    add(group, SURVEY, NOW - DAY, "sent", key=f"survey{suffix}")
+    add(group, REMINDER, NOW, "sent", key=f"second{suffix}")
+    third = add(group, REMINDER, NOW + WEEK + SECOND)
+
+    assert notifications.is_unwanted(database, third)
+    assert not notifications.is_unwanted(database, replace(third, due_at=NOW + WEEK))
+    assert not notifications.is_unwanted(database, replace(third, kind=SURVEY))
+    group.do(settings.set_digest, "member", enabled=False)
+    assert not notifications.is_unwanted(database, third)
+
+
+@pytest.mark.parametrize(
+    ("kind", "to", "sent_at"),
+    [
+        (SURVEY, "UMEMBER", MONDAY - timedelta(hours=9, seconds=1)),
+        (REMINDER, "UMEMBER", MONDAY),
+        (SURVEY, "CSIG", MONDAY),
+    ],
+    ids=["new week", "assigned work", "channel"],
+)
+def test_limit_does_not_apply(group, kind, to, sent_at):
+    add(group, SURVEY, sent_at, "sent", to=to)
+
+    assert limit(group, add(group, kind, MONDAY + DAY, to=to)) is None
+
+
+def test_digest_does_not_wait_for_itself(group):
+    assert limit(group, add_digest(group)) is None
+
+
+@pytest.mark.parametrize("not_after", [None, MONDAY + SECOND])
+def test_request_waits_for_the_digest(group, not_after):
+    request = add(group, SURVEY, MONDAY, not_after=not_after)
+    add_digest(group)
+
+    held = limit(group, request)
+
+    assert (held.state, held.due_at) == ("pending", MONDAY + SECOND)
+
+
+def test_request_does_not_wait_until_it_expires(group):
+    add_digest(group)
+
+    assert limit(group, add(group, SURVEY, MONDAY - SECOND, not_after=MONDAY)) is None
+
+
+def test_request_after_the_digest_is_added_to_it(group):
+    digest = add_digest(group, state="sent")
+
+    assert limit(group, add(group, SURVEY, MONDAY + DAY)).state == "cancelled"
+
+    (refresh,) = refreshes(group)
+    assert (refresh.recipient, refresh.object_id) == ("UMEMBER", digest.object_id)
+
+
+def test_question_that_waited_for_the_digest_is_part_of_it(group, database):
+    digest = add_digest(group, state="sent")
+    question = add(group, QUESTION, MONDAY + SECOND)
+    add(group, QUESTION, MONDAY + SECOND, to="UOTHER")
+    add(group, QUESTION, MONDAY + 2 * SECOND)
+    assert message_limits.included_in_digest(database, digest) == [question]
+
+    held = limit(group, question)
+
+    assert (held.state, refreshes(group)) == ("cancelled", [])
+    assert message_limits.included_in_digest(database, digest) == [held]
+    assert held not in message_limits.included_in_digest(
+        database, add_digest(group, MONDAY + WEEK)
+    )
+
+
+@pytest.mark.parametrize(
+    ("before", "after"), [(None, None), (MONDAY + DAY, MONDAY + 2 * WEEK)]
+)
+def test_later_question_moves_to_next_monday(group, before, after):
+    add_digest(group, state="sent")
+
+    held = limit(group, add(group, QUESTION, MONDAY + 2 * SECOND, not_after=before))
+
+    assert (held.state, held.due_at, held.not_after) == (
+        "pending",
+        MONDAY + WEEK,
+        after,
+    )
+
+
+def is_digest_due(group, due_at):
+    digest = add_digest(group, due_at)
+    with group.database.read() as session:
+        work = UserUnitOfWork.for_caller(
+            group.meeting.people["member"], session, due_at
+        )
+        return notifications.is_digest_due(work, queries.for_caller(work), digest)
+
+
+def test_digest_is_repeated_after_four_weeks_even_if_it_was_late(group):
+    group.add()
+    add_digest(group, MONDAY - WEEK, "sent")
+    add_digest(group, MONDAY + DAY, "sent")
+
+    due = [is_digest_due(group, MONDAY + weeks * WEEK) for weeks in (1, 2, 3, 4)]
+
+    assert due == [False, False, False, True]
+
+
+@pytest.mark.parametrize("had_digest", [True, False])
+def test_held_back_request_prompts_a_digest_unless_one_listed_it(group, had_digest):
+    group.add()
+    add_digest(group, MONDAY if had_digest else MONDAY - WEEK, "sent")
+    add(group, SURVEY, MONDAY, "sent")
+    assert limit(group, add(group, SURVEY, MONDAY + DAY)).state == "cancelled"
+
+    assert is_digest_due(group, MONDAY + WEEK) is not had_digest
+    assert not is_digest_due(group, MONDAY + 2 * WEEK)
+
+
+def test_home_lists_an_action_as_snoozed_until_the_chosen_day(group, database):
+    onboard(database, "CSIG", "UMEMBER")
+    for until in (days(1), TODAY, None):
+        group.add(snoozed_until=until)
+
+    listed = screen(database, "UMEMBER").home.actions.items
+
+    assert [(item.number, item.is_snoozed(TODAY)) for item in listed] == [
+        (2, False),
+        (3, False),
+        (1, True),
+    ]
