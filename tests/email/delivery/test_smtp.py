@@ -72,6 +72,7 @@ def test_temporary_failure_is_retried(group, worker, smtp, clock, stage):
     assert len(smtp.mails) == 1
 
 
+@pytest.mark.slow
 def test_slow_server_does_not_time_out(group, worker, smtp):
     group.guest()
     group.schedule()

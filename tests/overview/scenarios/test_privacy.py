@@ -8,10 +8,14 @@ from bot.domain.actions.drafts import ActionDraft
 from bot.domain.common.permissions import Role
 from bot.domain.common.privacy import NOTICE_VERSION
 from bot.domain.group.models import Membership, Person
+from bot.jobs import erasures
 from bot.services import actions
 from bot.services.group import members
+from bot.services.group.callers import Origin
+from bot.services.overview import privacy
 from storage.group.members import add_person, set_membership
 
+from support import stored
 from support.clocks import Clock, tick
 from support.forms import (
     messages_with,
@@ -213,3 +217,45 @@ def test_erasure_is_available_from_home(slack, convenor):
 
     slack.wait_until(lambda: "has been deleted" in str(member.view))
     assert "UMEMBER" not in str(dump(convenor.deps.db)["person"])
+
+
+def erase_member(deps):
+    origin = Origin(team_id=TEAM, user_id="UMEMBER", channel_id=CHANNEL)
+    caller = privacy.subject(deps.db, origin)
+    privacy.erase(deps.db, deps.clock, caller, person_id=caller.person.id)
+
+
+def finish_erasures(deps):
+    """Run the clean-up once, and return whether none is left."""
+    erasures.finish(deps)
+    return not stored.column(deps.db, "erasure.id")
+
+
+@pytest.mark.parametrize("method", ["conversations.history", "chat.update"])
+def test_threads_are_redacted_once_slack_is_available(slack, convenor, method):
+    client = convenor.deps.workspaces.of(TEAM).client
+    parent = client.chat_postMessage(channel=CHANNEL, text="Agenda")["ts"]
+    client.chat_postMessage(channel=CHANNEL, text="Ask <@UMEMBER>", thread_ts=parent)
+    client.chat_postMessage(channel=CHANNEL, text="Thank <@UMEMBER>")
+    slack.faults.refuse("service_unavailable", 100, method=method)
+    erase_member(convenor.deps)
+    assert not finish_erasures(convenor.deps)
+
+    slack.faults.clear()
+    wait_for(lambda: finish_erasures(convenor.deps))
+
+    thread = client.conversations_replies(channel=CHANNEL, ts=parent)["messages"]
+    assert [(m["text"], "edited" in m) for m in thread] == [
+        ("Agenda", False),
+        ("Ask […]", True),
+    ]
+    assert "Thank […]" in channel_text(slack)
+
+
+def test_lost_channel_does_not_hold_up_an_erasure(slack, convenor, caplog):
+    slack.faults.refuse("channel_not_found", 100, method="conversations.history")
+    erase_member(convenor.deps)
+
+    wait_for(lambda: finish_erasures(convenor.deps))
+
+    assert "may still name a deleted person: channel_not_found" in caplog.text

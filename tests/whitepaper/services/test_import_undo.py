@@ -2,13 +2,18 @@
 
 import pytest
 
-from bot.domain.common.errors import InvalidTransitionError, NotAllowedError
+from bot.domain.common.errors import (
+    InvalidTransitionError,
+    NotAllowedError,
+    NotFoundError,
+)
 from bot.domain.recommendations.amendments import ChangeKind
 from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
 from bot.domain.whitepaper.markers import metadata_of
 from bot.services.whitepaper import import_undo, imports
 
-from support.corrected_paper import STATEMENT, seed_records
+from support import stored
+from support.corrected_paper import PURPOSE, STATEMENT, seed_records
 from support.edited_group import (
     next_draft,
     open_group,
@@ -17,6 +22,7 @@ from support.edited_group import (
     without_part,
 )
 from support.open_markdown import OpenMarkdown
+from support.paper_group import seed_paper
 
 INVITATION = "We invite other networks to send their cases."
 
@@ -242,3 +248,36 @@ def test_word_draft_is_not_taken_for_a_later_one_with_the_same_content(paper):
     plan = preview_file(paper, "old.docx", untouched).plan
 
     assert (plan.version, plan.generated) == ("0.1", ())
+
+
+def test_operator_undoes_imports_newest_first(sqlite_database):
+    paper = seed_paper(sqlite_database)
+    arguments = sqlite_database, paper.group.clock, paper.group.sig
+    for old, new in (("Our method", "Our way"), ("Our way", "Our path")):
+        paper.import_draft(paper.draft().replace(old, new))
+
+    for restored in ("Our way", "Our method"):
+        assert import_undo.undo_latest_as(*arguments).left == ()
+        assert restored in paper.body("introduction")
+
+    assert stored.verbs(sqlite_database, "paper_import")[-1] == "undid"
+    with pytest.raises(NotFoundError):
+        import_undo.undo_latest_as(*arguments)
+
+
+def test_undo_restores_the_purpose_and_names_what_it_cannot_change(sqlite_database):
+    paper = seed_records(sqlite_database)
+    markdown = paper.draft().replace("Nurses was", "Nurses were")
+    markdown = markdown.replace("Pilots die", "Pilots end").replace(
+        "want learn", "learn"
+    )
+    import_id = imported(paper, markdown.replace("## Outlook", "## Next"), paper.chair)
+    assert paper.purpose() != PURPOSE
+    paper.update_section("outlook", title="Later")
+    stored.update(sqlite_database, "practice", {"status": "withdrawn"}, number=1)
+    stored.update(sqlite_database, "recommendation", {"status": "rejected"}, number=1)
+
+    left = undo(paper, import_id, paper.chair).left
+
+    assert sorted(name.split()[0] for name in left) == ["Later", "P-1", "R-1"]
+    assert paper.purpose() == PURPOSE
