@@ -29,9 +29,9 @@ def error_page_advice(url: str, status: int) -> str:
             "The proxy refused the request (HTTP 407). Check the login in HTTPS_PROXY."
         )
     return (
-        f"A request to {urlsplit(url).hostname} got an error page (HTTP {status}). If "
-        "this happens again, check that your firewall or proxy allows this host; see "
-        "docs/install.md."
+        f"A request to {urlsplit(url).hostname} got an error page (HTTP {status}). Try "
+        "again in a few minutes. If it persists, check Slack's status page and that "
+        "your firewall or proxy allows this host; see docs/install.md."
     )
 
 

@@ -17,8 +17,8 @@ MEMBER_ID = (
     "In Slack, open your profile, click the three dots and select Copy member ID."
 )
 NETWORK = (
-    "Check that your firewall or proxy allows slack.com, files.slack.com and the other "
-    "hosts in docs/install.md."
+    "If this happens again, check that your firewall or proxy allows slack.com, "
+    "files.slack.com and the other hosts in docs/install.md."
 )
 _HINTS = {
     "file_not_found": NETWORK,  # a block page can swallow the upload
