@@ -188,7 +188,7 @@ _COMMANDS = (
     ),
     Command(
         "/sig themes",
-        use_case=themes.list_themes,
+        use_case=registers.list_records,
         help="list the group's themes",
         button="List themes",
         intents=(IntentSpec(Effect.READS, "Show the group's themes"),),

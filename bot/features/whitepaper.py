@@ -158,6 +158,8 @@ _COMMANDS = (
     Command(
         "/whitepaper import",
         handler=paper_import_handlers.import_command,
+        use_case=paper_imports.preview_import,
+        # Its roles are those who may import, plus those who may suggest their edits.
         needs=Permission.WRITE_SECTION,
         help="upload a draft that you've edited in Word or another editor",
         intents=(IntentSpec(Effect.CHANGES, "Import an edited draft"),),
@@ -249,7 +251,7 @@ _COMMANDS = (
     Command(
         "/whitepaper publish",
         handler=publishing_handlers.publish_command,
-        use_case=publishing.publish,
+        use_case=publishing.prepare_publication,
         help="publish the white paper",
         intents=(IntentSpec(Effect.DESTROYS, "Publish the white paper"),),
     ),

@@ -31,6 +31,11 @@ def test_help_names_every_role_that_may_use_a_command():
     assert line.does.endswith("(chair, secretariat, editors)")
 
 
+def test_command_that_needs_a_permission_declares_its_use_case():
+    """Otherwise test_declared_use_cases.py would not run it."""
+    assert [c.words for c in DECLARED_COMMANDS if c.needs and not c.use_case] == []
+
+
 def table_key(use_case):
     return f"{use_case.__module__}.{use_case.__name__}".removeprefix("bot.services.")
 

@@ -37,21 +37,29 @@ VISITOR = "UVISITOR"
 
 
 @contextmanager
-def running(scene, database_url, posts):
-    """Start a bot, post these messages, and run commands that show buttons."""
+def started(scene, database_url, **settings):
+    """Start a bot for the scene's group."""
     with Playground(commands=list(HELP.commands)) as slack:
         _add_users(slack, scene)
-        convenor = composition.build(_settings(slack, database_url), clock=clock)
+        convenor = composition.build(
+            _settings(slack, database_url, **settings), clock=clock
+        )
         convenor.start()
         slack.wait_for_bot()
-        harness = InteractionHarness(slack, convenor, scene)
+        yield InteractionHarness(slack, convenor, scene)
+        convenor.close()
+
+
+@contextmanager
+def running(scene, database_url, posts):
+    """Start a bot, post these messages, and run commands that show buttons."""
+    with started(scene, database_url) as harness:
         for post in posts:
             harness.post(post)
         for name, lines in _commands_by_user(scene).items():
             harness.type_as(name, lines)
         harness.settle()
         yield harness
-        convenor.close()
 
 
 def presses(harness):
@@ -327,7 +335,7 @@ def _add_users(slack, scene):
     workspace.add_channel(id=CHANNEL, name="sig", members=members, is_ext_shared=True)
 
 
-def _settings(slack, database_url):
+def _settings(slack, database_url, **settings):
     return load(
         None,
         slack_bot_token=slack.bot_token,
@@ -336,4 +344,5 @@ def _settings(slack, database_url):
         database_url=database_url,
         convenor_channel=CHANNEL,
         convenor_chairs=("UCHAIR",),
+        **settings,
     )

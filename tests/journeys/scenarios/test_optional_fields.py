@@ -1,27 +1,25 @@
 """Forms are submitted with each of their choices and their optional inputs empty."""
 
-import copy
 import json
 import re
 import sqlite3
 from contextlib import closing
-from datetime import timedelta
 
 import pytest
 
-from bot.domain.common.rich_text import to_slack
 from bot.domain.group.settings import form_values
 from bot.domain.practices.texts import plain_document
 from bot.playground.schema import choices
 from bot.services import mergers
 from storage.common.database import open_database
-from templates.common import forms, prefill, requirements
+from templates.common import forms, prefill
 from templates.group import member_modals
 from templates.group import modals as group_modals
 from templates.mergers import modals as merger_modals
 from templates.practices import imports as practice_imports
 
 from support import every_button, every_message, slack_examples
+from support.any_modal import answers, filled, inputs
 from support.interactions import CHANNEL, ButtonPress
 from who_may.scene import Scene, clock
 from who_may.seed import seed_scene
@@ -53,7 +51,6 @@ OPENERS = re.compile(
     r"edit|answer|substitute|correct|votes|wording|object|more|other|settings|link"
     r"|snooze|block|move_to|extend|ask|reject|changes|mark|notes_add|upload|deadline|rsvp"
 )
-MAX_CHOICES = 5  # longer menus list records or countries
 
 
 @pytest.fixture
@@ -87,44 +84,6 @@ def reset(harness, sqlite_url):
             harness.slack.rate_limits.reset()
 
         yield restore
-
-
-def inputs(blocks):
-    return [block for block in blocks if block["type"] == "input"]
-
-
-def answers(block):
-    """Return values that an input accepts."""
-    kind = block["element"]["type"]
-    options = [option["value"] for option in choices(block["element"])]
-    del options[MAX_CHOICES:-1]  # the last one may be "not listed"
-    if options and (kind == "checkboxes" or "multi" in kind):
-        return [options, options[:1]]
-    examples = {
-        "plain_text_input": "Some text",
-        "rich_text_input": to_slack(plain_document("Some text")),
-        "datepicker": str(clock().date() + timedelta(days=7)),
-        "timepicker": "14:00",
-        "users_select": "UMEMBER",
-    }
-    return options or [examples.get(kind)]
-
-
-def filled(view, chosen):
-    """Return a form with one choice made, and only its required inputs filled in."""
-    view = copy.deepcopy(view)
-    view.pop("state", None)
-    view.pop("external_id", None)
-    for block in inputs(view["blocks"]):
-        if block["block_id"] in chosen:
-            prefill.set_initial(block, chosen[block["block_id"]])
-        elif block.get("optional"):
-            prefill.set_initial(block, {forms.VALUE: {"value": None}})
-    view["blocks"] = requirements.current_blocks(view)
-    for block in inputs(view["blocks"]):
-        if not block.get("optional") and not prefill.initial_value(block):
-            prefill.set_initial(block, {forms.VALUE: {"value": answers(block)[0]}})
-    return view
 
 
 def variants(view):
