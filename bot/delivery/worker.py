@@ -10,7 +10,13 @@ from slack_sdk.errors import SlackApiError
 
 from bot.delivery import combining
 from bot.domain.common.clock import Clock
-from bot.domain.common.outbox import LATE, MessageKind, MessageState, OutboxMessage
+from bot.domain.common.outbox import (
+    LATE,
+    MessageKind,
+    MessageState,
+    OutboxMessage,
+    SkipReason,
+)
 from bot.features.registry import FALLBACKS, RENDERERS, UPDATES
 from bot.services.overview import delivery, message_limits
 from bot.services.waiting.notifications import is_unwanted
@@ -39,7 +45,6 @@ LEASE = timedelta(seconds=60)
 _MARGIN = 3
 _NEVER_POSTED = {MessageState.CANCELLED, MessageState.MISSED, MessageState.FAILED}
 _DIGESTS = {MessageKind.ACTION_DIGEST, MessageKind.ACTION_DIGEST_REFRESH}
-_TOO_LATE = "too late to be useful"
 # Temporary errors are retried after 1, 1, 3, 7... minutes, for almost a day.
 _MAX_ATTEMPTS = 28
 _MAX_BACKOFF = timedelta(hours=1)
@@ -117,7 +122,7 @@ class OutboxWorker:
             elif destination is None or post is None:
                 self._cancel(message)
             elif _has_expired(message, now):
-                self._finish(message, MessageState.MISSED, _TOO_LATE)
+                self._finish(message, MessageState.MISSED, SkipReason.TOO_LATE)
             elif message_limits.hold_back(
                 self.db, message, worker=self.worker, now=now
             ):
@@ -148,7 +153,7 @@ class OutboxWorker:
         earlier = UPDATES[message.kind](self.db, message)
         post = self._render(message)
         if _has_expired(message, now):
-            self._finish(message, MessageState.MISSED, _TOO_LATE)
+            self._finish(message, MessageState.MISSED, SkipReason.TOO_LATE)
         elif earlier is None or post is None or earlier.state in _NEVER_POSTED:
             self._finish(message, MessageState.CANCELLED, "nothing to change")
         elif earlier.ts is None:
@@ -181,7 +186,7 @@ class OutboxWorker:
         if carrier is None:
             self._fail(message, f"I cannot send to {scheme} addresses")
         elif _has_expired(message, self.clock()) and not message.is_uncertain:
-            self._finish(message, MessageState.MISSED, _TOO_LATE)
+            self._finish(message, MessageState.MISSED, SkipReason.TOO_LATE)
         else:
             try:
                 sent = carrier(message)

@@ -5,7 +5,6 @@ temporary, another concerns the app as a whole, and all others, known or not, ar
 permanent (https://docs.slack.dev/reference/methods/chat.postMessage#errors).
 """
 
-import re
 from dataclasses import dataclass
 from enum import StrEnum
 from http import HTTPStatus
@@ -13,6 +12,7 @@ from http.client import HTTPException
 
 from slack_sdk.errors import SlackApiError, SlackClientError
 
+from bot.domain.common.outbox import ErrorCode
 from bot.domain.group.models import ChannelStatus
 
 # Everything that a call to Slack can raise.
@@ -42,7 +42,6 @@ _CHANNEL_STATUS = {
     "not_in_channel": ChannelStatus.LEFT,
 }
 _UNAVAILABLE = {_MISSING_SCOPE, "unknown_method"}
-_ERROR_CODE = re.compile(r"[a-z0-9_]{1,80}")
 _WAIT_SECONDS = 30.0
 
 
@@ -106,7 +105,7 @@ def classify(error: SlackApiError) -> SlackFailure:
 
 def is_error_page(error: SlackApiError) -> bool:
     """Whether the response is a web page, such as a proxy's, instead of the API's."""
-    return not _ERROR_CODE.fullmatch(str(error.response.get("error")))
+    return not ErrorCode.match(str(error.response.get("error")))
 
 
 def error_code(error: Exception) -> str:

@@ -19,6 +19,7 @@ from bot.domain.common.outbox import (
     MessageKind,
     MessageState,
     OutboxMessage,
+    SkipReason,
 )
 from storage.common.conditions import After, Not
 from storage.common.mapping import record_of
@@ -282,7 +283,7 @@ def lock_pending(
 
 def expire_held_messages(session: Session, now: datetime) -> int:
     """Mark as missed, and count, what expired while its group had no channel."""
-    ended = {"state": MessageState.MISSED, "reason": "the group had no channel"}
+    ended = {"state": MessageState.MISSED, "reason": SkipReason.NO_CHANNEL}
     statement = sa.update(OutboxRow).where(_is_missed(now)).values(ended)
     return int(session.connection().execute(statement).rowcount)
 

@@ -4,7 +4,7 @@ from collections import Counter
 from datetime import datetime
 
 from bot.domain.common.message_routes import SLACK_ONLY, SUBSCRIBED
-from bot.domain.common.outbox import Downtime, MessageKind, OutboxMessage
+from bot.domain.common.outbox import Downtime, ErrorCode, MessageKind, OutboxMessage
 from templates.common.messages import Post, blocks_of, paragraph, sentence
 from templates.common.text import mrkdwn
 from templates.common.words import count, reader_time, series
@@ -206,12 +206,13 @@ def _describe_kind(kind: MessageKind) -> str:
 
 
 def _explain(reason: str, *, to: str = "") -> tuple[str, str]:
-    """Return (explanation, remedy); a reason with spaces is our own, not a code."""
-    if reason in _REASONS:
-        return _REASONS[reason]
-    if " " in reason:
+    """Return (explanation, remedy) for an error code or our own description."""
+    code = ErrorCode.match(reason)
+    if code is None:
         return reason, _GUESTS if to == _BY_MAIL else _SEE_LOG
-    error = reason.replace("_", " ")
+    if code in _REASONS:
+        return _REASONS[code]
+    error = code.replace("_", " ")
     return f"Slack rejected it with the error “{error}”", _SEE_LOG
 
 

@@ -6,7 +6,12 @@ from zoneinfo import ZoneInfo
 
 from slack_sdk.models.blocks import ButtonElement, SectionBlock
 
-from bot.domain.common.outbox import DeliveryLogEntry, MessageKind, MessageState
+from bot.domain.common.outbox import (
+    DeliveryLogEntry,
+    MessageKind,
+    MessageState,
+    SkipReason,
+)
 from bot.domain.overview.status import (
     DeliveryStats,
     GroupStatus,
@@ -91,8 +96,8 @@ _KIND_LABELS: Mapping[MessageKind, str] = {
     MessageKind.DELIVERY_FAILED: "delivery failure notice",
 }
 _REASON_LABELS: Mapping[str, str] = {
-    "too late to be useful": "it would have arrived too late to be useful",
-    "the group had no channel": "the group had no channel I could use",
+    SkipReason.TOO_LATE: "it would have arrived too late to be useful",
+    SkipReason.NO_CHANNEL: "the group had no channel I could use",
 }
 
 

@@ -134,17 +134,16 @@ def picture_changed(practice: Practice) -> Post:
 
 def accepted(practice: Practice) -> Post:
     """Tell the author that the practice was accepted, and what happens next."""
+    is_printable = replace(practice, status=PracticeStatus.ACCEPTED).is_printable
     publication = (
-        _IN_NEXT_DRAFT
-        if replace(practice, status=PracticeStatus.ACCEPTED).is_printable
-        else "Only members of the group can read it."
+        _IN_NEXT_DRAFT if is_printable else "Only members of the group can read it."
     )
     if practice.is_left_out:
         publication = _LEFT_OUT
     kind = f" as *{practice.label.word}*" if practice.label else ""
     text = f"{quoted_title(practice)} has been accepted{kind}. Thank you! {publication}"
     line = quoted_title(practice) + kind
-    if publication != _IN_NEXT_DRAFT:
+    if practice.is_left_out or not is_printable:
         line += f". {publication}"
     heading = "These practices of yours have been accepted. Thank you!"
     return combined.listable(paragraph(text), heading, line)

@@ -25,6 +25,7 @@ from templates.common.text import truncate
 from templates.common.words import count, series
 from templates.whitepaper import import_items
 from templates.whitepaper.import_items import OUTCOME_LABELS, PreviewItem
+from templates.whitepaper.import_losses import LOSS_LABELS
 
 _EXCERPT_LIMIT = 120
 
@@ -225,7 +226,8 @@ def _size(text: str) -> str:
 def _losses(losses: Sequence[Loss], limit: int) -> str:
     texts = [*dict.fromkeys(_quoted(loss.text) for loss in losses if loss.text)]
     examples = ", ".join(truncate_list(texts, limit))
-    return f"{losses[0].kind}: {examples}" if examples else f"{losses[0].kind}."
+    label = LOSS_LABELS[losses[0].kind]
+    return f"{label}: {examples}" if examples else f"{label}."
 
 
 def _quoted(text: str) -> str:

@@ -23,7 +23,6 @@ from bot.sandbox import isolated
 _MAX_PARAGRAPHS = 60_000
 _MAX_CHARACTERS = 4_000_000
 _MAX_PROSE_LENGTH = 250
-_COMMENTS_LEFT_OUT = "I left out the comments."
 # The losses that concern plain text; the others only change how the paper looks.
 _LEFT_OUT = {
     LossKind.UNREAD: "what I couldn't read",
@@ -39,7 +38,7 @@ class WordDocument(Document):
     """A Word file, with its tracked changes accepted and rejected.
 
     ``blocks`` has them accepted. ``comments`` has the open threads, by the id of their
-    first comment.
+    first comment; ``has_comments`` counts resolved ones too.
     """
 
     accepted: WordBody
@@ -47,6 +46,7 @@ class WordDocument(Document):
     changes: Sequence[Remark]
     comments: Mapping[str, Remark]
     bookmarks: Sequence[str]
+    has_comments: bool = False
 
     def paragraphs(self) -> Iterator[TextBlock]:
         """Yield every paragraph by itself, including those in tables."""
@@ -65,7 +65,7 @@ class WordDocument(Document):
             notes.append(f"Text outside the tables was skipped: “{excerpt}”")
         if self.accepted.images:
             notes.append("Images were skipped.")
-        if _COMMENTS_LEFT_OUT in self.omissions:
+        if self.has_comments:
             notes.append("Comments were skipped.")
         if _has_hidden_text(self.accepted):
             notes.append("Hidden text was skipped.")
@@ -107,6 +107,7 @@ def read_word_document(archive: OfficeArchive) -> WordDocument:
         changes=changes,
         comments=comments,
         bookmarks=bookmarks,
+        has_comments=has_comments,
     )
 
 
@@ -149,7 +150,7 @@ def _omissions(body: WordBody, *, has_comments: bool) -> Iterator[str]:
     if _has_hidden_text(body):
         yield "I left out the hidden text."
     if has_comments:
-        yield _COMMENTS_LEFT_OUT
+        yield "I left out the comments."
     pictures = {LossKind.PICTURE, LossKind.LARGE_PICTURE}
     if body.images or any(loss.kind in pictures for loss in body.losses):
         yield IMAGES_LEFT_OUT

@@ -22,8 +22,6 @@ SUMMARISED = frozenset(
 # These are deferred to the next week, then sent in its digest or on their own.
 DEFERRED = frozenset({MessageKind.PRACTICE_QUESTION, MessageKind.PRACTICE_PERMISSION})
 UNSOLICITED = frozenset({MessageKind.ACTION_DIGEST, *SUMMARISED, *DEFERRED})
-# The reason stored in the delivery log for a message folded into the digest.
-HELD_BACK = "left to the weekly summary"
 WEEK = timedelta(weeks=1)
 
 

@@ -1,9 +1,10 @@
 """Kinds and states of outbox messages, which must be delivered exactly once."""
 
+import re
 from dataclasses import dataclass
 from datetime import datetime, timedelta
 from enum import StrEnum
-from typing import Annotated, NamedTuple
+from typing import Annotated, NamedTuple, Self
 
 from bot.domain.common.records import DbColumn
 from bot.domain.common.references import RecordKind
@@ -172,6 +173,33 @@ class MessageState(StrEnum):
     MISSED = "missed"
     CANCELLED = "cancelled"
     FAILED = "failed"
+
+
+class SkipReason(StrEnum):
+    """Why a message was not sent, where a query or a view depends on it.
+
+    The values are stored, so they never change. A reason that is only ever written can
+    be a plain string.
+    """
+
+    HELD_BACK = "left to the weekly summary"
+    TOO_LATE = "too late to be useful"
+    NO_CHANNEL = "the group had no channel"
+
+
+class ErrorCode(str):
+    """An error code such as ``not_in_channel``, as opposed to a description.
+
+    Slack adds codes, and a description may quote a mail server's status, so neither
+    can be listed.
+    """
+
+    __slots__ = ()
+
+    @classmethod
+    def match(cls, text: str) -> Self | None:
+        """Read a code, or return None for any other text."""
+        return cls(text) if re.fullmatch(r"[a-z0-9_]{1,80}", text) else None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -50,6 +50,12 @@ class MeetingStatus(StrEnum):
     CANCELLED = "cancelled"
 
 
+class CancellationReason(StrEnum):
+    """A reason that the bot stores in place of a typed one; its value never changes."""
+
+    NOT_HELD = "It did not take place."
+
+
 # The statuses of a meeting that has not started or been cancelled.
 UPCOMING = frozenset({MeetingStatus.PLANNED, MeetingStatus.SCHEDULED})
 
@@ -257,6 +263,12 @@ class Meeting:
         if now < self.ends_at:
             return replace(self, status=MeetingStatus.IN_PROGRESS)
         return replace(self, status=MeetingStatus.HELD, ended_at=self.ends_at)
+
+    def is_marked_not_held(self, now: datetime) -> bool:
+        """Whether it was cancelled in hindsight, without an announcement."""
+        # Only a past meeting can be marked: for a future one, someone typed the words.
+        is_past = self.starts_at <= now
+        return is_past and self.cancelled_reason == CancellationReason.NOT_HELD
 
     def took_place(self, now: datetime) -> bool:
         """Whether it is over and was not cancelled."""

@@ -14,6 +14,7 @@ from bot.domain.common.person_names import NameForm
 from bot.domain.meetings import Decision
 from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.recommendations import Recommendation
+from bot.domain.recommendations.log_entries import ReopeningEntry
 from bot.domain.surveys import SurveyView
 from bot.domain.whitepaper.document import CaseBox, Document
 from bot.domain.whitepaper.numbering import references_in
@@ -21,8 +22,6 @@ from bot.domain.whitepaper.titled_references import with_titles
 
 # A record's number or a Slack mention, neither of which an outsider can look up.
 _INTERNAL = re.compile(r"(?<![\w/-])[PRMAD][-\u2010\u2011]\d+\b|<[@#!]")
-# A procedural entry in the log, which only its stored text identifies.
-_REOPENING = re.compile(r"R-\d+ is reopened: ")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -82,7 +81,7 @@ def select_contents(
             for decision in in_force
             if decision.number in decided
             and decision.kind != DecisionKind.RULING
-            and not _REOPENING.match(decision.text)
+            and not ReopeningEntry.match(decision.text)
             and not _is_internal(_as_printed(decision, paper), searches)
         ),
         surveys=tuple(view for view in surveys if _is_reported(view, searches)),

@@ -19,6 +19,7 @@ from bot.domain.whitepaper.reimport import (
     ChangeAuthor,
     GeneratedEdit,
     Loss,
+    LossKind,
     MergeOutcome,
     PaperImportPlan,
 )
@@ -114,7 +115,13 @@ def split_notes(
     notes: Sequence[GeneratedEdit],
 ) -> tuple[list[GeneratedEdit], list[Loss]]:
     """Split stored notes into real notes and losses."""
-    losses = [Loss(note.said, note.before) for note in notes if not note.section]
+    # During a rolling update, the newer release may store a kind that is unknown here.
+    known = set(LossKind)
+    losses = [
+        Loss(LossKind(note.said), note.before)
+        for note in notes
+        if not note.section and note.said in known
+    ]
     return [note for note in notes if note.section], losses
 
 

@@ -165,7 +165,8 @@ class GeneratedEdit:
 class LossKind(StrEnum):
     """The kinds of loss, most serious first.
 
-    The value is the preview's text, and is stored with pending imports.
+    The values are stored with pending imports, so they never change; a new one can be
+    a single word. The preview's wording is in ``templates.whitepaper.import_losses``.
     """
 
     UNREAD = "Left out, because I couldn't read it"
@@ -214,7 +215,7 @@ class LossKind(StrEnum):
 class Loss(NamedTuple):
     """An item that is omitted or altered; ``text`` helps to find it in the file."""
 
-    kind: str
+    kind: LossKind
     text: str = ""
 
 

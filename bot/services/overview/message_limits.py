@@ -6,7 +6,12 @@ from datetime import datetime, timedelta
 from bot.domain.actions.reminders import digest_key
 from bot.domain.common import message_limits
 from bot.domain.common.keys import RefreshKey
-from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
+from bot.domain.common.outbox import (
+    MessageKind,
+    MessageState,
+    OutboxMessage,
+    SkipReason,
+)
 from bot.services.actions.notifications import reader_of
 from bot.services.group.unit_of_work import UnitOfWork, message_loader
 from storage.common import outbox
@@ -63,7 +68,7 @@ def hold_back(
             message,
             state=cancelled,
             worker=worker,
-            reason=message_limits.HELD_BACK,
+            reason=SkipReason.HELD_BACK,
         )
         if sent and message.kind in message_limits.SUMMARISED:
             # Editing the digest adds the question without triggering a notification.
@@ -92,6 +97,6 @@ def included_in_digest(work: UnitOfWork, message: OutboxMessage) -> list[OutboxM
     waiting = outbox.MESSAGES.all(work.session, state=MessageState.PENDING, **filters)
     since = After(digest.due_at - message_limits.WEEK / 2)
     held = outbox.MESSAGES.all(
-        work.session, reason=message_limits.HELD_BACK, due_at=since, **filters
+        work.session, reason=SkipReason.HELD_BACK, due_at=since, **filters
     )
     return [m for m in (*held, *waiting) if m.due_at <= digest.due_at + _MOMENT]

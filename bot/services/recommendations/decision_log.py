@@ -10,6 +10,7 @@ from bot.domain.decisions import supersede
 from bot.domain.meetings import Decision, DecisionStatus
 from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.recommendations import RecommendationStatus
+from bot.domain.recommendations.log_entries import AdoptionEntry, ReopeningEntry
 from bot.domain.recommendations.rounds import RecommendationRecord
 from bot.services.group.unit_of_work import UnitOfWork
 from storage.meetings import decisions as decision_rows
@@ -19,15 +20,16 @@ def log_change(
     work: UnitOfWork, before: RecommendationStatus, record: RecommendationRecord
 ) -> RecommendationRecord:
     """Log an adoption or its reversal; return the record, unsaved, with its link."""
+    number = record.recommendation.number
     title = record.recommendation.title
     was_adopted = before is RecommendationStatus.ADOPTED
     if was_adopted and record.is_open:
-        _add(work, record, f"{record.ref} is reopened: {title}")
+        _add(work, record, str(ReopeningEntry(number=number, title=title)))
         return _linked_to(record, None)
     is_new = was_adopted or record.recommendation.decision is None
     if record.status is RecommendationStatus.ADOPTED and is_new:
-        number = _add(work, record, f"{_adoption_prefix(record)} {title}")
-        return _linked_to(record, number)
+        decision = _add(work, record, str(AdoptionEntry(number=number, title=title)))
+        return _linked_to(record, decision)
     return record
 
 
@@ -60,14 +62,11 @@ def _supersede_adoption(work: UnitOfWork, record: RecommendationRecord) -> int |
         return None
     earlier = decision_rows.lock(work.session, work.sig.id, number).decision
     is_in_force = earlier.status is DecisionStatus.ADOPTED
-    if not (is_in_force and earlier.text.startswith(_adoption_prefix(record))):
+    entry = AdoptionEntry.match(earlier.text)
+    if not (is_in_force and entry and entry.number == record.recommendation.number):
         return None
     decision_rows.save(work.session, work.sig.id, supersede(earlier))
     return number
-
-
-def _adoption_prefix(record: RecommendationRecord) -> str:
-    return f"{record.ref} is adopted:"
 
 
 def _linked_to(

@@ -15,6 +15,7 @@ from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
 from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.meetings import holidays as holiday_rules
+from bot.domain.meetings.models import CancellationReason
 from bot.domain.scheduling.planning import (
     is_rescheduled,
     read_meeting,
@@ -31,7 +32,6 @@ from bot.services.scheduling import notifications as meeting_notifications
 from storage.meetings import records as meeting_rows
 from storage.meetings import series as series_rows
 
-NOT_HELD = "It did not take place."
 _WHICH = ErrorMessage(
     "Which meeting? Use /meeting list cancelled to see the cancelled ones.",
     next_step="/meeting list cancelled",
@@ -141,7 +141,9 @@ def mark_not_held(work: UserUnitOfWork, *, number: int) -> Meeting:
             f"To cancel it, use /meeting cancel {stored.ref}."
         )
     stored = carryover.undo_close(work, stored)
-    return cancel_meeting(work, stored, reason=NOT_HELD, announce=False)
+    return cancel_meeting(
+        work, stored, reason=CancellationReason.NOT_HELD, announce=False
+    )
 
 
 @command(Permission.SCHEDULE_MEETINGS)
@@ -189,7 +191,7 @@ def reopen(work: UserUnitOfWork, *, text: str) -> MeetingChange:
     if not stored.is_cancelled:
         _require_upcoming(stored)
         return MeetingChange(meeting=stored)
-    is_undone = stored.cancelled_reason == NOT_HELD
+    is_undone = stored.is_marked_not_held(work.now)
     if stored.starts_at <= work.now and not is_undone:
         raise InvalidTransitionError(
             f"{stored.ref} is in the past, so it can't be restored. Use /meeting "

@@ -6,12 +6,13 @@ from datetime import date, timedelta
 from sqlmodel import Session
 
 from bot.domain.actions.keys import DigestKey
-from bot.domain.common.message_limits import HELD_BACK, SUMMARISED, WEEK
+from bot.domain.common.message_limits import SUMMARISED, WEEK
 from bot.domain.common.outbox import (
     MAIL,
     MessageKind,
     MessageState,
     OutboxMessage,
+    SkipReason,
     person_of,
 )
 from bot.domain.group.keys import EmailKey
@@ -143,7 +144,7 @@ def _was_request_held_back(work: UserUnitOfWork, message: OutboxMessage) -> bool
         sig_id=work.sig.id,
         recipient=message.recipient,
         kind=sorted(SUMMARISED),
-        reason=HELD_BACK,
+        reason=SkipReason.HELD_BACK,
         due_at=After(message.due_at - WEEK),
     )
     return bool(held_back)

@@ -32,6 +32,7 @@ from bot.domain.meetings.keys import (
 from bot.domain.minutes.keys import CirculatedKey, ForwardedNotesKey, WithdrawalKey
 from bot.domain.overview.keys import DowntimeKey, ErasureReviewKey
 from bot.domain.practices.keys import RevisionNoticeKey
+from bot.domain.recommendations.log_entries import AdoptionEntry, ReopeningEntry
 from bot.domain.scheduling.keys import SupersededKey
 from bot.domain.whitepaper.keys import (
     ForwardedCommentKey,
@@ -45,6 +46,10 @@ from support.paths import ROOT
 REMINDER = "meeting:18:reminder:20160:2026-12-07T09:00Z"
 ANNOUNCEMENT = "meeting:20:meeting_moved:1:channel"
 KEYS = {
+    "R-3 is adopted: Vouchers: a pilot": AdoptionEntry(
+        number=3, title="Vouchers: a pilot"
+    ),
+    "R-3 is reopened: Vouchers": ReopeningEntry(number=3, title="Vouchers"),
     "greeting:T1:C2": GreetingKey(team_id="T1", channel_id="C2"),
     "digest:1:2026-W48:10|31:2": RefreshKey(
         original="digest:1:2026-W48:10", stamp="31:2"

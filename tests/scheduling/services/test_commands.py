@@ -205,6 +205,27 @@ def test_cancel_and_reopen_are_idempotent(database, chair, planned):
     assert pending_notices(database) == [MessageKind.MEETING_REOPENED]
 
 
+def test_reopening_is_announced_whatever_reason_was_typed(database, chair, planned):
+    cancel(database, chair, planned, reason="It did not take place.")
+
+    reopen(database, chair, planned)
+
+    assert pending_notices(database) == [MessageKind.MEETING_REOPENED]
+
+
+def test_meeting_marked_as_not_held_is_reopened_quietly(database, chair, planned):
+    now = planned.ends_at
+    marked = scheduling_commands.mark_not_held(
+        database, lambda: now, caller=chair, number=planned.number
+    )
+
+    reopened = reopen(database, chair, planned, now=now).meeting
+
+    assert marked.cancelled_reason == "It did not take place."
+    assert not reopened.is_cancelled
+    assert MessageKind.MEETING_REOPENED not in pending_notices(database)
+
+
 def test_cancel_requires_reason(database, chair, planned):
     with pytest.raises(InvalidInputError, match="Please give a short reason"):
         cancel(database, chair, planned, reason=" ")

@@ -24,6 +24,7 @@ from storage.whitepaper import papers
 from templates.whitepaper import import_previews
 from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents.word import render_docx
+from templates.whitepaper.import_losses import LOSS_LABELS
 
 from support import word_builder as w
 from support.paper_group import INTRODUCTION, PaperFixture, seed_paper
@@ -246,7 +247,7 @@ def test_cli_imports_pictures_from_files_folder_only(new_paper, sqlite_url, tmp_
     args = ["whitepaper", "import", str(folder / "ours.md"), "--yes"]
     output = CliRunner().invoke(app, [*args, "--database-url", sqlite_url]).output
 
-    assert f"{LossKind.PICTURE_LINKED}: “Outside”" in output
+    assert f"{LOSS_LABELS[LossKind.PICTURE_LINKED]}: “Outside”" in output
     assert sorted(picture.alt for picture in build_draft(new_paper).pictures) == [
         "A map",
         "Inside",

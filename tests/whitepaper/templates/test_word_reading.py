@@ -15,6 +15,7 @@ from bot.domain.whitepaper.reimport import LossKind
 from bot.paper_import.manuscript import from_word
 from bot.paper_import.word.drafts import apply_word_edits
 from templates.whitepaper.documents.word import render_docx
+from templates.whitepaper.import_losses import LOSS_LABELS
 
 from support import word_builder as w
 from support.paths import DATA
@@ -241,8 +242,9 @@ def test_large_picture_is_called_too_large(side, padding):
 
     (loss,) = from_word(file.getvalue()).losses
 
-    assert "too large" in loss.kind
-    assert f"{MAX_BYTES // 10**6} MB or {MAX_PIXELS // 10**6} megapixels" in loss.kind
+    label = LOSS_LABELS[loss.kind]
+    assert "too large" in label
+    assert f"{MAX_BYTES // 10**6} MB or {MAX_PIXELS // 10**6} megapixels" in label
 
 
 def test_smartart_keeps_text():
