@@ -39,6 +39,8 @@ from templates.overview.digests import with_deferred
 
 logger = logging.getLogger(__name__)
 
+# How long a claimed message is left to its worker. If that one crashes at 10:00,
+# another takes the message over from 10:01.
 LEASE = timedelta(seconds=60)
 # A post takes at most the client's time-out of 10 s. With less than a third of the
 # lease left, another worker may look the message up before the post has arrived.

@@ -20,6 +20,7 @@ logger = logging.getLogger(__name__)
 TOLERANCE = timedelta(minutes=10)
 PAUSED = "Scheduled work, retention and the deletion of old backups are paused"
 _USUAL_INTERVAL_SECONDS = 600
+# Scheduled work is paused while the clocks disagree, so notice a correction soon.
 _RECHECK_SECONDS = 30
 _UNITS = (("days", 86_400), ("hours", 3600), ("minutes", 60))
 

@@ -13,6 +13,8 @@ from storage.common.database import Database
 from storage.group import sigs as sig_rows
 
 PeriodicTask = Callable[[], object]
+# Keeps a round short however many groups there are: with 100, each gets its turn once
+# in five rounds.
 GROUPS_PER_ROUND = 20
 
 

@@ -22,6 +22,7 @@ from templates.common.files import OutgoingFile
 logger = logging.getLogger(__name__)
 T = TypeVar("T")
 _PAUSES = (0.2, 1, 3)
+# Waiting blocks a thread, so a rate limit of a minute, say, is left to the caller.
 _MAX_WAIT_SECONDS = 30
 # For a whole file, of which the client's timeout for a call would allow only a part.
 _SEND_SECONDS = 300

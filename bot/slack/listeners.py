@@ -62,6 +62,7 @@ ANYTHING = re.compile(r".*", re.DOTALL)
 # After these sub-commands, any text is a search query.
 _TAKES_ANY_TEXT = {"search", "find"}
 _NUMBER = re.compile(r"\b[A-Za-z]-\d")
+# A number this near the start marks a command, however long: "Reject P-7 because…".
 _START = 20
 
 

@@ -23,10 +23,13 @@ logger = logging.getLogger(__name__)
 
 # Slack sends `user_change` to one process only, and not at all during downtime.
 _MAX_AGE = timedelta(hours=12)
+# Failures are cached too, or every command would wait for Slack during an outage.
 _RETRY_AFTER = timedelta(minutes=1)
 # A command may have to open a modal within three seconds.
 _TIMEOUT_SECONDS = 2
 _MAX_PAGES = 3
+# One parallel batch, so that they share one timeout: of 20 names, four are left for
+# later.
 _MAX_LOOKUPS = 16
 # Up to this many are looked up singly, because `users.list` has a low rate limit.
 _FEW = 3

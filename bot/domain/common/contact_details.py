@@ -20,6 +20,7 @@ _DATES = re.compile(
 _MONEY_BEFORE = re.compile(r"(?:[A-Z]{3}|[$\u20ac\u00a3])\s*$")
 _MONEY_AFTER = re.compile(r"\s*(?:[A-Z]{3}\b|[$\u20ac\u00a3])")
 _WEB_ADDRESS = re.compile(r"https?://\S+", re.IGNORECASE)
+# Seven digits may be a count, such as "1 200 000", unless "+" or "00" precedes them.
 _MIN_DIGITS = 8
 _MIN_DIGITS_ABROAD = 7
 _CURRENCY_DISTANCE = 8

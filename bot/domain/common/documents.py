@@ -7,6 +7,7 @@ from itertools import pairwise
 
 from bot.domain.common.text import clean_with_tabs
 
+# Markdown has six levels of heading; "#######" would be printed as text.
 _MAX_DEPTH = 6
 _MARKDOWN_RULE = re.compile(r"\| ?:?---")
 

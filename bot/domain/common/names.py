@@ -56,6 +56,7 @@ _WORD = re.compile(r"\w+")
 _SIMILARITY = 0.6
 # A name within a text has at most this many words, and is longer than a code.
 _MAX_NAME_WORDS = 6
+# Many codes are also words: "and" is not Andorra, and "it" is not Italy.
 _CODE_LENGTH = 3
 _MAX_TEXT_WORDS = 100
 Index = Mapping[str, tuple[str, ...]]

@@ -24,6 +24,7 @@ P = ParamSpec("P")
 R = TypeVar("R")
 T = TypeVar("T")
 MAX_TEXT_LENGTH = 200_000
+# The most that PostgreSQL's INTEGER holds; SQLite would accept more.
 MAX_INTEGER = 2**31 - 1
 
 

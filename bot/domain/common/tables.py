@@ -18,6 +18,7 @@ from bot.domain.common.errors import InvalidInputError
 _SEPARATORS = ";,\t|"
 # Labels are searched for only in the first rows and columns.
 _SAMPLE_SIZE = 200
+# Empty cells count: one stray value in row 1,000 and column 1,000 makes a million.
 _MAX_CELLS = 500_000
 # Shared by all blank lines; even a small file can have millions.
 _EMPTY: Sequence[str] = ()

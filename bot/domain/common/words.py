@@ -17,6 +17,7 @@ from bot.domain.common.text import normalise_line
 
 MAX_QUERY = 200
 MAX_WORDS = 12
+# "tel" finds "telemedicine", but "AI" must not find "aim".
 _MIN_PREFIX = 3
 _EXCERPT_LENGTH = 160
 _LEAD_IN = 50

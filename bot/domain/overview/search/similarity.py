@@ -36,12 +36,16 @@ _SUFFIXES = """
     ivo ous ly lich able ise ize isation isierung ised ary aire ario ery eur
 """
 _SHORT_WORD = 6
+# Shorter words resemble each other by chance, like "aim" and "air".
 _MIN_STEM = 4
+# Shorter words occur inside others by chance, like "port" in "important".
 _MIN_PART = 5
 _MIN_SIMILARITY = 0.5
 _MIN_OVERLAP = 66
+# One mistake in four letters, such as "crae" for "care".
 _MIN_TYPO_SIMILARITY = 0.75
 _STEM_SIMILARITY = 0.8
+# A text on "telemedicine" answers a search for "medicine" better than the reverse.
 _COMPOUND_SIMILARITY = 0.95
 _PART_SIMILARITY = 0.62
 _RELATED_SIMILARITY = 0.88
