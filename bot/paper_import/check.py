@@ -14,7 +14,10 @@ from bot.domain.common.diff import pair_paragraphs, similarity
 from bot.domain.common.merging import merge_order, merge_texts, moved_items
 from bot.domain.whitepaper import DRAFTING, Edition, Snapshot, Stamp, assemble
 from bot.domain.whitepaper.editions import editions_before
-from bot.domain.whitepaper.former_layout import without_layout_changes
+from bot.domain.whitepaper.former_layout import (
+    without_layout_changes,
+    without_new_facts,
+)
 from bot.domain.whitepaper.models import SUMMARY
 from bot.domain.whitepaper.record_fields import FACTS, FieldKey, RecordKey
 from bot.domain.whitepaper.reimport import (
@@ -78,7 +81,12 @@ def render(
 
 
 def differences(
-    versions: Versions, plan: PaperImportPlan, *, current: Outline, following: Outline
+    versions: Versions,
+    plan: PaperImportPlan,
+    *,
+    current: Outline,
+    following: Outline,
+    has_former_layout: bool = False,
 ) -> list[GeneratedEdit]:
     """Return where the ``following`` draft will differ from the file, and why.
 
@@ -91,6 +99,7 @@ def differences(
         versions=versions,
         current=current,
         following=following,
+        has_former_layout=has_former_layout,
         awaiting_approval={r.anchor for r in plan.records if r.needs_approval},
     )
     found = [*check.text_differences(), *check.order_differences()]
@@ -102,6 +111,7 @@ class _Check:
     versions: Versions
     current: Outline
     following: Outline
+    has_former_layout: bool
     awaiting_approval: set[str]
 
     def text_differences(self) -> Iterator[GeneratedEdit]:
@@ -123,6 +133,8 @@ class _Check:
                 each.get(anchor, "") for each in (base, file, current, following)
             ]
             if markdown[1] != markdown[-1]:
+                if self.has_former_layout:
+                    markdown = without_new_facts(markdown)
                 markdown = without_layout_changes(without_new_overviews(markdown))
                 yield from self._compare(anchor, *_lines_of(markdown))
         for part in self.versions.file.parts:

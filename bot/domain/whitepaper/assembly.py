@@ -44,6 +44,7 @@ from bot.domain.whitepaper.document import (
 from bot.domain.whitepaper.live_text import known_checksums
 from bot.domain.whitepaper.models import Section, SectionMode, Snapshot
 from bot.domain.whitepaper.prose import is_answer
+from bot.domain.whitepaper.recurring_amounts import printed_funding
 from bot.domain.whitepaper.selection import (
     as_printed,
     cluster_of,
@@ -298,7 +299,12 @@ def theme_groups(
         number = practice.number or 0
         return CaseBox(
             number=number,
-            content=replace(content, submitter_role="", provenance=()),
+            content=replace(
+                content,
+                submitter_role="",
+                provenance=(),
+                funding=printed_funding(content),
+            ),
             themes=tuple(themes[slug] for slug in content.themes if slug in themes),
             networks=tuple(names[slug] for slug in content.networks if slug in names),
             submitted_by=submitted_by(practice, snapshot),

@@ -11,7 +11,11 @@ from enum import StrEnum
 from html import unescape
 
 from bot.domain.common.text import shorten
-from bot.domain.whitepaper.former_layout import without_layout_changes
+from bot.domain.whitepaper.former_layout import (
+    has_former_layout,
+    without_layout_changes,
+    without_new_facts,
+)
 from bot.domain.whitepaper.markers import FRONT_MATTER, Region, short_sha, split_regions
 from bot.domain.whitepaper.models import THEME_PREFIX, Snapshot
 from bot.domain.whitepaper.numbering import with_group_numbers
@@ -165,12 +169,16 @@ def compare_editions(
     """Compare the Markdown of two editions."""
     before = parts(with_group_numbers(old))
     after = parts(with_group_numbers(new))
+    is_upgraded = has_former_layout(old) and not has_former_layout(new)
     changes = []
     for part in _in_order(before, after):
         old_text, new_text = (
             by_id[part.id].text if part.id in by_id else "" for by_id in (before, after)
         )
-        if part.id not in _STAMPED and _differ(old_text, new_text):
+        texts = [old_text, new_text]
+        if is_upgraded:
+            texts = without_new_facts(texts)
+        if part.id not in _STAMPED and _differ(*texts):
             changes.append(PartChange(part=part, before=old_text, after=new_text))
     return EditionDiff(
         old=names[0],

@@ -6,7 +6,7 @@ Other texts may be shortened, with a mark, but never in the middle of a result.
 
 import re
 from collections.abc import Sequence
-from itertools import islice
+from itertools import islice, takewhile
 from typing import NamedTuple
 
 from bot.domain.common.documents import table_of
@@ -20,6 +20,8 @@ from bot.domain.whitepaper.document import CaseBox
 MAX_QUOTE_LENGTH = 260
 OMISSION = "(…)"
 _MIN_WORDS = 4
+# The first sentence or two often state only the problem.
+_LEAD_SENTENCES = 3
 # A number in digits or words, but not a year or part of a name such as COVID-19 or M3.
 _FIGURE = re.compile(
     r"(?<![\w.,/-])(?!(?:19|20)\d\d\b)\d"
@@ -183,16 +185,22 @@ def recurring_difficulties(boxes: Sequence[CaseBox]) -> list[tuple[str, int]]:
 
 
 def lead_sentence(box: CaseBox) -> str:
-    """Return a practice's summary, or else the first sentence of its description."""
+    """Return a practice's summary, or else the opening of its description."""
     if box.content.summary:
         return box.content.summary
-    text = readable_text(box.content, "description")[: 4 * MAX_QUOTE_LENGTH]
+    text = readable_text(box.content, "description")
     lines = _PREAMBLE.sub("", text).split("\n")
     headings = prose.subheadings(lines)
     text = "\n".join(line for line in lines if line.strip() not in headings)
-    first = next(iter(prose.sentences(text)), "")
+    sentences = prose.sentences(text)
+    if sentences and prose.repeats(sentences[0], box.content.title):
+        del sentences[0]
     result = prose.sentences(whole_result(box))
-    if first in result and len(result) > 1:
-        return ""
-    is_new = not prose.repeats(first, box.content.title)
-    return first if is_new and len(first) <= 2 * MAX_QUOTE_LENGTH else ""
+    if sentences[:1] == result:
+        return " ".join(result)
+    shown = [*takewhile(lambda each: each not in result, sentences[:_LEAD_SENTENCES])]
+    while len(" ".join(shown)) > 2 * MAX_QUOTE_LENGTH:
+        shown.pop()
+    if shown and not {*shown, *result}.issuperset(sentences):
+        shown.append(OMISSION)
+    return " ".join(shown)

@@ -24,6 +24,8 @@ _VERBATIM = r"https?://[^\s)>]+|\{#[^}\n]*\}|<!-- sig:[^\n]*"
 # "Practice 4" replaces all of "the practice P-5".
 _LEADING_NOUN = r"(?:\b(?:[Tt]he )?(?:[Pp]ractice|[Rr]ecommendation)s? )?"
 _TO_REPLACE = re.compile(f"{_VERBATIM}|{_LEADING_NOUN}{_REFERENCE}")
+# The last two references of a list, but not "Unlike P-1, P-6 failed".
+_LIST_END = re.compile(r"(?m)\b[PR].\d+, [PR].\d+(?= ?(?:[).;|]|$))")
 _OMITTED = "not included in this edition"
 _ORDER_LINE = re.compile(r'^order: "(?P<ids>[pr\d -]*)"$', re.MULTILINE)
 
@@ -82,7 +84,15 @@ class Numbering:
                 return f"a {_NOUNS[match['kind']].lower()} {_OMITTED}"
             return self.labels.get(_ref(match), match[0])
 
-        return _TO_REPLACE.sub(label, text) if self.order else text
+        if not self.order:
+            return text
+        return _TO_REPLACE.sub(label, _LIST_END.sub(self._with_and, text))
+
+    def _with_and(self, pair: re.Match[str]) -> str:
+        """Avoid "Practice 1, a practice not included", which reads as one practice."""
+        if self.omitted.isdisjoint(references_in(pair[0])):
+            return pair[0]
+        return pair[0].replace(", ", " and ")
 
     def restore(self, text: str) -> str:
         """Turn consecutive numbers back into the group's own."""
@@ -113,6 +123,7 @@ def restore_omitted(edited: str, *, printed: str, stored: str) -> str:
         # The text around the description identifies the stored line.
         parts = re.split(rf"a \w+ {_OMITTED}", line)
         pattern = rf"{_LEADING_NOUN}[PR].\d+".join(map(re.escape, parts))
+        pattern = pattern.replace(re.escape(" and "), "(?: and |, )")
         if original := re.search(f"^{pattern}$", stored, re.MULTILINE):
             originals[line] = original[0]
     return "\n".join(originals.get(line, line) for line in edited.split("\n"))

@@ -13,6 +13,7 @@ from bot.domain.whitepaper.conflicts import (
     plan_hash,
     split_notes,
 )
+from bot.domain.whitepaper.former_layout import has_former_layout
 from bot.domain.whitepaper.manuscripts import Manuscript, plan_chapters
 from bot.domain.whitepaper.markers import decode_draft, parse_draft
 from bot.domain.whitepaper.numbering import Numbering
@@ -122,7 +123,11 @@ def checked(
                 after, planned.base, today=work.today, custom=custom
             )
         notes += check.differences(
-            planned.versions, plan, current=current, following=following
+            planned.versions,
+            plan,
+            current=current,
+            following=following,
+            has_former_layout=has_former_layout(planned.base.markdown),
         )
     upload = replace(upload, notes=tuple(notes), preview=plan_hash(planned.plan))
     return upload, _with_findings(plan, notes)

@@ -34,9 +34,11 @@ def key_facts(box: CaseBox) -> dict[str, str]:
     content = box.content
     lead = content.organisation if box.has_lead else ""
     contributor = ", ".join(box.submitted_by) or content.organisation
+    # Guests name their own organisation, which may not be the one that leads.
+    is_lead_known = box.submitted_by and lead not in box.submitted_by
     facts = {
         "Where": words.place(content),
-        "Led by": lead,
+        "Led by" if is_lead_known else "Organisation": lead,
         "Type": words.category(content),
         "Period": words.sentence_case(words.period(content, is_planned=box.is_planned)),
         LABELS["stage"]: words.stage(content, is_planned=box.is_planned),

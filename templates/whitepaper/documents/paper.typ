@@ -5,6 +5,7 @@
 #let is-booklet = paper.layout == "booklet"
 // Published editions keep the look that they had.
 #let is-first-design = paper.design == ""
+#let is-dense = is-short and not is-first-design
 
 #let ink = rgb("#1b1f27")
 #let quiet = rgb("#4d5767")
@@ -13,6 +14,7 @@
 #let tint = rgb(paper.tint)
 #let fonts = ("Open Sans", "Libertinus Serif", "DejaVu Sans Mono", "New Computer Modern")
 #let margin = 24mm
+#let long-month = regex("January|February|April|August|September|October|November|December")
 
 #set document(
   title: paper.title,
@@ -50,12 +52,13 @@
 #show heading: set text(fill: accent, weight: 600, hyphenate: false, size: 10pt)
 #show heading: set par(leading: 0.55em)
 #show heading: set block(above: 1.6em, below: 0.9em, sticky: true)
-#show heading.where(level: 1): set text(size: if is-booklet { 14.5pt } else { 19pt })
+#show heading.where(level: 1): set text(size: if is-booklet or is-dense { 14.5pt } else { 19pt })
 #show heading.where(level: 1): set block(
   width: 100%, above: 30pt, below: 14pt, inset: (bottom: 9pt),
   stroke: (bottom: 1.5pt + accent),
 )
-#show heading.where(level: 2): set text(size: 13.5pt)
+#show heading.where(level: 1): set block(above: 20pt, below: 11pt) if is-dense
+#show heading.where(level: 2): set text(size: if is-dense { 12.5pt } else { 13.5pt })
 #show heading.where(level: 3): set text(size: 11pt)
 
 // Whether nodes are short enough to move to the next page in one piece. The limit counts
@@ -279,6 +282,13 @@
         set text(size: calc.min(size, 8.5) * 1pt, hyphenate: true)
         set par(leading: 0.5em)
         set text(hyphenate: columns.len() > 3) if not is-first-design
+        show long-month: set text(hyphenate: false) if not is-first-design
+        // A row stays in one piece, unless it might be taller than a page.
+        let row(cells) = {
+          let is-low = cells.all(nodes => fits(nodes, 2400 / columns.len()))
+          let breakable = if is-low and not is-first-design { false } else { auto }
+          cells.map(nodes => table.cell(breakable: breakable, cell(nodes)))
+        }
         let is-small = rows.len() <= 8 * columns.len() and fits(rows, 2000)
         block(above: 1.2em, below: 1.6em, breakable: not is-small, table(
           fill: (x, y) => if y == 0 { tint },
@@ -294,7 +304,7 @@
             fill: accent, weight: 600, cell(nodes),
             hyphenate: is-first-design or columns.len() > 6,
           ))),
-          ..rows.map(cell),
+          ..rows.chunks(columns.len()).map(row).flatten(),
         ))
       }
     }

@@ -243,7 +243,7 @@ def reservations(box: CaseBox) -> str:
         box.label.word if box.label and box.label is not PracticeLabel.GOOD else "",
         stage(content, is_planned=box.is_planned).lower(),
         # Not "ended": the dates may be those of its funding.
-        f"period: {period(content)}" if box.has_ended else "",
+        period(content) if box.has_ended else "",
         level.word.lower() if level is EvidenceLevel.NONE else "",
     ]
     return sentence_case(", ".join(filter(None, items)))

@@ -1,5 +1,6 @@
 """The overview table, key numbers and key facts in a returned draft."""
 
+import re
 from dataclasses import replace
 
 import pytest
@@ -12,6 +13,7 @@ from bot.domain.practices.content import (
     TransferReadiness,
 )
 from bot.domain.whitepaper.changes import compare_editions
+from bot.domain.whitepaper.former_layout import without_new_facts
 from bot.services import practices
 from bot.services.whitepaper import editions as whitepaper
 from bot.uploads.whitepaper import parse_upload
@@ -163,3 +165,37 @@ def test_member_named_after_its_country_is_no_edit(paper):
     assert not notes
     assert "- Care Estonia" in lines
     assert plan.generated == ()
+
+
+@pytest.mark.parametrize("is_former", [True, False])
+def test_credit_and_funding_in_the_former_layout_are_no_change(paper, is_former):
+    yearly = Funding(total=700, currency="EUR")
+    paper.edit_in_slack(1, funding=yearly, resources="EUR 700 a year")
+    paper.edit_in_slack(3, funding=Funding(total=900, eu=900, currency="EUR"))
+    snapshot, as_of = paper.do(whitepaper.load_snapshot)
+    edition = documents.build_draft(snapshot, as_of=as_of).edition
+    old, credits_removed = re.subn(r"\n\n\*\*Contributed by:.*", "", edition.markdown)
+    old = old.replace("EUR 900", "EUR 900, including EUR 900")
+    old = old.replace("700 a year", "700 a year\n\n**Funding.** EUR 700")
+    if is_former:
+        old = old.replace('design: "2"\n', "")
+    paper.do(whitepaper.save_edition, edition=replace(edition, markdown=old))
+
+    plan = paper.import_draft(old.replace("Ask early", "Ask now"), paper.chair).plan
+
+    assert credits_removed
+    assert bool(plan.kept) != is_former
+    assert ("P-" in compare_editions(old, edition.markdown).summary) != is_former
+    assert paper.practice(1).content.funding == yearly
+
+
+@pytest.mark.parametrize(
+    ("credit", "is_same"), [("Ann, Alder", True), ("Alder", False)]
+)
+def test_withdrawn_name_is_a_change_but_a_newly_printed_stage_is_not(credit, is_same):
+    former = "Port · Estonia\n\n**Contributed by:** Ann, Port"
+    latest = f"Port · Estonia · Pilot\n\n**Contributed by:** {credit}"
+
+    old, new = without_new_facts([former, latest])
+
+    assert (old == new) == is_same

@@ -142,4 +142,39 @@ def test_paper_and_lead_sentence_recognise_the_same_subheadings():
 
     assert "**Why we started**  \nWe met with  \n" in draft.markdown
     assert "\n**Funding**:  \n" in draft.markdown
-    assert lead_sentence(draft.document.register[0]) == "We met with Porto's nurses."
+    assert (
+        lead_sentence(draft.document.register[0])
+        == "We met with Porto's nurses. We paid."
+    )
+
+
+@pytest.mark.parametrize(
+    ("text", "is_printed"),
+    [
+        ("Budget: EUR 180,000 per year (ERDF)", False),
+        ("It costs 180.000 €/month.", False),
+        ("An annual budget of EUR 180000.", False),
+        ("EUR 180,000 in all, or EUR 60,000 per year.", True),
+        ("We save EUR 1,180,000 a year.", True),
+        ("We got EUR 180,000 a year ago.", True),
+    ],
+)
+def test_recurring_amount_is_not_printed_as_a_total(text, is_printed):
+    funding = Funding(total=180_000, currency="EUR", programme="Interreg")
+
+    draft = draft_with(description=text, funding=funding)
+
+    for printed in (draft.markdown, booklet(draft)):
+        assert ("EUR 180 000" in printed) == is_printed
+        assert "Interreg" in printed
+
+
+@pytest.mark.parametrize(
+    ("rest", "ending"), [("", ""), (CLAIM, ""), (FILLER * 2, f" {FILLER}(…)")]
+)
+def test_opening_goes_beyond_the_problem(rest, ending):
+    opening = "Tugs wasted fuel. We slowed them down."
+
+    draft = draft_with(description=f"{opening} {rest}", evidence=CLAIM)
+
+    assert lead_sentence(draft.document.register[0]) == opening + ending

@@ -51,7 +51,7 @@ def test_short_practices_share_a_page_with_or_without_a_map():
     page = PdfReader(render(draft, ExportFormat.PDF)).pages[1]
     _, sheet = docx.Document(render(draft, ExportFormat.DOCX)).tables
 
-    assert (page.extract_text().count("Led by"), len(page.images)) == (2, 1)
+    assert (page.extract_text().count("Organisation"), len(page.images)) == (2, 1)
     assert "Where\nCanada" in sheet.cell(0, 1).text
 
 
@@ -184,3 +184,13 @@ def test_contact_stays_with_the_members_under_the_header_of_their_section():
 
     words = re.findall(r"\w\w+", page.extract_text())
     assert words[2:8] == ["About", "Text", "Porto", "Ostend", "Contact", "Ada"]
+
+
+def test_table_splits_neither_a_short_row_nor_a_month():
+    head = "---\ndate: 2026-01-05\nlayout: position\naccent: 123F73\ndesign: 2\n---\n\n"
+    rows = [f"|a|b|c|Top {'i ' * n}{'15 February ' * 30}End|\n" for n in range(24)]
+    markdown = f"{head}## Calls\n\n|A|B|C|D|\n|-|-|-|-|\n{''.join(rows)}"
+
+    for page in PdfReader(BytesIO(render_pdf(markdown).content)).pages:
+        text = page.extract_text()
+        assert text.count("Top") == text.count("End") == text.count("February") / 30

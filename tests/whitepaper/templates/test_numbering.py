@@ -10,7 +10,11 @@ import pytest
 from bot.domain.whitepaper import PUBLISHED
 from bot.domain.whitepaper.changes import compare_editions
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
-from bot.domain.whitepaper.numbering import Numbering, with_group_numbers
+from bot.domain.whitepaper.numbering import (
+    Numbering,
+    restore_omitted,
+    with_group_numbers,
+)
 from bot.domain.whitepaper.outline import TEMPLATES, OutlineTemplate
 from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import publications
@@ -110,3 +114,21 @@ def test_numbers_are_not_a_change_between_editions():
 )
 def test_only_references_are_replaced(text, expected):
     assert Numbering(("P-5",), omitted=frozenset({"P-6"})).apply(text) == expected
+
+
+@pytest.mark.parametrize(
+    ("stored", "start"),
+    [
+        ("| P-5, P-6 |", "| Practice 1 and a practice not"),
+        ("(P-6, P-5)", "(a practice not included in this edition and Practice 1)"),
+        ("Unlike P-5, P-6 failed.", "Unlike Practice 1, a practice not"),
+    ],
+)
+def test_omitted_record_does_not_seem_to_describe_its_neighbour(stored, start):
+    numbering = Numbering(("P-5",), omitted=frozenset({"P-6"}))
+
+    printed = numbering.apply(stored)
+    returned = numbering.restore(printed)
+
+    assert printed.startswith(start)
+    assert restore_omitted(returned, printed=returned, stored=stored) == stored

@@ -135,3 +135,19 @@ def test_member_does_not_repeat_its_region(name):
     cluster = replace(ALDER, name=name, country="FR", nuts_name="Rhône-Alpes")
 
     assert words.member(cluster) == f"{name} (France)"
+
+
+def test_past_period_has_no_label():
+    draft = draft_of(stage=PracticeStage.PILOT, start="2015", end="2017")
+
+    assert words.reservations(draft.document.register[0]) == "Pilot, 2015 to 2017"
+
+
+@pytest.mark.parametrize(
+    ("credited", "label"),
+    [(("Alder",), "Led by"), (("Ann", "Port"), "Organisation"), ((), "Organisation")],
+)
+def test_authors_own_organisation_is_not_said_to_lead(credited, label):
+    (box,) = draft_of(organisation="Port").document.register
+
+    assert fact_sheets.key_facts(replace(box, submitted_by=credited))[label] == "Port"

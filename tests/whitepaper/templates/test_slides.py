@@ -312,3 +312,18 @@ def test_category_comes_from_the_record(label, topic):
     slide = slide_titled("Ward", practices=(make_practice(title="Ward", label=label),))
 
     assert texts(slide)["Topic"].startswith(topic)
+
+
+def test_challenge_is_not_shown_without_the_approach():
+    practice = make_practice(title="Aid", problem="No one pays.", description=LONG)
+
+    text = texts(slide_titled("Aid", practices=(practice,)))["Text"]
+
+    assert "No one pays.\nThe approach\nRegions should pay." in text
+    assert text.endswith("(…)")
+
+
+def test_lead_in_is_left_to_the_slide_with_its_messages():
+    summary = "We met. We agree on this.\n\n**Pay.** It helps."
+
+    assert key_messages.opening(summary, summary) == ["We met."]

@@ -68,7 +68,8 @@ def opening(printed: str, written: str) -> list[str]:
     """Return the editors' own paragraphs before the first heading or message."""
     own = {*map(_line, blocks_of(written))}
     texts: list[str] = []
-    for block in blocks_of(printed):
+    blocks = blocks_of(printed)
+    for block in blocks:
         text = _line(block)
         if text.startswith(_NEWS):
             continue
@@ -77,7 +78,11 @@ def opening(printed: str, written: str) -> list[str]:
         if block.tag != "p" or _bold_opening(block) or text.endswith(":"):
             break
         texts.append(text)
-    return [text for text in texts if text in own]
+    texts = [text for text in texts if text in own]
+    if texts and any(item.introduction == texts[-1] for item in find(blocks)):
+        # The last sentence is shown above the messages.
+        texts[-1] = " ".join(sentences(texts[-1])[:-1])
+    return [*filter(None, texts)]
 
 
 def _marked(blocks: Sequence[HtmlElement]) -> Iterator[Message]:

@@ -75,7 +75,7 @@ def slide(paper: Document, box: CaseBox, pictures: Mapping[str, Picture]) -> Sli
 
 def _topic(box: CaseBox) -> str:
     facts = fact_sheets.key_facts(box)
-    lead = facts.get("Led by", "")
+    lead = box.content.organisation if box.has_lead else ""
     place = words.place(box.content)
     if words.ends_with_place(lead, place):
         place = ""
@@ -122,18 +122,16 @@ def _descriptions(paper: Document, box: CaseBox) -> Iterator[list[Paragraph]]:
     content = box.content
     description = highlights.description_without_result(box)
     problem = labelled(paper, LABELS["problem"], readable_text(content, "problem"))
-    if problem:
-        yield problem + _approach(paper, description)
-    if summary := paragraphs(paper, content.summary):
-        yield summary + problem
-        yield summary
     excerpts = [
         _approach(paper, f"{opening} {highlights.OMISSION}")
         for opening in reversed([*islice(_openings(description), _MAX_PARTS)])
         if len(opening) <= _MAX_EXCERPT and opening.split() != description.split()
     ]
-    if problem:
+    if problem and description:
+        yield problem + _approach(paper, description)
         yield from (problem + excerpt for excerpt in excerpts)
+    if summary := paragraphs(paper, content.summary):
+        yield summary
     yield _approach(paper, description)
     yield from excerpts
     yield [Paragraph(SEE_PAPER)]
