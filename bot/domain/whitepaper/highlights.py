@@ -201,6 +201,6 @@ def lead_sentence(box: CaseBox) -> str:
     shown = [*takewhile(lambda each: each not in result, sentences[:_LEAD_SENTENCES])]
     while len(" ".join(shown)) > 2 * MAX_QUOTE_LENGTH:
         shown.pop()
-    if shown and not {*shown, *result}.issuperset(sentences):
+    if shown and not set(result).issuperset(sentences[len(shown) :]):
         shown.append(OMISSION)
     return " ".join(shown)

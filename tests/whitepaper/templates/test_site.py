@@ -140,8 +140,11 @@ def test_recommendations_name_only_practices_that_are_still_public():
 @pytest.mark.parametrize(
     ("description", "lead"),
     [
-        ("A project of Alder, 2024\n\nBackground\nFew used it. So.", "Few used it."),
-        ("We worked with the\nRed Cross. So.", "We worked with the Red Cross."),
+        (
+            "A project of Alder, 2024\n\nBackground\nFew used it. So.",
+            "Few used it. So.",
+        ),
+        ("We worked with the\nRed Cross. So.", "We worked with the Red Cross. So."),
     ],
 )
 def test_card_skips_the_headings_before_a_description(description, lead):
