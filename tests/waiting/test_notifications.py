@@ -5,11 +5,13 @@ from datetime import timedelta
 
 import pytest
 
+from bot.domain.actions import ActionStatus
 from bot.domain.actions.keys import ActionReminderKey
 from bot.domain.actions.reminders import digest_key
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.message_limits import WEEK
 from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.services.actions.notifications import load_assignments
 from bot.services.group.unit_of_work import UserUnitOfWork
 from bot.services.overview import message_limits
 from bot.services.waiting import notifications, queries, settings
@@ -20,6 +22,7 @@ from support.action_group import TODAY, days, make_action_fixture
 from support.factories import NOW
 from support.groups import onboard
 from support.home_group import screen
+from support.meeting_group import add_meeting
 from support.reminder_group import LEASE, MONDAY, WORKER
 
 DAY = timedelta(days=1)
@@ -231,12 +234,11 @@ def test_later_question_moves_to_next_monday(group, before, after):
     )
 
 
-def is_digest_due(group, due_at):
-    digest = add_digest(group, due_at)
+def is_digest_due(group, due_at, name="member"):
+    caller = group.meeting.people[name]
+    digest = replace(add_digest(group, due_at), recipient=caller.person.user_id)
     with group.database.read() as session:
-        work = UserUnitOfWork.for_caller(
-            group.meeting.people["member"], session, due_at
-        )
+        work = UserUnitOfWork.for_caller(caller, session, due_at)
         return notifications.is_digest_due(work, queries.for_caller(work), digest)
 
 
@@ -273,3 +275,28 @@ def test_home_lists_an_action_as_snoozed_until_the_chosen_day(group, database):
         (3, False),
         (1, True),
     ]
+
+
+def test_invitation_prompts_a_digest_unless_the_reader_was_nudged(group):
+    meeting = add_meeting(group.database, group.sig.id, days=4)
+    assert is_digest_due(group, MONDAY, "other")
+
+    nudge = add(group, MessageKind.MEETING_NUDGE, NOW, "sent", to="UOTHER")
+    stored.update(group.database, "outbox", {"object_id": meeting.id}, id=nudge.id)
+
+    assert not is_digest_due(group, MONDAY, "other")
+
+
+def test_assignment_lists_the_readers_new_open_actions_from_others(group, database):
+    group.add("Earlier")
+    first = group.add("New")
+    group.add("Cancelled", status=ActionStatus.CANCELLED)
+    group.add("Of a colleague", owner="other")
+    own = group.add("Recorded by the reader", recorded_by=member_id(group))
+    message = replace(add(group, MessageKind.ACTIONS_ASSIGNED, NOW), object_id=first.id)
+
+    (view,) = load_assignments(database, message).actions
+
+    assert view.action.title == "New"
+    assert load_assignments(database, replace(message, object_id=own.id)) is None
+    assert load_assignments(database, replace(message, recipient="UGONE")) is None

@@ -41,6 +41,7 @@ def is_due(waiting, *, weeks_ago=1, replies_for_cluster=True):
         pytest.param(0, True, True, id="due today"),
         pytest.param(6, True, True, id="due on Sunday"),
         pytest.param(7, False, True, id="due next week"),
+        pytest.param(28, False, True, id="due in four weeks"),
         pytest.param(29, False, False, id="due next month"),
         pytest.param(None, False, True, id="undated"),
         pytest.param(-20, False, True, id="overdue"),

@@ -38,6 +38,7 @@ from templates.email.messages import EmailLinks, request_email
 from templates.overview import digests as digest_views
 from templates.overview.home import page
 
+from support import stored
 from support.factories import NOW
 from support.factories_meetings import make_meeting
 from support.reminder_group import add_action
@@ -303,3 +304,31 @@ def test_guest_sees_neither_surveys_nor_their_earlier_reviews(database):
     group.people["reviewer"] = replace(caller, actor=actor)
 
     assert titles(str(group.do(home.read, "reviewer", offsets={}))) == set()
+
+
+def test_invitation_waits_for_each_persons_own_reply(database):
+    group = Group(database, cast=CAST)
+    group.invite("alternate")
+
+    assert group.do(queries.read, "alternate").meeting is None
+    assert group.do(queries.read, "reviewer").meeting.number == 1
+
+
+def test_poll_waits_until_its_deadline(database):
+    group = Group(database, cast=CAST)
+    group.poll(None)
+    (poll,) = group.do(queries.read, "author").polls
+
+    group.moment = poll.deadline_at
+
+    assert group.do(queries.read, "author").polls == ()
+
+
+def test_locked_section_is_not_waiting(database):
+    group = Group(database, cast=CAST)
+    group.assign_section("author")
+    assert len(group.do(queries.read, "author").sections) == 1
+
+    stored.update(database, "section", {"locked": True})
+
+    assert group.do(queries.read, "author").sections == ()

@@ -23,6 +23,7 @@ from storage.common import audit
 from storage.group import members as member_rows
 from storage.overview.privacy import erasure
 from storage.practices import records as practice_rows
+from storage.tables import OrganisationRow
 
 from support import stored
 from support.factories import NOW
@@ -509,3 +510,43 @@ def test_only_someone_with_data_in_the_group_is_a_data_subject(group, database, 
     for account in ("UNOBODY", "UELSEWHERE"):
         with pytest.raises(NotFoundError, match="any data about you"):
             subject(account)
+
+
+def test_only_guests_cannot_see_where_an_anonymous_practice_is_from(group):
+    practice = group.submit(
+        attribution=Attribution.ANONYMOUS, organisation="Cluster EE"
+    )
+    group.run(practices.accept, "chair", practice)
+
+    for who, expected in (("external", (None, "")), ("observer", ("Cluster EE",) * 2)):
+        seen = group.run(practices.read, who, practice)
+        assert (seen.cluster_name, seen.content.organisation) == expected
+        assert (seen.author_user_id is None) is (who == "external")
+
+
+@pytest.mark.parametrize("is_shared", [True, False])
+def test_guests_organisation_is_erased_unless_a_cluster_has_it(
+    group, database, is_shared
+):
+    guest = group.people["external"].person
+    of_clusters = stored.column(database, "organisation.id")
+    organisation_id = of_clusters[0]
+    if not is_shared:
+        with database.begin() as session:
+            row = OrganisationRow(
+                sig_id=group.sig.id,
+                name="One-person firm",
+                kind="other",
+                key="firm",
+                country="EE",
+            )
+            session.add(row)
+            session.flush()
+            organisation_id = row.id
+    stored.update(
+        database, "membership", {"organisation_id": organisation_id}, person_id=guest.id
+    )
+
+    do(group, privacy.erase, "chair", person_id=guest.id)
+
+    assert stored.column(database, "organisation.id") == of_clusters

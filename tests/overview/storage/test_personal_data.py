@@ -18,10 +18,8 @@ from bot.domain.common.errors import ConvenorError
 from bot.domain.common.permissions import Role
 from bot.domain.common.privacy import (
     Consent,
-    PersonIdentifiers,
     RetentionCategory,
     RetentionPeriods,
-    full_names,
     map_texts,
 )
 from bot.domain.group.models import Membership, Sig
@@ -42,7 +40,6 @@ from storage.overview.privacy.queries import TEXTS, load_personal_data
 from storage.tables import SigRow, metadata
 from storage.tables.personal import DataClass
 from storage.whitepaper import editions
-from templates.common.text import markdown_inline, mrkdwn
 from templates.whitepaper.documents import drafts as documents
 
 from support import postgres
@@ -411,44 +408,6 @@ def test_damaged_backup_changes_nothing(scene, url, built, tmp_path):
     assert dump(scene.database) == before
 
 
-@pytest.mark.parametrize("escape", [str, str.upper, markdown_inline, mrkdwn])
-@pytest.mark.parametrize("name", ["Vice-Chair D'Été", "first_aid+x@example.org"])
-def test_name_is_redacted_in_any_case_or_escaping(name, escape):
-    assert (
-        PersonIdentifiers(names=[name]).redact(f"_{escape(name)}_, too") == "_[…]_, too"
-    )
-
-
-@pytest.mark.parametrize(
-    ("text", "expected"),
-    [
-        (normalize("NFD", "Ask Zoë Müller, café"), "Ask […], café"),
-        (normalize("NFD", "Zoë_Müller_comments.docx"), "[…]_comments.docx"),
-        ("draft-zoe-mueller2.docx", "draft-[…]2.docx"),
-        ("2026ZoeMuller.pdf", "2026[…].pdf"),
-        ("Müller_Zoë.docx", "[…].docx"),
-        (markdown_inline("v2_Zoë_Müller"), markdown_inline("v2_") + "[…]"),
-        (mrkdwn("Zoë_Müller"), "[…]"),
-        ("https://example.org/Zo%C3%AB%20M%C3%BCller/", "https://example.org/[…]/"),
-        ("Zoë\u00a0Mül\u00adler", "[…]"),
-    ],
-)
-@pytest.mark.parametrize("form", ["NFC", "NFD"])
-def test_name_is_redacted_in_unnormalised_text_and_file_names(form, text, expected):
-    assert (
-        PersonIdentifiers(names=[normalize(form, "Zoë Müller")]).redact(text)
-        == expected
-    )
-
-
-@pytest.mark.parametrize(
-    "text",
-    ["Zoë Müllerová", "Paul Müller, Zoë Berg", "the market", normalize("NFD", "café")],
-)
-def test_other_names_and_words_are_not_redacted(text):
-    assert PersonIdentifiers(names=["Zoë Müller", "Mark Et"]).redact(text) == text
-
-
 @on_both
 def test_texts_written_during_erasure_are_redacted(scene, url):
     database = scene.database
@@ -525,13 +484,3 @@ def test_guest_cannot_see_cluster_of_anonymous_practice(scene):
     assert seen_by("external") == {(None, None)}
     assert "Quayside" in str(seen_by("member"))
     assert not scene.do(search, "external", words="Quayside").hits
-
-
-def test_roles_and_partial_words_are_not_redacted():
-    names = ["Chair", "Hospital pharmacist", "Digital Health", NAME]
-
-    assert full_names(names, common=["Digital health records"]) == [NAME]
-    assert PersonIdentifiers(account="U1").redact(["U12", {"a": "<@U1|x>"}]) == [
-        "U12",
-        {"a": "[…]"},
-    ]

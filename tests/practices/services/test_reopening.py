@@ -1,5 +1,7 @@
 """Undoing decisions on practices, and requesting changes with one comment."""
 
+from dataclasses import replace
+
 import pytest
 
 from bot.domain.common.errors import (
@@ -10,6 +12,7 @@ from bot.domain.common.errors import (
 )
 from bot.domain.practices import PracticeLabel
 from bot.domain.practices import PracticeStatus as Status
+from bot.domain.practices.reopening import undone
 from bot.services import inbox, practices
 from bot.services.practices import reopening, reviews
 from storage.practices import records as practice_rows
@@ -188,3 +191,10 @@ def test_check_before_reopening_refuses_the_same_people(group, accepted):
     group.run(reopening.require_reopenable, "france", accepted)
     with pytest.raises(NotAllowedError, match="own cluster"):
         group.run(reopening.require_reopenable, "near_editor", accepted)
+
+
+def test_undone_withdrawal_of_a_replaced_practice_leaves_it_replaced(accepted):
+    withdrawn = replace(accepted, status=Status.WITHDRAWN, superseded_by=2)
+
+    assert undone(withdrawn).status is Status.SUPERSEDED
+    assert undone(replace(withdrawn, revision=2)).status is Status.SUBMITTED
