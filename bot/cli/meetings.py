@@ -52,7 +52,7 @@ _HEADINGS = {
     NotesItemKind.ACTION: "Actions",
     NotesItemKind.DONE: "Reported as done",
     NotesItemKind.CANCEL: "Saved earlier, but not in these notes (they stay open)",
-    NotesItemKind.WITHDRAW: "Not clearly decided in these notes (they stay adopted)",
+    NotesItemKind.WITHDRAW: "Not clearly decided in these notes ([x] is withdrawn)",
 }
 
 

@@ -187,7 +187,7 @@ def _warnings(view: NotesPreview) -> Iterator[str]:
     if dropped:  # they may be on a later page
         yield (
             f"I couldn't confirm {count(len(dropped), 'saved decision')} from these "
-            "notes. To withdraw a decision, tick it at the end of the list."
+            "notes. I'll withdraw any that are ticked at the end of the list."
         )
     for reply in draft.replies[:_MAX_REPLIES]:
         yield (
@@ -223,7 +223,8 @@ def _remarks(view: NotesPreview, start: int) -> Iterator[str]:
 def _items(view: NotesPreview, start: int) -> Iterator[Content]:
     previous = ""
     for index, item in _page(view, start):
-        title = "Reported as cancelled" if item.is_cancelled else _HEADINGS[item.kind]
+        is_cancelled = item.is_cancelled and item.kind is NotesItemKind.CANCEL
+        title = "Reported as cancelled" if is_cancelled else _HEADINGS[item.kind]
         heading = "" if title == previous else f"*{title}*\n"
         previous = title
         checkbox = option("on", _tick_label(item))

@@ -65,16 +65,17 @@ def match_decisions(
 
 
 def propose_withdrawals(
-    items: Iterable[NotesItem], stored: Iterable[RecordedDecision]
+    items: Sequence[NotesItem], stored: Iterable[RecordedDecision]
 ) -> Iterator[NotesItem]:
-    """Offer, unticked, to withdraw what earlier notes decided and these do not."""
+    """Offer to withdraw what these notes no longer decide, ticked if it failed."""
+    failed = {n for item in items if item.is_cancelled for n in item.numbers}
     stated = {n for i in items if i.selected or i.is_conflict for n in i.numbers}
     for decision in (each.decision for each in stored if each.is_from_notes):
         if decision.status is DecisionStatus.ADOPTED and decision.number not in stated:
             yield NotesItem(
                 kind=NotesItemKind.WITHDRAW,
                 text=decision.text,
-                selected=False,
+                selected=decision.number in failed,
                 numbers=(decision.number,),
             )
 

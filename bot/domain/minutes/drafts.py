@@ -31,7 +31,7 @@ class NotesItem:
     duplicates, and ``current`` their values when it was previewed. ``read`` is the item
     as the notes have it; None if it was added by hand. ``is_conflict`` means that
     saving it would replace a correction made since the last notes. ``is_cancelled``
-    means that the notes report it as cancelled.
+    means that the notes report it as cancelled, or a motion as not carried.
     """
 
     kind: NotesItemKind

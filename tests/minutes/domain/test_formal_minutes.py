@@ -170,9 +170,7 @@ def test_status_of_action(layout, status, expected):
     assert (action.selected, action.is_done, action.is_cancelled) == expected
 
 
-@pytest.mark.parametrize(
-    "remark", ["Cancelled bookings are refunded", "Not completed", "Complete by May"]
-)
+@pytest.mark.parametrize("remark", ["Not completed", "Complete by May"])
 def test_remark_is_not_a_status(remark):
     assert ticked(parse(f"ACTION: Anna to book the hall\n  - {remark}").actions)
 
@@ -424,6 +422,14 @@ def test_open_status_is_no_action(status):
         ("Apologies for absence: Jo Doe", True),
         ("Absent\n- Jo Doe (excused)", True),
         ("Afwezig met kennisgeving: Jo Doe", True),
+        ("Afwezig m.k.: Jo Doe", True),
+        ("Jo Doe sent apologies.", True),
+        ("| Name | Present |\n| Jo Doe | Apologies |", True),
+        ("| Name | Present | Apologies |\n| Jo Doe | | x |", True),
+        ("| Name | Present | Apologies |\n| Jo Doe | No | No |", False),
+        ("| Name | Present |\n| Jo Doe | No |", False),
+        ("Jo Doe was absent.", False),
+        ("Not in attendance: Jo Doe", False),
         ("Absent: Jo Doe", False),
         ("Absent without apologies: Jo Doe", False),
         ("Es fehlten unentschuldigt:\nJo Doe", False),
@@ -437,3 +443,102 @@ def test_closing_list_completes_a_terse_action():
     table = "| Action | Owner |\n| Order new signs | AE |"
     notes = parse(f"{FORMAL}Signs - AE to action\n\n{table}")
     assert ticked(notes.actions) == ["Order new signs"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "De gemeenteraad heeft besloten de subsidie te halveren.",
+        "De voorzitter besluit de vergadering met een woord van dank.",
+        "Dirk heeft besloten een fiets te kopen.",
+        "Der Stadtrat hat beschlossen, den Zuschuss zu halbieren.",
+        "Le conseil municipal a décidé de réduire la subvention.",
+        "The landlord has resolved to sell the hall.",
+        "Anna meldt dat er is besloten de subsidie te halveren.",
+        "Anna rappelle que le budget a été adopté.",
+        "Anna informa de que se aprobó la subvención.",
+        "Anna explains that the motion is to amend the motion passed in May.",
+        "Anna proposed a talk and if it is decided to buy it, we can pay.",
+        "Se contratará a un técnico si se aprueba la subvención.",
+        "Dirk has sent the forms to the insurer, and they were approved.",
+        "Kim Roe, formerly of the bank, appointed as director at the hospital.",
+        "Decision: OF",
+    ],
+)
+def test_only_what_this_meeting_decided_is_ticked(text):
+    assert not ticked(parse(FORMAL + text).decisions)
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Het bestuur heeft besloten een laptop te kopen.",
+        "Na overleg besluit de vergadering een laptop te kopen.",
+        "Sitzung des Stadtrats\n\nDer Stadtrat beschließt, einen laptop zu kaufen.",
+        "Anna propone un laptop. Queda aprobada por dos votos a favor y uno en contra.",
+        "Anna moved to buy a laptop. The chair stated that the motion carried.",
+    ],
+)
+def test_own_decision_keeps_its_subject(text):
+    (decision,) = ticked(parse(text).decisions)
+    assert "laptop" in decision
+
+
+@pytest.mark.parametrize(
+    ("remark", "selected", "is_done"),
+    [
+        ("\nCompleted in part; the roof is outstanding.", False, False),
+        ("\nDone, but one is missing.", False, False),
+        (" - completed in draft", False, False),
+        ("\nErledigt, bis auf das Dach.", False, False),
+        ("\nPiet confirmed that this had been done.", False, False),
+        ("\nCancelled bookings are refunded", False, False),
+        ("\nKomt te vervallen.", False, True),
+        ("\nCompleted in May.", False, True),
+        ("\nThis must be done soon.", True, False),
+        ("\nThe meeting closed at 16:00.", True, False),
+    ],
+)
+def test_only_an_unqualified_status_closes_an_action(remark, selected, is_done):
+    (action,) = parse(f"{FORMAL}Action: {QUOTES}{remark}").actions
+    assert (action.selected, action.is_done) == (selected, is_done)
+
+
+def test_qualified_status_in_a_table_closes_nothing():
+    table = "| Action | Owner | Status |\n| Get quotes | Piet | Done in part |"
+    assert not parse(HEAD + table).actions[0].is_done
+
+
+@pytest.mark.parametrize("text", ["A-13 is done in part", "A-13 done, but not paid"])
+def test_qualified_status_by_number_closes_nothing(text):
+    assert not any(action.is_done for action in parse(HEAD + text).actions)
+
+
+def test_list_of_resolutions_stays_within_its_agenda_item():
+    notes = parse(
+        f"{HEAD}1. Website\nAction: {QUOTES}.\n2. Fair\nIt was resolved:\n"
+        f"(a) to meet in Porto;\n(b) to waive the fee.\nAction: {QUOTES}."
+    )
+    assert [action.agenda_item for action in notes.actions] == ["Website", "Fair"]
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "Present:\n| Name | Paid |\n| Anna Example | Yes |\n| Jo Doe | No |",
+        "Present:\n1. Anna Example\n\n**Bay and Hill Staff**\n\n1. Jo Doe (Manager)",
+    ],
+)
+def test_roll_is_read_to_its_end(text):
+    assert [p.name for p in parse(text).present] == ["Anna Example", "Jo Doe"]
+
+
+@pytest.mark.parametrize(
+    ("text", "names"),
+    [
+        ("ROLL CALL\n\nDoe - Here\n\nRoe - Here", ["Doe", "Roe"]),
+        ("Présents :\nEXEMPLE, Anne, 38 rue Haute 59800 Lille", ["Anne EXEMPLE"]),
+    ],
+)
+def test_roll_by_surname(text, names):
+    assert [person.name for person in parse(text).present] == names

@@ -66,11 +66,15 @@ def test_corrected_figure_rewords_the_decision(group):
     assert "consensus" not in document.generate(record)
 
 
-@pytest.mark.parametrize("text", ["No news.", "Decision: Buy a van\nMotion failed."])
-def test_dropped_decision_can_be_withdrawn_and_put_back(group, text):
+@pytest.mark.parametrize(
+    ("text", "selected"),
+    [("No news.", False), ("Decision: Buy a van\nDefeated.", True)],
+)
+def test_dropped_decision_can_be_withdrawn_and_put_back(group, text, selected):
     save(group, "Decision: Buy a van")
     draft = group.do(drafts.parse, "chair", text=text, names={}, held=group.number)
-    assert not draft.items[-1].selected
+    offers = [(item.kind, item.selected) for item in draft.items]
+    assert offers == [("cancel", False), ("withdraw", selected)]
 
     record = save(group, text, ticks={len(draft.items) - 1: True}).record
     assert not record.decisions

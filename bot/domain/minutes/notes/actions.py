@@ -52,7 +52,7 @@ _STATUS = (
 _NUMBER_DONE = (
     r"\ba-0*(\d{1,6})\b(?: \([^()]{0,200}\))?[ :(-]{1,3}"
     r"(?:is |was |has been )?(?:now )?"
-    rf"(?:✓|{vocabulary.DONE}(?! [a-z]{{3}})\b)"
+    rf"(?:✓|{vocabulary.DONE}(?! [a-z]{{3}}| in part|, {vocabulary.RESERVATION})\b)"
 )
 _REPORTED_DONE = rf"\b(?:is|was|are|were|been|now|ist|est) {vocabulary.DONE}\b"
 
@@ -216,12 +216,14 @@ class ActionReader:
 def is_done(status: str) -> bool:
     """Whether a status such as "Done on Monday" says that an action is complete."""
     is_task = rf"(?!complete (?!on\b|in\b)\w){vocabulary.DONE}\b|✓"
-    return bool(pattern(is_task).match(fold_aligned(status)))
+    is_stated = pattern(is_task).match(fold_aligned(status))
+    return bool(is_stated) and not statuses.is_qualified(status)
 
 
 def is_reported_done(text: str) -> bool:
     """Whether a review says something like "this has been completed"."""
-    return bool(pattern(_REPORTED_DONE).search(fold_aligned(text[:MAX_ITEM_LENGTH])))
+    is_stated = pattern(_REPORTED_DONE).search(fold_aligned(text[:MAX_ITEM_LENGTH]))
+    return bool(is_stated) and not statuses.is_qualified(text[:MAX_ITEM_LENGTH])
 
 
 def done_by_number(text: str) -> list[ProposedAction]:
@@ -246,6 +248,8 @@ def _without_status(text: str) -> tuple[str, str]:
     match = pattern(_STATUS).search(fold_aligned(text))
     if match is None:
         return text, ""
+    if match[2] and statuses.is_qualified(text[match.start() :]):
+        return text, statuses.UNCLEAR
     rest = text[match.end() :] if match[1] else text[: match.start()]
     return rest, match[1] or match[2]
 

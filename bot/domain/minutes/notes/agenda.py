@@ -8,7 +8,7 @@ from dataclasses import replace
 from bot.domain.common.text import shorten
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.lines import NotesLine
-from bot.domain.minutes.notes.motions import is_formality
+from bot.domain.minutes.notes.motions import introduces_resolutions, is_formality
 from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.sections import NotesSection, section_of, with_sections
 from bot.domain.minutes.notes.tables import read_header
@@ -43,7 +43,10 @@ def with_agenda_items(lines: Sequence[NotesLine]) -> Iterator[NotesLine]:
             continue
         title = _title(line)
         rank = None if line in entries else _rank(line, title)
-        if section in _LISTS and counts[section] > 1 and not _is_summary(line):
+        is_local = section in _LISTS and (
+            counts[section] > 1 or introduces_resolutions(line.text)
+        )
+        if is_local and not _is_summary(line):
             # Each item has its own "Actions:", unless this one ranks with the items.
             if rank and rank <= min(item_rank, _NUMBERED):
                 item = ""

@@ -23,9 +23,17 @@ _OTHER_SUBJECT = (
     rf"(?:{vote_words.AGREES}|voted|passed)"
     rf"|\b{vote_words.PASSED} (?:\w+ly )?(?:by|at) (?:\w+ ){{0,3}}?{_NAMED_BODY}"
 )
+_ACTIVE = (
+    r"((?:[\w-]+ ){1,3}?)(?:beschlie(?:ss|ß)t|beschloss|besluit|besloot"
+    r"|(?:hat|haben|heeft|hebben) (?:\S+ ){0,12}(?:beschlossen|besloten|beslist)"
+    r"|(?:a|ont) (?:decide|vote|approuve|adopte)|(?<!was )resolved (?:not )?to)\b"
+)
+_OURSELVES = rf"{_MEETING}|anwesenden|aanwezigen|gruppe|groep|groupe"
 _SINGLE_VOTE = r"(.{2,60}?)(?::| -) (?:approve[sd]?|agree[sd]?|in favou?r)\.?"
 _PERSON = rf"[a-z]{{1,3}}|they|{vocabulary.OFFICE}"
 _PASSIVE = r"\b(?:was|were|is|are|been)(?: all)? (?:(?:\w+, )*\w+,? and )?$"
+# Without the meeting or "it was", only a main clause counts: not "X, which was agreed".
+_ASIDE = r"(?:\b(?:which|but|and they) (?!.*\bit (?:was|is) )[^,;:]*|,[^,]+, )$"
 # In the verb's own clause, these make it a plan, a condition or hearsay.
 _NOT_A_FACT = (
     r"\b(?:be|being|to|as|the|an?|not|yet|will|subsequently|had)(?: \w+ed and)? $"
@@ -62,6 +70,9 @@ class Assembly:
 
     def is_other_body(self, sentence: str) -> bool:
         """Whether a body that the title does not name decides: "the County Council"."""
+        active = pattern(_ACTIVE).match(fold_aligned(sentence))
+        if active and not self._may_decide(active[1]):
+            return True
         match = pattern(_OTHER_SUBJECT).search(fold_aligned(sentence))
         if match is None or mentions("(?:and|it was) (?:agreed|resolved)", sentence):
             return False
@@ -71,6 +82,17 @@ class Assembly:
         is_other_kind = mentions(_KIND, self.title) and kind not in self.title
         is_named = f"{name} {kind}".title() in sentence
         return mentions(vote_words.OTHER_BODY, name) or (is_named and is_other_kind)
+
+    def _may_decide(self, opening: str) -> bool:
+        """Whether the words before a verb are this meeting, or no subject at all."""
+        first, *others = opening.split()
+        if first not in vocabulary.ARTICLES or not others:
+            return first not in self.names or mentions(_OURSELVES, opening)
+        if others[-1] in self.title or self._is_meeting(opening, "^", " $"):
+            return True
+        return mentions(_OURSELVES, opening) and not mentions(
+            vote_words.OTHER_BODY, others[-1]
+        )
 
     def is_single_vote(self, sentence: str) -> bool:
         """Whether a sentence is a line of a roll call: "Anna Berg - approved"."""
@@ -88,6 +110,7 @@ class Assembly:
         )
 
     def _is_decision(self, before: str, verb: str, after: str) -> bool:
+        is_aside = pattern(_ASIDE).search(before)
         before = re.split(r" (?:so|but) ", before)[-1]
         is_fact = motions.is_about_this_meeting(before) and not (
             pattern(_NOT_A_FACT).search(before) or pattern(_EARLIER).match(after)
@@ -101,7 +124,8 @@ class Assembly:
             before, r"(?:^|[,:-] )(?:the \w+ )?", r" (?:.* )?and $"
         ):
             return True
-        if not verb.endswith("ed") or mentions(vote_words.NEWS, before + verb):
+        is_news = is_aside or mentions(vote_words.NEWS, before + verb)
+        if is_news or not verb.endswith("ed"):
             return False
         return bool(pattern(_PASSIVE).search(before)) or self._is_terse(
             before, verb, after

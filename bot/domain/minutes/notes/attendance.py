@@ -3,7 +3,7 @@
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from itertools import islice, pairwise
+from itertools import chain, islice, pairwise, repeat
 
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.person_names import initials
@@ -36,6 +36,8 @@ _TWO_NAMES = re.compile(r"^(?!Mrs|Cllr)([A-Z]\w{2,} [A-Z]\w+) ([A-Z]\w+ [A-Z]\w+
 _GROUP = re.compile(r"([^:,()]{2,50}): ([^(].*)")
 # Five words in lower case, outside brackets.
 _CLAUSE = re.compile(r"(?: [a-z]+){5}(?![^()]{0,150}\))")
+_UNMARKED = frozenset({"", "-", "N", "A", "No"})
+_WITH_ADDRESS = re.compile(r"^([A-ZÀ-Þ-]{2,}), ([\w-]+), \d.*")
 _SENTENCES = (
     (NotesSection.PRESENT, rf"(?:.{{0,80}}[,;] )?{vocabulary.PRESENT_WERE}:? (.+)"),
     (
@@ -55,8 +57,8 @@ def read_attendance(
     """Return who was present, and who was absent. ``author`` is who "me" stands for."""
     lists: dict[NotesSection, list[Attendee]] = {section: [] for section in ATTENDANCE}
     for section, person in islice(_listed(_unwrapped(lines)), _MAX_MENTIONS):
-        is_excused = mentions(rf"^{vocabulary.ABSENT}", person.organisation)
-        lists[NotesSection.ABSENT if is_excused else section].append(person)
+        is_absent = mentions(rf"^{vocabulary.ABSENT}", person.organisation)
+        lists[NotesSection.ABSENT if is_absent else section].append(person)
     named = list(_with_author(lists[NotesSection.PRESENT], author))
     # "Chair: AB" is the Anna Berg who is listed too.
     short = {letters.upper() for person in named for letters in initials(person.name)}
@@ -105,9 +107,10 @@ def _listed(lines: Sequence[SectionLine]) -> Iterator[tuple[NotesSection, Attend
             header = [fold_aligned(cell) for cell in line.cells]
         elif line.cells and is_grid and section in ATTENDANCE and not header:
             cells = (_TWO_NAMES.sub(r"\1, \2", cell) for cell in _name_cells(line))
-            yield from ((section, p) for cell in cells for p in parse_list(cell))
+            for cell in cells:
+                yield from _entries(section, parse_list(cell), _wording(line))
         elif line.cells:
-            yield from _parse_table_row(section, line.cells, header)
+            yield from _parse_table_row(section, line, header)
         else:
             is_whole = _is_whole_list(lines[max(0, index - 1) : index + 2])
             yield from _parse_text(
@@ -115,6 +118,18 @@ def _listed(lines: Sequence[SectionLine]) -> Iterator[tuple[NotesSection, Attend
             )
             if section in ATTENDANCE:
                 is_running = len(parse_list(line.text)) > _PERSON_AND_ORGANISATION
+
+
+def _wording(line: NotesLine) -> str:
+    return f"{line.heading} {line.label} {line.text}"
+
+
+def _entries(
+    section: NotesSection, people: Iterable[Attendee], wording: str
+) -> Iterator[tuple[NotesSection, Attendee]]:
+    """Yield people with their list, as excused only if the wording says so."""
+    is_excused = mentions(vocabulary.EXCUSED, wording)
+    return ((section, replace(person, is_excused=is_excused)) for person in people)
 
 
 def _is_grid(rows: Sequence[NotesLine]) -> bool:
@@ -163,21 +178,19 @@ def _parse_text(
     if stated and line.label:  # "Present: Anna, Piet. Jo sent apologies."
         line = replace(line, text=SENTENCE_END.split(line.text)[0])
     is_list = section in ATTENDANCE and not line.text.endswith(":")
-    is_word = line.is_title and not line.is_bullet and " " not in line.text
+    is_group = " " not in line.text or mentions(f"{vocabulary.ROLL}$", line.text)
+    is_word = line.is_title and not line.is_bullet and is_group
     is_subheading = (line.level or is_word) and not rolls.is_emphasised_name(line)
     if is_list and (line.label or not (stated or is_subheading)):
         kind = NotesSection.ABSENT if line.checked is False else section
-        words = f"{line.heading} {line.label} {line.text}"
-        is_away = mentions(vocabulary.AWAY, words)
-        is_excused = not is_away or mentions(vocabulary.EXCUSED, words)
+        is_excused = mentions(vocabulary.EXCUSED, _wording(line))
         has_clause = _CLAUSE.search(line.text[:MAX_LIST_LENGTH])
         for person in _parse_line(line, is_running=is_running, is_grouped=is_grouped):
             # "anna" may be a nickname, unlike "thanked them" or a word in a sentence.
             is_phrase = has_clause or (" " in person.name and not line.text.islower())
             if not (person.name.islower() and is_phrase and person.name[0] != "@"):
                 yield kind, replace(person, is_excused=is_excused)
-    for kind, people in stated:
-        yield from ((kind, person) for person in people)
+    yield from stated
 
 
 def _is_header(cells: Sequence[str]) -> bool:
@@ -186,27 +199,38 @@ def _is_header(cells: Sequence[str]) -> bool:
 
 
 def _parse_table_row(
-    section: NotesSection, cells: Sequence[str], header: Sequence[str]
+    section: NotesSection, row: NotesLine, header: Sequence[str]
 ) -> Iterator[tuple[NotesSection, Attendee]]:
     """Read a row. Columns "Present" and "Apologies" hold either names or marks."""
+    cells = row.cells
+    wording = _wording(row)
     columns = [
-        (kind, cell)
+        (kind, title, cell)
         for title, cell in zip(header, cells, strict=False)
         if (kind := section_of(title))
         and kind in ATTENDANCE
         and not pattern(vocabulary.NAME).fullmatch(title)
     ]
-    if any(attendees.lists_people(cell) for _, cell in columns):
-        for kind, cell in columns:
-            yield from ((kind, person) for person in parse_list(cell))
+    if any(attendees.lists_people(cell) for _, _, cell in columns):
+        for kind, title, cell in columns:
+            yield from _entries(kind, parse_list(cell), title)
         return
     if columns:
-        marked = (kind for kind, cell in columns if cell not in {"", "-", "N", "A"})
-        section = next(marked, NotesSection.ABSENT)
+        marked = (column for column in columns if column[2] not in _UNMARKED)
+        section, title, _ = next(marked, (NotesSection.ABSENT, "", ""))
+        wording = f"{title} {row.text}"
     if section in ATTENDANCE:
-        if any(pattern(vocabulary.NOT_THERE).fullmatch(fold_aligned(c)) for c in cells):
+        if any(map(_says_absent, chain(header, repeat("")), cells)):
             section = NotesSection.ABSENT
-        yield from ((section, person) for person in _parse_row(cells, header))
+        yield from _entries(section, _parse_row(cells, header), wording)
+
+
+def _says_absent(title: str, cell: str) -> bool:
+    """Whether a cell marks an absence. "No" under "Paid" does not."""
+    topics = rf"{vocabulary.PRESENT}|{vocabulary.STATUS}|here|\d+"
+    is_roll = not title or mentions(topics, title)
+    source = vocabulary.NOT_THERE if is_roll else vocabulary.ABSENT
+    return bool(pattern(source).fullmatch(fold_aligned(cell)))
 
 
 def unique(attendees: Iterable[Attendee]) -> Attendees:
@@ -235,7 +259,7 @@ def _with_author(people: Iterable[Attendee], author: str) -> Iterator[Attendee]:
             yield Attendee(author)
 
 
-def _parse_sentences(text: str) -> Iterator[tuple[NotesSection, list[Attendee]]]:
+def _parse_sentences(text: str) -> Iterator[tuple[NotesSection, Attendee]]:
     """Read "Present were Anna and Piet." and "Jo sent apologies."."""
     for sentence in SENTENCE_END.split(text):
         folded = fold_aligned(sentence[:MAX_ITEM_LENGTH])
@@ -243,7 +267,7 @@ def _parse_sentences(text: str) -> Iterator[tuple[NotesSection, list[Attendee]]]
             if match := pattern(source).fullmatch(folded):
                 people = parse_list(sentence[slice(*match.span(1))])
                 if people and all(map(attendees.is_written_as_name, people)):
-                    yield section, people
+                    yield from _entries(section, people, sentence)
 
 
 def _parse_line(
@@ -251,6 +275,7 @@ def _parse_line(
 ) -> Iterator[Attendee]:
     """Read a line of a list: "Anna Berg, THC", "THC: Anna, Piet" or just names."""
     text = ADDRESS.sub("", line.text[:MAX_LIST_LENGTH]).strip(" :,")
+    text = _WITH_ADDRESS.sub(r"\2 \1", text)  # "BERG, Anna, 3 rue Haute"
     if (short := _INITIALS.match(text)) and text[short.end()] == short[1][0]:
         yield from filter(None, [parse_attendee(text[short.end() :])])
         return

@@ -110,7 +110,7 @@ class DecisionCollector:
             self._untick_last()
         for text in _BEFORE_RESULT.split(decision.text):
             if motions.result_of(text, has_motion=motions.is_formality(text)) is False:
-                self._untick_last()
+                self._untick_last(has_failed=motions.is_formality(text))
 
     def add_entry(self, line: NotesLine) -> bool:
         """Add a line if it is in the list or paragraph under "It was resolved:"."""
@@ -257,12 +257,12 @@ class DecisionCollector:
         """Apply a result such as "The motion failed" to what came before it."""
         if self._follows_decision and not self._motion:
             if not is_carried:
-                self._untick_last()
+                self._untick_last(has_failed=True)
         elif is_carried:
             self._resolve(self._subject() or self._formalities)
         else:
             self._state(as_sentence(self._subject() or self._formalities), _IN_PROSE)
-            self._untick_last()
+            self._untick_last(has_failed=True)
 
     def _subject(self) -> str:
         """Return the open motion, or else the agenda item and its last sentences."""
@@ -285,15 +285,18 @@ class DecisionCollector:
     def _state(self, text: str, list_number: int) -> None:
         decision = ProposedDecision(text=text, agenda_item=self._agenda_item)
         self._stated.append((list_number, decision))
+        if not motions.has_substance(text):
+            self._untick_last()
         self._motion = ""
         self._formalities = ""
         self._context = []
         self._follows_decision = True
         self._separator = ": " if mentions(_ANNOUNCES_LIST, text) else ""
 
-    def _untick_last(self) -> None:
+    def _untick_last(self, *, has_failed: bool = False) -> None:
         number, decision = self._stated[-1]
-        self._stated[-1] = number, replace(decision, selected=False)
+        decision = replace(decision, selected=False, has_failed=has_failed)
+        self._stated[-1] = number, decision
 
     def _guess(self, sentence: str, *, is_review: bool) -> None:
         is_informal = not (is_review or self._assembly.is_formal)

@@ -31,7 +31,7 @@ from bot.domain.minutes.notes.models import (
 )
 from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.sections import ATTENDANCE, NotesSection
-from bot.domain.minutes.notes.statuses import status_of, with_status
+from bot.domain.minutes.notes.statuses import UNCLEAR, may_close, status_of, with_status
 from bot.domain.minutes.notes.vocabulary import pattern
 
 _LISTS = set(NotesSection) - ATTENDANCE - {NotesSection.OTHER, NotesSection.UNDECIDED}
@@ -131,6 +131,7 @@ class ItemCollector:
         if self._decisions.add_entry(line) or (item and self._add_detail(line)):
             return
         self._has_remarks = True
+        self._untick_if_in_doubt(line)
         is_separate = self._section in _LISTS and self._is_commitment(line.text)
         if is_nested and not is_separate:
             self._guess(line)
@@ -143,6 +144,17 @@ class ItemCollector:
             self._discussed = item if is_remark else None
             self._item = None
             self._guess(line)
+
+    def _untick_if_in_doubt(self, line: NotesLine) -> None:
+        """Untick the action above a remark such as "Eva said that it was done"."""
+        item = self._item
+        if not (item and self._actions) or self._section is NotesSection.DECISIONS:
+            return
+        is_entry = line.is_bullet or self._is_commitment(line.text)
+        is_beneath = line.indent > item.indent or not (is_entry or line.is_title)
+        if is_beneath and line.agenda_item == item.agenda_item and may_close(line.text):
+            number, action = self._actions[-1]
+            self._actions[-1] = number, with_status(action, UNCLEAR)
 
     def _is_formal(self, line: NotesLine) -> bool:
         """Whether a line in a list is a recital, a motion or a vote, not an entry."""
@@ -234,7 +246,7 @@ class ItemCollector:
             return False
         number, action = self._actions[-1]
         changed = with_status(action, status)
-        if changed == action and not is_bare:
+        if changed == action and not is_bare and status != UNCLEAR:
             return False  # "Open to all: plan the fair"
         self._actions[-1] = number, changed
         if before_markers(line.text, self._reader):  # "Done. ACTION: Anna to pay"

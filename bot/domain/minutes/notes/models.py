@@ -31,11 +31,12 @@ class Attendee:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ProposedDecision:
-    """A decision: ``selected`` if the notes mark it, not if it is a guess."""
+    """A decision: ``selected`` if the notes mark it, ``has_failed`` if voted down."""
 
     text: str
     selected: bool = True
     agenda_item: str = ""
+    has_failed: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -95,6 +95,11 @@ def is_formality(sentence: str) -> bool:
     return mentions(_VOTING, sentence) and not _subject_words(sentence)
 
 
+def has_substance(decision: str) -> bool:
+    """Whether a decision says what was decided, unlike "Motion carried"."""
+    return bool(_subject_words(decision.lower()))
+
+
 def is_vague(sentence: str) -> bool:
     """Whether a sentence such as "Jo proposed that we do this" needs the one before."""
     refers_back = mentions(vote_words.REFERS_BACK, sentence)

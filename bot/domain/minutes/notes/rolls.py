@@ -20,6 +20,7 @@ _NEAR_END = (
     rf"(?=\S*(?: {vocabulary.ATTENDANCE_FILLERS})*$"
     r"| (?:at|in|for|from|with|de|du|au?|pour|vo[mn]|van|namens|por|en) )"
 )
+_ANSWERS_ROLL = r"^\w+ - (?:here|present|absent)$"
 # The colon in "19:30" ends no label.
 _LABEL_END = re.compile(r":(?!\d)|(?i:(?<=^present)\.)")
 
@@ -76,7 +77,7 @@ def continues(
     """Whether a line belongs to the list under a heading, after its entries so far."""
     if _ranks_with(heading, line):
         return False
-    if is_emphasised_name(line):
+    if is_emphasised_name(line) or mentions(_ANSWERS_ROLL, line.text):
         return True
     if line.is_numbered and (line.is_title or not (line.is_short or has_names(line))):
         return False
@@ -142,7 +143,8 @@ def _heads_group(heading: NotesLine, line: NotesLine, below: NotesLine) -> bool:
 
 def _is_same_block(heading: NotesLine, last: NotesLine, line: NotesLine) -> bool:
     """Whether the layout alone makes a line the next entry, as for a nickname."""
-    if _is_subheading(last) and not line.is_numbered:
+    is_group = mentions(f"{vocabulary.ROLL}$", last.text)  # "Office staff"
+    if _is_subheading(last) and (is_group or not line.is_numbered):
         return has_names(line) or line.text.isalpha()
     if line.is_bullet and last.is_bullet:
         is_new = line.follows_blank and not last.follows_blank

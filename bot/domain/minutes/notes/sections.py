@@ -21,7 +21,7 @@ _NO_LINE = NotesLine(text="")
 _BRACKETED = re.compile(r"\([^()]*\)|\[[^\[\]]*\]")
 _NUMBERING = re.compile(r"(?:topic|top|item|punt|punto|[ivx]+|[b-z]) ")
 _NO_HEADING = re.compile(
-    r"(?:[.?]|: ?[-/0\u2013\u2014])$|(?i:^action ?[:\u2013-] ?\w{1,3}$)"
+    r"(?:(?<!\.k)\.|\?|: ?[-/0\u2013\u2014])$|(?i:^action ?[:\u2013-] ?\w{1,3}$)"
 )
 _WORD = re.compile(r"[a-zß]+(?:['-][a-z]+)*")
 _OPENING = f"{vocabulary.TITLE}|(?!call){vocabulary.MEETING}|{vocabulary.DATE}|held"

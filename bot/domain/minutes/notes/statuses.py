@@ -5,7 +5,7 @@ from dataclasses import replace
 from bot.domain.common.folding import fold_aligned
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.models import ProposedAction
-from bot.domain.minutes.notes.vocabulary import pattern
+from bot.domain.minutes.notes.vocabulary import mentions, pattern
 
 # What may come before the status itself: "Update 3 May: this action has now been".
 LEAD = (
@@ -22,16 +22,39 @@ _STATUS = (
     r"(?:$| ?[.,;:!()\]✓]| -| \d|(?<=done|digt) | (?:on|by|in|as|at|to|and|from|due"
     r"|with|via|but|because|last|this|yesterday|today|already|see|am|le|op|el)\b)"
 )
+UNCLEAR = "unclear"
+_CLOSED = f"(?:{vocabulary.DONE}|{vocabulary.CANCELLED})"
+# "Completed in May" is complete, unlike "Completed in draft" or "Done, but ...".
+_QUALIFIED = (
+    rf"(?<!not ){_CLOSED}\b(?:[^:]{{0,200}}\b{vocabulary.RESERVATION}| in (?!\d|full|time|favo"
+    r"|jan|feb|ma[ary]|apr|mei|ju[nl]|aug|sep|o[ck]t|nov|dec)\w+)"
+)
+_MAY_CLOSE = rf"(?<!\bbe )(?<!not )(?<!yet )(?!complete \w){_CLOSED}"
+
+
+def is_qualified(text: str) -> bool:
+    """Whether a text calls something done or cancelled, but with a reservation."""
+    return mentions(_QUALIFIED, text)
+
+
+def may_close(remark: str) -> bool:
+    """Whether a remark has a word such as "done", other than in "must be done"."""
+    is_ending = mentions(rf"{vocabulary.MEETING} (?:\w+ ){{0,2}}{_CLOSED}", remark)
+    return not is_ending and mentions(_MAY_CLOSE, remark)
 
 
 def status_of(text: str) -> str:
     """Return the status that a line or a cell starts with, if any."""
     match = pattern(_STATUS).match(fold_aligned(text))
+    if match and pattern(_CLOSED).fullmatch(match[1]) and is_qualified(text):
+        return UNCLEAR
     return match[1] if match else "done" if text.startswith("✓") else ""
 
 
 def with_status(action: ProposedAction, status: str) -> ProposedAction:
     """Return the action with a status such as "completed" applied."""
+    if status == UNCLEAR:
+        return replace(action, selected=False)
     if pattern(vocabulary.CARRIED_FORWARD).fullmatch(status):
         return replace(action, is_carried_forward=True)
     if pattern(vocabulary.CANCELLED).fullmatch(status):

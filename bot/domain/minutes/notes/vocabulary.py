@@ -106,10 +106,9 @@ NOT_A_ROLL = _any(r"""next, last, previous, will, to present, presente par, expe
     candida\w+, elect(?:ed|ions?), nomin\w+, prochaine?, nachste[nr]?,
     volgende vergadering, proxima""")
 # Someone who is only listed as away has sent no apologies.
-AWAY = _any(r"""absent\w*, missing, not present, abwesende?, fehl(?:t|en|end|ten?),
-    unentschuldigt, afwezig(?:en)?, ausentes""")
 EXCUSED = r"(?<!without )(?<!no )(?<!no[nt] )(?<!nicht )" + _any(r"""app?olog\w+,
-    regrets, excus\w+, entschuldigte?, met \w+, m\.?k, afgemeld, justificad\w+""")
+    regrets, excus\w+, entschuldigte?, met \w+, m\.?k, afgemeld, justificad\w+,
+    verontschuldigd, verhinderd, afmeldingen, disculpas""")
 ATTENDANCE_FILLERS = _any("""list, view, of, the, meeting, members?, board, committee,
     voting, non-voting, others?, also, staff, directors, people, were, for, absence,
     received, from, with, online, in person, remote(?:ly)?, liste, des, etaient, sont,
@@ -120,7 +119,7 @@ ATTENDANCE_FILLERS = _any("""list, view, of, the, meeting, members?, board, comm
     ca, vorstand(?:smitglieder)?, weitere, stimmberechtigte?, sind, bestuur(?:sleden)?,
     zonder, bericht, namens, het, conference, call, video, (?:home)?owners, supervisors,
     en, visio(?:conference)?, presentiel, a, distance, virtual(?:ly)?, teams, at, on,
-    without, overige?, m, k, socios, junta, directiva""")
+    without, overige?, m, z, k, socios, junta, directiva""")
 ROLL = _any("""(?:board |committee |council )?members, trustees, directors, officers,
     councill?ors, staff, membres, mitglieder, leden, miembros""")
 CHAIR = _any("""(?:co-)?chair(?:s|ed by|person)?, scribes?, (?:note|minute)[ -]?takers?,
@@ -245,7 +244,11 @@ DONE = _any("""done, completed?, closed, finished, faite?, terminee?, realisee?,
 CANCELLED = _any("""cancell?ed, dropped, withdrawn, superseded, abandoned, obsolete,
     (?:no longer|not) (?:needed|required|relevant|necessary), annulee?, abandonnee?,
     sans objet, entfallt, gestrichen, hinfallig, verval(?:t|len), geannuleerd,
-    geschrapt, (?:cancel|anul)ad[oa]""")
+    komt te vervallen, geschrapt, (?:cancel|anul)ad[oa]""")
+RESERVATION = _any(r"""but, except\w*, apart from, however, only, part(?:ly|ial\w*),
+    still, yet, outstanding, remain\w*, pending, awaiting, subject to, if, mais, sauf,
+    partie, partiel\w*, reste, aber, teilweise, zum teil, bis auf, au(?:ss|ß)er, noch,
+    maar, deels, gedeeltelijk, behalve, nog, pero, salvo, parte, parcial\w*, falta""")
 CARRIED_FORWARD = _any("""(?:to be )?(?:carr(?:y|ied)|brought|rolled)
     (?:over|forwards?), c/f(?:wd)?, reportee?(?!d), reconduite?, ubertragen,
     bleibt offen, blijft staan, doorgeschoven, se mantiene""")

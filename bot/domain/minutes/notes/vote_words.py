@@ -66,7 +66,7 @@ NEWS = _any(r"""planning, permission, \d+/\d{4}\w*, our, apologies, resolved$,
 OWN_BODY = _any("""the, this, our, full, parish, community, executive, management,
     steering, general""")
 OTHER_BODY = _any("""county, district, borough, city, regional, national, european,
-    planning, sub""")
+    planning, sub, municipal""")
 # The beginnings of words that recaps and working notes rarely have.
 FORMAL_SIGN = _any("""apologies, seconded, trustee, councill?or, cllr, treasurer, clerk,
     secretar, chairman, quorum, matters arising, other business, aob, to order, adjourn,
@@ -120,7 +120,11 @@ NOES = _any("""against, opposed, no(?:es)?, nays?, nein(?:stimmen?)?, dagegen,
     gegenstimmen?, contre, tegen, en contra""")
 # Before a verb, these make it a condition, a denial or a report of another meeting.
 NOT_DECIDED_HERE = _any(r"""^(?:if|unless|once|until|should|whereas),
-    ^(?:wenn|falls|si|indien),
+    ^(?:wenn|falls|si|indien), (?:si|cuando|indien|zodra|wenn|falls)(?= $),
+    (?:if|unless|until)(?: \w+){1,3}(?= (?:is|are|were) $),
+    (?:states|explain(?:s|ed)|says|reports) that(?! the motion $|.* and ),
+    (?:berichtete?|erinnert daran|teilte? mit),? dass, (?:meldt|vertelt|deelt mee) dat,
+    (?:rappelle|informe|indique|informa|recuerda)(?: de)? que?,
     (?:had|not|never|previously|already|would|^no|ne|n'a|if|once)(?= (?:been )?$),
     n(?='$), (?<=[a-z] )no(?= $),
     (?:at|in) (?:the|its|their) (?:last|previous|\w+(?:ber|ary)) meeting,
@@ -163,4 +167,5 @@ VOTE_FILLERS = _set("""was were been being has had then duly so as not none nil 
     ohne damit somit keine nicht dieser dies ergebnis cette est pas par mise presents
     es gab nobody erfolgte per handzeichen
     resultat ete wordt werd met algemene bij dit niet onthoudingen onthouding se por con
-    queda es abstenciones""")
+    queda es abstenciones uno dos tres cuatro cinco seis deux trois quatre cinq zwei
+    drei vier funf sechs twee drie vijf zes""")

@@ -232,7 +232,12 @@ def _items(
     stored = action_rows.all_actions(work.session, work.sig.id, parties=directory)
     titles = {a.number: a.title for a in stored}
     decisions = [
-        NotesItem(kind=NotesItemKind.DECISION, text=d.text, selected=d.selected)
+        NotesItem(
+            kind=NotesItemKind.DECISION,
+            text=d.text,
+            selected=d.selected,
+            is_cancelled=d.has_failed,
+        )
         for d in parsed.decisions
     ]
     actions = corrections.match_actions(
@@ -251,6 +256,8 @@ def _items(
         dropped += corrections.propose_withdrawals(
             decision_items, decision_rows.of_meeting(work.session, meeting.id)
         )
+    withdrawn = {item.numbers for item in dropped if item.selected}
+    decision_items = [i for i in decision_items if i.numbers not in withdrawn]
     action_items = sorted(
         corrections.review(actions, stored, earlier),
         key=lambda item: (item.kind, not item.selected),
