@@ -493,6 +493,7 @@ def test_own_decision_keeps_its_subject(text):
         ("\nErledigt, bis auf das Dach.", False, False),
         ("\nPiet confirmed that this had been done.", False, False),
         ("\nCancelled bookings are refunded", False, False),
+        ("\nSend the finished list to Jo.", True, False),
         ("\nKomt te vervallen.", False, True),
         ("\nCompleted in May.", False, True),
         ("\nThis must be done soon.", True, False),

@@ -150,7 +150,8 @@ class ItemCollector:
         item = self._item
         if not (item and self._actions) or self._section is NotesSection.DECISIONS:
             return
-        is_entry = line.is_bullet or self._is_commitment(line.text)
+        is_task = starts_with_verb(self._reader.people.leading(line.text)[1])
+        is_entry = line.is_bullet or is_task or self._is_commitment(line.text)
         is_beneath = line.indent > item.indent or not (is_entry or line.is_title)
         if is_beneath and line.agenda_item == item.agenda_item and may_close(line.text):
             number, action = self._actions[-1]

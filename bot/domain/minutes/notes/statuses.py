@@ -26,8 +26,8 @@ UNCLEAR = "unclear"
 _CLOSED = f"(?:{vocabulary.DONE}|{vocabulary.CANCELLED})"
 # "Completed in May" is complete, unlike "Completed in draft" or "Done, but ...".
 _QUALIFIED = (
-    rf"(?<!not ){_CLOSED}\b(?:[^:]{{0,200}}\b{vocabulary.RESERVATION}| in (?!\d|full|time|favo"
-    r"|jan|feb|ma[ary]|apr|mei|ju[nl]|aug|sep|o[ck]t|nov|dec)\w+)"
+    rf"(?<!not ){_CLOSED}\b(?:[^:]{{0,200}}\b{vocabulary.RESERVATION}| in (?!\d|full"
+    r"|time|favo|jan|feb|ma[ary]|apr|mei|ju[nl]|aug|sep|o[ck]t|nov|dec)\w+)"
 )
 _MAY_CLOSE = rf"(?<!\bbe )(?<!not )(?<!yet )(?!complete \w){_CLOSED}"
 
