@@ -6,6 +6,7 @@ BIN := .venv/bin
 READY := .venv/.ready
 TOOLS := .venv/.tools
 SEMANTIC := .venv/.semantic
+MUTMUT := .venv/.mutmut
 PIP := $(BIN)/python -m pip --disable-pip-version-check --quiet
 # The lock files are complete, so nothing is resolved: a newly released package
 # cannot change or break the installation.
@@ -16,10 +17,10 @@ export PYTHONDONTWRITEBYTECODE :=
 
 # After the checkout is moved or copied, the scripts in .venv point to the old path.
 ifneq ($(shell cat $(READY) 2>/dev/null),$(CURDIR))
-$(shell rm -f $(READY) $(TOOLS) $(SEMANTIC))
+$(shell rm -f $(READY) $(TOOLS) $(SEMANTIC) $(MUTMUT))
 endif
 
-.PHONY: install semantic demo test test-rest test-all moments coverage check format bench crash fuzz life soak simulate schema signatures container strings intents wishes refused picture lock clean
+.PHONY: install semantic demo test test-rest test-all moments coverage check format bench crash fuzz mutate life soak simulate schema signatures container strings intents wishes refused picture lock clean
 
 install: $(READY)  ## runtime dependencies: the bot, the demo, PDF, Word, charts, PostgreSQL
 
@@ -42,6 +43,11 @@ $(TOOLS): $(READY) requirements-dev.lock
 
 $(SEMANTIC): $(READY) requirements-semantic.lock
 	$(INSTALL) -r requirements-semantic.lock
+	$(PIP) check
+	@touch $@
+
+$(MUTMUT): $(TOOLS) requirements-mutate.lock
+	$(INSTALL) -r requirements-mutate.lock
 	$(PIP) check
 	@touch $@
 
@@ -97,6 +103,9 @@ crash: $(TOOLS)  ## kills, a full disk, a rolling update; nothing duplicated or 
 fuzz: $(TOOLS)  ## corrupted and enlarged input for our parsers; ARGS="--only notes --cases 500"
 	PYTHONPATH=.:tests $(BIN)/python tests/tools/fuzz.py $(ARGS)
 
+mutate: $(MUTMUT)  ## how many faults in the rules `make test` catches; ARGS="--seed 2"
+	PYTHONPATH=.:tests $(BIN)/python tests/tools/mutate.py $(ARGS)
+
 life: $(TOOLS)  ## groups' lives at random; ARGS="--first-life 7 --lives 1" repeats one
 	$(BIN)/pytest tests/life -v -k long_life --lives 20 $(ARGS)
 
@@ -134,7 +143,8 @@ COMPILE := $(BIN)/uv pip compile pyproject.toml --universal --generate-hashes \
 	--no-emit-index-url --no-annotate --no-header --quiet
 RUNNING := --group build --extra demo --extra pdf --extra docx --extra charts \
 	--extra pptx --extra postgres
-LOCKS := requirements.lock requirements-dev.lock requirements-semantic.lock
+LOCKS := requirements.lock requirements-dev.lock requirements-semantic.lock \
+	requirements-mutate.lock
 NOT_RUNNING := $$(sed -n 's/^\([a-z0-9][^ =]*\)==.*/--no-emit-package \1/p' requirements.lock)
 PINS := sed -n 's/^\([a-z0-9][^ ]*==[^ ]*\).*/\1/p'
 # Every pin needs a wheel for these, so that installing never needs a compiler.
@@ -151,6 +161,9 @@ lock:  ## pin every dependency by hash, without registry URLs, and report change
 		$(NOT_RUNNING)
 	$(COMPILE) $(RUNNING) --extra semantic $(ARGS) -c requirements.lock \
 		-c requirements-dev.lock -o requirements-semantic.lock $(NOT_RUNNING)
+	$(COMPILE) $(RUNNING) --group mutate $(ARGS) -c requirements.lock \
+		-c requirements-dev.lock -c requirements-semantic.lock \
+		-o requirements-mutate.lock $(NOT_RUNNING)
 	@for lock in $(LOCKS); do echo "$$lock:"; \
 		$(PINS) $$lock | diff .venv/$$lock.before - || true; done
 	@for platform in $(PLATFORMS); do echo "Checking the wheels for $$platform"; \

@@ -14,6 +14,7 @@ from support.paths import ROOT
 RUNTIME = ROOT / "requirements.lock"
 TOOLS = ROOT / "requirements-dev.lock"
 SEMANTIC = ROOT / "requirements-semantic.lock"
+MUTATE = ROOT / "requirements-mutate.lock"
 OPTIONAL = ("dev", "semantic")
 
 
@@ -94,6 +95,8 @@ def test_outdated_lock_is_detected():
 
 
 def test_locks_are_disjoint_and_name_no_host():
-    assert not pins(RUNTIME).keys() & pins(TOOLS, SEMANTIC).keys()
-    assert pins(TOOLS, SEMANTIC) == pins(SEMANTIC, TOOLS)
-    assert not any("://" in lock.read_text() for lock in (RUNTIME, TOOLS, SEMANTIC))
+    assert not pins(RUNTIME).keys() & pins(TOOLS, SEMANTIC, MUTATE).keys()
+    assert pins(TOOLS, SEMANTIC, MUTATE) == pins(MUTATE, SEMANTIC, TOOLS)
+    assert not any(
+        "://" in lock.read_text() for lock in (RUNTIME, TOOLS, SEMANTIC, MUTATE)
+    )
