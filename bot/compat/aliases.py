@@ -18,7 +18,7 @@ def warn(old: str, new: str) -> None:
 
 
 def removed(old: str) -> Callable[..., NoReturn]:
-    """Return a stand-in that fails when it is called, so that importing it works."""
+    """Return a stand-in that fails when it is called. Released, but unused here."""
 
     def fail(*_args: object, **_kwargs: object) -> NoReturn:
         raise table.RemovedError(old, table.moves()[old])
@@ -55,8 +55,8 @@ def restore_loaded_classes() -> None:
 def _own_class(old: str) -> str:
     """Return the path of the class that we instantiate, even if it has an adapter."""
     for member in table.members()[old]:
-        entry = table.moves().get(f"{old}.{member}", table.REMOVED)
-        if not entry.startswith(table.REMOVED):
+        entry = table.moves().get(f"{old}.{member}", "")
+        if table.is_member(entry):
             return entry.rpartition(".")[0]
     return table.current_path(old)
 
@@ -67,8 +67,8 @@ def _restore_class(old: str, cls: type) -> None:
     for member in table.members().get(old, ()):
         path = f"{old}.{member}"
         entry = table.moves().get(path)
-        if entry is not None and entry.startswith(table.REMOVED):
-            setattr(cls, member, removed(path))
+        if entry is not None and not table.is_member(entry):
+            setattr(cls, member, _MemberAdapter(path, entry))
             continue
         successor = member
         if entry is not None:
@@ -102,6 +102,18 @@ class _MemberAlias:
     def __set__(self, instance: object, value: object) -> None:
         warn(self._old, self._new)
         setattr(instance, self._new.rpartition(".")[2], value)
+
+
+class _MemberAdapter:
+    """A descriptor that imports the adapter of a former member when it is used."""
+
+    def __init__(self, old: str, new: str) -> None:
+        self._old = old
+        self._new = new
+
+    def __get__(self, instance: object, owner: type) -> object:
+        warn(self._old, self._new)
+        return table.resolve(self._new).__get__(instance, owner)
 
 
 def _accept_keywords(cls: type, name: str, renamed: Mapping[str, str]) -> None:

@@ -85,8 +85,6 @@ def _look_up(module: ModuleType, name: str) -> object:
     if not is_public or not _has_moved(old, moved_to):
         raise AttributeError(f"module {module.__name__!r} has no attribute {name!r}")
     new = table.current_path(old)
-    if new.startswith(table.REMOVED):
-        return aliases.removed(old)
     aliases.warn(old, new)
     successor = aliases.restore(old, table.resolve(new))
     aliases.restore_loaded_classes()

@@ -4,15 +4,12 @@ import pkgutil
 from functools import cache
 from typing import Any
 
-REMOVED = "!"
-
 
 class RemovedError(NotImplementedError):
-    """A helper was called whose feature no longer exists."""
+    """Kept for programs that catch it; nothing in the table raises it."""
 
     def __init__(self, old: str, entry: str) -> None:
-        replacement = entry.removeprefix(REMOVED)
-        super().__init__(f"{old} has been removed; use {replacement}.")
+        super().__init__(f"{old} has been removed; use {entry}.")
 
 
 @cache
@@ -28,6 +25,11 @@ def resolve(path: str) -> Any:
     name, _, key = path.removesuffix("]").partition("[")
     target = pkgutil.resolve_name(name)
     return target[key] if key else target
+
+
+def is_member(path: str) -> bool:
+    """Whether a path has the form ``module:Class.member``."""
+    return "." in path.partition(":")[2]
 
 
 def current_path(old: str) -> str:

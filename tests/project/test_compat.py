@@ -29,7 +29,7 @@ for line in sys.stdin:
         new = table.current_path(old)
         try:
             value = getattr(module, name)
-            target = value if new.startswith("!") else table.resolve(new)
+            target = table.resolve(new)
             if callable(value):
                 value, target = inspect.unwrap(value), inspect.unwrap(target)
             if not (value is target or inspect.ismethod(value) and value == target):
@@ -37,11 +37,9 @@ for line in sys.stdin:
         except (AttributeError, ImportError) as error:
             print(old, error)
 for old, new in table.moves().items():
-    if new.startswith("!"):
-        pkgutil.resolve_name(new.removeprefix("!"))
-    elif "(" in old:
+    if "(" in old:
         continue
-    elif "." in old.partition(":")[2]:
+    elif table.is_member(old) and table.is_member(new):
         path, _, member = old.rpartition(".")
         cls, successor = pkgutil.resolve_name(path), new.rpartition(".")[2]
         is_declared = any(
@@ -50,6 +48,8 @@ for old, new in table.moves().items():
         )
         if member not in vars(cls):
             print(old, "has no alias")
+        if member != successor and member in getattr(cls, "__dataclass_fields__", ()):
+            print(old, "hides a field")
         if not is_declared and f"self.{successor}" not in inspect.getsource(cls):
             print(new, "does not exist")
     else:
@@ -92,14 +92,6 @@ except ConvenorError as error:
 with db.begin() as session:
     privacy.forget(Work(session=session, sig=sig, now=clock()), chair.person)
 print(for_operator(db, sig, None).person.id != chair.person.id)
-"""
-
-REMOVED_HELPER = """
-from storage.practices.search import find
-try:
-    find()
-except NotImplementedError as error:
-    print(error)
 """
 
 OLD_PROGRAM = """
@@ -189,11 +181,26 @@ def test_replaced_use_cases_still_work(sample_sqlite, tmp_path):
 
 
 @pytest.mark.slow
-def test_removed_helper_names_its_replacement():
-    assert run(REMOVED_HELPER).stdout == (
-        "storage.practices.search:find has been removed; "
-        "use storage.overview.search.queries:Searcher.\n"
-    )
+@pytest.mark.parametrize("release", ["0.1", "0.2"])
+def test_adapters_return_what_the_release_returned(release):
+    program = f"from tools import released_calls; released_calls.main('{release}')"
+    recorded = (ROOT / f"tests/data/released_results/{release}.txt").read_text()
+
+    assert run(program, PYTHONPATH=str(ROOT / "tests")).stdout == recorded
+
+
+def test_no_entry_only_raises():
+    marked = [old for old, new in compat.moves().items() if not new[0].isalpha()]
+    raising = [
+        node.name
+        for path in (ROOT / "bot/compat/adapters").glob("*.py")
+        for node in ast.walk(ast.parse(path.read_text()))
+        if isinstance(node, ast.FunctionDef)
+        and any(isinstance(statement, ast.Raise) for statement in node.body)
+        and not any(isinstance(part, ast.Return) for part in ast.walk(node))
+    ]
+
+    assert marked + raising == []
 
 
 @pytest.mark.slow

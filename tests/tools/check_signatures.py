@@ -36,14 +36,6 @@ def released():
                 yield path, None
 
 
-def is_removed(path):
-    module, _, name = path.partition(":")
-    owner = f"{module}:{name.partition('.')[0]}"
-    return any(
-        table.moves().get(p, "").startswith(table.REMOVED) for p in (path, owner)
-    )
-
-
 def old_keywords(target):
     """Return the old keywords that the callable itself says it accepts."""
     parts = [target.__init__, target.__new__] if inspect.isclass(target) else [target]
@@ -115,7 +107,7 @@ def is_unmoved(path):
 def main():
     warnings.simplefilter("ignore", DeprecationWarning)
     lines = []
-    entries = [entry for entry in released() if not is_removed(entry[0])]
+    entries = released()
     # Unmoved paths come first: they must work before a program has used any old name.
     for path, parameters in sorted(entries, key=lambda entry: not is_unmoved(entry[0])):
         try:

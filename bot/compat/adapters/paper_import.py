@@ -8,7 +8,7 @@ from sqlmodel import Session
 from bot.domain.common.diff import DiffRange
 from bot.domain.common.merging import merge
 from bot.domain.common.rich_text import from_markdown, to_markdown
-from bot.domain.whitepaper import Edition, Paper, Section, Snapshot
+from bot.domain.whitepaper import Edition, Paper, Picture, Section, Snapshot
 from bot.domain.whitepaper.markers import EditedDraft
 from bot.domain.whitepaper.record_fields import PURPOSE, FieldKey
 from bot.domain.whitepaper.reimport import BodyEdit, GeneratedEdit, PaperImportPlan
@@ -162,3 +162,12 @@ def field_label(edit: BodyEdit) -> str:
     key = FieldKey.parse(edit.key)
     label = key.field.label if key else edit.title
     return label if edit.fate.is_clean else f"{label} (needs a decision)"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Returned:
+    """A draft with the edits applied, its suggestions and its new images."""
+
+    markdown: str
+    notes: tuple[GeneratedEdit, ...]
+    pictures: tuple[Picture, ...]

@@ -1,18 +1,22 @@
 """Adapters for collecting and reviewing practices."""
 
 from collections.abc import Collection, Iterable, Mapping
+from datetime import datetime
+from typing import NamedTuple
 
-from sqlmodel import Session
+from sqlmodel import Session, col, select
 
 from bot.domain.common.countries import COUNTRIES
 from bot.domain.common.permissions import Permission
 from bot.domain.group.clusters import Cluster
+from bot.domain.group.models import PersonState
 from bot.domain.practices import Practice, PracticeContent, PracticeStatus, follow_ups
 from bot.domain.practices.short_form import ShortFormAnswers
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command
 from bot.services.practices.imports import StoredDraft, store_draft
 from storage.group import themes as theme_rows
 from storage.practices.queries import load
+from storage.tables import PersonRow, PracticeRow
 
 
 class Idea(ShortFormAnswers):
@@ -59,3 +63,29 @@ def cluster_names(reviewer_clusters: Iterable[Cluster]) -> str:
         for cluster, country in zip(unique, countries, strict=True)
     ]
     return ", ".join(names)
+
+
+class Author(NamedTuple):
+    """Someone with a Slack account, and when they shared an idea."""
+
+    sig_id: int
+    person_id: int
+    user_id: str
+    zone: str | None
+    shared_at: datetime
+
+
+def of_ideas(session: Session) -> tuple[Author, ...]:
+    """Return the author of each idea, if they can be reached in Slack."""
+    rows = session.exec(
+        select(PracticeRow, PersonRow)
+        .where(PracticeRow.author_id == PersonRow.id)
+        .where(PracticeRow.status == PracticeStatus.IDEA)
+        .where(PersonRow.state == PersonState.ACTIVE)
+        .order_by(col(PracticeRow.id))
+    )
+    return tuple(
+        Author(idea.sig_id, person.id, person.user_id, person.zone, idea.submitted_at)
+        for idea, person in rows
+        if person.user_id and idea.submitted_at
+    )

@@ -1,7 +1,20 @@
-"""The list of open actions that meeting reminders used to have."""
+"""Former reminders: of open actions before a meeting, and daily of its minutes."""
+
+from calendar import SATURDAY
+from collections.abc import Iterator
+from datetime import date, datetime, time, timedelta
+from itertools import count, pairwise
 
 from bot.domain.actions.lists import OpenActions
 from bot.domain.common.outbox import OutboxMessage
+from bot.domain.group.models import Sig
+from bot.domain.meetings.reminders import (
+    MINUTES_DUE,
+    MINUTES_FLAGGED_FOR,
+    PlannedMessage,
+    ReminderMeeting,
+    lacks_minutes,
+)
 from bot.services.group.unit_of_work import UnitOfWork, message_loader
 from storage.actions import records as action_rows
 from templates.actions import formatting as action_formatting
@@ -55,3 +68,35 @@ def _numbers(actions: OpenActions) -> str:
     return (
         f"{len(actions.actions)} ({summary})" if summary else str(len(actions.actions))
     )
+
+
+def nags(
+    occasion: ReminderMeeting,
+    sig: Sig,
+    *,
+    reader_id: int,
+    zone: str | None,
+    now: datetime,
+) -> Iterator[PlannedMessage]:
+    """Yield the current and the next daily reminder of missing minutes."""
+    last = occasion.ends_at + MINUTES_FLAGGED_FOR
+    if not lacks_minutes(occasion) or now > last:
+        return
+    mornings = _working_mornings(sig, zone, occasion.ends_at + MINUTES_DUE)
+    for (day, due), (_, until) in pairwise(mornings):
+        if until > now and due <= last:
+            key = f"meeting:{occasion.id}:minutes:{day}:{reader_id}"
+            yield PlannedMessage(key=key, due_at=due, not_after=until)
+        if due > now:
+            return
+
+
+def _working_mornings(
+    sig: Sig, zone: str | None, since: datetime
+) -> Iterator[tuple[date, datetime]]:
+    local = sig.zone_for(zone)
+    for number in count():
+        day = since.astimezone(local).date() + timedelta(days=number)
+        due = sig.after_quiet_hours(datetime.combine(day, time(9), local), zone)
+        if day.weekday() < SATURDAY and due >= since:
+            yield day, due

@@ -1,11 +1,14 @@
 """Adapters for importing tables in one step, which now takes a plan and its saving."""
 
-from collections.abc import Sequence
-from typing import NamedTuple
+from collections.abc import Mapping, Sequence
+from datetime import date, datetime
+from typing import Any, NamedTuple
 
 from bot.domain.common.clock import Clock
+from bot.domain.common.dates.times import read_times
 from bot.domain.common.errors import InvalidInputError, NotAllowedError
 from bot.domain.common.permissions import Permission
+from bot.domain.imports import meetings
 from bot.domain.imports.spreadsheets.columns import ColumnMapping
 from bot.domain.imports.spreadsheets.detection import (
     MAX_ROWS,
@@ -14,7 +17,8 @@ from bot.domain.imports.spreadsheets.detection import (
     detect_tables,
     too_large_error,
 )
-from bot.domain.imports.spreadsheets.plans import ImportPlan
+from bot.domain.imports.spreadsheets.plans import ImportPlan, PlannedRow, PlannedTable
+from bot.domain.imports.spreadsheets.rows import RowReader
 from bot.domain.practices.offline_form.answers import FormQuestion
 from bot.services import practices
 from bot.services.group.callers import Caller, require_permission
@@ -22,6 +26,8 @@ from bot.services.imports import table_plans
 from bot.services.imports.spreadsheets import apply_plan
 from bot.services.scheduling import creation
 from storage.common.database import Database
+from templates.common.messages import Post
+from templates.imports import spreadsheets as spreadsheet_views
 from templates.practices import offline_form as offline_form_views
 
 
@@ -119,3 +125,62 @@ def take(
             rows = [Outcome(table.rows[0].number, "All rows", refusal=str(error))]
         results.append((table, rows))
     return Report(results, [note for sheet in sheets for note in sheet.notes])
+
+
+def plain_text(report: Report) -> str:
+    return spreadsheet_views.plain_text(_plan_of(report))
+
+
+def preview(report: Report, source: Mapping[str, Any]) -> Post:
+    return spreadsheet_views.preview(_plan_of(report), source)
+
+
+def saved(report: Report) -> str:
+    plan = _plan_of(report)
+    return spreadsheet_views.saved_message(plan, plan)
+
+
+def _plan_of(report: Report) -> ImportPlan:
+    planned = (
+        PlannedTable(
+            kind=table.kind,
+            is_guess=table.is_guess,
+            sheet=table.sheet,
+            columns=tuple(table.columns),
+            left=tuple(table.skipped),
+            rows=tuple(map(_planned_row, rows)),
+        )
+        for table, rows in report.tables
+    )
+    return ImportPlan(tables=tuple(planned), notes=tuple(report.notes))
+
+
+def _planned_row(row: Outcome) -> PlannedRow:
+    return PlannedRow(
+        number=row.number,
+        summary=row.said,
+        doubts=tuple(row.doubts),
+        refusal=row.refusal,
+    )
+
+
+def day(self: RowReader, name: str) -> date | None:
+    return next(iter(self.days(name)), None)
+
+
+def meeting(self: RowReader) -> Mapping[str, str]:
+    """Return a row's form values, with the time as written, whatever its zone."""
+    first, last = meetings._days(self)
+    hours = read_times(self["time"] or self["day"]).hours
+    if not hours:
+        raise InvalidInputError({"day": "Add a start time, such as 14:00."})
+    start = datetime.combine(first, hours[0])
+    end = hours[-1] if len(hours) > 1 else None
+    values = {
+        "title": self["title"],
+        "day": str(first),
+        "time": f"{start:%H:%M}",
+        "duration": str(meetings._minutes(self, start, last, end) or ""),
+    }
+    filled = {name: value for name, value in values.items() if value}
+    return filled | meetings._venue(self)

@@ -9,7 +9,7 @@ from slack_sdk.models.views import View
 
 from bot.domain.group.clusters import Cluster, Theme
 from bot.domain.group.models import DEFAULT_LICENCE, Sig
-from bot.domain.group.settings import SettingsValues
+from bot.domain.group.settings import STEPS, SettingsValues
 from bot.domain.matching import Offer
 from bot.domain.practices.models import Practice, PracticeEvent
 from bot.domain.practices.short_form import ShortFormAnswers
@@ -134,3 +134,14 @@ def recommendation_modal(
 def with_draft_banner(view: View, draft: Mapping[str, Any]) -> View:
     """Offer to restore a form's only draft."""
     return expandable.with_drafts(view, {expandable.draft_key(view.to_dict()): draft})
+
+
+def founded(sig: Sig) -> Post:
+    return paragraph(
+        f"*{mrkdwn(sig.name)}* is set up, and you are its chair. Next: "
+        "`/sig clusters` for the member clusters, `/sig members` for roles, and "
+        "`/sig setup` to change the settings."
+    )
+
+
+is_last = property(lambda form: form.step == len(STEPS))

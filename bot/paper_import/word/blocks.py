@@ -66,7 +66,7 @@ class WordBlock:
 
     Footnotes are inlined in ``text`` where they are cited (``INLINE_FOOTNOTE``).
     ``level`` is the heading level. ``role`` is "title" or "subtitle" for paragraphs in
-    those styles. ``words`` is the text without formatting.
+    those styles. ``plain`` is the text without formatting.
     """
 
     text: str
@@ -74,7 +74,7 @@ class WordBlock:
     level: int = 0
     role: str = ""
     comments: tuple[WordComment, ...] = ()
-    words: str = ""
+    plain: str = ""
 
     @property
     def key(self) -> str:
@@ -160,7 +160,7 @@ class WordHtmlReader:
         names = [_comment_id(link) for link in _links(blocks)]
         words = " ".join("".join(_words(block)) for block in blocks)
         return WordBlock(
-            words="".join((*words.split(), *INLINE_FOOTNOTE.findall(text))),
+            plain="".join((*words.split(), *INLINE_FOOTNOTE.findall(text))),
             text=_REFERENCE.sub(_record_link, text).translate(_STRIP_RECORD_MARKS),
             letters=letters(words),
             level=level,

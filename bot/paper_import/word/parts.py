@@ -99,10 +99,10 @@ class WordDraft:
     def as_exported(self, blocks: Sequence[WordBlock]) -> list[WordBlock]:
         """Undo the loss of our styles, as in Google Docs, where no word has changed."""
         keys = {block.key for block in self._text.blocks}
-        by_words = {block.words: block for block in self._text.blocks}
+        by_words = {block.plain: block for block in self._text.blocks}
         result = []
         for block in blocks:
-            original = by_words.get(block.words)
+            original = by_words.get(block.plain)
             if block.key in keys or not (original and _is_restyled(original, block)):
                 result.append(block)
             else:
@@ -187,7 +187,7 @@ def _word_part(part: Part, blocks: Sequence[WordBlock]) -> WordPart:
 
 def _is_restyled(original: WordBlock, block: WordBlock) -> bool:
     """Whether a block with the same words differs only in what a style had given it."""
-    if original.level != block.level or not block.words or "![" in block.text:
+    if original.level != block.level or not block.plain or "![" in block.text:
         return False
     had_style = original.role or original.text.startswith((">", "```", "|"))
     return bool(had_style or block.level or _WHOLE_EMPHASIS.fullmatch(block.text))
