@@ -1,4 +1,8 @@
-"""Migrates a SQLite or PostgreSQL database to the current schema."""
+"""Migrates a SQLite or PostgreSQL database to the current schema.
+
+Alembic and the tables are imported late: checking the revision needs neither.
+"""
+# ruff: noqa: PLC0415
 
 import os
 import sqlite3
@@ -8,14 +12,10 @@ from functools import cache
 from pathlib import Path
 
 import sqlalchemy as sa
-from sqlmodel import Session
 
 from bot.domain.common.clock import system_clock
 from bot.domain.common.errors import NotSavedError, UnavailableError
 from storage.common.engines import WRITING, make_engine, printable, read_url
-from storage.overview.search import indexing
-from storage.tables import metadata, search
-from storage.tables.practices import WORDS
 
 _FOLDER = Path(__file__).parent / "migrations"
 _VERSION = sa.table("alembic_version", sa.column("version_num", sa.String))
@@ -72,6 +72,9 @@ def replace(
     database_url: str, revision: str, fill: Callable[[sa.Connection], None]
 ) -> None:
     """Atomically recreate the schema at ``revision``, ``fill`` it and upgrade it."""
+    from storage.tables import metadata, search
+    from storage.tables.practices import WORDS
+
     with _locked_connection(database_url) as connection:
         cascade = " CASCADE" if connection.dialect.name == "postgresql" else ""
         search.drop(connection)
@@ -115,7 +118,11 @@ def _locked_connection(database_url: str) -> Iterator[sa.Connection]:
 
 
 def _migrate(connection: sa.Connection, to: str, *, is_downgrade: bool = False) -> None:
-    from alembic import command, config, util  # noqa: PLC0415 - most starts need none
+    from alembic import command, config, util
+    from sqlmodel import Session
+
+    from storage.overview.search import indexing
+    from storage.tables import search
 
     settings = config.Config(attributes={"connection": connection})
     settings.set_main_option("script_location", str(_FOLDER).replace("%", "%%"))

@@ -30,9 +30,9 @@ _COMMANDS = {
     "doctor": ("doctor:doctor", "Check tokens, permissions, database and clock."),
     "import": ("data:import_command", "Import a group, form, spreadsheet or document."),
     "export": ("data:export_command", "Export the group to a folder."),
-    "migrate": ("data:migrate_command", "Upgrade the database to this version."),
-    "backup": ("maintenance:backup", "Back up the whole database to a file."),
-    "restore": ("maintenance:restore", "Replace the database with a backup."),
+    "migrate": ("migrate:migrate_command", "Upgrade the database to this version."),
+    "backup": ("backups:backup", "Back up the whole database to a file."),
+    "restore": ("backups:restore", "Replace the database with a backup."),
     "erase": ("maintenance:erase", "Delete a group and all its data."),
     "retention": (
         "maintenance:retention",

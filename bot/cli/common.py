@@ -1,9 +1,8 @@
-"""Options and helpers that commands share: database, group and files."""
+"""Helpers that commands share: database, group and files."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from contextlib import closing, contextmanager
 from pathlib import Path
-from typing import Annotated
 
 import typer
 
@@ -16,14 +15,6 @@ from bot.settings import load_database_url, load_without_slack
 from storage import migrate
 from storage.common.database import Database, open_database
 
-DatabaseUrl = Annotated[
-    str | None, typer.Option("--database-url", help="Overrides DATABASE_URL in .env.")
-]
-GroupOption = Annotated[
-    int | None,
-    typer.Option("--sig", help="The group's number, if there are several."),
-]
-YesOption = Annotated[bool, typer.Option("--yes", help="Skip the confirmation.")]
 _NO_GROUP = (
     "There is no group yet. Run: convenor import FILE. After an update, run: convenor "
     "migrate"

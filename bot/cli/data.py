@@ -1,4 +1,4 @@
-"""`convenor import`, `export` and `migrate`."""
+"""`convenor import` and `export`."""
 
 from contextlib import closing
 from pathlib import Path
@@ -6,8 +6,10 @@ from typing import Annotated
 
 import typer
 
-from bot.cli import forms, maintenance
-from bot.cli.common import DatabaseUrl, GroupOption, current_database, echo, read_up_to
+from bot.cli import backups as backup_commands
+from bot.cli import forms
+from bot.cli.common import current_database, echo, read_up_to
+from bot.cli.options import DatabaseUrl, GroupOption
 from bot.domain.common import encodings
 from bot.domain.common.clock import system_clock
 from bot.domain.common.errors import ConvenorError, UnavailableError
@@ -19,7 +21,6 @@ from bot.services import exchange
 from bot.services.group import setup
 from bot.services.overview import backups
 from bot.settings import load_database_url, load_without_slack
-from storage import migrate
 from storage.common.database import open_database
 
 _HEAD_BYTES = 10_000
@@ -63,7 +64,7 @@ def import_command(
     url = load_database_url(database_url)
     upload = forms.FileImport(file, sponsor or "", yes, sig, encoding, kind)
     if file.suffix == ".zip":
-        maintenance.import_archive(url, file)
+        backup_commands.import_archive(url, file)
     elif _is_exported_table(file):
         _import_table(url, file, encoding, sig)
     elif upload.is_edited_export:
@@ -76,7 +77,7 @@ def import_command(
         raise UnavailableError(_SPONSOR_NOT_NEEDED.format(file=file))
     else:
         data = _read_export(file)
-        _upgrade(url)
+        backups.upgrade(url, system_clock, load_without_slack().chosen_backup_folder)
         with closing(open_database(url)) as database, limited(len(data)):
             echo(exchange.import_file(database, system_clock, data, sig_id=sig).lines)
 
@@ -136,14 +137,3 @@ def export_command(
             sig_id = setup.get_or_only(database, sig).id
             backups.write(database, system_clock, paths[-1], sig_id=sig_id)
     echo(paths)
-
-
-def migrate_command(*, database_url: DatabaseUrl = None) -> None:
-    """Upgrade the database to this version, or create it if there is none."""
-    url = load_database_url(database_url)
-    state = "now up to date" if _upgrade(url) else "already up to date"
-    typer.echo(f"The database is {state} (schema {migrate.head()}).")
-
-
-def _upgrade(url: str) -> bool:
-    return backups.upgrade(url, system_clock, load_without_slack().chosen_backup_folder)

@@ -8,14 +8,8 @@ from typing import Annotated
 
 import typer
 
-from bot.cli.common import (
-    DatabaseUrl,
-    GroupOption,
-    YesOption,
-    current_database,
-    echo,
-    read_up_to,
-)
+from bot.cli.common import current_database, echo, read_up_to
+from bot.cli.options import DatabaseUrl, GroupOption, YesOption
 from bot.documents import open_file, read_document
 from bot.documents.blocks import require_size
 from bot.domain.common import reimport

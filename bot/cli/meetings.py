@@ -10,14 +10,8 @@ from typing import Annotated
 import typer
 
 from bot import documents
-from bot.cli.common import (
-    DatabaseUrl,
-    GroupOption,
-    YesOption,
-    echo,
-    open_group,
-    read_up_to,
-)
+from bot.cli.common import echo, open_group, read_up_to
+from bot.cli.options import DatabaseUrl, GroupOption, YesOption
 from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.common.clock import system_clock
 from bot.domain.common.content import MAX_BYTES, require_size

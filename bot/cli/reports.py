@@ -5,7 +5,8 @@ from typing import Annotated
 
 import typer
 
-from bot.cli.common import DatabaseUrl, GroupOption, echo, open_group, write_all
+from bot.cli.common import echo, open_group, write_all
+from bot.cli.options import DatabaseUrl, GroupOption
 from bot.domain.common.clock import system_clock
 from bot.services.overview import reports
 from templates.overview import reports as report_views

@@ -6,7 +6,8 @@ from typing import Annotated
 
 import typer
 
-from bot.cli.common import DatabaseUrl, GroupOption, open_group
+from bot.cli.common import open_group
+from bot.cli.options import DatabaseUrl, GroupOption
 from bot.domain.common.clock import system_clock
 from bot.domain.common.errors import ConvenorError
 from bot.domain.common.words import Span

@@ -6,7 +6,8 @@ from typing import Annotated
 
 import typer
 
-from bot.cli.common import DatabaseUrl, GroupOption, open_group, write_all
+from bot.cli.common import open_group, write_all
+from bot.cli.options import DatabaseUrl, GroupOption
 from bot.cli.whitepaper import build_draft
 from bot.domain.common.errors import ConvenorError
 from bot.services.whitepaper import editions as edition_service

@@ -9,15 +9,8 @@ from typing import Annotated
 
 import typer
 
-from bot.cli.common import (
-    DatabaseUrl,
-    GroupOption,
-    YesOption,
-    echo,
-    open_group,
-    read_up_to,
-    write_all,
-)
+from bot.cli.common import echo, open_group, read_up_to, write_all
+from bot.cli.options import DatabaseUrl, GroupOption, YesOption
 from bot.cli.paper_import import import_upload
 from bot.documents.archive import is_office_file
 from bot.domain.common.clock import system_clock

@@ -16,6 +16,7 @@ from dateutil.relativedelta import relativedelta
 from bot.domain.common import dates
 from bot.domain.common.countries import CONTINENTS, COUNTRIES
 from bot.domain.common.folding import fold
+from bot.domain.common.lazy_patterns import LazyPattern, lazy_pattern
 from bot.intents.spelling import corrected
 
 REFERENCE = re.compile(r"(?<![\w-])[PMADR]-[1-9]\d{0,8}\b", re.IGNORECASE)
@@ -24,11 +25,11 @@ MONTHS = tuple(month_name)[1:]
 WEEKDAYS = tuple(day_name)
 
 
-def _table(lines: str) -> Mapping[str, re.Pattern[str]]:
+def _table(lines: str) -> Mapping[str, LazyPattern]:
     """Parse lines of a value and its words; ``*`` stands for any ending."""
     rows = (line.split(": ") for line in lines.strip().splitlines())
     return {
-        value: re.compile(
+        value: lazy_pattern(
             rf"\b(?:{'|'.join(words.split())})\b".replace("*", r"\w*").replace("_", " ")
         )
         for value, words in rows
@@ -241,7 +242,9 @@ _DEADLINE = re.compile(
 @lru_cache(maxsize=65536)
 def _translate(word: str) -> str:
     word = corrected(word, _OFTEN_MISTYPED)
-    return next((name for name, words in _CALENDAR.items() if words.match(word)), word)
+    return next(
+        (name for name, words in _CALENDAR.items() if words().match(word)), word
+    )
 
 
 @lru_cache(maxsize=65536)
@@ -316,9 +319,9 @@ def find_country(text: str) -> str:
     return next((code for code in european if COUNTRIES[code][:5].lower() in stems), "")
 
 
-def _first_value(table: Mapping[str, re.Pattern[str]], folded: str) -> str:
+def _first_value(table: Mapping[str, LazyPattern], folded: str) -> str:
     # Spaces after a value let its words continue on another line of the table.
-    return next((v.strip() for v, words in table.items() if words.search(folded)), "")
+    return next((v.strip() for v, words in table.items() if words().search(folded)), "")
 
 
 def with_english_deadline(text: str) -> str:

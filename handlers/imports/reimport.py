@@ -11,7 +11,7 @@ from bot.domain.common.reimport import RecordChange, TableReimport
 from bot.domain.practices import PracticeContent
 from bot.domain.practices.offline_form import ParsedForm, ParsedPractice
 from bot.sandbox import run
-from bot.services import exchange, practices
+from bot.services import practices
 from bot.services.actions import queries as action_queries
 from bot.services.imports import actions
 from bot.slack import files as slack_files
@@ -89,6 +89,8 @@ def _read(request: Request, file: SharedFile) -> TableReimport:
     themes = request.read(practices.form_options).themes
     stored = request.read(practices.list_practices)
     if practice_exports.is_json_export(file.data):
+        from bot.services import exchange  # noqa: PLC0415 - large, and seldom needed
+
         records = exchange.practices_in(
             *request.deps.db_and_clock, caller=request.caller, data=file.data
         )

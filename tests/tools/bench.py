@@ -32,6 +32,7 @@ from storage.exchange import documents as exchange_rows
 from support import postgres
 from support.paths import DATA
 from tools import (
+    bench_commands,
     bench_home,
     bench_meaning,
     bench_papers,
@@ -75,7 +76,7 @@ def main() -> None:
     arguments = parser.parse_args()
     parts = PARTS | {
         name: partial(PARTS[name], before=arguments.before)
-        for name in ("preview", "home")
+        for name in ("commands", "preview", "home")
     }
     with tempfile.TemporaryDirectory() as name:
         for part in arguments.only:
@@ -173,6 +174,7 @@ def generate_practices(samples: Sequence[Practice]) -> Iterator[Practice]:
 PARTS = {
     "acknowledging": bench_requests.bench_acks,
     "starting": bench_requests.bench_startup,
+    "commands": bench_commands.bench_commands,
     "files": bench_requests.bench_file_parsing,
     "returned": bench_uploads.bench_returned_draft,
     "preview": bench_preview.bench_preview,

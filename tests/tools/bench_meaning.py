@@ -5,8 +5,9 @@ from contextlib import closing
 from pathlib import Path
 
 from bot.domain.common.clock import system_clock
+from bot.domain.common.errors import ConvenorError
 from bot.domain.common.permissions import Role
-from bot.embeddings.files import DEFAULT_MODEL
+from bot.embeddings.files import DEFAULT_MODEL, locate
 from bot.embeddings.model import PATIENT_SECONDS, search_model
 from bot.services.overview.search import refresh_index, refresh_vectors, search
 from storage import migrate
@@ -28,6 +29,13 @@ def bench_meaning(folder: Path, rounds: int) -> None:
         print("\namong 1,000 practices, ms (p50 / p99)")
         print(f"by words alone: {query_times(database, member, rounds)}")
         search_model.use(DEFAULT_MODEL)
+        try:
+            locate(DEFAULT_MODEL)
+            search_model.encode("Convenor")
+        except ConvenorError as error:  # a search would silently go by words alone
+            print(f"search by meaning was not measured: {error}")
+            search_model.use("")
+            return
         start = time.monotonic()
         refresh_vectors(database, seconds=3600)
         print(f"encoding them once: {time.monotonic() - start:.0f} s")

@@ -138,7 +138,7 @@ def group(db, chair):
         nags = reminders.nags(meeting, chair.sig, reader_id=2, zone=None, now=NOW)
         yield "nags", [f"{nag.key} {nag.due_at} {nag.not_after}" for nag in nags]
     form = old("templates.sigs.form:Form")
-    yield "is_last", [form(step=step).is_last for step in (1, 2, 3)]
+    yield "is_last", [form(step=step).is_last for step in range(1, 7)]
     post = old("templates.sigs:founded")(chair.sig)
     yield "founded", facts(r"Cardio|/sig \w+", post.text)
 

@@ -7,6 +7,7 @@ from decimal import Decimal
 from enum import Enum, auto
 
 from bot.domain.common.folding import fold
+from bot.domain.common.lazy_patterns import lazy_pattern
 from bot.domain.whitepaper.prose import NUMBER_WORDS, PAST_TENSE, SPELLED_NUMBER, stems
 
 
@@ -54,7 +55,7 @@ _SHARE = (
     r"(?! (?!(?:of|in|and|to|less|fewer|more|lower|since|within|over|after)\b)| of a )"
     rf"|(?:{_UP_TO_TEN}) (?:in|out of) (?:{_UP_TO_TEN})(?! (?:day|week|month|year))"
 )
-_FIGURE = re.compile(
+_FIGURE = lazy_pattern(
     r"(?:(?<![\w.,])|(?<=EUR))"
     # This first look only saves time.
     rf"(?=\d|a |hal|{'|'.join(sorted({word[:3] for word in NUMBER_WORDS}))})"
@@ -185,7 +186,7 @@ class Figure:
 def figures_in(text: str) -> list[Figure]:
     """Return the figures in a text, in order."""
     text = _NAMES.sub(lambda name: "\0" * len(name[0]), text)
-    matches = [*_FIGURE.finditer(text)]
+    matches = [*_FIGURE().finditer(text)]
     figures = []
     for index, match in enumerate(matches):
         previous = matches[index - 1] if index else None
