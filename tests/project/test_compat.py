@@ -190,7 +190,7 @@ def test_adapters_return_what_the_release_returned(release):
 
 
 def test_no_entry_only_raises():
-    marked = [old for old, new in compat.moves().items() if not new[0].isalpha()]
+    marked = [old for old, new in compat.moves().items() if new.startswith("!")]
     raising = [
         node.name
         for path in (ROOT / "bot/compat/adapters").glob("*.py")
