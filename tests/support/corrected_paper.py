@@ -1,5 +1,6 @@
 """A paper with practices and recommendations, for tests of correcting its drafts."""
 
+from copy import copy
 from dataclasses import dataclass, replace
 
 from bot.domain.common.permissions import Role
@@ -17,6 +18,7 @@ from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents.template_sources import NO_CUSTOM_TEMPLATES
 from templates.whitepaper.documents.word import render_docx
 
+from support.database_cache import populate_cached
 from support.factories_paper import make_recommendation
 from support.paper_group import PaperFixture, seed_paper
 from support.review_group import DECLARED
@@ -151,6 +153,14 @@ class CorrectedPaper(PaperFixture):
 
 def seed_records(database):
     """Return a group with a paper that prints practices and recommendations."""
+    paper = populate_cached(database, __name__, lambda: _seed(database))
+    group = copy(paper.group)
+    group.database = database
+    group.clock = copy(group.clock)
+    return replace(paper, group=group)
+
+
+def _seed(database):
     paper = seed_paper(database)
     group = paper.group
     author = group.add(Role.MEMBER, "UAUTHOR", group.estonia)

@@ -52,6 +52,7 @@ def _first_day_in_question(action: Deadline) -> date | None:
     if action.status not in ACTIVE or action.due_on is None:
         return None
     expected_on = max(action.due_on, action.snoozed_until or date.min)
+    # Adding three weeks to a due date such as 9999-12-31 would overflow.
     if expected_on > date.max - ASKED_AFTER:
         return None
     return expected_on + ASKED_AFTER

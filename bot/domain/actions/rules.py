@@ -216,9 +216,11 @@ def set_due_date(action: ActionItem, on: date | None, *, today: date) -> ActionI
         InvalidTransitionError: The action is done or cancelled.
     """
     _require(action, "given a new due date", is_possible=action.is_open)
+    # Saving an overdue action with its date unchanged is no error.
     if on is not None and on < today and on != action.due_on:
         raise InvalidInputError({"due_on": "That date has passed. Select a later one."})
     until = action.snoozed_until
+    # Snoozed until Friday but now due on Tuesday, it would get no reminder in time.
     if until is not None and on is not None and until > on:
         until = None
     return replace(action, due_on=on, snoozed_until=until)
@@ -338,6 +340,8 @@ def apply_changes(
     text = str(
         remaining.get("evidence" if status is ActionStatus.DONE else "reason") or ""
     )
+    # A finished action cannot be changed, so reopen first and finish last: “done” with
+    # a new owner reassigns it while it is still open.
     if status not in FINISHED:
         action = _with_status(action, status, today=today, by=by, words=text)
     if "due_on" in remaining:

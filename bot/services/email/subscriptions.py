@@ -69,6 +69,7 @@ def invite(work: UserUnitOfWork, *, values: FormValues) -> None:
         for mailbox in mailbox_rows.of_group(session, sig_id).values()
     }
     if existing := by_address.get(address.lower()):
+        # For the same cluster this repeats an invitation, e.g. one that got lost.
         if existing.membership.cluster_id != cluster_id:
             raise InvalidInputError(
                 {"email": "Someone else in the group already uses this address."}
@@ -141,6 +142,8 @@ def verify_link(db: Database, clock: Clock, token: str) -> tuple[SignedLink, Cal
 def _request_confirmation(work: UnitOfWork, person_id: int, address: str) -> None:
     key = (work.session, work.sig.id, person_id)
     existing = mailbox_rows.of_group(work.session, work.sig.id).get(person_id)
+    # Consent and links belong to one address, so a new one starts without them.
+    # Retyping anna@ as Anna@ changes nothing.
     if existing is None or existing.address.lower() != address.lower():
         mailbox_rows.remove(*key)
         mailbox_rows.ensure(*key)

@@ -88,6 +88,7 @@ def edit(
     content = tidy(change(drafts.working_content(work, practice)))
     content = drafts.with_guest_credit(work, content)
     drafts.require_submittable(work, content, declaration)
+    # A form that is submitted twice finds its own text stored, which is no conflict.
     if practice.revision != revision and practice.content != content:
         return _save_working_copy(work, practice, content, since=revision)
     practice = save_version(work, practice, content, needed=needed)

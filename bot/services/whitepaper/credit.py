@@ -75,6 +75,7 @@ def _load_roles(work: UserUnitOfWork, person_id: int) -> ContributorRoles:
     )
     practices = (entry.practice for entry in list_summaries(work.session, work.sig.id))
     left_out = arrangement_rows.left_out(work.session, work.sig.id)
+    # Credit for an anonymous practice would reveal which cluster it came from.
     attributed = {
         practice.number or 0
         for practice in printable(practices, work.sig.licence, left_out=left_out)

@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 
 from bot.domain.actions import FINISHED, ActionItem, ActionStatus
 from bot.domain.actions import rules as action_rules
-from bot.domain.actions.rules import ActionEvent
+from bot.domain.actions.rules import ActionChange, ActionEvent
 from bot.domain.common.errors import (
     ConvenorError,
     InvalidInputError,
@@ -232,3 +232,63 @@ def test_snooze_ends_on_the_chosen_day_which_may_become_the_due_date(days):
 
     assert (snoozed.snoozed_until, snoozed.due_on) == (until, None)
     assert action_rules.set_due_date(snoozed, until, today=TODAY).snoozed_until == until
+
+
+@pytest.mark.parametrize(
+    ("status", "obsolete"),
+    [
+        (ActionStatus.OPEN, "done blocked cancelled"),
+        (ActionStatus.DONE, "blocked cancelled reopened unblocked moved assigned"),
+    ],
+)
+def test_later_status_makes_a_notification_obsolete(status, obsolete):
+    action = with_status(status)
+
+    verbs = {v for v in ActionChange if not action_rules.still_applies(action, v)}
+
+    assert verbs == set(obsolete.split())
+
+
+def test_several_changes_are_made_after_reopening_and_before_finishing():
+    def change(action, **values):
+        return action_rules.apply_changes(action, values, today=TODAY, by=7)
+
+    done = change(
+        with_status(ActionStatus.BLOCKED),
+        status=ActionStatus.DONE,
+        co_owners=("cl-ee", "cl-dk"),
+    )
+    blocked = change(done, status=ActionStatus.BLOCKED, reason="No data", due_on=TODAY)
+    started = change(blocked, status=ActionStatus.IN_PROGRESS, title="New")
+
+    assert (done.done_by, done.co_owners) == (7, ("cl-dk",))
+    assert started == make_action(
+        status=ActionStatus.IN_PROGRESS, title="New", due_on=TODAY, co_owners=("cl-dk",)
+    )
+    for name in ("due_on", "snoozed_until"):
+        with pytest.raises(InvalidInputError):
+            change(started, **{name: TODAY - timedelta(days=1)})
+
+
+def test_change_is_named_after_its_status():
+    assert action_rules.verb_of({"status": ActionStatus.DONE}) is ActionChange.DONE
+    assert action_rules.verb_of({"title": "New"}) is ActionChange.EDITED
+
+
+def test_due_date_can_stay_in_the_past_or_be_cleared():
+    action = make_action(snoozed_until=TODAY)
+    later = action.due_on + timedelta(days=1)
+
+    assert action_rules.set_due_date(action, action.due_on, today=later) == action
+    assert action_rules.set_due_date(action, None, today=later) == replace(
+        action, due_on=None
+    )
+    assert action_rules.snooze(action, None, today=later).snoozed_until is None
+    with pytest.raises(InvalidInputError, match="is due on"):
+        action_rules.snooze(action, later, today=action.due_on)
+
+
+def test_reason_has_at_most_300_characters():
+    assert action_rules.validate_text("reason", "x" * 300) == "x" * 300
+    with pytest.raises(InvalidInputError):
+        action_rules.validate_text("reason", "x" * 301)

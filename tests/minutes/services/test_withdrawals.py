@@ -11,6 +11,7 @@ from bot.domain.meetings.decisions import DecisionKind
 from bot.services.minutes import commands as minutes
 from bot.services.minutes import withdrawals
 from bot.services.minutes.notes import commands, drafts
+from bot.services.overview import privacy
 
 from support import stored
 from support.live_meeting import make_meeting_group
@@ -267,3 +268,26 @@ def test_missing_changed_or_approved_minutes_are_refused(group):
         undo(group, 2)
     with pytest.raises(InvalidTransitionError, match="approved"):
         withdraw(group)
+
+
+def test_notes_are_requested_again_after_a_withdrawal(group, database):
+    group.circulate()
+    assert not stored.messages(database, "minutes_missing", state="pending")
+
+    withdraw(group)
+
+    assert stored.messages(database, "minutes_missing", state="pending")
+
+
+def test_action_does_not_go_back_to_an_erased_owner(group, database):
+    save(group, ACTION)
+    save(group, ACTION.replace("Anna Tamm", "Piet Sousa"))
+    group.do(privacy.erase, "chair", person_id=group.people["member"].person.id)
+    before = stored.verbs(database, "action")
+
+    undo(group, 2)
+
+    assert stored.column(database, "action_item.owner_person_id") == [
+        group.people["other"].person.id
+    ]
+    assert stored.verbs(database, "action") == before

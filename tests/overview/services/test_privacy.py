@@ -10,15 +10,19 @@ from bot.domain.common.errors import (
     InvalidInputError,
     NotAllowedError,
     NotFoundError,
+    StaleVersionError,
 )
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Role
 from bot.domain.common.privacy import Consent, RetentionCategory, RetentionPeriods
+from bot.domain.common.text import digest
 from bot.domain.group.models import Membership
 from bot.domain.practices import Attribution
 from bot.services import practices, surveys
+from bot.services.group.erasures import require_none_since
 from bot.services.group.members import commands as members
 from bot.services.overview import privacy, privacy_reviews
+from bot.services.whitepaper import credit
 from storage.common import audit
 from storage.group import members as member_rows
 from storage.overview.privacy import erasure
@@ -29,8 +33,9 @@ from support import stored
 from support.factories import NOW
 from support.groups import TEAM, enqueue
 from support.home_group import origin
+from support.live_meeting import make_meeting_group
 from support.reminder_group import add_action, add_group, add_member
-from support.review_group import ReviewGroup
+from support.review_group import ACCEPT, ReviewGroup
 
 NAME = "Maarja Kivisild"
 ADDRESS = "quay@example.org"
@@ -101,9 +106,9 @@ def test_name_consent_covers_own_practices_except_anonymous_ones(group, database
     group.submit()
     group.submit("member")
 
-    for is_given, credit in ((True, NAMED), (True, NAMED), (False, UNNAMED)):
+    for is_given, shown in ((True, NAMED), (True, NAMED), (False, UNNAMED)):
         choose(group, {Consent.NAME: is_given})
-        assert credits_of(group) == [Attribution.ANONYMOUS, credit, UNNAMED]
+        assert credits_of(group) == [Attribution.ANONYMOUS, shown, UNNAMED]
         assert consents(group) == {
             Consent.PRINT: True,
             Consent.NAME: is_given,
@@ -550,3 +555,58 @@ def test_guests_organisation_is_erased_unless_a_cluster_has_it(
     do(group, privacy.erase, "chair", person_id=guest.id)
 
     assert stored.column(database, "organisation.id") == of_clusters
+
+
+def test_content_from_before_an_erasure_is_not_read_again(group, database, author):
+    do(group, privacy.erase, person_id=author.id)
+
+    require_none_since(database, group.sig.id, NOW + SECOND)
+    with pytest.raises(StaleVersionError):
+        require_none_since(database, group.sig.id, NOW - SECOND)
+
+
+def test_name_of_a_cluster_is_not_taken_for_the_persons(group, author):
+    preview = do(
+        group,
+        privacy.preview,
+        person_id=author.id,
+        names=["Cluster EE", "head Nurse", "Head nurse"],
+    )
+
+    assert (preview.names, preview.nicknames) == ([NAME], [])
+
+
+def test_contributors_are_credited_for_reviews_and_attributed_practices(group):
+    anonymous = group.submit("member", attribution=Attribution.ANONYMOUS)
+    attributed = group.submit()
+    group.review("denmark", attributed, ACCEPT)
+    for practice in (anonymous, attributed):
+        group.run(practices.accept, "chair", practice)
+
+    for who, roles in {
+        "author": ("conceptualization", "investigation"),
+        "denmark": ("validation",),
+        "member": (),
+        "portugal": (),
+    }.items():
+        found = do(group, credit.roles_form_data, who)
+        assert (found.roles, found.is_own, found.version) == (roles, True, 0)
+        assert found.user_id == group.people[who].person.user_id
+
+
+def test_redacted_minutes_have_a_matching_hash(database):
+    group = make_meeting_group(database)
+    group.start()
+    group.edit(f"Ask {NAME}", revision=0)
+
+    do(
+        group,
+        privacy.erase,
+        "member",
+        person_id=group.people["member"].person.id,
+        names=[NAME],
+    )
+
+    (body,) = stored.column(database, "minutes.body")
+    assert body.strip() == "Ask […]"
+    assert stored.column(database, "minutes.sha256") == [digest(body)]

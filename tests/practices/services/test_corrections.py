@@ -10,13 +10,18 @@ from bot.domain.common.errors import (
     NotAllowedError,
 )
 from bot.domain.practices import Attribution, Visibility
-from bot.domain.practices.corrections import CorrectionState
+from bot.domain.practices.corrections import (
+    CorrectionState,
+    with_texts_of,
+    without_correction,
+)
 from bot.services import practices
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
 from bot.services.practices import corrections, reversals
 from storage.practices.queries import revision_content
 
 from support import stored
+from support.factories import make_content
 from support.review_group import DECLARED, ReviewGroup
 
 
@@ -319,3 +324,29 @@ def test_nothing_is_left_of_a_correction_that_the_chair_rejected(group, practice
     group.run(practices.reject, "chair", practice, reason="It was better before.")
 
     assert reverse(group, "near_editor", practice).is_whole
+
+
+def test_correction_is_merged_out_of_a_text_that_was_edited_since():
+    before = make_content(description="We was alone.\n\nThe region pays.")
+    after = replace(before, description="We were alone.\n\nThe region pays.", themes=())
+
+    def without(text, **changes):
+        edited = replace(after, description=text, **changes)
+        content, is_whole = without_correction(edited, before=before, after=after)
+        assert (content.themes, content.formatted) == ((), edited.formatted)
+        return content.description.strip(), is_whole
+
+    elsewhere = "We were alone.\n\nThe city pays."
+    same_word = "We are alone.\n\nThe region pays."
+    assert without(elsewhere) == ("We was alone.\n\nThe city pays.", True)
+    assert without(same_word) == (same_word, False)
+    assert without(elsewhere, formatted=("description",)) == (elsewhere, False)
+
+
+def test_restored_text_brings_only_its_own_formatting():
+    current = make_content(formatted=("problem",))
+    earlier = make_content(formatted=("description", "evidence"))
+
+    restored = with_texts_of(current, earlier, ["description"])
+
+    assert set(restored.formatted) == {"problem", "description"}

@@ -6,7 +6,11 @@ import pytest
 from typer.testing import CliRunner
 
 from bot.cli.application import app
-from bot.domain.common.errors import InvalidInputError, NotAllowedError
+from bot.domain.common.errors import (
+    InvalidInputError,
+    NotAllowedError,
+    StaleVersionError,
+)
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Role
 from bot.domain.inbox import PaperRequestKind
@@ -23,7 +27,12 @@ from bot.services.practices import images
 from bot.services.recommendations import rounds
 from bot.services.recommendations.amendments import amend
 from bot.services.whitepaper import editions as whitepaper
-from bot.services.whitepaper import import_bases, import_suggestions, imports
+from bot.services.whitepaper import (
+    import_bases,
+    import_records,
+    import_suggestions,
+    imports,
+)
 from storage.common.statements import delete_rows, update_rows
 from storage.tables import AuditEventRow, PaperImportRow
 from storage.whitepaper import comments as comment_rows
@@ -651,3 +660,24 @@ def test_recommendation_is_not_edited_while_clusters_reply_to_it(paper):
         paper.recommendation(1).recommendation.rationale
         == before.recommendation.rationale
     )
+
+
+def test_record_that_changed_after_planning_is_not_overwritten(paper):
+    markdown = edited(
+        paper.draft(),
+        ("Nurses was", "Nurses were"),
+        ("Pilots die", "Pilots end"),
+        ("We want learn", "We learn"),
+    )
+    edits = paper.preview_import(markdown, paper.chair).plan.records
+    database = paper.group.database
+    paper.edit_in_slack(1, title="Later")
+    amend_in_slack(paper, 1, title="Later")
+    stored.update(database, "sig", {"version": 99})
+
+    assert len(edits) == 3
+    with database.begin() as session:
+        work = UnitOfWork(session=session, sig=paper.group.sig, now=NOW)
+        for edit in edits:
+            with pytest.raises(StaleVersionError, match="has just edited"):
+                import_records.save_records(work, [edit], kinds={}, batch="1", needed=0)

@@ -5,9 +5,15 @@ from concurrent.futures import ThreadPoolExecutor
 import pytest
 
 from bot.domain.common.errors import NotAllowedError, NotFoundError
-from bot.domain.whitepaper.credit import CreditRole
+from bot.domain.common.permissions import Role
+from bot.domain.whitepaper.credit import Contributor, CreditRole
 from bot.services.whitepaper import comments, credit, sections
 from storage.whitepaper import credit as credit_rows
+
+from support.factories import NOW
+from support.groups import onboard
+from support.reminder_group import add_group
+from support.stored import update, verbs
 
 
 def write(group, user, body, key="analysis"):
@@ -179,3 +185,28 @@ def test_one_of_concurrent_overrides_wins(group, attempt):
     assert member_roles(group).roles == winner.roles, attempt
     rejected = {role for result in results for role in result.unsaved or ()}
     assert rejected == set(map(CreditRole, chosen)) - set(winner.roles)
+
+
+def test_empty_text_and_removed_section_give_no_credit(group):
+    write(group, "chair", "Emptied.")
+    update(group.database, "section_revision", {"body": " "})
+    write(group, "editor", "First.")
+    assert roles(group, "editor") == {CreditRole.WRITING_DRAFT}
+
+    update(group.database, "section", {"removed_at": NOW}, key="analysis")
+
+    assert roles(group, "editor") == set()
+
+
+def test_work_in_one_group_gives_no_credit_in_another(group):
+    write(group, "editor", "First.")
+    override(group, "editor", "editor", "software")
+    other = add_group(group.database, "Other", "COTHER")
+    editor = group.people["editor"].person
+    onboard(group.database, "COTHER", editor.user_id)
+
+    with group.database.read() as session:
+        (contributor,) = credit_rows.contributors(session, other.id)
+
+    assert contributor == Contributor(person_id=editor.id, role=Role.MEMBER)
+    assert verbs(group.database, "person") == ["credited"]

@@ -1,0 +1,109 @@
+"""Giving and withdrawing consent to email, and the links that depend on it."""
+
+import pytest
+
+from bot.domain.common.errors import InvalidInputError, NotAllowedError, NotFoundError
+from bot.domain.common.outbox import MessageKind
+from bot.domain.common.permissions import Role
+from bot.services.email import subscriptions
+from bot.services.overview import privacy
+
+from support import stored
+from support.factories import NOW
+from support.live_meeting import make_meeting_group
+
+ADDRESS = "Quay@example.org"
+
+
+@pytest.fixture
+def group(database):
+    group = make_meeting_group(database)
+    group.do(subscriptions.subscribe, "member", address="Anna@example.org")
+    group.do(subscriptions.confirm, "member")
+    return group
+
+
+def own(group):
+    return group.do(subscriptions.list_subscriptions, "member").own
+
+
+def others(group, name="chair"):
+    return group.do(subscriptions.list_subscriptions, name).others
+
+
+def invite(group, index=0, **changes):
+    cluster = stored.column(group.database, "organisation.key")[index]
+    values = {"name": "Manager", "cluster": cluster, "email": ADDRESS} | changes
+    group.do(subscriptions.invite, "chair", values=values)
+
+
+def purposes(group):
+    emails = stored.messages(group.database, MessageKind.LETTER)
+    return [email.key.split(":")[1] for email in emails]
+
+
+def verify(group, token):
+    return subscriptions.verify_link(group.database, group.clock, token)[1]
+
+
+def test_only_a_new_address_needs_new_consent(group):
+    group.do(subscriptions.subscribe, "member", address="ANNA@example.org")
+    assert (own(group).address, own(group).agreed_at) == ("Anna@example.org", NOW)
+
+    group.do(subscriptions.subscribe, "member", address=ADDRESS)
+
+    assert (own(group).address, own(group).agreed_at) == (ADDRESS, None)
+    assert purposes(group) == ["agree", "agree"]
+
+
+def test_renewing_revokes_earlier_links(group):
+    token = own(group).unsubscribe_token(NOW)
+    assert verify(group, token).actor == group.people["member"].actor
+
+    group.do(subscriptions.renew_links, "member")
+    group.do(privacy.send_link, "member")
+
+    assert purposes(group) == ["agree", "settings", "data"]
+    for invalid in (token, "nonsense", "settings-1-999-0-1-ab"):
+        with pytest.raises(NotFoundError, match="has expired"):
+            verify(group, invalid)
+
+
+def test_repeated_invitation_adds_one_member_whom_only_leaders_see(group, database):
+    invite(group)
+    group.moment = NOW.replace(day=22)
+    invite(group, email="QUAY@example.org")
+
+    (mailbox,) = others(group)
+    membership = mailbox.member.membership
+    assert (mailbox.member.person.display_name, mailbox.agreed_at) == ("Manager", None)
+    assert (membership.role, membership.invited_by) == (
+        Role.MEMBER,
+        group.people["chair"].person.id,
+    )
+    assert purposes(group) == ["agree"] * 3
+    assert stored.verbs(database, "person") == ["added"]
+    assert others(group, "editor") is None
+
+
+@pytest.mark.parametrize(
+    "values", [{"name": ""}, {"cluster": "none"}, {"email": "anna@example.org"}]
+)
+def test_invitation_needs_a_name_a_cluster_and_a_free_address(group, values):
+    with pytest.raises(InvalidInputError) as caught:
+        invite(group, 1, **values)
+
+    assert caught.value.fields.keys() == values.keys()
+
+
+def test_unsubscribing_ends_only_a_membership_without_slack(group, database):
+    invite(group)
+    invited_id = others(group)[0].member.person.id
+    with pytest.raises(NotAllowedError):
+        group.do(subscriptions.unsubscribe, "member", person_id=invited_id)
+
+    group.do(subscriptions.unsubscribe, "chair", person_id=invited_id)
+    group.do(subscriptions.unsubscribe, "member", person_id=own(group).member.person.id)
+
+    assert stored.column(database, "mailbox.person_id") == []
+    assert stored.column(database, "membership.email") == [""] * len(group.people)
