@@ -543,3 +543,18 @@ def test_roll_is_read_to_its_end(text):
 )
 def test_roll_by_surname(text, names):
     assert [person.name for person in parse(text).present] == names
+
+
+@pytest.mark.parametrize(
+    ("text", "names"),
+    [
+        (
+            "Attendance\n| Jo Doe | Excused | Excused |\n| Anna Example | P | P |",
+            ["Anna Example"],
+        ),
+        ("Attendance\n| Anna Example | Present | Present |", ["Anna Example"]),
+        ("Attending: ab, el, de", ["ab", "el", "de"]),
+    ],
+)
+def test_entry_is_not_taken_for_a_heading_or_an_article(text, names):
+    assert [person.name for person in parse(text).present] == names

@@ -195,7 +195,9 @@ def _parse_text(
 
 def _is_header(cells: Sequence[str]) -> bool:
     has_names = any(pattern(vocabulary.NAME).fullmatch(fold_aligned(c)) for c in cells)
-    return has_names or sum(section_of(cell) in ATTENDANCE for cell in cells) > 1
+    has_lists = sum(section_of(cell) in ATTENDANCE for cell in cells) > 1
+    # "| Jo Doe | Excused | Excused |" is one person at two roll calls.
+    return has_names or (has_lists and not attendees.lists_people(cells[0]))
 
 
 def _parse_table_row(

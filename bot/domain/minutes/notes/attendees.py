@@ -56,11 +56,12 @@ def parse_attendee(entry: str) -> Attendee | None:
         name = name[: suffix.start()]
     parts = name.split()
     lower = [p for p in parts if p.islower() and p not in vocabulary.NAME_PARTICLES]
+    is_initials = re.fullmatch("[a-z]{2}", entry)  # "el" alone is no article
     is_name = (
         0 < len(parts) <= _MAX_WORDS
         and name.lstrip("@")[:1].isalpha()
         and (len(lower) <= 1 or len(parts) == len(("first", "last")))
-        and not (parts[-1] in vocabulary.FILLERS or vocabulary.FILLERS & {*lower})
+        and (is_initials or vocabulary.FILLERS.isdisjoint([parts[-1], *lower]))
         and not (prefix and name.islower())
         and not mentions(rf"{vocabulary.NOT_A_PERSON}|^{_OFFICE}", name)
         and not pattern(
