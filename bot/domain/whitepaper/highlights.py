@@ -47,6 +47,7 @@ _FOOTNOTE_MARK = re.compile(r"\[\d+\]")
 _AFTER_SENTENCE = re.compile(r"(?<=[.!?])\s")
 # Opening paragraphs without closing punctuation, such as "A project of X, 2024-2026".
 _PREAMBLE = re.compile(r"\A(?:.*\w\n\n(?=[A-Z]))+")
+_LIST_ITEM = re.compile(r"(?m)^ *(?:[-*•]|1[.)]) ")
 _LEVELS = {level: rank for rank, level in enumerate(EvidenceLevel)}
 _TOPICS = {
     topic: re.compile(pattern)
@@ -189,10 +190,10 @@ def lead_sentence(box: CaseBox) -> str:
     if box.content.summary:
         return box.content.summary
     text = readable_text(box.content, "description")
-    lines = _PREAMBLE.sub("", text).split("\n")
-    headings = prose.subheadings(lines)
-    text = "\n".join(line for line in lines if line.strip() not in headings)
-    sentences = prose.sentences(text)
+    opening, *listed = _LIST_ITEM.split(_PREAMBLE.sub("", text), maxsplit=1)
+    sentences = prose.sentences(_as_running_text(opening))
+    if listed and not opening.rstrip().endswith((".", "!", "?")):
+        del sentences[-1:]  # it only introduces the list
     if sentences and prose.repeats(sentences[0], box.content.title):
         del sentences[0]
     result = prose.sentences(whole_result(box))
@@ -201,6 +202,18 @@ def lead_sentence(box: CaseBox) -> str:
     shown = [*takewhile(lambda each: each not in result, sentences[:_LEAD_SENTENCES])]
     while len(" ".join(shown)) > 2 * MAX_QUOTE_LENGTH:
         shown.pop()
-    if shown and not set(result).issuperset(sentences[len(shown) :]):
+    is_cut = listed or not set(result).issuperset(sentences[len(shown) :])
+    if shown and is_cut:
         shown.append(OMISSION)
     return " ".join(shown)
+
+
+def _as_running_text(text: str) -> str:
+    """Drop an opening subheading; later ones, such as "What to avoid", need to stay."""
+    lines = [line.strip() for line in text.strip().split("\n")]
+    headings = prose.subheadings(lines)
+    if lines[0] in headings and not lines[0].endswith(":"):
+        del lines[0]
+    return " ".join(
+        f"{line.rstrip(':')}:" if line in headings else line for line in lines
+    )

@@ -173,7 +173,7 @@ def markdown(
     )
     opening = _opening(paper) if kind is PublicationKind.POSITION else []
     head = front_matter(paper, stamp, layout=kind, title=title)
-    text = "\n\n".join(filter(None, [cover, *opening, body]))
+    text = "\n\n".join(filter(None, [cover, *opening, body, *_notices(paper)]))
     return f"{head}\n\n{paper.numbering.apply(text)}\n"
 
 
@@ -211,6 +211,15 @@ def _opening(paper: Document) -> list[str]:
     ]
     texts = [*map(with_section_markers, sections)] or [summaries.introduction(paper)]
     return ["## Summary", *texts] if any(texts) else []
+
+
+def _notices(paper: Document) -> list[str]:
+    """Return the editors' notes on the paper: a disclaimer covers its excerpts too."""
+    return [
+        f"## About the white paper\n\n{with_section_markers(section)}"
+        for section in paper.sections
+        if section.key == "colophon" and section.has_words
+    ]
 
 
 def _gist(box: CaseBox, paper: Document) -> str:

@@ -251,7 +251,8 @@ def reservations(box: CaseBox) -> str:
 
 def with_reservations(box: CaseBox, excerpt: str) -> str:
     """Return an excerpt from a practice, after any reservations."""
-    return ". ".join(filter(None, [reservations(box), excerpt]))
+    note = reservations(box)
+    return f"({note}) {excerpt}" if note and excerpt else note or excerpt
 
 
 def key_numbers(paper: Document) -> list[tuple[int, str]]:

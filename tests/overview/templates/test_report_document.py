@@ -146,7 +146,7 @@ def test_reservations_and_dissent_are_mentioned():
         recommendations=(make_recommendation(decision=1, dissent="Too early."),),
     )
 
-    assert "Promising practice. Admissions" in text
+    assert "(Promising practice) Admissions" in text
     assert "A dissenting opinion was recorded." in text
 
 

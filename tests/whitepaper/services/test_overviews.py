@@ -147,7 +147,7 @@ def test_lessons_learnt_are_labelled_in_the_table_and_not_highlighted(paper):
         practices.accept, paper.chair, practice_id=paper.practice(1).id, label=label
     )
 
-    assert "| Lessons learnt. Transfers went" in paper.draft()
+    assert "| (Lessons learnt) Transfers went" in paper.draft()
     assert "“Transfers went" not in paper.draft()
 
 

@@ -1,5 +1,6 @@
 """What publications keep and mark when they have less room than the paper."""
 
+from dataclasses import replace
 from io import BytesIO
 
 import pptx
@@ -8,7 +9,7 @@ from pypdf import PdfReader
 
 from bot.domain.practices import Funding, PracticeContent, PracticeLabel
 from bot.domain.practices.short_form import ShortFormAnswers
-from bot.domain.whitepaper import highlights
+from bot.domain.whitepaper import default_paper, highlights
 from bot.domain.whitepaper.editions import PublicationKind
 from bot.domain.whitepaper.highlights import lead_sentence
 from templates.whitepaper.documents import pdf, publications, words
@@ -18,6 +19,7 @@ from support.factories_paper import (
     AS_OF,
     make_practice,
     make_recommendation,
+    make_section,
     make_snapshot,
 )
 
@@ -144,7 +146,7 @@ def test_paper_and_lead_sentence_recognise_the_same_subheadings():
     assert "\n**Funding**:  \n" in draft.markdown
     assert (
         lead_sentence(draft.document.register[0])
-        == "We met with Porto's nurses. We paid."
+        == "We met with Porto's nurses. Funding: We paid."
     )
 
 
@@ -178,3 +180,32 @@ def test_opening_goes_beyond_the_problem(rest, ending):
     draft = draft_with(description=f"{opening} {rest}", evidence=CLAIM)
 
     assert lead_sentence(draft.document.register[0]) == opening + ending
+
+
+@pytest.mark.parametrize(
+    ("description", "expected"),
+    [
+        ("We call.\n\nIt has two steps:\n1. Ask.\n2. Act.", "We call. (…)"),
+        ("We call. It has two steps:\n- Ask\n- Act", "We call. (…)"),
+        (
+            "We call.\n\nWhat to avoid\nCalls at night.",
+            "We call. What to avoid: Calls at night.",
+        ),
+        ("Never do this:\nCall at night.", "Never do this: Call at night."),
+    ],
+)
+def test_opening_never_has_a_text_without_its_lead_in(description, expected):
+    (box,) = draft_with(description=description).document.register
+
+    assert lead_sentence(box) == expected
+
+
+@pytest.mark.parametrize("kind", [PublicationKind.POSITION, PublicationKind.BOOKLET])
+def test_editors_disclaimer_is_printed(kind):
+    section = make_section("colophon", body="The funder is not responsible.")
+    paper = replace(default_paper("A group", 2021), sections=(section,))
+    snapshot = make_snapshot(paper=paper, practices=(make_practice(),))
+
+    text = publications.markdown(build_draft(snapshot, as_of=AS_OF), kind, ())
+
+    assert text.count(section.body) == 1

@@ -76,7 +76,7 @@ def test_site_labels_a_stopped_practice_and_does_not_feature_it():
     files = builder.files(draft_of(**STOPPED), (), None)
 
     assert b'"quiet">Stopped' in files["practices.html"]
-    assert b"<summary>Stopped. " in files["feed.xml"]
+    assert b"<summary>(Stopped) " in files["feed.xml"]
     assert b"p-1.html" not in files["index.html"]
 
 
