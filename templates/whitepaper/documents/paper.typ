@@ -154,7 +154,14 @@
   // A long sheet continues overleaf rather than leave half a page empty. It starts only
   // where this much room is left, which is enough for its map and most key facts.
   let is-long = not (is-compact(nodes.slice(0, -1)) and fits(nodes, 1900))
-  let room = 100mm
+  // A picture would fill that room and push the result away from its title.
+  let has-picture = nodes.any(node => node.at(0) == "picture")
+  let room = if has-picture { 190mm } else { 100mm }
+  // With only a few lines of text it stays whole instead, so that two can share a page.
+  if has-picture {
+    let words = nodes.slice(0, -1).filter(node => node.at(0) != "picture")
+    is-long = not (is-compact(words) and fits(words, 900) and fits(nodes.last(), 1200))
+  }
   if is-long {
     block(above: 28pt, below: 0pt, height: room, breakable: false)
     v(-room)

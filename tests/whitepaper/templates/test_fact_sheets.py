@@ -13,8 +13,10 @@ from pypdf import PdfReader
 from bot.domain.funding import FundingScheme
 from bot.domain.group.clusters import Cluster
 from bot.domain.practices import Attribution
+from bot.domain.practices.images import Picture, image_name
 from bot.domain.whitepaper import assemble
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
+from templates.practices.image_files import shrink_image
 from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import publications
 from templates.whitepaper.documents.amounts import keep_amounts_together
@@ -23,6 +25,7 @@ from templates.whitepaper.documents.pages import render_html
 from templates.whitepaper.documents.pdf import render_pdf
 
 from support.factories_paper import AS_OF, make_consent, make_practice, make_snapshot
+from support.printed_paper import photo
 
 
 def draft_with(*practices):
@@ -194,3 +197,21 @@ def test_table_splits_neither_a_short_row_nor_a_month():
     for page in PdfReader(BytesIO(render_pdf(markdown).content)).pages:
         text = page.extract_text()
         assert text.count("Top") == text.count("End") == text.count("February") / 30
+
+
+def test_picture_does_not_part_a_short_sheet_from_its_result():
+    practice = make_practice(
+        description="We met the nurses. " * 58, evidence="It works."
+    )
+    content = shrink_image(photo((600, 800)))
+    picture = Picture(name=image_name(1), alt="Ward", content=content)
+
+    (data,) = publications.files(
+        draft_with(practice),
+        PublicationKind.BOOKLET,
+        [picture],
+        forms=[ExportFormat.PDF],
+    ).values()
+
+    last = PdfReader(BytesIO(data)).pages[-1].extract_text()
+    assert re.search(r"(?s)Practice 1\..*It works", last)

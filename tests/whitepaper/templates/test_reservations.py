@@ -88,6 +88,7 @@ def test_result_is_given_but_not_as_a_success(fields):
     assert "### Reported results" not in draft.markdown
     assert "Good practices" not in words.subtitle(draft.document)
     assert "already works" not in position
+    assert "). (" not in position
     assert RESULT in position
 
 
