@@ -48,6 +48,7 @@ _HEADINGS = {
     NotesItemKind.CANCEL: "Saved earlier, but not in these notes",
     NotesItemKind.WITHDRAW: "Saved earlier, but not clearly decided in these notes",
 }
+_CLOSURES = {NotesItemKind.DONE, NotesItemKind.CANCEL}
 _SOURCES = {
     TextKind.ATTENDANCE_REPORT: "I'll only save the attendance from this report.",
     TextKind.TRANSCRIPT: (
@@ -116,7 +117,7 @@ def _page_size(view: NotesPreview) -> int:
     """Return fewer items per page if there are changes or emails to show with them."""
     draft = view.draft
     has_changes = any(i.changed_fields or i.kept_fields for i in draft.items)
-    is_long = has_changes or draft.replies or draft.omissions
+    is_long = has_changes or draft.replies or draft.omissions or draft.left_closed
     return _SHORT_PAGE_SIZE if is_long else PAGE_SIZE
 
 
@@ -189,11 +190,17 @@ def _warnings(view: NotesPreview) -> Iterator[str]:
             f"I couldn't confirm {count(len(dropped), 'saved decision')} from these "
             "notes. I'll withdraw any that are ticked at the end of the list."
         )
-    for reply in draft.replies[:_MAX_REPLIES]:
+    if refs := [f"A-{number}" for number in draft.left_closed]:
+        closed = truncate(series(refs), _MAX_TEXT)
         yield (
-            "A later email may correct these notes. I haven't applied it, so please "
-            f"check the items: “{truncate(mrkdwn(reply), _MAX_NAMES)}”"
+            f"Unlike the earlier notes, these don't close {closed}. "
+            f"Saving reopens nothing: use `/action reopen {refs[0]}` for that."
         )
+    yield from (
+        "A later email may correct these notes. I haven't applied it, so please "
+        f"check the items: “{truncate(mrkdwn(reply), _MAX_NAMES)}”"
+        for reply in draft.replies[:_MAX_REPLIES]
+    )
     if draft.omissions:
         yield truncate(mrkdwn(" ".join(draft.omissions)), _MAX_NAMES)
     if draft.is_truncated:
@@ -208,6 +215,9 @@ def _remarks(view: NotesPreview, start: int) -> Iterator[str]:
     if len(draft.items) > _page_size(view):
         last = min(start + _page_size(view), len(draft.items))
         yield f"Showing items {start + 1} to {last} of {len(draft.items)}."
+        unseen = draft.items[:start] + draft.items[last:]
+        if closing := sum(i.selected and i.kind in _CLOSURES for i in unseen):
+            yield f"*Saving will also close {count(closing, 'action')} on other pages.*"
     if not draft.items:
         yield "I found no decisions or actions. You can add them below."
     elif not all(item.selected for item in draft.items):
@@ -273,7 +283,7 @@ def _tick_label(item: NotesItem) -> str:
 
 def _changes(view: NotesPreview, item: NotesItem) -> Iterator[str]:
     """Yield what saving would change in a stored record, and what it would keep."""
-    if item.kind in {NotesItemKind.DONE, NotesItemKind.CANCEL}:
+    if item.kind in _CLOSURES:
         if item.is_conflict:
             yield ":warning: It was reopened or left open after the last notes."
         return

@@ -9,7 +9,7 @@ from collections import Counter
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
-from bot.domain.actions import ALL_CLUSTERS, ActionItem
+from bot.domain.actions import ALL_CLUSTERS, ActionItem, ActionStatus
 from bot.domain.meetings import DecisionStatus, Meeting, MinutesStatus
 from bot.domain.meetings.decisions import DecisionKind, RecordedDecision
 from bot.domain.minutes.drafts import (
@@ -28,6 +28,7 @@ from bot.domain.minutes.imports import (
 )
 from bot.domain.minutes.models import MinutesVersion
 from bot.domain.minutes.notes import match_existing
+from bot.domain.minutes.notes.duplicates import keywords
 
 _FIGURE = re.compile(r"\d+")
 
@@ -92,23 +93,31 @@ def match_actions(
     stored = {action.number: action for action in actions}
     number = meeting.number if meeting else 0
     pairs = _pair_with_earlier(items, imports, NotesItemKind.ACTION)
+    # What earlier notes closed counts as open, so that a correction doesn't double it.
+    closed = reported_closed(imports)
+    before = [
+        replace(a, status=ActionStatus.OPEN) if a.number in closed else a
+        for a in actions
+    ]
     linked = link_actions(
         _with_earlier_links(items, pairs, stored),
-        actions,
+        before,
         meeting=number,
         cluster_of=cluster_of,
     )
     matched = []
-    for item, earlier in zip(linked, pairs, strict=True):
+    for read, item, earlier in zip(items, linked, pairs, strict=True):
         copies = [stored[number] for number in item.numbers]
         if not copies:
             matched.append(_new_item(item, earlier))
             continue
         is_own = all(copy.meeting == number for copy in copies)
         is_edited = any(copy.version > 1 for copy in copies) or _has_minutes(meeting)
+        is_guess = item.is_done and not read.numbers
+        is_uncertain = is_guess and _may_be_another(item, copies[0], actions)
         matched.append(
             _reconcile(
-                item,
+                replace(item, is_uncertain=is_uncertain),
                 earlier,
                 action_values(copies),
                 is_edited=is_own and is_edited,
@@ -125,11 +134,7 @@ def review(
     imports: Iterable[NotesImport],
 ) -> Iterator[NotesItem]:
     """Yield actions for the preview; a reopened one is not closed again."""
-    reported: set[int] = set()
-    for record in imports:
-        for old in record.items:
-            if old.kind in {NotesItemKind.DONE, NotesItemKind.CANCEL}:
-                reported.update(old.numbers)
+    reported = reported_closed(imports)
     for item in apply_review(items, actions):
         if item.kind is NotesItemKind.ACTION:
             yield item
@@ -138,9 +143,29 @@ def review(
         yield replace(
             item,
             read=ImportedItem(kind=item.kind, read=item.values),
-            selected=not is_reopened,
+            selected=not (is_reopened or item.is_uncertain),
             is_conflict=is_reopened,
         )
+
+
+def reported_closed(imports: Iterable[NotesImport]) -> set[int]:
+    """Return the actions that earlier notes reported as done or cancelled."""
+    kinds = {NotesItemKind.DONE, NotesItemKind.CANCEL}
+    items = (old for record in imports for old in record.items if old.kind in kinds)
+    return {number for old in items for number in old.numbers}
+
+
+def _may_be_another(
+    item: NotesItem, match: ActionItem, actions: Iterable[ActionItem]
+) -> bool:
+    """Whether "Get quotes (Website)" is under another heading, or one of several."""
+    heading = keywords(match.title.partition(" (")[2])
+    if heading and heading <= keywords(f"{item.agenda_item} {item.text}"):
+        return False
+    others = (a for a in actions if a.is_open and a.number not in item.numbers)
+    rivals = [a.title for a in others if a.owner == match.owner or not item.owners]
+    (rival,) = match_existing([item.text], dict(enumerate(rivals)))
+    return bool(heading and item.agenda_item) or rival is not None
 
 
 def _has_minutes(meeting: Meeting | None) -> bool:

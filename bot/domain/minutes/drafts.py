@@ -32,6 +32,7 @@ class NotesItem:
     as the notes have it; None if it was added by hand. ``is_conflict`` means that
     saving it would replace a correction made since the last notes. ``is_cancelled``
     means that the notes report it as cancelled, or a motion as not carried.
+    ``is_uncertain`` means that they may be closing another action than ``numbers``.
     """
 
     kind: NotesItemKind
@@ -48,6 +49,8 @@ class NotesItem:
     current: ItemValues | None = None
     is_conflict: bool = False
     is_cancelled: bool = False
+    is_uncertain: bool = False
+    agenda_item: str = ""
 
     @property
     def values(self) -> ItemValues:
@@ -87,6 +90,7 @@ class NotesDraft:
     ``stored_attendance`` what the meeting had when they were read. ``replies`` are
     emails that may correct the notes, and ``omissions`` say what could not be read from
     their file. ``without_cluster`` are members who attended for no cluster.
+    ``left_closed`` are actions that earlier notes reported as closed, unlike these.
     """
 
     token: str
@@ -107,6 +111,7 @@ class NotesDraft:
     replies: tuple[str, ...] = ()
     omissions: tuple[str, ...] = ()
     without_cluster: tuple[str, ...] = ()
+    left_closed: tuple[int, ...] = ()
 
     @property
     def is_attendance_only(self) -> bool:

@@ -558,3 +558,64 @@ def test_roll_by_surname(text, names):
 )
 def test_entry_is_not_taken_for_a_heading_or_an_article(text, names):
     assert [person.name for person in parse(text).present] == names
+
+
+@pytest.mark.parametrize(
+    ("text", "selected"),
+    [
+        ("RESOLVED, that we buy a van.\n{}\nThe resolution was defeated.", False),
+        ("RESOLVED that we buy a van.\n{}\nMotion lost.", False),
+        ("RESOLVED that we buy a van.\n{}\nNot carried.", False),
+        ("Decision: Buy a van\n{}\nThe motion was lost by a wide margin.", False),
+        ("Decision: Buy a van\n{}\nThe amendment was lost.", True),
+        ("Decision: Buy a van\nJo moved to sell the car. Motion lost.", True),
+        ("Decision: Buy a van\n## Car\n{}\nMotion lost.", True),
+        ("Jo moved to buy a van. Carried.\nEva wanted a car. Motion lost.", True),
+        ("Jo moved to buy a van.\nNo vote was taken.\nJo reported. Approved.", False),
+        ("Jo moved to buy a van, but it was not put to a vote.\n{} Approved.", False),
+        ("It was agreed to buy a van. No vote was taken.", True),
+        ("Motion: Buy a van. 3 for, 2 against. Two-thirds are required.", False),
+        ("It needs a 2/3 majority. Motion: Buy a van. 3 for, 2 against.", False),
+        ("It needs a 2/3 majority. Motion: Buy a van. 5 for, 1 against. Passed.", True),
+        ("Two-thirds of us drive. Motion: Buy a van. 3 for, 2 against.", True),
+        ("Es wird angenommen, dass der van teurer wird.", False),
+    ],
+)
+def test_result_belongs_to_the_right_decision(text, selected):
+    notes = parse(FORMAL + text.format("Several members questioned the costs."))
+    assert any("van" in text for text in ticked(notes.decisions)) == selected
+
+
+@pytest.mark.parametrize(
+    "status",
+    [
+        "Noch nicht erledigt, wird übertragen.",
+        "Noch offen, wird übertragen.",
+        "Pas encore fait, reporté.",
+        "Nog niet gedaan, wordt doorgeschoven.",
+    ],
+)
+def test_open_status_may_go_on_to_carry_the_action_forward(status):
+    (action,) = parse(f"{HEAD}## Offene Aufgaben\nAufgabe: {QUOTES}\n{status}").actions
+    assert action.is_carried_forward
+
+
+@pytest.mark.parametrize(
+    ("status", "is_done"),
+    [
+        ("Completed by next meeting.", False),
+        ("Done by the end of May.", False),
+        ("Completed by 3 March.", False),
+        ("Done by Friday.", False),
+        ("Erledigt bis zur nächsten Sitzung.", False),
+        ("Completed by Mark.", True),
+    ],
+)
+def test_deadline_closes_nothing(status, is_done):
+    assert parse(f"{FORMAL}Action: {QUOTES}\n{status}").actions[0].is_done == is_done
+
+
+@pytest.mark.parametrize("label", ["Copies to\n", "Cc: ", "Verteiler:\n", "Copy to "])
+def test_distribution_list_is_not_attendance(label):
+    notes = parse(f"Present:\nAnna Example\n{label}Eva Muster\nApologies: Jo Doe")
+    assert [p.name for p in notes.present + notes.absent] == ["Anna Example", "Jo Doe"]

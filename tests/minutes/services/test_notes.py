@@ -9,7 +9,7 @@ from bot.domain.meetings import DecisionStatus
 from bot.services.minutes import withdrawals
 from bot.services.minutes.notes import commands, drafts
 from storage.actions import records as action_rows
-from templates.minutes import document
+from templates.minutes import document, preview
 
 from support.live_meeting import make_meeting_group
 
@@ -94,3 +94,40 @@ def test_minutes_of_an_added_meeting_state_no_time(group):
     )
 
     assert "January 2026.\n" in saved.record.newest.body
+
+
+def save_other_meeting(group, text):
+    draft = group.do(drafts.parse, "chair", text=text, names={}, held=date(2026, 1, 5))
+    view = group.do(drafts.store, "chair", draft=draft)
+    group.do(commands.save, "chair", token=draft.token, compose=lambda *_: text)
+    return str(preview.preview(view).blocks)
+
+
+@pytest.mark.parametrize(
+    ("heading", "status"), [("Fair", "Completed."), ("Matters arising", "Cancelled.")]
+)
+def test_corrected_status_is_pointed_out(group, database, heading, status):
+    notes = FAIR.replace("Fair", heading)
+    save_other_meeting(group, notes + status)
+
+    assert "/action reopen" not in save_other_meeting(group, notes + status)
+    assert "/action reopen" in save_other_meeting(group, f"{notes}Carried forward.")
+    assert len(statuses(group, database)) == 1
+
+
+@pytest.mark.parametrize(
+    ("headings", "closed"),
+    [
+        (["Matters arising"], 0),
+        (["Website", "Roof"], 1),
+        (["Website", "Matters arising"], 2),
+    ],
+)
+def test_only_a_certain_match_is_closed(group, database, headings, closed):
+    task = "ACTION: Compare quotes online\n"
+    save(group, f"## Hall\n{task}## Website\n{task}")
+
+    for heading in headings:
+        save_other_meeting(group, f"## {heading}\n{task}Completed.")
+
+    assert statuses(group, database).count(ActionStatus.DONE) == closed

@@ -91,3 +91,14 @@ def test_preview_names_attendees_who_have_no_cluster():
 
     assert "Anna Example" in text
     assert "not stated" not in text
+
+
+def test_preview_mentions_closures_on_other_pages():
+    new = NotesItem(kind=NotesItemKind.ACTION, text="Pay")
+    done = replace(new, kind=NotesItemKind.DONE, numbers=(1,))
+    items = (*[new] * preview.PAGE_SIZE, done, replace(done, selected=False))
+    draft = NotesDraft(token="t", held_on=TODAY, items=items)
+    view = NotesPreview(sig_id=1, draft=draft, today=TODAY)
+
+    assert "also close 1 action" in str(preview.preview(view).blocks)
+    assert "also close" not in str(preview.preview(view, at=len(items)).blocks)

@@ -1,6 +1,7 @@
 """Collect decisions, and match each motion with the result of its vote."""
 
 import re
+from collections import defaultdict
 from dataclasses import replace
 
 from bot.domain.common.text import shorten
@@ -33,6 +34,7 @@ _ANNOUNCES_LIST = (
     r"|folgende|siguientes)(?!.*: )"
 )
 _UNSETTLED = f"{vote_words.VOTE_PUT_OFF}|{vote_words.NO_MAJORITY}"
+_DECLARED = f"{vote_words.PASSED}|{vote_words.ALL_IN_FAVOUR}"
 _AMOUNT = re.compile(r"(?:[£$€] ?[\d,.]*\d|\d[.,]\d\d|\d ?€)$")
 _OWN_ITEM = (
     f"{vocabulary.ACTION}|{vocabulary.DECISION}|{vote_words.PROPOSAL}|will"
@@ -61,6 +63,9 @@ class DecisionCollector:
         self._first_entry: NotesLine | None = None
         # What joins the next entry to "The following payments were approved".
         self._separator = ""
+        # By the index of each decision that won a vote: was it declared as carried?
+        self._votes = defaultdict[int, bool](bool)
+        self._items_with_special_majority: set[str] = set()
 
     @property
     def is_truncated(self) -> bool:
@@ -84,7 +89,11 @@ class DecisionCollector:
         ]
         # Each sentence counts as its own list, because a recap repeats its summary.
         others = enumerate(clear + self._guessed, start=-3 * MAX_ITEMS)
-        return deduplicate([*self._stated[:MAX_ITEMS], *others])[:MAX_ITEMS]
+        stated = [
+            (number, replace(d, selected=False) if self._may_fall_short(index) else d)
+            for index, (number, d) in enumerate(self._stated[:MAX_ITEMS])
+        ]
+        return deduplicate([*stated, *others])[:MAX_ITEMS]
 
     def move_to(self, agenda_item: str) -> None:
         """Set the agenda item of what follows. A motion lapses with its item."""
@@ -158,10 +167,12 @@ class DecisionCollector:
                 or self._assembly.is_single_vote(text)
             ):
                 continue
+            if mentions(vote_words.SPECIAL_MAJORITY, text):
+                self._items_with_special_majority.add(self._agenda_item)
             if is_question:  # it may be put to the vote
                 self._follows_decision = False
                 self._remember(text)
-            elif mentions(_UNSETTLED, text) and not motions.is_resolution(text):
+            elif self._is_unsettled(text) and not motions.is_resolution(text):
                 self._add_unsettled(text)
             elif self._assembly.is_other_body(text) or mentions(
                 vote_words.DECIDED_LATER, text
@@ -187,6 +198,8 @@ class DecisionCollector:
         is_resolution = motions.is_resolution(text)
         has_subject = self._motion or self._follows_decision
         self._formalities = ""
+        if result is False and refers_back:
+            self._untick_debated(text)
         if result is not None and refers_back and has_subject and not is_resolution:
             self._apply(is_carried=result)
         elif is_motion and result is False and motions.is_put_off(text):
@@ -202,6 +215,28 @@ class DecisionCollector:
             self._follow_motion(text, is_motion=is_motion)
             self._guess(text, is_review=is_review)
             self._remember(text)
+        if result:
+            self._votes[len(self._stated) - 1] |= mentions(_DECLARED, text)
+
+    def _may_fall_short(self, index: int) -> bool:
+        """Whether only "3 for, 2 against" carries what needs two-thirds."""
+        _, decision = self._stated[index]
+        is_bare = index in self._votes and not self._votes[index]
+        return is_bare and decision.agenda_item in self._items_with_special_majority
+
+    def _untick_debated(self, failure: str) -> None:
+        """Apply "Motion lost" to this item's last decision, unless that won a vote."""
+        if self._motion or not self._stated or mentions("amendment", failure):
+            return
+        _, last = self._stated[-1]
+        is_open = last.selected and len(self._stated) - 1 not in self._votes
+        if is_open and last.agenda_item == self._agenda_item:
+            self._untick_last()
+
+    def _is_unsettled(self, text: str) -> bool:
+        if mentions(vote_words.NO_VOTE, text):  # an agreement needs no vote
+            return bool(self._motion) or motions.is_motion(text)
+        return mentions(_UNSETTLED, text)
 
     def _add_unsettled(self, text: str) -> None:
         """Untick what a vote was put off on, or found too small a majority for."""
@@ -243,9 +278,15 @@ class DecisionCollector:
         self._formalities = f"{self._formalities} {text}"[-_MAX_VOTE_LENGTH:].strip()
         has_motion = is_marked or self._follows_decision or bool(self._motion)
         has_motion = has_motion or self._assembly.agrees(text)
+        has_motion = has_motion or mentions("^defeated|^not carried", text)
         result = motions.result_of(self._formalities, has_motion=has_motion)
-        if result is not None:
-            self._apply(is_carried=result)
+        if result:
+            self._apply(is_carried=True)
+            self._votes[len(self._stated) - 1] |= mentions(_DECLARED, text)
+        elif result is False:
+            if not is_marked:  # "Decision: deferred" has a subject of its own
+                self._untick_debated(text)
+            self._apply(is_carried=False)
         elif is_marked and not self._follows_decision:
             self._resolve(f"{self._subject().rstrip('.')}: {text}")
         elif mentions("second(?:ed|er|s)", text) and not self._follows_decision:

@@ -75,7 +75,9 @@ def continues(
     heading: NotesLine, entries: Sequence[NotesLine], line: NotesLine, below: NotesLine
 ) -> bool:
     """Whether a line belongs to the list under a heading, after its entries so far."""
-    if _ranks_with(heading, line):
+    # "CC" in capitals may be someone's initials.
+    is_copy = re.match(r"[Cc]c\b", line.text) or mentions(vocabulary.COPIES, line.text)
+    if is_copy or _ranks_with(heading, line):
         return False
     if is_emphasised_name(line) or mentions(_ANSWERS_ROLL, line.text):
         return True

@@ -12,8 +12,8 @@ LEAD = (
     rf"(?:{vocabulary.STATUS}[^:]{{0,20}}: )?(?:this |the )?"
     r"(?:(?:action|item|aktion|aufgabe|actie|actiepunt|accion)(?: ?[:-])? )?"
     r"(?:(?:has|been|is|was|now|still|ist|wird|wurde|est) ){0,3}"
-    rf"(?:(?:not(?: \w+){{1,2}}|ongoing|outstanding) ?[,;.-] "
-    rf"(?={vocabulary.CARRIED_FORWARD}))?"
+    rf"(?:(?:not(?: \w+){{1,2}}|outstanding|(?:noch )?{vocabulary.OPEN}) ?[,;.-] "
+    rf"(?:wird |wordt |will be )?(?={vocabulary.CARRIED_FORWARD}))?"
 )
 STATE = f"{vocabulary.DONE}|{vocabulary.CANCELLED}|{vocabulary.OPEN}"
 # Not a status: "Cancelled bookings are refunded", "Complete by May", "Closed at 9".
@@ -27,7 +27,8 @@ _CLOSED = f"(?:{vocabulary.DONE}|{vocabulary.CANCELLED})"
 # "Completed in May" is complete, unlike "Completed in draft" or "Done, but ...".
 _QUALIFIED = (
     rf"(?<!not ){_CLOSED}\b(?:[^:]{{0,200}}\b{vocabulary.RESERVATION}| in (?!\d|full"
-    r"|time|favo|jan|feb|ma[ary]|apr|mei|ju[nl]|aug|sep|o[ck]t|nov|dec)\w+)"
+    r"|time|favo|jan|feb|ma[ary]|apr|mei|ju[nl]|aug|sep|o[ck]t|nov|dec)\w+"
+    rf"|(?<!complete) {vocabulary.DEADLINE})"
 )
 _MAY_CLOSE = rf"(?<!\bbe )(?<!not )(?<!yet )(?!complete \w){_CLOSED}"
 

@@ -97,6 +97,8 @@ ABSENT = _any("""absentees, app?ologies, regrets, excused, not present, not atte
 TOOK_PART = _any("""took part, taking part, represented, in the room, on the call,
     participe, reunie?s, teilgenommen, erschienene?n?, anwesender, teilnehmenden,
     aanwezige, deelgenomen, reunid[oa]s, se reunen, asistieron, asistiendo""")
+COPIES = "^" + _any("""cop(?:y|ies)(?= to| a| ?:|$), (?:circulated|distributed) to,
+    (?:distribution|circulation|diffusion)(?= list| ?:|$), [ck]opi[ea], verteiler""")
 ATTENDEE_GROUP = _any("""(?:(?:via|by|on|per|en) )?(?:online|zoom|teams|phone|visio),
     remote(?:ly)?, in person, secretariat, others, public""")
 # With these, the names are not of people who came to this meeting.
@@ -249,6 +251,9 @@ RESERVATION = _any(r"""but, except\w*, apart from, however, only, part(?:ly|ial\
     still, yet, outstanding, remain\w*, pending, awaiting, subject to, if, mais, sauf,
     partie, partiel\w*, reste, aber, teilweise, zum teil, bis auf, au(?:ss|ß)er, noch,
     maar, deels, gedeeltelijk, behalve, nog, pero, salvo, parte, parcial\w*, falta""")
+DEADLINE = _any(r"""(?:(?:by|at|before) (?:the )?)?next, bis, d'ici, uiterlijk,
+    (?:by|before) (?:the )?(?:end|\d\w*|\w+day|tomorrow|\w+uary|march|april|may|june),
+    (?:by|before) (?:july|august|\w{3,}ember|october)""")
 CARRIED_FORWARD = _any("""(?:to be )?(?:carr(?:y|ied)|brought|rolled)
     (?:over|forwards?), c/f(?:wd)?, reportee?(?!d), reconduite?, ubertragen,
     bleibt offen, blijft staan, doorgeschoven, se mantiene""")

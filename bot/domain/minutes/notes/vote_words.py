@@ -54,7 +54,8 @@ AGREEMENT = _any(rf"""(?:est|sont|ete|avons)(?: donc)?
     par (?!l\w*.{BODY})),
     nous (?:decidons|validons), einig(?:t|te|en|ten) (?:\w+ )?(?:sich|uns), geeinigt,
     (?:wird|wurde|werden|wurden)(?: (?!nicht|kein)\S+){{0,12}}
-    (?:vereinbart|angenommen|zugestimmt|gewahlt|beauftragt|ermachtigt|gefasst),
+    (?:vereinbart|angenommen(?!,?
+    dass)|zugestimmt|gewahlt|beauftragt|ermachtigt|gefasst),
     (?:wordt|is) afgesproken, afgesproken (?:wordt|is), spreken af,
     (?:is|zijn|gaa[nt]) (?:akkoord|goedgekeurd), se (?:decide|decidio|acepta|elige),
     (?:es|son|fue) (?:aprobad|elegid)[oa]s?, (?!it was){IT_WAS_DECIDED},
@@ -151,6 +152,11 @@ NO_MAJORITY = _any(r"""(?:short of|(?:not|failed to) (?:reach|achieve|obtain))
     (?:majority|majorite|\w*mehrheit|meerderheid)
     (?:\S+ ){0,3}(?:verfehlt|(?:not|pas|nicht|niet)
     (?:reached|achieved|atteinte|erreicht|gehaald)), no (?:se )?alcanz\w+ la mayoria""")
+SPECIAL_MAJORITY = _any(r"""(?:zwei|drei)(?:drittel|viertel).?mehrheit, supermajority,
+    (?:two.thirds|three.quarters|2/3|3/4).(?:majority|vote|mehrheit|(?:\w+ )?required),
+    (?:requires?|needs?) two.thirds, deux tiers, tweederde meerderheid, dos tercios""")
+NO_VOTE = _any(r"""no (?:formal )?vote (?:was )?(?:taken|held), not voted on,
+    not put to (?:a|the) vote, nicht abgestimmt, keine abstimmung, niet gestemd""")
 # German and Dutch have the present tense for "will be decided in January".
 DECIDED_LATER = (
     r"(?:wird|werden|wordt) (?:erst|spater|pas|later"

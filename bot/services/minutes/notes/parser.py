@@ -100,6 +100,7 @@ def read(
     attendance, strangers, without_cluster = _attendance(work, parsed, index, meeting)
     versions = minutes_rows.versions(work.session, meeting.id) if meeting else ()
     earlier = corrections.imports_in_force(versions)
+    items, closed = _items(work, parsed, index, meeting, earlier, has_text=bool(text))
     return NotesDraft(
         token=new_token(),
         kind=parsed.kind,
@@ -116,9 +117,8 @@ def read(
         replies=parsed.replies,
         strangers=strangers,
         without_cluster=without_cluster,
-        items=_items(work, parsed, index, meeting, earlier, has_text=bool(text))
-        if is_notes
-        else (),
+        items=items,
+        left_closed=closed,
         is_truncated=parsed.is_truncated,
     )
 
@@ -225,8 +225,10 @@ def _items(
     earlier: Sequence[NotesImport],
     *,
     has_text: bool,
-) -> tuple[NotesItem, ...]:
-    """Return the proposed items, each linked to any stored record it duplicates."""
+) -> tuple[tuple[NotesItem, ...], tuple[int, ...]]:
+    """Return the proposed items, linked to stored records, and what is left closed."""
+    if parsed.kind is not TextKind.NOTES:
+        return (), ()
     directory = work.directory()
     number = meeting.number if meeting else 0
     stored = action_rows.all_actions(work.session, work.sig.id, parties=directory)
@@ -262,11 +264,11 @@ def _items(
         corrections.review(actions, stored, earlier),
         key=lambda item: (item.kind, not item.selected),
     )
-    return (
-        *sorted(decision_items, key=lambda i: not i.selected),
-        *action_items,
-        *dropped,
-    )
+    decision_items.sort(key=lambda item: not item.selected)
+    reported = corrections.reported_closed(earlier if has_text else ())
+    reported -= {n for item in actions if item.is_done for n in item.numbers}
+    closed = tuple(a.number for a in stored if a.number in reported and not a.is_open)
+    return (*decision_items, *action_items, *dropped), closed
 
 
 def _action(
@@ -306,4 +308,5 @@ def _action(
         is_done=action.is_done,
         is_cancelled=action.is_cancelled,
         is_review=action.is_review,
+        agenda_item=action.agenda_item,
     )
