@@ -16,7 +16,7 @@ from bot.domain.practices.validation import is_web_link
 from bot.slack.durable_jobs.job import button_request
 from templates.common.messages import Post, paragraph
 from templates.common.text import mrkdwn
-from templates.practices import buttons
+from templates.practices import buttons as practice_buttons
 from templates.practices.imports import group_modal
 
 
@@ -50,7 +50,9 @@ def practice_of(
 
 
 def continuing(practice: Practice) -> dict[str, Any]:
-    return button_request(buttons.CONTINUE, buttons.value_of(practice))
+    return button_request(
+        practice_buttons.CONTINUE, practice_buttons.value_of(practice)
+    )
 
 
 def cut_off(practice: Practice) -> Post:

@@ -8,7 +8,7 @@ from bot.domain.common.clock import Clock
 from bot.domain.common.dates.times import read_times
 from bot.domain.common.errors import InvalidInputError, NotAllowedError
 from bot.domain.common.permissions import Permission
-from bot.domain.imports import meetings
+from bot.domain.imports import meetings as imported_meetings
 from bot.domain.imports.spreadsheets.columns import ColumnMapping
 from bot.domain.imports.spreadsheets.detection import (
     MAX_ROWS,
@@ -170,7 +170,7 @@ def day(self: RowReader, name: str) -> date | None:
 
 def meeting(self: RowReader) -> Mapping[str, str]:
     """Return a row's form values, with the time as written, whatever its zone."""
-    first, last = meetings._days(self)
+    first, last = imported_meetings._days(self)
     hours = read_times(self["time"] or self["day"]).hours
     if not hours:
         raise InvalidInputError({"day": "Add a start time, such as 14:00."})
@@ -180,7 +180,7 @@ def meeting(self: RowReader) -> Mapping[str, str]:
         "title": self["title"],
         "day": str(first),
         "time": f"{start:%H:%M}",
-        "duration": str(meetings._minutes(self, start, last, end) or ""),
+        "duration": str(imported_meetings._minutes(self, start, last, end) or ""),
     }
     filled = {name: value for name, value in values.items() if value}
-    return filled | meetings._venue(self)
+    return filled | imported_meetings._venue(self)
