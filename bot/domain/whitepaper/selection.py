@@ -118,7 +118,8 @@ def submitted_by(
 def _credited_organisation(practice: Practice, snapshot: Snapshot | None) -> str:
     """Return the author's cluster; for a guest, the organisation that they named."""
     if snapshot and (cluster := cluster_of(practice, snapshot)):
-        return snapshot.lineage.historic_name(cluster.key)
+        name = snapshot.lineage.historic_name(cluster.key)
+        return name or practice.content.organisation
     return practice.content.organisation
 
 
