@@ -11,10 +11,11 @@ from itertools import takewhile
 
 from bot.domain.common.merging import merge_order, moved_items
 from bot.domain.whitepaper import Snapshot
-from bot.domain.whitepaper.conflicts import Conflict, ConflictState
+from bot.domain.whitepaper.conflicts import Conflict
 from bot.domain.whitepaper.markers import EditedDraft, short_sha
 from bot.domain.whitepaper.outline import STANDARD_SECTIONS
 from bot.domain.whitepaper.outline_changes import YES, Aspect, OutlineChange
+from bot.domain.whitepaper.states import ConflictState
 from bot.paper_import.outline import (
     COVER,
     Block,

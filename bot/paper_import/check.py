@@ -12,9 +12,9 @@ from functools import cached_property
 
 from bot.domain.common.diff import pair_paragraphs, similarity
 from bot.domain.common.merging import merge_order, merge_texts, moved_items
-from bot.domain.whitepaper import DRAFTING, Edition, Snapshot, Stamp
+from bot.domain.whitepaper import DRAFTING, Edition, Snapshot
 from bot.domain.whitepaper.assembly import assemble
-from bot.domain.whitepaper.editions import editions_before
+from bot.domain.whitepaper.editions import Stamp, editions_before
 from bot.domain.whitepaper.former_layout import (
     without_layout_changes,
     without_new_facts,
@@ -26,10 +26,10 @@ from bot.domain.whitepaper.reimport import (
     BodyEdit,
     Finding,
     GeneratedEdit,
-    MergeOutcome,
     PaperImportPlan,
     RecordEdit,
 )
+from bot.domain.whitepaper.states import MergeOutcome
 from bot.paper_import.arrangement import PICTURE_MARKUP
 from bot.paper_import.footnotes import footnotes_where_cited, without_orphaned_notes
 from bot.paper_import.outline import (

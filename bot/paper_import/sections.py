@@ -10,7 +10,8 @@ from bot.domain.common.merging import Merged
 from bot.domain.whitepaper import Section
 from bot.domain.whitepaper.markers import Region, short_sha
 from bot.domain.whitepaper.numbering import restore_omitted
-from bot.domain.whitepaper.reimport import BodyEdit, MergeOutcome
+from bot.domain.whitepaper.reimport import BodyEdit
+from bot.domain.whitepaper.states import MergeOutcome
 from bot.paper_import.footnotes import footnotes_where_cited, without_orphaned_notes
 from bot.paper_import.moves import SectionVersions, merge_sections
 from bot.paper_import.outline import Block, Part, markdown_blocks

@@ -6,7 +6,8 @@ from datetime import date
 from slack_sdk.errors import SlackApiError
 
 from bot.domain.common.errors import UnavailableError
-from bot.domain.whitepaper import Document, Snapshot
+from bot.domain.whitepaper import Snapshot
+from bot.domain.whitepaper.document import Document
 from bot.services.whitepaper import automatic_text
 from bot.slack import errors
 from bot.slack.durable_jobs.job import Job

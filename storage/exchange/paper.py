@@ -14,8 +14,8 @@ from bot.domain.exchange.paper import (
     WindowRecord,
 )
 from bot.domain.whitepaper import Section
-from bot.domain.whitepaper.comments import CommentKind, CommentState, position_nonce
-from bot.domain.whitepaper.conflicts import ImportState
+from bot.domain.whitepaper.comments import position_nonce
+from bot.domain.whitepaper.states import CommentKind, CommentState, ImportState
 from storage.exchange.rows import GroupRows
 from storage.tables import (
     CommentWindowRow,

@@ -10,7 +10,7 @@ from bot.domain.matching import OfferState
 from bot.domain.meetings import AgendaState, MeetingStatus
 from bot.domain.practices import PracticeStatus
 from bot.domain.whitepaper import EditionState
-from bot.domain.whitepaper.conflicts import ConflictState, ImportState
+from bot.domain.whitepaper.states import ConflictState, ImportState
 from storage.tables.columns import Table
 from storage.tables.corrections import PracticeCorrectionRow
 from storage.tables.delivery import (

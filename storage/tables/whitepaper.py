@@ -11,9 +11,13 @@ from sqlmodel import Field
 
 from bot.domain.common.privacy import DataPurpose, RetentionCategory
 from bot.domain.whitepaper import EditionState, SectionMode, SectionState
-from bot.domain.whitepaper.comments import CommentKind, CommentState
-from bot.domain.whitepaper.conflicts import ConflictState, ImportState
-from bot.domain.whitepaper.reimport import MergeOutcome
+from bot.domain.whitepaper.states import (
+    CommentKind,
+    CommentState,
+    ConflictState,
+    ImportState,
+    MergeOutcome,
+)
 from storage.tables.columns import (
     Json,
     OfGroup,

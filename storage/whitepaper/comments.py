@@ -8,7 +8,8 @@ from datetime import datetime
 from sqlmodel import Session
 
 from bot.domain.common.errors import ErrorMessage
-from bot.domain.whitepaper.comments import Comment, CommentPeriod, CommentState
+from bot.domain.whitepaper.comments import Comment, CommentPeriod
+from bot.domain.whitepaper.states import CommentState
 from storage.common.mapping import values_of
 from storage.common.queries import Repository, TableQuery, column
 from storage.common.statements import insert_new, revise_rows, update_versioned

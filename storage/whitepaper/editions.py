@@ -11,13 +11,7 @@ from sqlmodel import Session, col, select
 from bot.domain.common.errors import ErrorMessage, StaleVersionError
 from bot.domain.common.text import digest
 from bot.domain.whitepaper import Edition, Picture
-from bot.domain.whitepaper.conflicts import (
-    Conflict,
-    ConflictState,
-    ImportJournal,
-    ImportState,
-    PaperImport,
-)
+from bot.domain.whitepaper.conflicts import Conflict, ImportJournal, PaperImport
 from bot.domain.whitepaper.markers import EditedDraft
 from bot.domain.whitepaper.outline_changes import (
     OutlineChange,
@@ -25,6 +19,7 @@ from bot.domain.whitepaper.outline_changes import (
     to_journal,
 )
 from bot.domain.whitepaper.reimport import BodyEdit
+from bot.domain.whitepaper.states import ConflictState, ImportState
 from storage.common.conditions import After, Before, Not
 from storage.common.mapping import record_of, values_of
 from storage.common.queries import Repository, TableQuery

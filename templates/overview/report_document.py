@@ -10,8 +10,7 @@ from bot.domain.overview.report_contents import ReportContents
 from bot.domain.overview.reports import YearReport
 from bot.domain.practices.images import Picture
 from bot.domain.surveys import SurveyView
-from bot.domain.whitepaper import Stamp
-from bot.domain.whitepaper.editions import PublicationKind
+from bot.domain.whitepaper.editions import PublicationKind, Stamp
 from bot.domain.whitepaper.highlights import ranked_results, top_results
 from bot.domain.whitepaper.titled_references import with_titles
 from templates.common.text import markdown_inline

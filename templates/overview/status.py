@@ -19,7 +19,7 @@ from bot.domain.overview.status import (
     LeaderStatus,
     PersonRef,
 )
-from bot.domain.whitepaper import GapKind
+from bot.domain.whitepaper.document import GapKind
 from templates.common import buttons
 from templates.common.messages import (
     SECTION_LIMIT,

@@ -17,12 +17,12 @@ from bot.domain.whitepaper.comments import (
     CommentPeriodNotice,
     CommentReplyNotice,
     CommentsOverview,
-    CommentState,
     CommentView,
     PositionView,
     SectionComments,
 )
 from bot.domain.whitepaper.sections import StoredSection
+from bot.domain.whitepaper.states import CommentState
 from templates.common import forms, pagination
 from templates.common.forms import RecordModalState
 from templates.common.messages import (

@@ -5,9 +5,9 @@ from dataclasses import replace
 
 from slack_sdk.models.views import View
 
-from bot.domain.whitepaper import Document, Picture
+from bot.domain.whitepaper import Picture
 from bot.domain.whitepaper.credit import ContributorRoles, CreditRole
-from bot.domain.whitepaper.document import CoverageTable, GapKind
+from bot.domain.whitepaper.document import CoverageTable, Document, GapKind
 from bot.domain.whitepaper.editions import COVERAGE
 from templates.common import forms
 from templates.common.files import DeliveryMessages, OutgoingFile

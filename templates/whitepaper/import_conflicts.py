@@ -16,8 +16,9 @@ from bot.domain.whitepaper.conflicts import (
     ConflictView,
 )
 from bot.domain.whitepaper.record_fields import RATIONALE, RECOMMENDATION
-from bot.domain.whitepaper.reimport import BodyEdit, MergeOutcome
+from bot.domain.whitepaper.reimport import BodyEdit
 from bot.domain.whitepaper.sections import FORM_LIMIT
+from bot.domain.whitepaper.states import MergeOutcome
 from templates.common import buttons, forms
 from templates.common.button_values import ButtonValue
 from templates.common.forms import RecordModalState

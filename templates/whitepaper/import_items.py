@@ -12,10 +12,10 @@ from bot.domain.whitepaper.reimport import (
     ChangeAuthor,
     Finding,
     GeneratedEdit,
-    MergeOutcome,
     PaperImportPlan,
     RecordEdit,
 )
+from bot.domain.whitepaper.states import MergeOutcome
 from templates.whitepaper.documents.plain_text import is_citation_line, plain_lines
 from templates.whitepaper.import_findings import Fix, advice_for
 

@@ -13,13 +13,8 @@ from bot.domain.whitepaper.record_fields import (
     RECOMMENDATION,
     RecordKey,
 )
-from bot.domain.whitepaper.reimport import (
-    BodyEdit,
-    Loss,
-    LossKind,
-    MergeOutcome,
-    PaperImportPlan,
-)
+from bot.domain.whitepaper.reimport import BodyEdit, Loss, LossKind, PaperImportPlan
+from bot.domain.whitepaper.states import MergeOutcome
 from templates.common.messages import truncate_list
 from templates.common.text import truncate
 from templates.common.words import count, series

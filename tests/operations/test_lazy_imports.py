@@ -44,7 +44,7 @@ def test_migrate_loads_no_tables_if_there_is_nothing_to_do(database_option):
 def test_backup_does_not_load_the_bot(database_option, tmp_path):
     modules = modules_after(COMMAND, "backup", tmp_path / "backup.zip", database_option)
 
-    unused = {"storage.overview", "bot.cli.common", "bot.domain.whitepaper.assembly"}
+    unused = {"storage.overview", "bot.cli.common", "bot.domain.whitepaper.document"}
     assert {*LAZY, *THE_BOT, *unused} & modules == set()
 
 

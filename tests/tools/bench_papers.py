@@ -8,9 +8,8 @@ import tracemalloc
 from dataclasses import replace
 from functools import partial
 
-from bot.domain.whitepaper import BLANK
 from bot.domain.whitepaper.assembly import assemble
-from bot.domain.whitepaper.editions import ExportFormat
+from bot.domain.whitepaper.editions import BLANK, ExportFormat
 from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import pages
 from templates.whitepaper.documents.export import export

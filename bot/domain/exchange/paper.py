@@ -51,20 +51,18 @@ from bot.domain.whitepaper import (
     contains_marker,
     is_section_key,
 )
-from bot.domain.whitepaper.comments import (
-    ANSWER_LIMIT,
-    COMMENT_LIMIT,
-    NOTE_LIMIT,
-    CommentKind,
-    CommentState,
-)
-from bot.domain.whitepaper.conflicts import ConflictState
-from bot.domain.whitepaper.reimport import MergeOutcome
+from bot.domain.whitepaper.comments import ANSWER_LIMIT, COMMENT_LIMIT, NOTE_LIMIT
 from bot.domain.whitepaper.sections import (
     CONTAINS_MARKER,
     REASON_LIMIT,
     TITLE_LIMIT,
     initial_state,
+)
+from bot.domain.whitepaper.states import (
+    CommentKind,
+    CommentState,
+    ConflictState,
+    MergeOutcome,
 )
 
 # Comments generated from an edited draft have the prefix "edit:". No other colon is

@@ -22,7 +22,7 @@ from bot.domain.overview.report_contents import (
 from bot.domain.practices import Attribution, Practice
 from bot.domain.recommendations import Recommendation, RecommendationStatus
 from bot.domain.surveys import SurveyView
-from bot.domain.whitepaper import Document
+from bot.domain.whitepaper.document import Document
 from bot.domain.whitepaper.selection import attribution, is_accepted
 
 FIRST_YEAR = 2000

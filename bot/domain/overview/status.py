@@ -14,7 +14,7 @@ from bot.domain.group.networks import is_ended
 from bot.domain.group.successions import transitive_closure
 from bot.domain.meetings import UPCOMING, Meeting, MeetingStatus
 from bot.domain.practices.models import IN_REVIEW, REMOVED, PracticeStatus
-from bot.domain.whitepaper import Gap, GapKind
+from bot.domain.whitepaper.document import Gap, GapKind
 
 CONTACT_INTERVAL = timedelta(days=90)
 # Without a window, a message that was lost last year would be reported for ever.

@@ -1,14 +1,9 @@
-"""The white paper's domain: snapshots, and the documents built from them."""
+"""The white paper's domain: snapshots, and the documents built from them.
+
+The tables import this package, so it leaves out ``document``, which is slow to load.
+"""
 
 from bot.domain.practices.images import Picture
-from bot.domain.whitepaper.document import (
-    Document,
-    ExclusionReason,
-    Gap,
-    GapKind,
-    PaperCounts,
-)
-from bot.domain.whitepaper.editions import BLANK, Stamp, next_version, stamp
 from bot.domain.whitepaper.markers import contains_marker, is_section_key
 from bot.domain.whitepaper.models import (
     DRAFTING,

@@ -14,32 +14,16 @@
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
-from enum import StrEnum
 from typing import Self
 
 from bot.domain.whitepaper.sections import StoredSection
+from bot.domain.whitepaper.states import CommentKind, CommentState
 
 COMMENT_LIMIT = 3000
 ANSWER_LIMIT = 500
 NOTE_LIMIT = 500
 # The channel is reminded this long before a comment period ends, if it lasts that long.
 REMINDER = timedelta(days=2)
-
-
-class CommentKind(StrEnum):
-    """Whether a comment is a person's own or a cluster's joint position."""
-
-    COMMENT = "comment"
-    POSITION = "position"
-
-
-class CommentState(StrEnum):
-    """The status of a comment; ``KEPT`` means deferred to the next edition."""
-
-    OPEN = "open"
-    ACCEPTED = "accepted"
-    DECLINED = "declined"
-    KEPT = "kept"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

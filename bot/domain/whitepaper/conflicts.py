@@ -20,31 +20,15 @@ from bot.domain.whitepaper.reimport import (
     GeneratedEdit,
     Loss,
     LossKind,
-    MergeOutcome,
     PaperImportPlan,
 )
 from bot.domain.whitepaper.sections import StoredSection
+from bot.domain.whitepaper.states import ConflictState, ImportState, MergeOutcome
 
 _WOULD_BE_LOST = (
     "You've edited the text below, and those changes would be lost. Select “My own "
     "text” or clear the field."
 )
-
-
-class ImportState(StrEnum):
-    """The status of an import; one that was undone is discarded again."""
-
-    PENDING = "pending"
-    TAKEN = "taken"
-    DISCARDED = "discarded"
-
-
-class ConflictState(StrEnum):
-    """Whether a conflict is open, or the stored text was kept or replaced."""
-
-    OPEN = "open"
-    KEPT = "kept"
-    TAKEN = "taken"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -16,10 +16,10 @@ from bot.domain.whitepaper.reimport import (
     GeneratedEdit,
     Loss,
     LossKind,
-    MergeOutcome,
     PaperImportPlan,
 )
 from bot.domain.whitepaper.sections import TITLE_LIMIT
+from bot.domain.whitepaper.states import MergeOutcome
 
 _JSON_PREFIX = '{"chapters": '
 _ANNEX = re.compile(

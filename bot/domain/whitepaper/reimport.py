@@ -10,31 +10,12 @@ from bot.domain.recommendations.amendments import ChangeKind
 from bot.domain.whitepaper import models
 from bot.domain.whitepaper.models import TITLE_PAGE, Section
 from bot.domain.whitepaper.outline_changes import OutlineChange
+from bot.domain.whitepaper.states import MergeOutcome
 
 UNPLACED = models.UNPLACED
 # Earlier releases put this before the unplaced text at the end of a stored upload.
 UNPLACED_MARK = "<!-- unplaced -->"
 _SECTION = "sec-"
-
-
-class MergeOutcome(StrEnum):
-    """The outcome of importing an edited section.
-
-    ``changed``: it replaces the text. ``merged``: it is merged with concurrent edits.
-    ``conflict``: others changed the same words. ``locked`` and ``gone``: the section
-    accepts no text. In the last three cases both versions are kept.
-    """
-
-    CHANGED = "changed"
-    MERGED = "merged"
-    CONFLICT = "conflict"
-    LOCKED = "locked"
-    GONE = "gone"
-
-    @property
-    def is_clean(self) -> bool:
-        """Whether the text can be imported without a user's decision."""
-        return self in {MergeOutcome.CHANGED, MergeOutcome.MERGED}
 
 
 class ChangeAuthor(NamedTuple):

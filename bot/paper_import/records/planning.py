@@ -28,10 +28,10 @@ from bot.domain.whitepaper.record_fields import (
 from bot.domain.whitepaper.reimport import (
     BodyEdit,
     GeneratedEdit,
-    MergeOutcome,
     PaperImportPlan,
     RecordEdit,
 )
+from bot.domain.whitepaper.states import MergeOutcome
 from bot.paper_import.records import placement
 from bot.paper_import.records.attribution import (
     FieldChanges,

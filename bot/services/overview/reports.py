@@ -8,8 +8,8 @@ from bot.domain.common.privacy import full_names
 from bot.domain.group.models import Sig
 from bot.domain.overview.reports import YearReport, build_report, parse_year
 from bot.domain.practices.images import LOGO
-from bot.domain.whitepaper import Document
 from bot.domain.whitepaper.assembly import assemble
+from bot.domain.whitepaper.document import Document
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
 from bot.services.surveys import views_of

@@ -17,18 +17,17 @@ from bot.domain.whitepaper.comments import (
     NOTE_LIMIT,
     REMINDER,
     Comment,
-    CommentKind,
     CommentPeriod,
     CommentPeriodNotice,
     CommentReplyNotice,
     CommentsOverview,
-    CommentState,
     CommentView,
     PositionView,
     SectionComments,
 )
 from bot.domain.whitepaper.keys import ForwardedCommentKey
 from bot.domain.whitepaper.sections import StoredSection, may_write
+from bot.domain.whitepaper.states import CommentKind, CommentState
 from bot.services.group.unit_of_work import (
     UnitOfWork,
     UserUnitOfWork,

@@ -7,9 +7,10 @@ from datetime import date
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.permissions import Permission
 from bot.domain.practices.images import LOGO, PLACED
-from bot.domain.whitepaper import Document, Edition, Picture, Snapshot
+from bot.domain.whitepaper import Edition, Picture, Snapshot
 from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.changes import EditionDiff, compare_editions
+from bot.domain.whitepaper.document import Document
 from bot.domain.whitepaper.markers import Region, metadata_of, split_regions
 from bot.domain.whitepaper.models import THEME_PREFIX
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query

@@ -8,13 +8,9 @@ from itertools import pairwise, takewhile
 from bot.domain.whitepaper.conflicts import Conflict, ConflictView
 from bot.domain.whitepaper.outline_changes import Aspect
 from bot.domain.whitepaper.record_fields import PRACTICE, RECOMMENDATION, FieldKey
-from bot.domain.whitepaper.reimport import (
-    BodyEdit,
-    ChangeAuthor,
-    MergeOutcome,
-    PaperImportPlan,
-)
+from bot.domain.whitepaper.reimport import BodyEdit, ChangeAuthor, PaperImportPlan
 from bot.domain.whitepaper.sections import Revision
+from bot.domain.whitepaper.states import MergeOutcome
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.whitepaper.import_records import load_records
 from bot.services.whitepaper.sections import member_labels, sections_by_key

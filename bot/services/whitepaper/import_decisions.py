@@ -4,15 +4,11 @@ from dataclasses import replace
 
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
-from bot.domain.whitepaper.conflicts import (
-    ImportDecision,
-    ImportState,
-    PaperImport,
-    plan_hash,
-)
+from bot.domain.whitepaper.conflicts import ImportDecision, PaperImport, plan_hash
 from bot.domain.whitepaper.keys import ImportDecisionKey
 from bot.domain.whitepaper.outline_changes import to_journal
 from bot.domain.whitepaper.reimport import PaperImportPlan
+from bot.domain.whitepaper.states import ImportState
 from bot.services.group.unit_of_work import UnitOfWork, message_loader
 from bot.services.whitepaper.import_plans import plan_file
 from bot.services.whitepaper.import_versions import earlier_files

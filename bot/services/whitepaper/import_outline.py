@@ -19,13 +19,8 @@ from bot.domain.whitepaper.record_fields import (
     FieldKey,
     RecordKey,
 )
-from bot.domain.whitepaper.reimport import (
-    BodyEdit,
-    Loss,
-    LossKind,
-    MergeOutcome,
-    PaperImportPlan,
-)
+from bot.domain.whitepaper.reimport import BodyEdit, Loss, LossKind, PaperImportPlan
+from bot.domain.whitepaper.states import MergeOutcome
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
 from bot.services.practices.corrections import notify_of_picture
 from bot.services.whitepaper import arrangement as arrangement_service

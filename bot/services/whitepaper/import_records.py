@@ -34,12 +34,8 @@ from bot.domain.whitepaper.record_fields import (
     corrected_content,
     practice_documents,
 )
-from bot.domain.whitepaper.reimport import (
-    BodyEdit,
-    MergeOutcome,
-    PaperImportPlan,
-    RecordEdit,
-)
+from bot.domain.whitepaper.reimport import BodyEdit, PaperImportPlan, RecordEdit
+from bot.domain.whitepaper.states import MergeOutcome
 from bot.paper_import.records import facts, planning
 from bot.services.group.setup.settings import change_objectives
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork

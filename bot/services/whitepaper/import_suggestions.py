@@ -7,9 +7,9 @@ from bot.domain.common.clock import Clock
 from bot.domain.common.errors import NotAllowedError
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
-from bot.domain.whitepaper.conflicts import ImportState
 from bot.domain.whitepaper.manuscripts import Manuscript
 from bot.domain.whitepaper.reimport import GeneratedEdit
+from bot.domain.whitepaper.states import ImportState
 from bot.domain.whitepaper.tracking import KnownNames
 from bot.paper_import.check import NO_CUSTOM_TEMPLATES, CustomTemplates
 from bot.services.group import owners

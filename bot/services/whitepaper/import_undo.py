@@ -18,13 +18,7 @@ from bot.domain.practices import DEFAULT_REVIEWS
 from bot.domain.practices.corrections import UNDO_BATCH
 from bot.domain.practices.models import EDITABLE
 from bot.domain.recommendations.amendments import ChangeKind, as_editorial
-from bot.domain.whitepaper.conflicts import (
-    ConflictState,
-    ImportJournal,
-    ImportState,
-    PaperImport,
-    UndoneImport,
-)
+from bot.domain.whitepaper.conflicts import ImportJournal, PaperImport, UndoneImport
 from bot.domain.whitepaper.models import SUMMARY
 from bot.domain.whitepaper.outline_changes import (
     Aspect,
@@ -33,6 +27,7 @@ from bot.domain.whitepaper.outline_changes import (
 )
 from bot.domain.whitepaper.record_fields import PURPOSE, FieldKey, RecordKey
 from bot.domain.whitepaper.sections import REASON_LIMIT, StoredSection
+from bot.domain.whitepaper.states import ConflictState, ImportState
 from bot.paper_import.moves import SectionVersions, merge_sections
 from bot.paper_import.records.planning import wording_of
 from bot.services.group.setup.settings import change_objectives

@@ -5,11 +5,12 @@ from dataclasses import replace
 
 from sqlmodel import Session
 
-from bot.domain.whitepaper.conflicts import ImportState, PaperImport
+from bot.domain.whitepaper.conflicts import PaperImport
 from bot.domain.whitepaper.manuscripts import Manuscript
 from bot.domain.whitepaper.markers import metadata_of, parse_draft
 from bot.domain.whitepaper.numbering import Numbering
 from bot.domain.whitepaper.reimport import EarlierFile, PaperImportPlan
+from bot.domain.whitepaper.states import ImportState
 from bot.paper_import.ancestors import ImportedVersion
 from bot.paper_import.lineage import Lineage
 from bot.services.whitepaper import import_bases

@@ -19,9 +19,7 @@ from bot.domain.whitepaper.conflicts import (
     MAX_IMPORTED_COMMENTS,
     Conflict,
     ConflictResolution,
-    ConflictState,
     ConflictView,
-    ImportState,
     PaperImport,
     comment_for_edit,
     comment_nonce,
@@ -30,11 +28,8 @@ from bot.domain.whitepaper.conflicts import (
 from bot.domain.whitepaper.markers import decode_draft
 from bot.domain.whitepaper.models import SUMMARY, THEME_PREFIX, TITLE_PAGE
 from bot.domain.whitepaper.record_fields import PURPOSE, FieldKey
-from bot.domain.whitepaper.reimport import (
-    GeneratedEdit,
-    MergeOutcome,
-    PaperImportPlan,
-)
+from bot.domain.whitepaper.reimport import GeneratedEdit, PaperImportPlan
+from bot.domain.whitepaper.states import ConflictState, ImportState, MergeOutcome
 from bot.paper_import.automatic_text import with_current_records
 from bot.paper_import.check import NO_CUSTOM_TEMPLATES, CustomTemplates
 from bot.services.group.callers import Caller, require_permission

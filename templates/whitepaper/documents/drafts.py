@@ -8,23 +8,23 @@ from dataclasses import dataclass, replace
 from datetime import date
 
 from bot.domain.common.text import digest
-from bot.domain.whitepaper import (
-    BLANK,
-    DRAFTING,
+from bot.domain.whitepaper import DRAFTING, Edition, Picture, Snapshot
+from bot.domain.whitepaper.assembly import assemble
+from bot.domain.whitepaper.changes import compare_editions
+from bot.domain.whitepaper.document import (
     Document,
-    Edition,
     ExclusionReason,
     Gap,
     GapKind,
     PaperCounts,
-    Picture,
-    Snapshot,
+)
+from bot.domain.whitepaper.editions import (
+    BLANK,
+    ExportFormat,
     Stamp,
+    next_publication,
     stamp,
 )
-from bot.domain.whitepaper.assembly import assemble
-from bot.domain.whitepaper.changes import compare_editions
-from bot.domain.whitepaper.editions import ExportFormat, next_publication
 from templates.common.words import count, first_of, long_date
 from templates.whitepaper.documents.export import file_name
 from templates.whitepaper.documents.pages import (

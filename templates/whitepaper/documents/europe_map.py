@@ -6,7 +6,8 @@ from pathlib import Path
 from typing import NamedTuple
 
 from bot.domain.practices.images import Picture
-from bot.domain.whitepaper import Document, colours
+from bot.domain.whitepaper import colours
+from bot.domain.whitepaper.document import Document
 from bot.domain.whitepaper.editions import MAP
 from templates.common import charts
 from templates.common import words as wording

@@ -7,7 +7,8 @@ from zipfile import ZipFile, ZipInfo
 
 from bot.domain.common.errors import UnavailableError
 from bot.domain.practices.images import Picture
-from bot.domain.whitepaper import PUBLISHED, Document, Edition
+from bot.domain.whitepaper import PUBLISHED, Edition
+from bot.domain.whitepaper.document import Document
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
 from bot.domain.whitepaper.markers import metadata_of
 from bot.memory import budget

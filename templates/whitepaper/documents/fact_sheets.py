@@ -5,8 +5,8 @@ from functools import lru_cache
 
 from bot.domain.practices.content import LABELS
 from bot.domain.practices.images import Picture
-from bot.domain.whitepaper import Document, colours
-from bot.domain.whitepaper.document import CaseBox
+from bot.domain.whitepaper import colours
+from bot.domain.whitepaper.document import CaseBox, Document
 from templates.common.words import partial_date
 from templates.whitepaper.documents import words
 

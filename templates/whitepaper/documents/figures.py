@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from bot.domain.common.errors import UnavailableError
 from bot.domain.practices.images import Picture
-from bot.domain.whitepaper import Document
+from bot.domain.whitepaper.document import Document
 from bot.domain.whitepaper.editions import CONTRIBUTIONS, COVERAGE, MAP
 from templates.common import charts
 from templates.common import words as wording

@@ -32,17 +32,9 @@ from jinja2.sandbox import ImmutableSandboxedEnvironment
 from bot.domain.common.references import RecordKind, label
 from bot.domain.practices import PracticeContent
 from bot.domain.recommendations import Recommendation
-from bot.domain.whitepaper import (
-    TITLE_PAGE,
-    Document,
-    Section,
-    SectionMode,
-    Stamp,
-    colours,
-    prose,
-)
-from bot.domain.whitepaper.document import CaseBox, PrintedRecommendation
-from bot.domain.whitepaper.editions import CHART_FILES, PublicationKind
+from bot.domain.whitepaper import TITLE_PAGE, Section, SectionMode, colours, prose
+from bot.domain.whitepaper.document import CaseBox, Document, PrintedRecommendation
+from bot.domain.whitepaper.editions import CHART_FILES, PublicationKind, Stamp
 from bot.domain.whitepaper.highlights import short_result
 from bot.domain.whitepaper.models import SUMMARY
 from bot.domain.whitepaper.numbering import Numbering

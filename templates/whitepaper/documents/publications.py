@@ -13,12 +13,12 @@ from bot.domain.practices import is_slack_message
 from bot.domain.practices.content import FIELDS, FORMATTABLE, LABELS
 from bot.domain.practices.images import Picture, image_name
 from bot.domain.practices.texts import readable_text
-from bot.domain.whitepaper import Document, Stamp
-from bot.domain.whitepaper.document import CaseBox
+from bot.domain.whitepaper.document import CaseBox, Document
 from bot.domain.whitepaper.editions import (
     MAP,
     ExportFormat,
     PublicationKind,
+    Stamp,
     by_country,
     key_message_sections,
     position_paper_practices,

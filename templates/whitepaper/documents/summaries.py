@@ -8,8 +8,8 @@ wording.
 from collections.abc import Iterator, Mapping, Sequence
 
 from bot.domain.recommendations import Recommendation
-from bot.domain.whitepaper import Document, edited_lines, highlights, live_text, prose
-from bot.domain.whitepaper.document import CaseBox, ThemeGroup
+from bot.domain.whitepaper import edited_lines, highlights, live_text, prose
+from bot.domain.whitepaper.document import CaseBox, Document, ThemeGroup
 from bot.domain.whitepaper.highlights import MAX_QUOTE_LENGTH, QuotedResult
 from bot.domain.whitepaper.live_text import SummaryEdits
 from bot.domain.whitepaper.models import SUMMARY, Section, opening_key

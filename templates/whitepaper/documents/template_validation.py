@@ -21,8 +21,9 @@ from bot.domain.practices import (
     PublicationConsent,
 )
 from bot.domain.recommendations import Recommendation, RecommendationStatus
-from bot.domain.whitepaper import BLANK, TITLE_PAGE, Paper, Snapshot, contains_marker
+from bot.domain.whitepaper import TITLE_PAGE, Paper, Snapshot, contains_marker
 from bot.domain.whitepaper.assembly import assemble
+from bot.domain.whitepaper.editions import BLANK
 from bot.domain.whitepaper.outline import DEFAULT_SECTIONS
 from templates.whitepaper.documents.paper_markdown import (
     FOLDER,

@@ -14,8 +14,8 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from bot.domain.practices.images import LOGO, Picture, image_name
-from bot.domain.whitepaper import Document, Edition, colours
-from bot.domain.whitepaper.document import CaseBox
+from bot.domain.whitepaper import Edition, colours
+from bot.domain.whitepaper.document import CaseBox, Document
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind, by_country
 from bot.domain.whitepaper.highlights import lead_sentence, whole_result
 from bot.domain.whitepaper.titled_references import with_titles

@@ -8,7 +8,8 @@ from collections import defaultdict
 from typing import NamedTuple
 
 from bot.domain.common.html_tree import HtmlElement
-from bot.domain.whitepaper import Document, Edition
+from bot.domain.whitepaper import Edition
+from bot.domain.whitepaper.document import Document
 from bot.domain.whitepaper.numbering import CONSECUTIVE_NUMBER, Numbering
 from templates.whitepaper.documents.pages import parse_html, render_content
 

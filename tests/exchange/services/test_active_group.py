@@ -6,7 +6,7 @@ import pytest
 
 from bot.domain.common.permissions import Role
 from bot.domain.recommendations.rounds import RoundReply, Stance
-from bot.domain.whitepaper.comments import CommentKind
+from bot.domain.whitepaper.states import CommentKind
 from bot.services import exchange
 from bot.services.recommendations import commands as recommendations
 from bot.services.recommendations import rounds

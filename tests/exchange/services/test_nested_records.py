@@ -7,7 +7,8 @@ import pytest
 
 from bot.domain.group.models import Sig
 from bot.domain.recommendations.rounds import ClusterStance, Stance
-from bot.domain.whitepaper.comments import CommentKind, position_nonce
+from bot.domain.whitepaper.comments import position_nonce
+from bot.domain.whitepaper.states import CommentKind
 from storage import recommendations
 from storage.group import directory, sigs
 from storage.tables import MeetingNoteRow

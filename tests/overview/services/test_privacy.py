@@ -19,7 +19,7 @@ from bot.domain.common.privacy import Consent, RetentionCategory, RetentionPerio
 from bot.domain.common.text import digest
 from bot.domain.group.models import Membership
 from bot.domain.practices import Attribution
-from bot.domain.whitepaper.conflicts import ImportState
+from bot.domain.whitepaper.states import ImportState
 from bot.services import practices, surveys
 from bot.services.group.erasures import require_none_since
 from bot.services.group.members import commands as members

@@ -12,8 +12,8 @@ from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
 from bot.domain.common.permissions import TABLE, Permission, Role
 from bot.domain.group.models import Membership, Person, Sig
 from bot.domain.overview.status import ActionCounts
-from bot.domain.whitepaper import GapKind
 from bot.domain.whitepaper.assembly import assemble
+from bot.domain.whitepaper.document import GapKind
 from bot.services import exchange
 from bot.services.overview import status
 from storage.common import outbox

@@ -18,7 +18,7 @@ from bot.domain.overview.status import (
     PracticeState,
 )
 from bot.domain.practices import PracticeStatus
-from bot.domain.whitepaper import Gap, GapKind
+from bot.domain.whitepaper.document import Gap, GapKind
 from bot.services.overview import status as services
 from templates.common.messages import SECTION_LIMIT
 from templates.overview import status as status_views

@@ -17,8 +17,9 @@ from bot.domain.practices import (
     Visibility,
 )
 from bot.domain.recommendations import RecommendationStatus
-from bot.domain.whitepaper import ExclusionReason, GapKind, Paper
+from bot.domain.whitepaper import Paper
 from bot.domain.whitepaper.assembly import assemble
+from bot.domain.whitepaper.document import ExclusionReason, GapKind
 
 from support.factories_paper import (
     AS_OF,

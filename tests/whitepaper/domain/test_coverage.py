@@ -8,9 +8,10 @@ from bot.domain.group.clusters import Cluster
 from bot.domain.group.successions import Succession, SuccessionKind, SuccessionPair
 from bot.domain.meetings import Attendance, MeetingStatus
 from bot.domain.practices import Attribution, PracticeStatus
-from bot.domain.whitepaper import GapKind, Paper
+from bot.domain.whitepaper import Paper
 from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.coverage import MIN_COUNTRIES, MIN_PRACTICES
+from bot.domain.whitepaper.document import GapKind
 
 from support.factories_paper import (
     AS_OF,

@@ -6,17 +6,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.whitepaper import (
-    Edition,
-    GapKind,
-    Paper,
-    Stamp,
-    contains_marker,
-    is_section_key,
-    next_version,
-    stamp,
-)
+from bot.domain.whitepaper import Edition, Paper, contains_marker, is_section_key
 from bot.domain.whitepaper.assembly import assemble
+from bot.domain.whitepaper.document import GapKind
+from bot.domain.whitepaper.editions import Stamp, next_version, stamp
 from bot.domain.whitepaper.markers import (
     Region,
     short_sha,

@@ -11,7 +11,8 @@ from hypothesis import strategies as st
 from bot.domain.common.errors import ImportRejectedError
 from bot.domain.whitepaper import Paper, contains_marker
 from bot.domain.whitepaper.markers import MAX_BYTES, looks_like_a_draft, parse_draft
-from bot.domain.whitepaper.reimport import UNPLACED, MergeOutcome
+from bot.domain.whitepaper.reimport import UNPLACED
+from bot.domain.whitepaper.states import MergeOutcome
 from bot.paper_import.planning import plan_draft
 from templates.whitepaper.documents import drafts as documents
 

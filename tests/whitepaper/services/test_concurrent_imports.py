@@ -8,7 +8,7 @@ from itertools import pairwise
 
 import pytest
 
-from bot.domain.whitepaper.reimport import MergeOutcome
+from bot.domain.whitepaper.states import MergeOutcome
 from bot.services.whitepaper import imports as whitepaper_imports
 from bot.services.whitepaper import sections as section_service
 from storage.common.database import open_database

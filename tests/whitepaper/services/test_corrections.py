@@ -18,7 +18,7 @@ from bot.domain.recommendations.amendments import ChangeKind, Wording
 from bot.domain.whitepaper import PUBLISHED
 from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
 from bot.domain.whitepaper.markers import parse_draft
-from bot.domain.whitepaper.reimport import MergeOutcome
+from bot.domain.whitepaper.states import MergeOutcome
 from bot.domain.whitepaper.tracking import KnownNames
 from bot.services import inbox, practices
 from bot.services.group.unit_of_work import UnitOfWork

@@ -8,12 +8,8 @@ from bot.domain.common.errors import StaleVersionError
 from bot.domain.common.permissions import Role
 from bot.domain.recommendations.amendments import ChangeKind
 from bot.domain.whitepaper.record_fields import FieldKey, RecordKey
-from bot.domain.whitepaper.reimport import (
-    BodyEdit,
-    MergeOutcome,
-    PaperImportPlan,
-    RecordEdit,
-)
+from bot.domain.whitepaper.reimport import BodyEdit, PaperImportPlan, RecordEdit
+from bot.domain.whitepaper.states import MergeOutcome
 from bot.services.group.setup.settings import change_objectives
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
 from bot.services.whitepaper import import_records

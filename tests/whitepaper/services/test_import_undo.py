@@ -13,12 +13,12 @@ from bot.domain.recommendations.amendments import ChangeKind, Wording
 from bot.domain.whitepaper.conflicts import (
     ConflictResolution,
     ConflictSide,
-    ImportState,
     PaperImport,
 )
 from bot.domain.whitepaper.markers import metadata_of
 from bot.domain.whitepaper.outline_changes import Aspect, OutlineChange
 from bot.domain.whitepaper.reimport import PaperImportPlan
+from bot.domain.whitepaper.states import ImportState
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.practices import corrections
 from bot.services.recommendations import rounds

@@ -14,7 +14,8 @@ from bot.domain.common.errors import (
     StaleVersionError,
 )
 from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
-from bot.domain.whitepaper.reimport import UNPLACED, MergeOutcome
+from bot.domain.whitepaper.reimport import UNPLACED
+from bot.domain.whitepaper.states import MergeOutcome
 from bot.services.whitepaper import comments
 from bot.services.whitepaper import imports as whitepaper_imports
 from templates.whitepaper.sections import file_of

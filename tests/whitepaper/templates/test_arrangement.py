@@ -8,7 +8,7 @@ from io import BytesIO
 import pytest
 from pptx import Presentation
 
-from bot.domain.whitepaper import PUBLISHED, ExclusionReason
+from bot.domain.whitepaper import PUBLISHED
 from bot.domain.whitepaper.changes import compare_editions
 from bot.domain.whitepaper.checks import PaperProblem, check
 from bot.domain.whitepaper.contents import (
@@ -17,6 +17,7 @@ from bot.domain.whitepaper.contents import (
     contents_groups,
     order_after_move,
 )
+from bot.domain.whitepaper.document import ExclusionReason
 from bot.domain.whitepaper.editions import PublicationKind
 from templates.whitepaper import contents
 from templates.whitepaper.documents import publications

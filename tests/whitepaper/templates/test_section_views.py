@@ -11,12 +11,10 @@ from bot.domain.group.clusters import Cluster
 from bot.domain.whitepaper import Section, SectionMode, SectionState
 from bot.domain.whitepaper.comments import (
     Comment,
-    CommentKind,
     CommentPeriod,
     CommentPeriodNotice,
     CommentReplyNotice,
     CommentsOverview,
-    CommentState,
     CommentView,
     PositionView,
     SectionComments,
@@ -36,6 +34,7 @@ from bot.domain.whitepaper.sections import (
     StoredSection,
     UnsavedText,
 )
+from bot.domain.whitepaper.states import CommentKind, CommentState
 from templates.common.files import UploadOutcome
 from templates.common.forms import RecordModalState
 from templates.whitepaper import comments, sections

@@ -11,8 +11,8 @@ from itertools import groupby
 from bot.domain.common.errors import NotFoundError, NotInstalledError
 from bot.domain.common.html_tree import HtmlElement
 from bot.domain.practices.images import LOGO, Picture
-from bot.domain.whitepaper import Document, Section, colours, prose
-from bot.domain.whitepaper.document import CaseBox
+from bot.domain.whitepaper import Section, colours, prose
+from bot.domain.whitepaper.document import CaseBox, Document
 from bot.domain.whitepaper.editions import key_message_sections
 from templates.common import words as wording
 from templates.whitepaper.documents import summaries, words

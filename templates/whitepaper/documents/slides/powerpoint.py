@@ -10,7 +10,8 @@ from pptx.util import Pt
 
 from bot.domain.common.text import normalise, normalise_line, shorten
 from bot.domain.practices.images import Picture
-from bot.domain.whitepaper import Document, colours
+from bot.domain.whitepaper import colours
+from bot.domain.whitepaper.document import Document
 from templates.common import words as wording
 from templates.practices.image_files import size_of
 from templates.whitepaper.documents.pages import language_tag

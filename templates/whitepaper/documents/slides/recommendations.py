@@ -2,8 +2,8 @@
 
 from collections.abc import Iterator, Sequence
 
-from bot.domain.whitepaper import Document, prose
-from bot.domain.whitepaper.document import CaseBox, PrintedRecommendation
+from bot.domain.whitepaper import prose
+from bot.domain.whitepaper.document import CaseBox, Document, PrintedRecommendation
 from bot.domain.whitepaper.highlights import whole_result
 from templates.common import words as wording
 from templates.whitepaper.documents import words

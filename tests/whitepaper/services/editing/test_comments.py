@@ -10,7 +10,7 @@ from bot.domain.common.errors import (
     StaleVersionError,
 )
 from bot.domain.common.outbox import MessageState
-from bot.domain.whitepaper.comments import CommentState
+from bot.domain.whitepaper.states import CommentState
 from bot.services.whitepaper import comments
 
 
