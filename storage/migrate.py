@@ -28,6 +28,11 @@ _NEWER_SCHEMA = (
     "to use it."
 )
 _NO_ACCESS = ("unable to open", "attempt to write a readonly")
+_DAMAGED = ("file is not a database", "database disk image is malformed")
+_RESTORE_ADVICE = (
+    "If this is the right file, it's damaged. Stop the bot, move the file aside with "
+    "any -wal and -shm files, then run: convenor restore BACKUP.zip"
+)
 _FAILED = "Couldn't prepare the database {name}: {reason}"
 
 
@@ -165,6 +170,8 @@ def _connection(database_url: str) -> Iterator[sa.Connection]:
         if engine.dialect.name == "sqlite" and reason.startswith(_NO_ACCESS):
             folder = Path(str(engine.url.database)).absolute().parent
             reason += f". Check that this user can write to {folder} and its files."
+        elif reason.startswith(_DAMAGED):
+            reason += f". {_RESTORE_ADVICE}"
         name = printable(engine.url)
         raise NotSavedError(_FAILED.format(name=name, reason=reason)) from error
     finally:

@@ -13,6 +13,7 @@ from bot.domain.common.errors import NotFoundError, NotSavedError, UnavailableEr
 from bot.domain.common.references import RecordKind
 from bot.domain.group.models import Sig
 from bot.playground.server import Playground
+from storage import migrate
 from storage.common import engines
 from storage.common.database import FairLock, open_database
 from storage.group import sigs
@@ -197,6 +198,13 @@ def test_corrupt_file_is_explained(tmp_path):
     with pytest.raises(NotSavedError, match="damaged"), database.begin() as session:
         sigs.add(session, Sig())
     database.close()
+
+
+def test_commands_say_how_to_replace_a_corrupt_file(tmp_path):
+    (tmp_path / "x.db").write_bytes(b"some other file, not a database at all" * 100)
+
+    with pytest.raises(NotSavedError, match=r"move .* aside.*convenor restore"):
+        migrate.present(f"sqlite:///{tmp_path / 'x.db'}")
 
 
 def test_lost_connection_is_explained_and_recovers(postgresql_url):
