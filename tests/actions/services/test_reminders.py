@@ -412,3 +412,14 @@ def test_row_is_neither_changed_once_sent_nor_revived_when_too_late(
     for state, now in (("sent", MONDAY), ("missed", later.not_after)):
         stored.update(database, "outbox", {"state": state})
         assert plan([later], now).is_empty, state
+
+
+def test_replanning_a_group_cancels_a_closed_actions_reminders(database, sig, owner):
+    add_action(database, sig, owner, DUE)
+    stored.update(database, "action_item", {"status": "cancelled"})
+    assert planned(database) == BOTH
+
+    with database.begin() as session:
+        action_jobs.replan(UnitOfWork(session=session, sig=sig, now=START))
+
+    assert planned(database) == []
