@@ -123,6 +123,13 @@ def versions(session: Session, meeting_id: int) -> tuple[MinutesVersion, ...]:
     return _VERSIONS.all(session, meeting_id=meeting_id)
 
 
+def all_imports(session: Session, sig_id: int) -> list[NotesImport]:
+    """Return the imports of notes for all of a group's meetings."""
+    meeting_ids = column(session, MeetingRow.id, sig_id=sig_id)
+    stored = column(session, MinutesRow.notes_import, meeting_id=meeting_ids)
+    return [_imports().validate_python(record) for record in stored if record]
+
+
 def add_version(
     session: Session, meeting_id: int, version: MinutesVersion
 ) -> MinutesVersion:

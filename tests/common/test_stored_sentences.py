@@ -8,6 +8,7 @@ from bot.domain.common.outbox import ErrorCode, SkipReason
 from bot.domain.meetings.models import CancellationReason
 from bot.domain.minutes.drafts import OWNER_NOTE
 from bot.domain.minutes.edits import FROM_NOTES
+from bot.domain.minutes.imports import ActionCancelReason
 from bot.domain.whitepaper.conflicts import split_notes
 from bot.domain.whitepaper.reimport import GeneratedEdit, LossKind
 from bot.domain.whitepaper.word_authors import TRACKED_BY
@@ -18,7 +19,9 @@ from support.paths import ROOT
 STORED = json.loads((ROOT / "tests/data/stored_sentences.json").read_text("utf-8"))
 
 
-@pytest.mark.parametrize("enum", [CancellationReason, LossKind, SkipReason])
+@pytest.mark.parametrize(
+    "enum", [ActionCancelReason, CancellationReason, LossKind, SkipReason]
+)
 def test_values_are_as_stored(enum):
     assert {member.name: member.value for member in enum} == STORED[enum.__name__]
 

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 
-from bot.domain.actions import ALL_CLUSTERS, ActionItem, ActionStatus
+from bot.domain.actions import ALL_CLUSTERS, ActionItem
 from bot.domain.meetings import Attendance, Decision, Meeting, MinutesStatus
 from bot.domain.minutes.imports import ImportedItem, ItemValues
 from bot.domain.minutes.imports import NotesItemKind as NotesItemKind  # noqa: PLC0414
@@ -228,8 +228,6 @@ def link_actions(
     if it is from this meeting (a correction) or is being reviewed. ``cluster_of`` maps
     each person's and cluster's key to its cluster's key.
     """
-    # Undo cancels an action and takes it off its meeting; it must be saved anew.
-    stored = [a for a in stored if a.meeting or a.status is not ActionStatus.CANCELLED]
     linked = list(items)
     by_owner = defaultdict(list)
     for index, item in enumerate(items):

@@ -21,6 +21,13 @@ class NotesItemKind(StrEnum):
     REOPEN = "reopen"
 
 
+class ActionCancelReason(StrEnum):
+    """Why notes cancelled an action. The value is stored, so it never changes."""
+
+    REPORTED = "Cancelled in the minutes."
+    OMITTED = "Not in the corrected minutes."
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class ItemValues:
     """The parts of a decision or action that notes can state; empty if they don't."""
@@ -132,6 +139,24 @@ def changed_decisions(
             )
     for number, text in texts.items():
         yield ChangedDecision(number=number, before=text, after=text, is_withdrawn=True)
+
+
+def without_undone(
+    actions: Iterable[ActionItem], imports: Iterable[NotesImport]
+) -> list[ActionItem]:
+    """Leave out the actions that were cancelled because their import was undone.
+
+    Later notes may save these anew, unlike an action that someone chose to cancel.
+    """
+    changes = (c for record in imports if record.is_undone for c in record.actions)
+    added = {change.number for change in changes if change.before is None}
+    return [
+        action
+        for action in actions
+        if action.number not in added
+        or action.status is not ActionStatus.CANCELLED
+        or action.meeting  # undoing would have taken it off its meeting
+    ]
 
 
 def restore_action(

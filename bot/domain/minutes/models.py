@@ -9,11 +9,10 @@ from datetime import date, datetime
 from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
 from bot.domain.meetings.decisions import RecordedDecision
-from bot.domain.minutes.imports import NotesImport
+from bot.domain.minutes.imports import ActionCancelReason, NotesImport
 
 MAX_CORRECTION = 2000
 MAX_REASON = 150
-REPORTED_CANCELLED = "Cancelled in the minutes."
 LATER_ADDITIONS = "## Later additions"
 
 
@@ -224,7 +223,7 @@ def minuted_actions(
     groups: dict[object, list[ActionItem]] = defaultdict(list)
     for action in actions:
         # What later minutes cancel was still agreed, unlike an action saved by mistake.
-        was_agreed = action.reason == REPORTED_CANCELLED
+        was_agreed = action.reason == ActionCancelReason.REPORTED
         if was_agreed or action.status is not ActionStatus.CANCELLED:
             is_shared = action.owner in clusters and not action.co_owners
             groups[

@@ -422,3 +422,36 @@ def test_carried_action_is_saved_again_after_undo(group, database):
     save(group, text)
 
     assert stored.column(database, "action_item.status") == ["cancelled", "open"]
+
+
+def test_action_cancelled_by_hand_is_not_saved_again(group, database):
+    save(group, ACTION)
+    stored.update(database, "action_item", {"status": "cancelled", "meeting_id": None})
+    text = f"{UNSCHEDULED}## Matters arising\n{ACTION}Carried forward."
+
+    save(group, text, held=None)
+
+    assert stored.column(database, "action_item.status") == ["cancelled"]
+
+
+def test_undone_action_is_saved_again_for_another_meeting(group, database):
+    text = f"## Matters arising\n{ACTION}Carried forward."
+    save(group, text)
+    undo(group)
+
+    save(group, UNSCHEDULED + text, held=None)
+
+    assert stored.column(database, "action_item.status") == ["cancelled", "open"]
+
+
+@pytest.mark.parametrize("status", ["cancelled", "open"])
+def test_action_changed_by_hand_around_undo_is_not_doubled(group, database, status):
+    text = f"## Matters arising\n{ACTION}Carried forward."
+    save(group, text)
+    stored.update(database, "action_item", {"status": status})
+    undo(group)
+    stored.update(database, "action_item", {"status": status})
+
+    save(group, text)
+
+    assert stored.column(database, "action_item.status") == [status]

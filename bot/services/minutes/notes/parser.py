@@ -16,7 +16,12 @@ from bot.domain.meetings import Attendance, Meeting, MinutesStatus
 from bot.domain.minutes import corrections, reopening
 from bot.domain.minutes import drafts as minutes_drafts
 from bot.domain.minutes.drafts import MAX_NOTES, NotesDraft, NotesItem
-from bot.domain.minutes.imports import NotesImport, NotesItemKind, merge_attendance
+from bot.domain.minutes.imports import (
+    NotesImport,
+    NotesItemKind,
+    merge_attendance,
+    without_undone,
+)
 from bot.domain.minutes.notes import (
     Attendee,
     ParsedNotes,
@@ -248,7 +253,7 @@ def _items(
     ]
     actions = corrections.match_actions(
         [_action(a, index, directory, titles) for a in parsed.actions],
-        stored,
+        without_undone(stored, minutes_rows.all_imports(work.session, work.sig.id)),
         earlier,
         meeting=meeting,
         cluster_of=owners.clusters_by_key(work),

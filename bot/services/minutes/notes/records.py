@@ -15,8 +15,7 @@ from bot.domain.meetings.decisions import NOTES_SOURCE, DecisionKind
 from bot.domain.minutes import corrections, reopening
 from bot.domain.minutes import drafts as minutes_drafts
 from bot.domain.minutes.drafts import OWNER_NOTE, NotesDraft, NotesItem
-from bot.domain.minutes.imports import ItemValues, NotesItemKind
-from bot.domain.minutes.models import REPORTED_CANCELLED
+from bot.domain.minutes.imports import ActionCancelReason, ItemValues, NotesItemKind
 from bot.services import decisions
 from bot.services.actions import common as action_common
 from bot.services.actions import creation
@@ -26,8 +25,6 @@ from bot.services.minutes.notes import drafts
 from storage.actions import records as action_rows
 from storage.meetings import decisions as decision_rows
 from storage.minutes import records as minutes_rows
-
-_CANCEL_REASON = "Not in the corrected minutes."
 
 
 @dataclass(slots=True)
@@ -93,7 +90,7 @@ def close_again(
 ) -> None:
     """Close an action as the notes had, before corrected ones reopened it."""
     kind = NotesItemKind.DONE if status is ActionStatus.DONE else NotesItemKind.CANCEL
-    _finish(work, meeting, kind, [action], REPORTED_CANCELLED)
+    _finish(work, meeting, kind, [action], ActionCancelReason.REPORTED)
 
 
 def leave_open(work: UnitOfWork, meeting: Meeting, action: ActionItem) -> None:
@@ -152,7 +149,11 @@ def _save_action(
         counts["reopened"] += _reopen(work, meeting, stored)
         return item.numbers
     if item.kind is not NotesItemKind.ACTION:
-        reason = REPORTED_CANCELLED if item.is_cancelled else _CANCEL_REASON
+        reason = (
+            ActionCancelReason.REPORTED
+            if item.is_cancelled
+            else ActionCancelReason.OMITTED
+        )
         if _finish(work, meeting, item.kind, stored, reason):
             counts["done" if item.kind is NotesItemKind.DONE else "cancelled"] += 1
         return item.numbers
@@ -247,7 +248,7 @@ def _update(
             for copy in copies
             if copy not in surplus
         ]
-    _finish(work, meeting, NotesItemKind.CANCEL, surplus, _CANCEL_REASON)
+    _finish(work, meeting, NotesItemKind.CANCEL, surplus, ActionCancelReason.OMITTED)
     is_changed = _store(work, stored, copies)
     numbers = (*(copy.number for copy in copies), *added)
     return numbers, is_changed or bool(added or surplus)
@@ -275,7 +276,7 @@ def _finish(
     meeting: Meeting,
     kind: NotesItemKind,
     actions: Sequence[ActionItem],
-    reason: str,
+    reason: ActionCancelReason,
 ) -> bool:
     """Mark open actions as done or cancel them; return whether there were any."""
     is_done = kind is NotesItemKind.DONE
