@@ -15,7 +15,8 @@ import typer
 from dotenv import dotenv_values
 
 from bot import settings as bot_settings
-from bot.cli.doctor import check_tokens, doctor, report
+from bot.cli.doctor import doctor, report
+from bot.cli.slack_checks import check_tokens
 from bot.playground import manifest
 from bot.settings import SettingsError
 

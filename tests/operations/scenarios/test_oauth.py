@@ -10,7 +10,7 @@ from urllib.parse import urlsplit
 import pytest
 
 from bot import app as composition
-from bot.cli import doctor
+from bot.cli import slack_checks
 from bot.cli.live import command as live_command
 from bot.domain.common.permissions import Role
 from bot.domain.group.models import Membership, Person, Sig
@@ -269,7 +269,7 @@ def test_uninstalled_workspace_is_erased_after_thirty_days(host, clock):
         tick(host.bot)
     assert (host.names(), host.bot.problems()) == (["Group A", "Group B"], [])
     assert "removed the app" in str(
-        [*doctor._check_workspaces(load(None, **host.values))]
+        [*slack_checks.check_workspaces(load(None, **host.values))]
     )
     clock.advance(days=2)
     tick(host.bot)

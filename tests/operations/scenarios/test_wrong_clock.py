@@ -10,7 +10,7 @@ import sqlalchemy as sa
 from typer.testing import CliRunner
 
 from bot import app as composition
-from bot.cli import doctor
+from bot.cli import slack_checks
 from bot.cli.application import app
 from bot.domain.common.clock import system_clock
 from bot.jobs import clocks
@@ -170,4 +170,6 @@ def test_expired_certificate_points_to_the_clock():
     expired = ssl.SSLCertVerificationError()
     expired.verify_code = 10
 
-    assert "clock is probably wrong" in doctor._connection_advice(URLError(expired))
+    assert "clock is probably wrong" in slack_checks._connection_advice(
+        URLError(expired)
+    )
