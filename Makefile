@@ -118,7 +118,7 @@ simulate: $(TOOLS)  ## a year of 1,000 groups; ARGS="--groups 10 --weeks 4" for 
 schema: $(TOOLS)  ## save a database of the current schema for the tests
 	PYTHONPATH=.:tests $(BIN)/python tests/tools/save_schema.py
 
-signatures: $(TOOLS)  ## released calls that no longer bind; ARGS=--write adds renamed keywords
+signatures: $(TOOLS) $(SEMANTIC)  ## released calls that no longer bind; ARGS=--write adds renamed keywords
 	PYTHONPATH=.:tests $(BIN)/python tests/tools/check_signatures.py $(ARGS)
 
 container: $(READY)  ## build the image and try it; needs root and buildah
