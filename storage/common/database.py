@@ -77,6 +77,10 @@ _OLDER_TRANSACTIONS = """
 """
 _BUSY = "the database is busy. Please try again in a minute."
 _CONTACT = "Please contact your Convenor administrator."
+_DAMAGED = (
+    "the database file is damaged. Your Convenor administrator needs to move it aside "
+    "and restore a backup."
+)
 _ERROR_MESSAGES = {
     "locked": _BUSY,
     "busy": _BUSY,
@@ -92,8 +96,8 @@ _ERROR_MESSAGES = {
     "unable to open": f"the database file can't be opened. {_CONTACT}",
     "no such table": "the database hasn't been set up. Run: convenor migrate.",
     "no such column": "the database is out of date. Run: convenor migrate.",
-    "malformed": f"the database file is damaged. {_CONTACT}",
-    "not a database": f"the database file is damaged. {_CONTACT}",
+    "malformed": _DAMAGED,
+    "not a database": _DAMAGED,
 }
 _OTHER = "the database isn't responding. Please try again in a minute."
 

@@ -12,7 +12,7 @@ from datetime import UTC, date, datetime, timedelta
 from pathlib import Path
 
 from bot.domain.common.clock import Clock
-from bot.domain.common.errors import ConvenorError
+from bot.domain.common.errors import ConvenorError, NotSavedError
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import LEADERS, Role
 from bot.services.group.unit_of_work import UnitOfWork, message_loader
@@ -160,6 +160,8 @@ def back_up_before(
         file = (folder or _data_folder(db)) / name
         try:
             write(db, clock, file)
+        except NotSavedError:
+            raise  # the database is at fault, so another folder would not help
         except ConvenorError as error:
             advice = (
                 "A backup is required first. Set CONVENOR_BACKUPS to use another "

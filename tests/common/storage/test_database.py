@@ -4,15 +4,18 @@ import logging
 import sqlite3
 import threading
 import time
+from contextlib import closing
 from datetime import UTC, datetime
 
 import pytest
 import sqlalchemy as sa
 
+from bot.domain.common.clock import system_clock
 from bot.domain.common.errors import NotFoundError, NotSavedError, UnavailableError
 from bot.domain.common.references import RecordKind
 from bot.domain.group.models import Sig
 from bot.playground.server import Playground
+from bot.services.overview import backups
 from storage import migrate
 from storage.common import engines
 from storage.common.database import FairLock, open_database
@@ -205,6 +208,22 @@ def test_commands_say_how_to_replace_a_corrupt_file(tmp_path):
 
     with pytest.raises(NotSavedError, match=r"move .* aside.*convenor restore"):
         migrate.present(f"sqlite:///{tmp_path / 'x.db'}")
+
+
+def test_damaged_table_is_not_blamed_on_the_backup_folder(migrated_sqlite, tmp_path):
+    file = tmp_path / "x.db"
+    file.write_bytes(migrated_sqlite.read_bytes())
+    with closing(sqlite3.connect(file)) as connection:
+        (offset,) = connection.execute(
+            "SELECT (rootpage - 1) * page_size FROM sqlite_master, pragma_page_size "
+            "WHERE name = 'action_item'"
+        ).fetchone()
+    with file.open("r+b") as stream:
+        stream.seek(offset)
+        stream.write(b"garbage")
+
+    with pytest.raises(NotSavedError, match=r"move it aside and restore a backup\.$"):
+        backups.back_up_before("restore", f"sqlite:///{file}", system_clock, None)
 
 
 def test_lost_connection_is_explained_and_recovers(postgresql_url):
