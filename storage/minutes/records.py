@@ -123,9 +123,12 @@ def versions(session: Session, meeting_id: int) -> tuple[MinutesVersion, ...]:
     return _VERSIONS.all(session, meeting_id=meeting_id)
 
 
-def all_imports(session: Session, sig_id: int) -> list[NotesImport]:
+def all_imports(
+    session: Session, sig_id: int, *, except_meeting_id: int | None = None
+) -> list[NotesImport]:
     """Return the imports of notes for all of a group's meetings."""
-    meeting_ids = column(session, MeetingRow.id, sig_id=sig_id)
+    all_ids = column(session, MeetingRow.id, sig_id=sig_id)
+    meeting_ids = [id_ for id_ in all_ids if id_ != except_meeting_id]
     stored = column(session, MinutesRow.notes_import, meeting_id=meeting_ids)
     return [_imports().validate_python(record) for record in stored if record]
 

@@ -231,14 +231,17 @@ def link_actions(
     linked = list(items)
     by_owner = defaultdict(list)
     for index, item in enumerate(items):
-        by_owner[item.owners, item.is_done or item.is_review].append(index)
+        is_review = item.is_done or item.is_review
+        by_owner[item.owners, is_review, item.is_carried_forward].append(index)
     for is_strict in (True, False):
-        for (owners, is_review), indexes in by_owner.items():
+        for (owners, is_review, is_carried), indexes in by_owner.items():
             taken = {number for link in linked for number in link.numbers}
             candidates = []
             for action in stored:
                 is_current = action.meeting == meeting or is_review
-                if action.number in taken or not (action.is_open or is_current):
+                # A task that is set again is new, unlike one that is carried forward.
+                status_fits = action.is_open or is_current or is_carried
+                if action.number in taken or not status_fits:
                     continue
                 if is_strict:
                     owner_fits = _is_owned(action, owners, cluster_of)
@@ -265,12 +268,11 @@ def apply_review(
     open_numbers = {action.number for action in stored if action.is_open}
     for item in items:
         still_open = tuple(n for n in item.numbers if n in open_numbers)
+        is_earlier = item.is_review or item.is_carried_forward
         if item.is_done and still_open:
             kind = NotesItemKind.CANCEL if item.is_cancelled else NotesItemKind.DONE
             yield replace(item, kind=kind, selected=True, numbers=still_open)
-        elif not item.is_done and not (
-            item.is_review and item.numbers and not still_open
-        ):
+        elif not item.is_done and not (is_earlier and item.numbers and not still_open):
             yield item
 
 

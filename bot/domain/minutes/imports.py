@@ -1,6 +1,6 @@
 """The record of one import of notes: what they said, and what saving them changed."""
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import asdict, dataclass, field, replace
 from datetime import date
 from enum import StrEnum
@@ -157,6 +157,31 @@ def without_undone(
         or action.status is not ActionStatus.CANCELLED
         or action.meeting  # undoing would have taken it off its meeting
     ]
+
+
+def minuted_actions(imports: Iterable[NotesImport]) -> set[int]:
+    """Return the numbers of the actions that the imports in force set or continue."""
+    return {n for record in imports if not record.is_undone for n in _listed(record)}
+
+
+def resent_actions(
+    imports: Collection[NotesImport], texts: Collection[str]
+) -> set[int]:
+    """Return the actions that notes with these items had saved before they were undone.
+
+    Most items must recur, as next month's notes may set "Send the agenda" again.
+    """
+    numbers = set[int]()
+    for record in imports:
+        recurring = [item for item in record.items if item.read.text in texts]
+        if len(recurring) > len(record.items) / 2:
+            numbers |= _listed(record)
+    return numbers - minuted_actions(imports)
+
+
+def _listed(record: NotesImport) -> set[int]:
+    actions = (item for item in record.items if item.kind is NotesItemKind.ACTION)
+    return {number for item in actions for number in item.numbers}
 
 
 def restore_action(

@@ -171,8 +171,14 @@ def _status(work: UnitOfWork, meeting: Meeting) -> MinutesStatus:
 
 def _undo_import(work: UserUnitOfWork, meeting: Meeting, record: NotesImport) -> None:
     """Put back what an import changed, except what has been changed again since."""
+    others = minutes_rows.all_imports(
+        work.session, work.sig.id, except_meeting_id=meeting.id
+    )
+    continued = imports.minuted_actions(others)
     for action in record.actions:
-        _undo_action(work, meeting, action)
+        # A new action stays if another meeting's minutes have carried it forward.
+        if action.before or action.number not in continued:
+            _undo_action(work, meeting, action)
     for decision in record.decisions:
         _undo_decision(work, meeting, decision)
     current = get_by_number(work, meeting.number).attendance

@@ -411,6 +411,23 @@ def test_meeting_date_is_not_confused_with_due_date(text, held_on):
     assert parse(text).held_on == held_on
 
 
+@pytest.mark.parametrize(
+    ("text", "cancelled"),
+    [
+        ("A-1 cancelled", [1]),
+        ("A-1 done, A-2 is no longer needed.", [2]),
+        ("A-1 was dropped because of the cost", [1]),
+        ("A-1 not cancelled", []),
+        ("A-1 cancelled?", []),
+        ("A-1 not needed in May", []),
+        ("A-1 cancelled, except for the room", []),
+        ("Amendment A-1 was withdrawn.", []),
+    ],
+)
+def test_action_is_reported_cancelled_by_number(text, cancelled):
+    assert [a.number for a in parse(text).actions if a.is_cancelled] == cancelled
+
+
 def test_action_is_reported_done_by_number():
     notes = parse("A-13 done\nA-14: done\nIt is sent, so A-15 is done.\nA-16 not done")
     assert [(a.number, a.is_done, a.selected) for a in notes.actions] == [

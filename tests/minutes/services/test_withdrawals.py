@@ -455,3 +455,68 @@ def test_action_changed_by_hand_around_undo_is_not_doubled(group, database, stat
     save(group, text)
 
     assert stored.column(database, "action_item.status") == [status]
+
+
+@pytest.mark.parametrize("status", ["cancelled", "done"])
+def test_closed_action_that_another_meeting_carries_forward_stays_closed(
+    group, database, status
+):
+    save(group, ACTION)
+    stored.update(database, "action_item", {"status": status})
+    text = f"{UNSCHEDULED}{ACTION}Carried forward."
+
+    draft = group.do(drafts.parse, "chair", text=text, names=NAMES)
+
+    assert (draft.items, draft.contradicted) == ((), (1,))
+
+
+@pytest.mark.parametrize(("is_undone", "kept"), [(False, ("A-1",)), (True, ())])
+def test_action_in_another_meetings_minutes_is_kept(group, is_undone, kept):
+    save(group, ACTION + OTHER_ACTION)
+    save(group, f"{UNSCHEDULED}{ACTION}Carried forward.", held=None)
+    if is_undone:
+        undo(group, number=2)
+
+    assert withdraw(group).kept == kept
+
+
+@pytest.mark.parametrize("status", ["cancelled", "done"])
+def test_notes_moved_to_another_meeting_leave_closed_action_closed(
+    group, database, status
+):
+    save(group, ACTION + OTHER_ACTION)
+    stored.update(database, "action_item", {"status": status}, number=1)
+    withdraw(group)
+
+    save(group, UNSCHEDULED + ACTION + OTHER_ACTION, held=None)
+
+    assert stored.column(database, "action_item.status") == [
+        status,
+        "cancelled",
+        "open",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("first", "is_resaved"), [(ACTION + DECISION, False), (ACTION, True)]
+)
+def test_other_notes_can_set_a_finished_task_again(group, database, first, is_resaved):
+    save(group, first)
+    stored.update(database, "action_item", {"status": "done"})
+    withdraw(group)
+    if is_resaved:
+        save(group, first)
+
+    save(group, UNSCHEDULED + ACTION, held=None)
+
+    assert stored.column(database, "action_item.status") == ["done", "open"]
+
+
+def test_picking_a_date_is_enough_to_move_notes(group):
+    draft = group.do(drafts.parse, "chair", text=ACTION, names=NAMES, held=1)
+    group.do(drafts.store, "chair", draft=draft)
+    values = {"meeting": "1", "day": "2026-10-06"}
+
+    _, held = group.do(drafts.change_meeting, "chair", token=draft.token, values=values)
+
+    assert str(held) == "2026-10-06"

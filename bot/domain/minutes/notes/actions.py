@@ -49,10 +49,16 @@ _STATUS = (
     r"|(?<=ward|over) (?:to|from) "
     r"|(?<=done|eted|shed|digt) (?:\d|last |this |yesterday|today|already))"
 )
+# Not "A-1 is not needed in May", nor a council's "Amendment A-1 was withdrawn".
+_CANCELLED = (
+    rf"(?!withdrawn){vocabulary.CANCELLED}(?=$|[.,;:!)]| [-(]| because | as )"
+    rf"(?!, {vocabulary.RESERVATION})"
+)
 _NUMBER_DONE = (
     r"\ba-0*(\d{1,6})\b(?: \([^()]{0,200}\))?[ :(-]{1,3}"
     r"(?:is |was |has been )?(?:now )?"
-    rf"(?:✓|{vocabulary.DONE}(?! [a-z]{{3}}| in part|, {vocabulary.RESERVATION})\b)"
+    rf"(?:✓|{vocabulary.DONE}(?! [a-z]{{3}}| in part|, {vocabulary.RESERVATION})\b"
+    rf"|({_CANCELLED}))"
 )
 _REPORTED_DONE = rf"\b(?:is|was|are|were|been|now|ist|est) {vocabulary.DONE}\b"
 
@@ -227,10 +233,17 @@ def is_reported_done(text: str) -> bool:
 
 
 def done_by_number(text: str) -> list[ProposedAction]:
-    """Return the actions that a text reports done by number: "A-13 is done"."""
+    """Return the actions that a text closes by number: "A-13 is done"."""
+    reports = pattern(_NUMBER_DONE).findall(fold_aligned(text))
     return [
-        ProposedAction(text=f"A-{n}", number=int(n), is_done=True, selected=False)
-        for n in pattern(_NUMBER_DONE).findall(fold_aligned(text))[:MAX_ITEMS]
+        ProposedAction(
+            text=f"A-{n}",
+            number=int(n),
+            is_done=True,
+            is_cancelled=bool(cancelled),
+            selected=False,
+        )
+        for n, cancelled in reports[:MAX_ITEMS]
     ]
 
 

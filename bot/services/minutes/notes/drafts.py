@@ -125,7 +125,7 @@ def change_meeting(
     present, apologies = (
         form.choices(name, clusters) for name in ("present", "apologies")
     )
-    held = _parse_held(work, form)
+    held = _parse_held(work, form, draft.meeting)
     is_other = held != (draft.meeting or draft.held_on)
     if is_other and not (draft.text or draft.is_attendance_only):
         form.add_error(
@@ -323,10 +323,13 @@ def preview_without_group(text: str, today: date) -> NotesPreview:
     return NotesPreview(sig_id=0, draft=draft, today=today)
 
 
-def _parse_held(work: UnitOfWork, form: FormReader) -> int | date:
+def _parse_held(work: UnitOfWork, form: FormReader, current: int | None) -> int | date:
     """Read the meeting's number from the form, or else its day."""
     number = form.raw("meeting")
-    if number in {str(m.number) for m in parser.past_meetings(work)}:
+    is_listed = number in {str(m.number) for m in parser.past_meetings(work)}
+    # The menu starts on the current meeting, so a date beside that is the real choice.
+    is_overridden = number == str(current) and form.raw("day")
+    if is_listed and not is_overridden:
         return int(number)
     day = form.day("day", missing="Please select the date of the meeting.")
     if day and day > work.today:

@@ -20,6 +20,7 @@ from bot.domain.minutes.imports import (
     NotesImport,
     NotesItemKind,
     merge_attendance,
+    resent_actions,
     without_undone,
 )
 from bot.domain.minutes.notes import (
@@ -251,9 +252,10 @@ def _items(
         )
         for d in parsed.decisions
     ]
+    proposed = [_action(a, index, directory, titles) for a in parsed.actions]
     actions = corrections.match_actions(
-        [_action(a, index, directory, titles) for a in parsed.actions],
-        without_undone(stored, minutes_rows.all_imports(work.session, work.sig.id)),
+        proposed,
+        _candidates(work, stored, [*decisions, *proposed]),
         earlier,
         meeting=meeting,
         cluster_of=owners.clusters_by_key(work),
@@ -276,6 +278,16 @@ def _items(
     action_items = _reviewed(actions, stored, earlier, reopenings)
     contradicted = tuple(reopening.contradicted(actions, stored, earlier))
     return (*decision_items, *action_items, *dropped, *reopenings), contradicted
+
+
+def _candidates(
+    work: UnitOfWork, stored: Iterable[ActionItem], items: Iterable[NotesItem]
+) -> list[ActionItem]:
+    """Return the stored actions that these items may duplicate."""
+    imports = minutes_rows.all_imports(work.session, work.sig.id)
+    # Notes that move to the right meeting must not set a finished action again.
+    resent = resent_actions(imports, {item.text for item in items})
+    return corrections.as_open(without_undone(stored, imports), resent)
 
 
 def _reviewed(
