@@ -22,10 +22,11 @@ from zipfile import ZIP_DEFLATED, BadZipFile, ZipFile, ZipInfo
 import sqlalchemy as sa
 from sqlmodel import Session
 
-from bot.domain.common.errors import ConvenorError
+from bot.domain.common.errors import ConvenorError, NotSavedError
 from bot.domain.common.tables import cell
 from storage import migrate
 from storage.common import personal_data
+from storage.common.database import DAMAGED_FILE
 from storage.tables import metadata
 from storage.tables.personal import DataClass
 
@@ -176,8 +177,11 @@ def _rows(
             order.append(column)
     query = sa.select(*(table.c[name] for name in sorted(names))).where(where)
     query = query.order_by(*order).execution_options(yield_per=_BATCH_SIZE)
-    for row in connection.execute(query).mappings():
-        yield {name: _to_json(value) for name, value in row.items()}
+    try:
+        for row in connection.execute(query).mappings():
+            yield {name: _to_json(value) for name, value in row.items()}
+    except (TypeError, ValueError):  # SQLite does not notice a garbled date or JSON
+        raise NotSavedError(f"I couldn't read {table.name}: {DAMAGED_FILE}") from None
 
 
 def _to_json(value: Any) -> Any:

@@ -77,11 +77,13 @@ _OLDER_TRANSACTIONS = """
 """
 _BUSY = "the database is busy. Please try again in a minute."
 _CONTACT = "Please contact your Convenor administrator."
-_DAMAGED = (
+DAMAGED_FILE = (
     "the database file is damaged. Your Convenor administrator needs to move it aside "
     "and restore a backup."
 )
 _ERROR_MESSAGES = {
+    # First, as this error quotes the text, which may have a word such as "busy".
+    "could not decode": DAMAGED_FILE,
     "locked": _BUSY,
     "busy": _BUSY,
     "queuepool limit": _BUSY,
@@ -96,8 +98,8 @@ _ERROR_MESSAGES = {
     "unable to open": f"the database file can't be opened. {_CONTACT}",
     "no such table": "the database hasn't been set up. Run: convenor migrate.",
     "no such column": "the database is out of date. Run: convenor migrate.",
-    "malformed": _DAMAGED,
-    "not a database": _DAMAGED,
+    "malformed": DAMAGED_FILE,
+    "not a database": DAMAGED_FILE,
 }
 _OTHER = "the database isn't responding. Please try again in a minute."
 

@@ -226,6 +226,21 @@ def test_damaged_table_is_not_blamed_on_the_backup_folder(migrated_sqlite, tmp_p
         backups.back_up_before("restore", f"sqlite:///{file}", system_clock, None)
 
 
+@pytest.mark.parametrize(
+    "damage", ["name = CAST(x'ff' AS TEXT)", "created_at = 'q1'", "created_at = 1"]
+)
+def test_backup_explains_a_damaged_value(migrated_sqlite, tmp_path, damage):
+    file = tmp_path / "x.db"
+    file.write_bytes(migrated_sqlite.read_bytes())
+    with closing(open_database(f"sqlite:///{file}")) as database:
+        with database.begin() as session:
+            sigs.add(session, Sig())
+            session.connection().exec_driver_sql(f"UPDATE sig SET {damage}")  # noqa: S608 - our own text
+
+        with pytest.raises(NotSavedError, match="move it aside"):
+            backups.write(database, system_clock, tmp_path / "backup.zip")
+
+
 def test_lost_connection_is_explained_and_recovers(postgresql_url):
     database = open_database(postgresql_url)
 
