@@ -107,6 +107,10 @@ def match_actions(
         meeting=number,
         cluster_of=cluster_of,
     )
+    still_to_do = {n for item in linked if not item.is_done for n in item.numbers}
+    closable = [
+        a for a in actions if a.meeting != number or a.number not in still_to_do
+    ]
     matched = []
     for read, item, earlier in zip(items, linked, pairs, strict=True):
         copies = [stored[number] for number in item.numbers]
@@ -116,7 +120,7 @@ def match_actions(
         is_own = all(copy.meeting == number for copy in copies)
         is_edited = any(copy.version > 1 for copy in copies) or _has_minutes(meeting)
         is_guess = item.is_done and not read.numbers
-        is_uncertain = is_guess and _may_be_another(item, copies[0], actions)
+        is_uncertain = is_guess and _may_be_another(item, copies[0], closable)
         matched.append(
             _reconcile(
                 replace(item, is_uncertain=is_uncertain),

@@ -233,11 +233,14 @@ def link_actions(
     for index, item in enumerate(items):
         is_review = item.is_done or item.is_review
         by_owner[item.owners, is_review, item.is_carried_forward].append(index)
+    # If a task is reported done and set again, the report is about an earlier copy.
+    set_again = {item.text for item in items if not (item.is_done or item.is_review)}
+    reviewable = [a for a in stored if a.meeting != meeting or a.title not in set_again]
     for is_strict in (True, False):
         for (owners, is_review, is_carried), indexes in by_owner.items():
             taken = {number for link in linked for number in link.numbers}
             candidates = []
-            for action in stored:
+            for action in reviewable if is_review else stored:
                 is_current = action.meeting == meeting or is_review
                 # A task that is set again is new, unlike one that is carried forward.
                 status_fits = action.is_open or is_current or is_carried
@@ -255,6 +258,19 @@ def link_actions(
             for index, numbers in zip(unlinked, matches, strict=True):
                 linked[index] = replace(items[index], numbers=numbers or ())
     return linked
+
+
+def without_later_copies(
+    actions: Sequence[ActionItem], later_meetings: Collection[int]
+) -> list[ActionItem]:
+    """Leave out a monthly task's later copies, which older notes cannot refer to."""
+    known = {(a.title, a.owner) for a in actions if a.meeting not in later_meetings}
+    return [
+        action
+        for action in actions
+        if action.meeting not in later_meetings
+        or (action.title, action.owner) not in known
+    ]
 
 
 def apply_review(

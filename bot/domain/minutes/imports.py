@@ -150,13 +150,12 @@ def without_undone(
     """
     changes = (c for record in imports if record.is_undone for c in record.actions)
     added = {change.number for change in changes if change.before is None}
-    return [
-        action
-        for action in actions
-        if action.number not in added
-        or action.status is not ActionStatus.CANCELLED
-        or action.meeting  # undoing would have taken it off its meeting
-    ]
+    return [a for a in actions if not (a.number in added and is_taken_back(a))]
+
+
+def is_taken_back(added: ActionItem) -> bool:
+    """Whether undoing cancelled an action; one cancelled by hand keeps its meeting."""
+    return added.status is ActionStatus.CANCELLED and not added.meeting
 
 
 def minuted_actions(imports: Iterable[NotesImport]) -> set[int]:

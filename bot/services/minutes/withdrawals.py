@@ -361,8 +361,7 @@ def _describe(work: UnitOfWork, meeting: Meeting, revision: int) -> Withdrawal:
     kept += [
         view.action.ref
         for view in actions
-        if view.action.number in new_actions
-        and view.action.status is not ActionStatus.CANCELLED
+        if view.action.number in new_actions and not imports.is_taken_back(view.action)
     ]
     latest = minutes.latest_version(minutes_rows.versions(work.session, meeting.id))
     is_circulated = meeting.minutes_status is MinutesStatus.CIRCULATED

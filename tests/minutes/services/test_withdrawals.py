@@ -11,19 +11,21 @@ from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.whitepaper.assembly import assemble
 from bot.services.minutes import commands as minutes
 from bot.services.minutes import withdrawals
-from bot.services.minutes.notes import commands, drafts
 from bot.services.overview import privacy
 from bot.services.whitepaper import editions
 
 from support import stored
 from support.live_meeting import make_meeting_group
-
-NAMES = {"UMEMBER": "Anna Tamm", "UOTHER": "Piet Sousa", "UCHAIR": "Zora Quill"}
-LICENCE = "The paper is published under an open licence in spring"
-DECISION = f"Decision: {LICENCE}\n"
-ACTION = "ACTION: Anna Tamm to book a room\n"
-OTHER_ACTION = "ACTION: Piet Sousa to send the slides\n"
-UNSCHEDULED = "Monthly meeting, 6 October 2026\n\n"
+from support.saved_notes import (
+    ACTION,
+    DECISION,
+    LICENCE,
+    OTHER_ACTION,
+    UNSCHEDULED,
+    save,
+    undo,
+    withdraw,
+)
 
 
 @pytest.fixture
@@ -34,24 +36,8 @@ def group(database):
     return group
 
 
-def save(group, text, held=1):
-    draft = group.do(drafts.parse, "chair", text=text, names=NAMES, held=held)
-    group.do(drafts.store, "chair", draft=draft)
-    return group.do(commands.save, "chair", token=draft.token, compose=lambda *_: text)
-
-
 def deliver(group, **where):
     stored.update(group.database, "outbox", {"state": "sent"}, state="pending", **where)
-
-
-def undo(group, revision=1, number=1, **options):
-    return group.do(
-        withdrawals.undo, "chair", number=number, revision=revision, **options
-    )
-
-
-def withdraw(group, **options):
-    return group.do(withdrawals.withdraw, "chair", number=1, **options)
 
 
 def told(group):
@@ -412,111 +398,3 @@ def test_corrected_notes_can_excuse_the_only_cluster_that_was_present(group):
     after = save(group, text).record.meeting.attendance
 
     assert (after.present, after.apologies) == ((), before.present)
-
-
-def test_carried_action_is_saved_again_after_undo(group, database):
-    text = f"## Matters arising\n{ACTION}Carried forward."
-    save(group, text)
-    undo(group)
-
-    save(group, text)
-
-    assert stored.column(database, "action_item.status") == ["cancelled", "open"]
-
-
-def test_action_cancelled_by_hand_is_not_saved_again(group, database):
-    save(group, ACTION)
-    stored.update(database, "action_item", {"status": "cancelled", "meeting_id": None})
-    text = f"{UNSCHEDULED}## Matters arising\n{ACTION}Carried forward."
-
-    save(group, text, held=None)
-
-    assert stored.column(database, "action_item.status") == ["cancelled"]
-
-
-def test_undone_action_is_saved_again_for_another_meeting(group, database):
-    text = f"## Matters arising\n{ACTION}Carried forward."
-    save(group, text)
-    undo(group)
-
-    save(group, UNSCHEDULED + text, held=None)
-
-    assert stored.column(database, "action_item.status") == ["cancelled", "open"]
-
-
-@pytest.mark.parametrize("status", ["cancelled", "open"])
-def test_action_changed_by_hand_around_undo_is_not_doubled(group, database, status):
-    text = f"## Matters arising\n{ACTION}Carried forward."
-    save(group, text)
-    stored.update(database, "action_item", {"status": status})
-    undo(group)
-    stored.update(database, "action_item", {"status": status})
-
-    save(group, text)
-
-    assert stored.column(database, "action_item.status") == [status]
-
-
-@pytest.mark.parametrize("status", ["cancelled", "done"])
-def test_closed_action_that_another_meeting_carries_forward_stays_closed(
-    group, database, status
-):
-    save(group, ACTION)
-    stored.update(database, "action_item", {"status": status})
-    text = f"{UNSCHEDULED}{ACTION}Carried forward."
-
-    draft = group.do(drafts.parse, "chair", text=text, names=NAMES)
-
-    assert (draft.items, draft.contradicted) == ((), (1,))
-
-
-@pytest.mark.parametrize(("is_undone", "kept"), [(False, ("A-1",)), (True, ())])
-def test_action_in_another_meetings_minutes_is_kept(group, is_undone, kept):
-    save(group, ACTION + OTHER_ACTION)
-    save(group, f"{UNSCHEDULED}{ACTION}Carried forward.", held=None)
-    if is_undone:
-        undo(group, number=2)
-
-    assert withdraw(group).kept == kept
-
-
-@pytest.mark.parametrize("status", ["cancelled", "done"])
-def test_notes_moved_to_another_meeting_leave_closed_action_closed(
-    group, database, status
-):
-    save(group, ACTION + OTHER_ACTION)
-    stored.update(database, "action_item", {"status": status}, number=1)
-    withdraw(group)
-
-    save(group, UNSCHEDULED + ACTION + OTHER_ACTION, held=None)
-
-    assert stored.column(database, "action_item.status") == [
-        status,
-        "cancelled",
-        "open",
-    ]
-
-
-@pytest.mark.parametrize(
-    ("first", "is_resaved"), [(ACTION + DECISION, False), (ACTION, True)]
-)
-def test_other_notes_can_set_a_finished_task_again(group, database, first, is_resaved):
-    save(group, first)
-    stored.update(database, "action_item", {"status": "done"})
-    withdraw(group)
-    if is_resaved:
-        save(group, first)
-
-    save(group, UNSCHEDULED + ACTION, held=None)
-
-    assert stored.column(database, "action_item.status") == ["done", "open"]
-
-
-def test_picking_a_date_is_enough_to_move_notes(group):
-    draft = group.do(drafts.parse, "chair", text=ACTION, names=NAMES, held=1)
-    group.do(drafts.store, "chair", draft=draft)
-    values = {"meeting": "1", "day": "2026-10-06"}
-
-    _, held = group.do(drafts.change_meeting, "chair", token=draft.token, values=values)
-
-    assert str(held) == "2026-10-06"

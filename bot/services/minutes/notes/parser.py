@@ -107,7 +107,7 @@ def read(
     versions = minutes_rows.versions(work.session, meeting.id) if meeting else ()
     earlier = corrections.imports_in_force(versions)
     items, contradicted = _items(
-        work, parsed, index, meeting, earlier, has_text=bool(text)
+        work, parsed, index, meeting, earlier, day=day, has_text=bool(text)
     )
     return NotesDraft(
         token=new_token(),
@@ -234,6 +234,7 @@ def _items(
     meeting: Meeting | None,
     earlier: Sequence[NotesImport],
     *,
+    day: date,
     has_text: bool,
 ) -> tuple[tuple[NotesItem, ...], tuple[int, ...]]:
     """Return the proposed items, and the closed actions that they contradict."""
@@ -255,7 +256,7 @@ def _items(
     proposed = [_action(a, index, directory, titles) for a in parsed.actions]
     actions = corrections.match_actions(
         proposed,
-        _candidates(work, stored, [*decisions, *proposed]),
+        _candidates(work, day, stored, [*decisions, *proposed]),
         earlier,
         meeting=meeting,
         cluster_of=owners.clusters_by_key(work),
@@ -281,13 +282,20 @@ def _items(
 
 
 def _candidates(
-    work: UnitOfWork, stored: Iterable[ActionItem], items: Iterable[NotesItem]
+    work: UnitOfWork,
+    day: date,
+    stored: Iterable[ActionItem],
+    items: Iterable[NotesItem],
 ) -> list[ActionItem]:
     """Return the stored actions that these items may duplicate."""
     imports = minutes_rows.all_imports(work.session, work.sig.id)
+    later = {m.number for m in past_meetings(work) if m.starts_local.date() > day}
+    actions = minutes_drafts.without_later_copies(
+        without_undone(stored, imports), later
+    )
     # Notes that move to the right meeting must not set a finished action again.
     resent = resent_actions(imports, {item.text for item in items})
-    return corrections.as_open(without_undone(stored, imports), resent)
+    return corrections.as_open(actions, resent)
 
 
 def _reviewed(

@@ -1,0 +1,166 @@
+"""An action that several notes mention is neither doubled, revived nor lost."""
+
+import pytest
+
+from bot.services.minutes import withdrawals
+from bot.services.minutes.notes import drafts
+
+from support import stored
+from support.live_meeting import make_meeting_group
+from support.saved_notes import (
+    ACTION,
+    DECISION,
+    NAMES,
+    OTHER_ACTION,
+    UNSCHEDULED,
+    save,
+    undo,
+    withdraw,
+)
+
+
+@pytest.fixture
+def group(database):
+    group = make_meeting_group(database)
+    group.start()
+    group.end()
+    return group
+
+
+def test_carried_action_is_saved_again_after_undo(group, database):
+    text = f"## Matters arising\n{ACTION}Carried forward."
+    save(group, text)
+    undo(group)
+
+    save(group, text)
+
+    assert stored.column(database, "action_item.status") == ["cancelled", "open"]
+
+
+def test_action_cancelled_by_hand_is_not_saved_again(group, database):
+    save(group, ACTION)
+    stored.update(database, "action_item", {"status": "cancelled", "meeting_id": None})
+    text = f"{UNSCHEDULED}## Matters arising\n{ACTION}Carried forward."
+
+    save(group, text, held=None)
+
+    assert stored.column(database, "action_item.status") == ["cancelled"]
+
+
+def test_undone_action_is_saved_again_for_another_meeting(group, database):
+    text = f"## Matters arising\n{ACTION}Carried forward."
+    save(group, text)
+    undo(group)
+
+    save(group, UNSCHEDULED + text, held=None)
+
+    assert stored.column(database, "action_item.status") == ["cancelled", "open"]
+
+
+@pytest.mark.parametrize("status", ["cancelled", "open"])
+def test_action_changed_by_hand_around_undo_is_not_doubled(group, database, status):
+    text = f"## Matters arising\n{ACTION}Carried forward."
+    save(group, text)
+    stored.update(database, "action_item", {"status": status})
+    undo(group)
+    stored.update(database, "action_item", {"status": status})
+
+    save(group, text)
+
+    assert stored.column(database, "action_item.status") == [status]
+
+
+@pytest.mark.parametrize("status", ["cancelled", "done"])
+def test_closed_action_that_another_meeting_carries_forward_stays_closed(
+    group, database, status
+):
+    save(group, ACTION)
+    stored.update(database, "action_item", {"status": status})
+    text = f"{UNSCHEDULED}{ACTION}Carried forward."
+
+    draft = group.do(drafts.parse, "chair", text=text, names=NAMES)
+
+    assert (draft.items, draft.contradicted) == ((), (1,))
+
+
+@pytest.mark.parametrize(("is_undone", "kept"), [(False, ("A-1",)), (True, ())])
+def test_action_in_another_meetings_minutes_is_kept(group, is_undone, kept):
+    save(group, ACTION + OTHER_ACTION)
+    save(group, f"{UNSCHEDULED}{ACTION}Carried forward.", held=None)
+    if is_undone:
+        undo(group, number=2)
+
+    assert withdraw(group).kept == kept
+
+
+@pytest.mark.parametrize("status", ["cancelled", "done"])
+def test_notes_moved_to_another_meeting_leave_closed_action_closed(
+    group, database, status
+):
+    save(group, ACTION + OTHER_ACTION)
+    stored.update(database, "action_item", {"status": status}, number=1)
+    withdraw(group)
+
+    save(group, UNSCHEDULED + ACTION + OTHER_ACTION, held=None)
+
+    assert stored.column(database, "action_item.status") == [
+        status,
+        "cancelled",
+        "open",
+    ]
+
+
+@pytest.mark.parametrize(
+    ("first", "is_resaved"), [(ACTION + DECISION, False), (ACTION, True)]
+)
+def test_other_notes_can_set_a_finished_task_again(group, database, first, is_resaved):
+    save(group, first)
+    stored.update(database, "action_item", {"status": "done"})
+    withdraw(group)
+    if is_resaved:
+        save(group, first)
+
+    save(group, UNSCHEDULED + ACTION, held=None)
+
+    assert stored.column(database, "action_item.status") == ["done", "open"]
+
+
+def test_picking_a_date_is_enough_to_move_notes(group):
+    draft = group.do(drafts.parse, "chair", text=ACTION, names=NAMES, held=1)
+    group.do(drafts.store, "chair", draft=draft)
+    values = {"meeting": "1", "day": "2026-10-06"}
+
+    _, held = group.do(drafts.change_meeting, "chair", token=draft.token, values=values)
+
+    assert str(held) == "2026-10-06"
+
+
+@pytest.mark.parametrize("first_status", ["open", "done"])
+def test_resent_notes_tell_a_monthly_tasks_copies_apart(group, database, first_status):
+    again = f"## Matters arising\n{ACTION}Completed\n## New business\n{ACTION}"
+    save(group, f"Monthly meeting, 8 September 2026\n\n{ACTION}", held=None)
+    save(group, UNSCHEDULED + again, held=None)
+    save(group, again)
+    group.do(withdrawals.withdraw, "chair", number=3)
+    stored.update(database, "action_item", {"status": first_status}, number=1)
+
+    save(group, again, held=3)
+
+    assert stored.column(database, "action_item.status") == ["done", "done", "open"]
+
+
+def test_earlier_cancellation_is_not_announced_again(group, database):
+    save(group, ACTION)
+    stored.update(database, "action_item", {"status": "cancelled"})
+
+    assert withdraw(group).actions == ()
+
+
+def test_older_notes_do_not_close_a_monthly_tasks_later_copy(group, database):
+    save(group, f"Monthly meeting, 8 September 2026\n\n{ACTION}", held=None)
+    stored.update(database, "action_item", {"status": "done"})
+    save(group, ACTION)
+
+    save(group, f"{UNSCHEDULED}{ACTION}Completed", held=None)
+
+    assert stored.column(database, "action_item.status") == ["done", "open"]
