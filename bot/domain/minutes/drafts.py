@@ -59,6 +59,11 @@ class NotesItem:
         return ItemValues(text=self.text, owners=self.owners, due=self.due)
 
     @property
+    def is_earlier(self) -> bool:
+        """Whether the notes say that an earlier meeting set this action."""
+        return self.is_review or self.is_carried_forward
+
+    @property
     def changed_fields(self) -> tuple[str, ...]:
         """The fields in which saving would change the stored record."""
         return self._differences(self.values)
@@ -284,11 +289,12 @@ def apply_review(
     open_numbers = {action.number for action in stored if action.is_open}
     for item in items:
         still_open = tuple(n for n in item.numbers if n in open_numbers)
-        is_earlier = item.is_review or item.is_carried_forward
         if item.is_done and still_open:
             kind = NotesItemKind.CANCEL if item.is_cancelled else NotesItemKind.DONE
             yield replace(item, kind=kind, selected=True, numbers=still_open)
-        elif not item.is_done and not (is_earlier and item.numbers and not still_open):
+        elif not item.is_done and not (
+            item.is_earlier and item.numbers and not still_open
+        ):
             yield item
 
 

@@ -148,8 +148,7 @@ def without_undone(
 
     Later notes may save these anew, unlike an action that someone chose to cancel.
     """
-    changes = (c for record in imports if record.is_undone for c in record.actions)
-    added = {change.number for change in changes if change.before is None}
+    added = {n for record in imports if record.is_undone for n in _added(record)}
     return [a for a in actions if not (a.number in added and is_taken_back(a))]
 
 
@@ -160,27 +159,28 @@ def is_taken_back(added: ActionItem) -> bool:
 
 def minuted_actions(imports: Iterable[NotesImport]) -> set[int]:
     """Return the numbers of the actions that the imports in force set or continue."""
-    return {n for record in imports if not record.is_undone for n in _listed(record)}
+    items = (i for record in imports if not record.is_undone for i in record.items)
+    actions = (item for item in items if item.kind is NotesItemKind.ACTION)
+    return {number for item in actions for number in item.numbers}
 
 
 def resent_actions(
     imports: Collection[NotesImport], texts: Collection[str]
 ) -> set[int]:
-    """Return the actions that notes with these items had saved before they were undone.
+    """Return the actions that notes with these items had added before they were undone.
 
     Most items must recur, as next month's notes may set "Send the agenda" again.
     """
     numbers = set[int]()
     for record in imports:
         recurring = [item for item in record.items if item.read.text in texts]
-        if len(recurring) > len(record.items) / 2:
-            numbers |= _listed(record)
+        if record.is_undone and len(recurring) > len(record.items) / 2:
+            numbers |= _added(record)
     return numbers - minuted_actions(imports)
 
 
-def _listed(record: NotesImport) -> set[int]:
-    actions = (item for item in record.items if item.kind is NotesItemKind.ACTION)
-    return {number for item in actions for number in item.numbers}
+def _added(record: NotesImport) -> set[int]:
+    return {change.number for change in record.actions if change.before is None}
 
 
 def restore_action(

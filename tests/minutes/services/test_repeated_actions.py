@@ -164,3 +164,33 @@ def test_older_notes_do_not_close_a_monthly_tasks_later_copy(group, database):
     save(group, f"{UNSCHEDULED}{ACTION}Completed", held=None)
 
     assert stored.column(database, "action_item.status") == ["done", "open"]
+
+
+@pytest.mark.parametrize("status", ["in_progress", "done"])
+def test_kept_action_moves_with_its_notes(group, database, status):
+    save(group, ACTION)
+    stored.update(database, "action_item", {"status": status})
+    withdraw(group)
+
+    record = save(group, UNSCHEDULED + ACTION, held=None).record
+
+    (action,) = (line.action for line in record.actions)
+    assert (action.number, action.meeting, action.status) == (1, 2, status)
+    assert stored.column(database, "action_carry.action_id") == []
+
+
+def test_action_that_moved_notes_only_repeat_stays_with_its_meeting(group):
+    save(group, f"Monthly meeting, 8 September 2026\n\n{ACTION}", held=None)
+    save(group, ACTION)
+    withdraw(group)
+
+    assert save(group, UNSCHEDULED + ACTION, held=None).record.actions == ()
+
+
+def test_kept_action_that_is_carried_forward_stays_with_its_meeting(group, database):
+    save(group, ACTION)
+    stored.update(database, "action_item", {"status": "in_progress"})
+    withdraw(group)
+    text = f"{UNSCHEDULED}{ACTION}Carried forward."
+
+    assert save(group, text, held=None).record.actions == ()

@@ -15,7 +15,12 @@ from bot.domain.meetings.decisions import NOTES_SOURCE, DecisionKind
 from bot.domain.minutes import corrections, reopening
 from bot.domain.minutes import drafts as minutes_drafts
 from bot.domain.minutes.drafts import OWNER_NOTE, NotesDraft, NotesItem
-from bot.domain.minutes.imports import ActionCancelReason, ItemValues, NotesItemKind
+from bot.domain.minutes.imports import (
+    ActionCancelReason,
+    ItemValues,
+    NotesItemKind,
+    resent_actions,
+)
 from bot.services import decisions
 from bot.services.actions import common as action_common
 from bot.services.actions import creation
@@ -59,6 +64,7 @@ def save_items(work: UserUnitOfWork, meeting: Meeting, draft: NotesDraft) -> Sav
     for number in dropped.values():
         decision = decision_rows.lock(work.session, work.sig.id, number).decision
         saved.counts["withdrawn"] += withdraw_decision(work, decision)
+    _move_kept_actions(work, meeting, draft)
     # An unticked action's record is not that of a similar one under another heading.
     shown = {
         n for i in draft.items if i.kind is NotesItemKind.ACTION for n in i.numbers
@@ -98,6 +104,28 @@ def leave_open(work: UnitOfWork, meeting: Meeting, action: ActionItem) -> None:
     if action.meeting != meeting.number:
         action_rows.uncarry(work.session, meeting.id, action_id=[action.id])
         action_rows.carry(work.session, meeting.id, left_open=[action.id], read_out=())
+
+
+def _move_kept_actions(
+    work: UserUnitOfWork, meeting: Meeting, draft: NotesDraft
+) -> None:
+    """Take over the actions that stayed when these notes left the wrong meeting."""
+    imports = minutes_rows.all_imports(work.session, work.sig.id)
+    texts = {item.read.read.text for item in draft.items if item.read}
+    resent = resent_actions(imports, texts)
+    for item in draft.items:
+        if (
+            item.kind is not NotesItemKind.ACTION
+            or item.is_earlier
+            or not item.selected
+        ):
+            continue
+        for number in sorted(resent.intersection(item.numbers)):
+            action = action_rows.find(work.session, work.sig.id, number)
+            if action.meeting != meeting.number:
+                moved = replace(action, meeting=meeting.number, agenda_item=None)
+                action_common.store(work, moved, ActionChange.EDITED)
+                action_rows.uncarry(work.session, meeting.id, action_id=[action.id])
 
 
 def _as_previewed(linked: NotesItem, previewed: NotesItem) -> NotesItem:
