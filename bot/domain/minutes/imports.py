@@ -183,6 +183,23 @@ def _added(record: NotesImport) -> set[int]:
     return {change.number for change in record.actions if change.before is None}
 
 
+def keeping_corrections(
+    record: NotesImport, undone: Iterable[NotesImport]
+) -> NotesImport:
+    """Return what to undo: only the status, for the actions that ``undone`` added.
+
+    Those are cancelled, or stay with whoever took them on rather than the first owner.
+    """
+    added = {number for other in undone for number in _added(other)}
+    changes = []
+    for change in record.actions:
+        before = change.before
+        if before and change.number in added:
+            before = replace(change.after, status=before.status)
+        changes.append(replace(change, before=before))
+    return replace(record, actions=tuple(changes))
+
+
 def restore_action(
     action: ActionItem, before: ActionState, after: ActionState
 ) -> ActionItem:

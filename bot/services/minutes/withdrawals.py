@@ -16,6 +16,7 @@ from bot.domain.meetings import DecisionStatus, Meeting, MinutesStatus
 from bot.domain.meetings.models import CancellationReason
 from bot.domain.minutes import MinutesVersion, imports
 from bot.domain.minutes import rules as minutes_rules
+from bot.domain.minutes.corrections import imports_in_force
 from bot.domain.minutes.drafts import NotesPreview
 from bot.domain.minutes.imports import ChangedAction, ChangedDecision, NotesImport
 from bot.domain.minutes.keys import WithdrawalKey
@@ -130,13 +131,14 @@ def _withdraw(
     )
     outbox.cancel(work.session, *keys, reason="it was withdrawn")
     changes: list[ChangedAction] = []
+    to_undo = imports_in_force(undone)
     # Newest first: after “spring” became “summer” and then “autumn”, each step back
     # finds the wording that it left.
     for version in reversed(minutes_rows.versions(work.session, meeting.id)):
         changed = version
         record = version.notes_import
         if version in undone and record and not record.is_undone:
-            _undo_import(work, meeting, record)
+            _undo_import(work, meeting, imports.keeping_corrections(record, to_undo))
             changes += record.actions
             changed = replace(changed, notes_import=replace(record, is_undone=True))
         if version in withdrawn or changed != version:

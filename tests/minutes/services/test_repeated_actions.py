@@ -194,3 +194,18 @@ def test_kept_action_that_is_carried_forward_stays_with_its_meeting(group, datab
     text = f"{UNSCHEDULED}{ACTION}Carried forward."
 
     assert save(group, text, held=None).record.actions == ()
+
+
+@pytest.mark.parametrize("status", ["in_progress", "done"])
+def test_kept_action_keeps_its_corrections(group, database, status):
+    (first,) = save(group, ACTION).record.actions
+    (corrected,) = save(
+        group, "ACTION: Piet Sousa to book a room by 9 May"
+    ).record.actions
+    stored.update(database, "action_item", {"status": status})
+
+    withdraw(group)
+
+    (kept,) = group.record().actions
+    assert kept.action.owner == corrected.action.owner != first.action.owner
+    assert kept.action.due_on == corrected.action.due_on != first.action.due_on
