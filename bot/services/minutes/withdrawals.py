@@ -292,13 +292,13 @@ def _notify_owners(
 
 
 def _people_affected(work: UnitOfWork, changes: Iterable[ChangedAction]) -> set[int]:
-    """Return the ids of everyone who owned these actions before or after the import."""
-    keys = {
-        key
-        for change in changes
-        for state in filter(None, (change.before, change.after))
-        for key in (state.owner, *state.co_owners)
-    }
+    """Return the ids of these actions' owners before the import, after it and now."""
+    keys = set[str | None]()
+    for change in changes:
+        action = action_rows.find(work.session, work.sig.id, change.number)
+        states = (change.before, change.after, imports.ActionState.of(action))
+        for state in filter(None, states):
+            keys |= {state.owner, *state.co_owners}
     directory = work.directory()
     clusters = tuple(id_ for id_, key in directory.clusters.items() if key in keys)
     people = {id_ for id_, key in directory.people.items() if key in keys}

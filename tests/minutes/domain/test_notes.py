@@ -428,6 +428,21 @@ def test_action_is_reported_cancelled_by_number(text, cancelled):
     assert [a.number for a in parse(text).actions if a.is_cancelled] == cancelled
 
 
+@pytest.mark.parametrize("before", ["Actions\n- ", "Present: Anna\n"])
+@pytest.mark.parametrize(
+    ("line", "text"),
+    [
+        ("A-2 carried forward, due 3 March", ""),
+        ("A-2 carried forward: Anna to book a room by 3 March", "Book a room"),
+    ],
+)
+def test_action_carried_by_number_keeps_its_details(before, line, text):
+    (action,) = parse(before + line).actions
+
+    assert (action.number, action.text, action.due) == (2, text, date(2027, 3, 3))
+    assert action.is_carried_forward
+
+
 def test_action_is_reported_done_by_number():
     notes = parse("A-13 done\nA-14: done\nIt is sent, so A-15 is done.\nA-16 not done")
     assert [(a.number, a.is_done, a.selected) for a in notes.actions] == [

@@ -209,3 +209,23 @@ def test_kept_action_keeps_its_corrections(group, database, status):
     (kept,) = group.record().actions
     assert kept.action.owner == corrected.action.owner != first.action.owner
     assert kept.action.due_on == corrected.action.due_on != first.action.due_on
+
+
+@pytest.mark.parametrize(
+    ("line", "items"),
+    [
+        ("A-1 carried forward", [("action", "Book a room", (1,))]),
+        ("A-1 Book a room - Carried forward", [("action", "Book a room", (1,))]),
+        ("A-1 Book a room - done", [("done", "Book a room", (1,))]),
+        ("A-1 Roof repairs - completed", []),
+        ("A-9 carried forward", []),
+    ],
+)
+def test_status_may_follow_an_actions_number(group, line, items):
+    save(group, ACTION)
+    text = f"{UNSCHEDULED}Present: Anna Tamm\n{line}\n{DECISION}"
+
+    _, *read = group.do(drafts.parse, "chair", text=text, names=NAMES).items
+
+    assert [(item.kind, item.text, item.numbers) for item in read] == items
+    assert all(item.selected for item in read)

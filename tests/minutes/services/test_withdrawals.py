@@ -398,3 +398,14 @@ def test_corrected_notes_can_excuse_the_only_cluster_that_was_present(group):
     after = save(group, text).record.meeting.attendance
 
     assert (after.present, after.apologies) == ((), before.present)
+
+
+def test_later_owner_is_told_of_a_cancellation(group, database):
+    save(group, ACTION)
+    deliver(group)
+    owner = {"owner_person_id": group.people["other"].person.id}
+    stored.update(database, "action_item", owner)
+
+    withdraw(group)
+
+    assert told(group)["UOTHER"] == ["A-1"]

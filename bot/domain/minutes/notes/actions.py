@@ -54,9 +54,17 @@ _CANCELLED = (
     rf"(?!withdrawn){vocabulary.CANCELLED}(?=$|[.,;:!)]| [-(]| because | as )"
     rf"(?!, {vocabulary.RESERVATION})"
 )
-_NUMBER_DONE = (
+_NUMBER_IS = (
     r"\ba-0*(\d{1,6})\b(?: \([^()]{0,200}\))?[ :(-]{1,3}"
     r"(?:is |was |has been )?(?:now )?"
+)
+# If a task or a date follows, the line is read as a whole action instead.
+_NUMBER_CARRIED = (
+    rf"{_NUMBER_IS}{vocabulary.CARRIED_FORWARD}"
+    r"(?: to (?:the )?next \w+)?(?=\.?$|[.,;] a-\d)"
+)
+_NUMBER_DONE = (
+    rf"{_NUMBER_IS}"
     rf"(?:✓|{vocabulary.DONE}(?! [a-z]{{3}}| in part|, {vocabulary.RESERVATION})\b"
     rf"|({_CANCELLED}))"
 )
@@ -92,6 +100,9 @@ class ActionReader:
         action = self._with_tail(self._with_tail(action))
         if action.due is None:
             action = self._with_due(action)
+        rest = fold_aligned(action.text)
+        if action.number and pattern(vocabulary.CARRIED_FORWARD).fullmatch(rest):
+            action = replace(action, text="", is_carried_forward=True)
         owners = action.owners or self.people.within(action.text)
         return replace(action, text=as_sentence(action.text), owners=owners)
 
@@ -111,6 +122,15 @@ class ActionReader:
                 actions.append(first)
                 start = end.end()
         return [*actions, self.read(text[start:], () if start else owners)]
+
+    def read_report(self, text: str) -> ProposedAction | None:
+        """Read "A-13 Book a room - done", which has no marker; otherwise None."""
+        if not _REFERENCE.match(text):
+            return None
+        action = self.read(text)
+        if action.is_done:  # "A-1" may number an agenda item, so the words must match
+            return replace(action, number=None)
+        return action if action.is_carried_forward else None
 
     def due(self, text: str) -> date | None:
         """Parse the due date in a cell or a labelled field."""
@@ -244,6 +264,14 @@ def done_by_number(text: str) -> list[ProposedAction]:
             selected=False,
         )
         for n, cancelled in reports[:MAX_ITEMS]
+    ]
+
+
+def carried_by_number(text: str) -> list[ProposedAction]:
+    """Return the actions that a text continues by number: "A-13 carried forward"."""
+    return [
+        ProposedAction(text="", number=int(n), is_carried_forward=True)
+        for n in pattern(_NUMBER_CARRIED).findall(fold_aligned(text))[:MAX_ITEMS]
     ]
 
 

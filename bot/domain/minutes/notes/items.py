@@ -8,6 +8,7 @@ from bot.domain.minutes.notes import motions, prose, tables, vocabulary, vote_wo
 from bot.domain.minutes.notes.actions import (
     ActionReader,
     as_sentence,
+    carried_by_number,
     done_by_number,
     is_done,
     is_reported_done,
@@ -123,7 +124,7 @@ class ItemCollector:
     def _add_line(self, line: NotesLine) -> None:
         item = self._item
         is_nested = item and line.indent > item.indent and line.checked is None
-        if self._add_done_by_number(line):
+        if self._add_by_number(line):
             self._add_marked(line)
             return
         if self._add_status(line) or self._add_marked(line):
@@ -145,11 +146,14 @@ class ItemCollector:
             self._item = None
             self._guess(line)
 
-    def _add_done_by_number(self, line: NotesLine) -> bool:
-        done = done_by_number(line.text)
-        for action in done:
+    def _add_by_number(self, line: NotesLine) -> bool:
+        reports = done_by_number(line.text) + carried_by_number(line.text)
+        is_unlisted = not reports and self._section not in _LISTS
+        if is_unlisted and (report := self._reader.read_report(line.text)):
+            reports = [report]
+        for action in reports:
             self._collect(action, line)
-        return bool(done)
+        return bool(reports)
 
     def _untick_if_in_doubt(self, line: NotesLine) -> None:
         """Untick the action above a remark such as "Eva said that it was done"."""
@@ -400,7 +404,7 @@ class ItemCollector:
         for cell in filter(None, row.cells):
             for text in cell.split("; "):
                 line = NotesLine(text=text, agenda_item=row.agenda_item)
-                self._add_done_by_number(line)
+                self._add_by_number(line)
                 is_read = self._add_status(line) or self._add_marked(line)
                 if not (is_read or self._decisions.add_entry(line)):
                     self._add_prose(text)

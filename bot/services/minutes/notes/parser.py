@@ -253,7 +253,8 @@ def _items(
         )
         for d in parsed.decisions
     ]
-    proposed = [_action(a, index, directory, titles) for a in parsed.actions]
+    known = (a for a in parsed.actions if a.text or a.number in titles)
+    proposed = [_action(a, index, directory, titles) for a in known]
     actions = corrections.match_actions(
         proposed,
         _candidates(work, day, stored, [*decisions, *proposed]),
@@ -328,6 +329,7 @@ def _action(
     is_ours = number in titles and (
         action.is_done
         or action.is_review
+        or not action.text
         or match_existing([action.text], {1: titles[number]})[0]
     )
     # It was saved with its agenda item if other notes had the same words twice.
