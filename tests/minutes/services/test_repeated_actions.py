@@ -1,5 +1,7 @@
 """An action that several notes mention is neither doubled, revived nor lost."""
 
+from datetime import date
+
 import pytest
 
 from bot.services.minutes import withdrawals
@@ -17,6 +19,8 @@ from support.saved_notes import (
     undo,
     withdraw,
 )
+
+SET_AGAIN = f"## Matters arising\n{ACTION}Completed\n## New business\n{ACTION}"
 
 
 @pytest.fixture
@@ -137,14 +141,13 @@ def test_picking_a_date_is_enough_to_move_notes(group):
 
 @pytest.mark.parametrize("first_status", ["open", "done"])
 def test_resent_notes_tell_a_monthly_tasks_copies_apart(group, database, first_status):
-    again = f"## Matters arising\n{ACTION}Completed\n## New business\n{ACTION}"
     save(group, f"Monthly meeting, 8 September 2026\n\n{ACTION}", held=None)
-    save(group, UNSCHEDULED + again, held=None)
-    save(group, again)
+    save(group, UNSCHEDULED + SET_AGAIN, held=None)
+    save(group, SET_AGAIN)
     group.do(withdrawals.withdraw, "chair", number=3)
     stored.update(database, "action_item", {"status": first_status}, number=1)
 
-    save(group, again, held=3)
+    save(group, SET_AGAIN, held=3)
 
     assert stored.column(database, "action_item.status") == ["done", "done", "open"]
 
@@ -229,3 +232,32 @@ def test_status_may_follow_an_actions_number(group, line, items):
 
     assert [(item.kind, item.text, item.numbers) for item in read] == items
     assert all(item.selected for item in read)
+
+
+@pytest.mark.parametrize("wrong_day", [1, 11])
+@pytest.mark.parametrize("first", ["open", "done"])
+@pytest.mark.parametrize("second", ["in_progress", "done"])
+def test_monthly_task_moves_to_the_right_day(group, database, wrong_day, first, second):
+    save(group, f"Monthly meeting, 8 September 2026\n\n{ACTION}", held=None)
+    stored.update(database, "action_item", {"status": first})
+    save(group, SET_AGAIN, held=date(2026, 10, wrong_day))
+    stored.update(database, "action_item", {"status": second}, number=2)
+    group.do(withdrawals.withdraw, "chair", number=3)
+
+    record = save(group, SET_AGAIN, held=date(2026, 10, 6)).record
+
+    assert stored.column(database, "action_item.status") == ["done", second]
+    assert [line.action.number for line in record.actions] == [2]
+
+
+def test_kept_action_moves_with_the_owner_chosen_by_hand(group, database):
+    save(group, ACTION)
+    owner = group.people["other"].person.id
+    changes = {"status": "in_progress", "owner_person_id": owner, "version": 2}
+    stored.update(database, "action_item", changes)
+    withdraw(group)
+
+    record = save(group, UNSCHEDULED + ACTION, held=None).record
+
+    assert [line.action.number for line in record.actions] == [1]
+    assert stored.column(database, "action_item.owner_person_id") == [owner]

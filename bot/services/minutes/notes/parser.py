@@ -257,7 +257,7 @@ def _items(
     proposed = [_action(a, index, directory, titles) for a in known]
     actions = corrections.match_actions(
         proposed,
-        _candidates(work, day, stored, [*decisions, *proposed]),
+        _candidates(work, number, day, stored, [*decisions, *proposed]),
         earlier,
         meeting=meeting,
         cluster_of=owners.clusters_by_key(work),
@@ -284,6 +284,7 @@ def _items(
 
 def _candidates(
     work: UnitOfWork,
+    meeting: int,
     day: date,
     stored: Iterable[ActionItem],
     items: Iterable[NotesItem],
@@ -291,12 +292,13 @@ def _candidates(
     """Return the stored actions that these items may duplicate."""
     imports = minutes_rows.all_imports(work.session, work.sig.id)
     later = {m.number for m in past_meetings(work) if m.starts_local.date() > day}
-    actions = minutes_drafts.without_later_copies(
-        without_undone(stored, imports), later
-    )
-    # Notes that move to the right meeting must not set a finished action again.
+    # When notes move to the right meeting, their actions count as that meeting's own.
     resent = resent_actions(imports, {item.text for item in items})
-    return corrections.as_open(actions, resent)
+    actions = [
+        replace(action, meeting=meeting) if action.number in resent else action
+        for action in without_undone(stored, imports)
+    ]
+    return minutes_drafts.without_later_copies(actions, later)
 
 
 def _reviewed(

@@ -114,11 +114,7 @@ def _move_kept_actions(
     texts = {item.read.read.text for item in draft.items if item.read}
     resent = resent_actions(imports, texts)
     for item in draft.items:
-        if (
-            item.kind is not NotesItemKind.ACTION
-            or item.is_earlier
-            or not item.selected
-        ):
+        if item.kind is not NotesItemKind.ACTION or item.is_earlier:
             continue
         for number in sorted(resent.intersection(item.numbers)):
             action = action_rows.find(work.session, work.sig.id, number)
