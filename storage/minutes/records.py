@@ -126,7 +126,7 @@ def versions(session: Session, meeting_id: int) -> tuple[MinutesVersion, ...]:
 def all_imports(
     session: Session, sig_id: int, *, except_meeting_id: int | None = None
 ) -> list[NotesImport]:
-    """Return the imports of notes for all of a group's meetings."""
+    """Return the imports of notes for all of a group's meetings, oldest first."""
     all_ids = column(session, MeetingRow.id, sig_id=sig_id)
     meeting_ids = [id_ for id_ in all_ids if id_ != except_meeting_id]
     stored = column(session, MinutesRow.notes_import, meeting_id=meeting_ids)

@@ -1,6 +1,6 @@
 """The record of one import of notes: what they said, and what saving them changed."""
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import asdict, dataclass, field, replace
 from datetime import date
 from enum import StrEnum
@@ -139,65 +139,6 @@ def changed_decisions(
             )
     for number, text in texts.items():
         yield ChangedDecision(number=number, before=text, after=text, is_withdrawn=True)
-
-
-def without_undone(
-    actions: Iterable[ActionItem], imports: Iterable[NotesImport]
-) -> list[ActionItem]:
-    """Leave out the actions that were cancelled because their import was undone.
-
-    Later notes may save these anew, unlike an action that someone chose to cancel.
-    """
-    added = {n for record in imports if record.is_undone for n in _added(record)}
-    return [a for a in actions if not (a.number in added and is_taken_back(a))]
-
-
-def is_taken_back(added: ActionItem) -> bool:
-    """Whether undoing cancelled an action; one cancelled by hand keeps its meeting."""
-    return added.status is ActionStatus.CANCELLED and not added.meeting
-
-
-def minuted_actions(imports: Iterable[NotesImport]) -> set[int]:
-    """Return the numbers of the actions that the imports in force set or continue."""
-    items = (i for record in imports if not record.is_undone for i in record.items)
-    actions = (item for item in items if item.kind is NotesItemKind.ACTION)
-    return {number for item in actions for number in item.numbers}
-
-
-def resent_actions(
-    imports: Collection[NotesImport], texts: Collection[str]
-) -> set[int]:
-    """Return the actions that notes with these items had added before they were undone.
-
-    Most items must recur, as next month's notes may set "Send the agenda" again.
-    """
-    numbers = set[int]()
-    for record in imports:
-        recurring = [item for item in record.items if item.read.text in texts]
-        if record.is_undone and len(recurring) > len(record.items) / 2:
-            numbers |= _added(record)
-    return numbers - minuted_actions(imports)
-
-
-def _added(record: NotesImport) -> set[int]:
-    return {change.number for change in record.actions if change.before is None}
-
-
-def keeping_corrections(
-    record: NotesImport, undone: Iterable[NotesImport]
-) -> NotesImport:
-    """Return what to undo: only the status, for the actions that ``undone`` added.
-
-    Those are cancelled, or stay with whoever took them on rather than the first owner.
-    """
-    added = {number for other in undone for number in _added(other)}
-    changes = []
-    for change in record.actions:
-        before = change.before
-        if before and change.number in added:
-            before = replace(change.after, status=before.status)
-        changes.append(replace(change, before=before))
-    return replace(record, actions=tuple(changes))
 
 
 def restore_action(

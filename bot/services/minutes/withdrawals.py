@@ -18,6 +18,11 @@ from bot.domain.minutes import MinutesVersion, imports
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes.corrections import imports_in_force
 from bot.domain.minutes.drafts import NotesPreview
+from bot.domain.minutes.history import (
+    is_taken_back,
+    keeping_corrections,
+    minuted_actions,
+)
 from bot.domain.minutes.imports import ChangedAction, ChangedDecision, NotesImport
 from bot.domain.minutes.keys import WithdrawalKey
 from bot.domain.minutes.withdrawals import Withdrawal
@@ -138,7 +143,7 @@ def _withdraw(
         changed = version
         record = version.notes_import
         if version in undone and record and not record.is_undone:
-            _undo_import(work, meeting, imports.keeping_corrections(record, to_undo))
+            _undo_import(work, meeting, keeping_corrections(record, to_undo))
             changes += record.actions
             changed = replace(changed, notes_import=replace(record, is_undone=True))
         if version in withdrawn or changed != version:
@@ -176,7 +181,7 @@ def _undo_import(work: UserUnitOfWork, meeting: Meeting, record: NotesImport) ->
     others = minutes_rows.all_imports(
         work.session, work.sig.id, except_meeting_id=meeting.id
     )
-    continued = imports.minuted_actions(others)
+    continued = minuted_actions(others)
     for action in record.actions:
         # A new action stays if another meeting's minutes have carried it forward.
         if action.before or action.number not in continued:
@@ -363,7 +368,7 @@ def _describe(work: UnitOfWork, meeting: Meeting, revision: int) -> Withdrawal:
     kept += [
         view.action.ref
         for view in actions
-        if view.action.number in new_actions and not imports.is_taken_back(view.action)
+        if view.action.number in new_actions and not is_taken_back(view.action)
     ]
     latest = minutes.latest_version(minutes_rows.versions(work.session, meeting.id))
     is_circulated = meeting.minutes_status is MinutesStatus.CIRCULATED

@@ -261,3 +261,15 @@ def test_kept_action_moves_with_the_owner_chosen_by_hand(group, database):
 
     assert [line.action.number for line in record.actions] == [1]
     assert stored.column(database, "action_item.owner_person_id") == [owner]
+
+
+@pytest.mark.parametrize("held", [1, date(2026, 10, 6)])
+def test_resent_notes_do_not_revive_an_action_that_they_repeated(group, database, held):
+    save(group, ACTION, held=date(2026, 9, 8))
+    save(group, ACTION)
+    stored.update(database, "action_item", {"status": "done"})
+    withdraw(group)
+
+    save(group, ACTION, held=held)
+
+    assert stored.column(database, "action_item.status") == ["done"]

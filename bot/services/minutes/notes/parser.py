@@ -16,12 +16,11 @@ from bot.domain.meetings import Attendance, Meeting, MinutesStatus
 from bot.domain.minutes import corrections, reopening
 from bot.domain.minutes import drafts as minutes_drafts
 from bot.domain.minutes.drafts import MAX_NOTES, NotesDraft, NotesItem
+from bot.domain.minutes.history import orphaned_actions, resent_actions, without_undone
 from bot.domain.minutes.imports import (
     NotesImport,
     NotesItemKind,
     merge_attendance,
-    resent_actions,
-    without_undone,
 )
 from bot.domain.minutes.notes import (
     Attendee,
@@ -292,12 +291,15 @@ def _candidates(
     """Return the stored actions that these items may duplicate."""
     imports = minutes_rows.all_imports(work.session, work.sig.id)
     later = {m.number for m in past_meetings(work) if m.starts_local.date() > day}
-    # When notes move to the right meeting, their actions count as that meeting's own.
     resent = resent_actions(imports, {item.text for item in items})
+    # When notes move to the right meeting, their actions count as that meeting's own.
+    moved = resent & orphaned_actions(imports)
     actions = [
-        replace(action, meeting=meeting) if action.number in resent else action
+        replace(action, meeting=meeting) if action.number in moved else action
         for action in without_undone(stored, imports)
     ]
+    # What has been finished since the notes were first saved is not set again.
+    actions = corrections.as_open(actions, resent - moved)
     return minutes_drafts.without_later_copies(actions, later)
 
 

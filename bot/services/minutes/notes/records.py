@@ -15,11 +15,11 @@ from bot.domain.meetings.decisions import NOTES_SOURCE, DecisionKind
 from bot.domain.minutes import corrections, reopening
 from bot.domain.minutes import drafts as minutes_drafts
 from bot.domain.minutes.drafts import OWNER_NOTE, NotesDraft, NotesItem
+from bot.domain.minutes.history import orphaned_actions, resent_actions
 from bot.domain.minutes.imports import (
     ActionCancelReason,
     ItemValues,
     NotesItemKind,
-    resent_actions,
 )
 from bot.services import decisions
 from bot.services.actions import common as action_common
@@ -112,7 +112,7 @@ def _move_kept_actions(
     """Take over the actions that stayed when these notes left the wrong meeting."""
     imports = minutes_rows.all_imports(work.session, work.sig.id)
     texts = {item.read.read.text for item in draft.items if item.read}
-    resent = resent_actions(imports, texts)
+    resent = resent_actions(imports, texts) & orphaned_actions(imports)
     for item in draft.items:
         if item.kind is not NotesItemKind.ACTION or item.is_earlier:
             continue
