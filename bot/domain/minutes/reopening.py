@@ -32,10 +32,17 @@ def propose(
     """Offer to reopen what these notes don't close, ticked if they still list it."""
     listed = {number for item in items for number in item.numbers}
     still_closed = {number for item in items if item.is_done for number in item.numbers}
+    # A task that is also set again is linked to its new copy only.
+    carried = {
+        (i.text, owner) for i in items if i.is_carried_forward for owner in i.owners
+    }
     copies = defaultdict(list)
     for action in closed:
         if action.number not in still_closed:
-            copies[action.title, action.number in listed].append(action.number)
+            is_carried = (action.title, action.owner) in carried
+            copies[action.title, action.number in listed or is_carried].append(
+                action.number
+            )
     for (title, is_listed), numbers in copies.items():
         yield NotesItem(
             kind=NotesItemKind.REOPEN,

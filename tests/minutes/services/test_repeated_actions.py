@@ -273,3 +273,14 @@ def test_resent_notes_do_not_revive_an_action_that_they_repeated(group, database
     save(group, ACTION, held=held)
 
     assert stored.column(database, "action_item.status") == ["done"]
+
+
+@pytest.mark.parametrize("mark", ["", "## "])
+def test_correction_reopens_a_monthly_task_that_was_set_again(group, database, mark):
+    text = f"{mark}Previous actions\n{ACTION}Completed\n\n{mark}New business\n{ACTION}"
+    save(group, ACTION, held=date(2026, 9, 8))
+    save(group, text)
+
+    save(group, text.replace("Completed", "Carried forward"))
+
+    assert stored.column(database, "action_item.status") == ["open", "open"]

@@ -261,9 +261,10 @@ class ItemCollector:
             return False
         # "Completed:" heads a list, and "Done: Anna to pay" is an entry of its own.
         is_heading = line.has_children or line.text.endswith(":")
-        if line.indent <= item.indent and (
-            is_heading or self._reader.read(line.text).owners
-        ):
+        # "Carried forward" alone does not ask someone called Carried to forward it.
+        has_more = fold_aligned(line.text).rstrip(".") != status
+        is_entry = has_more and self._reader.read(line.text).owners
+        if line.indent <= item.indent and (is_heading or is_entry):
             return False
         number, action = self._actions[-1]
         changed = with_status(action, status)
