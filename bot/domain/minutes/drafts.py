@@ -289,12 +289,11 @@ def apply_review(
     open_numbers = {action.number for action in stored if action.is_open}
     for item in items:
         still_open = tuple(n for n in item.numbers if n in open_numbers)
+        stays_closed = item.is_earlier and item.numbers and not still_open
         if item.is_done and still_open:
             kind = NotesItemKind.CANCEL if item.is_cancelled else NotesItemKind.DONE
             yield replace(item, kind=kind, selected=True, numbers=still_open)
-        elif not item.is_done and not (
-            item.is_earlier and item.numbers and not still_open
-        ):
+        elif not (item.is_done or stays_closed):
             yield item
 
 

@@ -14,7 +14,7 @@ def without_undone(
 
     Later notes may save these anew, unlike an action that someone chose to cancel.
     """
-    added = {n for record in imports if record.is_undone for n in _added(record)}
+    added = _added(record for record in imports if record.is_undone)
     return [a for a in actions if not (a.number in added and is_taken_back(a))]
 
 
@@ -46,7 +46,7 @@ def resent_actions(imports: Iterable[NotesImport], texts: Collection[str]) -> se
 
 def orphaned_actions(imports: Collection[NotesImport]) -> set[int]:
     """Return the actions that undone imports added and no other import lists."""
-    added = {n for record in imports if record.is_undone for n in _added(record)}
+    added = _added(record for record in imports if record.is_undone)
     return added - minuted_actions(imports)
 
 
@@ -55,18 +55,20 @@ def _listed(record: NotesImport) -> set[int]:
     return {number for item in actions for number in item.numbers}
 
 
-def _added(record: NotesImport) -> set[int]:
-    return {change.number for change in record.actions if change.before is None}
+def _added(imports: Iterable[NotesImport]) -> set[int]:
+    changes = (change for record in imports for change in record.actions)
+    return {change.number for change in changes if change.before is None}
 
 
 def keeping_corrections(
     record: NotesImport, undone: Iterable[NotesImport]
 ) -> NotesImport:
-    """Return what to undo: only the status, for the actions that ``undone`` added.
+    """Return the part of an import to revert when all of ``undone`` are withdrawn.
 
-    Those are cancelled, or stay with whoever took them on rather than the first owner.
+    For an action that they added, only the status is reverted. If the action survives
+    the withdrawal, it keeps its corrected owner, wording and due date.
     """
-    added = {number for other in undone for number in _added(other)}
+    added = _added(undone)
     changes = []
     for change in record.actions:
         before = change.before

@@ -40,9 +40,8 @@ def propose(
     for action in closed:
         if action.number not in still_closed:
             is_carried = (action.title, action.owner) in carried
-            copies[action.title, action.number in listed or is_carried].append(
-                action.number
-            )
+            is_listed = action.number in listed or is_carried
+            copies[action.title, is_listed].append(action.number)
     for (title, is_listed), numbers in copies.items():
         yield NotesItem(
             kind=NotesItemKind.REOPEN,
