@@ -235,6 +235,7 @@ def second_database(migrated_sqlite, sqlite_path, engines) -> Iterator[Database]
 
 
 def pytest_addoption(parser):
+    parser.addoption("--sequences", type=int, default=20, help="of changes to minutes")
     parser.addoption(
         "--at",
         default=NOW.isoformat(),

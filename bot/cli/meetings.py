@@ -4,6 +4,7 @@ import json
 from collections.abc import Iterable, Iterator
 from contextlib import ExitStack
 from datetime import date
+from itertools import groupby
 from pathlib import Path
 from typing import Annotated
 
@@ -20,6 +21,7 @@ from bot.domain.common.references import RecordKind, parse
 from bot.domain.meetings import Meeting, MinutesStatus
 from bot.domain.minutes.drafts import (
     ImportedNotes,
+    NotesDraft,
     NotesItem,
     NotesItemKind,
     NotesPreview,
@@ -36,19 +38,11 @@ from bot.slack import workspaces
 from bot.slack.names import NameCache
 from storage.common.database import Database
 from templates.common.words import count, long_date
-from templates.minutes import document
+from templates.minutes import document, preview_items
 
 commands = typer.Typer(
     help="Create minutes from a file of notes.", no_args_is_help=True
 )
-_HEADINGS = {
-    NotesItemKind.DECISION: "Decisions",
-    NotesItemKind.ACTION: "Actions",
-    NotesItemKind.DONE: "Reported as done",
-    NotesItemKind.CANCEL: "Saved earlier, but not in these notes (they stay open)",
-    NotesItemKind.WITHDRAW: "Not clearly decided in these notes ([x] is withdrawn)",
-    NotesItemKind.REOPEN: "Closed by the earlier notes only ([x] is reopened)",
-}
 
 
 @commands.command("import")
@@ -139,12 +133,26 @@ def _require_meeting(preview: NotesPreview, *, is_chosen: bool) -> None:
             f"These notes seem to be for M-{draft.stated_meeting}, which hasn't taken "
             "place. Specify the meeting with --meeting. Nothing was saved."
         )
+    if draft.must_choose and not (is_chosen and draft.stated_on == draft.held_on):
+        raise ConvenorError(f"{_doubt(draft)} Nothing was saved.")
     if preview.meeting and preview.is_locked:
         raise ConvenorError(
             f"The minutes of {preview.meeting.ref} have been approved and can't be "
             "changed. If these notes are for another meeting, specify it with "
             "--meeting."
         )
+
+
+def _doubt(draft: NotesDraft) -> str:
+    if draft.document:
+        return (
+            "This file seems to cover several meetings. Specify one of them with "
+            "--meeting, or send the file to Convenor in Slack to choose a part."
+        )
+    return (
+        f"These notes point to M-{draft.meeting}, which already has minutes, but may "
+        f"be for M-{draft.readings[0].meeting}. Specify the meeting with --meeting."
+    )
 
 
 def _save(
@@ -184,10 +192,10 @@ def preview_json(preview: NotesPreview, meeting: Meeting | None = None) -> str:
 def _action_json(preview: NotesPreview, item: NotesItem) -> dict[str, object]:
     due = _due(preview, item)
     return {
-        "text": item.text,
+        "text": preview_items.title(item),
         "owner": _owner(preview, item) or None,
         "due": due.isoformat() if due else None,
-        "selected": item.selected,
+        "selected": item.selected and not item.choices,
     }
 
 
@@ -204,10 +212,9 @@ def preview_lines(preview: NotesPreview) -> Iterator[str]:
         yield f"Not counted (no cluster): {', '.join(draft.without_cluster)}"
     if draft.strangers:
         yield f"Not recognised: {', '.join(draft.strangers)}"
-    for kind, heading in _HEADINGS.items():
-        if items := _items_of_kind(preview, kind):
-            yield f"\n{heading}"
-            yield from (_line(preview, item) for item in items)
+    for heading, items in groupby(draft.items, key=preview_items.heading):
+        yield f"\n{heading}"
+        yield from (_line(preview, item) for item in items)
 
 
 def remarks(preview: NotesPreview, *, with_earlier: bool) -> Iterator[str]:
@@ -226,6 +233,7 @@ def remarks(preview: NotesPreview, *, with_earlier: bool) -> Iterator[str]:
             f"{meeting.ref} already has minutes. These will replace them as a new "
             "version."
         )
+    yield from _questions(draft)
     if draft.is_attendance_only:
         yield (
             "Only attendance will be saved. To add actions, import the recap or your "
@@ -239,6 +247,18 @@ def remarks(preview: NotesPreview, *, with_earlier: bool) -> Iterator[str]:
         yield f"Only the first {MAX_ITEMS} decisions and actions were read."
     for item in _items_of_kind(preview, NotesItemKind.DONE) if with_earlier else ():
         yield f"Reported as done: {_references(item)}"
+
+
+def _questions(draft: NotesDraft) -> Iterator[str]:
+    if draft.must_choose:
+        yield _doubt(draft)
+    elif draft.document:
+        yield f"This file covers several meetings. Only {draft.stated_on} was read."
+    if questions := sum(bool(item.choices) for item in draft.items):
+        yield (
+            f"{count(questions, 'item')} may already be on the action list, and won't "
+            "be saved. To decide, send the notes to Convenor in Slack."
+        )
 
 
 def saved_summary(result: ImportedNotes) -> str:
@@ -275,18 +295,19 @@ def _attendees(preview: NotesPreview) -> list[str]:
 
 
 def _owner(preview: NotesPreview, item: NotesItem) -> str:
-    return ", ".join(filter(None, [*_names(preview, item.owners), item.written]))
+    return ", ".join(
+        filter(None, [*_names(preview, item.outcome.owners), item.written])
+    )
 
 
 def _due(preview: NotesPreview, item: NotesItem) -> date | None:
     """Return the date in the notes; a new action without one gets the next meeting."""
-    return item.due or (None if item.numbers else preview.next_meeting)
+    return item.outcome.due or (None if item.numbers else preview.next_meeting)
 
 
 def _references(item: NotesItem) -> str:
-    is_decision = item.kind in {NotesItemKind.DECISION, NotesItemKind.WITHDRAW}
-    letter = "D" if is_decision else "A"
-    return ", ".join(f"{letter}-{number}" for number in item.numbers)
+    letter = "D" if item.is_decision else "A"
+    return ", ".join(f"{letter}-{number}" for number in item.affected or item.numbers)
 
 
 def _line(preview: NotesPreview, item: NotesItem) -> str:
@@ -301,6 +322,12 @@ def _line(preview: NotesPreview, item: NotesItem) -> str:
         details.append(f"changes: {', '.join(item.changed_fields)}")
     if item.is_conflict:
         details.append("may undo a later correction")
+    details += (f"may be A-{number}" for number in item.choices)
+    if item.is_omitted:
+        details = [preview_items.tick_label(item)]
+    elif item.closed_as and not item.affected:
+        details.append(preview_items.closure(item))
+    mark = "x" if item.selected else " "
     suffix = "; ".join(filter(None, details))
-    line = f"  [{'x' if item.selected else ' '}] {item.text}"
+    line = f"  [{'?' if item.choices else mark}] {preview_items.title(item)}"
     return f"{line} ({suffix})" if suffix else line

@@ -4,6 +4,7 @@ from collections.abc import Collection, Mapping
 from dataclasses import replace
 
 from bot.domain import decisions as decision_rules
+from bot.domain.actions.statements import Statement, StatementKind
 from bot.domain.common.deadlines import local_deadline
 from bot.domain.common.errors import (
     InvalidInputError,
@@ -47,6 +48,7 @@ from bot.services.group.unit_of_work import (
 from bot.services.meetings import threads
 from bot.services.meetings.lookup import quorum_count, seats_of, voting_cluster_of
 from bot.services.meetings.unreached_voters import report_unreached_voters
+from storage.actions import statements as statement_rows
 from storage.common import outbox
 from storage.group.successions import lineage
 from storage.meetings import decisions as decision_rows
@@ -231,6 +233,16 @@ def reword(
         return EditResult(stored=recorded)
     if recorded.decision.version != version:
         return EditResult(stored=recorded, unsaved=replace(recorded, decision=after))
+    if after.text != recorded.decision.text:
+        change = Statement(
+            kind=StatementKind.CHANGED,
+            at=work.now,
+            person_id=work.actor_id,
+            decision=number,
+            fields=("text",),
+            text=after.text,
+        )
+        statement_rows.save(work.session, work.sig.id, [change])
     return EditResult(stored=store(work, after, "reworded"))
 
 

@@ -188,12 +188,17 @@ def _save_text(request: Request, body: str, reason: str) -> Post | MinutesVersio
     return minutes_messages.saved(request.read(live.get_record, text=str(base.number)))
 
 
-def _submit_text(request: Request) -> Post | View:
+def _confirm_edit(request: Request, confirmation: Post) -> None:
+    request.reply(confirmation)
+    notes.offer_changes(request, minutes_modals.read_base(request.view).number)
+
+
+def _submit_text(request: Request) -> AfterAck | View:
     body = minutes_modals.read_text(request.inputs)
     reason = request.text("reason")
     result = _save_text(request, body, reason)
     if isinstance(result, Post):
-        return result
+        return partial(_confirm_edit, request, result)
     new_base = minutes_modals.read_base(request.view)._replace(revision=result.revision)
     return minutes_modals.text_form(
         new_base, normalise_spacing(body), reason=reason, newer=result
@@ -215,9 +220,10 @@ def _save_upload(request: Request, file_id: str) -> None:
     file = slack_files.fetch(request.args.client, file_id)
     reason = request.text("reason") or f"Uploaded from {file.name}"
     result = _save_text(request, run(decode_unambiguous, file.data, _SAVE_AS), reason)
-    request.reply(
-        result if isinstance(result, Post) else minutes_messages.upload_conflict(result)
-    )
+    if isinstance(result, Post):
+        _confirm_edit(request, result)
+    else:
+        request.reply(minutes_messages.upload_conflict(result))
 
 
 def _circulate(request: Request) -> None:
@@ -282,6 +288,7 @@ def _restore(request: Request) -> None:
         minutes_commands.restore, number=button.number, revision=button.revision
     )
     request.reply(minutes_messages.restored(_load_record(request)))
+    notes.offer_changes(request, button.number)
 
 
 def _send_files(request: Request, record: MinutesSource) -> None:

@@ -18,10 +18,11 @@ from bot.domain.common.rich_text.blocks import from_slack, to_plain_text
 from bot.domain.common.text import MENTION
 from bot.domain.meetings import Meeting
 from bot.domain.minutes.drafts import NotesDraft, NotesPreview
+from bot.domain.minutes.imports import merge_attendance
 from bot.services.group.owners import SlackNames
 from bot.services.minutes import live
 from bot.services.minutes.notes import commands as note_commands
-from bot.services.minutes.notes import drafts, threads
+from bot.services.minutes.notes import drafts, revisions, threads
 from bot.services.minutes.notes.threads import MeetingThread, ThreadReply
 from bot.slack import files as slack_files
 from bot.slack.files import SharedFile
@@ -51,7 +52,9 @@ def bind(on: Router) -> None:
     on.action(preview.MEETING, handler=_change_meeting)
     on.form(notes.MEETING_FORM, on_submit=_submit_meeting)
     on.action(preview.SAVE, handler=_save)
-    on.action(preview.DISCARD, handler=_discard)
+    on.action(*preview.LINKS, handler=_choose_link)
+    on.action(*preview.READINGS, handler=_choose_reading)
+    on.action(preview.DISCARD, preview.KEEP, handler=_discard)
     on.action(notes.FORWARD, handler=_forward)
 
 
@@ -77,6 +80,22 @@ def receive(
     from the file.
     """
     draft = replace(_read(request, text, file_name, held), omissions=omissions)
+    _show(request, draft)
+
+
+def offer_changes(request: Request, number: int) -> None:
+    """Preview what an edit to a meeting's minutes changes in their records, if any."""
+    draft = request.read(
+        revisions.changes,
+        number=number,
+        names=slack_names(request),
+        compose=document.compose,
+    )
+    if draft:
+        _show(request, draft)
+
+
+def _show(request: Request, draft: NotesDraft) -> None:
     result = request.run(drafts.store, draft=draft)
     if not result.may_save:
         request.reply(notes.offer_forwarding(result))
@@ -89,14 +108,23 @@ def receive(
 
 
 def _read(
-    request: Request, text: str, file_name: str, held: int | date | None
+    request: Request,
+    text: str,
+    file_name: str,
+    held: int | date | None,
+    part: int | None = None,
 ) -> NotesDraft:
     """Build a draft from the text and the replies in the meeting's thread."""
     names = slack_names(request)
 
     def read() -> NotesDraft:
         return request.read(
-            drafts.parse, text=text, names=names, file_name=file_name, held=held
+            drafts.parse,
+            text=text,
+            names=names,
+            file_name=file_name,
+            held=held,
+            part=part,
         )
 
     if not text.strip() and isinstance(held, int):
@@ -237,6 +265,41 @@ def _choose_owner(request: Request) -> None:
     request.reply(preview.preview(updated, at=ref.item), instead=True)
 
 
+def _choose_link(request: Request) -> None:
+    number = request.value_as(preview.LinkButton).number or None
+    request, ref = _draft_target(request)
+    _sync_checkboxes(request, ref)
+    updated = request.run(
+        drafts.choose_link, token=ref.token, index=ref.item, number=number
+    )
+    questions = (i for i, item in enumerate(updated.draft.items) if item.choices)
+    request.reply(preview.preview(updated, at=next(questions, ref.item)), instead=True)
+
+
+def _choose_reading(request: Request) -> None:
+    request, ref = _draft_target(request)
+    current = _sync_checkboxes(request, ref)
+    for reading in current.draft.readings[ref.item : ref.item + 1]:
+        current = _read_again(request, current.draft, reading.meeting, reading.part)
+    request.reply(preview.preview(current), instead=True)
+
+
+def _read_again(
+    request: Request, old: NotesDraft, held: int | date | None, part: int | None = None
+) -> NotesPreview:
+    """Replace a draft by one for another meeting, or of another part."""
+    new = _read(request, old.document or old.text, old.file_name, held, part)
+    new = replace(new, omissions=old.omissions)
+    if old.read_attendance and new.text == old.text and not old.must_choose:
+        edited = merge_attendance(
+            new.attendance, old=old.read_attendance, new=old.attendance
+        )
+        new = replace(new, attendance=edited)
+    result = request.run(drafts.store, draft=new)
+    request.run(drafts.discard, token=old.token)
+    return result
+
+
 def _state(request: Request, ref: DraftItemRef) -> NotesState:
     url = str(request.args.body.get("response_url") or "")
     return NotesState(
@@ -250,7 +313,8 @@ def _edit_item(request: Request) -> None:
     if request.action_id == preview.CORRECT:
         ref = ref._replace(item=request.number)
     owners = request.read(drafts.owner_choices, names=slack_names(request))
-    request.open_modal(notes.item_form(_state(request, ref), current, owners))
+    links = request.read(drafts.link_choices, draft=current.draft, index=ref.item)
+    request.open_modal(notes.item_form(_state(request, ref), current, owners, links))
 
 
 def _submit_item(request: Request) -> AfterAck:
@@ -275,14 +339,7 @@ def _submit_meeting(request: Request) -> AfterAck:
     )
 
     def reparse() -> None:
-        old = updated.draft
-        new = _read(request, old.text, old.file_name, held)
-        new = replace(new, omissions=old.omissions)
-        if old.attendance.present:
-            new = replace(new, attendance=old.attendance)
-        reparsed = request.run(drafts.store, draft=new)
-        request.run(drafts.discard, token=old.token)
-        _redraw(request, state, reparsed)
+        _redraw(request, state, _read_again(request, updated.draft, held))
 
     return reparse if held else partial(_redraw, request, state, updated)
 
@@ -299,6 +356,10 @@ def _redraw(request: Request, state: NotesState, notes_preview: NotesPreview) ->
 def _save(request: Request) -> None:
     request, ref = _draft_target(request)
     ticks = preview.read_checkboxes(request.args.body)
+    if changed := request.run(drafts.recheck, token=ref.token, ticks=ticks):
+        request.reply(preview.preview(changed), instead=True)
+        request.reply(notes.RECHECKED)
+        return
     result = request.save(
         note_commands.save, token=ref.token, ticks=ticks, compose=document.compose
     )
@@ -308,7 +369,8 @@ def _save(request: Request) -> None:
 def _discard(request: Request) -> None:
     request, ref = _draft_target(request)
     request.save(drafts.discard, token=ref.token)
-    request.reply(notes.DISCARDED, instead=True)
+    is_kept = request.action_id == preview.KEEP
+    request.reply(notes.KEPT if is_kept else notes.DISCARDED, instead=True)
 
 
 def _forward(request: Request) -> None:

@@ -1,10 +1,13 @@
-"""Undo the posting of minutes, or withdraw them later."""
+"""Undo the posting of minutes, withdraw them later, or move them."""
 
 from bot.services.minutes import commands as minutes_commands
-from bot.services.minutes import withdrawals
+from bot.services.minutes import moves, withdrawals
 from bot.slack.router import Request, Router
+from handlers.group.names import slack_names
 from templates.common.messages import Post
-from templates.minutes import preview
+from templates.meetings.cards import MeetingButton
+from templates.minutes import document, preview
+from templates.minutes import moves as move_views
 from templates.minutes import withdrawals as withdrawal_views
 from templates.minutes.buttons import MinutesButton, UndoMinutesButton
 
@@ -15,6 +18,8 @@ def bind(on: Router) -> None:
     )
     on.action(withdrawal_views.WITHDRAW, handler=_open_form)
     on.form(withdrawal_views.FORM, on_submit=_submit)
+    on.action(move_views.MOVE, handler=_open_move)
+    on.form(move_views.FORM, on_submit=_submit_move)
 
 
 def _undo(request: Request) -> None:
@@ -49,3 +54,23 @@ def _submit(request: Request) -> Post:
         with_records=bool(request.inputs.get(withdrawal_views.WITH_RECORDS)),
     )
     return withdrawal_views.confirmation(withdrawal)
+
+
+def _open_move(request: Request) -> None:
+    button = request.value_as(MeetingButton)
+    request = request.for_group(button.sig_id)
+    record, meetings = request.read(moves.destinations, number=button.number)
+    request.open_modal(move_views.form(button.sig_id, record, meetings))
+
+
+def _submit_move(request: Request) -> Post:
+    state = move_views.MoveState.read(request.view)
+    withdrawal, target = request.save(
+        moves.move,
+        number=state.number,
+        revision=state.revision,
+        values=request.inputs,
+        names=slack_names(request),
+        compose=document.compose_markdown,
+    )
+    return move_views.confirmation(withdrawal, target)

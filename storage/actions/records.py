@@ -108,8 +108,8 @@ find = _RECORDS.get
 first = _RECORDS.first
 
 
-def lock(session: Session, sig_id: int, number: int) -> None:
-    """Lock an action item until the commit."""
+def lock(session: Session, sig_id: int, number: int | Collection[int]) -> None:
+    """Lock one action item, or several, until the commit."""
     lock_rows(session, ActionItemRow, sig_id=sig_id, number=number)
 
 

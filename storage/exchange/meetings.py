@@ -4,7 +4,9 @@ Conflicts were resolved when the document was merged, so only the missing values
 existing row are written.
 """
 
+from collections import defaultdict
 from collections.abc import Iterable, Mapping
+from dataclasses import asdict, replace
 from typing import Any
 
 from bot.domain.common.references import RecordKind
@@ -21,10 +23,14 @@ from bot.domain.exchange.meetings import (
     MinutesFeedbackRecord,
     MinutesVersionRecord,
     NoteRecord,
+    StatementRecord,
+    Statements,
 )
 from bot.domain.exchange.rules import index_by, sorted_by
 from bot.domain.meetings import AgendaItem, Decision
 from storage.actions import records as action_rows
+from storage.actions import statements as statement_rows
+from storage.common.conditions import Not
 from storage.exchange.rows import GroupRows
 from storage.meetings import records as meeting_rows
 from storage.tables import (
@@ -58,6 +64,36 @@ def _coverable_rows(rows: GroupRows) -> _CoverableRows:
     return {name: rows.by_parent(link) for name, (_, link) in _COVERED.items()}
 
 
+def _statements(rows: GroupRows, link: str, **where: Any) -> Mapping[int, Statements]:
+    """Return statements by the number of the record that a file lists them under."""
+    grouped: dict[int, Statements] = defaultdict(tuple)
+    for each in statement_rows.all_statements(rows.session, rows.sig_id, **where):
+        values = asdict(each.with_parties(rows.directory.names))
+        values["person"] = rows.directory.people.get(each.person_id or 0)
+        values |= {"id": 0, "person_id": None, link: None}
+        grouped[getattr(each, link)] += (StatementRecord(**values),)
+    return grouped
+
+
+def _save_statements(rows: GroupRows, document: ExchangeDocument) -> None:
+    """Store the statements of the records that have none here."""
+    parents: dict[str, Iterable[Any]] = {
+        "meeting": document.all(MeetingRecord),
+        "action": document.all(ActionRecord),
+        "decision": document.decisions().values(),
+    }
+    stored = statement_rows.all_statements(rows.session, rows.sig_id)
+    taken = {(link, getattr(each, link)) for each in stored for link in parents}
+    new = []
+    for link, records in parents.items():
+        for record in records:
+            values = {"action": None, "decision": None, link: record.number}
+            for each in () if (link, record.number) in taken else record.statements:
+                person_id = rows.directory.find(each.person)[0]
+                new.append(replace(each, person_id=person_id, **values))
+    statement_rows.save(rows.session, rows.sig_id, new)
+
+
 def load_meetings(rows: GroupRows) -> dict[str, list[Any]]:
     """Return the meetings with their child records, and decisions outside meetings."""
     notes = rows.by_parent(MeetingNoteRow.meeting_id, "position")
@@ -66,6 +102,8 @@ def load_meetings(rows: GroupRows) -> dict[str, list[Any]]:
     approvals = rows.parts(ApprovalRecord, MinutesApprovalRow.meeting_id)
     ballots = rows.parts(BallotRecord, BallotRow.decision_id)
     coverable = _coverable_rows(rows) if texts else {}
+    unmatched = _statements(rows, "meeting", action_id=None, decision_id=None)
+    wordings = _statements(rows, "decision", decision_id=Not(None))
 
     def point(item: AgendaItem) -> AgendaItemRecord:
         source = rows.names("point").get(item.carried_from_id or 0)
@@ -88,7 +126,13 @@ def load_meetings(rows: GroupRows) -> dict[str, list[Any]]:
     def decision(d: Decision, meeting: int | None = None) -> DecisionRecord:
         votes = sorted_by(ballots[d.id], "cluster")
         position = rows.item_position(d.agenda_item_id, meeting)
-        return rows.record(DecisionRecord, d, point=position, ballots=votes)
+        return rows.record(
+            DecisionRecord,
+            d,
+            point=position,
+            ballots=votes,
+            statements=wordings[d.number],
+        )
 
     records = [
         rows.record(
@@ -99,6 +143,7 @@ def load_meetings(rows: GroupRows) -> dict[str, list[Any]]:
             notes=tuple(note(row, r.number) for row in notes[r.id]),
             minutes=tuple(map(version, texts[r.id])),
             answers=answers[r.id],
+            statements=unmatched[r.number],
             approval=next(iter(approvals[r.id]), None),
         )
         for r in meeting_rows.all_meetings(
@@ -113,6 +158,7 @@ def load_actions(rows: GroupRows) -> list[ActionRecord]:
     """Return a group's action items with their carry-overs, by number."""
     carries = rows.parts(CarryRecord, ActionCarryRow.action_id)
     people = rows.directory.people
+    statements = _statements(rows, "action", action_id=Not(None))
     return [
         rows.record(
             ActionRecord,
@@ -121,6 +167,7 @@ def load_actions(rows: GroupRows) -> list[ActionRecord]:
             recorder=people.get(action.recorded_by or 0),
             doer=people.get(action.done_by or 0),
             carries=sorted_by(carries[action.id], "meeting"),
+            statements=statements[action.number],
         )
         for action in action_rows.all_actions(
             rows.session, rows.sig_id, parties=rows.directory
@@ -196,6 +243,7 @@ def save_parts(rows: GroupRows, document: ExchangeDocument) -> None:
     coverable = _coverable_rows(rows) if any(m.minutes for m in records) else {}
     for meeting in records:
         _save_minutes(rows, meeting_rows[meeting.number].id, meeting, coverable)
+    _save_statements(rows, document)
 
 
 def _agenda_item_ids(

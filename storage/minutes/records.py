@@ -123,22 +123,17 @@ def versions(session: Session, meeting_id: int) -> tuple[MinutesVersion, ...]:
     return _VERSIONS.all(session, meeting_id=meeting_id)
 
 
-def all_imports(
-    session: Session, sig_id: int, *, except_meeting_id: int | None = None
-) -> list[NotesImport]:
-    """Return the imports of notes for all of a group's meetings, oldest first."""
-    all_ids = column(session, MeetingRow.id, sig_id=sig_id)
-    meeting_ids = [id_ for id_ in all_ids if id_ != except_meeting_id]
-    stored = column(session, MinutesRow.notes_import, meeting_id=meeting_ids)
-    return [_imports().validate_python(record) for record in stored if record]
+def next_revision(session: Session, meeting_id: int) -> int:
+    """Return the number that the next version of a meeting's minutes will get."""
+    revisions = column(session, MinutesRow.revision, meeting_id=meeting_id)
+    return max(revisions, default=0) + 1
 
 
 def add_version(
     session: Session, meeting_id: int, version: MinutesVersion
 ) -> MinutesVersion:
     """Insert a version with the next revision number."""
-    revisions = column(session, MinutesRow.revision, meeting_id=meeting_id)
-    new = replace(version, revision=max(revisions, default=0) + 1)
+    new = replace(version, revision=next_revision(session, meeting_id))
     notes_import = _as_json(new.notes_import)
     insert_record(
         session, MinutesRow, new, meeting_id=meeting_id, notes_import=notes_import

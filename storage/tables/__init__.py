@@ -101,6 +101,7 @@ from storage.tables.work import (
     RecommendationRoundRow,
     RecommendationRow,
     RecommendationThemeRow,
+    StatementRow,
 )
 
 metadata = Table.metadata

@@ -155,8 +155,8 @@ class MinutesRow(Table, WithId, table=True):
     """A version of a meeting's minutes. Its text never changes.
 
     ``takes_in`` holds the highest ids of the notes, decisions and actions that it
-    covers. ``notes_import`` is set if it was made from notes: what they said, and what
-    saving them changed.
+    covers. ``notes_import`` is set if it was made from notes: what they said, and the
+    attendance before and after.
     """
 
     __kept__ = RetentionPolicy(DataPurpose.MEETINGS, "notes and minutes")

@@ -7,6 +7,7 @@ import sqlalchemy as sa
 from sqlmodel import Field
 
 from bot.domain.actions import ActionStatus
+from bot.domain.actions.statements import StatementKind
 from bot.domain.common.privacy import DataPurpose
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.rounds import Stance
@@ -101,6 +102,42 @@ class ActionCoOwnerRow(Table, WithId, table=True):
     person_id: int | None = parent_fk("person.id", default=None)
     cluster_id: int | None = parent_fk("cluster.id", default=None)
     position: int
+
+
+class StatementRow(Table, WithId, table=True):
+    """What a version of the minutes, or a person, said about an action or decision."""
+
+    __kept__ = RetentionPolicy(DataPurpose.MEETINGS, "changes to actions and decisions")
+
+    sig_id: int = parent_fk("sig.id", index=True)
+    action_id: int | None = parent_fk("action_item.id", default=None, index=True)
+    decision_id: int | None = parent_fk("decision.id", default=None, index=True)
+    meeting_id: int | None = parent_fk("meeting.id", default=None, index=True)
+    person_id: Annotated[
+        int | None,
+        AuthoredBy(only=("action_id", "fields", "text", "due_on", "status", "reason")),
+    ] = optional_fk("person.id")
+    kind: StatementKind = choice(StatementKind, "kind")
+    at: datetime
+    revision: int
+    replaced_by: int | None = None
+    is_withdrawn: bool
+    fields: SystemText[list[str]] = json_field(default=())
+    text: UserText[str]
+    owner: SystemText[str | None] = None
+    co_owners: SystemText[list[str]] = json_field(default=())
+    due_on: date | None = None
+    status: ActionStatus = choice(ActionStatus, "status")
+    day: date | None = None
+    reason: UserText[str]
+    row: UserText[str | None] = None
+    read_text: UserText[str]
+    read_owners: SystemText[list[str]] = json_field(default=())
+    read_due: date | None = None
+    owner_text: UserText[str]
+    due_text: UserText[str]
+    is_partial: bool
+    is_added_by_hand: bool
 
 
 class RecommendationRow(Table, OfGroup, Versioned, table=True):

@@ -95,6 +95,11 @@ def compose(record: MinutesSource, notes: str) -> str:
         head, separator, rest = text_of(record).partition(f"\n{_PRESENT}\n")
         _, heading, tail = rest.partition("\n## ")
         return f"{head}\n{present}\n{heading}{tail}" if separator else head
+    return compose_markdown(record, notes and notes_to_markdown(notes))
+
+
+def compose_markdown(record: MinutesSource, notes: str) -> str:
+    """Generate minutes from the records, followed by notes in Markdown."""
     meeting = record.meeting
     sections = {
         "Agenda": [_item(item) for item in meeting.agenda],
@@ -102,12 +107,12 @@ def compose(record: MinutesSource, notes: str) -> str:
         "Actions": [_action(a) for a in record.actions],
         "Completed since the last meeting": [_done(a) for a in record.read_out],
     }
-    parts = [*_head(record), present]
+    parts = [*_head(record), _PRESENT, *_present(record)]
     parts += [
         f"## {name}\n\n{_bullets(rows)}" for name, rows in sections.items() if rows
     ]
     if notes:
-        parts += ["## Notes", notes_to_markdown(notes)]
+        parts += ["## Notes", notes]
     if record.notes:
         parts += [
             "## Notes from Slack" if notes else "## Notes",

@@ -31,6 +31,7 @@ from templates.minutes.buttons import (
 )
 from templates.minutes.document import split_mrkdwn
 from templates.minutes.live import MINUTES, name_of
+from templates.minutes.moves import move_buttons
 from templates.minutes.requests import add_button
 from templates.minutes.withdrawals import UNDO_CIRCULATE, WITHDRAW
 
@@ -103,6 +104,7 @@ def card(
     buttons = [*_buttons(record, may_write=may_write, may_approve=may_approve)]
     if may_write and record.meeting.minutes_status is not MinutesStatus.APPROVED:
         buttons.insert(0, add_button(sig_id, record.meeting))
+        buttons += move_buttons(sig_id, record)
     return Post.of(head, content, row(*buttons[:5]), buttons[5:])
 
 

@@ -10,6 +10,7 @@ from slack_sdk.models.views import View
 from bot.domain.meetings import Meeting
 from bot.domain.minutes.drafts import (
     MAX_DECISION,
+    NEW_RECORD,
     ImportedNotes,
     NotesItem,
     NotesItemKind,
@@ -25,6 +26,7 @@ from templates.meetings.formatting import bold_title
 from templates.minutes import requests
 from templates.minutes.buttons import OpenMinutesButton, UndoMinutesButton
 from templates.minutes.live import MINUTES
+from templates.minutes.moves import move_buttons
 from templates.minutes.preview import DraftItemRef
 from templates.minutes.withdrawals import UNDO_NOTES
 
@@ -34,6 +36,7 @@ MEETING_FORM = "notes_meeting_form"
 FORWARD = "notes_forward"
 REVIEW = "notes_review"
 DISCARDED = paragraph("The notes have been discarded. Nothing was saved.")
+KEPT = paragraph("The decisions and actions stay as they are.")
 IN_MESSAGES = paragraph(
     "I've sent you a preview. You'll find it in the *Messages* tab."
 )
@@ -43,6 +46,11 @@ THREAD_UNREAD = paragraph(
     "missing from the minutes. Please try again in a minute."
 )
 _EXTENSIONS = ("docx", "pdf", "md", "txt", "eml", "vtt", "csv")
+RECHECKED = paragraph(
+    ":warning: Other minutes have been saved or withdrawn since this preview was made, "
+    "so I've updated it. Please check it and save again."
+)
+_STATUSES = {"open": "Open", "done": "Done", "cancelled": "Cancelled"}
 _OTHER_DAY = "other"
 _MAX_MEETINGS = 50
 _MAX_UNOWNED = 10
@@ -83,7 +91,10 @@ def form(state: NotesState, meeting: Meeting | None) -> View:
 
 
 def item_form(
-    state: NotesState, preview: NotesPreview, owners: Mapping[str, str]
+    state: NotesState,
+    preview: NotesPreview,
+    owners: Mapping[str, str],
+    links: Mapping[str, str] | None = None,
 ) -> View:
     """Ask for the text, owner and date of one item, or of a new one."""
     items = preview.draft.items
@@ -101,17 +112,30 @@ def item_form(
         if preview.next_meeting
         else None
     )
+    kind = NotesItemKind.DECISION if item.is_decision else NotesItemKind.ACTION
+    values = item.outcome
+    link = None
+    if links or item.adopts:
+        labels = {NEW_RECORD: "None: it's a separate one", **(links or {})}
+        link = forms.menu("link", "Same as", labels, item.link or None)
+    status = None
+    if not item.is_decision:
+        status = forms.menu(
+            "status", "Status (for an action)", _STATUSES, item.stated_status.value
+        )
     return forms.modal(
         ITEM_FORM,
         state,
-        forms.radios("kind", "Type", kinds, item.kind.value, required=True),
+        forms.radios("kind", "Type", kinds, kind.value, required=True),
         forms.text(
-            "text", "Text", item.text, limit=MAX_DECISION, lines=True, required=True
+            "text", "Text", values.text, limit=MAX_DECISION, lines=True, required=True
         ),
         forms.multi_select(
-            "owners", "Owner (for an action)", owners, item.owners, hint=owner_hint
+            "owners", "Owner (for an action)", owners, values.owners, hint=owner_hint
         ),
-        forms.date_picker("due", "Due date (for an action)", item.due, hint=due_hint),
+        forms.date_picker("due", "Due date (for an action)", values.due, hint=due_hint),
+        status,
+        link,
         title="Add an item" if is_new else "Edit an item",
         submit="Done",
     )
@@ -177,6 +201,8 @@ def saved(result: ImportedNotes) -> Post:
     text = f":white_check_mark: The minutes of {bold_title(meeting)} have been posted"
     if not result.is_posted:
         text = f"The minutes of {bold_title(meeting)} are already up to date"
+        if changes:
+            text = f"The draft minutes of {bold_title(meeting)} have been saved"
     text += f": {changes}." if changes else "."
     unowned = [a.action for a in result.record.actions if a.action.needs_owner]
     if result.actions > len(unowned):
@@ -196,7 +222,12 @@ def saved(result: ImportedNotes) -> Post:
             f"\n:warning: The notes replaced {passages} that had been edited. The "
             "earlier text is under *Versions*."
         )
-    return Post.of(text, rows, read, undo)
+    if result.unanswered:
+        text += (
+            f"\n:warning: I've left out {count(result.unanswered, 'item')} that I had "
+            "asked about. To answer, select *Undo* or send the notes again."
+        )
+    return Post.of(text, rows, read, undo, move_buttons(result.sig_id, result.record))
 
 
 def offer_forwarding(preview: NotesPreview) -> Post:

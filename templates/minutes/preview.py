@@ -1,6 +1,7 @@
 """The preview of parsed notes: the meeting, attendance and items to confirm."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
+from functools import partial
 from typing import Any, NamedTuple
 
 from slack_sdk.models.blocks import (
@@ -10,19 +11,18 @@ from slack_sdk.models.blocks import (
     StaticSelectElement,
 )
 
-from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.meetings import MinutesStatus
 from bot.domain.minutes.drafts import NotesDraft, NotesItem, NotesItemKind, NotesPreview
-from bot.domain.minutes.imports import ItemValues
 from bot.domain.minutes.notes import TextKind
 from bot.domain.minutes.notes.motions import is_motion
-from templates.common.button_values import read_number, split
+from templates.common.button_values import ButtonValue, read_number, split
 from templates.common.forms import note
-from templates.common.messages import Confirm, Content, Post, button, section
+from templates.common.messages import Confirm, Content, Post, button, row, section
 from templates.common.options import option
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, series
 from templates.meetings.formatting import bold_title
+from templates.minutes import preview_items
 
 SAVE = "notes_save"
 TICK = "notes_tick"
@@ -32,29 +32,17 @@ NEW_ITEM = "notes_new_item"
 MEETING = "notes_meeting"
 PAGES = ("notes_previous", "notes_next")
 DISCARD = "notes_discard"
+KEEP = "notes_keep_records"
+LINKS = ("notes_link_none", "notes_link_1", "notes_link_2")
+READINGS = tuple(f"notes_reading_{number}" for number in range(5))
 # With these limits the fullest page stays below Slack's 13,000 characters.
 PAGE_SIZE = 12
 _SHORT_PAGE_SIZE = 7
-_MAX_TEXT = 260
 _MAX_NAMES = 450
 _MAX_OWNERS = 100
 _MAX_LABEL = 45
 _MAX_CANDIDATES = 5
 _MAX_REPLIES = 2
-_MAX_OLD_TEXT = 80
-_HEADINGS = {
-    NotesItemKind.DECISION: "Decisions",
-    NotesItemKind.ACTION: "Actions",
-    NotesItemKind.DONE: "Reported as done",
-    NotesItemKind.CANCEL: "Saved earlier, but not in these notes",
-    NotesItemKind.WITHDRAW: "Saved earlier, but not clearly decided in these notes",
-    NotesItemKind.REOPEN: "Closed by the earlier notes, but not by these",
-}
-_STATUS_LABELS = {
-    NotesItemKind.DONE: "Mark {} as done",
-    NotesItemKind.CANCEL: "Cancel {}",
-    NotesItemKind.REOPEN: "Reopen {}",
-}
 _CLOSURES = {NotesItemKind.DONE, NotesItemKind.CANCEL}
 _SOURCES = {
     TextKind.ATTENDANCE_REPORT: "I'll only save the attendance from this report.",
@@ -64,7 +52,6 @@ _SOURCES = {
     ),
 }
 _EDITS_KEPT = " Edits made to the text since will stay, unless the notes change them."
-_FIELD_LABELS = {"text": "wording", "owners": "owner", "due": "due date"}
 _DISCARD = Confirm(
     "Discard these notes?",
     "Nothing from them will be saved. This can't be undone.",
@@ -90,6 +77,15 @@ class DraftItemRef(NamedTuple):
         return f"{self.sig_id}:{self.token}:{self.item}"
 
 
+class LinkButton(ButtonValue, template="{sig_id}:{token}:{item}:{number}"):
+    """An answer to which action an item is; 0 stands for none of them."""
+
+    sig_id: int
+    token: str
+    item: int
+    number: int
+
+
 def preview(view: NotesPreview, *, at: int = 0) -> Post:
     """Show what saving would do; ``at`` is the index of an item on the page to show."""
     draft = view.draft
@@ -98,15 +94,59 @@ def preview(view: NotesPreview, *, at: int = 0) -> Post:
     subject = "attendance" if draft.is_attendance_only else "minutes"
     head = f"*Check the {subject}.* Nothing has been saved yet."
     change = button("Change", MEETING, _item_ref(view, start))
+    if draft.must_choose:
+        discard = button("Discard", DISCARD, _item_ref(view, 0), confirm=_DISCARD)
+        return Post.of(head, section(_question(view), change), _readings(view), discard)
+    if draft.edit_of:
+        head = (
+            f"*Check the changes.* Your edit to the minutes of M-{draft.meeting} "
+            "affects these decisions and actions. Shall I update them too?"
+        )
     return Post.of(
         head,
-        section("\n".join(_meeting(view)), change),
+        None if draft.edit_of else section("\n".join(_meeting(view)), change),
+        (_question(view), _readings(view)) if draft.readings else None,
         "\n".join(f":warning: {warning}" for warning in _warnings(view)),
         _items(view, start),
         note(" ".join(_remarks(view, start))),
         _corrections(view, start),
         _buttons(view, start),
     )
+
+
+def _question(view: NotesPreview) -> str:
+    """Ask which meeting, or which part of a running document, is meant."""
+    draft = view.draft
+    if not draft.document:
+        return (
+            "*Which meeting are these notes for?* Their heading points to "
+            f"M-{draft.meeting} on {long_date(draft.held_on)}, which already has "
+            "minutes, so it may be left over from a copy."
+        )
+    if draft.must_choose:
+        return (
+            "This document seems to cover several meetings. *Which part shall I read?*"
+        )
+    return (
+        "This document covers several meetings, so I've only read the part dated "
+        f"{long_date(draft.stated_on or draft.held_on)}. You can choose another:"
+    )
+
+
+def _readings(view: NotesPreview) -> Content:
+    draft = view.draft
+    buttons = []
+    for index, reading in enumerate(draft.readings):
+        label = long_date(reading.day)
+        if reading.part == 0:
+            label = "Whole document"
+        elif reading.part is None:
+            is_dated = reading.meeting == draft.meeting
+            label = f"M-{reading.meeting}, {'as a correction' if is_dated else label}"
+        elif reading.day == draft.stated_on and not draft.must_choose:
+            continue
+        buttons.append(button(label, READINGS[index], _item_ref(view, index)))
+    return row(*buttons)
 
 
 def read_checkboxes(body: Mapping[str, Any]) -> dict[int, bool]:
@@ -123,8 +163,15 @@ def read_checkboxes(body: Mapping[str, Any]) -> dict[int, bool]:
 def _page_size(view: NotesPreview) -> int:
     """Return fewer items per page if there are changes or emails to show with them."""
     draft = view.draft
-    has_changes = any(i.changed_fields or i.kept_fields for i in draft.items)
-    has_warnings = draft.replies or draft.omissions or any(_status_warnings(draft))
+    has_changes = any(
+        i.changed_fields or i.kept_fields or i.remark or i.adopts for i in draft.items
+    )
+    has_warnings = (
+        draft.replies
+        or draft.omissions
+        or draft.readings
+        or any(_status_warnings(draft))
+    )
     return _SHORT_PAGE_SIZE if has_changes or has_warnings else PAGE_SIZE
 
 
@@ -142,23 +189,25 @@ def _meeting(view: NotesPreview) -> Iterator[str]:
     name = bold_title(view.meeting) if view.meeting else "*A new meeting*"
     yield f"{name}, {long_date(draft.held_on)}"
     attendance = draft.attendance
-    present = _names(view, (*attendance.present, *attendance.external_present))
+    present = preview_items.names(
+        view, (*attendance.present, *attendance.external_present)
+    )
     nobody = "no clusters" if draft.strangers or draft.without_cluster else "not stated"
     yield f"*Present:* {present or nobody}"
     if draft.without_cluster:
         others = truncate(mrkdwn(", ".join(draft.without_cluster)), _MAX_OWNERS)
         yield f"*Not counted (no cluster):* {others}"
     if attendance.apologies:
-        yield f"*Apologies:* {_names(view, attendance.apologies)}"
+        yield f"*Apologies:* {preview_items.names(view, attendance.apologies)}"
     if draft.strangers:
         unknown = truncate(mrkdwn(", ".join(draft.strangers)), _MAX_NAMES)
         yield f"*Not recognised:* {unknown}"
     stored = view.meeting.attendance.present if view.meeting else ()
     if stored and attendance.present:
         if added := [key for key in attendance.present if key not in stored]:
-            yield f"*Added to the attendance:* {_names(view, added)}"
+            yield f"*Added to the attendance:* {preview_items.names(view, added)}"
         if removed := [key for key in stored if key not in attendance.present]:
-            yield f"*Removed from the attendance:* {_names(view, removed)}"
+            yield f"*Removed from the attendance:* {preview_items.names(view, removed)}"
 
 
 def _warnings(view: NotesPreview) -> Iterator[str]:
@@ -192,7 +241,7 @@ def _warnings(view: NotesPreview) -> Iterator[str]:
                 "earlier version is kept." + (_EDITS_KEPT if view.has_edits else "")
             )
     dropped = [i for i in draft.items if i.kind is NotesItemKind.WITHDRAW]
-    if dropped:  # they may be on a later page
+    if dropped and not draft.edit_of:  # they may be on a later page
         yield (
             f"I couldn't confirm {count(len(dropped), 'saved decision')} from these "
             "notes. I'll withdraw any that are ticked at the end of the list."
@@ -210,23 +259,27 @@ def _warnings(view: NotesPreview) -> Iterator[str]:
 
 
 def _status_warnings(draft: NotesDraft) -> Iterator[str]:
-    """Yield what happens to closed actions that the notes don't report as such."""
-    offers = (item for item in draft.items if item.kind is NotesItemKind.REOPEN)
-    offered = [number for item in offers for number in item.numbers]
-    if offered:
+    """Yield what the user must know about items that may be on other pages."""
+    if questions := sum(bool(item.choices) for item in draft.items):
         yield (
-            f"Unlike the earlier notes, these don't close {_action_refs(offered)}. "
-            "I'll reopen any that are ticked at the end of the list."
+            f"I have a question about {count(questions, 'item')}. Any that you don't "
+            "answer will be left out of the action list."
         )
-    if kept := [number for number in draft.contradicted if number not in offered]:
+    omitted = sorted(n for item in draft.items if item.is_omitted for n in item.numbers)
+    if omitted and not draft.edit_of:
         yield (
-            f"These notes don't match the saved status of {_action_refs(kept)}, which "
-            f"will stay closed. To change that, use `/action reopen A-{kept[0]}`."
+            "Unlike the earlier notes, these don't mention "
+            f"{preview_items.action_refs(omitted)}. The end of the list shows what "
+            "that changes."
         )
-
-
-def _action_refs(numbers: Iterable[int]) -> str:
-    return truncate(series([f"A-{number}" for number in numbers]), _MAX_OWNERS)
+    closed = [
+        f"{preview_items.action_refs(item.numbers)} ({preview_items.closure(item)})"
+        for item in draft.items
+        if item.kind is NotesItemKind.CLOSED and item.numbers and not item.is_done
+    ]
+    if closed:
+        listed = truncate(series(closed), _MAX_NAMES)
+        yield f"Still open in these notes, but staying closed: {listed}."
 
 
 def _remarks(view: NotesPreview, start: int) -> Iterator[str]:
@@ -250,30 +303,25 @@ def _remarks(view: NotesPreview, start: int) -> Iterator[str]:
     decisions = (i for i in draft.items if i.kind is NotesItemKind.DECISION)
     if any(item.selected and is_motion(item.text) for item in decisions):
         yield "Decisions may be printed in the white paper, so edit out any names."
-    if view.replies:
+    if view.replies and not draft.edit_of:
         yield f"Includes {count(view.replies, 'note')} from Slack."
-    yield "The minutes will include the full text, without any email headers."
+    if draft.edit_of:
+        yield "Your text has been saved either way."
+    else:
+        yield "The minutes will include the full text, without any email headers."
 
 
 def _items(view: NotesPreview, start: int) -> Iterator[Content]:
     previous = ""
     for index, item in _page(view, start):
-        is_cancelled = item.is_cancelled and item.kind is NotesItemKind.CANCEL
-        title = "Reported as cancelled" if is_cancelled else _HEADINGS[item.kind]
+        title = preview_items.heading(item)
         heading = "" if title == previous else f"*{title}*\n"
         previous = title
-        checkbox = option("on", _tick_label(item))
-        tick = CheckboxesElement(
-            action_id=TICK,
-            options=[checkbox],
-            initial_options=[checkbox] if item.selected else None,
-        )
-        text = f"{heading}*{index + 1}.* {truncate(mrkdwn(item.text), _MAX_TEXT)}"
-        if item.kind is NotesItemKind.ACTION:
-            text += f"\n{_owner(view, item)} · {_due(view, item)}"
-        text += "".join(f"\n{line}" for line in _changes(view, item))
-        yield section(text, tick, block_id=_block_id(view, index, "item"))
-        if item.candidates:
+        text = f"{heading}*{index + 1}.* " + "\n".join(preview_items.lines(view, item))
+        yield section(text, _checkbox(item), block_id=_block_id(view, index, "item"))
+        if item.choices:
+            yield row(*_answers(view, index, item))
+        elif item.candidates and not item.is_done:
             menu = _menu(
                 OWNER,
                 "Select the owner",
@@ -284,96 +332,38 @@ def _items(view: NotesPreview, start: int) -> Iterator[Content]:
             )
 
 
+def _checkbox(item: NotesItem) -> CheckboxesElement | None:
+    if item.choices or (item.kind is NotesItemKind.CLOSED and not item.numbers):
+        return None
+    checkbox = option("on", preview_items.tick_label(item))
+    return CheckboxesElement(
+        action_id=TICK,
+        options=[checkbox],
+        initial_options=[checkbox] if item.selected else None,
+    )
+
+
+def _answers(
+    view: NotesPreview, index: int, item: NotesItem
+) -> Iterator[ButtonElement]:
+    value = partial(LinkButton, sig_id=view.sig_id, token=view.draft.token, item=index)
+    for action_id, number in zip(LINKS[1:], item.choices, strict=False):
+        yield button(f"Same as A-{number}", action_id, value(number=number))
+    label = "Not on the list" if item.is_done or not item.text else "New action"
+    yield button(label, LINKS[0], value(number=0))
+
+
 def _page(view: NotesPreview, start: int) -> list[tuple[int, NotesItem]]:
     return list(enumerate(view.draft.items))[start : start + _page_size(view)]
-
-
-def _tick_label(item: NotesItem) -> str:
-    if item.kind is NotesItemKind.WITHDRAW:
-        return f"Withdraw D-{item.numbers[0]}"
-    letter = "D" if item.kind is NotesItemKind.DECISION else "A"
-    refs = " to ".join(
-        f"{letter}-{n}" for n in (*item.numbers[:1], *item.numbers[1:][-1:])
-    )
-    if item.kind in _STATUS_LABELS:
-        return _STATUS_LABELS[item.kind].format(refs)
-    if not refs:
-        return f"Save this {item.kind}"
-    if item.current and not item.changed_fields:
-        return f"Already saved as {refs}: no change"
-    return f"Already saved as {refs}: update it"
-
-
-def _changes(view: NotesPreview, item: NotesItem) -> Iterator[str]:
-    """Yield what saving would change in a stored record, and what it would keep."""
-    if item.kind in _CLOSURES:
-        if item.is_conflict:
-            yield ":warning: It was reopened or left open after the last notes."
-        return
-    if item.kind is NotesItemKind.DECISION and item.is_cancelled:
-        yield "_It seems that this wasn't carried._"
-    if item.current and item.changed_fields:
-        changes = (
-            f"{_FIELD_LABELS[name]} (currently {_value(view, item.current, name)})"
-            for name in item.changed_fields
-        )
-        yield f":pencil2: Changes the {series([*changes])}."
-    if item.is_conflict:
-        yield ":warning: This may undo a later correction, so I've left it unticked."
-    if item.kept_fields:
-        labels = series([_FIELD_LABELS[name] for name in item.kept_fields])
-        yield f"_Keeps the saved {labels}, not what the notes say._"
-
-
-def _value(view: NotesPreview, values: ItemValues, name: str) -> str:
-    if name == "text":
-        return f"“{truncate(mrkdwn(values.text), _MAX_OLD_TEXT)}”"
-    if name == "due":
-        return long_date(values.due) if values.due else "none"
-    if ALL_CLUSTERS in values.owners:
-        return "all clusters"
-    return truncate(_names(view, values.owners), _MAX_OWNERS) or "none"
-
-
-def _owner(view: NotesPreview, item: NotesItem) -> str:
-    parts = [truncate(_names(view, item.owners), _MAX_OWNERS)] if item.owners else []
-    if ALL_CLUSTERS in item.owners:
-        parts = [f"All {count(len(view.clusters), 'cluster')}"]
-    if item.written:
-        written = truncate(mrkdwn(item.written), _MAX_LABEL)
-        problem = "matches several names" if item.candidates else "isn't in the group"
-        parts.append(f":grey_question: “{written}” {problem}")
-    return ", ".join(parts) or ("Same owner" if item.numbers else "No owner")
-
-
-def _due(view: NotesPreview, item: NotesItem) -> str:
-    if item.due:
-        past = " :warning: in the past" if item.due < view.today else ""
-        return f"due {long_date(item.due)}{past}"
-    if item.numbers:
-        return "same due date"
-    if view.next_meeting:
-        return f"due {long_date(view.next_meeting)} (next meeting)"
-    return "no due date"
-
-
-def _names(view: NotesPreview, keys: Iterable[str]) -> str:
-    names = (
-        f"<@{view.accounts[key]}>"
-        if key in view.accounts
-        else mrkdwn(view.names.get(key, ""))
-        for key in keys
-    )
-    return truncate(", ".join(filter(None, names)), _MAX_NAMES)
 
 
 def _corrections(view: NotesPreview, start: int) -> Content:
     if view.draft.is_attendance_only:
         return None
     choices = {
-        str(index): f"{index + 1}. {item.text}"
+        str(index): f"{index + 1}. {preview_items.title(item)}"
         for index, item in _page(view, start)
-        if item.kind in {NotesItemKind.DECISION, NotesItemKind.ACTION}
+        if item.is_editable
     }
     add = button("Add an item", NEW_ITEM, _item_ref(view, len(view.draft.items)))
     menus = [_menu(CORRECT, "Edit an item", choices)] if choices else []
@@ -395,10 +385,15 @@ def _buttons(view: NotesPreview, start: int) -> Iterator[ButtonElement]:
         label = (
             "Save attendance" if draft.is_attendance_only else "Save and post minutes"
         )
+        if draft.edit_of:
+            label = "Save changes"
         yield button(label, SAVE, _item_ref(view, start), style="primary")
     size = _page_size(view)
     if start:
         yield button("Previous", PAGES[0], _item_ref(view, start - size))
     if start + size < len(draft.items):
         yield button("Next", PAGES[1], _item_ref(view, start + size))
-    yield button("Discard", DISCARD, _item_ref(view, start), confirm=_DISCARD)
+    if draft.edit_of:
+        yield button("Leave them as they are", KEEP, _item_ref(view, start))
+    else:
+        yield button("Discard", DISCARD, _item_ref(view, start), confirm=_DISCARD)

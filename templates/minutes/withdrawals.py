@@ -35,7 +35,8 @@ def form(state: RecordModalState, record: MinutesSource) -> View:
         "post a correction. You can restore the text under *Versions*."
     )
     records = None
-    if any(i.has_changes for i in corrections.imports_in_force(record.versions)):
+    imports = corrections.imports_in_force(record.versions)
+    if record.has_statements or any(each.has_changes for each in imports):
         label = {WITH_RECORDS: "Undo the decisions, actions and attendance too"}
         records = forms.checkboxes(
             WITH_RECORDS, "Saved from the notes", label, [WITH_RECORDS]
@@ -140,7 +141,7 @@ def _state(view: ActionView) -> str:
         return action.status.value
     owner = f"<@{view.owner_user_id}>" if view.owner_user_id else mrkdwn(view.owner)
     due = f", due {long_date(action.due_on)}" if action.due_on else ""
-    return f"assigned to {owner}{due}" if owner else f"unassigned{due}"
+    return f"open, assigned to {owner}{due}" if owner else f"open, unassigned{due}"
 
 
 def _refs(refs: Sequence[str]) -> str:

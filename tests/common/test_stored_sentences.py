@@ -4,11 +4,11 @@ import json
 
 import pytest
 
+from bot.domain.actions.statements import ActionCancelReason
 from bot.domain.common.outbox import ErrorCode, SkipReason
 from bot.domain.meetings.models import CancellationReason
 from bot.domain.minutes.drafts import OWNER_NOTE
 from bot.domain.minutes.edits import FROM_NOTES
-from bot.domain.minutes.imports import ActionCancelReason
 from bot.domain.whitepaper.conflicts import split_notes
 from bot.domain.whitepaper.reimport import GeneratedEdit, LossKind
 from bot.domain.whitepaper.word_authors import TRACKED_BY

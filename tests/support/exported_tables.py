@@ -103,6 +103,7 @@ EXPORTED: Mapping[str, Mapping[str, str]] = {
     "sig_counter": _PLAIN,
     "sig_objectives": _PLAIN | {"decision_id": "nothing writes it yet"},
     "source": _PLAIN | _EXTRA,
+    "statement": _PLAIN,
     "succession": _VERSIONED
     | _EXTRA
     | {

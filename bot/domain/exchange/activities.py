@@ -28,7 +28,11 @@ from bot.domain.common.schema import (
     require_date_order,
     validate_record,
 )
-from bot.domain.exchange.meetings import AGENDA_POSITION, check_agenda_position
+from bot.domain.exchange.meetings import (
+    AGENDA_POSITION,
+    Statements,
+    check_agenda_position,
+)
 from bot.domain.exchange.rules import (
     SuccessorLookup,
     conflict_warning,
@@ -79,6 +83,7 @@ class ActionRecord(ActionItem):
     carries: Annotated[
         tuple[CarryRecord, ...], NestedRecords(CarryRecord), JsonKey("carried")
     ] = ()
+    statements: Statements = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -132,6 +137,7 @@ def _is_done_here(new: ActionItem, old: ActionItem) -> bool:
 @merge_record.register
 def _merge_action(new: ActionRecord, old: ActionRecord) -> ActionRecord:
     merged = replace(new, carries=merge_parts(new.carries, old.carries, "meeting"))
+    merged = replace(merged, statements=old.statements or new.statements)
     origin = ("point", "agenda_item", "said_by", "recorder", "recorded_by")
     merged = copy_fields(merged, old, *origin, "done_by", "doer")
     if _is_done_here(new, old):

@@ -7,6 +7,7 @@ from itertools import combinations
 from typing import Annotated, Any
 from zoneinfo import ZoneInfo
 
+from bot.domain.actions.statements import Statement
 from bot.domain.common.json_fields import ObjectReader
 from bot.domain.common.records import (
     CLUSTER,
@@ -82,6 +83,16 @@ ItemSignature = tuple[str, int]
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class StatementRecord(Statement):
+    """A statement and who saved it."""
+
+    person: Annotated[str | None, PERSON] = None
+
+
+Statements = Annotated[tuple[StatementRecord, ...], NestedRecords(StatementRecord)]
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class NoteRecord:
     """A meeting note and its agenda item."""
 
@@ -151,6 +162,7 @@ class DecisionRecord(Decision):
     ballots: Annotated[
         tuple[BallotRecord, ...], NestedRecords(BallotRecord, by="cluster")
     ] = ()
+    statements: Statements = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -191,6 +203,7 @@ class MeetingRecord(Meeting):
     ] = ()
     approval: Annotated[ApprovalRecord | None, NestedRecord(ApprovalRecord)] = None
     series: Annotated[str | None, ReferenceField("series")] = None
+    statements: Statements = ()
 
 
 field_order(
@@ -292,6 +305,7 @@ def _is_decided_here(new: Decision, old: Decision) -> bool:
 def _merge_decision(new: DecisionRecord, old: DecisionRecord) -> DecisionRecord:
     ballots = merge_parts(new.ballots, old.ballots, "cluster")
     merged = replace(new, point=old.point, author=old.author, ballots=ballots)
+    merged = replace(merged, statements=old.statements or new.statements)
     names = ("status", "votes", "quorum_met", "decided_on")
     return copy_fields(merged, old, *names) if _is_decided_here(new, old) else merged
 
@@ -357,6 +371,7 @@ def _merge_meeting(new: MeetingRecord, old: MeetingRecord) -> MeetingRecord:
         answers=merge_parts(new.answers, old.answers, "name"),
         approval=old.approval or (new.approval if agree else None),
         series=old.series or new.series,
+        statements=(old if old.minutes else new).statements,
     )
 
 

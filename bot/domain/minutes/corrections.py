@@ -1,24 +1,22 @@
-"""Compare notes that are sent again with what has been corrected since.
+"""Compare the decisions in notes that are sent again with the stored ones.
 
-Only what differs from the earlier notes is a change. Everything else keeps its current
-value, so that a reassigned action, for example, is not reverted.
+Only what differs from the earlier notes is a change, so that a decision that has been
+reworded since is not reverted.
 """
 
 import re
 from collections import Counter
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from dataclasses import replace
 from itertools import product
 
-from bot.domain.actions import ALL_CLUSTERS, ActionItem, ActionStatus
-from bot.domain.meetings import DecisionStatus, Meeting, MinutesStatus
-from bot.domain.meetings.decisions import DecisionKind, RecordedDecision
+from bot.domain.actions import ALL_CLUSTERS, ActionItem
+from bot.domain.meetings import Meeting, MinutesStatus
+from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.minutes.drafts import (
     ITEM_FIELDS,
     OWNER_NOTE,
     NotesItem,
-    apply_review,
-    link_actions,
     link_decisions,
 )
 from bot.domain.minutes.imports import (
@@ -29,7 +27,6 @@ from bot.domain.minutes.imports import (
 )
 from bot.domain.minutes.models import MinutesVersion
 from bot.domain.minutes.notes import match_existing
-from bot.domain.minutes.notes.duplicates import keywords
 
 _FIGURE = re.compile(r"\d+")
 # In a shorter text, one word is the whole subject: "To approve the budget".
@@ -69,122 +66,6 @@ def match_decisions(
         is_conflict = reconciled.is_conflict and item.selected
         matched.append(replace(reconciled, is_conflict=is_conflict))
     return matched
-
-
-def propose_withdrawals(
-    items: Sequence[NotesItem], stored: Iterable[RecordedDecision]
-) -> Iterator[NotesItem]:
-    """Offer to withdraw what these notes no longer decide, ticked if it failed."""
-    failed = {n for item in items if item.is_cancelled for n in item.numbers}
-    stated = {n for i in items if i.selected or i.is_conflict for n in i.numbers}
-    for decision in (each.decision for each in stored if each.decision.is_from_notes):
-        if decision.status is DecisionStatus.ADOPTED and decision.number not in stated:
-            yield NotesItem(
-                kind=NotesItemKind.WITHDRAW,
-                text=decision.text,
-                selected=decision.number in failed,
-                numbers=(decision.number,),
-            )
-
-
-def match_actions(
-    items: Sequence[NotesItem],
-    actions: Sequence[ActionItem],
-    imports: Sequence[NotesImport],
-    *,
-    meeting: Meeting | None,
-    cluster_of: Mapping[str, str],
-) -> list[NotesItem]:
-    """Link proposed actions to stored ones, and work out what they would change."""
-    stored = {action.number: action for action in actions}
-    number = meeting.number if meeting else 0
-    pairs = _pair_with_earlier(items, imports, NotesItemKind.ACTION)
-    # What earlier notes closed counts as open, so that a correction doesn't double it.
-    before = as_open(actions, reported_closed(imports))
-    linked = link_actions(
-        _with_earlier_links(items, pairs, stored),
-        before,
-        meeting=number,
-        cluster_of=cluster_of,
-    )
-    still_to_do = {n for item in linked if not item.is_done for n in item.numbers}
-    closable = [
-        a for a in actions if a.meeting != number or a.number not in still_to_do
-    ]
-    matched = []
-    for read, item, earlier in zip(items, linked, pairs, strict=True):
-        copies = [stored[number] for number in item.numbers]
-        if not copies:
-            matched.append(_new_item(item, earlier))
-            continue
-        is_own = all(copy.meeting == number for copy in copies)
-        is_edited = any(copy.version > 1 for copy in copies) or _has_minutes(meeting)
-        is_guess = item.is_done and not read.numbers
-        is_uncertain = is_guess and _may_be_another(item, copies[0], closable)
-        matched.append(
-            _reconcile(
-                replace(item, is_uncertain=is_uncertain),
-                earlier,
-                action_values(copies),
-                is_edited=is_own and is_edited,
-                # Later meetings only move an action's due date.
-                fields=ITEM_FIELDS if is_own else ("due",),
-            )
-        )
-    return matched
-
-
-def review(
-    items: Iterable[NotesItem],
-    actions: Iterable[ActionItem],
-    imports: Iterable[NotesImport],
-) -> Iterator[NotesItem]:
-    """Yield actions for the preview; a reopened one is not closed again."""
-    reported = reported_closed(imports)
-    for item in apply_review(items, actions):
-        if item.kind is NotesItemKind.ACTION:
-            yield item
-            continue
-        is_reopened = not reported.isdisjoint(item.numbers)
-        yield replace(
-            item,
-            read=ImportedItem(kind=item.kind, read=item.values),
-            selected=not (is_reopened or item.is_uncertain),
-            is_conflict=is_reopened,
-        )
-
-
-def reported_closed(imports: Iterable[NotesImport]) -> set[int]:
-    """Return the actions that earlier notes reported as done or cancelled."""
-    kinds = {NotesItemKind.DONE, NotesItemKind.CANCEL}
-    closed = set[int]()
-    for record in reversed([*imports]):
-        closed |= {n for old in record.items if old.kind in kinds for n in old.numbers}
-        closed -= {change.number for change in record.actions if change.is_reopened}
-    return closed
-
-
-def as_open(
-    actions: Iterable[ActionItem], numbers: Collection[int]
-) -> list[ActionItem]:
-    """Return the actions as if those with these numbers were open."""
-    return [
-        replace(a, status=ActionStatus.OPEN) if a.number in numbers else a
-        for a in actions
-    ]
-
-
-def _may_be_another(
-    item: NotesItem, match: ActionItem, actions: Iterable[ActionItem]
-) -> bool:
-    """Whether "Get quotes (Website)" is under another heading, or one of several."""
-    heading = keywords(match.title.partition(" (")[2])
-    if heading and heading <= keywords(f"{item.agenda_item} {item.text}"):
-        return False
-    others = (a for a in actions if a.is_open and a.number not in item.numbers)
-    rivals = [a.title for a in others if a.owner == match.owner or not item.owners]
-    (rival,) = match_existing([item.text], dict(enumerate(rivals)))
-    return bool(heading and item.agenda_item) or rival is not None
 
 
 def _has_minutes(meeting: Meeting | None) -> bool:

@@ -1,11 +1,10 @@
 """Drafts of imported notes: what the preview shows and what saving it does."""
 
-from collections import defaultdict
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, timedelta
 
-from bot.domain.actions import ALL_CLUSTERS, ActionItem
+from bot.domain.actions import ActionStatus
 from bot.domain.meetings import Attendance, Decision, Meeting, MinutesStatus
 from bot.domain.minutes.imports import ImportedItem, ItemValues
 from bot.domain.minutes.imports import NotesItemKind as NotesItemKind  # noqa: PLC0414
@@ -16,9 +15,10 @@ from bot.domain.minutes.notes import ParsedNotes, TextKind, match_existing
 MAX_NOTES = 450_000
 MAX_DECISION = 2000
 ITEM_FIELDS = ("text", "owners", "due")
+NEW_RECORD = "new"
 OWNER_NOTE = "Owner in the notes: "
 # Notes are often dated the day they were written up.
-_DATE_TOLERANCE = timedelta(days=3)
+DATE_TOLERANCE = timedelta(days=3)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -32,7 +32,18 @@ class NotesItem:
     as the notes have it; None if it was added by hand. ``is_conflict`` means that
     saving it would replace a correction made since the last notes. ``is_cancelled``
     means that the notes report it as cancelled, or a motion as not carried.
-    ``is_uncertain`` means that they may be closing another action than ``numbers``.
+    ``is_uncertain`` means that it is unclear which clusters have closed their copies.
+
+    ``row``, ``due_text``, ``remark`` and ``is_open`` are as in ``ProposedAction``, and
+    ``closed_for`` are the only clusters that the remark closes it for. ``choices`` are
+    the actions that it may be, while the user has not answered. ``is_shared`` means
+    that ``numbers`` are all the copies of an action for all clusters, and ``is_copy``
+    that they are some or all. ``adopts`` maps the ids of unmatched statements about
+    this action to their meetings. ``edited`` are the fields edited in this preview.
+
+    ``result`` is the action after saving, ``closed_as`` and ``closed_on`` its closure,
+    and ``affected`` the copies whose status changes. ``is_omitted`` means that only the
+    earlier notes have the item.
     """
 
     kind: NotesItemKind
@@ -52,10 +63,46 @@ class NotesItem:
     is_carried_forward: bool = False
     is_uncertain: bool = False
     agenda_item: str = ""
+    row: str | None = None
+    due_text: str = ""
+    remark: str = ""
+    is_open: bool = False
+    closed_for: tuple[str, ...] = ()
+    choices: Mapping[int, ItemValues] = field(default_factory=dict)
+    is_linked_by_hand: bool = False
+    is_shared: bool = False
+    is_copy: bool = False
+    adopts: Mapping[int, int] = field(default_factory=dict)
+    edited: tuple[str, ...] = ()
+    result: ItemValues | None = None
+    closed_as: ActionStatus | None = None
+    closed_on: date | None = None
+    affected: tuple[int, ...] = ()
+    is_omitted: bool = False
+
+    @property
+    def is_decision(self) -> bool:
+        """Whether it is about a decision rather than an action."""
+        return self.kind in {NotesItemKind.DECISION, NotesItemKind.WITHDRAW}
+
+    @property
+    def is_editable(self) -> bool:
+        """Whether it is an item of these notes, rather than one that they leave out."""
+        return not self.is_omitted and self.kind is not NotesItemKind.WITHDRAW
+
+    @property
+    def cells(self) -> ItemValues:
+        """The text, owners and due date before any edit in the preview."""
+        return self.read.read if self.read else self.values
+
+    @property
+    def outcome(self) -> ItemValues:
+        """The text, owners and due date that the record will have."""
+        return self.result or self.values
 
     @property
     def values(self) -> ItemValues:
-        """The text, owners and due date that would be saved."""
+        """The text, owners and due date that the item states."""
         return ItemValues(text=self.text, owners=self.owners, due=self.due)
 
     @property
@@ -66,13 +113,57 @@ class NotesItem:
     @property
     def changed_fields(self) -> tuple[str, ...]:
         """The fields in which saving would change the stored record."""
-        return self._differences(self.values)
+        return self._differences(self.outcome)
 
     @property
     def kept_fields(self) -> tuple[str, ...]:
         """The fields in which the stored record is kept although the notes differ."""
         differences = self._differences(self.read.read) if self.read else ()
         return tuple(name for name in differences if name not in self.changed_fields)
+
+    @property
+    def unknown_owner(self) -> str:
+        """The name in the notes that could not be resolved, unless the user has."""
+        return self.written if self.owners == self.cells.owners else ""
+
+    @property
+    def link(self) -> str:
+        """The reference of its record, ``NEW_RECORD``, or empty if that is unclear."""
+        if self.numbers:
+            return f"{'D' if self.is_decision else 'A'}-{self.numbers[0]}"
+        return "" if self.choices or self.adopts else NEW_RECORD
+
+    @property
+    def stated_status(self) -> ActionStatus:
+        """Whether the preview shows it as open, done or cancelled."""
+        if self.closed_as or self.numbers or not self.is_done:
+            return self.closed_as or ActionStatus.OPEN
+        return ActionStatus.CANCELLED if self.is_cancelled else ActionStatus.DONE
+
+    def with_edits(self, values: ItemValues) -> "NotesItem":
+        """Return it ticked, with the values that differ from those in the preview."""
+        changes = {
+            name: getattr(values, name)
+            for name in ITEM_FIELDS
+            if getattr(values, name) != getattr(self.outcome, name)
+        }
+        item = replace(self, **changes, selected=True, edited=(*self.edited, *changes))
+        if self.is_decision and self.result and "text" in changes:
+            # It no longer repeats another meeting's decision.
+            return replace(item, numbers=(), current=None, result=None)
+        return replace(item, candidates={}) if "owners" in changes else item
+
+    def with_status(self, status: ActionStatus) -> "NotesItem":
+        """Return it with the status that the user has chosen."""
+        return replace(
+            self,
+            is_open=status is ActionStatus.OPEN,
+            is_done=status is not ActionStatus.OPEN,
+            is_cancelled=status is ActionStatus.CANCELLED,
+            is_carried_forward=False,
+            closed_for=(),
+            edited=(*self.edited, "status"),
+        )
 
     def _differences(self, values: ItemValues) -> tuple[str, ...]:
         if self.current is None:
@@ -83,6 +174,19 @@ class NotesItem:
             if getattr(values, name)
             and getattr(values, name) != getattr(self.current, name)
         )
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Reading:
+    """A way to take notes: as those of a meeting, or one part of a running document.
+
+    ``part`` counts from 1, and 0 is the whole text. ``day`` is the day of that part, or
+    else of the meeting.
+    """
+
+    day: date
+    meeting: int | None = None
+    part: int | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -97,6 +201,11 @@ class NotesDraft:
     emails that may correct the notes, and ``omissions`` say what could not be read from
     their file. ``without_cluster`` are members who attended for no cluster.
     ``contradicted`` are closed actions to which the notes give another status.
+
+    ``basis`` is the version of the group's statements that the items were matched with.
+    ``document`` is the whole text if ``text`` is one meeting's part of it. ``readings``
+    are other ways to take the notes; if ``must_choose``, saving waits for a choice.
+    ``edit_of`` is the edited revision of the minutes that the items come from.
     """
 
     token: str
@@ -118,11 +227,21 @@ class NotesDraft:
     omissions: tuple[str, ...] = ()
     without_cluster: tuple[str, ...] = ()
     contradicted: tuple[int, ...] = ()
+    basis: int | None = None
+    document: str = ""
+    readings: tuple[Reading, ...] = ()
+    must_choose: bool = False
+    edit_of: int | None = None
 
     @property
     def is_attendance_only(self) -> bool:
         """Whether it comes from an attendance report or a transcript."""
         return self.kind is not TextKind.NOTES
+
+    @property
+    def actions(self) -> set[int]:
+        """The numbers of the stored actions that its items are about."""
+        return {n for item in self.items if not item.is_decision for n in item.numbers}
 
     def with_ticks(self, ticks: Mapping[int, bool]) -> "NotesDraft":
         """Return a copy with items ticked or unticked by index."""
@@ -188,6 +307,7 @@ class ImportedNotes:
     cancelled: int = 0
     withdrawn: int = 0
     reopened: int = 0
+    unanswered: int = 0
 
 
 def match_meeting(
@@ -202,7 +322,7 @@ def match_meeting(
     day = parsed.held_on
     if day is None or day > today:
         return next(iter(past), None)
-    near = [m for m in past if abs(m.starts_local.date() - day) <= _DATE_TOLERANCE]
+    near = [m for m in past if abs(m.starts_local.date() - day) <= DATE_TOLERANCE]
     return min(near, key=lambda m: abs(m.starts_local.date() - day), default=None)
 
 
@@ -218,135 +338,3 @@ def link_decisions(
         replace(item, numbers=(number,)) if number else item
         for item, number in zip(items, numbers, strict=True)
     ]
-
-
-def link_actions(
-    items: Sequence[NotesItem],
-    stored: Sequence[ActionItem],
-    *,
-    meeting: int | None,
-    cluster_of: Mapping[str, str],
-) -> list[NotesItem]:
-    """Link proposed actions to the stored ones that they duplicate.
-
-    Actions with the same owner are matched first. Another owner's action matches only
-    if it is from this meeting (a correction) or is being reviewed. ``cluster_of`` maps
-    each person's and cluster's key to its cluster's key.
-    """
-    linked = list(items)
-    by_owner = defaultdict(list)
-    for index, item in enumerate(items):
-        is_review = item.is_done or item.is_review
-        by_owner[item.owners, is_review, item.is_carried_forward].append(index)
-    # If a task is reported done and set again, the report is about an earlier copy.
-    set_again = {item.text for item in items if not (item.is_done or item.is_review)}
-    reviewable = [a for a in stored if a.meeting != meeting or a.title not in set_again]
-    for is_strict in (True, False):
-        for (owners, is_review, is_carried), indexes in by_owner.items():
-            taken = {number for link in linked for number in link.numbers}
-            candidates = []
-            for action in reviewable if is_review else stored:
-                is_current = action.meeting == meeting or is_review
-                # A task that is set again is new, unlike one that is carried forward.
-                status_fits = action.is_open or is_current or is_carried
-                if action.number in taken or not status_fits:
-                    continue
-                if is_strict:
-                    owner_fits = _is_owned(action, owners, cluster_of)
-                else:
-                    owner_fits = is_current or not (owners and action.owner)
-                if owner_fits:
-                    candidates.append(action)
-            unlinked = [index for index in indexes if not linked[index].numbers]
-            groups = _group_copies(candidates, cluster_of, meeting) if unlinked else {}
-            matches = match_existing([items[index].text for index in unlinked], groups)
-            for index, numbers in zip(unlinked, matches, strict=True):
-                linked[index] = replace(items[index], numbers=numbers or ())
-    return linked
-
-
-def without_later_copies(
-    actions: Sequence[ActionItem], later_meetings: Collection[int]
-) -> list[ActionItem]:
-    """Leave out a monthly task's later copies, which older notes cannot refer to."""
-    known = {(a.title, a.owner) for a in actions if a.meeting not in later_meetings}
-    return [
-        action
-        for action in actions
-        if action.meeting not in later_meetings
-        or (action.title, action.owner) not in known
-    ]
-
-
-def apply_review(
-    items: Iterable[NotesItem], stored: Iterable[ActionItem]
-) -> Iterator[NotesItem]:
-    """Yield linked actions as the preview offers them.
-
-    An action that the notes report as done or cancelled becomes a DONE or CANCEL item
-    if it is still open.
-    """
-    open_numbers = {action.number for action in stored if action.is_open}
-    for item in items:
-        still_open = tuple(n for n in item.numbers if n in open_numbers)
-        stays_closed = item.is_earlier and item.numbers and not still_open
-        if item.is_done and still_open:
-            kind = NotesItemKind.CANCEL if item.is_cancelled else NotesItemKind.DONE
-            yield replace(item, kind=kind, selected=True, numbers=still_open)
-        elif not (item.is_done or stays_closed):
-            yield item
-
-
-def propose_cancellations(
-    items: Iterable[NotesItem], stored: Iterable[ActionItem]
-) -> Iterator[NotesItem]:
-    """Yield an unticked offer to cancel each open action that the notes leave out."""
-    mentioned = {number for item in items for number in item.numbers}
-    by_title = defaultdict(list)
-    for action in stored:
-        if action.is_open and action.number not in mentioned:
-            by_title[action.title].append(action.number)
-    for title, numbers in by_title.items():
-        yield NotesItem(
-            kind=NotesItemKind.CANCEL, text=title, selected=False, numbers=(*numbers,)
-        )
-
-
-def _is_owned(
-    action: ActionItem, owners: Collection[str], cluster_of: Mapping[str, str]
-) -> bool:
-    """Whether an action belongs to one of these owners, or to their cluster."""
-    owner = action.owner or ""
-    cluster = cluster_of.get(owner)
-    if ALL_CLUSTERS in owners:
-        return cluster == owner
-    is_their_cluster = any(cluster_of.get(key) == owner for key in owners)
-    return (
-        owner in owners
-        or cluster in owners
-        or is_their_cluster
-        or not (owner or owners)
-    )
-
-
-def _group_copies(
-    actions: Iterable[ActionItem], cluster_of: Mapping[str, str], meeting: int | None
-) -> dict[tuple[int, ...], str]:
-    """Map action numbers to titles, treating per-cluster copies as one action.
-
-    Among equal titles the first wins a match: this meeting's, then open ones.
-    """
-    groups = defaultdict(list)
-    for action in sorted(actions, key=lambda a: (a.meeting != meeting, not a.is_open)):
-        is_cluster = action.owner and cluster_of.get(action.owner) == action.owner
-        number = 0 if is_cluster else action.number
-        groups[action.title, action.meeting, number].append(action)
-    titles = {}
-    for group in groups.values():
-        first = group[0]
-        numbers = tuple(sorted(copy.number for copy in group))
-        if first.title.endswith("…") and first.detail:
-            titles[numbers] = first.detail
-        else:
-            titles[numbers] = first.title
-    return titles

@@ -1,5 +1,6 @@
 """Carry edits to the text of minutes over to minutes made from corrected notes."""
 
+import html
 import re
 from collections.abc import Sequence
 from typing import NamedTuple
@@ -9,6 +10,10 @@ from bot.domain.minutes.models import LATER_ADDITIONS, MinutesVersion
 from bot.domain.minutes.text import normalise_spacing
 
 FROM_NOTES = "From "
+_NOTES_HEADING = re.compile(r"(?m)^## Notes$")
+_GENERATED_END = re.compile(
+    rf"(?m)^(?:## Notes from Slack|## Decisions|{LATER_ADDITIONS})$"
+)
 _LATER_SECTION = re.compile(rf"(?s)\n\n{LATER_ADDITIONS}\n.*?(?=\n\n## |\Z)")
 
 
@@ -22,12 +27,12 @@ class MergedText(NamedTuple):
 def edited_text(versions: Sequence[MinutesVersion]) -> tuple[str, str] | None:
     """Return the minutes as made from notes and as they are now, if edited since."""
     valid = [version for version in versions if not version.is_withdrawn]
-    from_notes = [version for version in valid if _is_from_notes(version)]
-    if not from_notes:
+    originals = from_notes(valid)
+    if not originals:
         return None
     # Restoring an older version made from notes is not an edit.
-    restored = [version for version in from_notes if version.body == valid[-1].body]
-    base = (restored or from_notes)[-1]
+    restored = [version for version in originals if version.body == valid[-1].body]
+    base = (restored or originals)[-1]
     composed = base.notes_import.composed if base.notes_import else ""
     is_edited = any(
         not version.notes_import for version in valid[valid.index(base) + 1 :]
@@ -59,7 +64,35 @@ def keep_edits(composed: str, versions: Sequence[MinutesVersion]) -> MergedText:
     return MergedText(normalise_spacing("\n".join(original)), replaced)
 
 
-def _is_from_notes(version: MinutesVersion) -> bool:
+def from_notes(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
+    """Return the versions in force that were made from notes."""
+    return [v for v in versions if is_from_notes(v) and not v.is_withdrawn]
+
+
+def last_applied(versions: Sequence[MinutesVersion]) -> str:
+    """Return the last text that the decisions and actions were saved from, if any."""
+    for version in reversed(versions):
+        is_applied = version.notes_import and version.notes_import.has_statements
+        if (is_applied or is_from_notes(version)) and not version.is_withdrawn:
+            return version.body
+    return ""
+
+
+def notes_section(body: str) -> str:
+    """Return the Markdown that minutes have below their generated sections."""
+    notes = _NOTES_HEADING.split(body, maxsplit=1)
+    if len(notes) == 1:
+        return ""
+    return _GENERATED_END.split(notes[1], maxsplit=1)[0].strip()
+
+
+def notes_text(body: str) -> str:
+    """Return the notes in minutes, as text that can be parsed again."""
+    return html.unescape(notes_section(body))
+
+
+def is_from_notes(version: MinutesVersion) -> bool:
+    """Whether a version was made from the text of notes."""
     if version.notes_import:
         return version.notes_import.has_text
     return version.reason.startswith(FROM_NOTES)  # saved by an earlier release

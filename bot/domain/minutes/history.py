@@ -1,78 +1,154 @@
-"""What a group's earlier imports of notes, undone or in force, say about an action."""
+"""A group's actions and decisions with their statements, as one meeting sees them."""
 
-from collections.abc import Collection, Iterable
-from dataclasses import replace
+from collections import defaultdict
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from datetime import date, datetime
+from functools import cached_property
 
-from bot.domain.actions import ActionItem, ActionStatus
-from bot.domain.minutes.imports import NotesImport, NotesItemKind
+from bot.domain.actions import ActionItem
+from bot.domain.actions.statements import (
+    BEGINNING,
+    Statement,
+    StatementKind,
+    compute_action,
+    in_force,
+    origin_of,
+    unrecorded,
+)
+from bot.domain.meetings import DecisionStatus, Meeting
+from bot.domain.meetings.decisions import RecordedDecision
 
 
-def without_undone(
-    actions: Iterable[ActionItem], imports: Iterable[NotesImport]
-) -> list[ActionItem]:
-    """Leave out the actions that were cancelled because their import was undone.
+@dataclass(frozen=True, kw_only=True)
+class History:
+    """The records that a meeting's notes may be about, and what is known of them.
 
-    Later notes may save these anew, unlike an action that someone chose to cancel.
+    ``blank`` is an empty statement of these notes, with their meeting and time.
+    ``parties`` are the keys of all people and clusters, ``clusters`` those of the
+    active clusters, and ``cluster_of`` maps each key to its cluster's.
     """
-    added = _added(record for record in imports if record.is_undone)
-    return [a for a in actions if not (a.number in added and is_taken_back(a))]
+
+    blank: Statement
+    now: datetime
+    statements: Sequence[Statement]
+    actions: Mapping[int, ActionItem]
+    decisions: Mapping[int, RecordedDecision]
+    parties: Collection[str]
+    clusters: Sequence[str]
+    cluster_of: Mapping[str, str]
+    default_due: date | None
+
+    @cached_property
+    def by_action(self) -> Mapping[int | None, list[Statement]]:
+        """The stored statements by action; under None, those that match nothing."""
+        grouped = defaultdict(list)
+        for statement in self.statements:
+            if statement.decision is None:
+                grouped[statement.action].append(statement)
+        return grouped
+
+    @cached_property
+    def own(self) -> list[Statement]:
+        """What this meeting's minutes in force say."""
+        return [s for s in self.statements if s.is_in_force and self.is_own(s)]
+
+    def is_own(self, statement: Statement) -> bool:
+        """Whether a version of this meeting's minutes says it."""
+        return statement.is_minuted and statement.meeting == self.blank.meeting
+
+    def earlier_version(self, number: int | None) -> Statement | None:
+        """Return what this meeting's minutes in force say about an action."""
+        return next((s for s in self.own if number and s.action == number), None)
+
+    def has_lapsed(self, action: ActionItem) -> bool:
+        """Whether an action is cancelled only because no minutes mention it now."""
+        stored = self.by_action[action.number]
+        is_unlisted = any(s.is_minuted for s in stored) and origin_of(stored) is None
+        return is_unlisted and not (action.is_open or action.meeting)
+
+    def depends_on(self, recorded: RecordedDecision) -> bool:
+        """Whether a decision would be withdrawn without this meeting's minutes."""
+        said = [s for s in self.statements if s.decision == recorded.decision.number]
+        others = [each for each in said if not self.is_own(each)]
+        return said != others and compute_decision(recorded, others).meeting is None
+
+    def others(self, number: int) -> list[Statement]:
+        """Return an action's statements as they are once these minutes are replaced."""
+        stored = self.by_action[number]
+        missing = unrecorded(self.actions[number], stored, self.parties)
+        return [
+            replace(each, replaced_by=self.blank.revision)
+            if self.is_own(each)
+            else each
+            for each in (*stored, *missing)
+        ]
+
+    def result(self, number: int | None, added: Sequence[Statement]) -> ActionItem:
+        """Return an action, or a new one, if this meeting's minutes said this."""
+        if number is None:
+            return compute_action(ActionItem(number=0, title=""), added, self.parties)
+        statements = [*self.others(number), *added]
+        return compute_action(self.actions[number], statements, self.parties)
 
 
-def is_taken_back(added: ActionItem) -> bool:
-    """Whether undoing cancelled an action; one cancelled by hand keeps its meeting."""
-    return added.status is ActionStatus.CANCELLED and not added.meeting
+def minuted_at(meeting: Meeting, now: datetime) -> datetime:
+    """Return the moment that a meeting's minutes describe, which is its end."""
+    return min(meeting.ends_at, meeting.ended_at or now)
 
 
-def minuted_actions(imports: Iterable[NotesImport]) -> set[int]:
-    """Return the numbers of the actions that the imports in force set or continue."""
-    return {n for record in imports if not record.is_undone for n in _listed(record)}
+def withdrawn_with(
+    statements: Sequence[Statement], revisions: Collection[int]
+) -> Iterator[Statement]:
+    """Yield a meeting's statements that change when these versions are withdrawn."""
+    for each in statements:
+        if each.revision in revisions and not each.is_withdrawn:
+            yield replace(each, is_withdrawn=True)
+        elif each.replaced_by in revisions:
+            yield replace(each, replaced_by=None)
 
 
-def resent_actions(imports: Iterable[NotesImport], texts: Collection[str]) -> set[int]:
-    """Return the actions that notes with these items listed before they were undone.
+def compute_decision(
+    recorded: RecordedDecision, statements: Sequence[Statement]
+) -> RecordedDecision:
+    """Return a decision as its statements have it.
 
-    ``imports`` are oldest first. Most items must recur, and only the first notes to be
-    saved count, as next month's may set "Send the agenda" again.
+    It belongs to the first minutes that state it; later ones only repeat it.
     """
-    numbers = set[int]()
-    for record in imports:
-        recurring = [item for item in record.items if item.read.text in texts]
-        if not record.is_undone:
-            numbers -= _listed(record)
-        elif len(recurring) > len(record.items) / 2:
-            numbers |= _listed(record)
-    return numbers
+    decision = recorded.decision
+    ordered = in_force(statements)
+    origin = origin_of(ordered)
+    first = next((each for each in ordered if each.is_minuted), origin)
+    changes = [each for each in ordered if each.kind is StatementKind.CHANGED]
+    if source := [first, *changes][-1]:
+        decision = replace(decision, text=source.text)
+    meeting = recorded.meeting
+    # One that supersedes another, or is superseded, has been acted on and stays.
+    is_free = decision.status is DecisionStatus.ADOPTED and not decision.supersedes
+    if origin is None and is_free:
+        decision = replace(decision, status=DecisionStatus.REJECTED)
+        meeting = None
+    elif origin and origin.is_minuted and origin.meeting != meeting:
+        status = decision.status if meeting else DecisionStatus.ADOPTED
+        decision = replace(decision, status=status, decided_on=origin.day)
+        meeting = origin.meeting
+    return replace(recorded, decision=decision, meeting=meeting)
 
 
-def orphaned_actions(imports: Collection[NotesImport]) -> set[int]:
-    """Return the actions that undone imports added and no other import lists."""
-    added = _added(record for record in imports if record.is_undone)
-    return added - minuted_actions(imports)
-
-
-def _listed(record: NotesImport) -> set[int]:
-    actions = (item for item in record.items if item.kind is NotesItemKind.ACTION)
-    return {number for item in actions for number in item.numbers}
-
-
-def _added(imports: Iterable[NotesImport]) -> set[int]:
-    changes = (change for record in imports for change in record.actions)
-    return {change.number for change in changes if change.before is None}
-
-
-def keeping_corrections(
-    record: NotesImport, undone: Iterable[NotesImport]
-) -> NotesImport:
-    """Return the part of an import to revert when all of ``undone`` are withdrawn.
-
-    For an action that they added, only the status is reverted. If the action survives
-    the withdrawal, it keeps its corrected owner, wording and due date.
-    """
-    added = _added(undone)
-    changes = []
-    for change in record.actions:
-        before = change.before
-        if before and change.number in added:
-            before = replace(change.after, status=before.status)
-        changes.append(replace(change, before=before))
-    return replace(record, actions=tuple(changes))
+def unrecorded_wording(
+    recorded: RecordedDecision, statements: Sequence[Statement]
+) -> Iterator[Statement]:
+    """Yield statements for a stored decision that its own do not explain."""
+    decision = recorded.decision
+    wording = Statement(
+        kind=StatementKind.CREATED,
+        at=BEGINNING,
+        decision=decision.number,
+        fields=("text",),
+        text=decision.text,
+    )
+    if all(each.kind is StatementKind.CHANGED for each in statements):
+        yield wording
+    elif compute_decision(recorded, statements).decision.text != decision.text:
+        at = max(each.at for each in statements)
+        yield replace(wording, kind=StatementKind.CHANGED, at=at)

@@ -1,13 +1,12 @@
-"""The record of one import of notes: what they said, and what saving them changed."""
+"""The record of one import of notes: what they said, and their attendance."""
 
-from collections.abc import Iterable, Iterator
-from dataclasses import asdict, dataclass, field, replace
+from dataclasses import dataclass, field
 from datetime import date
 from enum import StrEnum
 
 from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.actions.models import FINISHED
-from bot.domain.meetings import Attendance, Decision
+from bot.domain.meetings import Attendance
 
 
 class NotesItemKind(StrEnum):
@@ -19,13 +18,7 @@ class NotesItemKind(StrEnum):
     CANCEL = "cancel"
     WITHDRAW = "withdraw"
     REOPEN = "reopen"
-
-
-class ActionCancelReason(StrEnum):
-    """Why notes cancelled an action. The value is stored, so it never changes."""
-
-    REPORTED = "Cancelled in the minutes."
-    OMITTED = "Not in the corrected minutes."
+    CLOSED = "closed"  # nothing: it is closed already, or not on the list
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -89,11 +82,22 @@ class ChangedDecision:
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class Reverted:
+    """The records that a withdrawal changed, and the references of those it kept."""
+
+    actions: tuple[int, ...] = ()
+    decisions: tuple[int, ...] = ()
+    kept: tuple[str, ...] = ()
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class NotesImport:
     """What is needed to undo an import, and to compare corrected notes with it.
 
     ``has_text`` is False for an attendance report or a thread's replies. ``composed``
     is the text made from the notes, if the minutes differ because edits were kept.
+    ``stated_on`` is the date in the notes. ``actions`` and ``decisions`` are only found
+    in imports from before schema 0034.
     """
 
     items: tuple[ImportedItem, ...] = ()
@@ -106,54 +110,16 @@ class NotesImport:
     composed: str = ""
     added_meeting: bool = False
     is_undone: bool = False
+    has_statements: bool = False
+    stated_on: date | None = None
+    reverted: Reverted = Reverted()
 
     @property
     def has_changes(self) -> bool:
         """Whether it changed a decision, an action item or the attendance."""
         is_same_attendance = self.attendance_before == self.attendance_after
-        return bool(self.actions or self.decisions) or not is_same_attendance
-
-
-def changed_actions(
-    before: Iterable[ActionItem], after: Iterable[ActionItem]
-) -> Iterator[ChangedAction]:
-    """Yield the action items that are new or different."""
-    states = {action.number: ActionState.of(action) for action in before}
-    for action in after:
-        old = states.get(action.number)
-        new = ActionState.of(action)
-        if new != old:
-            yield ChangedAction(number=action.number, before=old, after=new)
-
-
-def changed_decisions(
-    before: Iterable[Decision], after: Iterable[Decision]
-) -> Iterator[ChangedDecision]:
-    """Yield the decisions that are new, reworded or withdrawn."""
-    texts = {decision.number: decision.text for decision in before}
-    for decision in after:
-        old = texts.pop(decision.number, None)
-        if decision.text != old:
-            yield ChangedDecision(
-                number=decision.number, before=old, after=decision.text
-            )
-    for number, text in texts.items():
-        yield ChangedDecision(number=number, before=text, after=text, is_withdrawn=True)
-
-
-def restore_action(
-    action: ActionItem, before: ActionState, after: ActionState
-) -> ActionItem:
-    """Put back the fields that an import changed and nobody has changed since."""
-    restored = {
-        name: value
-        for name, value in asdict(before).items()
-        if getattr(action, name) == getattr(after, name)
-    }
-    result = replace(action, **restored)
-    if result.is_open and not action.is_open:
-        return replace(result, done_on=None, done_by=None, reason="")
-    return result
+        has_records = self.has_statements or self.actions or self.decisions
+        return bool(has_records) or not is_same_attendance
 
 
 def merge_attendance(

@@ -7,9 +7,10 @@ from dataclasses import astuple, dataclass
 from datetime import date, datetime
 
 from bot.domain.actions import ActionItem, ActionStatus
+from bot.domain.actions.statements import ActionCancelReason
 from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
 from bot.domain.meetings.decisions import RecordedDecision
-from bot.domain.minutes.imports import ActionCancelReason, NotesImport
+from bot.domain.minutes.imports import NotesImport
 
 MAX_CORRECTION = 2000
 MAX_REASON = 150
@@ -137,6 +138,7 @@ class MinutesSource:
 
     ``read_out`` holds the actions completed since the previous meeting.
     ``is_time_known`` is False if notes added the meeting, as they only give its day.
+    ``has_statements`` is only loaded for editing.
     """
 
     group: str
@@ -150,6 +152,7 @@ class MinutesSource:
     answers: tuple[MinutesFeedback, ...] = ()
     approval: MinutesApproval | None = None
     is_time_known: bool = True
+    has_statements: bool = False
 
     @property
     def newest(self) -> MinutesVersion | None:

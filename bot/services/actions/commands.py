@@ -185,6 +185,7 @@ def apply_change(
     action_rows.lock(work.session, work.sig.id, number)
     view = action_common.get_editable(work, number, version=version)
     new = change(view.action)
+    action_common.record_change(work, view.action, new, verb)
     if new == view.action:
         return _unchanged(work, view, verb)
     stored = action_common.store(work, new, verb)
@@ -465,6 +466,7 @@ def assign_to_self(work: UserUnitOfWork, *, number: int) -> ActionResult:
 def _assign_to(work: UserUnitOfWork, old: ActionView, owner: str) -> ActionResult:
     """Save the new owner and notify them, the previous owner and any sponsor."""
     reassigned = action_rules.assign(old.action, owner)
+    action_common.record_change(work, old.action, reassigned, ActionChange.ASSIGNED)
     if reassigned == old.action:
         return ActionResult(view=old, today=work.today, is_new=False)
     new = action_common.store(work, reassigned, ActionChange.ASSIGNED)

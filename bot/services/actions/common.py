@@ -1,6 +1,7 @@
 """Shared helpers for action items: access checks, saving and notifications."""
 
 from collections.abc import Callable, Container, Iterable, Sequence
+from dataclasses import replace
 from datetime import date, timedelta
 
 from sqlmodel import Session
@@ -8,6 +9,7 @@ from sqlmodel import Session
 from bot.domain.actions import ActionItem, ActionView, collapse_copies
 from bot.domain.actions.keys import ActionChangeKey
 from bot.domain.actions.rules import ActionChange
+from bot.domain.actions.statements import change_of, sources_of
 from bot.domain.common.dates import today_in
 from bot.domain.common.errors import ErrorMessage, NotAllowedError, StaleVersionError
 from bot.domain.common.outbox import MessageKind, OutboxMessage
@@ -26,11 +28,20 @@ from bot.services.group.unit_of_work import (
     message_loader,
 )
 from storage.actions import records as action_rows
+from storage.actions import statements as statement_rows
 from storage.common import outbox
 from storage.group import members as member_rows
 from storage.group.directory import Directory, directory
 
 _EXPIRES_AFTER = timedelta(days=7)
+_CONFIRMS = {
+    ActionChange.DONE: "status",
+    ActionChange.CANCELLED: "status",
+    ActionChange.REOPENED: "status",
+    ActionChange.EVIDENCED: "status",
+    ActionChange.MOVED: "due",
+    ActionChange.ASSIGNED: "owners",
+}
 _UNOWNED = ErrorMessage(
     "{ref} has no owner yet. To take it on, open it with /action show {ref} and select "
     "“Assign to me”. Otherwise only the chair, the secretariat and editors can change "
@@ -235,6 +246,24 @@ def store(work: UserUnitOfWork, changed: ActionItem, verb: ActionChange) -> Acti
             MessageKind.ACTION_REFRESH, first, to=to, key=key, until=_EXPIRES_AFTER
         )
     return view
+
+
+def record_change(
+    work: UnitOfWork, before: ActionItem, after: ActionItem, verb: ActionChange
+) -> None:
+    """Store a person's change as a statement.
+
+    Confirming what only the minutes say counts too, as it outlasts their withdrawal.
+    """
+    scope = work.session, work.sig.id
+    change = change_of(before, after, work.now, work.actor_id)
+    if not change.fields and (name := _CONFIRMS.get(verb)):
+        stored = statement_rows.all_statements(*scope, action_id=before.id)
+        source = sources_of(stored).get(name)
+        if source and source.is_minuted:
+            change = replace(change, fields=(name,))
+    if change.fields:
+        statement_rows.save(*scope, [change])
 
 
 def recorded_key(action_id: int) -> str:

@@ -22,6 +22,7 @@ from bot.domain.actions.drafts import (
     find_due_date,
 )
 from bot.domain.actions.rules import ActionChange, apply_changes
+from bot.domain.actions.statements import creation_of
 from bot.domain.common import dates
 from bot.domain.common.dates import DateContext, ExactDate, today_in
 from bot.domain.common.errors import InvalidInputError
@@ -43,6 +44,7 @@ from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from bot.services.meetings.lookup import visible_meetings
 from bot.services.meetings.threads import open_meeting, thread_of
 from storage.actions import records as action_rows
+from storage.actions import statements as statement_rows
 from storage.common.mapping import record_of
 from storage.meetings import records as meeting_rows
 
@@ -115,8 +117,9 @@ def record(
         item = replace(item, owner=next(iter(keys), None))
     item = apply_changes(item, values or {}, today=work.today, by=work.caller.person.id)
     first = add(work, item, source=source)
-    for key in keys[1:]:
-        add(work, replace(item, owner=key))
+    copies = [first, *(add(work, replace(item, owner=key)) for key in keys[1:])]
+    created = [creation_of(copy.view.action, work.now) for copy in copies]
+    statement_rows.save(session, sig_id, created)
     _announce(work, first.view)
     return replace(first, view=action_common.with_copies(work, [first.view])[0])
 

@@ -41,6 +41,7 @@ from bot.services.group.unit_of_work import (
 )
 from bot.services.meetings import reminders as meeting_reminders
 from bot.services.meetings.lookup import get_by_number, meeting_loader
+from bot.services.minutes import statements
 from bot.services.minutes.live import get_meeting, load_record
 from storage.common import outbox
 from storage.meetings import records as meeting_rows
@@ -54,7 +55,8 @@ def get_for_edit(work: UserUnitOfWork, *, number: int) -> MinutesSource:
     """Return the record of a meeting whose minutes can be edited."""
     meeting = get_meeting(work, number)
     minutes_rules.require_open(meeting)
-    return load_record(work, meeting)
+    has_statements = any(s.is_in_force for s in statements.of_meeting(work, meeting))
+    return replace(load_record(work, meeting), has_statements=has_statements)
 
 
 @command(Permission.WRITE_MINUTES)

@@ -49,6 +49,7 @@ from bot.services.meetings.threads import (
     thread_key,
     thread_of,
 )
+from bot.services.minutes import statements
 from bot.services.scheduling import carryover
 from storage.actions import records as action_rows
 from storage.common import outbox
@@ -271,13 +272,18 @@ def get_meeting(work: UserUnitOfWork, number: int) -> Meeting:
     return get_by_number(work, number).at(work.now)
 
 
-def load_record(work: UnitOfWork, meeting: Meeting) -> MinutesSource:
-    """Load everything recorded about a meeting."""
+def load_record(
+    work: UnitOfWork, meeting: Meeting, *, as_minuted: bool = False
+) -> MinutesSource:
+    """Load everything recorded about a meeting; its actions as they are, or were."""
     session = work.session
     sig = work.sig
     directory = work.directory()
     all_actions = action_rows.all_actions(session, sig.id, parties=directory)
     reported = carryover.reported_actions(work, all_actions, meeting)
+    own = [action for action in all_actions if action.meeting == meeting.number]
+    if as_minuted:
+        own = statements.as_minuted(work, meeting, own)
 
     def to_minuted(actions: Iterable[ActionItem]) -> tuple[MinutedAction, ...]:
         items = list(actions)
@@ -294,7 +300,7 @@ def load_record(work: UnitOfWork, meeting: Meeting) -> MinutesSource:
         present=_attendance(work, meeting),
         notes=minutes_rows.list_notes(session, meeting.id),
         decisions=decision_rows.of_meeting(session, meeting.id),
-        actions=to_minuted(a for a in all_actions if a.meeting == meeting.number),
+        actions=to_minuted(own),
         read_out=to_minuted(a for a in reported if a.status is ActionStatus.DONE),
         versions=minutes_rows.versions(session, meeting.id),
         answers=minutes_rows.list_feedback(session, meeting.id),

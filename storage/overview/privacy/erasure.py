@@ -10,6 +10,7 @@ from sqlmodel import Session, col, select
 from bot.domain.common.permissions import Role
 from bot.domain.common.privacy import Erasure, PersonIdentifiers, RetentionCategory
 from bot.domain.group.models import Person, PersonState
+from storage.actions import statements as statement_rows
 from storage.common import personal_data
 from storage.common.mapping import record_of
 from storage.common.personal_data import PERSON
@@ -74,6 +75,7 @@ def erase(
         )
         values = {link.column.name: replacement, **link.authorship.cleared}
         redaction.update_keeping_timestamp(session, table, refers_to_person, **values)
+    statement_rows.forget_erased(session, sig_id)
     for batch in redaction.batches(session, sig_id, without=redacted):
         redaction.redact(session, sig_id, batch, identifiers)
     if identifiers.account:

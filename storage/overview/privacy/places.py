@@ -167,7 +167,8 @@ def _label(session: Session, table: sa.Table, row: sa.RowMapping) -> str:
         return label(_NUMBERED[table.name], number) if number else _PRIVATE
     for name in (*_NUMBERED, "section"):
         # Not row.get: to SQLAlchemy, "section_id" is also a section's own id.
-        if f"{name}_id" in table.c and (parent_id := row[f"{name}_id"]):
+        link = "action_id" if name == "action_item" else f"{name}_id"
+        if link in table.c and (parent_id := row[link]):
             parent = metadata.tables[name]
             query = sa.select(parent).where(parent.c.id == parent_id)
             parent_row = session.connection().execute(query).mappings().one()

@@ -88,10 +88,10 @@ class ActionReader:
                 text = text[: reference.start()] + text[reference.end() :]
         elif numbering := _NUMBERING.match(text):
             text = text[numbering.end() :]
-        text, status = _without_status(strip_edges(text))
-        action = self._with_fields(
-            statuses.with_status(replace(action, text=text), status)
-        )
+        whole = strip_edges(text)
+        text, status = _without_status(whole)
+        action = replace(action, text=text, remark=strip_edges(whole.replace(text, "")))
+        action = self._with_fields(statuses.with_status(action, status))
         if action.owners:
             action = replace(action, text=strip_modal_verb(action.text))
         else:
@@ -134,11 +134,7 @@ class ActionReader:
 
     def due(self, text: str) -> date | None:
         """Parse the due date in a cell or a labelled field."""
-        text = text[:MAX_NAME].strip(EDGES + "[]")
-        if text == "Jan":  # more often a colleague than a deadline
-            return None
-        now = dates.DateContext(day=self.held_on)
-        return _day(dates.read(text, now) or dates.read(f"by {text}", now))
+        return read_due(text, self.held_on)
 
     def _starts_action(
         self, first: ProposedAction, text: str, *, is_weak: bool
@@ -171,9 +167,10 @@ class ActionReader:
             if label[1]:
                 parsed = self._with_details(action, value, is_certain=True)
             elif label[2]:
-                parsed = replace(action, due=due) if (due := self.due(value)) else None
+                due = self.due(value)
+                parsed = replace(action, due=due, due_text=value) if due else None
             else:
-                parsed = replace(action, is_done=is_done(value))
+                parsed = replace(action, is_done=is_done(value), remark=value)
                 parsed = statuses.with_status(parsed, statuses.status_of(value))
             if parsed is None and not label.start():
                 break
@@ -210,13 +207,14 @@ class ActionReader:
     ) -> ProposedAction | None:
         """Apply the owners and date in "Anna, 3 March"; None if there is other text."""
         if not self.people.is_person(details) and (due := self.due(details)):
-            return replace(action, due=due)
+            return replace(action, due=due, due_text=details)
         if action.owners and not is_certain:
             return None
         reading = dates.find(details, dates.DateContext(day=self.held_on)).reading
         due = None if self.people.is_person(details) else _day(reading)
         if reading and due:
             details = details.replace(reading.words, "")
+            action = replace(action, due_text=reading.words)
         owners = self.people.names(details, is_certain=is_certain)
         return replace(action, owners=owners, due=due or action.due) if owners else None
 
@@ -234,9 +232,20 @@ class ActionReader:
         before = action.text.partition(reading.words)[0] if reading else ""
         is_raised = pattern(_RAISED).search(fold_aligned(before))
         due = _day(reading) if is_due and not is_raised else None
+        if reading and due:
+            action = replace(action, due_text=reading.words)
         # "Book the room for the workshop on 3 March" needs its date to make sense.
         is_cut = due and extracted.title and (extracted.is_sure or is_separated)
         return replace(action, text=extracted.title if is_cut else action.text, due=due)
+
+
+def read_due(text: str, held_on: date) -> date | None:
+    """Parse a due date that was set at a meeting on this day."""
+    text = text[:MAX_NAME].strip(EDGES + "[]")
+    if text == "Jan":  # more often a colleague than a deadline
+        return None
+    now = dates.DateContext(day=held_on)
+    return _day(dates.read(text, now) or dates.read(f"by {text}", now))
 
 
 def is_done(status: str) -> bool:

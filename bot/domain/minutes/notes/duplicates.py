@@ -56,6 +56,8 @@ def deduplicate(items: Sequence[tuple[int, Item]]) -> tuple[Item, ...]:
         # Other lists go first: a summary may list the same words once for each item.
         candidates = sorted(enumerate(unique), key=lambda entry: entry[1][0] == number)
         for index, (other_number, other_words, other) in candidates:
+            if number == other_number and _are_separate_rows(item, other):
+                continue
             is_same_owner = _owners(item) & _owners(other)
             threshold = _SAME_OWNER_SCORE if is_same_owner else DUPLICATE_SCORE
             is_same = words == other_words or (
@@ -76,6 +78,15 @@ def deduplicate(items: Sequence[tuple[int, Item]]) -> tuple[Item, ...]:
         replace(item, selected=False) if _may_repeat(unique[: at + 1]) else item
         for at, (_, _, item) in enumerate(unique)
     )
+
+
+def _are_separate_rows(first: Item, second: Item) -> bool:
+    """Whether a table lists a monthly task twice, with other numbers or dates."""
+    if isinstance(first, ProposedDecision):
+        return False
+    if None in {first.row, second.row}:
+        return False
+    return (first.row, first.due) != (second.row, second.due)
 
 
 def _may_repeat(items: Sequence[tuple[int, Keywords, Item]]) -> bool:
@@ -127,6 +138,10 @@ def _merge(first: Item, second: Item) -> Item | None:
         main,
         owners=main.owners or other.owners,
         due=second.due or first.due,
+        due_text=second.due_text if second.due else first.due_text,
+        row=other.row if main.row is None else main.row,
+        remark=main.remark or other.remark,
+        is_open=main.is_open or other.is_open,
         number=main.number or other.number,
         is_done=main.is_done or other.is_done,
         is_cancelled=main.is_cancelled or other.is_cancelled,

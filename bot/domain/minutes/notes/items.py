@@ -268,11 +268,12 @@ class ItemCollector:
             return False
         number, action = self._actions[-1]
         changed = with_status(action, status)
+        changed = replace(changed, remark=line.text)
         if changed == action and not is_bare and status != UNCLEAR:
             return False  # "Open to all: plan the fair"
         if deadline := pattern(_NEW_DEADLINE).search(fold_aligned(line.text)):
             due = self._reader.due(line.text[deadline.end() :].rstrip("."))
-            changed = replace(changed, due=due or changed.due)
+            changed = replace(changed, due=due, due_text="") if due else changed
         self._actions[-1] = number, changed
         if before_markers(line.text, self._reader):  # "Done. ACTION: Anna to pay"
             self._add_marked(line)
@@ -292,6 +293,8 @@ class ItemCollector:
                 action,
                 owners=detail.owners or action.owners,
                 due=detail.due or action.due,
+                due_text=detail.due_text or action.due_text,
+                remark=detail.remark or action.remark,
                 is_done=action.is_done or detail.is_done,
                 selected=action.selected and not _is_closing_update(line.text),
             )

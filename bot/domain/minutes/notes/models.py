@@ -46,6 +46,10 @@ class ProposedAction:
     ``owners`` are as written. ``is_review`` means that it appears in a review of
     earlier actions. ``number`` is 13 if the notes call it A-13. ``is_done`` means
     that it is closed, and with ``is_cancelled`` that it was closed without being done.
+
+    ``row`` is its number in a table, or empty if the table has no numbers. ``due_text``
+    and ``remark`` are the due date and the status as written. ``is_open`` means that
+    the notes say so.
     """
 
     text: str
@@ -58,6 +62,10 @@ class ProposedAction:
     is_cancelled: bool = False
     is_carried_forward: bool = False
     agenda_item: str = ""
+    row: str | None = field(default=None, compare=False)
+    due_text: str = field(default="", compare=False)
+    remark: str = field(default="", compare=False)
+    is_open: bool = field(default=False, compare=False)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

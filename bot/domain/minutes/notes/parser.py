@@ -1,9 +1,10 @@
 """Parse a whole text: its type, the meeting it is about and its content."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 from datetime import date, timedelta
+from functools import partial
 from itertools import takewhile
 
 from bot.domain.common import dates
@@ -28,7 +29,7 @@ _TITLE_LINES = 3
 _HEAD_WIDTH = 200
 _DATE_LINE = 45
 _MEETING = re.compile(r"\bM-0*(\d{1,6})\b")
-_DATE = re.compile(
+DATE = re.compile(
     r"\b(?:\d{4}[-/.]\d\d?[-/.]\d\d?|\d\d?[-/.]\d\d?[-/.](?:\d{4}|\d\d)"
     r"|\d\d?(?:st|nd|rd|th|er|\.)? (?:of |de )?[^\W\d]{3,10}\b\.?(?:,? (?:de )?\d{4})?"
     r"|[^\W\d]{3,9}\.? \d\d?(?:st|nd|rd|th)?,? \d{4})(?![\d:])"
@@ -46,12 +47,17 @@ _ANY_DAY = date(2000, 1, 1)
 
 
 def parse_notes(
-    text: str, *, held_on: date, group: OwnerIndex | None = None
+    text: str,
+    *,
+    held_on: date,
+    group: OwnerIndex | None = None,
+    is_day_known: bool = False,
 ) -> ParsedNotes:
     """Return the attendance, decisions and actions that a text states.
 
     Due dates such as "by Friday" count from the date in the notes, or else from
-    ``held_on``. With the ``group``, owners are recognised in more places.
+    ``held_on``; with ``is_day_known``, always from ``held_on``. With the ``group``,
+    owners are recognised in more places.
     """
     text = normalise_spaces(text)
     # Minutes with times before the speakers' names look much like a transcript.
@@ -60,7 +66,8 @@ def parse_notes(
         return ParsedNotes(kind=TextKind.ATTENDANCE_REPORT, present=present)
     if (present := exports.speakers(text, has_items=bool(has_items))) is not None:
         return ParsedNotes(kind=TextKind.TRANSCRIPT, present=present)
-    return _parse_thread(split_thread(text), held_on, group)
+    parse = partial(_parse, held_on=held_on, group=group, is_day_known=is_day_known)
+    return _parse_thread(split_thread(text), parse)
 
 
 def looks_like_notes(text: str) -> float:
@@ -94,12 +101,12 @@ def looks_like_notes(text: str) -> float:
 
 
 def _parse_thread(
-    messages: Sequence[MailMessage], held_on: date, group: OwnerIndex | None
+    messages: Sequence[MailMessage], parse: Callable[[MailMessage], ParsedNotes]
 ) -> ParsedNotes:
     """Parse the newest message that has notes; older ones are of earlier meetings."""
     parsed = []
     for message in messages[:_MAX_MESSAGES]:
-        notes = _parse(message, held_on, group)
+        notes = parse(message)
         parsed.append(notes)
         has_items = any(item.selected for item in notes.actions + notes.decisions)
         if has_items and (notes.present or not _is_correction(message.body)):
@@ -123,7 +130,7 @@ def _may_correct(reply: str) -> bool:
 
 
 def _parse(
-    message: MailMessage, held_on: date, group: OwnerIndex | None
+    message: MailMessage, *, held_on: date, group: OwnerIndex | None, is_day_known: bool
 ) -> ParsedNotes:
     lines = read_lines(message.body)
     # A memo's date is the meeting's, but one with a time is when an email was sent.
@@ -132,14 +139,15 @@ def _parse(
         if value:
             lines.insert(0, NotesLine(text=f"{label}: {value}", label=label))
     present, absent = read_attendance(list(with_sections(lines)), message.sender)
-    stated_on = _meeting_date(lines, held_on)
+    stated_on = meeting_date(lines, held_on)
     people = NameRecogniser(
         "\n".join(line.text for line in lines), present + absent, group, message.sender
     )
     assembly = Assembly.of([line.text for line in lines], [p.name for p in present])
     if assembly.is_formal:
         lines = with_margin_restored(lines)
-    items = ItemCollector(ActionReader(stated_on or held_on, people), assembly)
+    day = held_on if is_day_known else stated_on or held_on
+    items = ItemCollector(ActionReader(day, people), assembly)
     for section, line in with_sections([*with_agenda_items(lines)], people.is_person):
         items.add(section, line)
     numbers = (_MEETING.search(line) for line in _head(lines))
@@ -164,7 +172,7 @@ def _head(lines: Sequence[NotesLine]) -> list[str]:
     return [line for line in head if not pattern(skipped).search(fold_aligned(line))]
 
 
-def _meeting_date(lines: Sequence[NotesLine], around: date) -> date | None:
+def meeting_date(lines: Sequence[NotesLine], around: date) -> date | None:
     """Return the date at the top of the notes; without a year, the nearest one."""
     now = dates.DateContext(day=max(around, _ANY_DAY) - timedelta(days=300))
     label = pattern(
@@ -175,8 +183,8 @@ def _meeting_date(lines: Sequence[NotesLine], around: date) -> date | None:
     short = [line for line in head if len(line) <= _DATE_LINE]
     # Beneath the title: "North Sea Cluster Association, 8 December 2026".
     endings = [re.split(r", | [-\u2013|] ", line)[-1] for line in head[:_TITLE_LINES]]
-    for line in [*head[:1], *labelled, *short, *filter(_DATE.fullmatch, endings)]:
-        for match in _DATE.finditer(line):
+    for line in [*head[:1], *labelled, *short, *filter(DATE.fullmatch, endings)]:
+        for match in DATE.finditer(line):
             day_first = re.sub(r"^(\d\d?)[-/](\d\d?)[-/]", r"\1.\2.", match[0])
             for reading in (dates.read(day_first, now), dates.read(match[0], now)):
                 if isinstance(reading, dates.PastDate):

@@ -1,6 +1,7 @@
 """Read what has become of an action: completed, cancelled or carried forward."""
 
 from dataclasses import replace
+from itertools import pairwise
 
 from bot.domain.common.folding import fold_aligned
 from bot.domain.minutes.notes import vocabulary
@@ -36,6 +37,15 @@ _MAY_CLOSE = (
     rf"(?<!\bbe )(?<!not )(?<!yet )(?!complete \w){_CLOSED}"
     r"(?! \w{3,}s (?:should|must|will|are)\b)"  # "Completed forms should ..."
 )
+_PLAIN = (
+    rf"\W*(?:{LEAD}(?:{STATE}))?\W*(?:(?:by |for )?(?:all|everyone)(?: \w+)?\W*)?"
+    r"(?:(?:on )?(?:\d\d? [a-z]{3,9}(?: \d{4})?|\d+[-./]\d+[-./]\d+)\W*)?"
+)
+_CLAUSE_END = (
+    rf"[;.]|, (?=(?:still )?(?:{STATE}) ?:)|\w (?:{STATE}),"
+    rf"|\((?=[^()]*\b(?:{STATE})\b)"
+)
+_CLOSED_BY = rf"(?:\b(?:has|have|is|are) )?\b{_CLOSED}\b(?: by\b| for\b)?|✓"
 
 
 def is_qualified(text: str) -> bool:
@@ -68,4 +78,23 @@ def with_status(action: ProposedAction, status: str) -> ProposedAction:
         return replace(action, is_done=True, is_cancelled=True)
     if pattern(vocabulary.DONE).fullmatch(status):
         return replace(action, is_done=True)
-    return action
+    return replace(action, is_open=True) if status else action
+
+
+def is_plain(remark: str) -> bool:
+    """Whether a remark is only a status, perhaps with a date or "by all"."""
+    return bool(pattern(_PLAIN).fullmatch(fold_aligned(remark)))
+
+
+def closers(remark: str) -> list[str]:
+    """Return the possible names in "Done: PL, IT; open: FR" or "PL and IT done"."""
+    folded = fold_aligned(remark)
+    ends = [match.end() for match in pattern(_CLAUSE_END).finditer(folded)]
+    names = []
+    for start, end in pairwise([0, *ends, len(remark)]):
+        clause = remark[start:end]
+        if mentions(f"{vocabulary.OPEN}|{vocabulary.RESERVATION}|not|be", clause):
+            continue
+        if status := pattern(_CLOSED_BY).search(folded[start:end]):
+            names += [clause[: status.start()], clause[status.end() :]]
+    return [name for part in names if (name := part.strip(" .,;:()-\u2013"))]

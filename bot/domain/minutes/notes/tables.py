@@ -32,6 +32,7 @@ _COLUMNS = {
 }
 _MAX_HEADER_LENGTH = 40
 _NUMBER = re.compile(r"(?:[A-Z]{1,3}[ -]?|#)?\d[\d./-]*")
+_ROW_NUMBER = re.compile(r"(?:[A-Za-z]{1,6}[ ./-]?|#)?\d[\w./-]{0,15}")
 _REFERENCE = re.compile(r"A-0*(\d{1,6})")
 
 
@@ -99,7 +100,16 @@ def row_items(
             selected=is_assigned or bool(action.owners) or starts_with_verb(text),
             is_done=action.is_done or is_closed,
             number=int(reference[1]) if reference else action.number,
+            row=_row_number(cells, columns) if "owner" in row else None,
+            due_text=row.get("due") or action.due_text,
+            remark=row.get("status") or action.remark,
         )
+
+
+def _row_number(cells: Sequence[str], columns: Mapping[str, int]) -> str:
+    """Return the secretariat's number of a row, or an empty string."""
+    is_date = any(columns.get(name) == 0 for name in ("date", "raised", "due"))
+    return cells[0] if _ROW_NUMBER.fullmatch(cells[0]) and not is_date else ""
 
 
 def narrative(cells: Sequence[str], columns: Mapping[str, int]) -> tuple[str, ...]:

@@ -261,7 +261,7 @@ DEADLINE = _any(r"""(?:(?:by|at|before) (?:the )?)?next, bis, d'ici, uiterlijk,
 CARRIED_FORWARD = _any("""(?:to be )?(?:carr(?:y|ied)|brought|rolled)
     (?:over|forwards?), c/f(?:wd)?, reportee?(?!d), reconduite?, ubertragen,
     bleibt offen, blijft staan, doorgeschoven, se mantiene""")
-OPEN = _any(f"""new, open, ongoing, in progress, pending, continue[sd],
+OPEN = _any(f"""new, open, re-?opened, ongoing, in progress, pending, continue[sd],
     {CARRIED_FORWARD}, not (?:yet )?(?:done|started)(?: yet)?, en cours, offen,
     (?:(?:noch )?nicht|pas(?: encore)?|(?:nog )?niet|(?:aun )?no) {DONE},
     in arbeit, loopt, pendiente""")

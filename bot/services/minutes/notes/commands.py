@@ -5,24 +5,27 @@ from dataclasses import replace
 from datetime import date, datetime, time
 
 from bot.domain.common import zones
+from bot.domain.common.errors import StaleVersionError
 from bot.domain.common.permissions import Permission
 from bot.domain.common.text import shorten
 from bot.domain.meetings import Attendance, Meeting, MeetingStatus, MinutesStatus
 from bot.domain.meetings.models import MeetingFormat
-from bot.domain.minutes import MinutesSource, edits, imports
+from bot.domain.minutes import MinutesSource, edits, imports, latest_version
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes import text as minutes_text
 from bot.domain.minutes.drafts import ImportedNotes, NotesDraft
 from bot.domain.minutes.edits import FROM_NOTES, MergedText
-from bot.domain.minutes.imports import ImportedItem, NotesImport
+from bot.domain.minutes.entries import with_current_entries
+from bot.domain.minutes.imports import ImportedItem, NotesImport, NotesItemKind
 from bot.domain.scheduling.planning import new_meeting, start_fields
 from bot.services.group.unit_of_work import UserUnitOfWork, command
 from bot.services.meetings.lookup import get_by_number
 from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes import live
 from bot.services.minutes.notes import drafts, parser, records
+from bot.services.minutes.notes import items as note_items
 from bot.services.minutes.notes.records import SavedItems
-from storage.actions import records as action_rows
+from storage.actions import statements as statement_rows
 from storage.meetings import attendance as attendance_rows
 from storage.meetings import records as meeting_rows
 from storage.minutes import drafts as draft_rows
@@ -30,6 +33,7 @@ from storage.minutes import records as minutes_rows
 
 # Generates the minutes from the meeting's record and the text of the notes.
 Compose = Callable[[MinutesSource, str], str]
+_AFTER_EDIT = "Decisions and actions updated"
 _DEFAULT_START = time(10)
 _DEFAULT_MINUTES = 90
 
@@ -44,37 +48,38 @@ def save(
 ) -> ImportedNotes:
     """Save the ticked items of the caller's draft and post the minutes.
 
-    An item that duplicates a stored decision or action changes it only as previewed, so
-    the same notes can be saved again. An attendance report or a transcript only changes
+    The same notes can be saved again. An attendance report or a transcript only changes
     the attendance.
     """
     draft = drafts.load(work, token).with_ticks(ticks or {})
-    existing = parser.find_meeting(parser.past_meetings(work), draft.held_on)
-    number = draft.meeting or (existing or _add_meeting(work, draft.held_on)).number
-    meeting = _held_meeting(work, number)
-    actions_before = action_rows.all_actions(work.session, work.sig.id)
-    _save_attendance(work, meeting, draft)
+    meeting, is_added = held_meeting(work, draft.meeting or draft.held_on)
+    number = meeting.number
+    _require_unchanged(work, meeting, draft)
+    items = note_items.up_to_date(work, replace(draft, meeting=number)).items
+    draft = replace(draft, items=items)
+    shown = draft.stored_attendance or meeting.attendance
+    save_attendance(work, meeting, draft.attendance, shown)
     saved = records.save_items(work, meeting, draft)
     draft_rows.delete(work.session, work.sig.id, work.caller.person.id, token)
-    record = live.load_record(work, live.get_meeting(work, number))
-    actions = action_rows.all_actions(work.session, work.sig.id)
+    record = record_to_print(work, number, is_added=is_added)
     notes_import = NotesImport(
         items=tuple(_imported_items(draft, saved)),
-        actions=tuple(imports.changed_actions(actions_before, actions)),
-        decisions=tuple(
-            imports.changed_decisions(meeting.decisions, record.meeting.decisions)
-        ),
+        has_statements=saved.is_new,
+        stated_on=draft.stated_on,
         attendance_read=draft.read_attendance,
         attendance_before=meeting.attendance,
         attendance_after=record.meeting.attendance,
         has_text=bool(draft.text),
-        added_meeting=not (draft.meeting or existing),
+        added_meeting=is_added,
     )
     text = MergedText("")
     is_posted = False
     if record.newest or not draft.is_attendance_only:
         text, is_posted = _publish(work, record, draft, compose, notes_import)
+    revision = record.revision
     record = live.load_record(work, live.get_meeting(work, number))
+    if record.revision != revision:
+        statement_rows.save(work.session, work.sig.id, saved.repeated)
     if is_posted:
         drafts.keep_for_undo(work, draft, record)
     return ImportedNotes(
@@ -82,15 +87,38 @@ def save(
         record=record,
         is_posted=is_posted,
         is_attendance_only=draft.is_attendance_only,
-        decisions=saved.counts["decisions"],
-        actions=saved.counts["actions"],
-        updated=saved.counts["updated"],
-        done=saved.counts["done"],
-        cancelled=saved.counts["cancelled"],
-        withdrawn=saved.counts["withdrawn"],
-        reopened=saved.counts["reopened"],
+        unanswered=sum(bool(item.choices) for item in draft.items),
         replaced_edits=text.replaced_edits,
+        **saved.counts,
     )
+
+
+def _require_unchanged(
+    work: UserUnitOfWork, meeting: Meeting, draft: NotesDraft
+) -> None:
+    """Refuse the changes of an edit if the text has been changed again since."""
+    if draft.edit_of is None:
+        return
+    latest = latest_version(minutes_rows.versions(work.session, meeting.id))
+    if latest is None or latest.revision != draft.edit_of:
+        raise StaleVersionError(
+            f"The minutes of {meeting.ref} have been changed again since this preview, "
+            "so I haven't applied it.",
+            next_step=f"/meeting minutes {meeting.ref}",
+        )
+
+
+def record_to_print(
+    work: UserUnitOfWork, number: int, *, is_added: bool
+) -> MinutesSource:
+    """Return a meeting's record without what has happened to its actions since."""
+    meeting = live.get_meeting(work, number)
+    record = live.load_record(work, meeting, as_minuted=True)
+    day = meeting.starts_local.date()
+    done = (each for each in record.read_out if (each.action.done_on or day) <= day)
+    earlier = filter(None, (version.notes_import for version in record.versions))
+    is_added = is_added or any(each.added_meeting for each in earlier)
+    return replace(record, read_out=tuple(done), is_time_known=not is_added)
 
 
 def _publish(
@@ -101,35 +129,47 @@ def _publish(
     notes_import: NotesImport,
 ) -> tuple[MergedText, bool]:
     """Save a version made from the notes; return its text and whether it was posted."""
-    all_imports = [notes_import, *(v.notes_import for v in record.versions)]
-    if any(each and each.added_meeting for each in all_imports):
-        record = replace(record, is_time_known=False)
     done = (a for a in record.read_out if a.action.number not in draft.contradicted)
     record = replace(record, read_out=tuple(done))
     composed = minutes_text.tidy_body(compose(record, draft.text))
+    if draft.edit_of:
+        composed = with_current_entries(
+            composed,
+            earlier=edits.last_applied(record.versions),
+            current=compose(replace(record, versions=()), ""),
+            refs={item.link for item in draft.items if item.selected},
+        )
     text = edits.keep_edits(composed, record.versions if draft.text else ())
     if text.body != composed:
         notes_import = replace(notes_import, composed=composed)
     is_draft = record.meeting.minutes_status is MinutesStatus.DRAFT
+    reason = f"{FROM_NOTES}{draft.file_name or 'notes'}"
     is_posted = minutes_commands.publish(
         work,
         record,
         text.body,
-        reason=f"{FROM_NOTES}{draft.file_name or 'notes'}",
-        is_posted=not (draft.is_attendance_only and is_draft),
+        reason=_AFTER_EDIT if draft.edit_of else reason,
+        is_posted=not (is_draft and (draft.is_attendance_only or draft.edit_of)),
         notes_import=notes_import,
     )
     return text, is_posted
 
 
-def _held_meeting(work: UserUnitOfWork, number: int) -> Meeting:
-    """Return a meeting as held, with its minutes locked until the commit."""
+def held_meeting(work: UserUnitOfWork, held: int | date) -> tuple[Meeting, bool]:
+    """Return a meeting as held and locked, and whether it had to be added."""
+    is_added = False
+    if isinstance(held, date):
+        existing = parser.find_meeting(parser.past_meetings(work), held)
+        is_added = existing is None
+        number = (existing or _add_meeting(work, held)).number
+    else:
+        number = held
     minutes_rows.lock(work.session, work.sig.id, number)
     meeting = get_by_number(work, number)
     if meeting.status is not MeetingStatus.HELD and not meeting.is_cancelled:
         meeting = live.close(work, meeting, ended_at=min(work.now, meeting.ends_at))
     minutes_rules.require_open(meeting)
-    return meeting
+    return meeting, is_added
 
 
 def _add_meeting(work: UserUnitOfWork, day: date) -> Meeting:
@@ -150,14 +190,13 @@ def _add_meeting(work: UserUnitOfWork, day: date) -> Meeting:
     return added
 
 
-def _save_attendance(work: UserUnitOfWork, meeting: Meeting, draft: NotesDraft) -> None:
+def save_attendance(
+    work: UserUnitOfWork, meeting: Meeting, new: Attendance, shown: Attendance
+) -> None:
     """Apply the previewed changes, keeping any made to the attendance since."""
-    if draft.attendance == Attendance():
+    if new == Attendance():
         return
-    shown = draft.stored_attendance or meeting.attendance
-    attendance = imports.merge_attendance(
-        meeting.attendance, old=shown, new=draft.attendance
-    )
+    attendance = imports.merge_attendance(meeting.attendance, old=shown, new=new)
     mentioned = {*attendance.present, *attendance.apologies}
     absent = (c.key for c in work.active_clusters() if c.key not in mentioned)
     attendance = replace(attendance, absent=tuple(absent) if attendance.present else ())
@@ -169,7 +208,9 @@ def _save_attendance(work: UserUnitOfWork, meeting: Meeting, draft: NotesDraft) 
 def _imported_items(draft: NotesDraft, saved: SavedItems) -> Iterator[ImportedItem]:
     """Yield the items that came from the notes, as the notes had them."""
     for index, item in enumerate(draft.items):
-        if item.read is not None:
+        if item.read and not (item.choices or item.is_done or draft.edit_of):
             numbers = saved.numbers.get(index, item.numbers)
-            is_same_kind = item.kind is item.read.kind
+            is_same_kind = item.is_decision == (
+                item.read.kind is NotesItemKind.DECISION
+            )
             yield replace(item.read, numbers=numbers if is_same_kind else ())

@@ -4,14 +4,15 @@ from collections.abc import Mapping
 from dataclasses import replace
 from datetime import date, timedelta
 
-from bot.domain.actions import ALL_CLUSTERS
+from bot.domain.actions import ALL_CLUSTERS, ActionStatus
 from bot.domain.common.errors import ErrorMessage, NotFoundError
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
 from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.meetings import Meeting
-from bot.domain.minutes import MinutesSource, edits
+from bot.domain.minutes import MinutesSource, edits, linking, outcomes
+from bot.domain.minutes.candidates import link_options
 from bot.domain.minutes.drafts import (
     MAX_DECISION,
     NotesDraft,
@@ -21,6 +22,7 @@ from bot.domain.minutes.drafts import (
 )
 from bot.domain.minutes.keys import ForwardedNotesKey
 from bot.domain.minutes.notes import parse_notes
+from bot.domain.minutes.notes.parts import split_meetings
 from bot.services.actions import common as action_common
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import (
@@ -31,6 +33,8 @@ from bot.services.group.unit_of_work import (
     query,
 )
 from bot.services.meetings import reminders as meeting_reminders
+from bot.services.minutes import statements
+from bot.services.minutes.notes import items as note_items
 from bot.services.minutes.notes import parser
 from storage.common.database import lock_globally
 from storage.meetings import records as meeting_rows
@@ -53,9 +57,11 @@ def parse(
     names: SlackNames,
     file_name: str = "",
     held: int | date | None = None,
+    part: int | None = None,
 ) -> NotesDraft:
     """Parse a text into a draft. ``held`` is its meeting's number or date, if known."""
-    return replace(parser.read(work, text, names=names, held=held), file_name=file_name)
+    draft = parser.read(work, text, names=names, held=held, part=part)
+    return replace(draft, file_name=file_name)
 
 
 @command(Permission.READ_MINUTES)
@@ -80,8 +86,51 @@ def choose_owner(
     draft = load(work, token)
     item = draft.items[index]
     if key in item.candidates:
-        item = replace(item, owners=(key, *item.owners), written="", candidates={})
-    return _save_and_preview(work, draft.with_item(index, item))
+        item = replace(
+            item,
+            owners=(key, *item.owners),
+            candidates={},
+            edited=(*item.edited, "owners"),
+        )
+    return _save_changed(work, draft.with_item(index, item))
+
+
+@command(Permission.WRITE_MINUTES)
+def choose_link(
+    work: UserUnitOfWork, *, token: str, index: int, number: int | None
+) -> NotesPreview:
+    """Answer which stored action an item is; None if it is none of them."""
+    draft = load(work, token)
+    for item in draft.items[index : index + 1]:
+        if item.choices:
+            history = note_items.history_of(work, draft)
+            draft = draft.with_item(index, linking.link_by_hand(item, number, history))
+    return _save_changed(work, draft)
+
+
+@query(Permission.WRITE_MINUTES)
+def link_choices(
+    work: UserUnitOfWork, *, draft: NotesDraft, index: int
+) -> dict[str, str]:
+    """Return the records that an item can be linked to, as labels by reference."""
+    item = next(iter(draft.items[index:]), None)
+    return link_options(item, note_items.history_of(work, draft))
+
+
+@command(Permission.WRITE_MINUTES)
+def recheck(
+    work: UserUnitOfWork, *, token: str, ticks: Mapping[int, bool]
+) -> NotesPreview | None:
+    """Return a new preview if other minutes have changed what its items are about."""
+    old = load(work, token).with_ticks(ticks)
+    new = note_items.up_to_date(work, old)
+    before, after = (
+        [(item.numbers, item.choices, item.adopts) for item in draft.items]
+        for draft in (old, new)
+    )
+    if before == after:
+        return None
+    return _save_and_preview(work, replace(new, revision=new.revision + 1))
 
 
 @command(Permission.WRITE_MINUTES)
@@ -96,18 +145,26 @@ def edit_item(
     text = form.line("text", MAX_DECISION, missing="Please enter the text.") or ""
     keys = form.choices("owners", [ALL_CLUSTERS, *work.directory().names])
     item = NotesItem(kind=kind, text=text, due=form.day("due"))
+    status = form.choice("status", ["open", "done", "cancelled"])
     form.raise_errors()
     if kind is NotesItemKind.ACTION:
         item = replace(item, owners=(ALL_CLUSTERS,) if ALL_CLUSTERS in keys else keys)
-    if index < len(draft.items):
-        old = draft.items[index]
+    old = next(iter(draft.items[index:]), None)
+    if old and old.is_editable and old.is_decision == item.is_decision:
+        item = old.with_edits(item.values)
+    elif old and old.is_editable:
         item = replace(item, read=old.read)
-        if old.kind is kind:
-            written = "" if keys else old.written
-            item = replace(
-                item, numbers=old.numbers, current=old.current, written=written
-            )
-    return _save_and_preview(work, draft.with_item(index, item))
+    is_new_status = status not in {None, item.stated_status} and not item.is_decision
+    link = form.raw("link")
+    if link and link != (old or item).link:
+        history = note_items.history_of(work, draft)
+        number = int(link[2:]) if link in link_options(item, history) else None
+        item = linking.link_by_hand(item, number, history)
+    if status and is_new_status:
+        item = item.with_status(ActionStatus(status))
+    if old is None or not old.is_editable:
+        index = len(draft.items)
+    return _save_changed(work, draft.with_item(index, item))
 
 
 @command(Permission.WRITE_MINUTES)
@@ -125,8 +182,10 @@ def change_meeting(
     present, apologies = (
         form.choices(name, clusters) for name in ("present", "apologies")
     )
-    held = _parse_held(work, form, draft.meeting)
+    held = parse_held(work, form, draft.meeting)
     is_other = held != (draft.meeting or draft.held_on)
+    if not draft.document:  # the form has answered which meeting it is
+        draft = replace(draft, readings=(), must_choose=False)
     if is_other and not (draft.text or draft.is_attendance_only):
         form.add_error(
             "meeting",
@@ -226,6 +285,7 @@ def reopen(
     if draft is None:
         return None
     draft_rows.delete(*key, draft.token)
+    draft = note_items.up_to_date(work, draft)
     return _save_and_preview(work, replace(draft, token=parser.new_token()))
 
 
@@ -251,7 +311,7 @@ def preview_of(work: UnitOfWork, draft: NotesDraft) -> NotesPreview:
         today=work.today,
         meeting=meeting,
         meetings=past,
-        next_meeting=next_meeting(work, meeting),
+        next_meeting=statements.next_meeting(work, meeting),
         names=directory.names | display_names,
         accounts={directory.people[p.id]: p.user_id for p in people if p.user_id},
         clusters=tuple(c.key for c in sort_clusters(work.active_clusters())),
@@ -259,17 +319,6 @@ def preview_of(work: UnitOfWork, draft: NotesDraft) -> NotesPreview:
         may_save=not isinstance(work, UserUnitOfWork)
         or work.may(Permission.WRITE_MINUTES),
     )
-
-
-def next_meeting(work: UnitOfWork, meeting: Meeting | None) -> date | None:
-    """Return the day of the next meeting, on which undated actions are due."""
-    after = max(work.now, meeting.starts_at) if meeting else work.now
-    days = (
-        m.starts_local.date()
-        for m in meeting_rows.all_meetings(work.session, work.sig.id)
-        if m.is_upcoming and m.starts_at > after
-    )
-    return min(days, default=None)
 
 
 @query(Permission.WRITE_MINUTES)
@@ -293,7 +342,9 @@ def preview_file(
 
 def preview_without_group(text: str, today: date) -> NotesPreview:
     """Preview a text without a group to resolve names against."""
-    notes = parse_notes(text, held_on=today)
+    parts = split_meetings(text, today)
+    is_running = parts and all(part.is_certain for part in parts)
+    notes = parse_notes(parts[0].text if is_running else text, held_on=today)
     decisions = [
         NotesItem(
             kind=NotesItemKind.DECISION, text=decision.text, selected=decision.selected
@@ -323,7 +374,9 @@ def preview_without_group(text: str, today: date) -> NotesPreview:
     return NotesPreview(sig_id=0, draft=draft, today=today)
 
 
-def _parse_held(work: UnitOfWork, form: FormReader, current: int | None) -> int | date:
+def parse_held(
+    work: UnitOfWork, form: FormReader, current: int | str | None
+) -> int | date:
     """Read the meeting's number from the form, or else its day."""
     number = form.raw("meeting")
     is_listed = number in {str(m.number) for m in parser.past_meetings(work)}
@@ -335,6 +388,11 @@ def _parse_held(work: UnitOfWork, form: FormReader, current: int | None) -> int 
     if day and day > work.today:
         form.add_error("day", "That date is in the future. When did you meet?")
     return day or work.today
+
+
+def _save_changed(work: UserUnitOfWork, draft: NotesDraft) -> NotesPreview:
+    history = note_items.history_of(work, draft, is_whole=False)
+    return _save_and_preview(work, outcomes.describe(draft, history))
 
 
 def _save_and_preview(work: UserUnitOfWork, draft: NotesDraft) -> NotesPreview:

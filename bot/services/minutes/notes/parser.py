@@ -7,37 +7,36 @@ from datetime import date
 from functools import partial
 from itertools import compress
 
-from bot.domain.actions import ALL_CLUSTERS, ActionItem
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.permissions import Role
 from bot.domain.common.text import clean_with_tabs
 from bot.domain.group.owners import OwnerIndex
 from bot.domain.meetings import Attendance, Meeting, MinutesStatus
-from bot.domain.minutes import corrections, reopening
+from bot.domain.minutes import corrections
 from bot.domain.minutes import drafts as minutes_drafts
-from bot.domain.minutes.drafts import MAX_NOTES, NotesDraft, NotesItem
-from bot.domain.minutes.history import orphaned_actions, resent_actions, without_undone
+from bot.domain.minutes.drafts import (
+    DATE_TOLERANCE,
+    MAX_NOTES,
+    NotesDraft,
+    Reading,
+)
 from bot.domain.minutes.imports import (
     NotesImport,
-    NotesItemKind,
     merge_attendance,
 )
 from bot.domain.minutes.notes import (
     Attendee,
     ParsedNotes,
-    ProposedAction,
     TextKind,
     match_existing,
     parse_notes,
 )
-from bot.domain.minutes.notes.duplicates import distinct_text
+from bot.domain.minutes.notes.parts import split_meetings
 from bot.sandbox import run
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UnitOfWork
-from storage.actions import records as action_rows
-from storage.group.directory import Directory
-from storage.meetings import decisions as decision_rows
+from bot.services.minutes.notes import items as note_items
 from storage.meetings import records as meeting_rows
 from storage.minutes import records as minutes_rows
 
@@ -47,6 +46,7 @@ _TOO_LONG = (
     "saved. Please send them without their annexes."
 )
 _MAX_UNRECOGNISED = 30
+_MAX_PARTS = 4
 
 
 def past_meetings(work: UnitOfWork) -> tuple[Meeting, ...]:
@@ -69,19 +69,91 @@ def past_meetings(work: UnitOfWork) -> tuple[Meeting, ...]:
 
 
 def read(
-    work: UnitOfWork, text: str, *, names: SlackNames, held: int | date | None = None
+    work: UnitOfWork,
+    text: str,
+    *,
+    names: SlackNames,
+    held: int | date | None = None,
+    part: int | None = None,
 ) -> NotesDraft:
     """Parse a text into a draft, together with its meeting's existing notes.
 
     ``held`` is the meeting's number or date. Without it, the meeting is inferred from
-    the text.
+    the text. ``part`` is the chosen part of a running document, or 0 for all of it.
 
     Raises:
         InvalidInputError: The text is empty or too long.
     """
     text = clean_with_tabs(text).strip()
-    index = owners.index_of(work, names)
     past = past_meetings(work)
+    parts = run(split_meetings, text, work.today) if part != 0 else []
+    if not parts:
+        draft = _read_meeting(work, text, names, past, held)
+        return draft if held else _with_doubted_date(work, draft, past)
+    meeting = find_meeting(past, held)
+    day = meeting.starts_local.date() if meeting else held
+    near = [
+        p for p in parts if isinstance(day, date) and abs(p.day - day) <= DATE_TOLERANCE
+    ]
+    chosen = parts[min(part, len(parts)) - 1] if part else (near or parts)[0]
+    if not held:
+        stated = ParsedNotes(held_on=chosen.day)
+        meeting = minutes_drafts.match_meeting(stated, past, today=work.today)
+    draft = _read_meeting(
+        work,
+        chosen.text,
+        names,
+        past,
+        meeting.number if meeting else held or chosen.day,
+    )
+    # A meeting that the user has named, but that has no part, stays the meeting.
+    fixed = draft.meeting if held and not near else None
+    readings = [
+        Reading(day=each.day, meeting=fixed, part=number)
+        for number, each in enumerate(parts[:_MAX_PARTS], start=1)
+    ]
+    is_clear = all(each.is_certain for each in parts) and (len(near) == 1 or not held)
+    return replace(
+        draft,
+        document=text,
+        stated_on=chosen.day,
+        readings=(*readings, Reading(day=draft.held_on, meeting=fixed, part=0)),
+        must_choose=not (part or is_clear),
+    )
+
+
+def _with_doubted_date(
+    work: UnitOfWork, draft: NotesDraft, past: Sequence[Meeting]
+) -> NotesDraft:
+    """Ask for the meeting if the notes may be a copy that has kept an old date."""
+    dated = find_meeting(past, draft.meeting)
+    if not (dated and draft.text) or dated.minutes_status is MinutesStatus.NONE:
+        return draft
+    possible = []
+    for meeting in reversed(past[: past.index(dated)]):
+        versions = minutes_rows.versions(work.session, meeting.id)
+        dates = {record.stated_on for record in corrections.imports_in_force(versions)}
+        has_minutes = meeting.minutes_status is not MinutesStatus.NONE
+        is_awaited = not (has_minutes or meeting.minutes_waived)
+        if is_awaited or (draft.stated_on and draft.stated_on in dates):
+            possible.append(meeting)
+    if not possible:
+        return draft
+    readings = tuple(
+        Reading(day=meeting.starts_local.date(), meeting=meeting.number)
+        for meeting in (*possible[-_MAX_PARTS:], dated)
+    )
+    return replace(draft, readings=readings, must_choose=True)
+
+
+def _read_meeting(
+    work: UnitOfWork,
+    text: str,
+    names: SlackNames,
+    past: Sequence[Meeting],
+    held: int | date | None,
+) -> NotesDraft:
+    index = owners.index_of(work, names)
     likely = find_meeting(past, held) or next(iter(past), None)
     guess = likely.starts_local.date() if likely else work.today
     parsed = _parse(text, guess, index)
@@ -105,10 +177,7 @@ def read(
     attendance, strangers, without_cluster = _attendance(work, parsed, index, meeting)
     versions = minutes_rows.versions(work.session, meeting.id) if meeting else ()
     earlier = corrections.imports_in_force(versions)
-    items, contradicted = _items(
-        work, parsed, index, meeting, earlier, day=day, has_text=bool(text)
-    )
-    return NotesDraft(
+    draft = NotesDraft(
         token=new_token(),
         kind=parsed.kind,
         text=text if is_notes else "",
@@ -124,10 +193,22 @@ def read(
         replies=parsed.replies,
         strangers=strangers,
         without_cluster=without_cluster,
-        items=items,
-        contradicted=contradicted,
         is_truncated=parsed.is_truncated,
     )
+    if not is_notes:
+        return draft
+    return note_items.propose(
+        work, draft, parsed, index=index, meeting=meeting, earlier=earlier
+    )
+
+
+def attendance_in(
+    work: UnitOfWork, text: str, names: SlackNames, meeting: Meeting
+) -> Attendance:
+    """Return the attendance that notes give a meeting."""
+    index = owners.index_of(work, names)
+    parsed = _parse(text, meeting.starts_local.date(), index)
+    return _attendance(work, parsed, index, meeting)[0]
 
 
 def new_token() -> str:
@@ -141,7 +222,7 @@ def find_meeting(past: Sequence[Meeting], held: int | date | None) -> Meeting | 
 
 
 def _parse(text: str, day: date, index: OwnerIndex) -> ParsedNotes:
-    return run(partial(parse_notes, held_on=day, group=index), text)
+    return run(partial(parse_notes, held_on=day, group=index, is_day_known=True), text)
 
 
 def _merge_replies(notes: ParsedNotes, replies: ParsedNotes) -> ParsedNotes:
@@ -224,136 +305,3 @@ def _corrected(
     if meeting is None or not lists:
         return attendance
     return merge_attendance(meeting.attendance, old=lists[0], new=attendance)
-
-
-def _items(
-    work: UnitOfWork,
-    parsed: ParsedNotes,
-    index: OwnerIndex,
-    meeting: Meeting | None,
-    earlier: Sequence[NotesImport],
-    *,
-    day: date,
-    has_text: bool,
-) -> tuple[tuple[NotesItem, ...], tuple[int, ...]]:
-    """Return the proposed items, and the closed actions that they contradict."""
-    if parsed.kind is not TextKind.NOTES:
-        return (), ()
-    directory = work.directory()
-    number = meeting.number if meeting else 0
-    stored = action_rows.all_actions(work.session, work.sig.id, parties=directory)
-    titles = {a.number: a.title for a in stored}
-    decisions = [
-        NotesItem(
-            kind=NotesItemKind.DECISION,
-            text=d.text,
-            selected=d.selected,
-            is_cancelled=d.has_failed,
-        )
-        for d in parsed.decisions
-    ]
-    known = (a for a in parsed.actions if a.text or a.number in titles)
-    proposed = [_action(a, index, directory, titles) for a in known]
-    actions = corrections.match_actions(
-        proposed,
-        _candidates(work, number, day, stored, [*decisions, *proposed]),
-        earlier,
-        meeting=meeting,
-        cluster_of=owners.clusters_by_key(work),
-    )
-    decision_items = corrections.match_decisions(decisions, meeting, earlier)
-    dropped: list[NotesItem] = []
-    reopenings: list[NotesItem] = []
-    if has_text and meeting and meeting.minutes_status is not MinutesStatus.NONE:
-        dropped += minutes_drafts.propose_cancellations(
-            actions, (a for a in stored if a.meeting == number)
-        )
-        dropped += corrections.propose_withdrawals(
-            decision_items, decision_rows.of_meeting(work.session, meeting.id)
-        )
-        closed = reopening.closed_by_notes(stored, earlier, meeting)
-        reopenings += reopening.propose(actions, closed)
-    withdrawn = {item.numbers for item in dropped if item.selected}
-    decision_items = [i for i in decision_items if i.numbers not in withdrawn]
-    decision_items.sort(key=lambda item: not item.selected)
-    action_items = _reviewed(actions, stored, earlier, reopenings)
-    contradicted = tuple(reopening.contradicted(actions, stored, earlier))
-    return (*decision_items, *action_items, *dropped, *reopenings), contradicted
-
-
-def _candidates(
-    work: UnitOfWork,
-    meeting: int,
-    day: date,
-    stored: Iterable[ActionItem],
-    items: Iterable[NotesItem],
-) -> list[ActionItem]:
-    """Return the stored actions that these items may duplicate."""
-    imports = minutes_rows.all_imports(work.session, work.sig.id)
-    later = {m.number for m in past_meetings(work) if m.starts_local.date() > day}
-    resent = resent_actions(imports, {item.text for item in items})
-    # When notes move to the right meeting, their actions count as that meeting's own.
-    moved = resent & orphaned_actions(imports)
-    actions = [
-        replace(action, meeting=meeting) if action.number in moved else action
-        for action in without_undone(stored, imports)
-    ]
-    # What has been finished since the notes were first saved is not set again.
-    actions = corrections.as_open(actions, resent - moved)
-    return minutes_drafts.without_later_copies(actions, later)
-
-
-def _reviewed(
-    actions: Iterable[NotesItem],
-    stored: Iterable[ActionItem],
-    earlier: Sequence[NotesImport],
-    reopenings: Iterable[NotesItem],
-) -> list[NotesItem]:
-    """Return the actions to preview; one to be reopened only if it also changes."""
-    reopened = {number for item in reopenings for number in item.numbers}
-    items = corrections.review(actions, corrections.as_open(stored, reopened), earlier)
-    shown = (i for i in items if i.changed_fields or reopened.isdisjoint(i.numbers))
-    return sorted(shown, key=lambda item: (item.kind, not item.selected))
-
-
-def _action(
-    action: ProposedAction,
-    index: OwnerIndex,
-    directory: Directory,
-    titles: dict[int, str],
-) -> NotesItem:
-    matches = [index.resolve(name) for name in action.owners]
-    keys = [owners.key_of(m.owner, directory) for m in matches if m.owner]
-    if any(m.is_all for m in matches):
-        keys = [ALL_CLUSTERS]
-        matches = []
-    ambiguous = next((m for m in matches if m.is_ambiguous), None)
-    # Other groups number their actions too: A-3 is ours only if the words fit.
-    number = action.number or 0
-    is_ours = number in titles and (
-        action.is_done
-        or action.is_review
-        or not action.text
-        or match_existing([action.text], {1: titles[number]})[0]
-    )
-    # It was saved with its agenda item if other notes had the same words twice.
-    distinct = distinct_text(action)
-    text = distinct if distinct in titles.values() else action.text
-    return NotesItem(
-        kind=NotesItemKind.ACTION,
-        text=text or titles.get(number, ""),
-        selected=action.selected,
-        owners=tuple(dict.fromkeys(keys)),
-        written=", ".join(m.text for m in matches if not m.owner),
-        candidates={
-            owners.key_of(owner, directory): owners.label_of(owner)
-            for owner in (ambiguous.candidates if ambiguous else ())
-        },
-        due=action.due,
-        numbers=(number,) if is_ours else (),
-        is_done=action.is_done,
-        is_cancelled=action.is_cancelled,
-        is_carried_forward=action.is_carried_forward,
-        is_review=action.is_review,
-        agenda_item=action.agenda_item,
-    )

@@ -1,0 +1,332 @@
+"""What minutes and people have said about an action, and the action that results.
+
+An action is what the statements in force say, in the order in which they happened.
+The order in which they were saved does not matter.
+"""
+
+from collections.abc import Container, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from datetime import UTC, date, datetime, time
+from enum import StrEnum
+from typing import Annotated
+
+from bot.domain.actions.drafts import MAX_DETAIL, MAX_TITLE
+from bot.domain.actions.models import ALL_CLUSTERS, FINISHED, ActionItem, ActionStatus
+from bot.domain.common.records import (
+    PARTIES,
+    PARTY,
+    Day,
+    EnumField,
+    Flag,
+    IntegerField,
+    MultiChoiceField,
+    ReferenceField,
+    TextList,
+    Timestamp,
+    Verbatim,
+)
+from bot.domain.common.references import RecordKind
+from bot.domain.common.text import shorten
+
+FIELDS = ("text", "owners", "due", "status", "meeting")
+# The time of whatever a record held before statements were kept for it.
+BEGINNING = datetime(2000, 1, 1, tzinfo=UTC)
+
+
+class ActionCancelReason(StrEnum):
+    """Why notes cancelled an action. The value is stored, so it never changes."""
+
+    REPORTED = "Cancelled in the minutes."
+    OMITTED = "Not in the corrected minutes."
+
+
+class StatementKind(StrEnum):
+    """The source of a statement. At the same moment, they apply in this order."""
+
+    CREATED = "created"
+    MINUTED = "minuted"
+    CHANGED = "changed"
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class Statement:
+    """What one item of the minutes, or one person, said about an action or decision.
+
+    It has neither ``action`` nor ``decision`` while it matches nothing. It states only
+    its ``fields``; its other values are defaults, used if it is the first statement.
+    ``day`` is the day of the meeting, or of a person's completion.
+
+    The ``read_`` values, ``owner_text`` and ``due_text`` are the cells before any edit
+    in the preview. In a person's change, they are the values that it replaced. ``row``
+    is the secretariat's own number, or empty in a table without numbers.
+    ``is_partial`` means that the item closes only some clusters' copies.
+
+    ``meeting`` and ``revision`` identify the version of the minutes that it belongs
+    to, and ``replaced_by`` is the revision that corrected it.
+    """
+
+    id: int = 0
+    kind: Annotated[StatementKind, EnumField(StatementKind)]
+    at: Annotated[datetime, Timestamp()]
+    person_id: int | None = None
+    action: Annotated[int | None, ReferenceField(RecordKind.ACTION)] = None
+    decision: Annotated[int | None, ReferenceField(RecordKind.DECISION)] = None
+    meeting: Annotated[int | None, ReferenceField(RecordKind.MEETING)] = None
+    revision: Annotated[int, IntegerField()] = 0
+    replaced_by: Annotated[int | None, IntegerField()] = None
+    is_withdrawn: Annotated[bool, Flag()] = False
+    fields: Annotated[tuple[str, ...], MultiChoiceField(FIELDS)] = ()
+    text: Annotated[str, Verbatim()] = ""
+    owner: Annotated[str | None, PARTY] = None
+    co_owners: Annotated[tuple[str, ...], PARTIES] = ()
+    due_on: Annotated[date | None, Day()] = None
+    status: Annotated[ActionStatus, EnumField(ActionStatus)] = ActionStatus.OPEN
+    day: Annotated[date | None, Day()] = None
+    reason: Annotated[str, Verbatim()] = ""
+    row: Annotated[str | None, Verbatim()] = None
+    read_text: Annotated[str, Verbatim()] = ""
+    read_owners: Annotated[tuple[str, ...], TextList()] = ()
+    read_due: Annotated[date | None, Day()] = None
+    owner_text: Annotated[str, Verbatim()] = ""
+    due_text: Annotated[str, Verbatim()] = ""
+    is_partial: Annotated[bool, Flag()] = False
+    is_added_by_hand: Annotated[bool, Flag()] = False
+
+    @property
+    def is_in_force(self) -> bool:
+        """Whether it has been neither withdrawn nor corrected."""
+        return not self.is_withdrawn and self.replaced_by is None
+
+    @property
+    def is_minuted(self) -> bool:
+        """Whether minutes say it, rather than a person."""
+        return self.kind is StatementKind.MINUTED
+
+    @property
+    def closes(self) -> bool:
+        """Whether it says that the action is done or cancelled."""
+        return "status" in self.fields and self.status in FINISHED
+
+    def with_parties(self, parties: Container[str]) -> "Statement":
+        """Return it without the owners whose keys are not among these."""
+        return replace(
+            self,
+            owner=self.owner if self.owner in parties else None,
+            co_owners=tuple(key for key in self.co_owners if key in parties),
+            read_owners=tuple(
+                key for key in self.read_owners if key in parties or key == ALL_CLUSTERS
+            ),
+        )
+
+
+def in_force(statements: Iterable[Statement]) -> list[Statement]:
+    """Return the statements that apply, in the order in which they happened."""
+    kinds = list(StatementKind)
+
+    def order(statement: Statement) -> tuple[datetime, int, int, bool]:
+        rank = kinds.index(statement.kind)
+        if not statement.is_minuted:
+            return statement.at, rank, 0, False
+        # Minutes may list an action as open, and report it as done elsewhere.
+        return statement.at, rank, statement.meeting or 0, statement.closes
+
+    return sorted((each for each in statements if each.is_in_force), key=order)
+
+
+def origin_of(statements: Sequence[Statement]) -> Statement | None:
+    """Return the statement that brings a record about, if one is in force."""
+    ordered = in_force(statements)
+    created = [each for each in ordered if each.kind is StatementKind.CREATED]
+    minuted = [each for each in ordered if each.is_minuted]
+    return next(iter(created + minuted), None)
+
+
+def sources_of(statements: Iterable[Statement]) -> dict[str, Statement]:
+    """Return for each field the last statement that said something new about it."""
+    sources: dict[str, Statement] = {}
+    previous: dict[str, Statement] = {}
+    for statement in in_force(statements):
+        for name in statement.fields:
+            if not statement.is_minuted:
+                sources[name] = statement
+                # Without earlier minutes, the replaced value shows what is a copy.
+                previous.setdefault(name, statement)
+                continue
+            if name == "status":
+                is_new = _is_new_status(
+                    statement, previous.get(name), sources.get(name)
+                )
+            else:
+                is_new = name not in previous or _differs(
+                    name, statement, previous[name]
+                )
+            if is_new:
+                sources[name] = statement
+            previous[name] = statement
+    return sources
+
+
+def _differs(name: str, statement: Statement, previous: Statement) -> bool:
+    """Whether a cell differs from the one in the previous minutes."""
+    if name == "text":  # a review in prose paraphrases, and renames nothing
+        return statement.row is not None and statement.read_text != previous.read_text
+    if name == "owners":
+        is_copied = statement.read_owners == previous.read_owners
+        return not is_copied and owners_of(statement) != owners_of(previous)
+    # A copied "in two weeks" would be read as a later day each month.
+    is_same_text = bool(statement.due_text) and statement.due_text == previous.due_text
+    return not is_same_text and statement.read_due != previous.read_due
+
+
+def _is_new_status(
+    statement: Statement, previous: Statement | None, current: Statement | None
+) -> bool:
+    status = current.status if current else ActionStatus.OPEN
+    if statement.status is status:
+        return False
+    if previous is None or not previous.is_minuted:
+        return statement.closes
+    if statement.closes:
+        return statement.status is not previous.status
+    # "Ongoing" after "Done: PL" is about the other clusters.
+    return status in FINISHED and previous.closes and not previous.is_partial
+
+
+def compute_action(
+    action: ActionItem, statements: Sequence[Statement], parties: Container[str]
+) -> ActionItem:
+    """Return the action as its statements have it.
+
+    ``parties`` are the keys of the group's current people and clusters.
+    """
+    origin = origin_of(statements)
+    sources = sources_of(statements)
+    if source := sources.get("text", origin):
+        action = _with_text(action, source.text)
+    if source := sources.get("owners", origin):
+        source = source.with_parties(parties)
+        action = replace(action, owner=source.owner, co_owners=source.co_owners)
+    if source := sources.get("due", origin):
+        action = replace(action, due_on=source.due_on)
+    action = _with_status(action, sources.get("status"))
+    # An action that someone has started or closed is their work, and stays.
+    if origin is None and "status" not in sources:
+        action = _lapsed(action, statements)
+    is_from_minutes = origin and origin.is_minuted and "meeting" not in sources
+    if origin and is_from_minutes and origin.meeting != action.meeting:
+        action = replace(action, meeting=origin.meeting, agenda_item=None)
+    until = action.snoozed_until
+    if until and (not action.is_open or until > (action.due_on or until)):
+        action = replace(action, snoozed_until=None)
+    return action
+
+
+def _with_text(action: ActionItem, text: str) -> ActionItem:
+    old = full_text(action)
+    if text == old:
+        return action
+    title = shorten(text, MAX_TITLE)
+    detail = action.detail if old == action.title else action.detail.removeprefix(old)
+    if title != text:
+        detail = f"{text}\n\n{detail.strip()}"
+    return replace(action, title=title, detail=detail.strip()[:MAX_DETAIL])
+
+
+def _with_status(action: ActionItem, source: Statement | None) -> ActionItem:
+    action = replace(action, done_on=None, done_by=None)
+    if source is None:
+        return replace(action, status=ActionStatus.OPEN, reason="")
+    if source.status is ActionStatus.DONE:
+        action = replace(action, done_on=source.day, done_by=source.person_id)
+    return replace(action, status=source.status, reason=source.reason)
+
+
+def _lapsed(action: ActionItem, statements: Sequence[Statement]) -> ActionItem:
+    """Cancel an action that no minutes in force mention."""
+    last = [each for each in statements if each.is_minuted][-1]
+    reason = ActionCancelReason.OMITTED.value
+    if last.is_withdrawn:
+        reason = f"The minutes of M-{last.meeting} were withdrawn."
+    return replace(
+        action,
+        status=ActionStatus.CANCELLED,
+        reason=reason,
+        meeting=None,
+        agenda_item=None,
+    )
+
+
+def full_text(action: ActionItem) -> str:
+    """Return an action's wording, which is in its details if too long for the title."""
+    text = action.detail.partition("\n\n")[0]
+    return text if shorten(text, MAX_TITLE) == action.title else action.title
+
+
+def owners_of(record: ActionItem | Statement) -> tuple[str, ...]:
+    """Return the keys of the owner and the co-owners."""
+    return tuple(filter(None, (record.owner, *record.co_owners)))
+
+
+def creation_of(action: ActionItem, at: datetime) -> Statement:
+    """Return the statement that a person has created an action."""
+    blank = ActionItem(number=action.number, title="", meeting=action.meeting)
+    statement = change_of(action, action, at, action.recorded_by)
+    fields = _changed_fields(blank, action)
+    return replace(statement, kind=StatementKind.CREATED, fields=fields)
+
+
+def change_of(
+    before: ActionItem, after: ActionItem, at: datetime, person_id: int | None
+) -> Statement:
+    """Return the statement that a person has changed some fields of an action."""
+    return Statement(
+        kind=StatementKind.CHANGED,
+        at=at,
+        person_id=person_id,
+        action=after.number,
+        fields=_changed_fields(before, after),
+        text=full_text(after),
+        owner=after.owner,
+        co_owners=after.co_owners,
+        due_on=after.due_on,
+        status=after.status,
+        day=after.done_on,
+        reason=after.reason,
+        read_text=full_text(before),
+        read_owners=owners_of(before),
+        read_due=before.due_on,
+    )
+
+
+def _changed_fields(before: ActionItem, after: ActionItem) -> tuple[str, ...]:
+    differs = {
+        "text": full_text(before) != full_text(after),
+        "owners": (before.owner, before.co_owners) != (after.owner, after.co_owners),
+        "due": before.due_on != after.due_on,
+        "status": (before.status, before.done_on) != (after.status, after.done_on),
+        "meeting": before.meeting != after.meeting,
+    }
+    return tuple(name for name in FIELDS if differs[name])
+
+
+def unrecorded(
+    action: ActionItem, statements: Sequence[Statement], parties: Container[str]
+) -> Iterator[Statement]:
+    """Yield statements for whatever in a stored action its own do not explain.
+
+    Imports, mergers and earlier releases write the row directly. Such a change is
+    dated as early as it can have happened, so that the next minutes can override it.
+    """
+    if all(each.kind is StatementKind.CHANGED for each in statements):
+        creation = replace(creation_of(action, BEGINNING), fields=("text",))
+        statements = [creation, *statements]
+        yield creation
+    expected = compute_action(action, statements, parties)
+    for name in _changed_fields(expected, action):
+        times = [s.at for s in statements if s.is_minuted or name in s.fields]
+        person_id = None
+        if name == "status" and action.done_on:
+            times.append(datetime.combine(action.done_on, time(), UTC))
+            person_id = action.done_by
+        change = change_of(expected, action, max([BEGINNING, *times]), person_id)
+        yield replace(change, fields=(name,))

@@ -1,0 +1,257 @@
+"""Propose for the preview which stored record each item of the notes is about."""
+
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
+
+from bot.domain.actions import ALL_CLUSTERS
+from bot.domain.actions.statements import Statement, in_force, owners_of
+from bot.domain.minutes.candidates import (
+    RELATED_SCORE,
+    Candidate,
+    Comparison,
+    Fit,
+    candidates_of,
+)
+from bot.domain.minutes.corrections import action_values
+from bot.domain.minutes.drafts import NotesItem
+from bot.domain.minutes.history import History
+from bot.domain.minutes.imports import ItemValues
+from bot.domain.minutes.notes.duplicates import keywords, similarity
+
+_MAX_CHOICES = 2
+
+
+def link_items(items: Sequence[NotesItem], history: History) -> list[NotesItem]:
+    """Link each action to a stored one, or give it the choices to ask about."""
+    candidates = candidates_of(history)
+    linked = list(items)
+    taken: dict[int, NotesItem] = {}
+    compared: dict[int, list[Comparison]] = {}
+    for index, item in enumerate(items):
+        if item.is_decision or item.read is None:
+            continue
+        if item.is_linked_by_hand:
+            taken |= dict.fromkeys(item.numbers, item)
+        elif item.cells.text:
+            linked[index] = _unlinked(item)
+            compared[index] = _compare(item, candidates, history)
+        else:
+            linked[index] = _link_by_number(_unlinked(item), candidates, history)
+    pairs = [(i, each) for i in compared for each in compared[i] if each.fit is Fit.YES]
+    best: dict[int, Comparison] = {}
+    for index, match in sorted(pairs, key=lambda pair: pair[1].rank, reverse=True):
+        item = _link(linked[index], match.candidate, history)
+        if index not in best and taken.keys().isdisjoint(item.numbers):
+            best[index] = match
+            linked[index] = item
+            taken |= dict.fromkeys(item.numbers, item)
+    for index, comparisons in compared.items():
+        if doubts := _doubts(best.get(index), comparisons, taken):
+            linked[index] = _ask(_unlinked(items[index]), doubts)
+    return list(_adopt(linked, history))
+
+
+def link_by_hand(item: NotesItem, number: int | None, history: History) -> NotesItem:
+    """Link an item to the record that the user has chosen, or to none."""
+    is_answer = bool(item.choices)
+    item = replace(_unlinked(item), is_linked_by_hand=True, selected=True)
+    if item.is_decision:
+        return _link_decision(item, number, history)
+    for candidate in candidates_of(history):
+        if number in candidate.numbers:
+            item = _link(item, candidate, history)
+    return next(_adopt([item], history)) if is_answer else item
+
+
+def _unlinked(item: NotesItem) -> NotesItem:
+    return replace(
+        item,
+        numbers=(),
+        choices={},
+        adopts={},
+        current=None,
+        result=None,
+        is_shared=False,
+        is_copy=False,
+    )
+
+
+def _compare(
+    item: NotesItem, candidates: Iterable[Candidate], history: History
+) -> list[Comparison]:
+    """Return the candidates that the item may be, best first."""
+    words = keywords(item.cells.text)
+    closures = [s.at for s in in_force(_unmatched_mentions(item, history)) if s.closes]
+    found = []
+    for candidate in candidates:
+        is_unrelated = all(map(words.isdisjoint, candidate.wordings))
+        if is_unrelated and not candidate.is_numbered(item.row):
+            continue
+        # Later minutes have completed this task, and then set it again.
+        if candidate.is_later and any(at <= candidate.starts_at for at in closures):
+            continue
+        found.append(Comparison(item, words, candidate, history))
+    possible = (each for each in found if each.fit)
+    return sorted(possible, key=lambda each: each.rank, reverse=True)
+
+
+def _doubts(
+    best: Comparison | None,
+    comparisons: Sequence[Comparison],
+    taken: dict[int, NotesItem],
+) -> list[Candidate]:
+    """Return the candidates between which the user has to choose."""
+    doubts = []
+    for each in comparisons:
+        rival = taken.get(each.candidate.numbers[0])
+        if best:
+            is_doubt = not rival and each.rank == best.rank and each is not best
+            is_doubt = is_doubt and each.candidate.is_open
+        elif rival:  # the notes may list one action twice: in a review, and as a task
+            is_twice = rival.is_earlier != each.item.is_earlier and not rival.is_done
+            is_doubt = is_twice and each.is_extended and not each.other_owner
+        else:
+            is_doubt = True
+        if is_doubt:
+            doubts.append(each.candidate)
+    return [best.candidate, *doubts] if best and doubts else doubts
+
+
+def _ask(item: NotesItem, candidates: Sequence[Candidate]) -> NotesItem:
+    if not (item.selected or item.is_done or item.row is not None):
+        return item  # a mere suggestion is not worth a question
+    shown = candidates[:_MAX_CHOICES]
+    return replace(item, choices={c.numbers[0]: action_values(c.copies) for c in shown})
+
+
+def _link_by_number(
+    item: NotesItem, candidates: Sequence[Candidate], history: History
+) -> NotesItem:
+    """Link "A-2 done", in which the number may be the secretariat's own."""
+    theirs = [c for c in candidates if item.row in c.rows and not c.is_withdrawn]
+    theirs = [c for c in theirs if c.is_current] or theirs
+    if len(theirs) == 1:
+        return _link(item, theirs[0], history)
+    ours = [(c, a) for c in candidates for a in c.copies if a.ref == item.row]
+    if theirs or not ours:
+        return _ask(item, theirs)
+    candidate, action = ours[0]
+    if not (candidate.is_numbered(item.row) or candidate.copies[1:]):
+        return _ask(item, [candidate])
+    linked = _link(item, candidate, history)
+    return replace(linked, numbers=(action.number,), is_shared=False)
+
+
+def _link(item: NotesItem, candidate: Candidate, history: History) -> NotesItem:
+    numbers = _copies_meant(item, candidate, history)
+    is_copy = len(candidate.copies) > 1
+    earlier = history.earlier_version(numbers[0])
+    is_listed = item.is_done or item.is_review or item.row is not None
+    item = replace(
+        item,
+        numbers=numbers,
+        is_copy=is_copy,
+        is_shared=is_copy and numbers == candidate.numbers,
+        selected=item.selected or is_listed or earlier is not None,
+    )
+    if is_copy and item.is_uncertain:
+        item = replace(item, selected=False)
+    if item.written in candidate.owner_texts and candidate.copies[0].owner:
+        item = replace(item, candidates={})  # the name has been resolved before
+    return _with_earlier_edits(item, earlier) if earlier and not item.edited else item
+
+
+def _copies_meant(
+    item: NotesItem, candidate: Candidate, history: History
+) -> tuple[int, ...]:
+    """Return the copies of the clusters that an item names, or else all."""
+    clusters = set(item.owners)
+    if item.is_done:
+        clusters.update(history.cluster_of.get(key, key) for key in item.owners)
+    named = tuple(copy.number for copy in candidate.copies if copy.owner in clusters)
+    return named or candidate.numbers
+
+
+def _with_earlier_edits(item: NotesItem, earlier: Statement) -> NotesItem:
+    """Repeat the edits of the last preview, where the cells are still the same."""
+    cells = item.cells
+    if cells.text and cells.text == earlier.read_text:
+        item = replace(item, text=earlier.text)
+    if "due" in earlier.fields and cells.due == earlier.read_due:
+        item = replace(item, due=earlier.due_on)
+    is_same = (cells.owners, item.written) == (earlier.read_owners, earlier.owner_text)
+    if "owners" in earlier.fields and is_same and ALL_CLUSTERS not in cells.owners:
+        item = replace(item, owners=owners_of(earlier))
+    return item
+
+
+def _adopt(items: Iterable[NotesItem], history: History) -> Iterator[NotesItem]:
+    """Give each action what other minutes said about it while it was unknown."""
+    taken = set[int]()
+    for item in items:
+        if item.is_decision or item.is_done or item.choices:
+            yield item
+            continue
+        stored = (each for n in item.numbers for each in history.by_action[n])
+        versions = {(each.meeting, each.revision) for each in stored}
+        adopts = {}
+        for statement in _unmatched_mentions(item, history):
+            version = statement.meeting, statement.revision
+            if statement.id not in taken and version not in versions:
+                adopts[statement.id] = statement.meeting or 0
+                versions.add(version)
+        taken.update(adopts)
+        yield replace(item, adopts=adopts)
+
+
+def _unmatched_mentions(item: NotesItem, history: History) -> Iterator[Statement]:
+    """Yield the unmatched statements that agree with an item."""
+    words = keywords(item.cells.text)
+    for each in history.by_action[None]:
+        is_reopened = item.is_open and item.row and item.row == each.row
+        if each.is_withdrawn or not (each.at > history.blank.at or is_reopened):
+            continue
+        score = similarity(words, keywords(each.read_text))
+        if item.row and item.row == each.row:
+            agrees = score >= RELATED_SCORE or not each.read_text
+        else:
+            is_other_row = item.row and each.row and item.due != each.read_due
+            is_same_owner = each.read_owners in {(), item.cells.owners}
+            is_same_row = each.row == "" and not item.row
+            agrees = score == 1 and (is_same_owner or is_same_row) and not is_other_row
+        if agrees:
+            yield each
+
+
+def link_repeated_decisions(
+    items: Sequence[NotesItem], history: History
+) -> Iterator[NotesItem]:
+    """Link decisions that were withdrawn, or copied from neighbouring minutes."""
+    minuted = [s for s in in_force(history.statements) if s.is_minuted]
+    before = [s.meeting for s in minuted if s.at < history.blank.at]
+    after = [s.meeting for s in minuted if s.at > history.blank.at]
+    neighbours = {*before[-1:], history.blank.meeting, *after[:1]}
+    taken = {number for item in items if item.is_decision for number in item.numbers}
+    by_text: dict[str, int] = {}
+    for each in history.statements:
+        if each.decision and each.is_minuted and each.decision not in taken:
+            is_withdrawn = history.decisions[each.decision].meeting is None
+            if is_withdrawn or each.meeting in neighbours:
+                by_text |= dict.fromkeys((each.text, each.read_text), each.decision)
+    for item in items:
+        if item.is_decision and not (item.numbers or item.is_linked_by_hand):
+            yield _link_decision(item, by_text.pop(item.text, None), history)
+        else:
+            yield item
+
+
+def _link_decision(item: NotesItem, number: int | None, history: History) -> NotesItem:
+    if number is None:
+        return item
+    recorded = history.decisions[number]
+    item = replace(item, numbers=(number,))
+    if recorded.meeting is None:
+        return item
+    current = ItemValues(text=recorded.decision.text)
+    is_own = recorded.meeting == history.blank.meeting
+    return replace(item, current=current, result=None if is_own else current)

@@ -1,0 +1,165 @@
+"""Move minutes that were saved for the wrong meeting, with everything that they say."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.domain.actions.statements import Statement
+from bot.domain.common.errors import InvalidTransitionError, StaleVersionError
+from bot.domain.common.form_input import FormReader, FormValues
+from bot.domain.common.permissions import Permission
+from bot.domain.meetings import Meeting, MinutesStatus
+from bot.domain.minutes import MinutesSource, MinutesVersion, edits
+from bot.domain.minutes import rules as minutes_rules
+from bot.domain.minutes.corrections import imports_in_force
+from bot.domain.minutes.history import withdrawn_with
+from bot.domain.minutes.imports import NotesImport, merge_attendance
+from bot.domain.minutes.notes.actions import read_due
+from bot.domain.minutes.withdrawals import Withdrawal
+from bot.services.group.owners import SlackNames
+from bot.services.group.unit_of_work import UserUnitOfWork, command, query
+from bot.services.minutes import commands as minutes_commands
+from bot.services.minutes import live, statements, withdrawals
+from bot.services.minutes.notes import commands as note_commands
+from bot.services.minutes.notes import drafts, parser, records
+from bot.services.minutes.notes.commands import Compose
+from storage.common.database import lock_globally
+
+
+@query(Permission.WRITE_MINUTES)
+def destinations(
+    work: UserUnitOfWork, *, number: int
+) -> tuple[MinutesSource, list[Meeting]]:
+    """Return a meeting's record, and the meetings that its minutes can be moved to."""
+    others = [
+        meeting
+        for meeting in parser.past_meetings(work)
+        if meeting.number != number
+        and meeting.minutes_status is not MinutesStatus.APPROVED
+    ]
+    return _movable(work, live.get_meeting(work, number)), others
+
+
+@command(Permission.WRITE_MINUTES)
+def move(
+    work: UserUnitOfWork,
+    *,
+    number: int,
+    revision: int,
+    values: FormValues,
+    names: SlackNames,
+    compose: Compose,
+) -> tuple[Withdrawal, Meeting]:
+    """Move the latest notes, or all versions, to the meeting chosen in the form.
+
+    ``compose`` takes the notes as Markdown. Returns their withdrawal and new meeting.
+    """
+    lock_globally(work.session)
+    source = _movable(work, minutes_commands.lock_meeting(work, number))
+    if source.revision != revision:
+        raise StaleVersionError(
+            f"The minutes of {source.meeting.ref} have changed since you opened this "
+            "form. Please check them and try again.",
+            next_step=f"/meeting minutes {source.meeting.ref}",
+        )
+    form = FormReader(values)
+    held = drafts.parse_held(work, form, form.raw("meeting"))
+    if parser.find_meeting([source.meeting], held):
+        form.add_error("day", "The minutes are already saved for that day.")
+    form.raise_errors()
+    target, is_added = note_commands.held_meeting(work, held)
+    versions = [version for version in source.versions if not version.is_withdrawn]
+    notes = edits.from_notes(versions)[-1]
+    if not values.get("earlier"):
+        versions = versions[versions.index(notes) :]
+    _move_statements(work, source.meeting, target, {v.revision for v in versions})
+    record = _move_attendance(work, target, versions, names)
+    body = versions[-1].body
+    minutes = note_commands.record_to_print(work, target.number, is_added=is_added)
+    minutes_commands.publish(
+        work,
+        minutes,
+        compose(minutes, edits.notes_section(body) or body),
+        reason=notes.reason,
+        is_posted=True,
+        notes_import=replace(record, added_meeting=is_added),
+    )
+    reason = f"They belong to {target.ref}, and have been moved there."
+    withdrawal = withdrawals.retract(
+        work, source.meeting, versions, undone=versions, reason=reason
+    )
+    return withdrawals.without_added_meeting(work, withdrawal, versions), target
+
+
+def _movable(work: UserUnitOfWork, meeting: Meeting) -> MinutesSource:
+    minutes_rules.require_open(meeting)
+    record = live.load_record(work, meeting)
+    if not edits.from_notes(record.versions):
+        raise InvalidTransitionError(
+            f"{meeting.ref} has no minutes from notes, so there's nothing to move.",
+            next_step=f"/meeting minutes {meeting.ref}",
+        )
+    return record
+
+
+def _move_statements(
+    work: UserUnitOfWork, source: Meeting, target: Meeting, revisions: set[int]
+) -> None:
+    stored = statements.of_meeting(work, source)
+    blank = statements.blank_statement(work, target, target.starts_local.date())
+    changes = list(withdrawn_with(stored, revisions))
+    restored = {s.decision: s.text for s in changes if s.decision and s.is_in_force}
+    changes += [
+        replace(each, replaced_by=blank.revision)
+        for each in statements.of_meeting(work, target)
+        if each.is_in_force and each.is_minuted and not each.is_added_by_hand
+    ]
+    for each in stored:
+        if not each.is_in_force or each.revision not in revisions:
+            continue
+        moved = _restated(each, blank)
+        if restored.get(each.decision or 0, each.text) == each.text:
+            changes.append(moved)
+        elif each.is_minuted:  # it was mistaken for a correction of a similar decision
+            records.add_decision(work, target, moved)
+    statements.notify(work, statements.apply(work, changes))
+
+
+def _restated(statement: Statement, blank: Statement) -> Statement:
+    """Return a statement as one of another meeting's minutes."""
+    moved = replace(statement, id=0, meeting=blank.meeting, revision=blank.revision)
+    if not statement.is_minuted:
+        return moved
+    moved = replace(moved, at=blank.at, day=blank.day)
+    # "By Friday" counts from the meeting, unless the date was edited in the preview.
+    due = blank.day and read_due(statement.due_text, blank.day)
+    if due and statement.due_on == statement.read_due:
+        return replace(moved, due_on=due, read_due=due)
+    return moved
+
+
+def _move_attendance(
+    work: UserUnitOfWork,
+    target: Meeting,
+    versions: Sequence[MinutesVersion],
+    names: SlackNames,
+) -> NotesImport:
+    """Save the notes' attendance for their new meeting, and return their import."""
+    imports = [each for each in imports_in_force(versions) if each.has_text]
+    record = imports[0] if imports else NotesImport(has_text=True)
+    read = parser.attendance_in(
+        work, edits.notes_text(versions[-1].body), names, target
+    )
+    attendance = read
+    if record.attendance_read:  # keep the changes that were made in the preview
+        attendance = merge_attendance(
+            read, old=record.attendance_read, new=record.attendance_after
+        )
+    note_commands.save_attendance(work, target, attendance, target.attendance)
+    return replace(
+        record,
+        attendance_read=read,
+        attendance_before=target.attendance,
+        attendance_after=live.get_meeting(work, target.number).attendance,
+        composed="",
+        has_statements=True,
+    )

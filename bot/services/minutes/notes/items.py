@@ -1,0 +1,218 @@
+"""Turn the decisions and actions found in notes into the items of a preview."""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from bot.domain.actions import ALL_CLUSTERS
+from bot.domain.group.owners import OwnerIndex
+from bot.domain.meetings import Meeting
+from bot.domain.minutes import corrections, linking, outcomes
+from bot.domain.minutes.drafts import NotesDraft, NotesItem
+from bot.domain.minutes.history import History
+from bot.domain.minutes.imports import ImportedItem, NotesImport, NotesItemKind
+from bot.domain.minutes.notes import ParsedNotes, ProposedAction, statuses
+from bot.domain.minutes.notes.duplicates import distinct_text
+from bot.services.group import owners
+from bot.services.group.unit_of_work import UnitOfWork
+from bot.services.minutes import statements
+from storage.actions import statements as statement_rows
+from storage.group.directory import Directory
+from storage.meetings import records as meeting_rows
+
+
+def history_of(
+    work: UnitOfWork, draft: NotesDraft, *, is_whole: bool = True
+) -> History:
+    """Load the history for a draft: the whole group's, or that of its own actions."""
+    meeting = meeting_rows.find(work.session, work.sig.id, draft.meeting or 0)
+    actions = None if is_whole else draft.actions
+    return statements.load_history(work, meeting, draft.held_on, actions=actions)
+
+
+def propose(
+    work: UnitOfWork,
+    draft: NotesDraft,
+    parsed: ParsedNotes,
+    *,
+    index: OwnerIndex,
+    meeting: Meeting | None,
+    earlier: Sequence[NotesImport],
+) -> NotesDraft:
+    """Return the draft with its items, matched with the stored records."""
+    history = statements.load_history(work, meeting, draft.held_on)
+    directory = work.directory()
+    decisions = [
+        NotesItem(
+            kind=NotesItemKind.DECISION,
+            text=d.text,
+            selected=d.selected,
+            is_cancelled=d.has_failed,
+        )
+        for d in parsed.decisions
+    ]
+    decisions = corrections.match_decisions(decisions, meeting, earlier)
+    decisions = list(linking.link_repeated_decisions(decisions, history))
+    dropped = list(_withdrawals(decisions, history)) if draft.text else []
+    withdrawn = {item.numbers for item in dropped if item.selected}
+    decisions = [item for item in decisions if item.numbers not in withdrawn]
+    actions = [_action(each, index, directory, history) for each in parsed.actions]
+    actions = [
+        replace(item, selected=False)
+        if _is_settled(item, draft, history, earlier)
+        else item
+        for item in linking.link_items(actions, history)
+    ]
+    draft = replace(draft, items=(*decisions, *actions, *dropped))
+    draft = outcomes.describe(draft, history)
+    return replace(
+        draft,
+        items=tuple(sorted(draft.items, key=_position)),
+        basis=statement_rows.version(work.session, work.sig.id),
+    )
+
+
+def up_to_date(work: UnitOfWork, draft: NotesDraft) -> NotesDraft:
+    """Match a draft again if other minutes have been saved or withdrawn since."""
+    basis = statement_rows.version(work.session, work.sig.id)
+    if basis == draft.basis or not draft.items:
+        return draft
+    history = history_of(work, draft)
+    # Drafts from before schema 0034 don't mark their offers to cancel or reopen.
+    offers = {NotesItemKind.CANCEL, NotesItemKind.REOPEN} if draft.basis is None else ()
+    items = [
+        replace(item, is_omitted=True)
+        if item.kind in offers and not item.read
+        else item
+        for item in draft.items
+    ]
+    items = linking.link_items(items, history)
+    items = list(linking.link_repeated_decisions(items, history))
+    if draft.text:
+        items += _withdrawals([item for item in items if item.is_decision], history)
+    return outcomes.describe(replace(draft, items=tuple(items), basis=basis), history)
+
+
+def _position(item: NotesItem) -> tuple[bool, ...]:
+    """Sort questions first, and rows that change nothing after those that do."""
+    is_unchanged = item.current is not None and not (
+        item.affected or item.changed_fields
+    )
+    return (
+        item.is_omitted,
+        not item.is_editable,
+        not item.choices,
+        not item.is_decision,
+        item.kind is NotesItemKind.CLOSED,
+        is_unchanged and not item.is_decision,
+        *(item.kind is not kind for kind in NotesItemKind),
+        not item.selected,
+    )
+
+
+def _withdrawals(items: Sequence[NotesItem], history: History) -> Iterator[NotesItem]:
+    """Offer to withdraw the earlier notes' decisions, ticked unless still mentioned."""
+    by_number = {number: item for item in items for number in item.numbers}
+    for statement in history.own:
+        recorded = history.decisions.get(statement.decision or 0)
+        if recorded is None or statement.is_added_by_hand:
+            continue
+        number = recorded.decision.number
+        item = by_number.get(number)
+        is_failed = item is not None and item.is_cancelled and not item.selected
+        is_same = item is not None and item.cells.text == statement.read_text
+        is_settled = item and (
+            item.selected or item.is_conflict or not item.is_editable
+        )
+        if is_settled or (is_same and not is_failed):
+            continue
+        if history.depends_on(recorded):
+            yield NotesItem(
+                kind=NotesItemKind.WITHDRAW,
+                text=recorded.decision.text,
+                selected=item is None or is_failed,
+                numbers=(number,),
+            )
+
+
+def _is_settled(
+    item: NotesItem, draft: NotesDraft, history: History, earlier: Sequence[NotesImport]
+) -> bool:
+    """Whether the user has already left this action out, or saved it from the notes."""
+    if item.is_done:
+        return False
+    if item.numbers:
+        return not draft.text and history.earlier_version(item.numbers[0]) is not None
+    copied = (
+        each
+        for each in history.by_action[None]
+        if each.is_in_force and each.at <= history.blank.at and not each.closes
+    )
+    if item.row and any((s.row, s.read_text) == (item.row, item.text) for s in copied):
+        return True
+    return any(item.read in record.items for record in earlier[:1])
+
+
+def _action(
+    action: ProposedAction, index: OwnerIndex, directory: Directory, history: History
+) -> NotesItem:
+    matches = [index.resolve(name) for name in action.owners]
+    keys = [owners.key_of(m.owner, directory) for m in matches if m.owner]
+    if any(m.is_all for m in matches):
+        keys = [ALL_CLUSTERS]
+        matches = []
+    ambiguous = next((m for m in matches if m.is_ambiguous), None)
+    # It was saved with its agenda item if other notes had the same words twice.
+    distinct = distinct_text(action)
+    is_distinct = any(each.title == distinct for each in history.actions.values())
+    text = distinct if is_distinct else action.text
+    # A running table has the new actions too, whatever its heading says.
+    is_tracked = action.is_open or (action.row is not None and not action.remark)
+    item = NotesItem(
+        kind=NotesItemKind.ACTION,
+        text="" if text == f"A-{action.number}" else text,
+        selected=action.selected or action.is_done or (action.is_review and is_tracked),
+        owners=tuple(dict.fromkeys(keys)),
+        written=", ".join(m.text for m in matches if not m.owner),
+        candidates={
+            owners.key_of(owner, directory): owners.label_of(owner)
+            for owner in (ambiguous.candidates if ambiguous else ())
+        },
+        due=action.due,
+        due_text=action.due_text,
+        row=_row(action),
+        is_done=action.is_done,
+        is_open=action.is_open and not action.is_done,
+        is_cancelled=action.is_cancelled,
+        is_carried_forward=action.is_carried_forward and not action.is_done,
+        is_review=action.is_review,
+        agenda_item=action.agenda_item,
+    )
+    if not statuses.is_plain(action.remark):
+        item = _with_remark(item, action.remark, index)
+    return replace(item, read=ImportedItem(kind=item.kind, read=item.values))
+
+
+def _row(action: ProposedAction) -> str | None:
+    """Return an action's number in the notes, with "A02." written as "A-2"."""
+    reference = f"A-{action.number}"
+    is_cited = reference in action.text and reference != action.text
+    if action.number and not is_cited:
+        return reference
+    return action.row and re.sub(
+        r"^A ?0*(?=\d+$)", "A-", action.row.strip("#.").upper()
+    )
+
+
+def _with_remark(item: NotesItem, remark: str, index: OwnerIndex) -> NotesItem:
+    """Read which clusters a status such as "Done: PL, IT" is about."""
+    matches = [
+        m for names in statuses.closers(remark) for m in index.resolve_each(names)
+    ]
+    keys = [m.owner.cluster.key for m in matches if m.owner and m.owner.cluster]
+    return replace(
+        item,
+        remark=remark,
+        closed_for=tuple(keys),
+        is_uncertain=item.is_done and not keys,
+    )

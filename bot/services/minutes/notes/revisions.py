@@ -1,0 +1,164 @@
+"""Find what an edit to the text of minutes changes in their decisions and actions."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from datetime import date
+from typing import Any
+
+from bot.domain.actions import ActionStatus
+from bot.domain.common.permissions import Permission
+from bot.domain.meetings.decisions import DecisionKind
+from bot.domain.minutes import edits, linking, outcomes
+from bot.domain.minutes.drafts import MAX_DECISION, MAX_NOTES, NotesDraft, NotesItem
+from bot.domain.minutes.entries import Entry, read_entries
+from bot.domain.minutes.history import History
+from bot.domain.minutes.imports import ImportedItem, ItemValues, NotesItemKind
+from bot.domain.minutes.notes.actions import read_due
+from bot.services.group import owners
+from bot.services.group.owners import SlackNames
+from bot.services.group.unit_of_work import UserUnitOfWork, query
+from bot.services.minutes import live
+from bot.services.minutes.notes import items as note_items
+from bot.services.minutes.notes import parser
+from bot.services.minutes.notes.commands import Compose
+from storage.actions import statements as statement_rows
+
+
+@query(Permission.WRITE_MINUTES)
+def changes(
+    work: UserUnitOfWork, *, number: int, names: SlackNames, compose: Compose
+) -> NotesDraft | None:
+    """Return a draft that makes the records follow the edited text, if they differ."""
+    record = live.load_record(work, live.get_meeting(work, number))
+    if record.newest is None:
+        return None
+    body = record.newest.body
+    earlier = edits.last_applied(record.versions) or compose(
+        replace(record, versions=()), ""
+    )
+    draft = NotesDraft(
+        token=parser.new_token(),
+        meeting=number,
+        held_on=record.meeting.starts_local.date(),
+        edit_of=record.revision,
+        basis=statement_rows.version(work.session, work.sig.id),
+    )
+    history = note_items.history_of(work, draft)
+    items: list[NotesItem] = []
+    if any(map(edits.is_from_notes, record.versions)):
+        items += _changed_notes(work, number, earlier, body, names)
+    found = {(item.is_decision, item.numbers) for item in items}
+    entries = read_entries(body)
+    for ref, old in read_entries(earlier).items():
+        new = entries.get(ref)
+        # A text without any entries has been rewritten, and withdraws nothing.
+        if new == old or not entries:
+            continue
+        if ref.startswith("D"):
+            item = _decision(int(ref[2:]), new, history)
+        else:
+            item = _action(int(ref[2:]), history)
+            if item and new:
+                item = _edited(work, item, old, new, names=names, day=draft.held_on)
+            elif item:
+                item = replace(item, is_omitted=True)
+        if item and (item.is_decision, item.numbers) not in found:
+            items.append(item)
+    draft = outcomes.describe(replace(draft, items=tuple(items)), history)
+    return draft if draft.items else None
+
+
+def _changed_notes(
+    work: UserUnitOfWork, number: int, earlier: str, body: str, names: SlackNames
+) -> Iterator[NotesItem]:
+    """Yield the items that the notes in the minutes give only since the edit."""
+
+    def read(text: str) -> tuple[NotesItem, ...]:
+        if not text:
+            return ()
+        return parser.read(
+            work, text[:MAX_NOTES], names=names, held=number, part=0
+        ).items
+
+    old = edits.notes_text(earlier)
+    new = edits.notes_text(body)
+    if old == new:
+        return
+    before = read(old)
+    for item in read(new):
+        if item.kind is NotesItemKind.DECISION:
+            if all(item.read != each.read for each in before):
+                is_ticked = item.selected or item.is_conflict
+                yield replace(item, text=item.cells.text, selected=is_ticked)
+        elif item not in before:
+            yield item
+
+
+def _decision(number: int, entry: Entry | None, history: History) -> NotesItem | None:
+    recorded = history.decisions.get(number)
+    if recorded is None or recorded.meeting != history.blank.meeting:
+        return None
+    text = recorded.decision.text
+    item = NotesItem(kind=NotesItemKind.WITHDRAW, text=text, numbers=(number,))
+    if entry is None:
+        return item if history.depends_on(recorded) else None
+    if entry.text == text or recorded.decision.kind != DecisionKind.CONSENSUS:
+        return None
+    current = ItemValues(text=text)
+    return replace(
+        item,
+        kind=NotesItemKind.DECISION,
+        text=entry.text[:MAX_DECISION],
+        current=current,
+        read=ImportedItem(kind=NotesItemKind.DECISION, read=current),
+    )
+
+
+def _action(number: int, history: History) -> NotesItem | None:
+    """Return an item that repeats what the minutes in force say about an action."""
+    if number not in history.actions:
+        return None
+    item = NotesItem(kind=NotesItemKind.ACTION, text="")
+    if said := history.earlier_version(number):
+        cells = ItemValues(
+            text=said.read_text, owners=said.read_owners, due=said.read_due
+        )
+        item = replace(
+            item,
+            text=cells.text,
+            owners=cells.owners,
+            due=cells.due,
+            read=None
+            if said.is_added_by_hand
+            else ImportedItem(kind=item.kind, read=cells),
+            row=said.row,
+            written=said.owner_text,
+            due_text=said.due_text,
+            is_done=said.closes and not said.is_partial,
+            is_cancelled=said.status is ActionStatus.CANCELLED,
+        )
+    return linking.link_by_hand(item, number, history)
+
+
+def _edited(
+    work: UserUnitOfWork,
+    item: NotesItem,
+    old: Entry,
+    new: Entry,
+    *,
+    names: SlackNames,
+    day: date,
+) -> NotesItem:
+    """Apply an edit to a line such as "Book a room (Harbour Cluster, due 3 May)"."""
+    old_owner, _, old_due = old.details.partition(", due ")
+    owner, _, due = new.details.partition(", due ")
+    values: dict[str, Any] = {}
+    if new.text != old.text:
+        values["text"] = new.text[:MAX_DECISION]
+    if due != old_due and (due_on := read_due(due, day)):
+        values["due"] = due_on
+    if owner != old_owner:
+        matches = owners.index_of(work, names).resolve_each(owner)
+        keys = [owners.key_of(m.owner, work.directory()) for m in matches if m.owner]
+        values |= {"owners": tuple(keys)} if keys else {"written": owner}
+    return replace(item, **values, edited=tuple(values))

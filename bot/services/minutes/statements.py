@@ -1,0 +1,247 @@
+"""Change which statements apply, and bring the actions and decisions up to date."""
+
+from collections.abc import Collection, Iterable, Sequence
+from dataclasses import dataclass, field, replace
+from datetime import date, datetime, time
+
+from bot.domain.actions import ActionItem, ActionStatus
+from bot.domain.actions.rules import ActionChange
+from bot.domain.actions.statements import (
+    Statement,
+    StatementKind,
+    compute_action,
+    origin_of,
+    owners_of,
+    sources_of,
+    unrecorded,
+)
+from bot.domain.group.cluster_profiles import sort_clusters
+from bot.domain.meetings import Meeting
+from bot.domain.meetings.decisions import RecordedDecision
+from bot.domain.minutes.history import (
+    History,
+    compute_decision,
+    minuted_at,
+    unrecorded_wording,
+)
+from bot.services import decisions
+from bot.services.actions import common as action_common
+from bot.services.group import owners
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
+from storage.actions import records as action_rows
+from storage.actions import statements as statement_rows
+from storage.meetings import decisions as decision_rows
+from storage.meetings import records as meeting_rows
+from storage.minutes import records as minutes_rows
+
+
+@dataclass(slots=True)
+class Difference:
+    """The records that have changed, each before and after."""
+
+    actions: list[tuple[ActionItem, ActionItem]] = field(default_factory=list)
+    decisions: list[tuple[RecordedDecision, RecordedDecision]] = field(
+        default_factory=list
+    )
+
+
+def load_history(
+    work: UnitOfWork,
+    meeting: Meeting | None,
+    day: date,
+    *,
+    actions: Collection[int] | None = None,
+) -> History:
+    """Load the history for a meeting's notes; ``meeting`` is None if they will add it.
+
+    With ``actions``, only those and the ones in the meeting's minutes are loaded.
+    """
+    scope = work.session, work.sig.id
+    directory = work.directory()
+    blank = blank_statement(work, meeting, day)
+    if actions is None:
+        stored = statement_rows.all_statements(*scope)
+        items = action_rows.all_actions(*scope, parties=directory)
+        recorded = decision_rows.all_decisions(*scope)
+    else:
+        own = statement_rows.all_statements(*scope, meeting=blank.meeting)
+        numbers = {*actions, *(each.action for each in own if each.action)}
+        items = action_rows.all_actions(*scope, parties=directory, number=numbers)
+        stored = (
+            *statement_rows.all_statements(*scope, action_id=[a.id for a in items]),
+            *statement_rows.all_statements(*scope, action_id=None, decision_id=None),
+            *(each for each in own if each.decision),
+        )
+        recorded = ()
+    return History(
+        blank=blank,
+        now=work.now,
+        statements=stored,
+        actions={action.number: action for action in items},
+        decisions={each.decision.number: each for each in recorded},
+        parties=directory.names,
+        clusters=[cluster.key for cluster in sort_clusters(work.active_clusters())],
+        cluster_of=owners.clusters_by_key(work),
+        default_due=next_meeting(work, meeting),
+    )
+
+
+def blank_statement(work: UnitOfWork, meeting: Meeting | None, day: date) -> Statement:
+    """Return an empty statement of the next version of a meeting's minutes."""
+    noon = datetime.combine(day, time(12), work.sig.zone_for(None))
+    return Statement(
+        kind=StatementKind.MINUTED,
+        at=minuted_at(meeting, work.now) if meeting else min(noon, work.now),
+        day=day,
+        person_id=work.actor_id,
+        meeting=meeting.number if meeting else 0,
+        revision=minutes_rows.next_revision(work.session, meeting.id) if meeting else 1,
+    )
+
+
+def next_meeting(work: UnitOfWork, meeting: Meeting | None) -> date | None:
+    """Return the day of the next meeting, on which undated actions are due."""
+    after = max(work.now, meeting.starts_at) if meeting else work.now
+    days = (
+        m.starts_local.date()
+        for m in meeting_rows.all_meetings(work.session, work.sig.id)
+        if m.is_upcoming and m.starts_at > after
+    )
+    return min(days, default=None)
+
+
+def of_meeting(work: UnitOfWork, meeting: Meeting) -> tuple[Statement, ...]:
+    """Return the statements of all versions of a meeting's minutes."""
+    return statement_rows.all_statements(
+        work.session, work.sig.id, meeting_id=meeting.id
+    )
+
+
+def apply(work: UserUnitOfWork, changes: Sequence[Statement]) -> Difference:
+    """Store new and changed statements, and recompute the records they are about."""
+    difference = Difference()
+    _apply_to_actions(work, [s for s in changes if not s.decision], difference)
+    for number in sorted({each.decision for each in changes if each.decision}):
+        own = [each for each in changes if each.decision == number]
+        _apply_to_decision(work, number, own, difference)
+    return difference
+
+
+def _revised(
+    stored: Iterable[Statement], changes: Sequence[Statement]
+) -> list[Statement]:
+    by_id = {each.id: each for each in changes if each.id}
+    added = [each for each in changes if not each.id]
+    return [by_id.get(each.id, each) for each in stored] + added
+
+
+def _apply_to_actions(
+    work: UserUnitOfWork, changes: Sequence[Statement], difference: Difference
+) -> None:
+    scope = work.session, work.sig.id
+    directory = work.directory()
+    numbers = {each.action for each in changes if each.action}
+    action_rows.lock(*scope, numbers)
+    actions = action_rows.all_actions(*scope, parties=directory, number=numbers)
+    stored = statement_rows.all_statements(*scope, action_id=[a.id for a in actions])
+    found: list[Statement] = []
+    for action in actions:
+        old = [each for each in stored if each.action == action.number]
+        missing = list(unrecorded(action, old, directory.names))
+        found += missing
+        new = _revised(old + missing, [s for s in changes if s.action == action.number])
+        after = compute_action(action, new, directory.names)
+        if after != action:
+            verb = change_between(action, after) or ActionChange.EDITED
+            after = action_common.store(work, after, verb).action
+            _update_reports(work, after, _reported_in(old), _reported_in(new))
+            difference.actions.append((action, after))
+    statement_rows.save(*scope, [*found, *changes])
+
+
+def _reported_in(statements: Iterable[Statement]) -> int | None:
+    """Return the meeting whose minutes have marked an action as done."""
+    source = sources_of(statements).get("status")
+    return source.meeting if source and source.status is ActionStatus.DONE else None
+
+
+def _update_reports(
+    work: UnitOfWork, action: ActionItem, before: int | None, after: int | None
+) -> None:
+    """Record which meeting reports an action as done, and which left it open."""
+    ids = meeting_rows.meeting_ids(work.session, work.sig.id)
+    for number in filter(None, {before, after, action.meeting}):
+        action_rows.uncarry(work.session, ids[number], action_id=action.id)
+    if after and after != action.meeting:
+        action_rows.carry(work.session, ids[after], left_open=(), read_out=[action.id])
+    if before and before != action.meeting and action.is_open:
+        action_rows.carry(work.session, ids[before], left_open=[action.id], read_out=())
+
+
+def _apply_to_decision(
+    work: UnitOfWork, number: int, changes: Sequence[Statement], difference: Difference
+) -> None:
+    scope = work.session, work.sig.id
+    before = decision_rows.lock(*scope, number)
+    decision_id = before.decision.id
+    stored = statement_rows.all_statements(*scope, decision_id=decision_id)
+    changes = [*unrecorded_wording(before, stored), *changes]
+    statement_rows.save(*scope, changes)
+    after = compute_decision(before, _revised(stored, changes))
+    if after == before:
+        return
+    difference.decisions.append((before, after))
+    if after.meeting == before.meeting:
+        decisions.store(work, after.decision, "reworded")
+        return
+    decisions.store(work, after.decision, "recorded" if after.meeting else "withdrew")
+    minutes_rows.detach_decision(work.session, decision_id)
+    if after.meeting:
+        meeting_id = meeting_rows.meeting_ids(*scope)[after.meeting]
+        minutes_rows.attach_decision(work.session, decision_id, meeting_id)
+
+
+def change_between(before: ActionItem, after: ActionItem) -> ActionChange | None:
+    """Return the main change to an action, or None if its owners needn't know."""
+    if not after.is_open:
+        return None if after.status is before.status else ActionChange(after.status)
+    differs = {
+        ActionChange.REOPENED: not before.is_open,
+        ActionChange.ASSIGNED: owners_of(before) != owners_of(after),
+        ActionChange.MOVED: before.due_on != after.due_on,
+        ActionChange.EDITED: before.title != after.title,
+    }
+    return next((change for change, holds in differs.items() if holds), None)
+
+
+def notify(work: UserUnitOfWork, difference: Difference) -> None:
+    """Send each owner one notification for each of their actions that has changed."""
+    members = work.roster()
+    for before, after in difference.actions:
+        change = change_between(before, after)
+        if change is None:
+            continue
+        old, new = action_common.views_of(work.session, work.sig.id, [before, after])
+        people = {*old.people, *new.people}
+        if change is not ActionChange.ASSIGNED:
+            people |= action_common.owner_ids(new, members)
+        elif before.owner != after.owner:
+            action_common.notify_of_reassignment(work, old, new)
+            people -= {old.owner_person_id, new.owner_person_id}
+        if change is ActionChange.ASSIGNED:  # to the co-owners
+            change = ActionChange.EDITED
+        action_common.notify(work, new, change, people)
+
+
+def as_minuted(
+    work: UnitOfWork, meeting: Meeting, actions: Sequence[ActionItem]
+) -> list[ActionItem]:
+    """Return actions with the wording, owners and dates that a meeting gave them."""
+    said = [each for each in of_meeting(work, meeting) if each.is_in_force]
+    parties = work.directory().names
+    minuted = []
+    for action in actions:
+        own = [each for each in said if each.action == action.number]
+        then = compute_action(action, own, parties) if origin_of(own) else action
+        minuted.append(replace(then, status=action.status, reason=action.reason))
+    return minuted

@@ -1,0 +1,179 @@
+"""How the preview of notes words one item: what it says, and what saving it does."""
+
+from collections.abc import Iterable, Iterator, Sequence
+
+from bot.domain.actions import ALL_CLUSTERS
+from bot.domain.minutes.drafts import NotesItem, NotesItemKind, NotesPreview
+from bot.domain.minutes.imports import ItemValues
+from templates.common.text import mrkdwn, truncate
+from templates.common.words import count, long_date, series
+
+_MAX_TEXT = 260
+_MAX_NAMES = 450
+_MAX_OWNERS = 100
+_MAX_LABEL = 45
+_MAX_OLD_TEXT = 80
+_HEADINGS = {
+    NotesItemKind.DECISION: "Decisions",
+    NotesItemKind.ACTION: "Actions",
+    NotesItemKind.DONE: "Reported as done",
+    NotesItemKind.CANCEL: "Reported as cancelled",
+    NotesItemKind.WITHDRAW: "Saved earlier, but not clearly decided in these notes",
+    NotesItemKind.REOPEN: "Open again",
+    NotesItemKind.CLOSED: "Already closed, or not on the action list",
+}
+_STATUS_LABELS = {
+    NotesItemKind.DONE: "Mark {} as done",
+    NotesItemKind.CANCEL: "Cancel {}",
+    NotesItemKind.REOPEN: "Reopen {}",
+}
+_FIELD_LABELS = {"text": "wording", "owners": "owner", "due": "due date"}
+
+
+def heading(item: NotesItem) -> str:
+    """Return the heading that an item is listed under."""
+    if item.choices:
+        return "Are these already on the action list?"
+    if item.is_omitted:
+        return "Saved earlier, but not in these notes"
+    return _HEADINGS[item.kind]
+
+
+def title(item: NotesItem) -> str:
+    """Return an item's wording, or its number if the notes give nothing else."""
+    return item.outcome.text or item.row or ""
+
+
+def action_refs(numbers: Sequence[int]) -> str:
+    """Return "A-1 to A-5" for a run of numbers, and otherwise list them."""
+    if numbers[2:] and list(numbers) == list(range(numbers[0], numbers[-1] + 1)):
+        return f"A-{numbers[0]} to A-{numbers[-1]}"
+    return truncate(series([f"A-{number}" for number in numbers]), _MAX_LABEL)
+
+
+def tick_label(item: NotesItem) -> str:
+    """Return what ticking an item does."""
+    if item.kind is NotesItemKind.WITHDRAW:
+        return f"Withdraw {item.link}"
+    if item.kind in _STATUS_LABELS:
+        return _STATUS_LABELS[item.kind].format(
+            action_refs(item.affected or item.numbers)
+        )
+    if not item.numbers:
+        return f"Save this {item.kind}"
+    refs = item.link if item.is_decision else action_refs(item.numbers)
+    if item.current is None:
+        return f"Save again as {refs}"
+    effect = "update it" if item.changed_fields else "no change"
+    return f"Already saved as {refs}: {effect}"
+
+
+def closure(item: NotesItem) -> str:
+    """Return "done since 3 May 2027" for an action that is closed."""
+    since = f" since {long_date(item.closed_on)}" if item.closed_on else ""
+    return f"{item.closed_as}{since}"
+
+
+def lines(view: NotesPreview, item: NotesItem) -> Iterator[str]:
+    """Yield an item's wording, its owner and date, and the effects of saving it."""
+    yield truncate(mrkdwn(title(item)), _MAX_TEXT)
+    if item.kind in {NotesItemKind.ACTION, NotesItemKind.REOPEN}:
+        yield f"{_owner(view, item)} · {_due(view, item)}"
+    if item.remark:
+        yield f"Status in the notes: “{truncate(mrkdwn(item.remark), _MAX_OLD_TEXT)}”"
+    elif item.choices and item.is_done:
+        yield f"Status in the notes: {item.stated_status}"
+    for number, values in item.choices.items():
+        text, owner, due = (_value(view, values, name) for name in _FIELD_LABELS)
+        yield f":grey_question: *A-{number}* is {text} (owner: {owner}; due: {due})."
+    if not item.choices:
+        yield from _status(view, item)
+        yield from _changes(view, item)
+
+
+def _status(view: NotesPreview, item: NotesItem) -> Iterator[str]:
+    if item.is_decision:
+        if item.is_cancelled:
+            yield "_It seems that this wasn't carried._"
+        if item.result:
+            yield "_Another meeting's minutes have the same decision._"
+        return
+    if item.adopts:
+        meetings = series([f"M-{number}" for number in sorted({*item.adopts.values()})])
+        yield f"_Also in the minutes of {truncate(meetings, _MAX_LABEL)}._"
+    if item.closed_as and not item.affected:
+        yield f"_It has been {closure(item)}, and stays {item.closed_as}._"
+    elif item.kind is NotesItemKind.CLOSED:
+        yield "_It isn't on the action list, so nothing changes._"
+    elif item.closed_for and ALL_CLUSTERS in item.outcome.owners:
+        clusters = truncate(names(view, item.closed_for), _MAX_OWNERS)
+        yield f"_Closed only for {clusters}._"
+    elif item.is_uncertain and item.is_copy:
+        yield ":warning: Tick this only if it applies to every cluster."
+    elif item.is_done and not item.affected:
+        yield "_It has been reopened or worked on since, and stays open._"
+
+
+def _changes(view: NotesPreview, item: NotesItem) -> Iterator[str]:
+    """Yield what saving would change in a stored record, and what it would keep."""
+    if item.closed_as:
+        return
+    if item.current and item.changed_fields:
+        changes = (
+            f"{_FIELD_LABELS[name]} (currently {_value(view, item.current, name)})"
+            for name in item.changed_fields
+        )
+        yield f":pencil2: Changes the {series([*changes])}."
+    if item.is_conflict and not item.selected:
+        yield ":warning: This may undo a later correction, so I've left it unticked."
+    if item.kept_fields:
+        labels = series([_FIELD_LABELS[name] for name in item.kept_fields])
+        yield f"_Keeps the saved {labels}, not what the notes say._"
+    if item.due_text.strip("-\u2013 ") and not item.due:
+        written = truncate(mrkdwn(item.due_text), _MAX_LABEL)
+        yield f"_I couldn't read “{written}” as a date._"
+
+
+def _value(view: NotesPreview, values: ItemValues, name: str) -> str:
+    if name == "text":
+        return f"“{truncate(mrkdwn(values.text), _MAX_OLD_TEXT)}”"
+    if name == "due":
+        return long_date(values.due) if values.due else "none"
+    if ALL_CLUSTERS in values.owners:
+        return "all clusters"
+    return truncate(names(view, values.owners), _MAX_OWNERS) or "none"
+
+
+def _owner(view: NotesPreview, item: NotesItem) -> str:
+    parts = (
+        [truncate(names(view, item.outcome.owners), _MAX_OWNERS)]
+        if item.outcome.owners
+        else []
+    )
+    if ALL_CLUSTERS in item.outcome.owners:
+        parts = [f"All {count(len(view.clusters), 'cluster')}"]
+    if item.unknown_owner:
+        written = truncate(mrkdwn(item.written), _MAX_LABEL)
+        problem = "matches several names" if item.candidates else "isn't in the group"
+        parts.append(f":grey_question: “{written}” {problem}")
+    return ", ".join(parts) or "No owner"
+
+
+def _due(view: NotesPreview, item: NotesItem) -> str:
+    if due := item.outcome.due:
+        past = " :warning: in the past" if due < view.today else ""
+        return f"due {long_date(due)}{past}"
+    if view.next_meeting and not (item.numbers or item.choices):
+        return f"due {long_date(view.next_meeting)} (next meeting)"
+    return "no due date"
+
+
+def names(view: NotesPreview, keys: Iterable[str]) -> str:
+    """Return people as mentions, and clusters by name."""
+    labels = (
+        f"<@{view.accounts[key]}>"
+        if key in view.accounts
+        else mrkdwn(view.names.get(key, ""))
+        for key in keys
+    )
+    return truncate(", ".join(filter(None, labels)), _MAX_NAMES)
