@@ -1,7 +1,7 @@
 """`/action`: create, list and update action items."""
 
 import uuid
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import Any, NamedTuple
@@ -12,6 +12,7 @@ from slack_sdk.models.views import View
 from bot.domain.actions import drafts
 from bot.domain.actions.drafts import MAX_CO_OWNERS, MAX_DETAIL, MAX_TITLE, ActionDraft
 from bot.domain.actions.lists import ActionFilter, parse_filter
+from bot.domain.actions.numbers import leading_numbers, split_arguments
 from bot.domain.actions.rules import (
     ActionDetails,
     ActionEvent,
@@ -19,11 +20,11 @@ from bot.domain.actions.rules import (
     allowed_events,
 )
 from bot.domain.common.errors import (
+    InvalidInputError,
     InvalidTransitionError,
     NotAllowedError,
 )
 from bot.domain.common.permissions import Permission
-from bot.domain.common.references import RecordKind, is_reference, parse
 from bot.services.actions import commands as action_commands
 from bot.services.actions import creation
 from bot.services.actions import queries as action_queries
@@ -108,6 +109,23 @@ _OPERATIONS: Mapping[str, _Operation] = {
 _UNLINK = _Operation(
     action_commands.unlink, action_confirmations.linked, "to", edit_modals.link
 )
+# The use cases that do the same to several actions at once.
+_FOR_SEVERAL: Mapping[object, Callable[..., list[ActionResult]]] = {
+    action_commands.complete: partial(
+        action_commands.set_statuses, event=ActionEvent.DONE
+    ),
+    action_commands.cancel: partial(
+        action_commands.set_statuses, event=ActionEvent.CANCEL
+    ),
+    action_commands.reopen: partial(
+        action_commands.set_statuses, event=ActionEvent.REOPEN
+    ),
+    action_commands.set_due_date: action_commands.set_due_dates,
+}
+_ONE_AT_A_TIME = (
+    "That works on one action at a time. You can give several numbers to /action done, "
+    "cancel, due and reopen."
+)
 _FORMS: Mapping[
     str, tuple[_Operation, Callable[[Mapping[str, Any]], dict[str, Any]]]
 ] = {
@@ -138,10 +156,7 @@ def bind(on: Router) -> None:
     # The caller cannot be identified until the group has been chosen.
     on.form(previews.GROUP_FORM, on_submit=_submit_group, anybody=True)
     on.action(cards.BEFORE, cards.AFTER, handler=_turn_page)
-    on.action(
-        action_formatting.SHOW,
-        handler=lambda request: show_command(*_button_target(request)),
-    )
+    on.action(action_formatting.SHOW, handler=_show_button)
     for action_id, operation in _OPERATIONS.items():
         on.action(action_id, handler=partial(_run_button, operation))
     on.action(action_formatting.EVIDENCE, handler=partial(_run_button, _EVIDENCE))
@@ -327,10 +342,18 @@ def _turn_page(request: Request) -> None:
 def show_command(request: Request, reference: str | int) -> None:
     if reference == "":
         request.reply(cards.ask_which_action("show"))
+    elif len(leading_numbers(str(reference))[0]) > 1:
+        raise InvalidInputError({"reference": _ONE_AT_A_TIME})
     else:
         request.reply(
             cards.detail_card(request.read(action_queries.show, reference=reference))
         )
+
+
+def _show_button(request: Request) -> None:
+    request, numbers = _button_target(request)
+    details = request.read(action_queries.show_copies, numbers=numbers)
+    request.reply(cards.detail_card(details))
 
 
 def export_command(request: Request, filters: str) -> None:
@@ -340,24 +363,30 @@ def export_command(request: Request, filters: str) -> None:
 
 
 def _run_command(word: str, operation: _Operation, request: Request, rest: str) -> None:
-    name, _, more = rest.strip().partition(" ")
-    if not name:
+    if not rest.strip():
         request.reply(cards.ask_which_action(word))
         return
+    numbers, more = split_arguments(rest, is_date=operation in {_DUE, _SNOOZE})
     if operation is _ASSIGN and more:
         # Use the raw text: decoding a mention loses its user id.
-        more = str(request.args.body.get("text") or "").split(maxsplit=2)[2]
-    _run(operation, request, parse(name, RecordKind.ACTION), more.strip())
+        more = str(request.args.body.get("text") or "").split(maxsplit=2)[-1]
+    _run(operation, request, numbers, more.strip())
 
 
 def _run_button(operation: _Operation, request: Request) -> None:
-    _run(operation, *_button_target(request))
+    request, numbers = _button_target(request)
+    if len(numbers) > 1:
+        numbers = request.read(action_queries.show_copies, numbers=numbers).view.numbers
+    _run(operation, request, numbers)
 
 
 def _run(
-    operation: _Operation, request: Request, number: int, argument: str = ""
+    operation: _Operation, request: Request, numbers: Sequence[int], argument: str = ""
 ) -> None:
     """Run the operation, or open its modal if more input is needed."""
+    number, *others = numbers
+    if others and operation.use_case not in _FOR_SEVERAL:
+        raise InvalidInputError({"reference": _ONE_AT_A_TIME})
     if operation is _ASSIGN and not argument:
         request.open_modal(
             edit_modals.assign(
@@ -366,18 +395,15 @@ def _run(
             )
         )
     elif operation.form and not argument:
-        request.open_modal(
-            operation.form(request.read(action_queries.editable, number=number))
-        )
+        details = request.read(action_queries.editable, number=number, others=others)
+        request.open_modal(operation.form(details))
     else:
         arguments: dict[str, Any] = (
             {operation.parameter: argument} if operation.parameter else {}
         )
         if operation is _ASSIGN:
             arguments["names"] = slack_names(request)
-        post = operation.confirm(
-            request.save(operation.use_case, number=number, **arguments)
-        )
+        post = _save(operation, request, numbers, **arguments)
         # Replace ephemeral replies only, never a permanent message.
         request.reply(
             post,
@@ -388,22 +414,41 @@ def _run(
 def _submit(request: Request) -> Post:
     operation, read = _FORMS[request.callback_id]
     number = edit_modals.read_number(request.view)
-    return operation.confirm(
-        request.save(operation.use_case, number=number, **read(request.view))
-    )
+    numbers = edit_modals.read_numbers(request.view) or [number]
+    return _save(operation, request, numbers, **read(request.view))
 
 
-def _button_target(request: Request) -> tuple[Request, int]:
-    """Return the request scoped to the action's group, and the action's number."""
+def _save(
+    operation: _Operation, request: Request, numbers: Sequence[int], **arguments: Any
+) -> Post:
+    if len(numbers) == 1:
+        result = request.save(operation.use_case, number=numbers[0], **arguments)
+        return operation.confirm(result)
+    # A cluster that finishes its copy meanwhile must not invalidate the form.
+    arguments.pop("version", None)
+    use_case = _FOR_SEVERAL[operation.use_case]
+    results = request.save(use_case, numbers=numbers, **arguments)
+    return action_confirmations.several_changed(results, is_date=operation is _DUE)
+
+
+def _button_target(request: Request) -> tuple[Request, tuple[int, ...]]:
+    """Return the request scoped to the actions' group, and their numbers."""
     button = request.value_as(ActionButton)
-    return request.for_group(button.sig_id), button.number
+    return request.for_group(button.sig_id), (button.number, *button.others)
 
 
 def check_action(request: Request, word: str, name: str) -> None:
+    numbers, _ = leading_numbers(name)
     # Any other text after these words describes a new action.
-    if not is_reference(name, RecordKind.ACTION):
+    if not numbers:
         return
-    number = parse(name, RecordKind.ACTION)
+    number, *others = numbers
+    if others:
+        if _OPERATIONS.get(f"action_{word}", _UNLINK).use_case not in _FOR_SEVERAL:
+            raise InvalidInputError({"reference": _ONE_AT_A_TIME})
+        request.read(action_queries.editable, number=number, others=others)
+        return
+    name = f"A-{number}"
     if word == "take":
         view = request.read(action_queries.show, reference=number).view
         if view.owner:

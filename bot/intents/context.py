@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from dateutil.relativedelta import relativedelta
 
+from bot.domain.actions.numbers import may_continue
 from bot.domain.common import folding
 from bot.domain.common.text import MENTION
 from bot.domain.meetings import Meeting
@@ -78,6 +79,13 @@ _PREPOSITION = re.compile(r"^(?:about|sobre|sur|über|de(?:i|l|gli|ll[aeo])|su[i
 # Search ignores only English articles, and would look for these.
 _ARTICLE = re.compile(r"^(?:(?:l[aeo]s?|[ei]l|de[mnr]?|die|das|het) |l['\u2019])")
 _TARGET = re.compile(r"\b(?:to|until|auf|au|al?|naar|na|para)(?: (?:den|el|the))? $")
+_ACTION = re.compile(r"(?<![\w/=-])A-[1-9]\d*")
+_NEXT_ACTION = re.compile(
+    r"(?:(?P<range> (?:to|through|bis|à|al?|hasta|tot|t/m|do) A-"
+    r"| ?[-\u2010-\u2015] ?A-|[-\u2010-\u2015])"
+    r"|,? ?(?:(?:and|und|et|en|[yei&+]) )?A-)(?P<number>\d+)\b",
+    re.IGNORECASE,
+)
 _SECTIONS = {
     "introduction": r"intro|einleitung|inleiding|wstep",
     "summary": r"zusammenfassung|resume|sintesi|samenvatting|streszcz",
@@ -124,6 +132,28 @@ def read_slots(intent: Intent, line: str, context: Context | None) -> tuple[str,
 
     Without a context, dates stay in words and no meeting is looked up.
     """
+    first = _ACTION.search(line) if "{A}" in intent.line else None
+    if first is None:
+        return _read_slots(intent, line, context)
+    actions = first[0]
+    rest = line[first.end() :]
+    while match := _NEXT_ACTION.match(rest):
+        separator = " to " if match["range"] else ", "
+        actions += f"{separator}A-{match['number']}"
+        rest = rest[match.end() :]
+    name, values = _read_slots(intent, line[: first.end()] + rest, context)
+    unread = rest.replace(values.get("text") or "\0", "")
+    # A reason may name another action, but "and so is A-2" is no result.
+    named = _ACTION.findall(rest if name == "/action done" else unread)
+    others = set(named) - {first[0]}
+    if others or may_continue(unread, is_date="{when}" in intent.line):
+        return "/action list", {}  # never offer to change only some of those named
+    return name, values | {"A": actions}
+
+
+def _read_slots(
+    intent: Intent, line: str, context: Context | None
+) -> tuple[str, Slots]:
     references = slots.REFERENCE.findall(line)
     values = {reference[0]: reference for reference in reversed(references)}
     if re.search("text|section|clusters", intent.line) or intent.name in _SEARCHES:

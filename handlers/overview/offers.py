@@ -82,6 +82,6 @@ def _require_available(request: Request, invocation: Invocation) -> None:
     word, _, arguments = invocation.about.partition(" ")
     check = request.listeners.commands[invocation.command].checks.get(word)
     if check and invocation.asks_first:
-        # A section's title can have several words.
-        is_whole = invocation.command == "/whitepaper"
+        # A section's title can have several words, and so can a list of actions.
+        is_whole = invocation.command in {"/whitepaper", "/action"}
         check(request, word, arguments if is_whole else arguments.partition(" ")[0])

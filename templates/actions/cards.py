@@ -50,6 +50,8 @@ _LISTS = {
 def detail_card(details: ActionDetails) -> Post:
     """Show an action item in full, with the buttons available to the reader."""
     view = details.view
+    if view.copies:
+        return _copies_card(details)
     action = details.view.action
     first = (
         [action_formatting.DONE, action_formatting.SNOOZE]
@@ -68,6 +70,18 @@ def detail_card(details: ActionDetails) -> Post:
         text=(
             f"{action.ref} ({action_formatting.state(action)}): {_title(action.title)}"
         ),
+    )
+
+
+def _copies_card(details: ActionDetails) -> Post:
+    view = details.view
+    choices = action_formatting.buttons_for_all(view.sig_id, view.numbers)
+    return Post.of(
+        action_formatting.line(view, details.today),
+        mrkdwn(truncate(view.action.detail, _DETAIL)),
+        "\n↳ ".join(_origins(details)),
+        choices if details.may_update and view.action.is_open else None,
+        text=f"{action_formatting.ref(view)}: {_title(view.action.title)}",
     )
 
 

@@ -1,9 +1,12 @@
 """Confirmations of changes to an action item, and notifications to others affected."""
 
+from collections.abc import Sequence
+
 from bot.domain.actions import ActionStatus
+from bot.domain.actions.numbers import format_numbers
 from bot.domain.actions.rules import ActionChange, ActionNotification, ActionResult
 from templates.actions import formatting as action_formatting
-from templates.common.messages import Post
+from templates.common.messages import Post, button, paragraph
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import long_date
 
@@ -22,6 +25,11 @@ _CHANGED = {
     ActionStatus.IN_PROGRESS: "{} is now in progress.",
     ActionStatus.OPEN: "{} is open again.",
 }
+_ALL_CHANGED = {
+    ActionStatus.DONE: ":white_check_mark: Marked as done",
+    ActionStatus.CANCELLED: "Cancelled",
+    ActionStatus.OPEN: "Reopened",
+}
 
 
 def status_changed(result: ActionResult) -> Post:
@@ -36,6 +44,27 @@ def status_changed(result: ActionResult) -> Post:
     if action.status is ActionStatus.DONE and action.done_on:
         text += f" on {long_date(action.done_on)}"
     return _confirmation(result, f"{text}.")
+
+
+def several_changed(results: Sequence[ActionResult], *, is_date: bool) -> Post:
+    """Confirm a new status or date; Undo reopens only the actions just closed."""
+    changed = [result.view.action for result in results if result.is_new]
+    kept = [result.view.action for result in results if not result.is_new]
+    notes = [
+        f"Unchanged: {refs} ({state})."
+        for status, state in action_formatting.STATES.items()
+        if (refs := format_numbers(a.number for a in kept if a.status is status))
+    ]
+    if not changed:
+        return paragraph("\n".join(["Nothing has changed.", *notes]))
+    first = changed[0]
+    numbers = [action.number for action in changed]
+    due = f"Now due {long_date(first.due_on)}" if first.due_on else "Due date removed"
+    outcome = due if is_date else _ALL_CHANGED[first.status]
+    text = "\n".join([f"{outcome}: {format_numbers(numbers)}.", *notes])
+    value = action_formatting.button_value(results[0].view.sig_id, numbers)
+    undo = None if first.is_open else button("Undo", action_formatting.REOPEN, value)
+    return Post.of(text, undo)
 
 
 def assigned(result: ActionResult) -> Post:

@@ -32,6 +32,11 @@ def read_number(view: Mapping[str, Any]) -> int:
     return int(forms.unpack_metadata(view).get("a") or 0)
 
 
+def read_numbers(view: Mapping[str, Any]) -> list[int]:
+    """Return the numbers of the action items if the modal edits several."""
+    return [int(number) for number in forms.unpack_metadata(view).get("all", ())]
+
+
 def _opened_version(view: Mapping[str, Any]) -> dict[str, Any]:
     """Return the version that the action had when the modal was opened."""
     return {"version": forms.unpack_metadata(view).get("v") or 0}
@@ -84,8 +89,17 @@ def _modal(
     """Return a modal whose metadata holds the action's number, version and owner."""
     action = view.action
     owner = view.owner_user_id
-    meta = {"g": view.sig_id, "a": action.number, "v": action.version, "o": owner}
-    head = f"*{action.ref}* {mrkdwn(truncate(action.title, _TITLE))}"
+    meta: dict[str, object] = {
+        "g": view.sig_id,
+        "a": action.number,
+        "v": action.version,
+        "o": owner,
+    }
+    if view.copies:
+        meta["all"] = view.numbers
+    titles = dict.fromkeys(copy.action.title for copy in view.copies or (view,))
+    subject = mrkdwn(truncate("; ".join(titles), _TITLE))
+    head = f"*{action_formatting.ref(view)}* {subject}"
     return forms.modal(
         callback_id, meta, head, inputs, title=title, submit=submit, close="Close"
     )

@@ -3,12 +3,13 @@
 Buttons carry the group id, so they work in channels, direct messages and the Home tab.
 """
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 
 from slack_sdk.models.blocks import Block, ButtonElement
 
 from bot.domain.actions import ActionItem, ActionStatus, ActionView
+from bot.domain.actions.numbers import format_numbers
 from templates.common import messages
 from templates.common.button_values import ButtonValue
 from templates.common.text import mrkdwn, truncate
@@ -22,11 +23,12 @@ NEEDS_DATE = ":warning: needs a due date"
 STATES = {status: status.replace("_", " ") for status in ActionStatus}
 
 
-class ActionButton(ButtonValue, template="{sig_id}:{number}"):
-    """The action item that a button refers to."""
+class ActionButton(ButtonValue, template="{sig_id}:{number}[:{others}]"):
+    """The action items that a button refers to."""
 
     sig_id: int
     number: int
+    others: tuple[int, ...] = ()
 
 
 def line(view: ActionView, today: date, *, with_owner: bool = True) -> str:
@@ -36,6 +38,7 @@ def line(view: ActionView, today: date, *, with_owner: bool = True) -> str:
     facts += _open_facts(view, today) if action.is_open else [state(action)]
     if view.copies:
         remaining = [copy for copy in view.copies if copy.action.is_open]
+        remaining.sort(key=lambda copy: copy.action.sort_key)
         facts[1:] = [due(remaining[0].action, today)] if remaining else []
         if len(remaining) < len(view.copies) and remaining:
             names = ", ".join(f"{mrkdwn(c.owner)} ({c.action.ref})" for c in remaining)
@@ -46,8 +49,7 @@ def line(view: ActionView, today: date, *, with_owner: bool = True) -> str:
 
 def ref(view: ActionView) -> str:
     """Return its number, or the range of numbers of its copies."""
-    first, *rest = view.copies or (view,)
-    return f"{first.action.ref} to {rest[-1].action.ref}" if rest else first.action.ref
+    return format_numbers(view.numbers)
 
 
 def _open_facts(view: ActionView, today: date) -> Iterator[str]:
@@ -68,8 +70,10 @@ def _open_facts(view: ActionView, today: date) -> Iterator[str]:
 def owner(view: ActionView) -> str:
     """Return the owner as a mention if possible, otherwise as a job title or name."""
     if view.copies:
-        done = sum(not copy.action.is_open for copy in view.copies)
-        return f"{len(view.copies)} clusters, {done} done"
+        statuses = [copy.action.status for copy in view.copies]
+        text = f"{len(statuses)} clusters, {statuses.count(ActionStatus.DONE)} done"
+        cancelled = statuses.count(ActionStatus.CANCELLED)
+        return f"{text}, {cancelled} cancelled" if cancelled else text
     user = view.owner_user_id
     return f"<@{user}>" if user else mrkdwn(view.owner)
 
@@ -145,10 +149,24 @@ SECONDARY_BUTTONS = {
 
 
 def button(action_id: str, view: ActionView, *, text: str = "") -> ButtonElement:
-    """Return a button whose value is the action item's group id and number."""
+    """Return a button whose value is the action item's group id and numbers."""
     label = text or _BUTTON_LABELS[action_id]
-    value = ActionButton(sig_id=view.sig_id, number=view.action.number)
-    return messages.button(label, action_id, value)
+    return messages.button(label, action_id, button_value(view.sig_id, view.numbers))
+
+
+def button_value(sig_id: int, numbers: Sequence[int]) -> ActionButton:
+    """Return the value of a button that refers to exactly these actions."""
+    return ActionButton(sig_id=sig_id, number=numbers[0], others=tuple(numbers[1:]))
+
+
+def buttons_for_all(sig_id: int, numbers: Sequence[int]) -> list[ButtonElement]:
+    """Return the buttons that change all the copies of an action."""
+    value = button_value(sig_id, numbers)
+    return [
+        messages.button("Mark all as done", DONE, value),
+        messages.button("New date for all", DUE, value),
+        messages.button("Cancel for all", CANCEL, value),
+    ]
 
 
 def row(view: ActionView, *action_ids: str) -> list[Block]:
@@ -167,6 +185,8 @@ def buttons(view: ActionView) -> list[Block]:
 
 def overdue_buttons(view: ActionView) -> list[ButtonElement]:
     """Return the three ways to settle an action that is long overdue."""
+    if view.copies:
+        return buttons_for_all(view.sig_id, view.numbers)
     return [
         button(DONE, view),
         button(DUE, view, text="New date"),
@@ -176,10 +196,15 @@ def overdue_buttons(view: ActionView) -> list[ButtonElement]:
 
 def distinct(actions: Iterable[ActionItem]) -> list[tuple[ActionItem, str]]:
     """Return each distinct task once, with a suffix that counts its owners."""
+    return [
+        (first, f" ({len(rest) + 1} owners)" if rest else "")
+        for first, *rest in by_task(actions)
+    ]
+
+
+def by_task(actions: Iterable[ActionItem]) -> list[list[ActionItem]]:
+    """Group the actions that have the same title and meeting."""
     groups: dict[object, list[ActionItem]] = {}
     for action in actions:
         groups.setdefault((action.title, action.meeting), []).append(action)
-    return [
-        (first, f" ({len(rest) + 1} owners)" if rest else "")
-        for first, *rest in groups.values()
-    ]
+    return list(groups.values())

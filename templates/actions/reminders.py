@@ -125,7 +125,12 @@ def _alert(text: str, actions: EscalatedActions, *action_ids: str) -> Post:
     rows = (
         (
             action_formatting.line(view, actions.today),
-            action_formatting.row(view, *action_ids),
+            [
+                *action_formatting.buttons_for_all(view.sig_id, view.numbers),
+                action_formatting.button(action_formatting.SHOW, view),
+            ]
+            if view.copies
+            else action_formatting.row(view, *action_ids),
         )
         for view in actions.actions[:_MAX_ROWS]
     )

@@ -8,6 +8,7 @@ from slack_sdk.models.views import View
 
 from bot.domain.actions import ActionItem
 from bot.domain.actions.lists import is_escalated
+from bot.domain.actions.numbers import format_numbers
 from bot.domain.meetings import AgendaItem, AgendaState
 from bot.domain.meetings import agendas as meeting_agendas
 from bot.domain.meetings.agendas import AgendaKind
@@ -19,7 +20,7 @@ from bot.domain.scheduling.agendas import (
     MoveDirection,
     StandingItemKind,
 )
-from templates.actions.formatting import carried, distinct
+from templates.actions.formatting import buttons_for_all, by_task, carried
 from templates.common import forms, pagination
 from templates.common.button_values import ButtonValue
 from templates.common.expandable import ExpandableModal
@@ -95,7 +96,7 @@ def listing(agenda: Agenda, *, offset: int = 0, notice: str = "") -> Post:
     number = agenda.meeting.number
     head = f"{_STALE if agenda.is_stale else notice}\n{_head(agenda)}".lstrip()
     lines = [head, "\n".join(_standing_items(agenda))] if agenda.standing else [head]
-    content: list[Content] = [*lines]
+    content: list[Content] = [*lines, *_shared_actions(agenda)]
     for item in page.entries:
         lines.append(_STATE_PREFIXES.get(item.state, "") + _item_line(agenda, item))
         value = AgendaItemButton(
@@ -117,6 +118,16 @@ def listing(agenda: Agenda, *, offset: int = 0, notice: str = "") -> Post:
     elif agenda.is_open:
         content.append(_propose(agenda))
     return Post(text=fallback_text(*lines), blocks=blocks_of(content))
+
+
+def _shared_actions(agenda: Agenda) -> Iterator[Content]:
+    """Yield the chair's buttons for each listed action that has several copies."""
+    actions = [action for item in agenda.standing for action in item.actions]
+    for copies in by_task(actions)[:_TITLES]:
+        owners = {copy.owner for copy in copies}
+        if agenda.may_order and len(owners) == len(copies) > 1:
+            yield _action(copies)
+            yield row(*buttons_for_all(agenda.sig_id, [copy.number for copy in copies]))
 
 
 def saved(agenda: Agenda) -> Post:
@@ -275,26 +286,24 @@ def _standing_item(item: StandingItem) -> tuple[str, list[str]]:
         else "nothing is"
     )
     late = f" ({item.overdue} overdue)" if item.overdue else ""
-    titles = _first([_action(item) + more for item, more in distinct(item.actions)])
+    titles = _first([_action(copies) for copies in by_task(item.actions)])
     if item.done:
         titles.append(":white_check_mark: Completed since the last meeting:")
-        titles += _first(
-            [
-                f"{item.ref} {_short(item.title)}{more}"
-                for item, more in distinct(item.done)
-            ]
-        )
+        titles += _first([_action(copies) for copies in by_task(item.done)])
     return f"*{title}* — {text} open{late}", titles
 
 
-def _action(action: ActionItem) -> str:
+def _action(copies: Sequence[ActionItem]) -> str:
+    action = copies[0]
+    refs = format_numbers(copy.number for copy in copies)
+    owners = f" ({len(copies)} owners)" if len(copies) > 1 else ""
     # Leave out the owner, so that no one is blamed in public.
     suffix = (
         f" :arrows_counterclockwise: _{carried(action)}_"
         if is_escalated(action)
         else ""
     )
-    return f"{action.ref} {_short(action.title)}{suffix}"
+    return f"{refs} {_short(action.title)}{suffix}{owners}"
 
 
 def _first(lines: Sequence[str]) -> list[str]:

@@ -4,6 +4,7 @@ from datetime import timedelta
 
 from bot.domain.actions.drafts import ActionDraft, SourceMessage
 from bot.domain.actions.lists import ActionFilter
+from bot.domain.actions.rules import ActionEvent
 from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind
 
@@ -20,6 +21,15 @@ RECORD = Permission.RECORD_ACTION
 def unassigned(name="action_open", **extra):
     """Return the cases for an operation on an unassigned action item."""
     return (requires(MANAGE, arguments=by_number(name, **extra)),)
+
+
+def several(permission, **extra):
+    """Return the cases for an operation on two unassigned action items."""
+
+    def arguments(scene, _caller):
+        return {"numbers": (scene.ids.action_open, scene.ids.action_done), **extra}
+
+    return (requires(permission, arguments=arguments),)
 
 
 def message_args(_scene, _caller):
@@ -47,6 +57,8 @@ RULES: Table = {
     "actions.commands.add_evidence": unassigned("action_done", evidence="See there"),
     "actions.commands.snooze": unassigned(until=TODAY + timedelta(days=3)),
     "actions.commands.set_due_date": unassigned(due_on=TODAY + timedelta(days=3)),
+    "actions.commands.set_statuses": several(MANAGE, event=ActionEvent.DONE),
+    "actions.commands.set_due_dates": several(MANAGE, due_on=TODAY + timedelta(days=3)),
     "actions.commands.email_owners": (requires(Permission.WORK_ACTION),),
     "actions.commands.assign_form": unassigned(),
     "actions.commands.assign": (
@@ -77,6 +89,7 @@ RULES: Table = {
     "actions.queries.related_to_section": (
         requires(READ, arguments=given(key="introduction")),
     ),
+    "actions.queries.show_copies": several(Permission.READ_GROUP),
     "actions.queries.editable": unassigned(),
     "actions.creation.draft_from_message": (requires(RECORD, arguments=message_args),),
     "actions.creation.form_options": (requires(RECORD, arguments=draft_args),),

@@ -161,6 +161,11 @@ class ActionView:
     copies: tuple["ActionView", ...] = ()
 
     @property
+    def numbers(self) -> tuple[int, ...]:
+        """The numbers of its copies, or else its own."""
+        return tuple(view.action.number for view in self.copies or (self,))
+
+    @property
     def is_cluster_owned(self) -> bool:
         """Whether a cluster owns it and no person is assigned."""
         return bool(self.action.owner and self.clusters and not self.people)

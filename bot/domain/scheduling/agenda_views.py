@@ -165,6 +165,7 @@ class Agenda:
 
     meeting: Meeting
     timing: AgendaTiming
+    sig_id: int = 0
     standing: tuple[StandingItem, ...] = ()
     suggestion: Practice | None = None
     presenters: Mapping[str, Presenter] = field(default_factory=dict)

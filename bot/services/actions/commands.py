@@ -1,6 +1,6 @@
 """Update an action item: its status, owner, due date, snooze, result and links."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import replace
 from datetime import date
 from functools import partial
@@ -142,6 +142,17 @@ def set_due_date(
     ``phrase`` is a date as typed. ``version`` is the one that the modal was opened
     with.
     """
+    return _move(work, number, due_on=due_on, phrase=phrase, version=version)
+
+
+def _move(
+    work: UserUnitOfWork,
+    number: int,
+    *,
+    due_on: date | None,
+    phrase: str,
+    version: int | None = None,
+) -> ActionResult:
     if phrase:
         due_on = parse_day(
             phrase, today=action_common.caller_today(work), name="due_on"
@@ -150,6 +161,54 @@ def set_due_date(
     return apply_change(
         work, number, change, ActionChange.MOVED, version=version, notify=True
     )
+
+
+@command(Permission.WORK_ACTION)
+def set_statuses(
+    work: UserUnitOfWork,
+    *,
+    numbers: Iterable[int],
+    event: ActionEvent,
+    evidence: str = "",
+    reason: str = "",
+) -> list[ActionResult]:
+    """Close the open ones among these actions, or reopen the closed ones."""
+    apply = partial(_apply_event, work, event=event, text=evidence or reason)
+    return _apply_to_each(work, numbers, apply, is_open=event is not ActionEvent.REOPEN)
+
+
+@command(Permission.WORK_ACTION)
+def set_due_dates(
+    work: UserUnitOfWork,
+    *,
+    numbers: Iterable[int],
+    due_on: date | None = None,
+    phrase: str = "",
+) -> list[ActionResult]:
+    """Set or clear the due date of the open ones among these actions."""
+    move = partial(_move, work, due_on=due_on, phrase=phrase)
+    return _apply_to_each(work, numbers, move, is_open=True)
+
+
+def _apply_to_each(
+    work: UserUnitOfWork,
+    numbers: Iterable[int],
+    apply: Callable[[int], ActionResult],
+    *,
+    is_open: bool,
+) -> list[ActionResult]:
+    """Check every action, then change either the open or the closed ones."""
+    views = []
+    # Locking in order keeps overlapping requests from deadlocking.
+    for number in sorted(set(numbers)):
+        action_rows.lock(work.session, work.sig.id, number)
+        views.append(action_common.get_editable(work, number))
+    return [
+        apply(view.action.number)
+        if view.action.is_open == is_open
+        else ActionResult(view=view, today=work.today, is_new=False)
+        for view in views
+    ]
 
 
 @message_loader

@@ -46,9 +46,25 @@ def show(work: UserUnitOfWork, *, reference: str | int) -> ActionDetails:
 
 
 @query(Permission.WORK_ACTION)
-def editable(work: UserUnitOfWork, *, number: int) -> ActionDetails:
-    """Return an action item that the caller may edit, for a modal."""
-    return details(work, action_common.get_editable(work, number))
+def editable(
+    work: UserUnitOfWork, *, number: int, others: Sequence[int] = ()
+) -> ActionDetails:
+    """Return an action item that the caller may edit, and any others, for a modal."""
+    views = [action_common.get_editable(work, each) for each in (number, *others)]
+    return details(work, _as_one(views))
+
+
+@query(Permission.READ_ACTIONS)
+def show_copies(work: UserUnitOfWork, *, numbers: Sequence[int]) -> ActionDetails:
+    """Return the copies that the caller may update, or else all, as one entry."""
+    views = [action_common.get_visible(work, number) for number in numbers]
+    own = [view for view in views if action_common.may_update(work, view)]
+    return details(work, _as_one(own or views))
+
+
+def _as_one(views: Sequence[ActionView]) -> ActionView:
+    first = min(views, key=lambda view: view.action.sort_key)
+    return replace(first, copies=tuple(views)) if len(views) > 1 else first
 
 
 def details(work: UserUnitOfWork, view: ActionView) -> ActionDetails:
@@ -230,4 +246,5 @@ def long_overdue(work: UnitOfWork) -> tuple[ActionView, ...]:
     if not escalated:
         return ()
     escalated.sort(key=lambda action: action.sort_key)
-    return action_common.views_of(work.session, work.sig.id, escalated)
+    views = action_common.views_of(work.session, work.sig.id, escalated)
+    return action_common.with_copies(work, views)

@@ -113,6 +113,7 @@ def _agenda(work: UnitOfWork, meeting: Meeting) -> Agenda:
     return Agenda(
         meeting=meeting,
         timing=timing(meeting, standing),
+        sig_id=sig_id,
         standing=standing,
         suggestion=suggestion(meeting, business),
         presenters=presenters(work, parties),

@@ -4,7 +4,7 @@ from datetime import timedelta
 
 import pytest
 
-from bot.domain.actions import ActionStatus
+from bot.domain.actions import ALL_CLUSTERS, ActionStatus
 from bot.domain.actions.drafts import ActionDraft
 from bot.domain.group.successions import SuccessionPlan
 from bot.domain.scheduling.agendas import StandingItemKind
@@ -217,3 +217,18 @@ def test_deactivated_co_owner_does_not_make_cluster_action_unowned(group):
     members.apply_account_event(group.database, group.meeting.clock, event)
 
     assert "1 open action needs" in rendered(group, TO_ASSIGN)["UCHAIR"].text
+
+
+def test_alert_offers_to_settle_all_copies(group):
+    draft = ActionDraft(title="Send the figures", cluster=ALL_CLUSTERS)
+    saved = group.do(creation.record, "chair", draft=draft, source="all")
+    for number in (1, 2, 3):
+        hold(group, number)
+
+    post = rendered(group, CARRIED)["UCHAIR"]
+
+    buttons = post.blocks[-1].elements
+    assert buttons[0].text.text == "Mark all as done"
+    assert len(saved.view.numbers) > 1
+    value = ":".join(map(str, (group.sig.id, *saved.view.numbers)))
+    assert {button.value for button in buttons} == {value}

@@ -59,6 +59,7 @@ WRITTEN = [
         ),
     ),
     ("2:13", ActionButton(sig_id=2, number=13)),
+    ("2:13:14:16", ActionButton(sig_id=2, number=13, others=(14, 16))),
     ("7:10", RecordPageButton(record_id=7, offset=10)),
     ("7:0", RecordPageButton(record_id=7)),
     ("2:9", SubscriberButton(sig_id=2, person_id=9)),

@@ -503,3 +503,24 @@ def test_question_gets_the_specific_answer(text, known, expected):
 
     assert recognition.is_sure
     assert recognition.choices[0].invocation.line == expected
+
+
+@pytest.mark.parametrize(
+    ("text", "arguments"),
+    [
+        ("A-1 to A-5 are done", "done A-1 to A-5"),
+        ("mark A-1-A-5 as done", "done A-1 to A-5"),
+        ("mark A-1-5 as done", "done A-1 to A-5"),
+        ("A-1, A-3 and A-7 are finished", "done A-1, A-3, A-7"),
+        ("A-1 bis A-5 sind erledigt", "done A-1 to A-5"),
+        ("please reopen A-1 and A-2", "reopen A-1, A-2"),
+        ("cancel A-1 to A-5", "cancel A-1 to A-5"),
+        ("move A-1 and A-2 to 5 March", "due A-1, A-2 5 March"),
+        ("move A-1 to 5 March", "due A-1 5 March"),
+        ("A-1 is done and so is A-2", "list"),
+        ("A-1 is done, and so is A-2", "list"),
+        ("mark A-1 to 5 as done", "list"),
+    ],
+)
+def test_request_about_several_actions_never_means_only_the_first(text, arguments):
+    assert wanted(text, ALL_COMMANDS)[0].line == f"/action {arguments}"
