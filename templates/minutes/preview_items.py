@@ -3,6 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 
 from bot.domain.actions import ALL_CLUSTERS
+from bot.domain.actions.numbers import format_numbers
 from bot.domain.minutes.drafts import NotesItem, NotesItemKind, NotesPreview
 from bot.domain.minutes.imports import ItemValues
 from templates.common.text import mrkdwn, truncate
@@ -45,10 +46,8 @@ def title(item: NotesItem) -> str:
 
 
 def action_refs(numbers: Sequence[int]) -> str:
-    """Return "A-1 to A-5" for a run of numbers, and otherwise list them."""
-    if numbers[2:] and list(numbers) == list(range(numbers[0], numbers[-1] + 1)):
-        return f"A-{numbers[0]} to A-{numbers[-1]}"
-    return truncate(series([f"A-{number}" for number in numbers]), _MAX_LABEL)
+    """Return action numbers, short enough for the label of a checkbox."""
+    return truncate(format_numbers(numbers), _MAX_LABEL)
 
 
 def tick_label(item: NotesItem) -> str:

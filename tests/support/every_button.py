@@ -15,6 +15,7 @@ from templates.actions import previews
 from templates.common import buttons
 from templates.group import checklist
 from templates.imports import spreadsheets, uploads
+from templates.minutes.preview import LINKS
 from templates.overview import conversation, search
 from templates.practices import themes
 
@@ -142,9 +143,12 @@ _HOME_ACTIONS = (
 
 _MEETING_ACTIONS = (
     *("notes_add", "minutes_waive", "meeting_not_held", "meeting_was_held"),
+    "minutes_move",
     "meeting_link",
 )
 _NOTES_ACTIONS = (
+    "keep_records",
+    *(f"reading_{number}" for number in range(5)),
     *("save", "tick", "owner", "correct", "new_item", "meeting", "previous", "next"),
     *("discard", "forward", "review"),
 )
@@ -208,6 +212,7 @@ def _unseen_buttons(sig_id):
             ),
             f'{{"f": "F1", "g": {sig_id}}}',
         ),
+        **dict.fromkeys(LINKS, f"{sig_id}:draft{sig_id}:0:1"),
         "minutes_restore": "1:1",
         "rsvp_change": "1:yes",
         **dict.fromkeys(

@@ -139,6 +139,7 @@ WRITTEN_DECISION = {
     "due_at": "2026-12-01T16:00Z",
     "quorum_met": True,
     "author": "m-ee",
+    "statements": [{"kind": "created", "at": "2026-11-01T08:00Z", "text": "Yes."}],
     "ballots": [
         {"cluster": "cl-ee", "choice": "for", "cast_at": "2026-11-02T08:00Z"},
         {
@@ -342,6 +343,33 @@ ACTION_HISTORY = {
     "carried": [
         {"meeting": "M-2021-02"},
         {"meeting": "M-2021-03", "read_out": True},
+    ],
+    "statements": [
+        {
+            "kind": "minuted",
+            "at": "2021-02-09T15:00Z",
+            "meeting": "M-2021-02",
+            "revision": 1,
+            "replaced_by": 2,
+            "is_withdrawn": True,
+            "fields": ["text", "status"],
+            "text": "Book a room",
+            "owner": "m-ee",
+            "co_owners": ["cl-fr"],
+            "due_on": "2021-03-01",
+            "status": "cancelled",
+            "day": "2021-02-09",
+            "reason": "No money.",
+            "row": "7",
+            "read_text": "Book room",
+            "read_owners": ["m-ee"],
+            "read_due": "2021-03-02",
+            "owner_text": "F.",
+            "due_text": "2 March",
+            "is_partial": True,
+            "is_added_by_hand": True,
+            "person": "m-ee",
+        },
     ],
 }
 ACTION = {

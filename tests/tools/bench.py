@@ -35,6 +35,7 @@ from tools import (
     bench_commands,
     bench_home,
     bench_meaning,
+    bench_notes,
     bench_papers,
     bench_pictures,
     bench_preview,
@@ -76,7 +77,7 @@ def main() -> None:
     arguments = parser.parse_args()
     parts = PARTS | {
         name: partial(PARTS[name], before=arguments.before)
-        for name in ("commands", "preview", "home")
+        for name in ("commands", "preview", "home", "notes")
     }
     for part in arguments.only:
         # The files and databases of one part must not affect the next.
@@ -178,6 +179,7 @@ PARTS = {
     "commands": bench_commands.bench_commands,
     "files": bench_requests.bench_file_parsing,
     "returned": bench_uploads.bench_returned_draft,
+    "notes": bench_notes.bench_notes,
     "preview": bench_preview.bench_preview,
     "memory": bench_uploads.bench_memory,
     "pictures": bench_pictures.bench_pictures,

@@ -28,6 +28,7 @@ from bot.domain.exchange import parsing as exchange_parsing
 from bot.domain.exchange.documents import ExchangeDocument
 from bot.domain.imports.spreadsheets import detection
 from bot.domain.minutes.notes import parse_notes
+from bot.domain.minutes.notes.parts import split_meetings
 from bot.domain.practices import offline_form
 from bot.domain.practices.extraction import extract_practice
 from bot.domain.whitepaper import markers
@@ -238,6 +239,7 @@ def read_form(name):
 
 
 def read_notes(data):
+    split_meetings(data.decode(errors="replace"), TODAY)
     return parse_notes(data.decode(errors="replace"), held_on=TODAY)
 
 

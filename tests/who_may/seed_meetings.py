@@ -157,7 +157,7 @@ def _circulate(scene):
             revision=revision,
             body=text,
             takes_in=MinutesCoverage(),
-            reason=scene.mark("Because"),
+            reason=f"From {scene.mark('notes')}",
         )
     scene.do(
         minutes.circulate,

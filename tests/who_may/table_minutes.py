@@ -152,6 +152,36 @@ RULES: Table = {
     "minutes.withdrawals.withdraw": (
         requires(WRITE, arguments=by_number("circulated_meeting")),
     ),
+    "minutes.moves.destinations": (
+        requires(WRITE, arguments=by_number("circulated_meeting")),
+    ),
+    "minutes.moves.move": (
+        requires(
+            WRITE,
+            arguments=by_number(
+                "circulated_meeting",
+                revision=2,
+                values={"day": str(TODAY - timedelta(days=9))},
+                names={},
+                compose=compose,
+            ),
+        ),
+    ),
+    "minutes.notes.revisions.changes": (
+        requires(
+            WRITE, arguments=by_number("circulated_meeting", names={}, compose=compose)
+        ),
+    ),
+    "minutes.notes.drafts.choose_link": (
+        requires(WRITE, arguments=draft_args(index=0, number=None)),
+    ),
+    "minutes.notes.drafts.recheck": (requires(WRITE, arguments=draft_args(ticks={})),),
+    "minutes.notes.drafts.link_choices": (
+        requires(
+            WRITE,
+            arguments=given(draft=NotesDraft(token="new", held_on=TODAY), index=0),
+        ),
+    ),
     "minutes.commands.waive": (
         requires(WRITE, arguments=by_number("circulated_meeting")),
     ),

@@ -81,3 +81,11 @@ def format_numbers(numbers: Iterable[int]) -> str:
         f"A-{first}" if first == last else f"A-{first} to A-{last}"
         for first, last in zip(firsts, lasts, strict=True)
     )
+
+
+def listed_numbers(text: str) -> tuple[tuple[int, ...], str]:
+    """Like ``leading_numbers``, but an invalid range is only text."""
+    try:
+        return leading_numbers(text)
+    except InvalidInputError:
+        return (), text

@@ -184,6 +184,13 @@ def _is_new_status(
     status = current.status if current else ActionStatus.OPEN
     if statement.status is status:
         return False
+    # Dropping an action for all clusters doesn't undo the work of those that did it.
+    if (
+        ALL_CLUSTERS in statement.read_owners
+        and statement.closes
+        and status in FINISHED
+    ):
+        return False
     if previous is None or not previous.is_minuted:
         return statement.closes
     if statement.closes:

@@ -4,8 +4,10 @@ import re
 from collections import defaultdict
 from collections.abc import Sequence
 from enum import IntEnum
+from functools import lru_cache
 
 from bot.domain.actions import ALL_CLUSTERS, ActionItem
+from bot.domain.actions.numbers import listed_numbers
 from bot.domain.actions.statements import (
     ActionCancelReason,
     full_text,
@@ -52,6 +54,7 @@ class Candidate:
         origin = origin_of(stored)
         self.is_own = bool(own) or copies[0].meeting == history.blank.meeting
         self.is_withdrawn = bool(minuted) and origin is None
+        self.has_lapsed = any(map(history.has_lapsed, copies))
         self.is_later = origin in after and not own
         self.starts_at = origin.at if origin else history.blank.at
         self.earlier = history.earlier_version(self.numbers[0])
@@ -80,9 +83,19 @@ class Candidate:
 
     def is_numbered(self, row: str | None) -> bool:
         """Whether this is the secretariat's number for it, or else ours."""
-        if any(number.startswith("A-") for number in self.rows):
-            return row in self.rows
-        return row in self.rows or any(row == copy.ref for copy in self.copies)
+        return row in self.rows or bool(self.ours_in(row))
+
+    def ours_in(self, row: str | None) -> tuple[int, ...]:
+        """Return the copies that a number means, if the minutes use our numbers."""
+        used = {number for each in self.rows for number in _numbers_in(each)}
+        if used and used.isdisjoint(self.numbers):
+            return ()
+        return tuple(number for number in _numbers_in(row) if number in self.numbers)
+
+
+@lru_cache(maxsize=4096)
+def _numbers_in(row: str | None) -> tuple[int, ...]:
+    return listed_numbers(row or "")[0]
 
 
 def candidates_of(history: History) -> list[Candidate]:
@@ -188,7 +201,7 @@ class Comparison:
         if self.other_number and self.other_due:
             return doubt
         is_closed = candidate.is_reported or not candidate.is_open
-        is_resent = candidate.is_own or candidate.is_withdrawn or candidate.is_later
+        is_resent = candidate.is_own or candidate.has_lapsed or candidate.is_later
         if is_closed and not (self.item.is_done or is_resent):
             return self._fit_after_closure()
         return Fit.YES
@@ -235,7 +248,8 @@ class Comparison:
         is_listed = self.is_report or (is_unreported and item.row is not None)
         if is_listed and not (self.other_due or self.other_number):
             return Fit.YES
-        return Fit.MAYBE if self.same_number or self.candidate.is_current else Fit.NO
+        is_possible = self.candidate.is_current or self.candidate.is_withdrawn
+        return Fit.MAYBE if self.same_number or is_possible else Fit.NO
 
 
 def _shares_owner(item: NotesItem, candidate: Candidate, history: History) -> bool:

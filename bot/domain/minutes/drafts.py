@@ -116,6 +116,11 @@ class NotesItem:
         return self._differences(self.outcome)
 
     @property
+    def is_unchanged(self) -> bool:
+        """Whether it is about a stored record, and leaves that as it is."""
+        return self.current is not None and not (self.affected or self.changed_fields)
+
+    @property
     def kept_fields(self) -> tuple[str, ...]:
         """The fields in which the stored record is kept although the notes differ."""
         differences = self._differences(self.read.read) if self.read else ()
@@ -200,7 +205,7 @@ class NotesDraft:
     ``stored_attendance`` what the meeting had when they were read. ``replies`` are
     emails that may correct the notes, and ``omissions`` say what could not be read from
     their file. ``without_cluster`` are members who attended for no cluster.
-    ``contradicted`` are closed actions to which the notes give another status.
+    ``contradicted`` are the actions to which the notes give a status other than done.
 
     ``basis`` is the version of the group's statements that the items were matched with.
     ``document`` is the whole text if ``text`` is one meeting's part of it. ``readings``

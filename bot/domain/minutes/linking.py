@@ -109,7 +109,7 @@ def _doubts(
             is_doubt = is_doubt and each.candidate.is_open
         elif rival:  # the notes may list one action twice: in a review, and as a task
             is_twice = rival.is_earlier != each.item.is_earlier and not rival.is_done
-            is_doubt = is_twice and each.is_extended and not each.other_owner
+            is_doubt = is_twice and each.is_extended
         else:
             is_doubt = True
         if is_doubt:
@@ -132,26 +132,23 @@ def _link_by_number(
     theirs = [c for c in theirs if c.is_current] or theirs
     if len(theirs) == 1:
         return _link(item, theirs[0], history)
-    ours = [(c, a) for c in candidates for a in c.copies if a.ref == item.row]
-    if theirs or not ours:
-        return _ask(item, theirs)
-    candidate, action = ours[0]
-    if not (candidate.is_numbered(item.row) or candidate.copies[1:]):
-        return _ask(item, [candidate])
-    linked = _link(item, candidate, history)
-    return replace(linked, numbers=(action.number,), is_shared=False)
+    ours = [c for c in candidates if any(a.ref == item.row for a in c.copies)]
+    if ours and not theirs and ours[0].is_numbered(item.row):
+        return _link(item, ours[0], history)
+    return _ask(item, theirs or ours)
 
 
 def _link(item: NotesItem, candidate: Candidate, history: History) -> NotesItem:
     numbers = _copies_meant(item, candidate, history)
     is_copy = len(candidate.copies) > 1
+    names_each = len(item.owners) >= len(numbers)
     earlier = history.earlier_version(numbers[0])
     is_listed = item.is_done or item.is_review or item.row is not None
     item = replace(
         item,
         numbers=numbers,
         is_copy=is_copy,
-        is_shared=is_copy and numbers == candidate.numbers,
+        is_shared=is_copy and numbers == candidate.numbers and not names_each,
         selected=item.selected or is_listed or earlier is not None,
     )
     if is_copy and item.is_uncertain:
@@ -166,10 +163,13 @@ def _copies_meant(
 ) -> tuple[int, ...]:
     """Return the copies of the clusters that an item names, or else all."""
     clusters = set(item.owners)
-    if item.is_done:
+    # A name in the action's own row reassigns it. Elsewhere, it's their part.
+    if item.is_done or (item.row is None and not candidate.is_own):
         clusters.update(history.cluster_of.get(key, key) for key in item.owners)
     named = tuple(copy.number for copy in candidate.copies if copy.owner in clusters)
-    return named or candidate.numbers
+    is_whole = item.owners or item.closed_for or item.row in candidate.rows
+    numbered = () if is_whole else candidate.ours_in(item.row)
+    return named or numbered or candidate.numbers
 
 
 def _with_earlier_edits(item: NotesItem, earlier: Statement) -> NotesItem:

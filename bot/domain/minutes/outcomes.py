@@ -62,9 +62,9 @@ def _copies(
     item: NotesItem, history: History
 ) -> list[tuple[int | None, tuple[str, ...] | None]]:
     """Pair each copy's number with its owners, or with None if it is not needed."""
-    if item.is_copy and (not item.is_shared or not item.owners):
+    if item.is_copy and not item.is_shared:
         return [(number, ()) for number in item.numbers]
-    if ALL_CLUSTERS not in item.owners:
+    if not _is_for_all(item):
         first = item.numbers[0] if item.numbers else None
         return [(first, item.owners), *((n, None) for n in item.numbers[1:])]
     if item.is_shared:
@@ -72,6 +72,10 @@ def _copies(
     numbers = iter(item.numbers)
     owners: list[tuple[str, ...]] = [(key,) for key in history.clusters]
     return [(next(numbers, None), each) for each in owners or [()]]
+
+
+def _is_for_all(item: NotesItem) -> bool:
+    return ALL_CLUSTERS in item.owners or (item.is_shared and not item.owners)
 
 
 def _cluster_of(number: int, history: History) -> tuple[str, ...]:
@@ -90,7 +94,7 @@ def _statement(
     fields = tuple(name for name in ITEM_FIELDS if values[name])
     default = _defaults(number, history)
     owners = owners or owners_of(default)
-    is_for_all = ALL_CLUSTERS in item.owners
+    is_for_all = _is_for_all(item)
     statement = replace(
         history.blank,
         action=number,
@@ -101,7 +105,7 @@ def _statement(
         due_on=item.due or default.due_on,
         row=item.row,
         read_text=item.cells.text,
-        read_owners=item.owners if is_for_all else item.cells.owners,
+        read_owners=(ALL_CLUSTERS,) if is_for_all else item.cells.owners,
         read_due=item.cells.due,
         owner_text=item.written,
         due_text=item.due_text,
@@ -164,8 +168,13 @@ def describe(draft: NotesDraft, history: History) -> NotesDraft:
         for item in _omitted(items, history)
         if draft.text or item.numbers in offered
     ]
-    still_open = (i for i in items if i.is_open or i.is_carried_forward)
-    contradicted = tuple(n for i in still_open if i.closed_as for n in i.numbers)
+    contradicted = tuple(
+        number
+        for item in items
+        if item.is_open or item.is_carried_forward or item.is_cancelled
+        if not (item.is_decision or item.is_copy)
+        for number in item.numbers
+    )
     return replace(draft, items=tuple(items), contradicted=contradicted)
 
 

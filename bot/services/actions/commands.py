@@ -258,6 +258,8 @@ def _recipients(
 ) -> Iterator[int | None]:
     """Yield who to notify: the owners, the creator and, if blocked, the chairs."""
     yield from view.people
+    if view.is_cluster_owned and verb in {ActionChange.MOVED, ActionChange.CANCELLED}:
+        yield from action_common.owner_ids(view, work.roster())
     # A completed action from a meeting is reported at the next meeting instead.
     is_reported = verb is ActionChange.DONE and view.action.meeting is not None
     if verb is not ActionChange.MOVED and not is_reported:

@@ -171,7 +171,7 @@ class _Converter:
             statement = self._add_minuted(version, "action_id", action.id)
             after = _state(change["after"]) if change else known or {}
             before = _state(change["before"]) if change and not is_new else after
-            if not (is_new or is_correction):
+            if not is_new:
                 self._keep_before(version, statement, known, before)
             changed = _differences(before, after)
             for name in changed if is_correction else _FIELDS:
@@ -187,6 +187,19 @@ class _Converter:
             is_cancelled = statement["status"] == "cancelled"
             statement["reason"] = action.reason if is_cancelled else ""
             self._states[action.id] = after
+            if "due" in changed:
+                # A copied date used to apply as well. It does until its withdrawal.
+                self._add_if_copied(version, statement)
+
+    def _add_if_copied(self, version: Any, statement: _Values) -> None:
+        earlier = [
+            each
+            for each in self._in_force.values()
+            if each.get("action_id") == statement["action_id"]
+            and each["at"] < statement["at"]
+        ]
+        if any(each.get("read_due") == statement["due_on"] for each in earlier):
+            self._add(version, **statement | {"kind": "changed", "fields": ["due"]})
 
     def _keep_before(
         self, version: Any, minuted: _Values, known: _Values | None, before: _Values

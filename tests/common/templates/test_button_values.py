@@ -32,7 +32,7 @@ from templates.minutes.buttons import (
     ResolveButton,
     UndoMinutesButton,
 )
-from templates.minutes.preview import DraftItemRef
+from templates.minutes.preview import DraftItemRef, LinkButton
 from templates.overview.home.page import HomePageButton
 from templates.overview.privacy import EraseButton
 from templates.overview.privacy_reviews import PlacesButton
@@ -85,6 +85,7 @@ WRITTEN = [
     ("2:9", GuestButton(sig_id=2, person_id=9)),
     ("2:5", MergerButton(sig_id=2, succession_id=5)),
     ("2:10", MergerPageButton(sig_id=2, offset=10)),
+    ("2:ab:1:7", LinkButton(sig_id=2, token="ab", item=1, number=7)),
     ("4:3", MinutesButton(number=4, revision=3)),
     ("4", OpenMinutesButton(number=4)),
     ("4:2", OpenMinutesButton(number=4, sig_id=2)),

@@ -15,6 +15,7 @@ from storage.common.database import open_database
 from templates.common import forms, prefill
 from templates.group import member_modals
 from templates.group import modals as group_modals
+from templates.meetings.cards import MeetingButton
 from templates.mergers import modals as merger_modals
 from templates.practices import imports as practice_imports
 
@@ -116,6 +117,7 @@ def _record_buttons(scene):
     yield "meeting_note_change", ids.minutes_note_of["UCHAIR"]
     yield "members_change_one", "UMEMBER"
     yield "minutes_withdraw", ids.circulated_meeting
+    yield "minutes_move", MeetingButton(sig_id=group, number=ids.circulated_meeting)
     yield "notes_new_item", f"{group}:draft{group}:0"
     yield "notes_meeting", f"{group}:draft{group}:0"
     yield "outline_add", 1

@@ -41,13 +41,19 @@ def hold_meeting(group):
 @weight(4)
 def send_notes(group):
     chair = group.chair
+    statuses = ["done", "cancelled", "carried forward"]
+    owner = group.pick([group.pick(group.present).name, "All"])
     lines = [
         f"Minutes of M-{group.number('meeting')}",
         group.write(chair, "notes"),
         f"Decision: {group.write(chair, 'notes')}",
         f"Action: {group.pick(group.present).name} to send the slides by Friday",
+        f"A-{group.number('action_item')} {group.pick(statuses)}",
+        "",
+        "| No. | Action | Who | Status |",
+        f"| 1 | Book a room | {owner} | {group.pick(statuses)} |",
     ]
-    chair.say("\n".join(lines)).press("Save.*")
+    chair.say("\n".join(lines)).press("Save.*|M-.*").press("Save.*")
 
 
 @weight(6)

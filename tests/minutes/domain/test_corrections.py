@@ -5,6 +5,8 @@ from datetime import date, datetime
 
 import pytest
 
+from bot.compat.adapters import notes_matching
+from bot.compat.adapters.notes_patches import reported_closed, restore_action
 from bot.domain.actions import ALL_CLUSTERS, ActionItem, ActionStatus
 from bot.domain.meetings import Attendance, Decision, DecisionStatus, MinutesStatus
 from bot.domain.meetings.decisions import RecordedDecision
@@ -19,7 +21,6 @@ from bot.domain.minutes.imports import (
     NotesImport,
     NotesItemKind,
     merge_attendance,
-    restore_action,
 )
 
 from support.factories_meetings import make_meeting
@@ -51,7 +52,7 @@ def adopted(number, text, **changes):
 
 
 def match_all(items, actions, imports=()):
-    return corrections.match_actions(
+    return notes_matching.match_actions(
         items, actions, imports, meeting=meeting(), cluster_of={}
     )
 
@@ -174,7 +175,7 @@ def test_first_notes_change_an_unedited_action_and_only_the_date_of_an_older_one
     noted = replace(SLIDES, numbers=(1,), due=FIRST)
     held = replace(meeting(), minutes_status=MinutesStatus.NONE)
 
-    (item,) = corrections.match_actions(
+    (item,) = notes_matching.match_actions(
         [noted], [action], [], meeting=held, cluster_of={}
     )
 
@@ -264,7 +265,7 @@ def test_reopened_or_uncertain_action_is_not_ticked_as_done(
     action = ActionItem(number=1, title=SLIDES.text)
     imports = earlier(done if is_reopened else SLIDES)
 
-    offered = corrections.review([SLIDES, item], [action], imports)
+    offered = notes_matching.review([SLIDES, item], [action], imports)
 
     read = ImportedItem(kind=done.kind, read=done.values)
     assert [*offered] == [
@@ -282,8 +283,8 @@ def test_action_counts_as_closed_until_later_notes_reopen_it():
         actions=(ChangedAction(number=1, before=done, after=state),)
     )
 
-    assert corrections.reported_closed([reopening, closing]) == {2}
-    assert corrections.reported_closed([closing, reopening]) == {1, 2}
+    assert reported_closed([reopening, closing]) == {2}
+    assert reported_closed([closing, reopening]) == {1, 2}
 
 
 def test_closed_action_of_another_meeting_matches_only_if_these_notes_closed_it():
@@ -297,7 +298,7 @@ def test_closed_action_of_another_meeting_matches_only_if_these_notes_closed_it(
 def test_notes_of_a_new_meeting_do_not_take_over_an_action():
     action = ActionItem(number=1, title=SLIDES.text, owner="piet", meeting=1)
 
-    (item,) = corrections.match_actions(
+    (item,) = notes_matching.match_actions(
         [SLIDES], [action], [], meeting=None, cluster_of={}
     )
 
@@ -404,7 +405,7 @@ def test_withdrawal_is_offered_for_what_the_notes_no_longer_decide(
     item = replace(FEE, numbers=(1,), selected=False)
     decision = replace(adopted(1, FEE.text, is_from_notes=True), **stored)
 
-    offers = corrections.propose_withdrawals(
+    offers = notes_matching.propose_withdrawals(
         [replace(item, **noted)], [RecordedDecision(sig_id=1, decision=decision)]
     )
 
@@ -421,4 +422,6 @@ def test_mere_suggestion_does_not_confirm_a_reworded_decision():
     items = corrections.match_decisions([suggestion], held, earlier(FEE))
 
     stored = [RecordedDecision(sig_id=1, decision=decision)]
-    assert [i.numbers for i in corrections.propose_withdrawals(items, stored)] == [(1,)]
+    assert [i.numbers for i in notes_matching.propose_withdrawals(items, stored)] == [
+        (1,)
+    ]

@@ -176,12 +176,12 @@ def test_resent_notes_keep_later_corrections_and_show_their_changes(group):
     assert "by 21 December" in group.minutes()[-1].body
 
 
-def test_change_to_a_corrected_owner_starts_unticked(group):
+def test_corrected_notes_keep_a_later_reassignment(group):
     group.save(group.paste(NOTES))
     reassign(group, "A-1 Anna Kairys")
 
     preview = group.paste(NOTES.replace("Piet to send", "Anna Tamm to send"))
-    assert "may undo a later correction" in text_of(preview)
+    assert "Keeps the saved owner" in text_of(preview)
     group.save(preview)
 
     assert group.actions()[0].owner == f"{TEAM}.UNEW"

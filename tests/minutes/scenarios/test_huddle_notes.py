@@ -67,7 +67,8 @@ def test_huddle_notes_are_previewed_as_notes(slack, convenor):
     preview = replies(chair)
     assert "<@UOTHER>" in preview
     assert "18 December" in preview
-    for unwanted in ("9:22", "File ID", "Share the link", "Not recognised"):
+    assert "Share the link\\n_It isn't on the action list" in preview
+    for unwanted in ("9:22", "File ID", "Not recognised"):
         assert unwanted not in preview
 
 

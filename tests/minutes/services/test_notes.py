@@ -1,6 +1,6 @@
 """What saving notes does to the records that are already stored."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 
@@ -25,6 +25,7 @@ def group(database):
     group.start()
     group.end()
     save(group, FAIR)
+    group.moment += timedelta(days=60)
     return group
 
 
@@ -70,17 +71,14 @@ def test_corrected_figure_rewords_the_decision(group):
     assert words.decision_kind(record.meeting.decisions[0]) == "Recorded in the minutes"
 
 
-@pytest.mark.parametrize(
-    ("text", "selected"),
-    [("No news.", False), ("Decision: Buy a van\nDefeated.", True)],
-)
-def test_dropped_decision_can_be_withdrawn_and_put_back(group, text, selected):
+@pytest.mark.parametrize("text", ["No news.", "Decision: Buy a van\nDefeated."])
+def test_dropped_decision_can_be_withdrawn_and_put_back(group, text):
     save(group, "Decision: Buy a van")
     draft = group.do(drafts.parse, "chair", text=text, names={}, held=group.number)
     offers = [(item.kind, item.selected) for item in draft.items]
-    assert offers == [("cancel", False), ("withdraw", selected)]
+    assert offers == [("withdraw", True)]
 
-    record = save(group, text, ticks={len(draft.items) - 1: True}).record
+    record = save(group, text).record
     assert not record.decisions
 
     undone, _ = group.do(
@@ -90,18 +88,20 @@ def test_dropped_decision_can_be_withdrawn_and_put_back(group, text, selected):
 
 
 def test_minutes_of_an_added_meeting_state_no_time(group):
-    draft = group.do(drafts.parse, "chair", text=FAIR, names={}, held=date(2026, 1, 5))
+    draft = group.do(drafts.parse, "chair", text=FAIR, names={}, held=date(2027, 1, 5))
     group.do(drafts.store, "chair", draft=draft)
 
     saved = group.do(
         commands.save, "chair", token=draft.token, compose=document.compose
     )
 
-    assert "January 2026.\n" in saved.record.newest.body
+    assert "January 2027.\n" in saved.record.newest.body
 
 
-def save_other_meeting(group, text, ticks=None):
-    draft = group.do(drafts.parse, "chair", text=text, names={}, held=date(2026, 1, 5))
+def save_other_meeting(group, text, ticks=None, day=5):
+    draft = group.do(
+        drafts.parse, "chair", text=text, names={}, held=date(2027, 1, day)
+    )
     view = group.do(drafts.store, "chair", draft=draft)
     group.do(
         commands.save, "chair", token=draft.token, compose=document.compose, ticks=ticks
@@ -152,9 +152,9 @@ def test_action_that_notes_reopened_can_be_closed_by_notes(group, database):
 @pytest.mark.parametrize(
     ("text", "ticks", "is_listed"),
     [
-        ("No news.", None, True),
+        ("No news.", {0: False}, True),
         (f"{FAIR}Carried forward.", {0: False}, False),
-        (f"{FAIR}Cancelled.", None, False),
+        (f"{FAIR}Cancelled.", {0: False}, False),
     ],
 )
 def test_action_that_stays_done_is_listed_unless_the_notes_disagree(
@@ -169,18 +169,18 @@ def test_action_that_stays_done_is_listed_unless_the_notes_disagree(
 
 
 @pytest.mark.parametrize(
-    "change", [{"done_on": date(2026, 2, 1)}, {"evidence": "Sent"}, {"detail": "New"}]
+    "change", [action_commands.complete, action_commands.add_evidence]
 )
 def test_action_that_was_changed_since_stays_closed(group, database, change):
     notes = f"{FAIR}Carried forward."
     save_other_meeting(group, f"{FAIR}Completed.")
     draft = group.do(drafts.parse, "chair", text=notes, names={}, held=2)
     group.do(drafts.store, "chair", draft=draft)
-    stored.update(database, "action_item", change)
+    group.do(change, "chair", number=1, evidence="Sent")
 
     group.do(commands.save, "chair", token=draft.token, compose=document.compose)
 
-    assert "/action reopen A-1" in save_other_meeting(group, notes)
+    assert "done since 5 January 2027" in save_other_meeting(group, notes)
     assert statuses(group, database) == [ActionStatus.DONE]
     assert not lists_completed(database)
 
@@ -215,22 +215,22 @@ def test_only_a_certain_match_is_closed(group, database, headings, closed):
     task = "ACTION: Compare quotes online\n"
     save(group, f"## Hall\n{task}## Website\n{task}")
 
-    for heading in headings:
-        save_other_meeting(group, f"## {heading}\n{task}Completed.")
+    for day, heading in enumerate(headings, start=5):
+        save_other_meeting(group, f"## {heading}\n{task}Completed.", day=day)
 
     assert statuses(group, database).count(ActionStatus.DONE) == closed
 
 
 @pytest.mark.parametrize(
-    ("text", "count"),
+    ("text", "number"),
     [("Hold the conference in The Hague", 1), ("Hold the party in May", 2)],
 )
-def test_corrected_name_rewords_the_decision(group, text, count):
+def test_corrected_name_rewords_the_decision(group, text, number):
     save(group, "Decision: Hold the conference in Porto")
 
     decisions = save(group, f"Decision: {text}").record.meeting.decisions
 
-    assert (len(decisions), decisions[-1].text) == (count, text)
+    assert [(d.number, d.text) for d in decisions] == [(number, text)]
 
 
 def test_minutes_keep_an_action_that_a_later_meeting_cancelled(group):

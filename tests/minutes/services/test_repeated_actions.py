@@ -1,6 +1,6 @@
 """An action that several notes mention is neither doubled, revived nor lost."""
 
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 
@@ -21,6 +21,7 @@ from support.saved_notes import (
 )
 
 SET_AGAIN = f"## Matters arising\n{ACTION}Completed\n## New business\n{ACTION}"
+LATER = "Monthly meeting, 8 December 2026\n\n"
 
 
 @pytest.fixture
@@ -28,6 +29,7 @@ def group(database):
     group = make_meeting_group(database)
     group.start()
     group.end()
+    group.moment += timedelta(days=30)
     return group
 
 
@@ -38,7 +40,7 @@ def test_carried_action_is_saved_again_after_undo(group, database):
 
     save(group, text)
 
-    assert stored.column(database, "action_item.status") == ["cancelled", "open"]
+    assert stored.column(database, "action_item.status") == ["open"]
 
 
 def test_action_cancelled_by_hand_is_not_saved_again(group, database):
@@ -58,7 +60,7 @@ def test_undone_action_is_saved_again_for_another_meeting(group, database):
 
     save(group, UNSCHEDULED + text, held=None)
 
-    assert stored.column(database, "action_item.status") == ["cancelled", "open"]
+    assert stored.column(database, "action_item.status") == ["open"]
 
 
 @pytest.mark.parametrize("status", ["cancelled", "open"])
@@ -84,13 +86,13 @@ def test_closed_action_that_another_meeting_carries_forward_stays_closed(
 
     draft = group.do(drafts.parse, "chair", text=text, names=NAMES)
 
-    assert (draft.items, draft.contradicted) == ((), (1,))
+    assert [(i.numbers, i.closed_as) for i in draft.items] == [((1,), status)]
 
 
 @pytest.mark.parametrize(("is_undone", "kept"), [(False, ("A-1",)), (True, ())])
 def test_action_in_another_meetings_minutes_is_kept(group, is_undone, kept):
     save(group, ACTION + OTHER_ACTION)
-    save(group, f"{UNSCHEDULED}{ACTION}Carried forward.", held=None)
+    save(group, f"{LATER}{ACTION}Carried forward.", held=None)
     if is_undone:
         undo(group, number=2)
 
@@ -107,11 +109,7 @@ def test_notes_moved_to_another_meeting_leave_closed_action_closed(
 
     save(group, UNSCHEDULED + ACTION + OTHER_ACTION, held=None)
 
-    assert stored.column(database, "action_item.status") == [
-        status,
-        "cancelled",
-        "open",
-    ]
+    assert stored.column(database, "action_item.status") == [status, "open"]
 
 
 @pytest.mark.parametrize(
@@ -124,7 +122,7 @@ def test_other_notes_can_set_a_finished_task_again(group, database, first, is_re
     if is_resaved:
         save(group, first)
 
-    save(group, UNSCHEDULED + ACTION, held=None)
+    save(group, LATER + ACTION, held=None, is_new=True)
 
     assert stored.column(database, "action_item.status") == ["done", "open"]
 
@@ -162,7 +160,7 @@ def test_earlier_cancellation_is_not_announced_again(group, database):
 def test_older_notes_do_not_close_a_monthly_tasks_later_copy(group, database):
     save(group, f"Monthly meeting, 8 September 2026\n\n{ACTION}", held=None)
     stored.update(database, "action_item", {"status": "done"})
-    save(group, ACTION)
+    save(group, ACTION, is_new=True)
 
     save(group, f"{UNSCHEDULED}{ACTION}Completed", held=None)
 
@@ -190,13 +188,13 @@ def test_action_that_moved_notes_only_repeat_stays_with_its_meeting(group):
     assert save(group, UNSCHEDULED + ACTION, held=None).record.actions == ()
 
 
-def test_kept_action_that_is_carried_forward_stays_with_its_meeting(group, database):
+def test_kept_action_that_is_carried_forward_joins_those_minutes(group, database):
     save(group, ACTION)
     stored.update(database, "action_item", {"status": "in_progress"})
     withdraw(group)
     text = f"{UNSCHEDULED}{ACTION}Carried forward."
 
-    assert save(group, text, held=None).record.actions == ()
+    assert [a.ref for a in save(group, text, held=None).record.actions] == ["A-1"]
 
 
 @pytest.mark.parametrize("status", ["in_progress", "done"])
@@ -220,17 +218,17 @@ def test_kept_action_keeps_its_corrections(group, database, status):
         ("A-1 carried forward", [("action", "Book a room", (1,))]),
         ("A-1 Book a room - Carried forward", [("action", "Book a room", (1,))]),
         ("A-1 Book a room - done", [("done", "Book a room", (1,))]),
-        ("A-1 Roof repairs - completed", []),
-        ("A-9 carried forward", []),
+        ("A-1 Roof repairs - completed", [("action", "Roof repairs", ())]),
+        ("A-9 carried forward", [("closed", "", ())]),
     ],
 )
 def test_status_may_follow_an_actions_number(group, line, items):
     save(group, ACTION)
-    text = f"{UNSCHEDULED}Present: Anna Tamm\n{line}\n{DECISION}"
+    text = f"{LATER}Present: Anna Tamm\n{line}"
 
-    _, *read = group.do(drafts.parse, "chair", text=text, names=NAMES).items
+    read = group.do(drafts.parse, "chair", text=text, names=NAMES).items
 
-    assert [(item.kind, item.text, item.numbers) for item in read] == items
+    assert [(item.kind, item.outcome.text, item.numbers) for item in read] == items
     assert all(item.selected for item in read)
 
 

@@ -133,7 +133,8 @@ def test_wording_is_put_back_unless_it_was_changed_again(group, database, later)
 
     withdrawal, _ = undo(group, 2)
 
-    assert [decision.text for decision in withdrawal.decisions] == [later or LICENCE]
+    assert stored.column(database, "decision.text") == [later or LICENCE]
+    assert len(withdrawal.decisions) == (0 if later else 1)
     assert withdrawal.revision == 1
     assert withdrawal.meeting.minutes_status is MinutesStatus.CIRCULATED
 
@@ -169,7 +170,7 @@ def test_earlier_owner_gets_the_action_back_and_both_are_told(group, database):
     assert stored.column(database, "action_item.owner_person_id") == [
         group.people["member"].person.id
     ]
-    assert stored.verbs(database, "action")[-1] == "edited"
+    assert stored.verbs(database, "action")[-1] == "assigned"
     assert told(group) == {"CSIG": ["A-1"], "UMEMBER": ["A-1"], "UOTHER": ["A-1"]}
 
 
@@ -228,7 +229,8 @@ def test_withdrawal_does_not_repeat_an_earlier_one(group):
 
 def test_meeting_that_the_notes_added_is_cancelled_silently(group, database):
     save(group, ACTION)
-    save(group, f"{UNSCHEDULED}{DECISION}{ACTION}  - Done", held=None)
+    group.moment += timedelta(days=30)
+    save(group, f"{DECISION}{ACTION}  - Done", held=group.moment.date())
     assert stored.column(database, "action_carry.read_out", meeting_id=2) == [True]
 
     withdrawal, _ = undo(group, number=2)
@@ -288,14 +290,11 @@ def test_action_does_not_go_back_to_an_erased_owner(group, database):
     save(group, ACTION)
     save(group, ACTION.replace("Anna Tamm", "Piet Sousa and Zora Quill"))
     group.do(privacy.erase, "chair", person_id=group.people["member"].person.id)
-    before = stored.verbs(database, "action")
 
     undo(group, 2)
 
-    assert stored.column(database, "action_item.owner_person_id") == [
-        group.people["other"].person.id
-    ]
-    assert stored.verbs(database, "action") == before
+    assert stored.column(database, "action_item.owner_person_id") == [None]
+    assert stored.column(database, "statement.read_owners")[0] == []
 
 
 def test_earlier_action_that_the_notes_completed_is_carried_forward(group, database):

@@ -5,6 +5,7 @@ from dataclasses import dataclass, replace
 from datetime import date
 from itertools import islice
 
+from bot.domain.actions.numbers import format_numbers, listed_numbers
 from bot.domain.common import dates
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.person_names import MAX_NAME
@@ -21,6 +22,8 @@ from bot.domain.minutes.notes.people import (
 from bot.domain.minutes.notes.vocabulary import pattern
 
 _REFERENCE = re.compile(r"[(\[]?\bA-0*(\d{1,6})\b[)\]]?")
+# As the agenda marks an action for all clusters.
+_OWNER_COUNT = re.compile(r" \(\d+ owners\)")
 _NUMBERING = re.compile(
     r"(?:A[IP]? ?|#)?\d[\d./-]{0,8}(?:[:)]|\.| -) (?!\d)|A[IP]?\d[\d.-]* (?![a-z])"
 )
@@ -56,7 +59,7 @@ _CANCELLED = (
 )
 _NUMBER_IS = (
     r"\ba-0*(\d{1,6})\b(?: \([^()]{0,200}\))?[ :(-]{1,3}"
-    r"(?:is |was |has been )?(?:now )?"
+    r"(?:is |are |was |were |ha(?:s|ve) been )?(?:now )?"
 )
 # If a task or a date follows, the line is read as a whole action instead.
 _NUMBER_CARRIED = (
@@ -68,6 +71,7 @@ _NUMBER_DONE = (
     rf"(?:✓|{vocabulary.DONE}(?! [a-z]{{3}}| in part|, {vocabulary.RESERVATION})\b"
     rf"|({_CANCELLED}))"
 )
+_NAMES_AFTER = re.compile(r"(?::| by | \()[^.;]{1,200}")
 _REPORTED_DONE = rf"\b(?:is|was|are|were|been|now|ist|est) {vocabulary.DONE}\b"
 
 
@@ -81,8 +85,15 @@ class ActionReader:
     def read(self, text: str, owners: tuple[str, ...] = ()) -> ProposedAction:
         """Read an item without its marker; ``owners`` are those the marker names."""
         text = self.people.with_author(text)[:MAX_ITEM_LENGTH]
+        if _OWNER_COUNT.search(text):
+            text = _OWNER_COUNT.sub("", text)
+            owners = owners or ("All",)
         action = ProposedAction(text="", owners=owners)
-        if reference := _REFERENCE.search(text):
+        numbers, unnumbered = listed_numbers(text)
+        if numbers[1:]:
+            action = replace(action, number=numbers[0], row=format_numbers(numbers))
+            text = unnumbered
+        elif reference := _REFERENCE.search(text):
             action = replace(action, number=int(reference[1]))
             if not reference.start() or reference[0][0] in "([":
                 text = text[: reference.start()] + text[reference.end() :]
@@ -128,9 +139,7 @@ class ActionReader:
         if not _REFERENCE.match(text):
             return None
         action = self.read(text)
-        if action.is_done:  # "A-1" may number an agenda item, so the words must match
-            return replace(action, number=None)
-        return action if action.is_carried_forward else None
+        return action if action.is_done or action.is_carried_forward else None
 
     def due(self, text: str) -> date | None:
         """Parse the due date in a cell or a labelled field."""
@@ -262,18 +271,32 @@ def is_reported_done(text: str) -> bool:
 
 
 def done_by_number(text: str) -> list[ProposedAction]:
-    """Return the actions that a text closes by number: "A-13 is done"."""
-    reports = pattern(_NUMBER_DONE).findall(fold_aligned(text))
-    return [
-        ProposedAction(
-            text=f"A-{n}",
-            number=int(n),
-            is_done=True,
-            is_cancelled=bool(cancelled),
-            selected=False,
-        )
-        for n, cancelled in reports[:MAX_ITEMS]
-    ]
+    """Return the actions that a text closes by number: "A-13 and A-15 are done"."""
+    actions = []
+    for report in islice(pattern(_NUMBER_DONE).finditer(fold_aligned(text)), MAX_ITEMS):
+        names = _NAMES_AFTER.match(text, report.end())
+        actions += [
+            ProposedAction(
+                text=f"A-{number}",
+                number=number,
+                is_done=True,
+                is_cancelled=bool(report[2]),
+                selected=False,
+                remark=f"{report[2] or 'done'}{names[0]}" if names else "",
+            )
+            for number in _numbers_ending(text[: report.end(1)]) or [int(report[1])]
+        ]
+    return actions[:MAX_ITEMS]
+
+
+def _numbers_ending(text: str) -> tuple[int, ...]:
+    """Return the list or range of numbers that a text ends with."""
+    clause = text[-MAX_NAME:].rpartition(";")[2]
+    for reference in re.finditer(r"\bA-\d", clause):
+        numbers, rest = listed_numbers(clause[reference.start() :])
+        if not rest:
+            return numbers
+    return ()
 
 
 def carried_by_number(text: str) -> list[ProposedAction]:

@@ -82,7 +82,10 @@ def _headings(lines: Sequence[str], today: date) -> Iterator[_Heading]:
     for index, following in pairwise([*days, len(filled)]):
         opening = filled[index + 1 : following][:_OPENING_LINES]
         has_attendance = any(mentions(_ATTENDANCE, lines[n]) for n in opening)
-        yield _Heading(filled[index], days[index], has_attendance)
+        line = lines[filled[index]]
+        # A date on its own is more often one of a list of planned meetings.
+        if has_attendance or _shape(line) or line.startswith("**"):
+            yield _Heading(filled[index], days[index], has_attendance)
 
 
 def _date_of(raw: str, today: date) -> date | None:

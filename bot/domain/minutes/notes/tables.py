@@ -5,6 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date
 
+from bot.domain.actions.numbers import format_numbers, listed_numbers
 from bot.domain.common.folding import fold_aligned
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.actions import ActionReader, as_sentence, is_done
@@ -92,6 +93,7 @@ def row_items(
     # A column "Action" on its own may also report what has happened.
     is_assigned = is_listed or bool(row.keys() & {"owner", "due"})
     reference = next(filter(None, map(_REFERENCE.fullmatch, cells)), None)
+    number = _row_number(cells, columns) if row.keys() & {"owner", "status"} else None
     for read in actions:
         action = with_status(read, status_of(row.get("status", "")))
         yield replace(
@@ -100,7 +102,7 @@ def row_items(
             selected=is_assigned or bool(action.owners) or starts_with_verb(text),
             is_done=action.is_done or is_closed,
             number=int(reference[1]) if reference else action.number,
-            row=_row_number(cells, columns) if "owner" in row else None,
+            row=action.row or number,
             due_text=row.get("due") or action.due_text,
             remark=row.get("status") or action.remark,
         )
@@ -108,6 +110,9 @@ def row_items(
 
 def _row_number(cells: Sequence[str], columns: Mapping[str, int]) -> str:
     """Return the secretariat's number of a row, or an empty string."""
+    numbers, rest = listed_numbers(cells[0])
+    if numbers and not rest:
+        return format_numbers(numbers)
     is_date = any(columns.get(name) == 0 for name in ("date", "raised", "due"))
     return cells[0] if _ROW_NUMBER.fullmatch(cells[0]) and not is_date else ""
 

@@ -128,7 +128,8 @@ def recheck(
         [(item.numbers, item.choices, item.adopts) for item in draft.items]
         for draft in (old, new)
     )
-    if before == after:
+    is_repeat = all(item.is_unchanged for item in new.items if item.selected)
+    if before == after or is_repeat:
         return None
     return _save_and_preview(work, replace(new, revision=new.revision + 1))
 

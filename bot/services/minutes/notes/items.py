@@ -1,6 +1,5 @@
 """Turn the decisions and actions found in notes into the items of a preview."""
 
-import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
@@ -95,16 +94,13 @@ def up_to_date(work: UnitOfWork, draft: NotesDraft) -> NotesDraft:
 
 def _position(item: NotesItem) -> tuple[bool, ...]:
     """Sort questions first, and rows that change nothing after those that do."""
-    is_unchanged = item.current is not None and not (
-        item.affected or item.changed_fields
-    )
     return (
         item.is_omitted,
         not item.is_editable,
         not item.choices,
         not item.is_decision,
         item.kind is NotesItemKind.CLOSED,
-        is_unchanged and not item.is_decision,
+        item.is_unchanged and not item.is_decision,
         *(item.kind is not kind for kind in NotesItemKind),
         not item.selected,
     )
@@ -194,14 +190,12 @@ def _action(
 
 
 def _row(action: ProposedAction) -> str | None:
-    """Return an action's number in the notes, with "A02." written as "A-2"."""
+    """Return an action's number in the notes."""
+    if action.row:
+        return action.row.strip("#.")
     reference = f"A-{action.number}"
     is_cited = reference in action.text and reference != action.text
-    if action.number and not is_cited:
-        return reference
-    return action.row and re.sub(
-        r"^A ?0*(?=\d+$)", "A-", action.row.strip("#.").upper()
-    )
+    return reference if action.number and not is_cited else action.row
 
 
 def _with_remark(item: NotesItem, remark: str, index: OwnerIndex) -> NotesItem:

@@ -1,0 +1,164 @@
+"""Notes for the wrong meeting or for several, and edits that the records follow."""
+
+from datetime import date
+
+import pytest
+
+from bot.domain.common.errors import InvalidInputError, StaleVersionError
+from bot.services import decisions
+from bot.services.actions import commands as actions
+
+from support import stored
+from support.monthly_minutes import MonthlyGroup, shown, table
+
+ROOM = "1 | Book a room | Anna Tamm | 1 June 2027 | Open"
+FEE = "Raise the fee to EUR 450"
+JANUARY = f"# Meeting of 12 January 2027\n\nPresent: Anna Tamm\n\nDecision: {FEE}\n\n"
+COPY = JANUARY.replace("450", "475").replace("Anna Tamm", "Piet Sousa")
+FEBRUARY = COPY.replace("January", "February")
+
+
+@pytest.fixture
+def group(database):
+    group = MonthlyGroup(database)
+    group.save(1, JANUARY + table(ROOM))
+    group.after(2)
+    return group
+
+
+def test_copy_with_last_months_date_is_asked_about(group):
+    text = shown(group.preview(None, COPY))
+
+    assert "M-2, 12 February 2027" in text
+    assert "Save and post" not in text
+    group.save(2, COPY)
+    assert group.preview(None, COPY).draft.must_choose
+
+
+def test_correction_is_not_asked_about_if_no_meeting_awaits_notes(group):
+    group.save(2, FEBRUARY)
+
+    assert not group.preview(None, COPY).draft.must_choose
+
+
+def test_one_move_repairs_both_meetings(group):
+    present = group.record(1).meeting.attendance
+    rows = (
+        "2 | Send the slides | Piet Sousa | in two weeks | Open",
+        "3 | Pay the bill | Anna Tamm | |",
+    )
+    group.save(1, COPY + table(*rows))
+    group.do(actions.set_due_date, number=3, due_on=date(2027, 9, 1))
+
+    group.move(1, 2)
+
+    assert [(a.meeting, str(a.due_on), a.status) for a in group.actions()] == [
+        (1, "2027-06-01", "open"),
+        (2, "2027-02-26", "open"),
+        (2, "2027-09-01", "open"),
+    ]
+    assert group.decisions() == [(1, FEE), (2, FEE.replace("450", "475"))]
+    assert (group.record(1).revision, group.record(1).meeting.attendance) == (
+        1,
+        present,
+    )
+    assert group.record(2).meeting.attendance.present == present.absent
+    assert "Present: Piet Sousa" in group.record(2).newest.body
+
+
+def test_move_that_changes_no_action_tells_no_owner(group):
+    group.save(1, COPY + table(ROOM))
+
+    group.move(1, 2, earlier=["all"])
+
+    assert group.record(1).is_withdrawn
+    assert [meeting for meeting, _ in group.decisions()] == [2]
+    assert not stored.messages(group.database, "action_changed")
+
+
+def test_minutes_are_not_moved_to_their_own_day(group):
+    with pytest.raises(InvalidInputError, match="already saved"):
+        group.move(1, "other", day="2027-01-12")
+
+
+def test_right_meeting_can_be_saved_before_the_wrong_one_is_withdrawn(group):
+    group.save(2, JANUARY + table(ROOM))
+
+    group.withdraw(1)
+
+    assert group.decisions() == [(2, FEE)]
+    assert [(a.meeting, a.status) for a in group.actions()] == [(2, "open")]
+
+
+@pytest.mark.parametrize("place", ["", "** ", "Decision: "])
+def test_decision_follows_an_edit_after_a_preview(group, place):
+    corrected = FEE.replace("450", "4500")
+    view = group.edit(1, place + FEE, place + corrected)
+    assert (len(view.draft.items), group.decisions()) == (1, [(1, FEE)])
+
+    group.confirm(view)
+
+    assert group.decisions() == [(1, corrected)]
+    assert group.record(1).newest.body.split().count("4500") == 2
+    group.undo(1)
+    assert group.decisions() == [(1, FEE)]
+
+
+def test_edit_replaces_an_earlier_rewording(group):
+    group.do(decisions.reword, number=1, version=1, values={"text": "A higher fee"})
+
+    group.confirm(group.edit(1, "450", "475"))
+
+    assert group.decisions() == [(1, FEE.replace("450", "475"))]
+
+
+@pytest.mark.parametrize("place", ["due ", "| "])
+def test_action_follows_an_edit(group, place):
+    group.confirm(group.edit(1, f"{place}1 June", f"{place}9 June"))
+
+    assert [str(action.due_on) for action in group.actions()] == ["2027-06-09"]
+
+
+def test_other_edits_need_no_preview_but_outdate_one(group):
+    assert group.edit(1, "Meeting of", "Call of") is None
+    view = group.edit(1, "450", "475")
+    group.edit(1, "475", "480")
+
+    with pytest.raises(StaleVersionError):
+        group.confirm(view)
+
+
+@pytest.mark.parametrize("text", [JANUARY + FEBRUARY, FEBRUARY + JANUARY])
+@pytest.mark.parametrize(("held", "part"), [(None, FEBRUARY), (1, JANUARY)])
+def test_only_one_part_of_a_running_document_is_read(group, text, held, part):
+    draft = group.preview(held, text).draft
+
+    assert (draft.text, draft.meeting, draft.must_choose) == (
+        part.strip(),
+        held or 2,
+        False,
+    )
+
+
+def test_part_is_asked_for_if_none_is_the_meetings(group):
+    assert "Which part" in shown(group.preview(3, JANUARY + FEBRUARY))
+    assert group.preview(3, JANUARY + FEBRUARY, part=2).draft.text == JANUARY.strip()
+
+
+@pytest.mark.parametrize(
+    "rest",
+    [
+        "## Minutes of the meeting of 12 January 2027\n\nApproved.",
+        "Next meeting\n\nDate: 12 March 2027",
+    ],
+)
+def test_mention_of_another_meeting_splits_nothing(group, rest):
+    text = f"Date: 12 February 2027\n\nPresent: Anna Tamm\n\n{rest}"
+
+    assert group.preview(None, text).draft.text == text
+
+
+def test_list_of_dates_splits_nothing(group):
+    text = "Schedule\n\n12 January 2027\n\n12 February 2027"
+
+    assert group.preview(2, text).draft.text == text
