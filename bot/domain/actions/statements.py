@@ -324,7 +324,7 @@ def unrecorded(
     Imports, mergers and earlier releases write the row directly. Such a change is
     dated as early as it can have happened, so that the next minutes can override it.
     """
-    if all(each.kind is StatementKind.CHANGED for each in statements):
+    if not (origin_of(statements) or any(each.is_minuted for each in statements)):
         creation = replace(creation_of(action, BEGINNING), fields=("text",))
         statements = [creation, *statements]
         yield creation

@@ -181,7 +181,8 @@ class _Converter:
                 stated |= {name for name, value in read.items() if value}
                 statement["read_text"] = read["text"]
                 statement["read_owners"] = read["owners"]
-                statement["read_due"] = _day(read["due"])
+                if "due" in changed or not is_correction:
+                    statement["read_due"] = _day(read["due"])
                 statement["is_added_by_hand"] = False
             statement["fields"] = [name for name in _FIELDS if name in stated]
             is_cancelled = statement["status"] == "cancelled"

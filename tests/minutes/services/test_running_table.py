@@ -257,3 +257,17 @@ def test_reviewed_task_that_is_also_given_to_another_is_asked_about(group):
     notes = f"{table(ROOM)}\n## Venue\n\nACTION: Piet Sousa to book a room"
 
     assert "Same as A-1" in shown(group.preview(2, notes))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("offset", [0, 100])
+def test_fullest_preview_fits_into_a_message(group, offset):
+    task = "Compare" + " R&D <plans> and" * 30
+    rows = [
+        f"{task} lot{n % 8} | Anna Tamm | {n} June 2027 | Open" for n in range(1, 17)
+    ]
+    group.save(1, table(*(f"{n} | {row}" for n, row in enumerate(rows))))
+    notes = table(*(f"{n} | {row}, {task}" for n, row in enumerate(rows, offset)))
+    notes = notes.replace("Anna Tamm", "Piet Sousa, Jo Doe").replace("June", "July")
+
+    assert len(shown(group.preview(2, notes))) < 13_000
