@@ -194,7 +194,8 @@ def _is_new_status(
     if previous is None or not previous.is_minuted:
         return statement.closes
     if statement.closes:
-        return statement.status is not previous.status
+        is_widened = previous.is_partial and not statement.is_partial
+        return is_widened or statement.status is not previous.status
     # "Ongoing" after "Done: PL" is about the other clusters.
     return status in FINISHED and previous.closes and not previous.is_partial
 

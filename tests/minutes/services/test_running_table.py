@@ -271,3 +271,20 @@ def test_fullest_preview_fits_into_a_message(group, offset):
     notes = notes.replace("Anna Tamm", "Piet Sousa, Jo Doe").replace("June", "July")
 
     assert len(shown(group.preview(2, notes))) < 13_000
+
+
+def test_done_for_all_also_closes_a_copy_that_was_reopened(group):
+    group.save(1, table(done(LOGOS, "Done: Piet")))
+    group.do(actions.reopen, number=1)
+
+    group.save(2, table(done(LOGOS)))
+
+    assert group.statuses() == ["done", "done"]
+
+
+def test_country_code_is_not_taken_for_initials(group):
+    text = table(done(LOGOS, "Done: PT"))
+
+    draft = group.do(drafts.parse, text=text, names={"UMEMBER": "Pia Tamm"}, held=1)
+
+    assert draft.items[0].closed_for == ("pt",)

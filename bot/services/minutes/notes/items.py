@@ -203,7 +203,13 @@ def _with_remark(item: NotesItem, remark: str, index: OwnerIndex) -> NotesItem:
     matches = [
         m for names in statuses.closers(remark) for m in index.resolve_each(names)
     ]
-    keys = [m.owner.cluster.key for m in matches if m.owner and m.owner.cluster]
+    keys = []
+    for match in matches:
+        # Here "DE" is the country, even if it is also someone's initials.
+        clusters = [each for each in match.candidates if each.person is None]
+        meant = clusters or match.candidates
+        if len(meant) == 1 and meant[0].cluster:
+            keys.append(meant[0].cluster.key)
     return replace(
         item,
         remark=remark,
