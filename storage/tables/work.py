@@ -134,6 +134,7 @@ class StatementRow(Table, WithId, table=True):
     read_text: UserText[str]
     read_owners: SystemText[list[str]] = json_field(default=())
     read_due: date | None = None
+    read_status: ActionStatus | None = choice(ActionStatus, "read_status", default=None)
     owner_text: UserText[str]
     due_text: UserText[str]
     is_partial: bool

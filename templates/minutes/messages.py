@@ -272,9 +272,16 @@ def feedback_received(feedback: SavedFeedback) -> Post:
 
 def restored(record: MinutesSource) -> Post:
     """Confirm that an earlier version has been restored."""
-    return paragraph(
+    text = (
         f"The earlier text has been restored as version {record.revision}. Anything "
-        "recorded since then appears at the end.",
+        "recorded since then appears at the end."
+    )
+    if record.newest and record.newest.notes_import:
+        text += " Its attendance, decisions and actions apply again."
+    if record.meeting.minutes_status is MinutesStatus.DRAFT:
+        text += " To post it in the channel, open the minutes and circulate them."
+    return paragraph(
+        text,
         button(
             "Open minutes", MINUTES, OpenMinutesButton(number=record.meeting.number)
         ),

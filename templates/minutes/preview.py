@@ -280,6 +280,23 @@ def _status_warnings(draft: NotesDraft) -> Iterator[str]:
     if closed:
         listed = truncate(series(closed), _MAX_NAMES)
         yield f"Still open in these notes, but staying closed: {listed}."
+    reopened = [
+        number
+        for item in draft.items
+        if item.is_done and not (item.closed_as or item.affected or item.closed_for)
+        for number in item.numbers
+    ]
+    if reopened:
+        listed = preview_items.action_refs(reopened)
+        yield f"Closed in these notes, but staying open: {listed}."
+    unread = [str(n) for n, item in enumerate(draft.items, start=1) if item.is_unread]
+    if unread:
+        label = "items" if unread[1:] else "item"
+        listed = truncate(series(unread), _MAX_LABEL)
+        yield (
+            f"Please check the status of {label} {listed}, which I couldn't fully "
+            "read. Use *Edit an item* to close or postpone an action."
+        )
 
 
 def _remarks(view: NotesPreview, start: int) -> Iterator[str]:

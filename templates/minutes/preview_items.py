@@ -75,7 +75,9 @@ def closure(item: NotesItem) -> str:
 
 def lines(view: NotesPreview, item: NotesItem) -> Iterator[str]:
     """Yield an item's wording, its owner and date, and the effects of saving it."""
-    yield truncate(mrkdwn(title(item)), _MAX_TEXT)
+    is_theirs = item.row and item.row not in {title(item), format_numbers(item.numbers)}
+    row = f" (your no. {item.row})" if is_theirs else ""
+    yield truncate(mrkdwn(title(item) + row), _MAX_TEXT)
     if item.kind in {NotesItemKind.ACTION, NotesItemKind.REOPEN}:
         yield f"{_owner(view, item)} · {_due(view, item)}"
     if item.remark:
@@ -110,7 +112,7 @@ def _status(view: NotesPreview, item: NotesItem) -> Iterator[str]:
     elif item.is_uncertain and item.is_copy:
         yield ":warning: Tick this only if it applies to every cluster."
     elif item.is_done and not item.affected:
-        yield "_It has been reopened or worked on since, and stays open._"
+        yield "_It has been reopened or corrected since, and stays open._"
 
 
 def _changes(view: NotesPreview, item: NotesItem) -> Iterator[str]:

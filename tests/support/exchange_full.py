@@ -364,6 +364,7 @@ ACTION_HISTORY = {
             "read_text": "Book room",
             "read_owners": ["m-ee"],
             "read_due": "2021-03-02",
+            "read_status": "open",
             "owner_text": "F.",
             "due_text": "2 March",
             "is_partial": True,

@@ -48,7 +48,7 @@ def bench_notes(folder, _rounds, before=None):
     print_header(
         f"notes: {MEETINGS} meetings, {MEETINGS * TASKS} actions, ms", "before"
     )
-    for step in ("preview", "save"):
+    for step in ("preview", "save", "both"):
         medians = (
             statistics.median(run[step] for run in side) * 1000
             for side in runs.values()
@@ -81,7 +81,8 @@ def save_month(database, month):
         saved = commands.save(*given, token=tokens[0], compose=document.compose)
         assert (saved.actions, saved.done) == (TASKS, TASKS if month else 0)
 
-    return {"preview": timed(preview), "save": timed(save)}
+    seconds = {"preview": timed(preview), "save": timed(save)}
+    return seconds | {"both": sum(seconds.values())}
 
 
 def prepare(folder):

@@ -4,14 +4,17 @@ An action is what the statements in force say, in the order in which they happen
 The order in which they were saved does not matter.
 """
 
+import glob
 from collections.abc import Container, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime, time
 from enum import StrEnum
+from fnmatch import fnmatchcase
 from typing import Annotated
 
 from bot.domain.actions.drafts import MAX_DETAIL, MAX_TITLE
 from bot.domain.actions.models import ALL_CLUSTERS, FINISHED, ActionItem, ActionStatus
+from bot.domain.common.privacy import REDACTED
 from bot.domain.common.records import (
     PARTIES,
     PARTY,
@@ -48,6 +51,9 @@ class StatementKind(StrEnum):
     CHANGED = "changed"
 
 
+_RANKS = {kind: rank for rank, kind in enumerate(StatementKind)}
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Statement:
     """What one item of the minutes, or one person, said about an action or decision.
@@ -56,9 +62,10 @@ class Statement:
     its ``fields``; its other values are defaults, used if it is the first statement.
     ``day`` is the day of the meeting, or of a person's completion.
 
-    The ``read_`` values, ``owner_text`` and ``due_text`` are the cells before any edit
-    in the preview. In a person's change, they are the values that it replaced. ``row``
-    is the secretariat's own number, or empty in a table without numbers.
+    The ``read_`` values, ``owner_text`` and ``due_text`` are the cells as the file has
+    them, whatever was corrected later; ``read_status`` is only set if that was. In a
+    person's change, they are the values that it replaced. ``row`` is the secretariat's
+    own number, or empty in a table without numbers.
     ``is_partial`` means that the item closes only some clusters' copies.
 
     ``meeting`` and ``revision`` identify the version of the minutes that it belongs
@@ -87,6 +94,7 @@ class Statement:
     read_text: Annotated[str, Verbatim()] = ""
     read_owners: Annotated[tuple[str, ...], TextList()] = ()
     read_due: Annotated[date | None, Day()] = None
+    read_status: Annotated[ActionStatus | None, EnumField(ActionStatus)] = None
     owner_text: Annotated[str, Verbatim()] = ""
     due_text: Annotated[str, Verbatim()] = ""
     is_partial: Annotated[bool, Flag()] = False
@@ -121,10 +129,9 @@ class Statement:
 
 def in_force(statements: Iterable[Statement]) -> list[Statement]:
     """Return the statements that apply, in the order in which they happened."""
-    kinds = list(StatementKind)
 
     def order(statement: Statement) -> tuple[datetime, int, int, bool]:
-        rank = kinds.index(statement.kind)
+        rank = _RANKS[statement.kind]
         if not statement.is_minuted:
             return statement.at, rank, 0, False
         # Minutes may list an action as open, and report it as done elsewhere.
@@ -167,15 +174,35 @@ def sources_of(statements: Iterable[Statement]) -> dict[str, Statement]:
 
 
 def _differs(name: str, statement: Statement, previous: Statement) -> bool:
-    """Whether a cell differs from the one in the previous minutes."""
+    """Whether a cell differs from the previous minutes, as written and as corrected."""
+    value, cell = _value_and_cell(name, statement)
+    old_value, old_cell = _value_and_cell(name, previous)
+    if value == old_value:
+        return False
+    if value != cell:
+        return True
     if name == "text":  # a review in prose paraphrases, and renames nothing
-        return statement.row is not None and statement.read_text != previous.read_text
-    if name == "owners":
-        is_copied = statement.read_owners == previous.read_owners
-        return not is_copied and owners_of(statement) != owners_of(previous)
+        return statement.row is not None and not repeats(statement.text, previous)
     # A copied "in two weeks" would be read as a later day each month.
-    is_same_text = bool(statement.due_text) and statement.due_text == previous.due_text
-    return not is_same_text and statement.read_due != previous.read_due
+    if name == "due" and statement.due_text == previous.due_text != "":
+        return False
+    return cell != old_cell
+
+
+def _value_and_cell(name: str, statement: Statement) -> tuple[object, object]:
+    if name == "text":
+        return statement.text, statement.read_text
+    if name == "owners":
+        return owners_of(statement), statement.read_owners
+    return statement.due_on, statement.read_due
+
+
+def repeats(text: str, statement: Statement) -> bool:
+    """Whether a text is a statement's cell, apart from names that have been erased."""
+    parts = statement.read_text.split(REDACTED)
+    if len(parts) == 1:
+        return text == statement.read_text
+    return fnmatchcase(text, "*".join(map(glob.escape, parts)))
 
 
 def _is_new_status(
@@ -193,6 +220,8 @@ def _is_new_status(
         return False
     if previous is None or not previous.is_minuted:
         return statement.closes
+    if statement.read_status is None and statement.status is previous.read_status:
+        return False  # the copy lacks a correction
     if statement.closes:
         is_widened = previous.is_partial and not statement.is_partial
         return is_widened or statement.status is not previous.status
@@ -338,3 +367,12 @@ def unrecorded(
             person_id = action.done_by
         change = change_of(expected, action, max([BEGINNING, *times]), person_id)
         yield replace(change, fields=(name,))
+
+
+def is_behind(statements: Sequence[Statement], current: Sequence[Statement]) -> bool:
+    """Whether something was said or withdrawn after these statements were exported."""
+    then, now = (
+        len(said) + sum(not each.is_in_force for each in said)
+        for said in (statements, current)
+    )
+    return 0 < then < now

@@ -6,6 +6,7 @@ from datetime import datetime
 from typing import Annotated, TypeVar
 
 from bot.domain.actions import FINISHED, ActionItem, ActionStatus
+from bot.domain.actions.statements import is_behind
 from bot.domain.common.json_fields import ObjectReader
 from bot.domain.common.records import (
     CLUSTER,
@@ -136,6 +137,8 @@ def _is_done_here(new: ActionItem, old: ActionItem) -> bool:
 
 @merge_record.register
 def _merge_action(new: ActionRecord, old: ActionRecord) -> ActionRecord:
+    if is_behind(new.statements, old.statements):
+        return old
     merged = replace(new, carries=merge_parts(new.carries, old.carries, "meeting"))
     merged = replace(merged, statements=old.statements or new.statements)
     origin = ("point", "agenda_item", "said_by", "recorder", "recorded_by")
@@ -165,6 +168,8 @@ def _redirect_action(
 def _action_warnings(new: ActionRecord, old: ActionRecord, name: str) -> Iterator[str]:
     if _is_done_here(new, old):
         yield status_kept_warning(name, old.status, new.status)
+    elif is_behind(new.statements, old.statements):
+        yield conflict_warning(name)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

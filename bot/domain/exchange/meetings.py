@@ -7,7 +7,7 @@ from itertools import combinations
 from typing import Annotated, Any
 from zoneinfo import ZoneInfo
 
-from bot.domain.actions.statements import Statement
+from bot.domain.actions.statements import Statement, is_behind
 from bot.domain.common.json_fields import ObjectReader
 from bot.domain.common.records import (
     CLUSTER,
@@ -303,6 +303,8 @@ def _is_decided_here(new: Decision, old: Decision) -> bool:
 
 @merge_record.register
 def _merge_decision(new: DecisionRecord, old: DecisionRecord) -> DecisionRecord:
+    if is_behind(new.statements, old.statements):
+        return old
     ballots = merge_parts(new.ballots, old.ballots, "cluster")
     merged = replace(new, point=old.point, author=old.author, ballots=ballots)
     merged = replace(merged, statements=old.statements or new.statements)
@@ -317,6 +319,8 @@ def _decision_warnings(
     if _is_decided_here(new, old):
         yield status_kept_warning(name, old.status, new.status)
         return
+    if is_behind(new.statements, old.statements):
+        yield conflict_warning(name)
     choices = {ballot.cluster: ballot.choice for ballot in old.ballots}
     for ballot in new.ballots:
         if choices.get(ballot.cluster, ballot.choice) != ballot.choice:

@@ -81,6 +81,10 @@ class Candidate:
         self.due_texts = {s.due_text for s in minuted if re.search(r"\d", s.due_text)}
         self.owner_texts = {each.owner_text for each in minuted} - {""}
 
+    def resembles(self, words: Keywords) -> bool:
+        """Whether any of its wordings has much in common with these words."""
+        return any(similarity(words, each) for each in self.wordings)
+
     def is_numbered(self, row: str | None) -> bool:
         """Whether this is the secretariat's number for it, or else ours."""
         return row in self.rows or bool(self.ours_in(row))
@@ -226,6 +230,9 @@ class Comparison:
             return True
         if self.score >= RELATED_SCORE:
             return self.same_number or not self.other_owner
+        is_in_table = self.item.row is not None and self.candidate.is_recent
+        if is_in_table and self.same_owner and self.same_due:
+            return True
         # Rows that are counted from 1 each month share their numbers by chance.
         is_counted = (self.item.row or "").isdigit()
         is_telling = self.same_owner or self.item.is_done or not is_counted

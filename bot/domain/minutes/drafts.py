@@ -39,7 +39,9 @@ class NotesItem:
     the actions that it may be, while the user has not answered. ``is_shared`` means
     that ``numbers`` are all the copies of an action for all clusters, and ``is_copy``
     that they are some or all. ``adopts`` maps the ids of unmatched statements about
-    this action to their meetings. ``edited`` are the fields edited in this preview.
+    this action to their meetings. ``edited`` are the fields edited in this preview,
+    ``read_status`` the status before that, and ``corrected`` the fields edited in the
+    text of the minutes. ``is_unread`` means that some of ``remark`` is not applied.
 
     ``result`` is the action after saving, ``closed_as`` and ``closed_on`` its closure,
     and ``affected`` the copies whose status changes. ``is_omitted`` means that only the
@@ -74,6 +76,9 @@ class NotesItem:
     is_copy: bool = False
     adopts: Mapping[int, int] = field(default_factory=dict)
     edited: tuple[str, ...] = ()
+    read_status: ActionStatus | None = None
+    corrected: tuple[str, ...] = ()
+    is_unread: bool = False
     result: ItemValues | None = None
     closed_as: ActionStatus | None = None
     closed_on: date | None = None
@@ -141,8 +146,15 @@ class NotesItem:
     @property
     def stated_status(self) -> ActionStatus:
         """Whether the preview shows it as open, done or cancelled."""
-        if self.closed_as or self.numbers or not self.is_done:
+        if self.closed_as or self.numbers:
             return self.closed_as or ActionStatus.OPEN
+        return self.status
+
+    @property
+    def status(self) -> ActionStatus:
+        """Whether the item says that it is open, done or cancelled."""
+        if not self.is_done:
+            return ActionStatus.OPEN
         return ActionStatus.CANCELLED if self.is_cancelled else ActionStatus.DONE
 
     def with_edits(self, values: ItemValues) -> "NotesItem":
@@ -167,6 +179,8 @@ class NotesItem:
             is_cancelled=status is ActionStatus.CANCELLED,
             is_carried_forward=False,
             closed_for=(),
+            is_unread=False,
+            read_status=self.read_status or self.status,
             edited=(*self.edited, "status"),
         )
 

@@ -14,6 +14,7 @@ _NOTES_HEADING = re.compile(r"(?m)^## Notes$")
 _GENERATED_END = re.compile(
     rf"(?m)^(?:## Notes from Slack|## Decisions|{LATER_ADDITIONS})$"
 )
+_ATTENDANCE = re.compile(r"(?s)\n## Present\n.*?(?=\n## |\Z)")
 _LATER_SECTION = re.compile(rf"(?s)\n\n{LATER_ADDITIONS}\n.*?(?=\n\n## |\Z)")
 
 
@@ -76,6 +77,12 @@ def last_applied(versions: Sequence[MinutesVersion]) -> str:
         if (is_applied or is_from_notes(version)) and not version.is_withdrawn:
             return version.body
     return ""
+
+
+def with_attendance_of(body: str, source: str) -> str:
+    """Return minutes with the attendance section of another text."""
+    section = _ATTENDANCE.search(source)
+    return _ATTENDANCE.sub(lambda _: section[0], body, count=1) if section else body
 
 
 def notes_section(body: str) -> str:

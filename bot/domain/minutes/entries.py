@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from bot.domain.minutes.edits import notes_section
 
-_ENTRY = re.compile(r"(?m)^- \*\*([DA]-\d{1,9})(?: to A-\d+)?\*\* (.+)\n?")
+_ENTRY = re.compile(r"(?m)^- \*\*([DA]-\d{1,9})(?:(?: to|,) A-\d+)*\*\* (.+)\n?")
 _DETAILS = re.compile(
     r" \(((?:[^()]|\([^()]*\))*)\)(?: (?:Supersede[sd]|Dissent:) .*)?$"
 )

@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from bot.domain.actions import ALL_CLUSTERS
-from bot.domain.actions.statements import Statement, in_force, owners_of
+from bot.domain.actions.statements import Statement, in_force, owners_of, repeats
 from bot.domain.minutes.candidates import (
     RELATED_SCORE,
     Candidate,
@@ -84,8 +84,7 @@ def _compare(
     closures = [s.at for s in in_force(_unmatched_mentions(item, history)) if s.closes]
     found = []
     for candidate in candidates:
-        is_unrelated = all(map(words.isdisjoint, candidate.wordings))
-        if is_unrelated and not candidate.is_numbered(item.row):
+        if not (candidate.is_current or candidate.resembles(words)):
             continue
         # Later minutes have completed this task, and then set it again.
         if candidate.is_later and any(at <= candidate.starts_at for at in closures):
@@ -175,7 +174,7 @@ def _copies_meant(
 def _with_earlier_edits(item: NotesItem, earlier: Statement) -> NotesItem:
     """Repeat the edits of the last preview, where the cells are still the same."""
     cells = item.cells
-    if cells.text and cells.text == earlier.read_text:
+    if cells.text and repeats(cells.text, earlier):
         item = replace(item, text=earlier.text)
     if "due" in earlier.fields and cells.due == earlier.read_due:
         item = replace(item, due=earlier.due_on)

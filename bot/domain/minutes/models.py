@@ -7,6 +7,7 @@ from dataclasses import astuple, dataclass
 from datetime import date, datetime
 
 from bot.domain.actions import ActionItem, ActionStatus
+from bot.domain.actions.numbers import format_numbers
 from bot.domain.actions.statements import ActionCancelReason
 from bot.domain.meetings import Meeting, MeetingStatus, MinutesStatus
 from bot.domain.meetings.decisions import RecordedDecision
@@ -108,10 +109,13 @@ class MinutedAction:
     action: ActionItem
     owner: str = ""
     last: ActionItem | None = None
+    numbers: tuple[int, ...] = ()
 
     @property
     def ref(self) -> str:
-        """Its number, or the range of numbers of its copies."""
+        """Its number, or the numbers of its copies."""
+        if self.numbers:
+            return format_numbers(self.numbers)
         return f"{self.action.ref} to {self.last.ref}" if self.last else self.action.ref
 
 
@@ -239,6 +243,11 @@ def minuted_actions(
         if rest and set(keys) == set(clusters):
             owner = f"all {len(clusters)} clusters"
         lines.append(
-            MinutedAction(action=first, owner=owner, last=rest[-1] if rest else None)
+            MinutedAction(
+                action=first,
+                owner=owner,
+                last=rest[-1] if rest else None,
+                numbers=tuple(copy.number for copy in (first, *rest)),
+            )
         )
     return tuple(lines)

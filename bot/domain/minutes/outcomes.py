@@ -124,7 +124,31 @@ def _statement(
         statement = replace(statement, status=ActionStatus.DONE)
     if is_closed or is_open:
         statement = replace(statement, fields=(*fields, "status"))
-    return statement
+    return _with_corrections(statement, item, history.earlier_version(number))
+
+
+def _with_corrections(
+    statement: Statement, item: NotesItem, earlier: Statement | None
+) -> Statement:
+    """Keep corrections apart from the file's cells, which next month's will copy."""
+    cell = item.read_status or statement.status
+    is_restated = "status" in (*item.edited, *item.corrected)
+    if earlier and earlier.read_status is cell and not is_restated:
+        statement = replace(statement, status=earlier.status, reason=earlier.reason)
+    if earlier and item.corrected:
+        cell = earlier.read_status or earlier.status
+        statement = replace(
+            statement,
+            read_text=earlier.read_text,
+            read_due=earlier.read_due,
+            due_text=earlier.due_text,
+        )
+        if ALL_CLUSTERS not in (*earlier.read_owners, *statement.read_owners):
+            statement = replace(statement, read_owners=earlier.read_owners)
+    if cell is statement.status:
+        return statement
+    fields = tuple(dict.fromkeys((*statement.fields, "status")))
+    return replace(statement, fields=fields, read_status=cell)
 
 
 def _defaults(number: int | None, history: History) -> ActionItem:

@@ -41,9 +41,10 @@ from bot.services.group.unit_of_work import (
 )
 from bot.services.meetings import reminders as meeting_reminders
 from bot.services.meetings.lookup import get_by_number, meeting_loader
-from bot.services.minutes import statements
+from bot.services.minutes import restorations, statements
 from bot.services.minutes.live import get_meeting, load_record
 from storage.common import outbox
+from storage.common.database import lock_globally
 from storage.meetings import records as meeting_rows
 from storage.minutes import records as minutes_rows
 
@@ -95,8 +96,10 @@ def edit(
 def restore(work: UserUnitOfWork, *, number: int, revision: int) -> MinutesVersion:
     """Restore an earlier text as a new version. Idempotent.
 
-    Records added since then are appended again, so nothing is lost.
+    Records added since then are appended again, so nothing is lost. Withdrawn minutes
+    come back with their attendance, decisions and actions.
     """
+    lock_globally(work.session)
     meeting = lock_meeting(work, number)
     minutes_rules.require_open(meeting)
     versions = {
@@ -111,6 +114,13 @@ def restore(work: UserUnitOfWork, *, number: int, revision: int) -> MinutesVersi
         return latest
     reason = f"Restored from version {revision}"
     stored = add_version(work, meeting, old.body, takes_in=old.takes_in, reason=reason)
+    if latest is None:
+        together = [
+            version
+            for version in versions.values()
+            if version.withdrawn_at == old.withdrawn_at and version.revision <= revision
+        ]
+        restorations.reinstate(work, meeting, together, stored)
     after_change(work, meeting, "restored minutes")
     return stored
 

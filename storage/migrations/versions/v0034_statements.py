@@ -16,6 +16,7 @@ from storage.migrations import ddl
 revision = "0034"
 down_revision = "0033"
 _BEGINNING = datetime(2000, 1, 1, tzinfo=UTC)
+_STATUSES = "open in_progress blocked done cancelled"
 _TEXTS = ("text", "reason", "read_text", "owner_text", "due_text")
 _LISTS = ("fields", "co_owners", "read_owners")
 _FLAGS = ("is_withdrawn", "is_partial", "is_added_by_hand")
@@ -36,7 +37,8 @@ def upgrade() -> None:
         table.fk_cascade("meeting", nullable=True)
         table.fk_set_null("person")
         table.choice("kind", "created minuted changed")
-        table.choice("status", "open in_progress blocked done cancelled")
+        table.choice("status", _STATUSES)
+        table.choice("read_status", _STATUSES, nullable=True)
         table.required(ddl.TIMESTAMP, "at")
         table.required(sa.Integer(), "revision")
         table.nullable(sa.Integer(), "replaced_by")

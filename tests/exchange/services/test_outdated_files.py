@@ -3,6 +3,7 @@
 import copy
 import threading
 from dataclasses import replace
+from datetime import date
 
 import pytest
 import sqlalchemy as sa
@@ -10,6 +11,7 @@ import sqlalchemy as sa
 from bot.domain.common.errors import NotSavedError
 from bot.domain.group.models import Membership, Person
 from bot.domain.practices import PracticeStatus
+from bot.services.actions import commands as actions
 from storage.common.database import open_database
 from storage.group import members, sigs
 from storage.practices import records as practices
@@ -25,6 +27,7 @@ from support.exchange_files import (
 )
 from support.factories import NOW, make_consent, make_content, make_practice
 from support.groups import remove_membership
+from support.monthly_minutes import MonthlyGroup
 from support.processes import wait_for
 
 
@@ -333,3 +336,17 @@ def wait_for_lock_contention(database):
             return session.connection().execute(waiting).scalar_one()
 
     wait_for(is_waiting)
+
+
+def test_older_file_does_not_undo_a_postponement_or_correction(database):
+    group = MonthlyGroup(database)
+    group.save(1, "Decision: Buy a van\n\nAction: Book a room by 1 June 2027")
+    older = export_json(database)
+    group.do(actions.set_due_date, number=1, due_on=date(2027, 8, 1))
+    group.confirm(group.edit(1, "a van", "a large van"))
+
+    report = import_json(database, older)
+
+    assert group.actions()[0].due_on == date(2027, 8, 1)
+    assert group.decisions() == [(1, "Buy a large van")]
+    assert sum("wasn't imported" in warning for warning in report.warnings) == 2

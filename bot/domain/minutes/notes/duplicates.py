@@ -173,7 +173,7 @@ def similarity(first: Keywords, second: Keywords) -> float:
     Added words cost little, since a review says "send the slides: done last week".
     Replaced words cost much: "send the slides" is not "send the minutes".
     """
-    short, long = sorted((first, second), key=len)
+    short, long = (first, second) if len(first) <= len(second) else (second, first)
     shared = len(short & long)
     if not shared or shared * 2 < len(short):
         return 0

@@ -468,7 +468,11 @@ class ItemCollector:
                 self._decisions.add_marked(item, self._list)
         elif not is_empty or item.number:
             is_review = self._section is NotesSection.REVIEW
-            done = item.is_done or line.is_struck or bool(line.checked)
+            done = item.is_done or bool(line.checked)
+            if line.is_struck and line.cells and not done:  # done, or dropped?
+                item = replace(item, remark="(struck through)", is_open=False)
+            elif line.is_struck:
+                done = True
             done = done or (is_review and is_reported_done(item.text))
             item = replace(
                 item,

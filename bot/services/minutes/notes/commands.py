@@ -132,9 +132,9 @@ def _publish(
     done = (a for a in record.read_out if a.action.number not in draft.contradicted)
     record = replace(record, read_out=tuple(done))
     composed = minutes_text.tidy_body(compose(record, draft.text))
-    if draft.edit_of:
+    if draft.edit_of and record.newest:
         composed = with_current_entries(
-            composed,
+            edits.with_attendance_of(composed, record.newest.body),
             earlier=edits.last_applied(record.versions),
             current=compose(replace(record, versions=()), ""),
             refs={item.link for item in draft.items if item.selected},

@@ -99,6 +99,7 @@ def _position(item: NotesItem) -> tuple[bool, ...]:
         not item.is_editable,
         not item.choices,
         not item.is_decision,
+        not item.is_unread,
         item.kind is NotesItemKind.CLOSED,
         item.is_unchanged and not item.is_decision,
         *(item.kind is not kind for kind in NotesItemKind),
@@ -210,8 +211,15 @@ def _with_remark(item: NotesItem, remark: str, index: OwnerIndex) -> NotesItem:
         meant = clusters or match.candidates
         if len(meant) == 1 and meant[0].cluster:
             keys.append(meant[0].cluster.key)
+    if keys:
+        is_unread = len(keys) < len(matches)
+    elif item.is_open or item.is_carried_forward:
+        is_unread = statuses.may_close(remark) or any(map(str.isdigit, remark))
+    else:
+        is_unread = not item.is_done
     return replace(
         item,
+        is_unread=is_unread,
         remark=remark,
         closed_for=tuple(keys),
         is_uncertain=item.is_done and not keys,

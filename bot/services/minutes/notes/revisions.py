@@ -1,6 +1,6 @@
 """Find what an edit to the text of minutes changes in their decisions and actions."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
 from typing import Any
@@ -9,7 +9,13 @@ from bot.domain.actions import ActionStatus
 from bot.domain.common.permissions import Permission
 from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.minutes import edits, linking, outcomes
-from bot.domain.minutes.drafts import MAX_DECISION, MAX_NOTES, NotesDraft, NotesItem
+from bot.domain.minutes.drafts import (
+    ITEM_FIELDS,
+    MAX_DECISION,
+    MAX_NOTES,
+    NotesDraft,
+    NotesItem,
+)
 from bot.domain.minutes.entries import Entry, read_entries
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ImportedItem, ItemValues, NotesItemKind
@@ -91,7 +97,23 @@ def _changed_notes(
                 is_ticked = item.selected or item.is_conflict
                 yield replace(item, text=item.cells.text, selected=is_ticked)
         elif item not in before:
-            yield item
+            yield _as_correction(item, before)
+
+
+def _as_correction(item: NotesItem, before: Sequence[NotesItem]) -> NotesItem:
+    """Mark the cells of a stored action's row that an edit has changed."""
+    old = next((each for each in before if each.link == item.link), None)
+    if old is None or not (item.numbers and item.read):
+        return item
+    values = {
+        name: getattr(item.cells, name)
+        for name in ITEM_FIELDS
+        if getattr(item.cells, name) != getattr(old.cells, name)
+    }
+    corrected = [*values]
+    if (item.status, item.closed_for) != (old.status, old.closed_for):
+        corrected.append("status")
+    return replace(item, **values, corrected=tuple(corrected), is_linked_by_hand=True)
 
 
 def _decision(number: int, entry: Entry | None, history: History) -> NotesItem | None:
@@ -134,6 +156,7 @@ def _action(number: int, history: History) -> NotesItem | None:
             row=said.row,
             written=said.owner_text,
             due_text=said.due_text,
+            read_status=said.read_status,
             is_done=said.closes and not said.is_partial,
             is_cancelled=said.status is ActionStatus.CANCELLED,
         )

@@ -1,0 +1,53 @@
+"""Bring back the records of withdrawn minutes when their text is restored."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from bot.domain.meetings import Meeting
+from bot.domain.minutes import MinutesVersion
+from bot.domain.minutes.imports import Reverted, merge_attendance
+from bot.services.group.unit_of_work import UserUnitOfWork
+from bot.services.minutes import statements
+from storage.meetings import attendance as attendance_rows
+from storage.minutes import records as minutes_rows
+
+
+def reinstate(
+    work: UserUnitOfWork,
+    meeting: Meeting,
+    withdrawn: Sequence[MinutesVersion],
+    restored: MinutesVersion,
+) -> None:
+    """Make a restored version say what these withdrawn versions said."""
+    attendance = meeting.attendance
+    notes = None
+    for version in withdrawn:
+        record = version.notes_import
+        if record is None or not record.is_undone:
+            continue
+        attendance = merge_attendance(
+            attendance, old=record.attendance_before, new=record.attendance_after
+        )
+        if record.has_text:
+            notes = replace(record, composed=record.composed or version.body)
+    if notes is None:
+        return
+    revisions = {version.revision for version in withdrawn}
+    said = [
+        replace(
+            each, id=0, revision=restored.revision, replaced_by=None, is_withdrawn=False
+        )
+        for each in statements.of_meeting(work, meeting)
+        if each.revision in revisions and each.replaced_by not in revisions
+    ]
+    statements.notify(work, statements.apply(work, said))
+    attendance_rows.save(work.session, work.sig.id, meeting.id, attendance)
+    notes = replace(
+        notes,
+        attendance_before=meeting.attendance,
+        attendance_after=attendance,
+        is_undone=False,
+        reverted=Reverted(),
+    )
+    restored = replace(restored, notes_import=notes)
+    minutes_rows.update_version(work.session, meeting.id, restored)

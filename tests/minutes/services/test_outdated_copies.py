@@ -1,0 +1,132 @@
+"""An old file never undoes a correction, an erasure or an owner's change."""
+
+from datetime import date
+
+import pytest
+
+from bot.services.actions import commands as actions
+from bot.services.minutes import commands as minutes
+from bot.services.minutes.notes import drafts
+
+from support import stored
+from support.monthly_minutes import MonthlyGroup, owner_of, shown, table
+
+ROOM = "1 | Book a room | Anna Tamm | 1 June 2027 | Open"
+NOTES = "Present: Anna Tamm\n\nDecision: Buy a van\n\n" + table(ROOM)
+EDITS = [
+    ("| Book a room", "| Book a large room"),
+    ("| Anna Tamm", "| Piet Sousa"),
+    ("| 1 June", "| 9 June"),
+    ("| Open", "| Done"),
+]
+
+
+@pytest.fixture
+def group(database):
+    group = MonthlyGroup(database)
+    group.save(1, NOTES)
+    return group
+
+
+def state(group):
+    return [(a.title, owner_of(a), a.due_on, a.status) for a in group.actions()]
+
+
+@pytest.mark.parametrize(("old", "new"), EDITS)
+def test_copy_of_the_unedited_file_keeps_an_edit(group, old, new):
+    group.save(2, NOTES)
+    before = state(group)
+    group.confirm(group.edit(2, old, new))
+    edited = state(group)
+    assert edited != before
+
+    for number in (2, 3, 4):
+        group.save(number, NOTES)
+        assert state(group) == edited
+
+    group.confirm(group.edit(2, new, old))
+    assert state(group) == before
+
+
+def test_copy_keeps_a_status_chosen_in_the_preview(group):
+    token = group.preview(2, table(ROOM)).draft.token
+    (action,) = group.actions()
+    values = {"text": action.title, "owners": [action.owner], "status": "done"}
+    group.confirm(group.do(drafts.edit_item, token=token, index=0, values=values))
+
+    group.save(3, table(ROOM))
+
+    assert group.statuses() == ["done"]
+
+
+def test_copied_done_after_a_reopening_is_pointed_out(group):
+    done = table(ROOM.replace("Open", "Done"))
+    group.save(2, done)
+    group.do(actions.reopen, number=1)
+
+    assert "Closed in these notes, but staying open: A-1" in group.save(3, done)
+
+
+@pytest.mark.parametrize("number", [2, 3])
+def test_copy_does_not_restore_an_erased_name(group, number):
+    row = table("2 | Ask Jo Doe for the slides | Anna Tamm | | Open")
+    group.save(2, row)
+    title = "Ask […] for the slides"
+    stored.update(group.database, "action_item", {"title": title}, id=2)
+    texts = {"text": title, "read_text": title}
+    stored.update(group.database, "statement", texts, action_id=2)
+
+    group.save(number, row)
+
+    assert [action.title for action in group.actions()[1:]] == [title]
+
+
+def test_restoring_withdrawn_minutes_restores_their_records(group):
+    group.confirm(group.edit(1, "| Anna Tamm", "| Piet Sousa"))
+    group.do(actions.set_due_date, number=1, due_on=date(2027, 8, 1))
+
+    def records():
+        return state(group), group.decisions(), group.record(1).meeting.attendance
+
+    before = records()
+    group.withdraw(1)
+    withdrawn = records()
+
+    group.do(minutes.restore, number=1, revision=3)
+
+    assert records() == before
+    group.withdraw(1)
+    assert records() == withdrawn
+
+
+def test_updating_records_keeps_an_edit_to_the_attendance(group):
+    group.edit(1, "## Present\n", "## Present\n\nAlso a visitor.\n")
+
+    group.confirm(group.edit(1, "a van", "a bus"))
+
+    assert "Also a visitor." in group.record(1).newest.body
+
+
+@pytest.mark.parametrize("status", ["Postponed to 3 July", "Done except PL", "Parked"])
+def test_status_that_is_not_applied_is_pointed_out(group, status):
+    text = shown(group.preview(2, table(ROOM.replace("Open", status))))
+
+    assert "Please check the status of item 1" in text
+
+
+def test_struck_through_row_is_pointed_out(group):
+    row = ROOM.replace("Book a room", "~~Book a room~~")
+
+    assert "Please check the status" in shown(group.preview(2, table(row)))
+
+
+def test_struck_through_value_is_replaced_by_the_one_beside_it(group):
+    group.save(2, table(ROOM.replace("Anna Tamm", "~~Anna Tamm~~ Piet Sousa")))
+
+    assert [owner_of(action) for action in group.actions()] == ["Piet Sousa"]
+
+
+def test_rewritten_row_with_the_same_owner_and_date_is_asked_about(group):
+    row = ROOM.replace("1 | Book a room", " | Reserve the venue")
+
+    assert "Same as A-1" in shown(group.preview(2, table(row)))
