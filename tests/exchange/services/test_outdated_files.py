@@ -338,10 +338,10 @@ def wait_for_lock_contention(database):
     wait_for(is_waiting)
 
 
-def test_older_file_does_not_undo_a_postponement_or_correction(database):
+def test_older_file_does_not_undo_a_postponement_or_correction(database, tmp_path):
     group = MonthlyGroup(database)
     group.save(1, "Decision: Buy a van\n\nAction: Book a room by 1 June 2027")
-    older = export_json(database)
+    older = export_json(database, tmp_path)
     group.do(actions.set_due_date, number=1, due_on=date(2027, 8, 1))
     group.confirm(group.edit(1, "a van", "a large van"))
 
