@@ -4,6 +4,7 @@ import json
 from collections.abc import Iterable, Iterator
 from contextlib import ExitStack
 from datetime import date
+from enum import StrEnum
 from itertools import groupby
 from pathlib import Path
 from typing import Annotated
@@ -11,7 +12,7 @@ from typing import Annotated
 import typer
 
 from bot import documents
-from bot.cli.common import echo, open_group, read_up_to
+from bot.cli.common import echo, open_group, read_up_to, write_all
 from bot.cli.options import DatabaseUrl, GroupOption, YesOption
 from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.common.clock import system_clock
@@ -31,6 +32,7 @@ from bot.services.group import owners
 from bot.services.group.callers import Caller
 from bot.services.group.owners import SlackNames
 from bot.services.imports.spreadsheets import operator_caller
+from bot.services.minutes.documents import get_template
 from bot.services.minutes.notes import commands as note_commands
 from bot.services.minutes.notes import drafts
 from bot.settings import SettingsError, load
@@ -38,11 +40,42 @@ from bot.slack import workspaces
 from bot.slack.names import NameCache
 from storage.common.database import Database
 from templates.common.words import count, long_date
-from templates.minutes import document, preview_items
+from templates.minutes import blank, document, preview_items
 
 commands = typer.Typer(
     help="Create minutes from a file of notes.", no_args_is_help=True
 )
+
+
+class _TemplateFormat(StrEnum):
+    DOCX = "docx"
+    MD = "md"
+
+
+@commands.command("template")
+def write_template(
+    *,
+    meeting: Annotated[
+        str, typer.Option(help="Such as M-4. Default: the next meeting.")
+    ] = "",
+    output: Annotated[Path, typer.Option(help="The folder to write to.")] = Path(),
+    form: Annotated[
+        _TemplateFormat, typer.Option("--format", help="Word or Markdown.")
+    ] = _TemplateFormat.DOCX,
+    database_url: DatabaseUrl = None,
+    sig: GroupOption = None,
+) -> None:
+    """Write a meeting's minutes template, to be filled in and imported."""
+    with open_group(database_url, sig) as (db, group):
+        chair = operator_caller(db, group, None)
+        template = get_template(db, system_clock, chair, text=meeting)
+    render = blank.markdown_file if form is _TemplateFormat.MD else blank.word_file
+    file = render(template)
+    if (output / file.name).exists():  # it may have been filled in
+        raise ConvenorError(
+            f"{output / file.name} already exists. Move it, or choose another folder."
+        )
+    echo(write_all(output, {file.name: file.content}))
 
 
 @commands.command("import")
@@ -170,6 +203,8 @@ def _save(
     if as_json:  # a new meeting has no number until it is saved
         typer.echo(preview_json(preview, saved.record.meeting))
     typer.echo(saved_summary(saved), err=as_json)
+    for approval in saved.approvals:
+        typer.echo(preview_items.approval_outcome(approval), err=as_json)
 
 
 def preview_json(preview: NotesPreview, meeting: Meeting | None = None) -> str:
@@ -212,6 +247,10 @@ def preview_lines(preview: NotesPreview) -> Iterator[str]:
         yield f"Not counted (no cluster): {', '.join(draft.without_cluster)}"
     if draft.strangers:
         yield f"Not recognised: {', '.join(draft.strangers)}"
+    for approval in draft.approvals:
+        mark = "x" if approval.selected and not approval.obstacle else " "
+        label = preview_items.approval_label(approval)
+        yield f"  [{mark}] {label} ({approval.obstacle or approval.title})"
     for heading, items in groupby(draft.items, key=preview_items.heading):
         yield f"\n{heading}"
         yield from (_line(preview, item) for item in items)
@@ -250,6 +289,12 @@ def remarks(preview: NotesPreview, *, with_earlier: bool) -> Iterator[str]:
 
 
 def _questions(draft: NotesDraft) -> Iterator[str]:
+    yield from (f"Not read: {entry}" for entry in draft.unread)
+    for item in draft.items:
+        if item.is_unread:
+            yield f"Status not fully read: {preview_items.title(item)}: {item.remark}"
+        if item.due_text and not item.due:
+            yield f"Date not read: {preview_items.title(item)}: {item.due_text}"
     if draft.must_choose:
         yield _doubt(draft)
     elif draft.document:

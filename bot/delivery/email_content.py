@@ -4,11 +4,13 @@ from collections.abc import Collection
 from dataclasses import dataclass
 from datetime import datetime
 from email.message import EmailMessage
+from mimetypes import guess_type
 
 from bot.delivery import combining
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.services.email import notifications as email_notifications
 from bot.services.meetings import calendars
+from bot.services.minutes import documents
 from bot.slack.names import NameCache
 from bot.slack.workspaces import Workspaces
 from storage.common.database import Database
@@ -22,6 +24,7 @@ from templates.email.messages import (
 from templates.email.notifications import subject_and_body
 from templates.email.plain_text import mentioned_users
 from templates.email.welcome import introduction
+from templates.minutes import printing
 
 
 @dataclass(frozen=True, slots=True)
@@ -79,7 +82,13 @@ class EmailComposer:
             message, post, links, names=names, now=self._now
         )
         headers = self.headers | {"to": links.mailbox.address}
-        return build_email(sig, subject, body, links, **headers)
+        email = build_email(sig, subject, body, links, **headers)
+        is_minutes = message.kind is MessageKind.MINUTES_EMAIL
+        if is_minutes and (posted := documents.load_posted(self.db, message)):
+            file = printing.pdf_file(*posted)
+            maintype, _, subtype = str(guess_type(file.name)[0]).partition("/")
+            email.add_attachment(file.content, maintype, subtype, filename=file.name)
+        return email
 
     def _introduction(self) -> str:
         welcome = email_notifications.load_welcome(self.db, self.message)

@@ -1,4 +1,4 @@
-"""Upload the files that follow a message: calendar files and survey answers.
+"""Upload the files that follow a message: calendar files, survey answers and minutes.
 
 An upload carries no idempotency key, but its file name differs for each change. When an
 upload's outcome is unknown, it is looked up by name before being retried
@@ -9,6 +9,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any
 
+from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
 
 from bot.delivery import UndeliverableError
@@ -16,6 +17,7 @@ from bot.domain.common.clock import Clock
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.services import surveys
 from bot.services.meetings import calendars
+from bot.services.minutes import circulation, documents
 from bot.services.overview import delivery
 from bot.slack import errors
 from bot.slack.posting import history
@@ -23,6 +25,7 @@ from bot.slack.workspaces import Workspaces
 from storage.common.database import Database
 from templates.common.files import OutgoingFile
 from templates.meetings.invitations import ics_file
+from templates.minutes import blank, printing
 from templates.surveys import files as survey_files
 
 _UNVERIFIED = "Could not check whether the file was uploaded"
@@ -45,9 +48,12 @@ class FileUploader:
             UndeliverableError: An earlier attempt could not be verified.
             SlackClientError: The outcome is unknown.
         """
-        files = self._files(message)
-        thread = delivery.thread_of(self.db, message)
         workspace = self.workspaces.of_message(message)
+        if workspace and message.kind is MessageKind.MINUTES_FILE_REMOVAL:
+            file_id = circulation.load_file_id(self.db, message)
+            return _delete(workspace.client, file_id) if file_id else None
+        thread = delivery.thread_of(self.db, message)
+        files = self._files(message) if thread else ()
         if not files or thread is None or workspace is None:
             return None
         # Post below the message rather than in its thread: a direct message has no
@@ -74,12 +80,28 @@ class FileUploader:
             if answers is None or accent is None:
                 return ()
             return survey_files.files(answers, colour=f"#{accent}")
+        if message.kind is MessageKind.MINUTES_FILE:
+            posted = documents.load_posted(self.db, message)
+            return [printing.pdf_file(*posted)] if posted else ()
+        if message.kind is MessageKind.MINUTES_TEMPLATE_FILE:
+            template = documents.load_template(self.db, message)
+            return [blank.word_file(template)] if template else ()
         invitation = calendars.load_file(self.db, message, now=self.clock())
         if invitation is None:
             return ()
         content = ics_file(invitation, mail_from=self.mail_from)
         name = invitation.file_name
         return (OutgoingFile(name=name, title=name, content=content, description=""),)
+
+
+def _delete(client: WebClient, file_id: str) -> str:
+    """Delete one of the bot's files, unless it is gone already, and return its id."""
+    try:
+        client.files_delete(file=file_id)
+    except SlackApiError as error:
+        if error.response.get("error") not in {"file_deleted", "file_not_found"}:
+            raise
+    return file_id
 
 
 def _find_file(

@@ -6,14 +6,14 @@ from bot.features.command import Command
 from bot.intents.catalogue import Effect, IntentSpec
 from bot.services.meetings import reminders as meeting_reminders
 from bot.services.minutes import commands as minutes_commands
-from bot.services.minutes import live, withdrawals
+from bot.services.minutes import documents, live, withdrawals
 from bot.services.minutes.notes import drafts
 from handlers.minutes import approval as approval_handlers
 from handlers.minutes import live as live_handlers
 from handlers.minutes import withdrawals as withdrawal_handlers
+from templates.minutes import blank, notes, requests
 from templates.minutes import live as live_views
 from templates.minutes import messages as minutes_messages
-from templates.minutes import notes, requests
 from templates.minutes import withdrawals as withdrawal_views
 
 _COMMANDS = (
@@ -76,6 +76,12 @@ FEATURE = Feature(
     renderers={
         MessageKind.MINUTES_MISSING: renderer(
             meeting_reminders.load_missing_minutes, requests.minutes_request
+        ),
+        MessageKind.MINUTES_TEMPLATE: renderer(
+            documents.load_template_notice, blank.notice
+        ),
+        MessageKind.MINUTES_EMAIL: renderer(
+            documents.load_posted, minutes_messages.email
         ),
         MessageKind.MEETING_STARTED: renderer(
             live.load_started, live_views.thread_header

@@ -69,6 +69,9 @@ CARRIER_KINDS = frozenset(
         MessageKind.MEETING_FILE,
         MessageKind.MEETING_MAIL,
         MessageKind.CALL_FILES,
+        MessageKind.MINUTES_FILE,
+        MessageKind.MINUTES_FILE_REMOVAL,
+        MessageKind.MINUTES_TEMPLATE_FILE,
         MessageKind.LETTER,
     }
 )

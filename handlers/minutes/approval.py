@@ -14,7 +14,7 @@ from bot.domain.minutes.text import fits_form, normalise_spacing
 from bot.sandbox import run
 from bot.services.group.setup import channels
 from bot.services.minutes import commands as minutes_commands
-from bot.services.minutes import live
+from bot.services.minutes import documents, live
 from bot.services.scheduling import commands as scheduling_commands
 from bot.slack import canvases
 from bot.slack import files as slack_files
@@ -24,8 +24,8 @@ from handlers.group.names import plain_text, slack_names
 from handlers.minutes import notes
 from templates.common import forms
 from templates.common.messages import Post
-from templates.meetings.cards import MeetingButton
-from templates.minutes import document, requests
+from templates.meetings.cards import TEMPLATE, MeetingButton
+from templates.minutes import blank, document, printing, requests
 from templates.minutes import messages as minutes_messages
 from templates.minutes import modals as minutes_modals
 from templates.minutes.buttons import MinutesButton, OpenMinutesButton, ResolveButton
@@ -37,6 +37,7 @@ _SAVE_AS = "Please save it as plain text (UTF-8)."
 
 def bind(on: Router) -> None:
     notes.bind(on)
+    on.action(TEMPLATE, handler=_send_template)
     on.action(MINUTES, handler=_open)
     on.action(
         requests.WAIVE, requests.NOT_HELD, requests.WAS_HELD, handler=_answer_request
@@ -292,8 +293,16 @@ def _restore(request: Request) -> None:
 
 
 def _send_files(request: Request, record: MinutesSource) -> None:
-    make = partial(document.files, record, language=request.caller.sig.language)
+    make = partial(printing.all_files, record, request.read(documents.get_design))
     request.send_files(make, minutes_messages.sending(record))
+
+
+def _send_template(request: Request) -> None:
+    button = request.value_as(MeetingButton)
+    request = request.for_group(button.sig_id)
+    template = request.read(documents.get_template, text=str(button.number))
+    messages = blank.sending(template.meeting)
+    request.send_files(lambda: [blank.word_file(template)], messages)
 
 
 def _make_canvas(request: Request) -> None:

@@ -29,7 +29,7 @@ from bot.slack.files import SharedFile
 from bot.slack.payloads import is_from_home
 from bot.slack.posting import history
 from bot.slack.replies import reply_directly
-from bot.slack.router import AfterAck, Request, Router
+from bot.slack.router import AfterAck, Request, Router, SelectOptions
 from handlers.group.names import plain_text, slack_names
 from templates.common import forms
 from templates.meetings.cards import MeetingButton
@@ -48,6 +48,7 @@ def bind(on: Router) -> None:
     on.action(*preview.PAGES, notes.REVIEW, handler=_turn_page)
     on.action(preview.OWNER, handler=_choose_owner)
     on.action(preview.CORRECT, preview.NEW_ITEM, handler=_edit_item)
+    on.options(notes.SENTENCE, handler=_find_sentence)
     on.form(notes.ITEM_FORM, on_submit=_submit_item)
     on.action(preview.MEETING, handler=_change_meeting)
     on.form(notes.MEETING_FORM, on_submit=_submit_meeting)
@@ -317,10 +318,20 @@ def _edit_item(request: Request) -> None:
     request.open_modal(notes.item_form(_state(request, ref), current, owners, links))
 
 
+def _find_sentence(request: Request, query: str) -> SelectOptions:
+    state = NotesState.read(request.view)
+    found = request.for_group(state.sig_id).read(drafts.sentences, token=state.token)
+    return notes.sentence_options(found, query)
+
+
 def _submit_item(request: Request) -> AfterAck:
     state = NotesState.read(request.view)
     updated = request.run(
-        drafts.edit_item, token=state.token, index=state.index, values=request.inputs
+        drafts.edit_item,
+        token=state.token,
+        index=state.index,
+        values=request.inputs,
+        names=slack_names(request) if request.inputs.get("sentence") else None,
     )
     return partial(_redraw, request, state, updated)
 

@@ -1,6 +1,7 @@
 """Storage for what minutes and people have said about actions and decisions."""
 
 from collections.abc import Sequence
+from datetime import datetime
 from typing import Any
 
 import sqlalchemy as sa
@@ -71,3 +72,14 @@ def forget_erased(session: Session, sig_id: int) -> None:
         kept = statement.with_parties(parties)
         if kept != statement:
             save(session, sig_id, [kept])
+
+
+def last_id(session: Session, sig_id: int, before: datetime) -> int:
+    """Return the id of the last statement that was known before a moment, or 0."""
+    last = sa.func.max(StatementRow.id)
+    saved = last.filter(col(StatementRow.created_at) < before)
+    # A group that has been imported since then has no older rows.
+    query = sa.select(sa.func.coalesce(saved, last, 0)).where(
+        col(StatementRow.sig_id) == sig_id, col(StatementRow.at) < before
+    )
+    return int(session.connection().execute(query).scalar_one())

@@ -101,6 +101,8 @@ KINDS = (
     MessageKind.MEETING_REMINDER,
     MessageKind.MEETING_EMAIL_REMINDER,
     MessageKind.MINUTES_MISSING,
+    MessageKind.MINUTES_TEMPLATE,
+    MessageKind.MINUTES_TEMPLATE_FILE,
     MessageKind.MEETING_LINK_MISSING,
 )
 # Longer than any meeting lasts.

@@ -1,6 +1,7 @@
 """Storage for minutes and meeting notes."""
 
 from dataclasses import replace
+from datetime import date
 from functools import cache
 from typing import Any
 
@@ -20,6 +21,7 @@ from bot.domain.minutes.imports import NotesImport
 from storage.common.mapping import record_of, values_of
 from storage.common.queries import Repository, TableQuery, column
 from storage.common.statements import (
+    delete_rows,
     insert_new,
     insert_once,
     insert_record,
@@ -35,6 +37,7 @@ from storage.tables import (
     MinutesAnswerRow,
     MinutesApprovalRow,
     MinutesRow,
+    PersonRow,
 )
 
 _STALE = "Someone else has just edited this note. Please open it again."
@@ -52,6 +55,7 @@ _FEEDBACK = TableQuery(
     MinutesAnswerRow,
     meeting=(MinutesAnswerRow.meeting_id, MeetingRow.number),
     sig_id=(MinutesAnswerRow.meeting_id, MeetingRow.sig_id),
+    user_id=(MinutesAnswerRow.person_id, PersonRow.user_id),
 )
 _APPROVALS = TableQuery(
     MinutesApproval,
@@ -207,6 +211,19 @@ def approve(
     values = values_of(approval, MinutesApprovalRow)
     values |= {"approved_in_id": in_meeting_id, "person_id": person_id}
     insert_new(session, MinutesApprovalRow, meeting_id=meeting_id, **values)
+
+
+def move_approval(
+    session: Session, meeting_id: int, in_meeting_id: int, day: date
+) -> None:
+    """Attribute the approval of a meeting's minutes to another meeting."""
+    values = {"approved_in_id": in_meeting_id, "approved_on": day}
+    update_rows(session, MinutesApprovalRow, values, meeting_id=meeting_id)
+
+
+def delete_approval(session: Session, meeting_id: int) -> None:
+    """Delete the approval of a meeting's minutes."""
+    delete_rows(session, MinutesApprovalRow, meeting_id=meeting_id)
 
 
 def approval(session: Session, meeting_id: int) -> MinutesApproval | None:

@@ -7,7 +7,7 @@ from slack_sdk.models.blocks import ButtonElement
 from bot.domain.common.zones import is_known
 from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.meetings.agendas import accepted_items
-from bot.domain.meetings.reminders import lacks_link
+from bot.domain.meetings.reminders import lacks_link, lacks_minutes
 from bot.domain.meetings.views import MeetingFilter, MeetingList, MeetingView
 from templates.common import pagination
 from templates.common.button_values import ButtonValue
@@ -31,6 +31,7 @@ LINK = "meeting_link"
 DECISION = "meeting_decision"
 ACTION = "meeting_action"
 AGENDA = "agenda_show"
+TEMPLATE = "minutes_template"
 PAGES = pagination.paging_action_ids("meeting")
 FILTERS = {period: f"meeting_list_{period}" for period in MeetingFilter}
 _HEADINGS = {
@@ -74,8 +75,11 @@ def card(view: MeetingView, *, lead: str = "", reader: str | None = None) -> Pos
             link_button(view.sig_id, meeting) if lacks_link(meeting) else None,
             button("Reschedule or edit", MOVE, number),
             _poll_button(view.sig_id, meeting),
+            template_button(view.sig_id, meeting),
             button("Cancel meeting", CANCEL, number),
         )
+    elif view.may_change and lacks_minutes(meeting):
+        rest.append(template_button(view.sig_id, meeting))
     elif view.may_change and meeting.is_cancelled and not view.is_over:
         rest.append(button("Restore meeting", REOPEN, number))
     return Post.of(text, rest, text=truncate(text, _TEXT))
@@ -92,6 +96,12 @@ def link_button(sig_id: int, meeting: Meeting) -> ButtonElement:
     """Return the button that asks for a meeting's join link."""
     value = MeetingButton(sig_id=sig_id, number=meeting.number)
     return button("Add join link", LINK, value, style="primary")
+
+
+def template_button(sig_id: int, meeting: Meeting) -> ButtonElement:
+    """Return the button that sends a meeting's minutes template."""
+    value = MeetingButton(sig_id=sig_id, number=meeting.number)
+    return button("Minutes template", TEMPLATE, value)
 
 
 def summary(meeting: Meeting, *, reader: str | None = None) -> str:

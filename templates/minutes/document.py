@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from bot.domain.actions import ActionStatus
 from bot.domain.common.zones import zone_label
-from bot.domain.meetings import AgendaItem, DecisionStatus, Meeting
+from bot.domain.meetings import AgendaItem, AgendaState, DecisionStatus, Meeting
 from bot.domain.meetings.agendas import has_vote
 from bot.domain.meetings.decisions import RecordedDecision
 from bot.domain.minutes import (
@@ -21,6 +21,11 @@ from bot.domain.minutes import (
     MinutesSource,
     Note,
 )
+from bot.domain.minutes.edits import notes_section
+from bot.domain.minutes.models import NO_OWNER
+from bot.domain.minutes.notes.filled_in import written_text
+from bot.domain.minutes.notes.lines import normalise_spaces
+from bot.domain.minutes.notes.places import is_template
 from bot.domain.minutes.text import normalise_spacing
 from templates.common.files import OutgoingFile
 from templates.common.messages import pack_lines
@@ -38,6 +43,8 @@ from templates.minutes.markdown import notes_to_markdown
 from templates.whitepaper.documents.pages import render_html
 
 _PRESENT = "## Present"
+_NOT_ON_AGENDA = {AgendaState.PROPOSED, AgendaState.WITHDRAWN}
+_OUTCOMES = ("Decisions\n", "Actions\n", "Later additions\n")
 _NOTHING = "*Nothing was recorded.*"
 # Except where it would start a character reference (CommonMark 0.31, 6.2).
 _LONE_AMPERSAND = re.compile(r"&amp;(?!#?\w+;)")
@@ -95,6 +102,8 @@ def compose(record: MinutesSource, notes: str) -> str:
         head, separator, rest = text_of(record).partition(f"\n{_PRESENT}\n")
         _, heading, tail = rest.partition("\n## ")
         return f"{head}\n{present}\n{heading}{tail}" if separator else head
+    if is_template(notes):
+        notes = written_text(normalise_spaces(notes))
     return compose_markdown(record, notes and notes_to_markdown(notes))
 
 
@@ -102,7 +111,11 @@ def compose_markdown(record: MinutesSource, notes: str) -> str:
     """Generate minutes from the records, followed by notes in Markdown."""
     meeting = record.meeting
     sections = {
-        "Agenda": [_item(item) for item in meeting.agenda],
+        "Agenda": [
+            markdown_inline(item.title) if notes else _item(item)
+            for item in meeting.agenda
+            if not notes or item.state not in _NOT_ON_AGENDA
+        ],
         "Decisions": [_decision(d) for d in record.decisions],
         "Actions": [_action(a) for a in record.actions],
         "Completed since the last meeting": [_done(a) for a in record.read_out],
@@ -211,7 +224,7 @@ def _done(entry: MinutedAction) -> str:
 
 def _action(entry: MinutedAction) -> str:
     action = entry.action
-    owner = markdown_inline(entry.owner) if entry.owner else "*owner to be confirmed*"
+    owner = markdown_inline(entry.owner) if entry.owner else f"*{NO_OWNER}*"
     due = f", due {long_date(action.due_on)}" if action.due_on else ""
     if action.status is ActionStatus.CANCELLED:
         due = ", since cancelled"
@@ -228,6 +241,13 @@ def _later_additions(record: MinutesSource, covered: MinutesCoverage) -> list[st
         lines = [*map(_decision, decisions), *map(_action, actions)]
         parts.append(_bullets(lines))
     return [LATER_ADDITIONS, *parts] if parts else []
+
+
+def outcomes(body: str) -> str:
+    """Return the lists of decisions and actions in minutes."""
+    sections = body.replace(notes_section(body), "").split("\n## ")
+    lists = (s for s in sections if s.startswith(_OUTCOMES) and _NOTHING not in s)
+    return "\n".join(f"## {each}".replace("\n\n", "\n") for each in lists)
 
 
 def page(record: MinutesSource, *, language: str) -> str:

@@ -46,7 +46,7 @@ NEW_FORM = "meeting_note_new"
 CHANGE_FORM = "meeting_note_edit"
 CHANGED = paragraph("The note has been updated.")
 ITEM_STATES = {
-    AgendaState.PROPOSED: "proposed, not discussed",
+    AgendaState.PROPOSED: "proposed",
     AgendaState.ACCEPTED: "",
     AgendaState.DONE: "done",
     AgendaState.DEFERRED: "deferred to the next meeting",

@@ -11,6 +11,7 @@ from bot.domain.minutes import (
     MinutesVersion,
     SavedFeedback,
 )
+from bot.domain.minutes.documents import GroupDesign
 from templates.common.files import CREATION_FAILED, NO_PERMISSION, DeliveryMessages
 from templates.common.messages import (
     Confirm,
@@ -29,7 +30,7 @@ from templates.minutes.buttons import (
     ResolveButton,
     UndoMinutesButton,
 )
-from templates.minutes.document import split_mrkdwn
+from templates.minutes.document import outcomes, split_mrkdwn
 from templates.minutes.live import MINUTES, name_of
 from templates.minutes.moves import move_buttons
 from templates.minutes.requests import add_button
@@ -98,7 +99,7 @@ def card(
     ]
     for item in record.corrections[:5] if may_write else ():
         excerpt = truncate(mrkdwn(item.text), _MAX_EXCERPT)
-        content.append(f":pencil: *Suggested correction:* {excerpt}")
+        content.append(f":pencil: *Suggested correction:* {excerpt} ({_author(item)})")
         value = ResolveButton(answer_id=item.id)
         content += row(button("Mark as resolved", RESOLVE, value))
     buttons = [*_buttons(record, may_write=may_write, may_approve=may_approve)]
@@ -179,15 +180,37 @@ def channel_post(loaded: tuple[MinutesSource, int]) -> Post:
         text = f"Version {revision} has been replaced by version {record.revision}."
         return paragraph(f"{title}\n{text}", read)
     lead = f"{title}\nPlease check them. {_state(record)}"
-    body = "".join(v.body for v in record.versions if v.revision == revision)
-    parts = split_mrkdwn(_strip_title(body), _PIECE_LENGTH)
-    last = "_Select Read minutes to see the rest._" if len(parts) > _MAX_PIECES else ""
-    return Post.of(lead, parts[:_MAX_PIECES], last, _feedback_buttons(record), read)
+    return Post.of(lead, _summary(record), _feedback_buttons(record), read)
+
+
+def email(loaded: tuple[MinutesSource, GroupDesign]) -> Post:
+    """Return the text that the minutes are attached to."""
+    record = loaded[0]
+    is_correction = sum(not each.is_withdrawn for each in record.versions) > 1
+    version = f" (version {record.revision})" if is_correction else ""
+    lead = (
+        f"Minutes of {name_of(record.meeting)}{version}.\nThe minutes are attached. If "
+        "anything is wrong, please tell the chair."
+    )
+    return Post.of(lead, _summary(record))
+
+
+def _summary(record: MinutesSource) -> list[str]:
+    text = outcomes(record.newest.body) if record.newest else ""
+    more = "_The full minutes list the rest._"
+    return truncate_list(split_mrkdwn(text, _PIECE_LENGTH), 1, more) if text else []
+
+
+def _author(feedback: MinutesFeedback) -> str:
+    return f"<@{feedback.user_id}>" if feedback.user_id else "A former member"
 
 
 def correction(feedback: MinutesFeedback) -> Post:
     """Notify the minute-takers of a suggested correction."""
-    text = f"Someone has suggested a correction to the minutes of M-{feedback.meeting}:"
+    text = (
+        f"{_author(feedback)} has suggested a correction to the minutes of "
+        f"M-{feedback.meeting}:"
+    )
     suggestion = mrkdwn(feedback.text)
     value = OpenMinutesButton(number=feedback.meeting, sig_id=feedback.sig_id)
     read = button("Open minutes", MINUTES, value)
@@ -293,7 +316,7 @@ def sending(record: MinutesSource) -> DeliveryMessages:
     ref = record.meeting.ref
     return DeliveryMessages(
         progress=f"Preparing the minutes of {ref}…",
-        done=f"Here are the minutes of {ref}, as a text file and a web page.",
+        done=f"Here are the minutes of {ref}.",
         refused=f"{NO_PERMISSION} files:write.",
         uncertain=(
             "Slack didn't confirm the upload. If the files don't appear here, select "

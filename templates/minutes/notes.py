@@ -2,9 +2,10 @@
 
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
-from typing import Annotated
+from itertools import islice
+from typing import Annotated, Any
 
-from slack_sdk.models.blocks import RichTextInputElement
+from slack_sdk.models.blocks import InputBlock, RichTextInputElement
 from slack_sdk.models.views import View
 
 from bot.domain.meetings import Meeting
@@ -20,6 +21,7 @@ from templates.actions.formatting import ASSIGN, ActionButton
 from templates.common import forms, requirements
 from templates.common.forms import ModalState, StateKey
 from templates.common.messages import Post, button, paragraph, section
+from templates.common.options import option
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, series
 from templates.meetings.formatting import bold_title
@@ -28,11 +30,13 @@ from templates.minutes.buttons import OpenMinutesButton, UndoMinutesButton
 from templates.minutes.live import MINUTES
 from templates.minutes.moves import move_buttons
 from templates.minutes.preview import DraftItemRef
+from templates.minutes.preview_items import approval_outcome
 from templates.minutes.withdrawals import UNDO_NOTES
 
 FORM = "notes_form"
 ITEM_FORM = "notes_item"
 MEETING_FORM = "notes_meeting_form"
+SENTENCE = "notes_sentence"
 FORWARD = "notes_forward"
 REVIEW = "notes_review"
 DISCARDED = paragraph("The notes have been discarded. Nothing was saved.")
@@ -54,6 +58,7 @@ _STATUSES = {"open": "Open", "done": "Done", "cancelled": "Cancelled"}
 _OTHER_DAY = "other"
 _MAX_MEETINGS = 50
 _MAX_UNOWNED = 10
+_MAX_SENTENCES = 100  # the most that Slack shows
 _MAX_TITLE = 300
 
 
@@ -123,12 +128,19 @@ def item_form(
         status = forms.menu(
             "status", "Status (for an action)", _STATUSES, item.stated_status.value
         )
+    sentence = _sentence_menu() if is_new and preview.draft.text else None
     return forms.modal(
         ITEM_FORM,
         state,
         forms.radios("kind", "Type", kinds, kind.value, required=True),
+        sentence,
         forms.text(
-            "text", "Text", values.text, limit=MAX_DECISION, lines=True, required=True
+            "text",
+            "Text",
+            values.text,
+            limit=MAX_DECISION,
+            lines=True,
+            required=not sentence,
         ),
         forms.multi_select(
             "owners", "Owner (for an action)", owners, values.owners, hint=owner_hint
@@ -139,6 +151,27 @@ def item_form(
         title="Add an item" if is_new else "Edit an item",
         submit="Done",
     )
+
+
+def _sentence_menu() -> InputBlock:
+    return forms.external_select(
+        "sentence",
+        "Sentence from the notes",
+        SENTENCE,
+        None,
+        placeholder="Select one, or type to search",
+        hint="I'll take the text, owner and date from it, unless you enter them below.",
+    )
+
+
+def sentence_options(sentences: Iterable[str], query: str) -> list[dict[str, Any]]:
+    """Return the first sentences that have all the words of a query."""
+    options = (
+        option(str(index), text).to_dict()
+        for index, text in enumerate(sentences)
+        if all(word in text.casefold() for word in query.casefold().split())
+    )
+    return list(islice(options, _MAX_SENTENCES))
 
 
 def meeting_form(state: NotesState, preview: NotesPreview) -> View:
@@ -222,6 +255,9 @@ def saved(result: ImportedNotes) -> Post:
             f"\n:warning: The notes replaced {passages} that had been edited. The "
             "earlier text is under *Versions*."
         )
+    for approval in result.approvals[:_MAX_UNOWNED]:
+        sign = ":warning: " if approval.obstacle else ""
+        text += f"\n{sign}{mrkdwn(approval_outcome(approval))}"
     if result.unanswered:
         text += (
             f"\n:warning: I've left out {count(result.unanswered, 'item')} that I had "

@@ -12,12 +12,26 @@ from slack_sdk.models.blocks import (
 )
 
 from bot.domain.meetings import MinutesStatus
-from bot.domain.minutes.drafts import NotesDraft, NotesItem, NotesItemKind, NotesPreview
+from bot.domain.minutes.drafts import (
+    FIRST_APPROVAL,
+    NotesDraft,
+    NotesItem,
+    NotesItemKind,
+    NotesPreview,
+)
 from bot.domain.minutes.notes import TextKind
 from bot.domain.minutes.notes.motions import is_motion
 from templates.common.button_values import ButtonValue, read_number, split
 from templates.common.forms import note
-from templates.common.messages import Confirm, Content, Post, button, row, section
+from templates.common.messages import (
+    Confirm,
+    Content,
+    Post,
+    button,
+    row,
+    section,
+    truncate_list,
+)
 from templates.common.options import option
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, series
@@ -42,6 +56,10 @@ _MAX_NAMES = 450
 _MAX_OWNERS = 100
 _MAX_LABEL = 45
 _MAX_CANDIDATES = 5
+_MAX_QUOTE = 160
+_MAX_QUOTES = 15
+_MAX_APPROVALS = 10
+_MAY_NOT_APPROVE = "Only the chair and the secretariat can record this approval."
 _MAX_REPLIES = 2
 _CLOSURES = {NotesItemKind.DONE, NotesItemKind.CANCEL}
 _SOURCES = {
@@ -107,6 +125,7 @@ def preview(view: NotesPreview, *, at: int = 0) -> Post:
         None if draft.edit_of else section("\n".join(_meeting(view)), change),
         (_question(view), _readings(view)) if draft.readings else None,
         "\n".join(f":warning: {warning}" for warning in _warnings(view)),
+        None if start else (_unread(draft), _approvals(view)),
         _items(view, start),
         note(" ".join(_remarks(view, start))),
         _corrections(view, start),
@@ -172,7 +191,10 @@ def _page_size(view: NotesPreview) -> int:
         or draft.readings
         or any(_status_warnings(draft))
     )
-    return _SHORT_PAGE_SIZE if has_changes or has_warnings else PAGE_SIZE
+    size = _SHORT_PAGE_SIZE if has_changes or has_warnings else PAGE_SIZE
+    # An item takes the room of two approvals, or of five quotations.
+    approvals = min(len(draft.approvals), _MAX_APPROVALS)
+    return max(1, size - approvals // 2 - min(len(draft.unread), _MAX_QUOTES) // 5)
 
 
 def _item_ref(view: NotesPreview, index: int) -> DraftItemRef:
@@ -310,7 +332,7 @@ def _remarks(view: NotesPreview, start: int) -> Iterator[str]:
         unseen = draft.items[:start] + draft.items[last:]
         if closing := sum(i.selected and i.kind in _CLOSURES for i in unseen):
             yield f"*Saving will also close {count(closing, 'action')} on other pages.*"
-    if not draft.items:
+    if not (draft.items or draft.edit_of):
         yield "I found no decisions or actions. You can add them below."
     elif not all(item.selected for item in draft.items):
         yield (
@@ -325,7 +347,34 @@ def _remarks(view: NotesPreview, start: int) -> Iterator[str]:
     if draft.edit_of:
         yield "Your text has been saved either way."
     else:
-        yield "The minutes will include the full text, without any email headers."
+        yield (
+            "The minutes will include the full text, without any email headers. They "
+            "also list the agenda and the actions finished since the last meeting."
+        )
+
+
+def _unread(draft: NotesDraft) -> str:
+    if not draft.unread:
+        return ""
+    quotes = [f"> {truncate(mrkdwn(each), _MAX_QUOTE)}" for each in draft.unread]
+    more = f"…and {len(quotes) - _MAX_QUOTES} more."
+    lead = ":warning: *I couldn't read these entries*, so they only stay in the text:"
+    return "\n".join([lead, *truncate_list(quotes, _MAX_QUOTES, more)])
+
+
+def _approvals(view: NotesPreview) -> Iterator[Content]:
+    approvals = view.draft.approvals
+    for index, each in enumerate(approvals[:_MAX_APPROVALS], start=FIRST_APPROVAL):
+        noun = "Minutes of" if each.is_minutes else "Recommendation"
+        text = f"*{noun} {each.ref}* {truncate(mrkdwn(each.title), _MAX_OWNERS)}"
+        obstacle = each.obstacle or ("" if view.may_approve else _MAY_NOT_APPROVE)
+        if obstacle:
+            yield f"{text}\n:warning: {obstacle}"
+        else:
+            box = _tick(preview_items.approval_label(each), is_on=each.selected)
+            yield section(text, box, block_id=_block_id(view, index, "approval"))
+    if rest := [each.ref for each in approvals[_MAX_APPROVALS:] if each.selected]:
+        yield f"Also marked as approved: {truncate(series(rest), _MAX_NAMES)}."
 
 
 def _items(view: NotesPreview, start: int) -> Iterator[Content]:
@@ -352,11 +401,15 @@ def _items(view: NotesPreview, start: int) -> Iterator[Content]:
 def _checkbox(item: NotesItem) -> CheckboxesElement | None:
     if item.choices or (item.kind is NotesItemKind.CLOSED and not item.numbers):
         return None
-    checkbox = option("on", preview_items.tick_label(item))
+    return _tick(preview_items.tick_label(item), is_on=item.selected)
+
+
+def _tick(label: str, *, is_on: bool) -> CheckboxesElement:
+    checkbox = option("on", label)
     return CheckboxesElement(
         action_id=TICK,
         options=[checkbox],
-        initial_options=[checkbox] if item.selected else None,
+        initial_options=[checkbox] if is_on else None,
     )
 
 

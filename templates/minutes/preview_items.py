@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.actions.numbers import format_numbers
+from bot.domain.minutes.approvals import Approval
 from bot.domain.minutes.drafts import NotesItem, NotesItemKind, NotesPreview
 from bot.domain.minutes.imports import ItemValues
 from templates.common.text import mrkdwn, truncate
@@ -178,3 +179,22 @@ def names(view: NotesPreview, keys: Iterable[str]) -> str:
         for key in keys
     )
     return truncate(", ".join(filter(None, labels)), _MAX_NAMES)
+
+
+def approval_label(approval: Approval) -> str:
+    """Return what ticking an approval does."""
+    verb = "Approve the minutes of" if approval.is_minutes else "Adopt"
+    return f"{verb} {approval.ref}"
+
+
+def approval_outcome(approval: Approval) -> str:
+    """Return, as plain text, what saving did with an approval."""
+    if approval.is_minutes:
+        done = f"approved the minutes of {approval.ref}"
+    else:
+        done = f"marked {approval.ref} as adopted"
+    return (
+        f"I haven't {done}. {approval.obstacle}"
+        if approval.obstacle
+        else f"I've {done}."
+    )

@@ -7,7 +7,7 @@ from bot.domain.meetings.reminders import MissingMinutes
 from templates.common.messages import Post, button, paragraph
 from templates.common.text import mrkdwn
 from templates.common.words import long_date
-from templates.meetings.cards import MeetingButton
+from templates.meetings.cards import MeetingButton, template_button
 from templates.meetings.formatting import bold_title
 from templates.minutes.buttons import OpenMinutesButton
 from templates.minutes.live import MINUTES
@@ -42,7 +42,7 @@ def minutes_request(missing: MissingMinutes) -> Post:
     )
     if missing.is_last:
         text += " This is my last reminder."
-    buttons = [add_button(sig.id, meeting)]
+    buttons = [add_button(sig.id, meeting), template_button(sig.id, meeting)]
     if meeting.minutes_status is MinutesStatus.DRAFT:
         draft = OpenMinutesButton(number=meeting.number, sig_id=sig.id)
         buttons.append(button("Open draft", MINUTES, draft))

@@ -22,6 +22,7 @@ UNDO_CIRCULATE = "minutes_undo_circulate"
 WITHDRAW = "minutes_withdraw"
 FORM = "minutes_withdraw_form"
 WITH_RECORDS = "records"
+_UNAPPROVED = "Awaiting approval again"
 _MAX_LINES = 15
 _MAX_TITLE = 120
 _MAX_REFS = 10
@@ -83,6 +84,8 @@ def correction(withdrawal: Withdrawal) -> Post:
     text = f"*Correction:* {_headline(withdrawal)}"
     if withdrawal.reason:
         text += f"\nReason: {mrkdwn(withdrawal.reason)}"
+    if withdrawal.approvals:
+        text += f"\n{_UNAPPROVED}: {_refs(withdrawal.approvals)}."
     lines = [
         f"• *{decision.ref}* {truncate(mrkdwn(decision.text), _MAX_TITLE)}: "
         + (
@@ -120,7 +123,12 @@ def _summary(withdrawal: Withdrawal) -> Iterator[str]:
     refs = [d.ref for d in withdrawal.decisions]
     refs += [view.action.ref for view in withdrawal.actions]
     restored = [ref for ref in refs if ref not in withdrawn + cancelled]
-    groups = {"Withdrawn": withdrawn, "Cancelled": cancelled, "Put back": restored}
+    groups = {
+        "Withdrawn": withdrawn,
+        "Cancelled": cancelled,
+        "Put back": restored,
+        _UNAPPROVED: [*withdrawal.approvals],
+    }
     for label, group in groups.items():
         if group:
             yield f"{label}: {_refs(group)}."

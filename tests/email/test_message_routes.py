@@ -32,6 +32,8 @@ TO_A_CHANNEL = {
     MessageKind.DECISION_DECIDED,
     MessageKind.ACTION_RECORDED,
     MessageKind.MINUTES_CIRCULATED,
+    MessageKind.MINUTES_FILE,
+    MessageKind.MINUTES_FILE_REMOVAL,
     MessageKind.MEETING_REMINDER,
     MessageKind.POLL_OPENED,
     MessageKind.CALL_OPENED,

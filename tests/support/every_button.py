@@ -144,6 +144,7 @@ _HOME_ACTIONS = (
 _MEETING_ACTIONS = (
     *("notes_add", "minutes_waive", "meeting_not_held", "meeting_was_held"),
     "minutes_move",
+    "minutes_template",
     "meeting_link",
 )
 _NOTES_ACTIONS = (

@@ -427,6 +427,13 @@ _MESSAGES: dict[MessageKind, MessageFactory] = {
         to="member",
         key=lambda scene: _reminder_key(scene, step=2),
     ),
+    K.MINUTES_TEMPLATE: _message(K.MINUTES_TEMPLATE, "coming_id", to="secretariat"),
+    K.MINUTES_EMAIL: _message(
+        K.MINUTES_EMAIL,
+        _meeting_id("circulated_meeting"),
+        to="member",
+        key="minutes:1:r2:circulated:to1",
+    ),
     K.MINUTES_MISSING: _without_minutes,
     K.MEETING_LINK_MISSING: _message(K.MEETING_LINK_MISSING, _without_link, to="chair"),
     K.NOTES_FORWARDED: _message(

@@ -2,11 +2,11 @@
 
 from datetime import UTC, datetime, timedelta
 
-from bot.services.minutes import live, moves, withdrawals
+from bot.services.minutes import documents, live, moves, withdrawals
 from bot.services.minutes.notes import commands, drafts, revisions
 from storage.actions import records as action_rows
 from storage.meetings import decisions as decision_rows
-from templates.minutes import document, preview
+from templates.minutes import blank, document, preview
 
 from support.live_meeting import make_meeting_group
 from support.saved_notes import NAMES
@@ -62,6 +62,11 @@ class MonthlyGroup:
     def answer(self, view, index, number):
         token = view.draft.token
         return self.do(drafts.choose_link, token=token, index=index, number=number)
+
+    def template(self, number):
+        """Return a meeting's template as Markdown."""
+        template = self.do(documents.get_template, text=str(number))
+        return blank.markdown_file(template).content.decode()
 
     def record(self, number):
         return self.do(live.get_record, text=str(number))

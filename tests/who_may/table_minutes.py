@@ -152,6 +152,9 @@ RULES: Table = {
     "minutes.withdrawals.withdraw": (
         requires(WRITE, arguments=by_number("circulated_meeting")),
     ),
+    "minutes.documents.get_template": (requires(WRITE, arguments=given(text="")),),
+    "minutes.documents.get_design": (requires(Permission.READ_MINUTES),),
+    "minutes.notes.drafts.sentences": (requires(WRITE, arguments=draft_args()),),
     "minutes.moves.destinations": (
         requires(WRITE, arguments=by_number("circulated_meeting")),
     ),

@@ -182,7 +182,8 @@ def _differs(name: str, statement: Statement, previous: Statement) -> bool:
     if value != cell:
         return True
     if name == "text":  # a review in prose paraphrases, and renames nothing
-        return statement.row is not None and not repeats(statement.text, previous)
+        is_copied = repeats(statement.text, previous.read_text)
+        return statement.row is not None and not is_copied
     # A copied "in two weeks" would be read as a later day each month.
     if name == "due" and statement.due_text == previous.due_text != "":
         return False
@@ -197,12 +198,11 @@ def _value_and_cell(name: str, statement: Statement) -> tuple[object, object]:
     return statement.due_on, statement.read_due
 
 
-def repeats(text: str, statement: Statement) -> bool:
-    """Whether a text is a statement's cell, apart from names that have been erased."""
-    parts = statement.read_text.split(REDACTED)
-    if len(parts) == 1:
-        return text == statement.read_text
-    return fnmatchcase(text, "*".join(map(glob.escape, parts)))
+def repeats(text: str, stored: str) -> bool:
+    """Whether a text is a stored one, apart from names that have been erased there."""
+    if REDACTED not in stored:
+        return text == stored
+    return fnmatchcase(text, "*".join(map(glob.escape, stored.split(REDACTED))))
 
 
 def _is_new_status(

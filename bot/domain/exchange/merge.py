@@ -5,6 +5,7 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from typing import Any
 
+from bot.domain.actions.statements import is_behind
 from bot.domain.common.records import Inline, NestedRecord, declared_fields
 from bot.domain.common.references import RecordKind
 from bot.domain.exchange.activities import (
@@ -44,7 +45,12 @@ def merge_document(
 ) -> ExchangeDocument:
     """Return a document's records as they should be after the import."""
     stored = group.decisions()
-    imported = document.decisions()
+    # A decision that has been withdrawn or moved since the export stays where it is.
+    imported = {
+        number
+        for number, new in document.decisions().items()
+        if not is_behind(new.statements, stored.get(number, new).statements)
+    }
     series = group.lists.get(SERIES) or document.lists.get(SERIES, ())
     has_other_series = _has_other_series(document, group)
     redirect = _redirector(document, group)
@@ -64,9 +70,9 @@ def merge_document(
                 for decision in stored_decisions
                 if decision.number not in imported
             )
-            value = replace(
-                value, decisions=(*map(merge_decision, value.decisions), *remaining)
-            )
+            current = (each for each in value.decisions if each.number in imported)
+            decisions = (*map(merge_decision, current), *remaining)
+            value = replace(value, decisions=decisions)
             if has_other_series:  # the file's series are not imported
                 value = replace(value, series=None)
         if old and _is_reopened(value, stored):

@@ -275,6 +275,19 @@ def link_warning(
     return PlannedMessage(key=key, due_at=due, not_after=start)
 
 
+def minutes_template(
+    meeting: ReminderMeeting, holiday_places: Collection[str], *, reader_id: int
+) -> PlannedMessage:
+    """Plan a minute-taker's template, for the working day before the meeting."""
+    start = meeting.starts_at
+    return PlannedMessage(
+        key=f"meeting:{meeting.id}:template:{int(start.timestamp())}:{reader_id}",
+        due_at=working_day_before(start, meeting.zone, holiday_places),
+        not_after=start,
+        fallback_at=_morning_of(meeting),
+    )
+
+
 def _working_morning(
     sig: Sig, zone: str | None, moment: datetime, step: int
 ) -> datetime:

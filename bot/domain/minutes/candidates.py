@@ -180,6 +180,7 @@ class Comparison:
         earlier = self.candidate.earlier
         is_repeated = earlier is not None and earlier.closes == self.item.is_done
         return (
+            not self.item.is_suggestion,
             self.score,
             self.same_owner,
             self.same_number + self.same_due,

@@ -6,6 +6,7 @@ from datetime import date, timedelta
 
 from bot.domain.actions import ActionStatus
 from bot.domain.meetings import Attendance, Decision, Meeting, MinutesStatus
+from bot.domain.minutes.approvals import Approval
 from bot.domain.minutes.imports import ImportedItem, ItemValues
 from bot.domain.minutes.imports import NotesItemKind as NotesItemKind  # noqa: PLC0414
 from bot.domain.minutes.models import MinutesSource
@@ -15,6 +16,8 @@ from bot.domain.minutes.notes import ParsedNotes, TextKind, match_existing
 MAX_NOTES = 450_000
 MAX_DECISION = 2000
 ITEM_FIELDS = ("text", "owners", "due")
+# The checkboxes of approvals are numbered from here, beyond those of any item.
+FIRST_APPROVAL = 10_000
 NEW_RECORD = "new"
 OWNER_NOTE = "Owner in the notes: "
 # Notes are often dated the day they were written up.
@@ -42,6 +45,8 @@ class NotesItem:
     this action to their meetings. ``edited`` are the fields edited in this preview,
     ``read_status`` the status before that, and ``corrected`` the fields edited in the
     text of the minutes. ``is_unread`` means that some of ``remark`` is not applied.
+    ``prefilled`` are the cells that a template came with, and ``is_fresh`` means that
+    the others were written for this meeting, so that none of them is a copy.
 
     ``result`` is the action after saving, ``closed_as`` and ``closed_on`` its closure,
     and ``affected`` the copies whose status changes. ``is_omitted`` means that only the
@@ -79,6 +84,9 @@ class NotesItem:
     read_status: ActionStatus | None = None
     corrected: tuple[str, ...] = ()
     is_unread: bool = False
+    is_suggestion: bool = False
+    prefilled: tuple[str, ...] = ()
+    is_fresh: bool = False
     result: ItemValues | None = None
     closed_as: ActionStatus | None = None
     closed_on: date | None = None
@@ -251,6 +259,9 @@ class NotesDraft:
     readings: tuple[Reading, ...] = ()
     must_choose: bool = False
     edit_of: int | None = None
+    is_template: bool = False
+    approvals: tuple[Approval, ...] = ()
+    unread: tuple[str, ...] = ()
 
     @property
     def is_attendance_only(self) -> bool:
@@ -268,7 +279,11 @@ class NotesDraft:
             replace(item, selected=ticks.get(index, item.selected))
             for index, item in enumerate(self.items)
         )
-        return replace(self, items=tuple(items))
+        approvals = (
+            replace(each, selected=ticks.get(index, each.selected))
+            for index, each in enumerate(self.approvals, start=FIRST_APPROVAL)
+        )
+        return replace(self, items=tuple(items), approvals=tuple(approvals))
 
     def with_item(self, index: int, item: NotesItem) -> "NotesDraft":
         """Return a copy with one item replaced; an index past the end appends it."""
@@ -298,6 +313,7 @@ class NotesPreview:
     replies: int = 0
     may_save: bool = False
     has_edits: bool = False
+    may_approve: bool = True
 
     @property
     def is_locked(self) -> bool:
@@ -327,6 +343,7 @@ class ImportedNotes:
     withdrawn: int = 0
     reopened: int = 0
     unanswered: int = 0
+    approvals: tuple[Approval, ...] = ()
 
 
 def match_meeting(

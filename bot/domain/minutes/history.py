@@ -55,7 +55,9 @@ class History:
 
     def is_own(self, statement: Statement) -> bool:
         """Whether a version of this meeting's minutes says it."""
-        return statement.is_minuted and statement.meeting == self.blank.meeting
+        # What was overwritten in a template is a change at the time of the meeting.
+        is_stated = statement.is_minuted or statement.at == self.blank.at
+        return is_stated and statement.meeting == self.blank.meeting
 
     def earlier_version(self, number: int | None) -> Statement | None:
         """Return what this meeting's minutes in force say about an action."""

@@ -1,7 +1,7 @@
 """The record of one import of notes: what they said, and their attendance."""
 
 from dataclasses import dataclass, field
-from datetime import date
+from datetime import date, datetime
 from enum import StrEnum
 
 from bot.domain.actions import ActionItem, ActionStatus
@@ -88,6 +88,7 @@ class Reverted:
     actions: tuple[int, ...] = ()
     decisions: tuple[int, ...] = ()
     kept: tuple[str, ...] = ()
+    approvals: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -97,7 +98,8 @@ class NotesImport:
     ``has_text`` is False for an attendance report or a thread's replies. ``composed``
     is the text made from the notes, if the minutes differ because edits were kept.
     ``stated_on`` is the date in the notes. ``actions`` and ``decisions`` are only found
-    in imports from before schema 0034.
+    in imports from before schema 0034. ``approved`` are the references of the minutes
+    and recommendations that it approved. ``prepared_at`` is when its template was made.
     """
 
     items: tuple[ImportedItem, ...] = ()
@@ -113,13 +115,16 @@ class NotesImport:
     has_statements: bool = False
     stated_on: date | None = None
     reverted: Reverted = Reverted()
+    is_template: bool = False
+    prepared_at: datetime | None = None
+    approved: tuple[str, ...] = ()
 
     @property
     def has_changes(self) -> bool:
         """Whether it changed a decision, an action item or the attendance."""
         is_same_attendance = self.attendance_before == self.attendance_after
         has_records = self.has_statements or self.actions or self.decisions
-        return bool(has_records) or not is_same_attendance
+        return bool(has_records or self.approved) or not is_same_attendance
 
 
 def merge_attendance(

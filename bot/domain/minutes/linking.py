@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from bot.domain.actions import ALL_CLUSTERS
+from bot.domain.actions.numbers import listed_numbers
 from bot.domain.actions.statements import Statement, in_force, owners_of, repeats
 from bot.domain.minutes.candidates import (
     RELATED_SCORE,
@@ -15,7 +16,7 @@ from bot.domain.minutes.candidates import (
 from bot.domain.minutes.corrections import action_values
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.history import History
-from bot.domain.minutes.imports import ItemValues
+from bot.domain.minutes.imports import ImportedItem, ItemValues, NotesItemKind
 from bot.domain.minutes.notes.duplicates import keywords, similarity
 
 _MAX_CHOICES = 2
@@ -32,6 +33,10 @@ def link_items(items: Sequence[NotesItem], history: History) -> list[NotesItem]:
             continue
         if item.is_linked_by_hand:
             taken |= dict.fromkeys(item.numbers, item)
+        elif "text" in item.prefilled:
+            printed = next(each for each in candidates if _is_printed_row(item, each))
+            linked[index] = _link(item, printed, history)
+            taken |= dict.fromkeys(linked[index].numbers, item)
         elif item.cells.text:
             linked[index] = _unlinked(item)
             compared[index] = _compare(item, candidates, history)
@@ -117,7 +122,8 @@ def _doubts(
 
 
 def _ask(item: NotesItem, candidates: Sequence[Candidate]) -> NotesItem:
-    if not (item.selected or item.is_done or item.row is not None):
+    is_listed = item.is_done or item.row is not None
+    if item.is_suggestion or not (item.selected or is_listed):
         return item  # a mere suggestion is not worth a question
     shown = candidates[:_MAX_CHOICES]
     return replace(item, choices={c.numbers[0]: action_values(c.copies) for c in shown})
@@ -138,23 +144,42 @@ def _link_by_number(
 
 
 def _link(item: NotesItem, candidate: Candidate, history: History) -> NotesItem:
+    if item.prefilled and _is_printed_row(item, candidate):
+        item = _without_prefilled(item)
     numbers = _copies_meant(item, candidate, history)
     is_copy = len(candidate.copies) > 1
     names_each = len(item.owners) >= len(numbers)
     earlier = history.earlier_version(numbers[0])
     is_listed = item.is_done or item.is_review or item.row is not None
+    is_expected = is_listed or earlier is not None
     item = replace(
         item,
         numbers=numbers,
         is_copy=is_copy,
         is_shared=is_copy and numbers == candidate.numbers and not names_each,
-        selected=item.selected or is_listed or earlier is not None,
+        selected=item.selected or (is_expected and not item.is_suggestion),
     )
     if is_copy and item.is_uncertain:
         item = replace(item, selected=False)
     if item.written in candidate.owner_texts and candidate.copies[0].owner:
         item = replace(item, candidates={})  # the name has been resolved before
     return _with_earlier_edits(item, earlier) if earlier and not item.edited else item
+
+
+def _is_printed_row(item: NotesItem, candidate: Candidate) -> bool:
+    return listed_numbers(item.row or "")[0][0] in candidate.numbers
+
+
+def _without_prefilled(item: NotesItem) -> NotesItem:
+    """Return a template's row with only the cells that someone has written."""
+    empty = {name: getattr(ItemValues(), name) for name in item.prefilled}
+    read = ImportedItem(kind=NotesItemKind.ACTION, read=replace(item.cells, **empty))
+    empty = {name: value for name, value in empty.items() if name not in item.edited}
+    if "owners" in empty:
+        empty |= {"written": "", "candidates": {}}
+    if "due" in empty:
+        empty["due_text"] = ""
+    return replace(item, **empty, read=read, is_linked_by_hand=True)
 
 
 def _copies_meant(
@@ -168,13 +193,16 @@ def _copies_meant(
     named = tuple(copy.number for copy in candidate.copies if copy.owner in clusters)
     is_whole = item.owners or item.closed_for or item.row in candidate.rows
     numbered = () if is_whole else candidate.ours_in(item.row)
+    if item.prefilled and not (item.owners or item.closed_for):
+        printed = listed_numbers(item.row or "")[0]
+        numbered = tuple(number for number in printed if number in candidate.numbers)
     return named or numbered or candidate.numbers
 
 
 def _with_earlier_edits(item: NotesItem, earlier: Statement) -> NotesItem:
     """Repeat the edits of the last preview, where the cells are still the same."""
     cells = item.cells
-    if cells.text and repeats(cells.text, earlier):
+    if cells.text and repeats(cells.text, earlier.read_text):
         item = replace(item, text=earlier.text)
     if "due" in earlier.fields and cells.due == earlier.read_due:
         item = replace(item, due=earlier.due_on)

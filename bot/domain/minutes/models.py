@@ -15,6 +15,7 @@ from bot.domain.minutes.imports import NotesImport
 
 MAX_CORRECTION = 2000
 MAX_REASON = 150
+NO_OWNER = "owner to be confirmed"
 LATER_ADDITIONS = "## Later additions"
 
 
@@ -91,6 +92,7 @@ class MinutesFeedback:
     text: str = ""
     is_settled: bool = False
     sig_id: int = 0
+    user_id: str | None = None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

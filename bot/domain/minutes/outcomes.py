@@ -42,6 +42,8 @@ def statements_of(item: NotesItem, history: History) -> Iterator[list[Statement]
             )
         said = [statement, *_adopted(item, statement, history)]
         others = history.others(number) if number else []
+        if item.is_fresh:
+            said += _overwritten(statement, others)
         sources = sources_of([*others, *said])
         # An edit in the preview is deliberate, even if its cell is only a copy.
         edited = [name for name in item.edited if name in statement.fields]
@@ -49,6 +51,17 @@ def statements_of(item: NotesItem, history: History) -> Iterator[list[Statement]
             change = replace(statement, kind=StatementKind.CHANGED, at=history.now)
             said.append(replace(change, fields=lost))
         yield said
+
+
+def _overwritten(statement: Statement, others: Sequence[Statement]) -> list[Statement]:
+    """Apply the cells of a new template that only look like a copy of older minutes."""
+    sources = sources_of([*(s for s in others if s.at <= statement.at), statement])
+    lost = [name for name in statement.fields if sources.get(name) is not statement]
+    is_closed = "status" in sources and sources["status"].closes
+    if "status" in lost and (is_closed or not statement.closes):
+        lost.remove("status")
+    change = replace(statement, kind=StatementKind.CHANGED, fields=tuple(lost))
+    return [change] if lost else []
 
 
 def is_unmatched(item: NotesItem) -> bool:

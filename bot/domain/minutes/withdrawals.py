@@ -23,3 +23,4 @@ class Withdrawal:
     decisions: tuple[Decision, ...] = ()
     actions: tuple[ActionView, ...] = ()
     kept: tuple[str, ...] = ()
+    approvals: tuple[str, ...] = ()

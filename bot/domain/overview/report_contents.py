@@ -13,6 +13,7 @@ from bot.domain.common.name_search import NameSearch
 from bot.domain.common.person_names import NameForm
 from bot.domain.meetings import Decision
 from bot.domain.meetings.decisions import DecisionKind
+from bot.domain.minutes.approvals import only_approves_minutes
 from bot.domain.recommendations import Recommendation
 from bot.domain.recommendations.log_entries import ReopeningEntry
 from bot.domain.surveys import SurveyView
@@ -81,6 +82,7 @@ def select_contents(
             for decision in in_force
             if decision.number in decided
             and decision.kind != DecisionKind.RULING
+            and not only_approves_minutes(decision.text)
             and not ReopeningEntry.match(decision.text)
             and not _is_internal(_as_printed(decision, paper), searches)
         ),

@@ -11,7 +11,7 @@ from datetime import datetime
 from itertools import product
 
 from bot.domain.common.clock import Clock
-from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.common.outbox import FILE, MessageKind, OutboxMessage
 from bot.domain.common.permissions import Role
 from bot.domain.common.zones import clock_change_note
 from bot.domain.group.members import Member, first_by_role
@@ -142,19 +142,43 @@ def _plan(
         message for m in meetings for message in _wanted_messages(work, m, roster)
     ]
     planned = pending_rows(session, sig.id, series_rows.KINDS, [m.id for m in meetings])
-    queued = {row.key: row.due_at for row in planned}
-    wanted = [*_wanted_reminders(work, meetings, queued), *wanted]
+    # An upload keeps the time of its notice, even once that has been sent.
+    queued = {row.thread_key or row.key: row.due_at for row in planned}
+    places = holiday_places(work) if meetings else ()
+    wanted = [*_wanted_reminders(work, meetings, queued, places), *wanted]
+    for meeting, person in product(meetings, first_by_role(roster, *_MINUTE_TAKERS)):
+        if meeting.status in UPCOMING:
+            due = meeting_reminders.minutes_template(
+                meeting, places, reader_id=person.id
+            )
+            wanted += _with_file(
+                due.or_fallback(queued, now).message(
+                    MessageKind.MINUTES_TEMPLATE, sig, meeting.id, person.user_id
+                )
+            )
     return diff(session, wanted, planned, change=changes, now=now)
+
+
+def _with_file(notice: OutboxMessage) -> list[OutboxMessage]:
+    """Return the notice of a minutes template, and the upload that follows it."""
+    upload = replace(
+        notice,
+        kind=MessageKind.MINUTES_TEMPLATE_FILE,
+        key=f"{notice.key}:file",
+        recipient=f"{FILE}:{notice.recipient}",
+        thread_key=notice.key,
+    )
+    return [notice, upload]
 
 
 def _wanted_reminders(
     work: UnitOfWork,
     meetings: Collection[ReminderMeeting],
     queued: Mapping[str, datetime],
+    places: Collection[str],
 ) -> Iterator[OutboxMessage]:
     """Yield the reminders for the channel, and for members who cannot see it."""
     sig = work.sig
-    places = holiday_places(work) if meetings else ()
     for meeting in meetings if sig.channel_id else ():
         for reminder in meeting_reminders.plan_reminders(meeting, places):
             timed = reminder.or_fallback(queued, work.now)

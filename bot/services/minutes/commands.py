@@ -41,13 +41,15 @@ from bot.services.group.unit_of_work import (
 )
 from bot.services.meetings import reminders as meeting_reminders
 from bot.services.meetings.lookup import get_by_number, meeting_loader
-from bot.services.minutes import restorations, statements
+from bot.services.minutes import circulation, restorations, statements
 from bot.services.minutes.live import get_meeting, load_record
 from storage.common import outbox
 from storage.common.database import lock_globally
 from storage.meetings import records as meeting_rows
 from storage.minutes import records as minutes_rows
 
+_APPROVED = "approved"
+_UNAPPROVED = "withdrew approval"
 _CORRECTION_LIFETIME = timedelta(days=14)
 
 
@@ -154,8 +156,7 @@ def circulate(
         reason = "As circulated"
         latest = add_version(work, meeting, tidied, takes_in=takes_in, reason=reason)
     minutes_rows.set_status(work.session, meeting.id, status)
-    key = circulated_key(meeting.id, latest.revision)
-    work.post_announcement(MessageKind.MINUTES_CIRCULATED, meeting.id, key=key)
+    circulation.post(work, meeting, latest.revision)
     after_change(work, meeting, "circulated")
     return _after_status_change(work, number)
 
@@ -189,7 +190,7 @@ def publish(
             meeting.id,
             minutes_rules.status_after_circulation(meeting),
         )
-        work.post_announcement(MessageKind.MINUTES_CIRCULATED, meeting.id, key=key)
+        circulation.post(work, meeting, latest.revision)
         meeting_reminders.replan(work, {meeting.number})
     after_change(work, meeting, "circulated" if is_new else "wrote minutes")
     return is_new
@@ -214,28 +215,44 @@ def approve(work: UserUnitOfWork, *, number: int, revision: int) -> MinutesSourc
 
     If another meeting is in progress, the approval is attributed to it.
     """
+    running = (
+        other
+        for other in meeting_rows.all_meetings(work.session, work.sig.id)
+        if other.at(work.now).status is MeetingStatus.IN_PROGRESS
+        and other.number != number
+    )
+    return record_approval(work, number, revision, at=next(running, None))
+
+
+def record_approval(
+    work: UserUnitOfWork, number: int, revision: int, *, at: Meeting | None
+) -> MinutesSource:
+    """Approve a version of a meeting's minutes, at a later meeting or else today."""
     meeting = lock_meeting(work, number)
     status = minutes_rules.status_after_approval(meeting)
     record = load_record(work, meeting)
     if meeting.minutes_status is MinutesStatus.APPROVED:
         return record
     _require_approvable(record, revision)
-    running = [
-        other.id
-        for other in meeting_rows.all_meetings(work.session, work.sig.id)
-        if other.at(work.now).status is MeetingStatus.IN_PROGRESS
-        and other.id != meeting.id
-    ]
+    day = min(at.starts_local.date(), work.today) if at else work.today
     minutes_rows.set_status(work.session, meeting.id, status)
     minutes_rows.approve(
         work.session,
         meeting.id,
-        MinutesApproval(revision=revision, approved_on=work.today),
-        in_meeting_id=next(iter(running), None),
+        MinutesApproval(revision=revision, approved_on=day),
+        in_meeting_id=at.id if at else None,
         person_id=work.caller.person.id,
     )
-    after_change(work, meeting, "approved")
+    after_change(work, meeting, _APPROVED)
     return _after_status_change(work, number)
+
+
+def remove_approval(work: UserUnitOfWork, number: int) -> None:
+    """Make approved minutes await approval again."""
+    meeting = lock_meeting(work, number)
+    minutes_rows.delete_approval(work.session, meeting.id)
+    minutes_rows.set_status(work.session, meeting.id, MinutesStatus.CIRCULATED)
+    after_change(work, meeting, _UNAPPROVED)
 
 
 @command(Permission.READ_MINUTES)
@@ -409,6 +426,8 @@ def after_change(work: UnitOfWork, meeting: Meeting, verb: str) -> None:
     state = f"{len(versions)}.{len(answers)}.{resolved}.{is_approved:d}"
     if withdrawn := sum(version.is_withdrawn for version in versions):
         state += f".{withdrawn}"
+    if verb in {_APPROVED, _UNAPPROVED}:  # the post may have been in this state before
+        state += f".{work.now.timestamp()}"
     for version in versions:
         key = circulated_key(meeting.id, version.revision)
         post = outbox.by_key(work.session, key)

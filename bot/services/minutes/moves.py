@@ -11,14 +11,14 @@ from bot.domain.meetings import Meeting, MinutesStatus
 from bot.domain.minutes import MinutesSource, MinutesVersion, edits
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes.corrections import imports_in_force
-from bot.domain.minutes.history import withdrawn_with
+from bot.domain.minutes.history import minuted_at, withdrawn_with
 from bot.domain.minutes.imports import NotesImport, merge_attendance
 from bot.domain.minutes.notes.actions import read_due
 from bot.domain.minutes.withdrawals import Withdrawal
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
+from bot.services.minutes import approvals, live, statements, withdrawals
 from bot.services.minutes import commands as minutes_commands
-from bot.services.minutes import live, statements, withdrawals
 from bot.services.minutes.notes import commands as note_commands
 from bot.services.minutes.notes import drafts, parser, records
 from bot.services.minutes.notes.commands import Compose
@@ -73,6 +73,8 @@ def move(
         versions = versions[versions.index(notes) :]
     _move_statements(work, source.meeting, target, {v.revision for v in versions})
     record = _move_attendance(work, target, versions, names)
+    approved = [ref for each in imports_in_force(versions) for ref in each.approved]
+    moved = tuple(approvals.move(work, source.meeting, target, approved))
     body = versions[-1].body
     minutes = note_commands.record_to_print(work, target.number, is_added=is_added)
     minutes_commands.publish(
@@ -81,7 +83,7 @@ def move(
         compose(minutes, edits.notes_section(body) or body),
         reason=notes.reason,
         is_posted=True,
-        notes_import=replace(record, added_meeting=is_added),
+        notes_import=replace(record, added_meeting=is_added, approved=moved),
     )
     reason = f"They belong to {target.ref}, and have been moved there."
     withdrawal = withdrawals.retract(
@@ -117,6 +119,8 @@ def _move_statements(
         if not each.is_in_force or each.revision not in revisions:
             continue
         moved = _restated(each, blank)
+        if each.at == minuted_at(source, work.now):  # also an overwritten cell
+            moved = replace(moved, at=blank.at, day=blank.day)
         if restored.get(each.decision or 0, each.text) == each.text:
             changes.append(moved)
         elif each.is_minuted:  # it was mistaken for a correction of a similar decision
@@ -149,6 +153,8 @@ def _move_attendance(
     read = parser.attendance_in(
         work, edits.notes_text(versions[-1].body), names, target
     )
+    if record.is_template and record.attendance_read:  # its table is not in the text
+        read = record.attendance_read
     attendance = read
     if record.attendance_read:  # keep the changes that were made in the preview
         attendance = merge_attendance(

@@ -21,6 +21,7 @@ def reinstate(
     """Make a restored version say what these withdrawn versions said."""
     attendance = meeting.attendance
     notes = None
+    approved: list[str] = []
     for version in withdrawn:
         record = version.notes_import
         if record is None or not record.is_undone:
@@ -28,6 +29,7 @@ def reinstate(
         attendance = merge_attendance(
             attendance, old=record.attendance_before, new=record.attendance_after
         )
+        approved += record.approved
         if record.has_text:
             notes = replace(record, composed=record.composed or version.body)
     if notes is None:
@@ -46,6 +48,7 @@ def reinstate(
         notes,
         attendance_before=meeting.attendance,
         attendance_after=attendance,
+        approved=tuple(approved),
         is_undone=False,
         reverted=Reverted(),
     )

@@ -24,8 +24,8 @@ from bot.services.actions import common as action_common
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command
 from bot.services.meetings import reminders as meeting_reminders
 from bot.services.meetings.lookup import get_by_number, meeting_loader
+from bot.services.minutes import approvals, circulation, statements
 from bot.services.minutes import commands as minutes_commands
-from bot.services.minutes import statements
 from bot.services.minutes.notes import drafts
 from bot.services.scheduling import commands as scheduling_commands
 from storage.actions import records as action_rows
@@ -131,7 +131,12 @@ def retract(
         is_unsent and all(is_unsent)
     )
     outbox.cancel(work.session, *keys, reason="it was withdrawn")
-    reverted = _withdraw_statements(work, meeting, undone)
+    emailed = circulation.recall(work, meeting, (v.revision for v in withdrawn))
+    approved = [ref for each in imports_in_force(undone) for ref in each.approved]
+    reverted = replace(
+        _withdraw_statements(work, meeting, undone),
+        approvals=tuple(approvals.take_back(work, meeting, approved)),
+    )
     for version in reversed(minutes_rows.versions(work.session, meeting.id)):
         record = version.notes_import
         if version in undone and record and not record.is_undone:
@@ -152,7 +157,7 @@ def retract(
     if was_posted:
         key = str(WithdrawalKey(meeting_id=meeting.id, revision=revision))
         work.post_announcement(MessageKind.MINUTES_WITHDRAWN, meeting.id, key=key)
-    _notify_owners(work, meeting, reverted.actions, revision)
+    _notify_owners(work, meeting, reverted.actions, revision, emailed)
     withdrawal = _describe(work, get_by_number(work, meeting.number), revision)
     return replace(withdrawal, was_posted=was_posted)
 
@@ -238,15 +243,17 @@ def _notify_owners(
     meeting: Meeting,
     numbers: Sequence[int],
     revision: int,
+    emailed: set[int],
 ) -> None:
-    """Send one correction to each person who was told about any of these actions."""
-    people = _people_affected(work, meeting, numbers) - {work.caller.person.id}
+    """Send one correction to each person who got the minutes or one of the actions."""
+    people = emailed | _people_affected(work, meeting, numbers)
+    people.discard(work.caller.person.id)
     for member in work.roster():
         person = member.person
         if person.id not in people or not member.is_active:
             continue
         # A notification that is still waiting will leave out the cancelled actions.
-        if not outbox.lock_pending(
+        if person.id in emailed or not outbox.lock_pending(
             work.session,
             work.sig.id,
             MessageKind.ACTIONS_ASSIGNED,
@@ -319,4 +326,5 @@ def _describe(work: UnitOfWork, meeting: Meeting, revision: int) -> Withdrawal:
         decisions=changed,
         actions=actions,
         kept=reverted.kept,
+        approvals=reverted.approvals,
     )

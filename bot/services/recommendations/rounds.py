@@ -257,6 +257,13 @@ def decide_as_chair(
 
     Nothing is saved if the wording or round has changed since the chair saw it.
     """
+    return apply_ruling(work, number, ruling)
+
+
+def apply_ruling(
+    work: UserUnitOfWork, number: int, ruling: ChairDecision
+) -> RecommendationResult:
+    """Do the work of ``decide_as_chair`` within another use case."""
     empty = (
         ""
         if ruling.status in OPEN
@@ -296,6 +303,13 @@ def reopen(
 
     Nothing is saved if it has been decided otherwise since the fingerprint ``seen``.
     """
+    return undo_ruling(work, number, seen)
+
+
+def undo_ruling(
+    work: UserUnitOfWork, number: int, seen: str = ""
+) -> RecommendationResult:
+    """Do the work of ``reopen`` within another use case."""
     record = recommendation_rows.lock(work.session, work.sig.id, number)
     if record.is_open:
         return success(work, record)

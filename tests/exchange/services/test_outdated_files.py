@@ -350,3 +350,14 @@ def test_older_file_does_not_undo_a_postponement_or_correction(database, tmp_pat
     assert group.actions()[0].due_on == date(2027, 8, 1)
     assert group.decisions() == [(1, "Buy a large van")]
     assert sum("wasn't imported" in warning for warning in report.warnings) == 2
+
+
+def test_older_file_does_not_bring_back_a_withdrawn_decision(database, tmp_path):
+    group = MonthlyGroup(database)
+    group.save(1, "Decision: Buy a van")
+    older = export_json(database, tmp_path)
+    group.withdraw(1)
+
+    import_json(database, older)
+
+    assert group.decisions() == [(None, "Buy a van")]

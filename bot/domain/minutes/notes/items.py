@@ -27,6 +27,7 @@ from bot.domain.minutes.notes.models import (
     MAX_GUESSES,
     MAX_ITEM_LENGTH,
     MAX_ITEMS,
+    STRUCK,
     ProposedAction,
     ProposedDecision,
 )
@@ -470,7 +471,7 @@ class ItemCollector:
             is_review = self._section is NotesSection.REVIEW
             done = item.is_done or bool(line.checked)
             if line.is_struck and line.cells and not done:  # done, or dropped?
-                item = replace(item, remark="(struck through)", is_open=False)
+                item = replace(item, remark=STRUCK, is_open=False)
             elif line.is_struck:
                 done = True
             done = done or (is_review and is_reported_done(item.text))

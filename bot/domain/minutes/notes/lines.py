@@ -121,11 +121,23 @@ def read_lines(text: str) -> list[NotesLine]:
     ]
 
 
+def split_lines(text: str) -> Iterator[str]:
+    """Yield a text's lines as written, with a new one at each "<br>"."""
+    return _with_breaks(_with_table_edges(text.split("\n")))
+
+
+def read_row(raw: str) -> NotesLine:
+    """Read one line on its own; a row pasted from Word keeps its empty cells."""
+    if raw.count("\t") > 1 or raw.endswith("\t"):
+        raw = "|{}|".format(raw.replace("\t", "|"))
+    return _line(raw, follows_blank=True, follows_rule=False)
+
+
 def _physical_lines(text: str) -> Iterator[tuple[NotesLine, int]]:
     """Yield each non-empty line with its length, and each heading underline."""
     follows_blank = True
     follows_rule = False
-    for raw in _with_breaks(_with_table_edges(text.split("\n"))):
+    for raw in split_lines(text):
         content = raw[quote.end() :] if (quote := QUOTE.match(raw)) else raw
         bare = content.strip()
         if not bare or _RULE.fullmatch(bare):

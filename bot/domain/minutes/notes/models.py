@@ -1,5 +1,6 @@
 """The results of parsing meeting notes."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from datetime import date
 from enum import StrEnum
@@ -7,6 +8,7 @@ from enum import StrEnum
 MAX_ITEMS = 200
 MAX_GUESSES = 10
 MAX_ITEM_LENGTH = 1000
+STRUCK = "(struck through)"
 
 
 class TextKind(StrEnum):
@@ -49,7 +51,7 @@ class ProposedAction:
 
     ``row`` is its number in a table, or empty if the table has no numbers. ``due_text``
     and ``remark`` are the due date and the status as written. ``is_open`` means that
-    the notes say so.
+    the notes say so. ``is_suggestion`` means that it must not be preselected.
     """
 
     text: str
@@ -66,6 +68,7 @@ class ProposedAction:
     due_text: str = field(default="", compare=False)
     remark: str = field(default="", compare=False)
     is_open: bool = field(default=False, compare=False)
+    is_suggestion: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -75,6 +78,8 @@ class ParsedNotes:
     ``held_on`` and ``meeting`` (4 for M-4) are None unless the text states them.
     ``is_truncated`` means that it has more than ``MAX_ITEMS`` actions or decisions.
     ``replies`` are later messages in an email thread, which may correct the notes.
+    ``approvals`` maps the references to approve to whether they are clearly marked,
+    and ``unread`` quotes a template's entries that could not be read.
     """
 
     kind: TextKind = TextKind.NOTES
@@ -86,3 +91,6 @@ class ParsedNotes:
     actions: tuple[ProposedAction, ...] = ()
     is_truncated: bool = False
     replies: tuple[str, ...] = ()
+    is_template: bool = False
+    approvals: Mapping[str, bool] = field(default_factory=dict, hash=False)
+    unread: tuple[str, ...] = ()

@@ -10,17 +10,21 @@ from itertools import takewhile
 from bot.domain.common import dates
 from bot.domain.common.folding import fold_aligned
 from bot.domain.group.owners import OwnerIndex
-from bot.domain.minutes.notes import exports, vocabulary
+from bot.domain.minutes.approvals import mentioned_approvals
+from bot.domain.minutes.notes import exports, places, vocabulary
 from bot.domain.minutes.notes.actions import ActionReader
 from bot.domain.minutes.notes.agenda import with_agenda_items
 from bot.domain.minutes.notes.agreements import Assembly
 from bot.domain.minutes.notes.attendance import read_attendance
+from bot.domain.minutes.notes.filled_in import FilledInReader, written_text
 from bot.domain.minutes.notes.items import ItemCollector
 from bot.domain.minutes.notes.lines import NotesLine, normalise_spaces, read_lines
 from bot.domain.minutes.notes.mail import MailMessage, split_thread
 from bot.domain.minutes.notes.margins import with_margin_restored
 from bot.domain.minutes.notes.models import ParsedNotes, TextKind
 from bot.domain.minutes.notes.people import NameRecogniser
+from bot.domain.minutes.notes.places import Place
+from bot.domain.minutes.notes.prose import SENTENCE_END
 from bot.domain.minutes.notes.sections import with_sections
 from bot.domain.minutes.notes.vocabulary import pattern
 
@@ -39,6 +43,8 @@ _MARKED_LINE = (
     rf"*_]{{0,3}}(?::|$)"
 )
 _DEADLINE = r"(?:by|until|due|deadline)\b.{0,20}\d+"
+_FREE_TEXT = {Place.TITLE, Place.HEADING, Place.PROSE}
+_STATEMENTS = {Place.PROSE, Place.DECISION}
 _MAX_MESSAGES = 20
 _COURTESY_WORDS = 12
 _SHORT_TEXT = 5000
@@ -60,6 +66,8 @@ def parse_notes(
     owners are recognised in more places.
     """
     text = normalise_spaces(text)
+    if places.is_template(text):
+        return _parse_template(text, held_on, group, is_day_known=is_day_known)
     # Minutes with times before the speakers' names look much like a transcript.
     has_items = pattern(_MARKED_LINE).search(fold_aligned(text))
     if not has_items and (present := exports.participants(text)) is not None:
@@ -76,7 +84,7 @@ def looks_like_notes(text: str) -> float:
     At 0.5 or above it is probably notes, an attendance report or a transcript.
     """
     notes = parse_notes(text[:_SAMPLE], held_on=_ANY_DAY)
-    if notes.kind is not TextKind.NOTES:
+    if notes.kind is not TextKind.NOTES or notes.is_template:
         return 1.0
     lines = read_lines(normalise_spaces(text[:_SAMPLE]))
     head = fold_aligned("\n".join(line.text[:_HEAD_WIDTH] for line in lines[:5]))
@@ -98,6 +106,31 @@ def looks_like_notes(text: str) -> float:
         holds for _, holds in evidence[:4]
     )
     return min(1.0, round(score / 2 if is_incidental else score, 2))
+
+
+def sentences_of(text: str) -> list[str]:
+    """Return the distinct sentences that someone has written, without headings."""
+    text = written_text(text) if places.is_template(text) else text
+    lines = (line for line in read_lines(normalise_spaces(text)) if not line.level)
+    passages = (cell for line in lines for cell in line.cells or [line.text])
+    found = (each for passage in passages for each in SENTENCE_END.split(passage))
+    return list(dict.fromkeys(each for each in found if " " in each))
+
+
+def _parse_template(
+    text: str, held_on: date, group: OwnerIndex | None, *, is_day_known: bool
+) -> ParsedNotes:
+    lines = list(places.placed_lines(text))
+    rest = "\n\n".join(line.raw for line in lines if line.place in _FREE_TEXT)
+    message = MailMessage(body=rest)
+    prose = _parse(message, held_on=held_on, group=group, is_day_known=is_day_known)
+    day = held_on if is_day_known else prose.held_on or held_on
+    reader = ActionReader(day, NameRecogniser(text, prose.present, group, ""))
+    notes = FilledInReader(reader).read(lines, prose)
+    # The title, "Minutes of M-4", and the table of approvals mention nothing.
+    written = (line.text for line in lines if line.place in _STATEMENTS)
+    mentioned = dict.fromkeys(mentioned_approvals("\n".join(written)), False)
+    return replace(notes, approvals={**mentioned, **notes.approvals})
 
 
 def _parse_thread(
@@ -159,6 +192,7 @@ def _parse(
         decisions=items.decisions(),
         actions=items.actions(),
         is_truncated=items.is_truncated,
+        approvals=dict.fromkeys(mentioned_approvals(message.body), False),
     )
 
 

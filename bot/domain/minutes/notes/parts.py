@@ -10,6 +10,7 @@ from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.lines import read_lines
 from bot.domain.minutes.notes.mail import split_thread
 from bot.domain.minutes.notes.parser import DATE, meeting_date
+from bot.domain.minutes.notes.places import is_template
 from bot.domain.minutes.notes.vocabulary import mentions
 
 _MAX_HEADING = 120
@@ -39,7 +40,7 @@ def split_meetings(text: str, today: date) -> list[MeetingPart]:
     A meeting starts at a line with its date that is followed by its attendance, or is
     worded like the first such line.
     """
-    if len(split_thread(text)) > 1:
+    if len(split_thread(text)) > 1 or is_template(text):
         return []
     lines = text.split("\n")
     found = list(_headings(lines, today))

@@ -17,11 +17,12 @@ from bot.domain.minutes.drafts import ImportedNotes, NotesDraft
 from bot.domain.minutes.edits import FROM_NOTES, MergedText
 from bot.domain.minutes.entries import with_current_entries
 from bot.domain.minutes.imports import ImportedItem, NotesImport, NotesItemKind
+from bot.domain.minutes.notes.places import prepared_at
 from bot.domain.scheduling.planning import new_meeting, start_fields
 from bot.services.group.unit_of_work import UserUnitOfWork, command
 from bot.services.meetings.lookup import get_by_number
+from bot.services.minutes import approvals, live
 from bot.services.minutes import commands as minutes_commands
-from bot.services.minutes import live
 from bot.services.minutes.notes import drafts, parser, records
 from bot.services.minutes.notes import items as note_items
 from bot.services.minutes.notes.records import SavedItems
@@ -60,6 +61,7 @@ def save(
     shown = draft.stored_attendance or meeting.attendance
     save_attendance(work, meeting, draft.attendance, shown)
     saved = records.save_items(work, meeting, draft)
+    decided = approvals.apply(work, meeting, draft.approvals)
     draft_rows.delete(work.session, work.sig.id, work.caller.person.id, token)
     record = record_to_print(work, number, is_added=is_added)
     notes_import = NotesImport(
@@ -71,6 +73,9 @@ def save(
         attendance_after=record.meeting.attendance,
         has_text=bool(draft.text),
         added_meeting=is_added,
+        is_template=draft.is_template,
+        prepared_at=prepared_at(draft.text),
+        approved=tuple(each.ref for each in decided if not each.obstacle),
     )
     text = MergedText("")
     is_posted = False
@@ -89,6 +94,7 @@ def save(
         is_attendance_only=draft.is_attendance_only,
         unanswered=sum(bool(item.choices) for item in draft.items),
         replaced_edits=text.replaced_edits,
+        approvals=decided,
         **saved.counts,
     )
 

@@ -22,8 +22,12 @@ from bot.domain.minutes.drafts import (
 )
 from bot.domain.minutes.keys import ForwardedNotesKey
 from bot.domain.minutes.notes import parse_notes
+from bot.domain.minutes.notes.actions import ActionReader
+from bot.domain.minutes.notes.parser import sentences_of
 from bot.domain.minutes.notes.parts import split_meetings
+from bot.domain.minutes.notes.people import NameRecogniser
 from bot.services.actions import common as action_common
+from bot.services.group import owners
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import (
     UnitOfWork,
@@ -33,7 +37,7 @@ from bot.services.group.unit_of_work import (
     query,
 )
 from bot.services.meetings import reminders as meeting_reminders
-from bot.services.minutes import statements
+from bot.services.minutes import approvals, statements
 from bot.services.minutes.notes import items as note_items
 from bot.services.minutes.notes import parser
 from storage.common.database import lock_globally
@@ -117,6 +121,13 @@ def link_choices(
     return link_options(item, note_items.history_of(work, draft))
 
 
+@query(Permission.WRITE_MINUTES)
+def sentences(work: UserUnitOfWork, *, token: str) -> list[str]:
+    """Return the sentences of the caller's notes; none if the draft is gone."""
+    draft = draft_rows.find(work.session, work.sig.id, work.caller.person.id, token)
+    return sentences_of(draft.text) if draft else []
+
+
 @command(Permission.WRITE_MINUTES)
 def recheck(
     work: UserUnitOfWork, *, token: str, ticks: Mapping[int, bool]
@@ -136,11 +147,16 @@ def recheck(
 
 @command(Permission.WRITE_MINUTES)
 def edit_item(
-    work: UserUnitOfWork, *, token: str, index: int, values: FormValues
+    work: UserUnitOfWork,
+    *,
+    token: str,
+    index: int,
+    values: FormValues,
+    names: SlackNames | None = None,
 ) -> NotesPreview:
     """Correct and tick an item; an index past the end adds one."""
     draft = load(work, token)
-    form = FormReader(values)
+    form = FormReader(_with_sentence(work, draft, values, names or {}))
     kinds = [NotesItemKind.DECISION.value, NotesItemKind.ACTION.value]
     kind = NotesItemKind(form.choice("kind", kinds) or NotesItemKind.ACTION)
     text = form.line("text", MAX_DECISION, missing="Please enter the text.") or ""
@@ -166,6 +182,27 @@ def edit_item(
     if old is None or not old.is_editable:
         index = len(draft.items)
     return _save_changed(work, draft.with_item(index, item))
+
+
+def _with_sentence(
+    work: UnitOfWork, draft: NotesDraft, values: FormValues, names: SlackNames
+) -> FormValues:
+    """Fill the empty inputs of a new item from the sentence that was chosen."""
+    if not values.get("sentence"):
+        return values
+    by_index = {str(at): each for at, each in enumerate(sentences_of(draft.text))}
+    text = by_index.get(str(values["sentence"]), "").removesuffix(".")
+    read: dict[str, str | list[str]] = {"text": text}
+    if values.get("kind") != NotesItemKind.DECISION:
+        index = owners.index_of(work, names)
+        people = NameRecogniser(text, (), index, "")
+        action = ActionReader(draft.held_on, people).read(text)
+        found = [index.resolve(name).owner for name in action.owners]
+        keys = [owners.key_of(each, work.directory()) for each in found if each]
+        if len(keys) == len(found):
+            read = {"text": action.text or text, "owners": keys}
+        read["due"] = action.due.isoformat() if action.due else ""
+    return {**read, **{name: value for name, value in values.items() if value}}
 
 
 @command(Permission.WRITE_MINUTES)
@@ -287,7 +324,10 @@ def reopen(
         return None
     draft_rows.delete(*key, draft.token)
     draft = note_items.up_to_date(work, draft)
-    return _save_and_preview(work, replace(draft, token=parser.new_token()))
+    stated = {each.ref: each.selected for each in draft.approvals}
+    offers = tuple(approvals.propose(work, draft.held_on, stated))
+    draft = replace(draft, token=parser.new_token(), approvals=offers)
+    return _save_and_preview(work, draft)
 
 
 def _undo_token(meeting: Meeting, revision: int) -> str:
@@ -319,6 +359,8 @@ def preview_of(work: UnitOfWork, draft: NotesDraft) -> NotesPreview:
         replies=len(notes),
         may_save=not isinstance(work, UserUnitOfWork)
         or work.may(Permission.WRITE_MINUTES),
+        may_approve=not isinstance(work, UserUnitOfWork)
+        or work.may(Permission.APPROVE_MINUTES),
     )
 
 
@@ -356,7 +398,7 @@ def preview_without_group(text: str, today: date) -> NotesPreview:
         NotesItem(
             kind=NotesItemKind.ACTION,
             text=action.text,
-            selected=action.selected,
+            selected=action.selected and not action.is_suggestion,
             written=", ".join(action.owners),
             due=action.due,
         )
@@ -371,6 +413,7 @@ def preview_without_group(text: str, today: date) -> NotesPreview:
         items=(*decisions, *actions),
         is_truncated=notes.is_truncated,
         replies=notes.replies,
+        unread=notes.unread,
     )
     return NotesPreview(sig_id=0, draft=draft, today=today)
 

@@ -12,9 +12,11 @@ from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ImportedItem, NotesImport, NotesItemKind
 from bot.domain.minutes.notes import ParsedNotes, ProposedAction, statuses
 from bot.domain.minutes.notes.duplicates import distinct_text
+from bot.domain.minutes.notes.places import prepared_at
 from bot.services.group import owners
 from bot.services.group.unit_of_work import UnitOfWork
-from bot.services.minutes import statements
+from bot.services.minutes import approvals, statements
+from bot.services.minutes.notes import prefilled
 from storage.actions import statements as statement_rows
 from storage.group.directory import Directory
 from storage.meetings import records as meeting_rows
@@ -56,6 +58,9 @@ def propose(
     withdrawn = {item.numbers for item in dropped if item.selected}
     decisions = [item for item in decisions if item.numbers not in withdrawn]
     actions = [_action(each, index, directory, history) for each in parsed.actions]
+    if parsed.is_template:
+        rows = zip(parsed.actions, actions, strict=True)
+        actions = prefilled.mark(work, rows, history, prepared_at(draft.text))
     actions = [
         replace(item, selected=False)
         if _is_settled(item, draft, history, earlier)
@@ -64,9 +69,15 @@ def propose(
     ]
     draft = replace(draft, items=(*decisions, *actions, *dropped))
     draft = outcomes.describe(draft, history)
+    approved = {ref: None for each in earlier if draft.text for ref in each.approved}
     return replace(
         draft,
         items=tuple(sorted(draft.items, key=_position)),
+        is_template=parsed.is_template,
+        approvals=tuple(
+            approvals.propose(work, draft.held_on, parsed.approvals, approved)
+        ),
+        unread=parsed.unread,
         basis=statement_rows.version(work.session, work.sig.id),
     )
 
@@ -153,7 +164,7 @@ def _is_settled(
 def _action(
     action: ProposedAction, index: OwnerIndex, directory: Directory, history: History
 ) -> NotesItem:
-    matches = [index.resolve(name) for name in action.owners]
+    matches = [match for name in action.owners for match in index.resolve_each(name)]
     keys = [owners.key_of(m.owner, directory) for m in matches if m.owner]
     if any(m.is_all for m in matches):
         keys = [ALL_CLUSTERS]
@@ -165,10 +176,12 @@ def _action(
     text = distinct if is_distinct else action.text
     # A running table has the new actions too, whatever its heading says.
     is_tracked = action.is_open or (action.row is not None and not action.remark)
+    is_stated = action.selected or action.is_done or (action.is_review and is_tracked)
     item = NotesItem(
         kind=NotesItemKind.ACTION,
         text="" if text == f"A-{action.number}" else text,
-        selected=action.selected or action.is_done or (action.is_review and is_tracked),
+        selected=is_stated and not action.is_suggestion,
+        is_suggestion=action.is_suggestion,
         owners=tuple(dict.fromkeys(keys)),
         written=", ".join(m.text for m in matches if not m.owner),
         candidates={

@@ -48,7 +48,8 @@ def save_items(work: UserUnitOfWork, meeting: Meeting, draft: NotesDraft) -> Sav
         if item.choices or not item.is_editable:
             continue
         if not item.is_decision and outcomes.is_unmatched(item):
-            if item.is_done or item.is_earlier or item.row is not None:
+            is_listed = item.is_done or item.is_earlier or item.row is not None
+            if is_listed and not item.is_suggestion:
                 added.append(next(outcomes.statements_of(item, history))[0])
         elif item.selected:
             if item.is_decision:

@@ -8,7 +8,8 @@ from typing import Any
 from bot.domain.actions import ActionStatus
 from bot.domain.common.permissions import Permission
 from bot.domain.meetings.decisions import DecisionKind
-from bot.domain.minutes import edits, linking, outcomes
+from bot.domain.minutes import MinutesSource, edits, linking, outcomes
+from bot.domain.minutes.corrections import imports_in_force
 from bot.domain.minutes.drafts import (
     ITEM_FIELDS,
     MAX_DECISION,
@@ -20,10 +21,11 @@ from bot.domain.minutes.entries import Entry, read_entries
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ImportedItem, ItemValues, NotesItemKind
 from bot.domain.minutes.notes.actions import read_due
+from bot.domain.minutes.notes.places import introduction
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork, query
-from bot.services.minutes import live
+from bot.services.minutes import approvals, live
 from bot.services.minutes.notes import items as note_items
 from bot.services.minutes.notes import parser
 from bot.services.minutes.notes.commands import Compose
@@ -52,13 +54,35 @@ def changes(
     history = note_items.history_of(work, draft)
     items: list[NotesItem] = []
     if any(map(edits.is_from_notes, record.versions)):
-        items += _changed_notes(work, number, earlier, body, names)
+        items += _changed_notes(work, record, earlier, body, names)
     found = {(item.is_decision, item.numbers) for item in items}
-    entries = read_entries(body)
-    for ref, old in read_entries(earlier).items():
-        new = entries.get(ref)
+    for item in _changed_entries(work, draft, history, (earlier, body), names):
+        if item.kind is NotesItemKind.DECISION:
+            items = [each for each in items if not _is_same_decision(each, item)]
+            items.append(item)
+        elif (item.is_decision, item.numbers) not in found:
+            items.append(item)
+    draft = outcomes.describe(replace(draft, items=tuple(items)), history)
+    if restored := record.newest.notes_import:
+        stated = dict.fromkeys(restored.approved, True)
+        offers = approvals.propose(work, draft.held_on, stated, restored.approved)
+        draft = replace(draft, approvals=tuple(offers))
+    return draft if draft.items or draft.approvals else None
+
+
+def _changed_entries(
+    work: UserUnitOfWork,
+    draft: NotesDraft,
+    history: History,
+    texts: tuple[str, str],
+    names: SlackNames,
+) -> Iterator[NotesItem]:
+    """Yield an item for each numbered line that differs between two texts."""
+    before, after = map(read_entries, texts)
+    for ref, old in before.items():
+        new = after.get(ref)
         # A text without any entries has been rewritten, and withdraws nothing.
-        if new == old or not entries:
+        if new == old or not after:
             continue
         if ref.startswith("D"):
             item = _decision(int(ref[2:]), new, history)
@@ -68,20 +92,32 @@ def changes(
                 item = _edited(work, item, old, new, names=names, day=draft.held_on)
             elif item:
                 item = replace(item, is_omitted=True)
-        if item and (item.is_decision, item.numbers) not in found:
-            items.append(item)
-    draft = outcomes.describe(replace(draft, items=tuple(items)), history)
-    return draft if draft.items else None
+        if item:
+            yield item
+
+
+def _is_same_decision(item: NotesItem, entry: NotesItem) -> bool:
+    """Whether an item from the notes is the edited entry, before or after the edit."""
+    is_same = item.numbers == entry.numbers or item.text == entry.text
+    return item.is_decision and is_same
 
 
 def _changed_notes(
-    work: UserUnitOfWork, number: int, earlier: str, body: str, names: SlackNames
+    work: UserUnitOfWork,
+    record: MinutesSource,
+    earlier: str,
+    body: str,
+    names: SlackNames,
 ) -> Iterator[NotesItem]:
     """Yield the items that the notes in the minutes give only since the edit."""
+    number = record.meeting.number
+    imports = [each for each in imports_in_force(record.versions) if each.has_text]
 
     def read(text: str) -> tuple[NotesItem, ...]:
         if not text:
             return ()
+        if imports and imports[0].is_template:  # its hints were left out
+            text = f"{introduction(imports[0].prepared_at)}\n\n{text}"
         return parser.read(
             work, text[:MAX_NOTES], names=names, held=number, part=0
         ).items

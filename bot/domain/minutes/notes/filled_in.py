@@ -1,0 +1,256 @@
+"""Read what was written in the places of a template, and quote what is unreadable."""
+
+import re
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+
+from bot.domain.actions.numbers import format_numbers, listed_numbers
+from bot.domain.common.folding import fold_aligned
+from bot.domain.minutes.notes import places, statuses, vocabulary
+from bot.domain.minutes.notes.actions import ActionReader, is_done
+from bot.domain.minutes.notes.markup import strip_markup
+from bot.domain.minutes.notes.models import (
+    MAX_ITEM_LENGTH,
+    MAX_ITEMS,
+    STRUCK,
+    Attendee,
+    ParsedNotes,
+    ProposedAction,
+    ProposedDecision,
+)
+from bot.domain.minutes.notes.places import Place, PlacedLine
+
+_YES = r"x+|y|yes|ja|oui|si|ok|1|\[x\]|[✓✗✘\u00d7+]"
+_NO = r"|no?|non|nein|nee|0|absent|[-/]+"
+_APPROVED = rf"(?:{_YES}|approved|adopted|agreed)"
+_EMPTY = r"\W*(?:none|n/?a|nil|no|nothing|no (?:decision|action)s?)?\W*"
+_UNDECIDED = rf"{vocabulary.NOTHING}|(?:deferred|postponed|see|no decision)\b.*|.*\?"
+_REFERENCE = re.compile(r"\b[MR]-\d{1,6}\b")
+_DECISION_ENTRY = re.compile(r"D-\d+ (.+?)(?: \((?:[^()]*; )?adopted[^()]*\))?")
+_ACTION_ENTRY = re.compile(
+    r"(?P<action>.+) \((?P<owner>[^()]+?)(?:, due (?P<due>[^()]+))?\)\W*(?P<status>.*)"
+)
+_MARKED = {Place.DECISION, Place.ACTION}
+_HEADINGS = {Place.LABEL, Place.HEADING}
+
+
+class FilledInReader:
+    """Collects the entries of a template."""
+
+    def __init__(self, reader: ActionReader) -> None:
+        self._reader = reader
+        self._present: list[Attendee] = []
+        self._absent: list[Attendee] = []
+        self._decisions: list[ProposedDecision] = []
+        self._actions: list[ProposedAction] = []
+        self._approvals: dict[str, bool] = {}
+        self._unread: list[str] = []
+
+    def read(self, lines: Sequence[PlacedLine], prose: ParsedNotes) -> ParsedNotes:
+        """Return the entries, followed by what the ``prose`` suggests."""
+        readers = {
+            Place.ATTENDANCE: self._attendance,
+            Place.APPROVAL: self._approval,
+            Place.ROW: self._row,
+            Place.DECISION: self._decision,
+            Place.ACTION: self._action,
+            Place.FINISHED: _is_untouched,
+        }
+        above = Place.TITLE
+        for line in lines:
+            is_read = True
+            if line.place in readers:
+                is_read = readers[line.place](line)
+            elif line.place is Place.PROSE and above in _MARKED:
+                # It may be the entry, a second one or only a remark.
+                is_read = readers[above](line)
+            elif line.place is Place.PROSE:  # a row that has lost its columns
+                is_read = not listed_numbers(line.text)[0]
+            if not is_read:
+                self._unread.append(_quoted(line))
+            above = above if line.place is Place.PROSE else line.place
+        for decision in prose.decisions:
+            self._add_decision(decision.text, is_certain=False)
+        for action in prose.actions:
+            self._add_action(replace(action, is_suggestion=True))
+        return replace(
+            prose,
+            present=(*self._present, *prose.present),
+            absent=(*self._absent, *prose.absent),
+            decisions=tuple(self._decisions[:MAX_ITEMS]),
+            actions=tuple(self._actions[:MAX_ITEMS]),
+            is_truncated=bool(self._decisions[MAX_ITEMS:] or self._actions[MAX_ITEMS:]),
+            approvals=self._approvals,
+            unread=tuple(self._unread),
+            is_template=True,
+        )
+
+    def _attendance(self, line: PlacedLine) -> bool:
+        if not line.cells:
+            self._present.append(Attendee(line.text))
+            return True
+        name, reply, present, apologies = _attendance_cells(line)
+        is_excused = _is(rf"(?:{_YES}|apolog\w*|excused)(?:\W.*)?", apologies)
+        is_present = _is(rf"(?:{_YES}|present)(?:[ ,(][^?]*)?", present)
+        is_present = is_present or self._reader.people.is_person(present)
+        if name and is_present and _is(_NO, apologies):
+            self._present.append(Attendee(name))
+        elif name and is_excused and _is(_NO, present):
+            self._absent.append(Attendee(name))
+        else:
+            return reply in places.REPLIES and _is(_NO, present) and _is(_NO, apologies)
+        return True
+
+    def _approval(self, line: PlacedLine) -> bool:
+        subject, *answers = line.cells.values()
+        answer = " ".join(answers).strip()
+        reference = _REFERENCE.search(subject)
+        if reference is None:
+            return False
+        is_approved = _is(
+            rf"{_APPROVED}(?:,? {_APPROVED})?(?:,? unanimous\w*)?", answer
+        )
+        if not _is(_NO, answer):
+            self._approvals[reference[0]] = is_approved
+        return is_approved or _is(_NO, answer)
+
+    def _row(self, line: PlacedLine) -> bool:
+        cells = dict(line.cells)
+        text, who, due, status, number = (
+            cells.pop(name, "")
+            for name in ("action", "owner", "due", "status", places.ACTION_COLUMNS[0])
+        )
+        numbers, rest = listed_numbers(number)
+        if not (text or numbers) or text[MAX_ITEM_LENGTH:]:
+            return False
+        action = ProposedAction(
+            text=text,
+            owners=(who,) if who else (),
+            due=self._reader.due(due),
+            due_text=due,
+            row=format_numbers(numbers) if numbers and not rest else number,
+            remark=status or (STRUCK if line.is_struck else ""),
+            is_done=is_done(status),
+        )
+        self._add_action(statuses.with_status(action, statuses.status_of(status)))
+        return not any(cells.values())
+
+    def _decision(self, line: PlacedLine) -> bool:
+        if line.text[MAX_ITEM_LENGTH:]:
+            return False
+        entry = _DECISION_ENTRY.fullmatch(line.text)
+        if not _is(_EMPTY, line.text):
+            text = entry[1] if entry else line.text
+            self._add_decision(text.removesuffix("."), is_certain=_is_certain(line))
+        return True
+
+    def _action(self, line: PlacedLine) -> bool:
+        if line.text[MAX_ITEM_LENGTH:]:
+            return False
+        numbers, rest = listed_numbers(line.text)
+        if numbers and (entry := _ACTION_ENTRY.fullmatch(rest)):
+            number = {places.ACTION_COLUMNS[0]: format_numbers(numbers)}
+            return self._row(replace(line, cells=number | entry.groupdict("")))
+        if _is(_EMPTY, line.text):
+            return True
+        actions = self._reader.read_all(line.text)
+        is_bare = self._reader.people.is_person(line.text)
+        if numbers or is_bare or not all(action.text for action in actions):
+            return False
+        for action in actions:
+            self._add_action(replace(action, is_suggestion=not _is_certain(line)))
+        return True
+
+    def _add_decision(self, text: str, *, is_certain: bool) -> None:
+        for at, other in enumerate(self._decisions[:MAX_ITEMS]):
+            if text == other.text or (not is_certain and text in other.text):
+                selected = other.selected or is_certain
+                self._decisions[at] = replace(other, selected=selected)
+                return
+        self._decisions.append(ProposedDecision(text=text, selected=is_certain))
+
+    def _add_action(self, action: ProposedAction) -> None:
+        texts = (other.text for other in self._actions[:MAX_ITEMS])
+        if not (action.is_suggestion and action.text in texts):
+            self._actions.append(action)
+
+
+def _is(source: str, text: str) -> bool:
+    return bool(vocabulary.pattern(source).fullmatch(fold_aligned(text).rstrip(".!")))
+
+
+def _is_certain(line: PlacedLine) -> bool:
+    return line.place in _MARKED and not (line.is_struck or _is(_UNDECIDED, line.text))
+
+
+def _is_untouched(line: PlacedLine) -> bool:
+    """Whether an entry among the finished actions still has its number and date."""
+    day = line.cells.get(places.FINISHED_COLUMNS[-1], "")
+    return bool(listed_numbers(_quoted(line))[0]) and _is(r"|\d\d? \w+ \d{4}", day)
+
+
+def _attendance_cells(line: PlacedLine) -> Iterator[str]:
+    yield next(iter(line.cells.values()))
+    for name in places.ATTENDANCE_COLUMNS[1:]:
+        yield line.cells.get(name, "").replace("\u2019", "'")
+
+
+def _quoted(line: PlacedLine) -> str:
+    return " | ".join(filter(None, line.cells.values())) or line.text
+
+
+def written_text(text: str) -> str:
+    """Return a template without its hints, its empty places and its attendance marks.
+
+    The minutes list the title, the attendance and the finished actions themselves.
+    """
+    kept: list[str] = []
+    waiting: list[str] = []
+    for line in places.placed_lines(text):
+        if line.place in _HEADINGS:
+            title = strip_markup(line.raw.lstrip("# ")).removesuffix(places.PROPOSED)
+            waiting = [f"\n# {title}"]
+            if line.place is Place.HEADING:
+                kept.append(waiting.pop())
+        elif line.place is Place.HEADER:
+            waiting = [*(w for w in waiting if w.startswith("\n#")), f"\n{line.raw}"]
+        elif written := _written(line):
+            is_row = written == line.raw and (line.cells or written.startswith("|"))
+            kept += [each for each in waiting if is_row or each.startswith("\n#")]
+            waiting = [e for e in waiting if not (is_row or e.startswith("\n#"))]
+            is_item = written.lstrip().startswith("- ")
+            kept.append(written if is_row or is_item else f"\n{written}")
+    return "\n".join(kept).strip()
+
+
+def _written(line: PlacedLine) -> str:
+    """Return what the minutes keep of a line."""
+    if line.place is Place.ATTENDANCE:
+        return _attendance_remark(line) if line.cells else ""
+    is_blank = {
+        Place.TITLE: True,
+        Place.FINISHED: _is_untouched(line),
+        Place.APPROVAL: not any([*line.cells.values()][1:])
+        and _REFERENCE.search(line.text),
+    }
+    if is_blank.get(line.place) or (line.place in _MARKED and _is(_EMPTY, line.text)):
+        return ""
+    if line.place in _MARKED and not line.is_struck:
+        return f"**{line.place.name.title()}:** {line.text}"
+    return line.raw
+
+
+def _attendance_remark(line: PlacedLine) -> str:
+    """Return a row of the attendance table if it was added, or has more than a mark."""
+    name, reply, *_ = _attendance_cells(line)
+    cells = dict([*line.cells.items()][1:])
+    if reply in places.REPLIES:
+        del cells[places.ATTENDANCE_COLUMNS[1]]
+        if all(_is(f"{_YES}|present|{_NO}", cell) for cell in cells.values()):
+            return ""
+    remarks = (
+        column.lower() if _is(_YES, cell) else f"{column.lower()}: {cell}"
+        for column, cell in cells.items()
+        if cell
+    )
+    return ", ".join(filter(None, (name, *remarks)))

@@ -1,0 +1,211 @@
+"""The places in a minutes template, or in a copy of Convenor's own minutes.
+
+They are recognised by their words alone, since word processors change the styles.
+"""
+
+import html
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from contextlib import suppress
+from dataclasses import dataclass, field, replace
+from datetime import UTC, datetime
+from enum import Enum, auto
+
+from bot.domain.minutes.notes.lines import NotesLine, read_row, split_lines
+from bot.domain.minutes.notes.tables import read_header
+
+# Templates that have been handed out contain these words, so they never change.
+ATTENDANCE_COLUMNS = ("Cluster", "Replied", "Present", "Apologies")
+APPROVAL_COLUMNS = ("For approval", "Approved?")
+ACTION_COLUMNS = ("No.", "Action", "Who", "Due", "Status")
+FINISHED_COLUMNS = ("Finished", "By", "On")
+REPLIES = ("Will attend", "Maybe", "Can't attend", "No reply")
+ATTENDANCE = "Attendance"
+APPROVALS = "Approvals"
+ACTIONS = "Action list"
+FINISHED = "Finished since the last meeting"
+OTHER_BUSINESS = "Any other business"
+UNAPPROVED = "Draft, not yet approved"
+PROPOSED = " (proposed)"
+HINTS = {
+    "": "[Fill in what applies, then send this file to Convenor in Slack.]",
+    ATTENDANCE: "[Put an X under Present or Apologies. Add a row for anyone else.]",
+    APPROVALS: "[Write Yes or No.]",
+    ACTIONS: (
+        "[Under Status, write Done or Dropped, or Done and the names of the clusters "
+        "that have finished. Overwrite Who or Due to change them.]"
+    ),
+}
+_STAMP_FORMAT = "[Prepared %Y-%m-%d %H:%M:%S UTC]"
+
+_STAMP = re.compile(r"\[Prepared [\d: -]{19} UTC\]")
+_HINT = re.compile(
+    rf"[*_]?(?:{'|'.join([*map(re.escape, HINTS.values()), _STAMP.pattern])})[*_]?"
+)
+_BRACKET = re.compile(r"\\(?=[\[\]])")
+_COLUMNS = re.compile(r"\bReplied[\s|*]{1,20}Present[\s|*]{1,20}Apologies\b")
+_OWN_MINUTES = re.compile(
+    r"\W{0,9}Minutes of M-\d+: .+\n+.+, \d\d? \w+ \d{4}\b.*\n+(?:.+\n+){0,2}"
+    r"\W{0,9}Present\W{0,9}\n"
+)
+_TITLE = re.compile(
+    r"Minutes of M-\d+: |Date: .{1,20}$|.+, \d\d? \w+ \d{4}(?:\.$|, \d)"
+    f"|{UNAPPROVED}$|Approved on .{{1,20}}$"
+)
+# As the printed minutes number a decision or action: "(recorded as A-7, due 3 May)".
+_NUMBER_TAG = re.compile(r" \(recorded as \**[DA]-\d(?:[^()]|\([^()]*\)){0,300}\)")
+_TITLE_LINES = 3
+_ITEM = re.compile(r"(?i)[\s#*]*item \d{1,3}\b")
+_NOTES_LABEL = re.compile(r"^[\s*#]*Notes\**:\**")
+_MARKER = re.compile(r"(?i)(?:(decision)|action(?: point| item)?)s?(?: \d\d?)? ?:")
+_SECOND_MARKER = re.compile(r"(?<=\S) +(?=\**(?:Decision|Action|DECISION|ACTION)\**:)")
+_PREFIX = re.compile(r"[\W\d]*")
+
+
+class Place(Enum):
+    """What a line is. A ``LABEL`` is a heading that says nothing by itself."""
+
+    TITLE = auto()
+    LABEL = auto()
+    HEADING = auto()
+    HEADER = auto()
+    ATTENDANCE = auto()
+    APPROVAL = auto()
+    ROW = auto()
+    FINISHED = auto()
+    DECISION = auto()
+    ACTION = auto()
+    PROSE = auto()
+
+
+_TABLES = {
+    ATTENDANCE_COLUMNS[2:]: Place.ATTENDANCE,
+    APPROVAL_COLUMNS[:1]: Place.APPROVAL,
+    FINISHED_COLUMNS[:2]: Place.FINISHED,
+}
+# The headings of the template and of Convenor's minutes, and the lists beneath them.
+_LABELS = dict.fromkeys(
+    (ATTENDANCE, APPROVALS, ACTIONS, FINISHED, OTHER_BUSINESS, "Notes"), Place.PROSE
+) | {
+    "Present": Place.ATTENDANCE,
+    "Agenda": Place.PROSE,
+    "Decisions": Place.DECISION,
+    "Actions": Place.ACTION,
+    "Completed since the last meeting": Place.FINISHED,
+}
+
+
+@dataclass(frozen=True, slots=True)
+class PlacedLine:
+    """A line as written, its text without a marker, and its cells by column."""
+
+    place: Place
+    raw: str
+    text: str
+    cells: Mapping[str, str] = field(default_factory=dict)
+    is_struck: bool = False
+
+
+def is_template(text: str) -> bool:
+    """Whether a text was written in a template, or over Convenor's own minutes."""
+    text = _BRACKET.sub("", text)
+    return bool(_HINT.search(text) or _COLUMNS.search(text) or _OWN_MINUTES.match(text))
+
+
+def introduction(moment: datetime | None) -> str:
+    """Return the line that marks a text as a template that was made at this moment."""
+    stamp = moment.astimezone(UTC).strftime(_STAMP_FORMAT) if moment else ""
+    return f"{HINTS['']} {stamp}"
+
+
+def prepared_at(text: str) -> datetime | None:
+    """Return when a template was made, unless that line has been deleted."""
+    with suppress(ValueError):
+        if stamp := _STAMP.search(_BRACKET.sub("", text)):
+            return datetime.strptime(stamp[0], _STAMP_FORMAT).replace(tzinfo=UTC)
+    return None
+
+
+def placed_lines(text: str) -> Iterator[PlacedLine]:
+    """Yield each line with its place, without the hints and the empty rows."""
+    table = Place.PROSE
+    columns: Sequence[str] = ()
+    listed = Place.PROSE
+    for index, (raw, line) in enumerate(_lines(text)):
+        if line.cells and (header := _header(line.cells)):
+            table, columns = header
+            yield PlacedLine(Place.HEADER, raw, line.text)
+        elif line.cells and columns:
+            cells = _by_column(columns, line.cells)
+            yield PlacedLine(table, raw, line.text, cells, line.is_struck)
+        elif index < _TITLE_LINES and _TITLE.match(line.text):
+            yield PlacedLine(Place.TITLE, raw, line.text)
+        else:
+            placed = _paragraph(raw, line, listed)
+            if placed.place is Place.LABEL:
+                listed = _LABELS.get(line.text, Place.PROSE)
+            elif not placed.text:
+                listed = placed.place
+            elif not line.is_bullet or placed.place is Place.HEADING:
+                listed = Place.PROSE
+            if placed.place is not Place.PROSE:
+                columns = ()
+            yield placed
+
+
+def _lines(text: str) -> Iterator[tuple[str, NotesLine]]:
+    for whole in split_lines(_HINT.sub("", _BRACKET.sub("", text))):
+        raw = _NOTES_LABEL.sub("", _NUMBER_TAG.sub("", whole))
+        parts = [raw]
+        if _MARKER.search(raw) and not read_row(raw).cells[2:]:
+            first, *rest = _SECOND_MARKER.split(raw.replace("\t", " ").lstrip("#"))
+            if rest and _PREFIX.fullmatch(first):  # only a bullet or a number
+                first = f"{first} {rest.pop(0)}"
+            parts = [first, *rest]
+        for part in parts:
+            line = read_row(part)
+            cells = tuple(map(_decoded, line.cells))
+            line = replace(line, text=_decoded(line.text), cells=cells)
+            if line.text.strip("|-: "):
+                yield _decoded(part.replace("&#124;", "/")), line
+
+
+def _decoded(text: str) -> str:
+    """Decode the character references in Convenor's Markdown."""
+    return re.sub(r"&#?\w{2,6};", lambda match: html.unescape(match[0]), text)
+
+
+def _header(cells: Sequence[str]) -> tuple[Place, Sequence[str]] | None:
+    """Return the kind of table that a row heads, and the names of its columns."""
+    for names, place in _TABLES.items():
+        if set(names) <= set(cells):
+            return place, cells
+    known = read_header(cells)
+    if "action" in known and "owner" in known:
+        by_index = {index: name for name, index in known.items()}
+        return Place.ROW, [by_index.get(at, cell) for at, cell in enumerate(cells)]
+    return None
+
+
+def _by_column(columns: Sequence[str], cells: Sequence[str]) -> dict[str, str]:
+    named = dict.fromkeys(columns, "") | dict(zip(columns, cells, strict=False))
+    if extra := " ".join(cells[len(columns) :]).strip():
+        named["extra"] = extra
+    return named
+
+
+def _paragraph(raw: str, line: NotesLine, listed: Place) -> PlacedLine:
+    text = line.text
+    place = Place.PROSE
+    if marker := _MARKER.match(text):
+        place = Place.DECISION if marker[1] else Place.ACTION
+        text = text[marker.end() :].strip()
+    elif _ITEM.match(raw) and not text.endswith("."):
+        place = Place.LABEL if text.endswith(PROPOSED) else Place.HEADING
+    elif text in _LABELS and not line.is_bullet:
+        place = Place.LABEL
+    elif line.level:
+        place = Place.HEADING
+    elif line.is_bullet and not line.is_numbered:  # a numbered line may be a heading
+        place = listed
+    return PlacedLine(place, raw, text, is_struck="~~" in raw)

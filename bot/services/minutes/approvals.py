@@ -1,0 +1,175 @@
+"""Approve earlier minutes and adopt recommendations when a meeting's notes say so."""
+
+from collections.abc import Collection, Iterable, Iterator, Mapping
+from dataclasses import replace
+from datetime import date
+
+from bot.domain.common.errors import ConvenorError
+from bot.domain.common.permissions import Permission
+from bot.domain.meetings import Meeting, MinutesStatus
+from bot.domain.minutes import latest_version
+from bot.domain.minutes.approvals import LAST_MINUTES, Approval
+from bot.domain.recommendations import RecommendationStatus
+from bot.domain.recommendations.log_entries import AdoptionEntry
+from bot.domain.recommendations.rounds import ChairDecision
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
+from bot.services.minutes import commands as minutes_commands
+from bot.services.recommendations import rounds
+from storage import recommendations as recommendation_rows
+from storage.meetings import decisions as decision_rows
+from storage.meetings import records as meeting_rows
+from storage.minutes import records as minutes_rows
+
+_NOT_PENDING = "It isn't awaiting approval, so nothing changes."
+_CORRECTIONS = "Resolve the suggested corrections, then select Approve in the minutes."
+_STAYS = (
+    "The earlier notes approved it, and that stands. To take it back, undo or withdraw "
+    "those minutes."
+)
+
+
+def pending(work: UnitOfWork, day: date) -> Iterator[Approval]:
+    """Yield what awaits the approval of a meeting on this day, oldest first."""
+    scope = work.session, work.sig.id
+    posted = meeting_rows.all_meetings(*scope, minutes_status=MinutesStatus.CIRCULATED)
+    for meeting in sorted(posted, key=lambda each: each.starts_at):
+        if meeting.starts_local.date() < day:
+            yield Approval(ref=meeting.ref, title=f"{meeting.starts_local:%-d %B %Y}")
+    for record in recommendation_rows.unsettled(*scope):
+        if record.is_open:
+            title = record.recommendation.title
+            yield Approval(ref=record.ref, title=title, version=record.version)
+
+
+def propose(
+    work: UnitOfWork,
+    day: date,
+    stated: Mapping[str, bool],
+    earlier: Collection[str] = (),
+) -> Iterator[Approval]:
+    """Yield the preview's lines for the references that notes mark or only mention.
+
+    ``earlier`` are those that other versions of the same minutes have approved.
+    """
+    waiting = {each.ref: each for each in pending(work, day)} if stated else {}
+    if LAST_MINUTES in stated:
+        last = [ref for ref, each in waiting.items() if each.is_minutes][-1:]
+        stated = {**dict.fromkeys(last, False), **stated}
+    for ref, is_marked in stated.items():
+        if ref in waiting:
+            yield _with_version(work, replace(waiting[ref], selected=is_marked))
+        elif is_marked and ref not in earlier:
+            yield Approval(ref=ref, obstacle=_NOT_PENDING)
+    for ref in earlier:
+        if ref not in stated and ref[0] not in stated and ref not in waiting:
+            yield Approval(ref=ref, obstacle=_STAYS)
+
+
+def _with_version(work: UnitOfWork, approval: Approval) -> Approval:
+    if not approval.is_minutes:
+        return approval
+    meeting_id = meeting_rows.meeting_ids(work.session, work.sig.id)[approval.number]
+    feedback = minutes_rows.list_feedback(work.session, meeting_id)
+    if any(each.text and not each.is_settled for each in feedback):
+        return replace(approval, obstacle=_CORRECTIONS)
+    latest = latest_version(minutes_rows.versions(work.session, meeting_id))
+    return replace(approval, version=latest.revision if latest else 0)
+
+
+def apply(
+    work: UserUnitOfWork, meeting: Meeting, approvals: Iterable[Approval]
+) -> tuple[Approval, ...]:
+    """Approve the ticked ones; return them, each with the reason if it was refused."""
+    results = []
+    for approval in (each for each in approvals if each.selected):
+        try:
+            _approve(work, meeting, approval)
+        except ConvenorError as error:  # raised before anything is written
+            results.append(replace(approval, obstacle=str(error)))
+        else:
+            results.append(approval)
+    return tuple(results)
+
+
+def _approve(work: UserUnitOfWork, meeting: Meeting, approval: Approval) -> None:
+    work.require(_permission(approval))
+    if approval.obstacle:
+        raise ConvenorError(approval.obstacle)
+    if approval.is_minutes:
+        minutes_commands.record_approval(
+            work, approval.number, approval.version, at=meeting
+        )
+        return
+    ruling = ChairDecision(
+        status=RecommendationStatus.ADOPTED,
+        version=approval.version,
+        reason=_reason(meeting),
+    )
+    rounds.apply_ruling(work, approval.number, ruling)
+    if not _is_approved_at(work, approval, meeting):
+        raise ConvenorError("It has changed since the preview. Please check it first.")
+    _attribute(work, approval, meeting)
+
+
+def take_back(work: UserUnitOfWork, meeting: Meeting, refs: Iterable[str]) -> list[str]:
+    """Undo the approvals that still rest on this meeting, and return them."""
+    undone = []
+    for approval in (Approval(ref=ref) for ref in refs):
+        if not _is_approved_at(work, approval, meeting):
+            continue
+        work.require(_permission(approval))
+        if approval.is_minutes:
+            minutes_commands.remove_approval(work, approval.number)
+        else:
+            rounds.undo_ruling(work, approval.number)
+        undone.append(approval.ref)
+    return undone
+
+
+def move(
+    work: UserUnitOfWork, source: Meeting, target: Meeting, refs: Iterable[str]
+) -> Iterator[str]:
+    """Attribute approvals to another meeting, and yield them."""
+    for approval in (Approval(ref=ref) for ref in refs):
+        if approval.ref != target.ref and _is_approved_at(work, approval, source):
+            _attribute(work, approval, target)
+            yield approval.ref
+
+
+def _permission(approval: Approval) -> Permission:
+    if approval.is_minutes:
+        return Permission.APPROVE_MINUTES
+    return Permission.RULE_RECOMMENDATIONS
+
+
+def _reason(meeting: Meeting) -> str:
+    """Return the stored reason for an adoption; it is read back, so never changes."""
+    return f"Recorded in the minutes of {meeting.ref}."
+
+
+def _is_approved_at(work: UnitOfWork, approval: Approval, meeting: Meeting) -> bool:
+    scope = work.session, work.sig.id
+    if approval.is_minutes:
+        meeting_id = meeting_rows.meeting_ids(*scope)[approval.number]
+        stored = minutes_rows.approval(work.session, meeting_id)
+        return stored is not None and stored.meeting == meeting.number
+    record = recommendation_rows.lock(*scope, approval.number)
+    is_adopted = record.status is RecommendationStatus.ADOPTED
+    return is_adopted and record.reason == _reason(meeting)
+
+
+def _attribute(work: UnitOfWork, approval: Approval, meeting: Meeting) -> None:
+    """Record the meeting that gave an approval, and its day."""
+    scope = work.session, work.sig.id
+    day = meeting.starts_local.date()
+    if approval.is_minutes:
+        meeting_id = meeting_rows.meeting_ids(*scope)[approval.number]
+        minutes_rows.move_approval(work.session, meeting_id, meeting.id, day)
+        return
+    record = recommendation_rows.lock(*scope, approval.number)
+    if record.reason != _reason(meeting):
+        moved = replace(record, reason=_reason(meeting))
+        recommendation_rows.update(work.session, moved)
+    logged = decision_rows.lock(*scope, record.recommendation.decision or 0).decision
+    if AdoptionEntry.match(logged.text):
+        decision_rows.save(*scope, replace(logged, decided_on=day))

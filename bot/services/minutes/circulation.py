@@ -1,0 +1,75 @@
+"""Send minutes to the channel, with their PDF, and to the members on email."""
+
+from collections.abc import Iterable
+
+from bot.domain.common.outbox import FILE, MessageKind, MessageState, OutboxMessage
+from bot.domain.group.models import Person
+from bot.domain.meetings import Meeting
+from bot.domain.minutes.keys import CirculatedKey
+from bot.services.group.unit_of_work import UnitOfWork, message_loader
+from storage.common import outbox
+from storage.group import members as member_rows
+
+_PDF = "pdf"
+_ON_ITS_WAY = {MessageState.CLAIMED, MessageState.SENT}
+
+
+def post(work: UnitOfWork, meeting: Meeting, revision: int) -> None:
+    """Enqueue one version's post, file and emails. Idempotent."""
+    key = _key(meeting, revision)
+    work.post_announcement(MessageKind.MINUTES_CIRCULATED, meeting.id, key=key)
+    _enqueue_file(
+        work, MessageKind.MINUTES_FILE, meeting, _key(meeting, revision, _PDF), key
+    )
+    for person in email_readers(work, meeting):
+        own = _key(meeting, revision, f"to{person.id}")
+        work.notify_user(person, MessageKind.MINUTES_EMAIL, meeting.id, key=own)
+
+
+def recall(work: UnitOfWork, meeting: Meeting, revisions: Iterable[int]) -> set[int]:
+    """Remove withdrawn versions' files; return the ids of those who got an email."""
+    emailed = set()
+    readers = email_readers(work, meeting)
+    for revision in revisions:
+        upload = _key(meeting, revision, _PDF)
+        if _has_left(work, upload):
+            kind = MessageKind.MINUTES_FILE_REMOVAL
+            _enqueue_file(work, kind, meeting, f"{upload}.removed", upload)
+        for person in readers:
+            if _has_left(work, _key(meeting, revision, f"to{person.id}")):
+                emailed.add(person.id)
+    return emailed
+
+
+def email_readers(work: UnitOfWork, meeting: Meeting) -> list[Person]:
+    """Return the people who take part only by email and are invited to a meeting."""
+    readers = []
+    for member in work.email_members():
+        actor = member_rows.actor(work.session, work.sig.id, member.person.id)
+        if actor and actor.may_attend(meeting.number):
+            readers.append(member.person)
+    return readers
+
+
+@message_loader
+def load_file_id(work: UnitOfWork, message: OutboxMessage) -> str | None:
+    """Return Slack's id of the file to remove, if it was uploaded."""
+    upload = outbox.by_key(work.session, message.thread_key or "")
+    return upload.ts if upload else None
+
+
+def _key(meeting: Meeting, revision: int, part: str | None = None) -> str:
+    return str(CirculatedKey(meeting_id=meeting.id, revision=revision, state=part))
+
+
+def _has_left(work: UnitOfWork, key: str) -> bool:
+    message = outbox.by_key(work.session, key)
+    return message is not None and message.state in _ON_ITS_WAY
+
+
+def _enqueue_file(
+    work: UnitOfWork, kind: MessageKind, meeting: Meeting, key: str, after: str
+) -> None:
+    if channel := work.sig.channel_id:
+        to = f"{FILE}:{channel}"
+        work.enqueue(kind, meeting.id, to=to, key=key, thread_key=after)

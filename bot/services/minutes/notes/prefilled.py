@@ -1,0 +1,138 @@
+"""Tell the cells that a template came with from those that were written in it."""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
+from datetime import datetime, timedelta
+from typing import Any
+
+from bot.domain.actions import ActionItem, ActionStatus
+from bot.domain.actions.numbers import listed_numbers
+from bot.domain.actions.statements import (
+    Statement,
+    compute_action,
+    full_text,
+    in_force,
+    repeats,
+)
+from bot.domain.minutes import MinutedAction, minuted_actions
+from bot.domain.minutes.drafts import ITEM_FIELDS, NotesItem
+from bot.domain.minutes.history import History
+from bot.domain.minutes.imports import ImportedItem
+from bot.domain.minutes.models import NO_OWNER
+from bot.domain.minutes.notes import ProposedAction
+from bot.domain.minutes.notes.duplicates import DUPLICATE_SCORE, keywords, similarity
+from bot.services.group import owners
+from bot.services.group.unit_of_work import UnitOfWork
+from storage.actions import statements as statement_rows
+
+# The time in a template has no fractions of a second.
+_PRECISION = timedelta(seconds=1)
+
+
+def mark(
+    work: UnitOfWork,
+    rows: Iterable[tuple[ProposedAction, NotesItem]],
+    history: History,
+    prepared_at: datetime | None,
+) -> list[NotesItem]:
+    """Return the items with their prefilled cells marked, except the untouched rows."""
+    names = owners.printed_names(work, history.parties)
+    moments = (prepared_at, prepared_at + _PRECISION) if prepared_at else ()
+    last_ids = [statement_rows.last_id(work.session, work.sig.id, at) for at in moments]
+    numbered = []
+    added = []
+    for action, item in rows:
+        numbers = listed_numbers(action.row or "")[0]
+        if numbers and history.actions.keys() >= set(numbers) and item.selected:
+            numbered.append((numbers, action, item))
+        else:
+            added.append(item)
+    items = []
+    for numbers, action, item in numbered:
+        said = [each for number in numbers for each in history.by_action[number]]
+        # Without the time, any value that the action has had may have been printed.
+        ids = last_ids or [each.id for each in said] or [0]
+        printed = [row for at in ids for row in _rows(numbers, history, at, names)]
+        prefilled = _prefilled(action, printed)
+        is_fresh = prepared_at is not None and not any(
+            each.is_minuted and prepared_at < each.at < history.blank.at
+            for each in in_force(said)
+        )
+        marked = replace(item, prefilled=prefilled, is_fresh=is_fresh)
+        is_needed = bool(action.remark) or prefilled != ITEM_FIELDS
+        earlier = history.earlier_version(numbers[0])
+        if earlier and earlier.id <= max(ids):
+            marked = _repeating(marked, earlier)
+            is_needed = is_needed or not any(_is_twin(each, item) for each in added)
+        if is_needed:
+            items.append(marked)
+    for item in added:
+        is_twice = any(_is_twin(item, other) for other in items)
+        suggestion = replace(item, selected=False, is_suggestion=True)
+        items.append(suggestion if is_twice else item)
+    return items
+
+
+def _is_twin(item: NotesItem, row: NotesItem) -> bool:
+    """Whether an entry repeats a row, rather than setting a similar task."""
+    score = similarity(keywords(item.text), keywords(row.text))
+    is_set_again = row.is_done and item.due != row.due
+    is_for_others = not row.row and item.owners != row.owners
+    is_repeat = row.row is not None and score >= DUPLICATE_SCORE
+    return is_repeat and not (is_set_again or is_for_others)
+
+
+def _repeating(item: NotesItem, earlier: Statement) -> NotesItem:
+    """Keep what a meeting's minutes said, if the row was printed from those minutes."""
+    cells: dict[str, dict[str, Any]] = {
+        "text": {"text": earlier.read_text},
+        "owners": {"owners": earlier.read_owners, "written": earlier.owner_text},
+        "due": {"due": earlier.read_due, "due_text": earlier.due_text},
+    }
+    for name in set(item.prefilled) & set(earlier.fields):
+        item = replace(item, **cells[name])
+    return replace(
+        item,
+        prefilled=tuple(name for name in item.prefilled if name not in earlier.fields),
+        read=ImportedItem(kind=item.kind, read=item.values),
+    )
+
+
+def _rows(
+    numbers: Sequence[int], history: History, last_id: int, names: Mapping[str, str]
+) -> tuple[MinutedAction, ...]:
+    """Return how some copies were printed after the statement with this id."""
+    copies: list[ActionItem] = []
+    for number in numbers:
+        action = history.actions[number]
+        stored = history.by_action[number]
+        known = [each for each in stored if each.id <= last_id]
+        if known and (known != stored or not stored[-1].is_in_force):
+            then = [replace(each, replaced_by=None) for each in known]
+            if not in_force(then):
+                then = [replace(each, is_withdrawn=False) for each in then]
+            action = compute_action(action, then, history.parties)
+        copies.append(replace(action, status=ActionStatus.OPEN))
+    return minuted_actions(copies, names=names, clusters=history.clusters)
+
+
+def _prefilled(
+    action: ProposedAction, printed: Sequence[MinutedAction]
+) -> tuple[str, ...]:
+    """Return the fields whose cells are empty, or as they were printed."""
+    texts = {full_text(row.action) for row in printed}
+    texts.update(row.action.title for row in printed)
+    names = {"", *(_letters(row.owner or NO_OWNER) for row in printed)}
+    days = {row.action.due_on for row in printed} - {None}
+    is_same = {
+        "text": _letters(action.text) in map(_letters, texts)
+        or any(repeats(action.text, text) for text in texts),
+        "owners": _letters("".join(action.owners)) in names,
+        "due": not action.due_text or action.due in days,
+    }
+    return tuple(name for name in ITEM_FIELDS if is_same[name])
+
+
+def _letters(text: str) -> str:
+    """Reduce a text to what survives a word processor."""
+    return "".join(filter(str.isalnum, text)).casefold()

@@ -1,0 +1,141 @@
+"""The minutes template, and the messages that come with it."""
+
+from collections.abc import Iterator, Sequence
+from datetime import date
+
+from bot.domain.actions.statements import full_text
+from bot.domain.meetings import AgendaState, Meeting
+from bot.domain.minutes.documents import MinutesTemplate
+from bot.domain.minutes.notes import places
+from templates.common.files import (
+    CREATION_FAILED,
+    NO_PERMISSION,
+    DeliveryMessages,
+    OutgoingFile,
+)
+from templates.common.messages import Post, paragraph
+from templates.common.text import markdown_inline
+from templates.common.words import long_date
+from templates.meetings.cards import template_button
+from templates.meetings.formatting import bold_title
+from templates.minutes.printing import in_design
+from templates.whitepaper.documents import word
+
+_EMPTY_ROWS = 4
+# Columns follow the average length of their cells, so the headers of those that start
+# out empty are padded by this many characters for each row.
+_WIDTHS = {"No.": 4, "Action": 45, "Who": 14, "Due": 14, "Status": 18, "Approved?": 15}
+_HOW = "Fill it in and send it back to me here, and I'll turn it into the minutes."
+
+
+def markdown_file(template: MinutesTemplate) -> OutgoingFile:
+    """Return the template as Markdown."""
+    return _file(template, "md", _markdown(template, padding="").encode())
+
+
+def word_file(template: MinutesTemplate) -> OutgoingFile:
+    """Return the template in Word, or as Markdown if that library is not installed."""
+    if not word.is_available():
+        return markdown_file(template)
+    design = template.design
+    text = in_design(_markdown(template, padding="&nbsp;"), template.meeting, design)
+    exported = word.render_docx(text, pictures=design.pictures)
+    return _file(template, "docx", exported.content)
+
+
+def _file(template: MinutesTemplate, form: str, content: bytes) -> OutgoingFile:
+    ref = template.meeting.ref
+    return OutgoingFile(
+        name=f"minutes-template-{ref.lower()}.{form}",
+        title=f"Minutes template for {ref}",
+        content=content,
+    )
+
+
+def _markdown(template: MinutesTemplate, *, padding: str) -> str:
+    meeting = template.meeting
+    parts = [
+        f"# Minutes of {meeting.ref}: {markdown_inline(meeting.title)}",
+        f"Date: {long_date(meeting.starts_local.date())}",
+        f"*{places.introduction(template.prepared_at)}*",
+    ]
+    for heading, columns, rows in _tables(template):
+        if rows:
+            parts.append(f"## {heading}")
+            if heading in places.HINTS:
+                parts.append(f"*{places.HINTS[heading]}*")
+            parts.append("\n".join(_table(columns, rows, padding)))
+    for heading in (*_items(meeting), places.OTHER_BUSINESS):
+        parts.append(f"## {heading}")
+        # The space after the label keeps what is typed there from being bold.
+        parts += (f"**{name}:** {padding}" for name in ("Notes", "Decision", "Action"))
+    return "\n\n".join(parts) + "\n"
+
+
+def _tables(
+    template: MinutesTemplate,
+) -> Iterator[tuple[str, Sequence[str], Sequence[Sequence[str]]]]:
+    attendance = [*template.replies.items(), ("",)]
+    yield places.ATTENDANCE, places.ATTENDANCE_COLUMNS, attendance
+    approvals = [
+        [f"{'Minutes of' if a.is_minutes else 'Recommendation'} {a.ref}: {a.title}"]
+        for a in template.approvals
+    ]
+    yield places.APPROVALS, places.APPROVAL_COLUMNS, approvals
+    actions = [
+        [row.ref, full_text(row.action), row.owner, _day(row.action.due_on)]
+        for row in template.actions
+    ]
+    yield places.ACTIONS, places.ACTION_COLUMNS, actions + [[]] * _EMPTY_ROWS
+    finished = [
+        [f"{row.ref} {row.action.title}", row.owner, _day(row.action.done_on)]
+        for row in template.finished
+    ]
+    yield places.FINISHED, places.FINISHED_COLUMNS, finished
+
+
+def _table(
+    columns: Sequence[str], rows: Sequence[Sequence[str]], padding: str
+) -> Iterator[str]:
+    header = (name + padding * _WIDTHS.get(name, 0) * len(rows) for name in columns)
+    yield f"| {' | '.join(header)} |"
+    yield "|" + " --- |" * len(columns)
+    for row in rows:
+        cells = [*map(markdown_inline, row), *[""] * (len(columns) - len(row))]
+        yield f"| {' | '.join(cells)} |"
+
+
+def _items(meeting: Meeting) -> Iterator[str]:
+    items = (i for i in meeting.agenda if i.state is not AgendaState.WITHDRAWN)
+    ordered = sorted(items, key=lambda i: (i.state is AgendaState.PROPOSED, i.position))
+    for number, item in enumerate(ordered, start=1):
+        state = places.PROPOSED if item.state is AgendaState.PROPOSED else ""
+        yield f"Item {number}: {markdown_inline(item.title)}{state}"
+
+
+def _day(day: date | None) -> str:
+    return long_date(day) if day else ""
+
+
+def notice(loaded: tuple[int, Meeting]) -> Post:
+    """Introduce the template on the working day before a meeting."""
+    sig_id, meeting = loaded
+    day = long_date(meeting.starts_local.date())
+    return paragraph(
+        f":memo: Here's the minutes template for {bold_title(meeting)} on {day}. "
+        f"{_HOW} If the agenda changes, use the button to get a new one.",
+        template_button(sig_id, meeting),
+    )
+
+
+def sending(meeting: Meeting) -> DeliveryMessages:
+    """Return the progress and error messages for a requested template."""
+    return DeliveryMessages(
+        started="I'll send you the template in a direct message.",
+        progress=f"Preparing the minutes template for {meeting.ref}…",
+        done=f"Here's the minutes template for {meeting.ref}. {_HOW}",
+        refused=f"{NO_PERMISSION} files:write.",
+        uncertain="Slack didn't confirm the upload. If it doesn't appear, try again.",
+        error_prefix=CREATION_FAILED,
+        unreachable="I can't send you direct messages, so I can't deliver the file.",
+    )

@@ -1,0 +1,122 @@
+"""Saving notes approves what the meeting approved, and Undo takes it back."""
+
+from datetime import date
+
+import pytest
+
+from bot.domain.common.errors import NotAllowedError
+from bot.domain.minutes.approvals import only_approves_minutes
+from bot.services.minutes import commands as minutes
+from bot.services.minutes import withdrawals
+from bot.services.minutes.notes import commands, drafts
+from bot.services.recommendations import commands as recommendations
+from templates.minutes import document
+
+from support.monthly_minutes import MonthlyGroup, shown
+
+MARKED = "| Yes |"
+VOUCHERS = {
+    "title": "Share vouchers",
+    "statement": "Regions should share vouchers.",
+    "addressees": ["regional"],
+}
+
+
+@pytest.fixture
+def group(database):
+    group = MonthlyGroup(database)
+    group.save(1, "Decision: Buy a van")
+    group.do(recommendations.propose, nonce="n", values=VOUCHERS)
+    return group
+
+
+def marked(group):
+    text = group.template(2).replace("2027 |  |", f"2027 {MARKED}")
+    return text.replace("vouchers |  |", f"vouchers {MARKED}")
+
+
+def recommendation(group):
+    return group.do(recommendations.get_recommendation, text=1).record
+
+
+def states(group):
+    return group.record(1).meeting.minutes_status, recommendation(group).status
+
+
+def test_saving_approves_and_undo_takes_it_back(group):
+    assert "Adopt R-1" in group.save(2, marked(group))
+    assert states(group) == ("approved", "adopted")
+    assert group.record(1).approval.approved_on == date(2027, 2, 12)
+    assert not recommendation(group).positions
+
+    withdrawal, view = group.undo(2)
+
+    assert withdrawal.approvals == ("M-1", "R-1")
+    assert states(group) == ("circulated", "proposed")
+    group.confirm(view)
+    assert states(group) == ("approved", "adopted")
+
+
+def test_approvals_move_with_the_minutes(group):
+    group.save(2, marked(group))
+    group.after(3)
+
+    group.move(2, 3)
+
+    assert states(group) == ("approved", "adopted")
+    assert group.record(1).approval.meeting == 3
+    group.withdraw(3)
+    assert states(group) == ("circulated", "proposed")
+
+
+def test_free_notes_only_get_the_offer(group):
+    view = group.preview(2, "The last minutes were approved.\n\nR-1 was adopted.")
+
+    group.confirm(view)
+
+    assert [each.ref for each in view.draft.approvals] == ["M-1", "R-1"]
+    assert states(group) == ("circulated", "proposed")
+
+
+def test_editor_can_neither_approve_nor_take_an_approval_back(group):
+    view = group.preview(2, marked(group))
+    assert "Only the chair" in shown(group.do(drafts.store, "editor", draft=view.draft))
+
+    group.do(commands.save, "editor", token=view.draft.token, compose=document.compose)
+    assert states(group) == ("circulated", "proposed")
+
+    group.confirm(view)
+    with pytest.raises(NotAllowedError):
+        group.do(withdrawals.withdraw, "editor", number=2)
+
+
+def test_nothing_is_approved_that_changed_after_the_preview(group):
+    view = group.preview(2, marked(group))
+    group.edit(1, "## Present", "## Present\n\nA visitor.")
+    values = VOUCHERS | {"statement": "Regions should sell vouchers."}
+    version = recommendation(group).version
+    group.do(recommendations.edit, number=1, version=version, values=values)
+
+    assert all(each.obstacle for each in group.confirm(view).approvals)
+    assert states(group) == ("circulated", "proposed")
+
+
+def test_open_correction_names_its_author_and_stops_the_approval(group):
+    group.do(minutes.suggest_correction, "member", number=1, nonce="n", text="Not so")
+
+    assert "Resolve the suggested corrections" in group.save(2, marked(group))
+    assert group.record(1).corrections[0].user_id == "UMEMBER"
+    assert states(group) == ("circulated", "adopted")
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        ("The minutes of the meeting held on 3 May 2027 were approved", True),
+        ("To approve the minutes of M-3", True),
+        ("The minutes and the budget were approved", False),
+        ("Minutes will be approved by email", False),
+    ],
+)
+def test_approval_of_minutes_is_told_from_other_decisions(text, expected):
+    assert only_approves_minutes(text) is expected

@@ -1,0 +1,230 @@
+"""What is written in a template comes back exactly; an empty place says nothing."""
+
+import io
+import re
+from datetime import date
+
+import docx
+import pytest
+
+from bot.documents import read_document
+from bot.services.actions import commands as actions
+from bot.services.minutes import documents
+from bot.services.minutes.notes import drafts
+from templates.minutes import blank, printing
+
+from support.monthly_minutes import MonthlyGroup, owner_of, table
+from support.saved_notes import NAMES
+
+ROWS = (
+    "1 | Book a room & a bus [2] | Anna Tamm | 1 June 2027 | Open",
+    "2 | Send the logos | All | 1 July 2027 | Open",
+)
+EMPTY_ROW = "|  |  |  |  |  |"
+AUGUST = date(2027, 8, 1)
+
+
+@pytest.fixture
+def group(database):
+    group = MonthlyGroup(database)
+    group.save(1, "Present: Anna Tamm\n\nDecision: Buy a van\n\n" + table(*ROWS))
+    return group
+
+
+def write(text, row, column, value):
+    """Overwrite a cell in the first row that contains some words."""
+    line = next(each for each in text.split("\n") if each[:1] == "|" and row in each)
+    cells = line.split("|")
+    cells[column + 1] = f" {value} "
+    return text.replace(line, "|".join(cells), 1)
+
+
+def after(text, label, words):
+    return text.replace(f"**{label}:** ", f"**{label}:** {words}", 1)
+
+
+def filled_in(text):
+    text = write(text, "No reply", 2, "X")
+    text = write(text, "A-2", 4, "Done: EE")
+    text = text.replace(EMPTY_ROW, "| | Pay the bill | Piet | 3 May 2027 | |", 1)
+    text = after(text, "Notes", "We decided to wait. Anna will call Jo by 3 May.")
+    text = after(text, "Decision", "The fee is EUR 450, if Porto agrees.")
+    return after(text, "Action", "Anna to order the signs by 5 May 2027")
+
+
+def state(group):
+    return [(a.title, a.owner, a.due_on, a.status) for a in group.actions()]
+
+
+def test_untouched_template_says_nothing(group):
+    group.do(actions.set_due_date, number=1, due_on=AUGUST)
+    group.do(actions.complete, number=2)
+    text = group.template(2)
+    group.do(actions.set_due_date, number=1, due_on=date(2027, 9, 1))
+    group.do(actions.assign, number=1, text="Piet Sousa", names=NAMES)
+    group.after(2)
+
+    draft = group.preview(None, text).draft
+
+    assert (draft.meeting, draft.stated_on) == (2, date(2027, 2, 12))
+    assert draft.items + draft.approvals + draft.unread + draft.strangers == ()
+    assert not draft.attendance.present
+
+
+def test_entries_are_saved_and_prose_is_not(group):
+    group.save(2, filled_in(group.template(2)))
+
+    assert group.decisions()[1:] == [(2, "The fee is EUR 450, if Porto agrees")]
+    assert [(a.title, owner_of(a), str(a.due_on)) for a in group.actions()[3:]] == [
+        ("Pay the bill", "Piet Sousa", "2027-05-03"),
+        ("Order the signs", "Anna Tamm", "2027-05-05"),
+    ]
+    assert [a.owner for a in group.actions() if not a.is_open] == ["ee"]
+    assert len(group.record(2).meeting.attendance.present) == 1
+
+
+def test_printed_minutes_have_no_hints_and_nothing_twice(group):
+    group.save(2, filled_in(group.template(2)))
+
+    text = printing.printable(group.record(2).newest.body)
+
+    for words in ("eur 450", "pay the bill", "order the signs", "send the logos"):
+        assert text.lower().count(words) == 1
+    assert not re.search(r"Fill in|Put an X|Prepared|No reply|Notes:|Approved\?", text)
+    assert "**A-5**" in text
+
+
+@pytest.mark.parametrize("number", [2, 3])
+def test_sending_or_reusing_it_again_changes_nothing(group, number):
+    text = write(filled_in(group.template(2)), "A-1", 3, "1 May 2027")
+    group.save(2, text)
+    group.do(actions.set_due_date, number=1, due_on=AUGUST)
+    group.do(actions.complete, number=5)
+    before = state(group), group.decisions()
+
+    group.save(number, text)
+
+    assert (state(group), group.decisions()) == before
+
+
+def test_earlier_date_can_be_written_back_and_corrected(group):
+    group.do(actions.set_due_date, number=1, due_on=AUGUST)
+    text = group.template(2)
+
+    group.save(2, write(text, "A-1", 3, "1 June 2027"))
+    assert group.actions()[0].due_on == date(2027, 6, 1)
+    assert owner_of(group.actions()[0]) == "Anna Tamm"
+
+    group.save(2, text)
+    assert group.actions()[0].due_on == AUGUST
+
+
+def test_edit_and_move_keep_the_other_entries(group):
+    group.save(2, write(filled_in(group.template(2)), "A-1", 2, "Piet"))
+    attendance = group.record(2).meeting.attendance
+
+    group.confirm(group.edit(2, "| 1 June", "| 9 June"))
+    group.after(3)
+    group.move(2, 3)
+
+    room = group.actions()[0]
+    assert (owner_of(room), room.due_on) == ("Piet Sousa", date(2027, 6, 9))
+    assert group.record(3).meeting.attendance == attendance
+
+
+@pytest.mark.parametrize("number", [1, 2])
+def test_own_minutes_can_be_copied(group, number):
+    before = state(group)
+    text = group.record(1).newest.body.replace("July 2027)", "July 2027) - done")
+
+    group.save(number, text + "\n\nDecision: Sell the bicycle")
+
+    assert state(group) == [before[0], *((*row[:3], "done") for row in before[1:])]
+    assert group.decisions() == [(1, "Buy a van"), (number, "Sell the bicycle")]
+
+
+@pytest.mark.parametrize(
+    ("row", "column", "value"),
+    [
+        ("No reply", 2, "joined late?"),
+        ("No reply", 1, "was there"),
+        ("Minutes of M-1", 1, "Yes, except item 3"),
+        ("A-1", 4, "nearly"),
+        ("A-1", 3, "after the summer"),
+        (EMPTY_ROW, 2, "Piet alone"),
+    ],
+)
+def test_unreadable_entry_is_quoted_and_kept(group, row, column, value):
+    before = state(group)
+
+    assert value in group.save(2, write(group.template(2), row, column, value))
+
+    assert value in group.record(2).newest.body
+    assert (state(group), group.record(1).approval) == (before, None)
+    assert not group.record(2).meeting.attendance.present
+
+
+@pytest.mark.parametrize(
+    ("label", "words"),
+    [
+        ("Decision", "none"),
+        ("Decision", "No decision was taken."),
+        ("Decision", "\n\nThe room was cold."),
+        ("Action", "Anna"),
+        ("Notes", "A-1 is done.\n\n- Anna will pay by 3 May\n\nRESOLVED that we pay."),
+    ],
+)
+def test_doubtful_text_is_not_ticked(group, label, words):
+    draft = group.preview(2, after(group.template(2), label, words)).draft
+
+    assert not any(item.selected for item in draft.items)
+
+
+def test_word_file_is_read_without_its_styles(group):
+    file = blank.word_file(group.do(documents.get_template, text="2"))
+    word = docx.Document(io.BytesIO(file.content))
+    word.tables[0].cell(1, 2).text = "x"
+    word.tables[1].cell(1, 1).text = "Yes"
+    word.tables[2].cell(1, 4).text = "Dropped"
+    word.tables[2].add_row().cells[1].text = "Pay the bill"
+    word.add_paragraph("Item 7: Fees")
+    word.add_paragraph("Decision: R-9 is adopted.")
+    for paragraph in word.paragraphs:
+        paragraph.style = "Normal"
+    saved = io.BytesIO()
+    word.save(saved)
+    group.after(2)
+
+    view = group.preview(None, read_document("copy.docx", saved.getvalue()).text)
+    group.confirm(view)
+
+    assert "Notes:" not in group.record(2).newest.body
+    assert (len(view.draft.items), view.draft.unread) == (3, ())
+    assert group.statuses() == ["cancelled", "open", "open", "open"]
+    assert group.decisions()[1:] == [(2, "R-9 is adopted")]
+    assert group.record(1).approval.meeting == 2
+    assert len(group.record(2).meeting.attendance.present) == 1
+
+
+@pytest.mark.slow
+def test_copy_of_the_printed_minutes_changes_nothing(group):
+    group.save(2, filled_in(group.template(2)))
+    before = state(group), group.decisions()
+    file = printing.all_files(group.record(2), group.do(documents.get_design))[-1]
+
+    group.save(3, read_document(file.name, file.content).text)
+
+    assert (state(group), group.decisions()) == before
+
+
+def test_sentence_becomes_an_action_without_retyping(group):
+    token = group.preview(2, "It was cold. Piet to see to it by 3 May.").draft.token
+    assert len(group.do(drafts.sentences, token=token)) == 2
+    values = {"kind": "action", "sentence": "1"}
+
+    view = group.do(drafts.edit_item, token=token, index=9, values=values, names=NAMES)
+    group.confirm(view)
+
+    added = group.actions()[-1]
+    assert (added.title, owner_of(added)) == ("See to it", "Piet Sousa")
+    assert added.due_on == date(2027, 5, 3)
