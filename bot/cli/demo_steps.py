@@ -4,6 +4,10 @@ _EMAIL_STEP = (
     "Type /sig mail, select “Add someone without Slack” and enter any address. Open "
     "the mailbox and follow the link to take part by email."
 )
+_MINUTES_STEP = (
+    "Skip on until the secretariat, or else the chair, gets the minutes template. "
+    "Fill it in, send it to Convenor after the meeting and save the preview."
+)
 SAMPLE_STEPS = (
     "As Cluster manager Estonia, type /practice and share one, allowing publication.",
     "As Chair, type /practice accept P-25.",
@@ -14,6 +18,8 @@ SAMPLE_STEPS = (
     "Type /whitepaper draft. The new edition has your practice and your correction.",
     _EMAIL_STEP,
     "Select “Skip to next day” until the meeting reminder arrives.",
+    "As Chair, paste a numbered list headed “Agenda” into a message to Convenor.",
+    _MINUTES_STEP,
 )
 EMPTY_STEPS = (
     "As Anna Example, type /sig setup and complete all steps of the checklist.",
@@ -25,4 +31,9 @@ EMPTY_STEPS = (
     ),
     _EMAIL_STEP,
     "Type /sig members invite and choose Greta Gast. Switch to her to be a guest.",
+    (
+        "As Anna Example, paste a numbered list headed “Agenda” into a message to "
+        "Convenor. Then select “Skip to next day”."
+    ),
+    _MINUTES_STEP,
 )

@@ -27,7 +27,8 @@ _AGENDA = re.compile(r"(?m)^## Agenda\n\n((?:- .+\n)+)")
 _ATTENDANCE = re.compile(rf"(?s)\A### {places.ATTENDANCE}\n\n(.*?)(?=\n### |\Z)")
 _ACTIONS_HEADER = " | ".join(places.ACTION_COLUMNS)
 _NEW_ROW = re.compile(
-    r"\|  \| (?P<text>[^|]+) \| (?P<who>[^|]*) \| (?P<due>[^|]*) \| (?P<status>[^|]*) \|"
+    r"\|  \| (?P<text>[^|]+) \| (?P<who>[^|]*) "
+    r"\| (?P<due>[^|]*) \| (?P<status>[^|]*) \|"
 )
 _LINE_END = re.compile(r"(?m) \||\s*(?:<br ?/?>|\\)?$")
 

@@ -59,7 +59,7 @@ def test_undo_reverses_the_notes_corrects_and_reopens_the_preview(group, slack):
     assert meeting.minutes_status is MinutesStatus.NONE
     assert [version.is_withdrawn for version in group.minutes()] == [True]
     group.wait_for(piet, "These minutes have been withdrawn")
-    assert not messages_with(piet, "We compared")
+    assert not messages_with(piet, "CC BY (adopted)")
     slack.wait_until(lambda: len(messages_with(piet, "Correction:")) == 2)
     private = text_of(piet.direct_messages()[-1])
     assert "Send the slides: cancelled" in private
@@ -69,7 +69,7 @@ def test_undo_reverses_the_notes_corrects_and_reopens_the_preview(group, slack):
 
     assert sum(action.is_open for action in group.actions()) == 5
     assert len(group.meeting().decisions) == 1
-    group.wait_for(piet, "We compared")
+    group.wait_for(piet, "CC BY (adopted)")
 
 
 def test_undo_of_corrected_notes_returns_to_the_earlier_version(group, slack):
