@@ -24,6 +24,8 @@ _IN_PROSE = -1
 _AGREED = -2
 _BEFORE_RESULT = re.compile(r"\. | [(\[]| [-\u2013] ")
 _CONJUNCTION = re.compile(r"[;,] (?:and|et|und|en|y)$")
+# "B is accepted" and "Approved (the budget)", unlike "Approved (5 for, 1 against)".
+_HAS_SUBJECT = re.compile(r"\w (?:is|are|was|were|has|have) |\([^\d()]{4}")
 _MAX_ENTRIES = 10
 # A council may vote twenty times in an evening, all in a form that we don't know.
 _MAX_FORMAL_GUESSES = 30
@@ -112,14 +114,22 @@ class DecisionCollector:
 
     def add_marked(self, decision: ProposedDecision, list_number: int) -> None:
         """Add a decision that has a marker, or is in a list of decisions."""
-        if motions.is_formality(decision.text):  # "Decision: approved"
-            self._add_formality(decision.text, is_marked=True)
+        is_formality = motions.is_formality(decision.text)
+        is_vote = mentions(_FORMAL, self._motion)
+        if is_formality and (is_vote or not _HAS_SUBJECT.search(decision.text)):
+            self._add_answer(decision.text)
             return
         if not decision.selected:
             self._motion = decision.text
             self._stated.append((list_number, decision))
             return
         self._state(_CONJUNCTION.sub("", decision.text), list_number)
+        if is_formality:  # there is no motion for it to be the result of
+            self._stated[-1] = (
+                list_number,
+                replace(decision, agenda_item=self._agenda_item),
+            )
+            return
         is_resolution = self._assembly.is_formal or list_number == _IN_PROSE
         is_put_off = is_resolution and motions.is_put_off(decision.text)
         if is_put_off or mentions(vote_words.OPENS_WITH_SETBACK, decision.text):
@@ -131,6 +141,16 @@ class DecisionCollector:
         for text in _BEFORE_RESULT.split(decision.text):
             if motions.result_of(text, has_motion=motions.is_formality(text)) is False:
                 self._untick_last(has_failed=motions.is_formality(text))
+
+    def _add_answer(self, text: str) -> None:
+        """Add "Decision: approved" to its motion, or else to its agenda item."""
+        is_vote = self._motion or self._follows_decision
+        if is_vote or not self._agenda_item:
+            self._add_formality(text, is_marked=True)
+        else:
+            self._resolve(f"{self._agenda_item}: {text}")
+            if motions.result_of(text, has_motion=True) is False:
+                self._untick_last(has_failed=True)
 
     def add_entry(self, line: NotesLine) -> bool:
         """Add a line if it is in the list or paragraph under "It was resolved:"."""

@@ -187,6 +187,7 @@ def _subject_words(sentence: str) -> set[str]:
     words = re.findall(r"[a-z]{2,}", pattern(_FORMALITY).sub("", text))
     # The subject of "that the following be appointed" is the list beneath it.
     listed = re.findall(r"\bfollowing(?= be )", text)
+    listed += re.findall(r"\b[a-z]-?\d+", text)  # "R-1" is a subject, too
     return set(words) - vocabulary.FILLERS - vote_words.VOTE_FILLERS | set(listed)
 
 

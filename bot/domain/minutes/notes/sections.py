@@ -24,6 +24,12 @@ _NO_HEADING = re.compile(
     r"(?:(?<!\.k)\.|\?|: ?[-/0\u2013\u2014])$|(?i:^action ?[:\u2013-] ?\w{1,3}$)"
 )
 _WORD = re.compile(r"[a-zß]+(?:['-][a-z]+)*")
+# "Task 2.1" is part of a work plan, unlike "Tasks 12.01.2027".
+_NUMBERED_TASK = (
+    r"(?!^a\w+ #?\d+:?$)"  # "Action 1" heads a single action
+    r"\b(?:tasks?|taches?|aufgaben?|taak|taken|tareas?|action|actie|accion|aktion)"
+    r" ?#?\d\d?(?:\.[1-9]\d?){0,2}(?![./-]?\d)"
+)
 _OPENING = (
     f"{vocabulary.TITLE}|(?!call){vocabulary.MEETING}|{vocabulary.DATE}|held"
     "|^place|^venue"
@@ -103,9 +109,13 @@ _REVIEW_WORDS = (
 )
 
 
+def _without_numbered_tasks(heading: str) -> str:
+    return pattern(_NUMBERED_TASK).sub("", fold_aligned(heading))
+
+
 @lru_cache(maxsize=1024)
 def _section_of(heading: str) -> NotesSection | None:
-    bare = " ".join(_WORD.findall(_BRACKETED.sub("", fold_aligned(heading))))
+    bare = " ".join(_WORD.findall(_BRACKETED.sub("", _without_numbered_tasks(heading))))
     bare = bare[number.end() :] if (number := _NUMBERING.match(bare)) else bare
     if bare.count(" ") >= _MAX_HEADING_WORDS:
         return None
@@ -306,8 +316,10 @@ def _section_started_by(line: NotesLine) -> NotesSection | None:
     if status_of(line.text) and not line.level:  # "Action completed"
         return None
     section = section_of(line.text)
+    if section is None and line.is_title and mentions(r"^task \d+\.\d+", line.text):
+        return NotesSection.OTHER  # "Task 2.1: Develop the survey"
     if section is None and line.is_title and line.text.count(" ") < _MAX_TOPIC_WORDS:
-        title = fold_aligned(line.text)
+        title = _without_numbered_tasks(line.text)
         is_likely = pattern(rf"\b{vocabulary.ACTION_LIST}\b(?!.*: .)").search(title)
         is_earlier = pattern(rf"\b{vocabulary.EARLIER}\b").search(title)
         return NotesSection.LIKELY_ACTIONS if is_likely and not is_earlier else None
