@@ -1,16 +1,20 @@
-"""Finds what returned drafts have left to be decided, without loading their texts."""
+"""Finds undecided drafts and agenda items, without loading their records."""
 
 from collections.abc import Iterator
+from datetime import datetime
 
 import sqlalchemy as sa
 from sqlmodel import Session, col
 
-from bot.domain.inbox import PaperRequest, PaperRequestKind
+from bot.domain.inbox import AgendaProposal, PaperRequest, PaperRequestKind
+from bot.domain.meetings import UPCOMING, AgendaState
 from storage.common.queries import columns
 from storage.tables import (
+    AgendaItemRow,
     AuditEventRow,
     ConflictState,
     ImportState,
+    MeetingRow,
     PaperImportRow,
     SectionConflictRow,
 )
@@ -36,6 +40,24 @@ _PENDING = (
     .filter_by(sig_id=sa.bindparam("sig_id"), state=ImportState.PENDING)
     .order_by(col(PaperImportRow.id))
 )
+
+
+def agenda_proposals(
+    session: Session, sig_id: int, now: datetime
+) -> tuple[AgendaProposal, ...]:
+    """Return the items proposed for meetings that have yet to start."""
+    rows = session.connection().execute(
+        sa.select(col(MeetingRow.number), col(AgendaItemRow.title))
+        .where(
+            col(MeetingRow.id) == AgendaItemRow.meeting_id,
+            col(MeetingRow.sig_id) == sig_id,
+            col(MeetingRow.status).in_(UPCOMING),
+            col(MeetingRow.starts_at) > now,
+            col(AgendaItemRow.state) == AgendaState.PROPOSED,
+        )
+        .order_by(col(AgendaItemRow.id))
+    )
+    return tuple(AgendaProposal(*row) for row in rows)
 
 
 def paper_requests(session: Session, sig_id: int) -> tuple[PaperRequest, ...]:

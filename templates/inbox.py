@@ -196,6 +196,15 @@ def _items(inbox: Inbox) -> Iterator[_Item]:
         yield _practice(practice, inbox.sig_id)
     for request in inbox.paper_requests:
         yield _paper_request(request, inbox.sig_id)
+    for item in inbox.agenda_items:
+        text = f"*{mrkdwn(item.title)}*\nProposed for the agenda of M-{item.meeting}"
+        command = f"/meeting agenda M-{item.meeting}"
+        yield _Item(
+            text,
+            buttons.button(
+                "Review agenda", buttons.OPEN, inbox.sig_id, argument=command
+            ),
+        )
     for objection in inbox.objections:
         text = correction_views.objection_text(objection)
         decide = buttons.button("Decide", buttons.INBOX, inbox.sig_id)

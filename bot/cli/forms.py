@@ -167,6 +167,10 @@ class FileImport:
             self._import_table(db, data)
         elif classification.kind is ContentKind.NOTES:
             raise ConvenorError(f"{self.file} looks like meeting notes. {_IN_SLACK}")
+        elif classification.kind is ContentKind.AGENDA:
+            raise ConvenorError(
+                f"{self.file} looks like an agenda. Send it to Convenor in Slack."
+            )
         elif classification.kind is ContentKind.PAPER:
             from bot.cli import whitepaper  # noqa: PLC0415 - large, and seldom needed here
 

@@ -37,6 +37,14 @@ class PaperRequest:
         return self.kind in {PaperRequestKind.SUGGESTIONS, PaperRequestKind.OUTLINE}
 
 
+@dataclass(frozen=True, slots=True)
+class AgendaProposal:
+    """The title of a proposed agenda item, with the number of its meeting."""
+
+    meeting: int
+    title: str
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Inbox:
     """All pending items, oldest first within each list.
@@ -58,6 +66,7 @@ class Inbox:
     objections: tuple[CorrectionView, ...] = ()
     overdue_actions: tuple[ActionView, ...] = ()
     paper_requests: tuple[PaperRequest, ...] = ()
+    agenda_items: tuple[AgendaProposal, ...] = ()
     today: date = date.min
 
     @property
@@ -75,5 +84,6 @@ class Inbox:
             self.objections,
             self.overdue_actions,
             self.paper_requests,
+            self.agenda_items,
         )
         return sum(map(len, lists))

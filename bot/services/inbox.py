@@ -11,7 +11,7 @@ from bot.services.practices.corrections import open_objections
 from bot.services.practices.queries import may_accept
 from storage import recommendations as recommendation_rows
 from storage.group import cluster_proposals as cluster_proposal_rows
-from storage.inbox import paper_requests
+from storage.inbox import agenda_proposals, paper_requests
 from storage.practices.queries import undecided
 
 _TO_SETTLE = {
@@ -43,6 +43,7 @@ def pending(work: UnitOfWork) -> Inbox:
         objections=open_objections(work),
         overdue_actions=long_overdue(work),
         paper_requests=paper_requests(session, sig_id),
+        agenda_items=agenda_proposals(session, sig_id, work.now),
         today=work.today,
     )
 
@@ -62,6 +63,7 @@ def for_caller(work: UserUnitOfWork) -> Inbox:
         clusters=inbox.clusters if work.may(Permission.MANAGE_CLUSTERS) else (),
         objections=inbox.objections if work.may(Permission.REJECT_PRACTICE) else (),
         overdue_actions=inbox.overdue_actions if may_manage_actions else (),
+        agenda_items=inbox.agenda_items if work.may(Permission.ORDER_AGENDA) else (),
         paper_requests=tuple(
             r for r in inbox.paper_requests if work.may(_TO_SETTLE[r.kind])
         ),

@@ -7,6 +7,7 @@ from bot.domain.common import reimport
 from bot.domain.common.content import Classification, ContentKind
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.group.themes import DEFAULT_THEMES
+from bot.domain.imports.agendas import classify_agenda
 from bot.domain.imports.classification import NOTES_THRESHOLD, classify_prose
 from bot.domain.imports.spreadsheets.evidence import is_clearly_a_table
 from bot.domain.minutes.notes import looks_like_notes
@@ -49,6 +50,8 @@ def _classify(name: str, data: bytes) -> Classification:
         if is_table:
             return Classification(kind=ContentKind.TABLE)
         raise
+    if not _is_csv(name) and (agenda := classify_agenda(name, text)):
+        return agenda
     score = looks_like_notes(text)
     if name and score < NOTES_THRESHOLD and looks_like_a_paper(text):
         kind = ContentKind.PAPER

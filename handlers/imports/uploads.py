@@ -39,6 +39,7 @@ _WRONG_SENDER = "Someone else shared this. Please send it to me yourself."
 _REQUIRED_PERMISSIONS = {
     ContentKind.PRACTICE: Permission.SUBMIT_PRACTICE,
     ContentKind.NOTES: Permission.TAKE_NOTES,
+    ContentKind.AGENDA: Permission.ORDER_AGENDA,
     ContentKind.PAPER: Permission.IMPORT_WHITEPAPER,
 }
 
@@ -216,9 +217,7 @@ def _kind_chosen(request: Request) -> None:
     kind = upload_views.KINDS[request.action_id]
 
     def run() -> None:
-        file = _fetch(request)
-        if file.user != request.caller.person.user_id:
-            raise NotAllowedError(_WRONG_SENDER)
+        file = fetch_own(request)
         _dispatch(request, kind, file, read_as(kind, file.name, file.data))
 
     if kind is ContentKind.PRACTICE:  # its form opens without a further click
@@ -231,7 +230,11 @@ def _kind_chosen(request: Request) -> None:
 
 def _scope_to_button(request: Request) -> Request:
     """Return the request scoped to the button's group and source."""
-    sig_id, source = upload_views.read_value(request.value)
+    return scope_to(request, *upload_views.read_value(request.value))
+
+
+def scope_to(request: Request, sig_id: int, source: ContentSource) -> Request:
+    """Return the request scoped to a group, and to a file or message."""
     request = request.for_group(sig_id)
     # A newcomer joins at this point.
     members.require_access(request.deps.clock, request.caller)
@@ -241,6 +244,14 @@ def _scope_to_button(request: Request) -> Request:
     else:
         request.args.body[MESSAGE] = lookups.fetch_message(request.args.client, source)
     return request
+
+
+def fetch_own(request: Request) -> SharedFile:
+    """Fetch the request's file or message, which the caller must have sent."""
+    file = _fetch(request)
+    if file.user != request.caller.person.user_id:
+        raise NotAllowedError(_WRONG_SENDER)
+    return file
 
 
 def _fetch(request: Request) -> SharedFile:

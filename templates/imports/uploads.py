@@ -18,12 +18,14 @@ READING = "Reading your text…"
 _LABELS = {
     ContentKind.PRACTICE: "A practice",
     ContentKind.NOTES: "Meeting notes",
+    ContentKind.AGENDA: "An agenda",
     ContentKind.PAPER: "Our white paper",
     ContentKind.TABLE: "A table to import",
 }
 _READINGS = {
     ContentKind.PRACTICE: "a practice",
     ContentKind.NOTES: "meeting notes",
+    ContentKind.AGENDA: "an agenda",
     ContentKind.PAPER: "your white paper",
     ContentKind.TABLE: "a table",
 }

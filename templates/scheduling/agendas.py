@@ -122,7 +122,9 @@ def listing(agenda: Agenda, *, offset: int = 0, notice: str = "") -> Post:
 
 def _shared_actions(agenda: Agenda) -> Iterator[Content]:
     """Yield the chair's buttons for each listed action that has several copies."""
-    actions = [action for item in agenda.standing for action in item.actions]
+    actions = [
+        action for item in agenda.standing + agenda.covered for action in item.actions
+    ]
     for copies in by_task(actions)[:_TITLES]:
         owners = {copy.owner for copy in copies}
         if agenda.may_order and len(owners) == len(copies) > 1:
@@ -235,7 +237,7 @@ def _head(agenda: Agenda) -> str:
 
 
 def _item_line(agenda: Agenda, item: AgendaItem) -> str:
-    """Return an agenda item as one line, numbered if it has been accepted."""
+    """Return an agenda item with any actions to review, numbered if accepted."""
     position = agenda_rules.position_of(agenda.accepted, item.id)
     is_done = item.state is AgendaState.DONE
     name = f"~{mrkdwn(item.title)}~" if is_done else f"*{mrkdwn(item.title)}*"
@@ -251,7 +253,11 @@ def _item_line(agenda: Agenda, item: AgendaItem) -> str:
         "done" if is_done else "",
     ]
     line = f"{name} — {', '.join(filter(None, facts))}"
-    return truncate(f"{position}. {line}" if position else line, _LINE)
+    lines = [truncate(f"{position}. {line}" if position else line, _LINE)]
+    for standing in agenda.covered if agenda.is_full else ():
+        if item == next(i for i in agenda.accepted if i.kind == standing.kind):
+            lines += _standing_item(standing)[1]
+    return truncate("\n".join(lines), SECTION_LIMIT)
 
 
 def _standing_items(agenda: Agenda) -> Iterator[str]:
@@ -267,8 +273,6 @@ def _standing_title(item: StandingItem) -> str:
     if item.kind is StandingItemKind.MINUTES:
         ref = item.meeting.ref if item.meeting else ""
         return f"Approval of the minutes of {ref}"
-    if item.kind is StandingItemKind.NETWORKS:
-        return "News from other networks"
     return "Review of actions"
 
 
@@ -276,10 +280,6 @@ def _standing_item(item: StandingItem) -> tuple[str, list[str]]:
     title = _standing_title(item)
     if item.kind is StandingItemKind.MINUTES:
         return f"*{title}* — as circulated", []
-    if item.kind is StandingItemKind.NETWORKS:
-        total = count(len(item.networks), "network")
-        text = f"*{title}* — no contact logged with {total} for 90 days"
-        return text, _first([_short(network.name) for network in item.networks])
     text = (
         count(len(item.actions), "action is", "actions are")
         if item.actions

@@ -14,7 +14,7 @@ from templates import inbox
 from templates.actions import previews
 from templates.common import buttons
 from templates.group import checklist
-from templates.imports import spreadsheets, uploads
+from templates.imports import agendas, spreadsheets, uploads
 from templates.minutes.preview import LINKS
 from templates.overview import conversation, search
 from templates.practices import themes
@@ -236,6 +236,7 @@ def _unseen_buttons(sig_id):
         **dict.fromkeys(
             (*uploads.GROUPS, *uploads.KINDS, uploads.OTHER), f"{sig_id}:F1:::"
         ),
+        **dict.fromkeys(agendas.SAVE, f"1:abc:{sig_id}:F1:::"),
         **dict.fromkeys(_MEETING_ACTIONS, f"{sig_id}:1"),
         **{f"notes_{name}": f"{sig_id}:draft{sig_id}:0" for name in _NOTES_ACTIONS},
         **{

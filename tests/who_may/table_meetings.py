@@ -1,6 +1,7 @@
 """Access rules for meetings, series, agendas, RSVPs, attendance and calendars."""
 
 from bot.domain.common.permissions import Permission
+from bot.domain.imports.agendas import WrittenAgenda, read_agenda
 from bot.domain.meetings import Rsvp
 from bot.domain.meetings.views import MeetingFilter
 from bot.domain.scheduling.agendas import MoveDirection
@@ -129,6 +130,14 @@ RULES: Table = {
     "scheduling.agendas.propose": (
         requires(
             PROPOSE, arguments=by_number("upcoming", nonce="new", values=ITEM_VALUES)
+        ),
+    ),
+    "imports.agendas.choose_meetings": (
+        requires(ORDER, arguments=given(written=WrittenAgenda())),
+    ),
+    "imports.agendas.save": (
+        requires(
+            ORDER, arguments=by_number("upcoming", written=read_agenda("1. Fees"))
         ),
     ),
     "scheduling.agendas.editable": (

@@ -33,6 +33,7 @@ class ContentKind(StrEnum):
     TABLE = "table"
     FORM = "form"
     EXPORT = "export"
+    AGENDA = "agenda"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -6,7 +6,6 @@ from datetime import date
 
 from bot.domain.actions import ActionItem
 from bot.domain.group.clusters import Network
-from bot.domain.group.networks import needs_contact
 from bot.domain.meetings import (
     AgendaItem,
     AgendaState,
@@ -38,7 +37,7 @@ class StandingItem:
     meeting: Meeting | None = None
     actions: tuple[ActionItem, ...] = ()
     overdue: int = 0
-    networks: tuple[Network, ...] = ()
+    networks: tuple[Network, ...] = ()  # unused; older programs pass it
     done: tuple[ActionItem, ...] = ()
 
 
@@ -53,7 +52,7 @@ class OpenBusiness:
     meetings: tuple[Meeting, ...] = ()
     actions: tuple[ActionItem, ...] = ()
     done: tuple[ActionItem, ...] = ()
-    networks: tuple[Network, ...] = ()
+    networks: tuple[Network, ...] = ()  # unused; older programs pass it
     practice: Practice | None = None
     today: date
 
@@ -64,7 +63,7 @@ def standing_items(
     """Return the standing items that the meeting's agenda does not already cover."""
     if meeting.status not in OPEN:
         return ()
-    candidates = _approval(meeting, business), _review(business), _liaison(business)
+    candidates = _approval(meeting, business), _review(business)
     planned = {item.kind for item in accepted_items(meeting)}
     return tuple(item for item in candidates if item and item.kind not in planned)
 
@@ -111,19 +110,6 @@ def _review(business: OpenBusiness) -> StandingItem | None:
     )
 
 
-def _liaison(business: OpenBusiness) -> StandingItem | None:
-    silent = [
-        network
-        for network in business.networks
-        if needs_contact(network, business.today)
-    ]
-    return (
-        StandingItem(kind=StandingItemKind.NETWORKS, networks=(*silent,))
-        if silent
-        else None
-    )
-
-
 @dataclass(frozen=True, slots=True, kw_only=True)
 class AgendaTiming:
     """The minutes allocated to the agenda and the minutes available."""
@@ -160,13 +146,14 @@ class Agenda:
     of the reader's proposals. ``is_open`` means it can be edited and ``is_running``
     that the meeting is in progress. ``is_full`` means the reader may see the group's
     other records. ``is_stale`` means the reader's change was rejected because the
-    agenda had changed.
+    agenda had changed. ``covered`` holds the standing items that its own items replace.
     """
 
     meeting: Meeting
     timing: AgendaTiming
     sig_id: int = 0
     standing: tuple[StandingItem, ...] = ()
+    covered: tuple[StandingItem, ...] = ()
     suggestion: Practice | None = None
     presenters: Mapping[str, Presenter] = field(default_factory=dict)
     own_item_ids: frozenset[int] = frozenset()

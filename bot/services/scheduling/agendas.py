@@ -100,7 +100,6 @@ def _agenda(work: UnitOfWork, meeting: Meeting) -> Agenda:
         meetings=meeting_rows.all_meetings(session, sig_id, parties=parties),
         actions=actions,
         done=reported_actions(work, actions, meeting),
-        networks=network_rows.networks(session, sig_id),
         practice=next(
             iter(
                 not_yet_presented(practices, summaries.presented_ids(session, sig_id))
@@ -110,11 +109,13 @@ def _agenda(work: UnitOfWork, meeting: Meeting) -> Agenda:
         today=work.today,
     )
     standing = standing_items(meeting, business)
+    possible = standing_items(replace(meeting, agenda=()), business)
     return Agenda(
         meeting=meeting,
         timing=timing(meeting, standing),
         sig_id=sig_id,
         standing=standing,
+        covered=tuple(item for item in possible if item not in standing),
         suggestion=suggestion(meeting, business),
         presenters=presenters(work, parties),
         is_open=agenda_rules.is_open(meeting, now=work.now),

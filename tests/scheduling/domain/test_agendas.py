@@ -10,7 +10,6 @@ from hypothesis import strategies as st
 from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
 from bot.domain.common.form_input import FormReader
-from bot.domain.group.clusters import Network
 from bot.domain.meetings import AgendaState, MeetingStatus, MinutesStatus
 from bot.domain.meetings.agendas import accepted_items
 from bot.domain.scheduling.agenda_views import (
@@ -169,9 +168,8 @@ def test_approval_item_requires_circulated_minutes():
 
 
 def test_standing_item_is_skipped_if_agenda_has_its_kind():
-    network = Network(slug="sb", name="ScanBalt", kind="network", relation="host")
-    business = OpenBusiness(networks=(network,), today=TODAY)
-    item = make_item(1, kind="network_liaison")
+    business = OpenBusiness(actions=(ActionItem(number=1, title="Ask"),), today=TODAY)
+    item = make_item(1, kind="action_review")
 
     assert len(standing_items(make_meeting(), business)) == 1
     assert standing_items(make_meeting(agenda=(item,)), business) == ()

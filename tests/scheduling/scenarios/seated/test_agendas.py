@@ -151,16 +151,16 @@ def test_agenda_starts_with_standing_items(slack, db, sig, meeting, command):
         network = Network(slug="sb", name="ScanBalt", kind="network", relation="host")
         networks.ROWS.add(session, sig.id, network)
 
-    listing = command("UMEMBER", "agenda", "*20 of 90 minutes")
+    listing = command("UMEMBER", "agenda", "*15 of 90 minutes")
 
+    assert "ScanBalt" not in listing.text
     for words in (
         "*Approval of the minutes of M-2*",
         "2 actions are open (1 overdue), 10 min\n• A-1 Send the figures",
-        "no contact logged with 1 network for 90 days, 5 min\n• ScanBalt",
     ):
         assert words in listing.text
     add_items(db, sig.id, meeting, "Minutes of last time", kind="minutes_approval")
-    updated = command("UMEMBER", "agenda", "*25 of 90 minutes")
+    updated = command("UMEMBER", "agenda", "*20 of 90 minutes")
     assert "*Approval of the minutes of M-2*" not in updated.text
 
 

@@ -1,0 +1,46 @@
+"""A whole agenda as a file or message, which is fetched again when it is confirmed."""
+
+from bot.domain.common.content import ContentKind
+from bot.domain.common.text import digest
+from bot.domain.imports.agendas import read_agenda
+from bot.services.imports import agendas
+from bot.slack.router import Request, Router
+from bot.uploads.classification import read_as
+from handlers.imports import uploads
+from templates.imports import agendas as views
+from templates.scheduling.agendas import listing
+
+
+def bind(on: Router) -> None:
+    on.content(
+        ContentKind.AGENDA, handler=lambda request, _, text: _preview(request, text)
+    )
+    on.action(*views.SAVE, handler=_save)
+
+
+def _preview(request: Request, text: str) -> None:
+    written = read_agenda(text)
+    meetings = request.read(agendas.choose_meetings, written=written)
+    source = uploads.source_of(request)
+    request.reply(
+        views.preview(written, meetings, request.caller.sig.id, source, digest(text))
+    )
+
+
+def _save(request: Request) -> None:
+    number, previewed, sig_id, source = views.read_value(request.value)
+    request = uploads.scope_to(request, sig_id, source)
+
+    def run() -> None:
+        file = uploads.fetch_own(request)
+        text = read_as(ContentKind.AGENDA, file.name, file.data)
+        if digest(text) == previewed:
+            agenda = request.save(
+                agendas.save, number=number, written=read_agenda(text)
+            )
+            request.reply(listing(agenda, notice=views.SAVED))
+        else:
+            request.reply(views.EDITED)
+            _preview(request, text)
+
+    request.run_job(lambda _: run())
