@@ -15,7 +15,7 @@ from templates.common.messages import (
 )
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count
-from templates.imports import uploads
+from templates.imports import uploads as upload_views
 from templates.meetings.formatting import when
 
 SAVE = tuple(f"agenda_save_{at}" for at in range(3))
@@ -46,7 +46,7 @@ def preview(
     buttons = []
     for action_id, meeting in zip(SAVE, meetings, strict=False):
         lines.append(f"*{meeting.ref}* {mrkdwn(meeting.title)}, {when(meeting)}")
-        value = f"{meeting.number}:{digest}:{uploads.value_of(sig_id, source)}"
+        value = f"{meeting.number}:{digest}:{upload_views.value_of(sig_id, source)}"
         buttons.append(button(f"Add to {meeting.ref}", action_id, value))
     return Post.of("", pack_lines(lines), buttons, text=fallback_text(*lines))
 
@@ -54,4 +54,4 @@ def preview(
 def read_value(value: str) -> tuple[int, str, int, ContentSource]:
     """Decode the meeting's number, the text's digest, the group and the source."""
     number, digest, *upload = split(value, 7)
-    return read_number(number), digest, *uploads.read_value(":".join(upload))
+    return read_number(number), digest, *upload_views.read_value(":".join(upload))

@@ -13,7 +13,7 @@ from bot.domain.meetings.agendas import AgendaKind, in_state
 from bot.domain.minutes.notes import parse_notes, vocabulary
 from bot.domain.minutes.notes.lines import NotesLine, normalise_spaces, read_lines
 from bot.domain.minutes.notes.vocabulary import mentions
-from bot.domain.scheduling import agendas as rules
+from bot.domain.scheduling import agendas as agenda_rules
 
 _MAX_LENGTH = 20_000
 _TITLE_LINES = 5
@@ -122,29 +122,29 @@ def merge(meeting: Meeting, written: WrittenAgenda) -> list[AgendaItem]:
     Raises:
         InvalidInputError: There would be too many.
     """
-    others = [*in_state(meeting, *rules.TAKES_SPACE, AgendaState.DEFERRED)]
+    others = [*in_state(meeting, *agenda_rules.TAKES_SPACE, AgendaState.DEFERRED)]
     durations = [item.minutes for item in written.items]
     share = (meeting.duration_minutes - sum(durations)) // (durations.count(0) or 1)
-    default = max(1, min(share, rules.DEFAULT_MINUTES))
+    default = max(1, min(share, agenda_rules.DEFAULT_MINUTES))
     items = []
     for new in written.items:
         item = next((old for old in others if _key(old) == _key(new)), new)
         others = [old for old in others if old is not item]
         if item.state is AgendaState.PROPOSED:
-            item = rules.with_state(item, AgendaState.ACCEPTED)
+            item = agenda_rules.with_state(item, AgendaState.ACCEPTED)
         items.append(replace(item, minutes=new.minutes or item.minutes or default))
     closing = (at for at, item in enumerate(items) if item.kind == AgendaKind.AOB)
     end = next(closing, len(items))
     items[end:end] = others
-    _require_space(sum(item.state in rules.TAKES_SPACE for item in items))
+    _require_space(sum(item.state in agenda_rules.TAKES_SPACE for item in items))
     return [replace(item, position=at) for at, item in enumerate(items, start=1)]
 
 
 def _require_space(total: int) -> None:
-    if total > rules.MAX_ITEMS:
+    if total > agenda_rules.MAX_ITEMS:
         message = (
-            f"The agenda would have {total} items, and the limit is {rules.MAX_ITEMS}. "
-            "Please send a shorter list."
+            f"The agenda would have {total} items, and the limit is "
+            f"{agenda_rules.MAX_ITEMS}. Please send a shorter list."
         )
         raise InvalidInputError({"file": message})
 
@@ -191,7 +191,7 @@ def _topics(first: NotesLine, *below: NotesLine) -> tuple[list[str], list[str]]:
     points = [line.text for line in below if line.is_bullet]
     timed = [*filter(_DURATION.search, points)]
     joined = f"{first.text.rstrip(':')}: {'; '.join(points)}"
-    if points and not timed and len(joined) <= rules.TITLE_LIMIT:
+    if points and not timed and len(joined) <= agenda_rules.TITLE_LIMIT:
         return [joined], [line.text for line in below if not line.is_bullet]
     own = [line.text for line in below if line.is_lettered or line.text in timed]
     return [first.text, *own], [line.text for line in below if line.text not in own]
@@ -200,7 +200,8 @@ def _topics(first: NotesLine, *below: NotesLine) -> tuple[list[str], list[str]]:
 def _items(topics: Sequence[str]) -> Iterator[AgendaItem]:
     """Yield an item for each topic, timed by "(10 min)" or by the clock."""
     for topic, following in zip(topics, [*topics[1:], ""], strict=True):
-        title, minutes = topic, 0
+        title = topic
+        minutes = 0
         if slot := _SLOT.match(topic):
             title = topic[slot.end() :]
             after = _SLOT.match(following) or slot
@@ -209,9 +210,10 @@ def _items(topics: Sequence[str]) -> Iterator[AgendaItem]:
         if stated := _DURATION.search(title):
             title = _DURATION.sub("", title, count=1)
             minutes = int(stated[1] or stated[2])
-        if not 0 <= minutes <= rules.MAX_MINUTES:
-            title, minutes = topic, 0
-        title = shorten(title.strip(" ,:") or topic, rules.TITLE_LIMIT)
+        if not 0 <= minutes <= agenda_rules.MAX_MINUTES:
+            title = topic
+            minutes = 0
+        title = shorten(title.strip(" ,:") or topic, agenda_rules.TITLE_LIMIT)
         kinds = (kind for kind, words in _KINDS.items() if mentions(words, title))
         kind = next(kinds, AgendaKind.DISCUSSION)
         yield AgendaItem(position=0, kind=kind, title=title, minutes=minutes)
