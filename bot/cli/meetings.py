@@ -291,7 +291,7 @@ def remarks(preview: NotesPreview, *, with_earlier: bool) -> Iterator[str]:
 def _questions(draft: NotesDraft) -> Iterator[str]:
     yield from (f"Not read: {entry}" for entry in draft.unread)
     for item in draft.items:
-        if item.is_unread:
+        if item.is_unread and item.remark:
             yield f"Status not fully read: {preview_items.title(item)}: {item.remark}"
         if item.due_text and not item.due:
             yield f"Date not read: {preview_items.title(item)}: {item.due_text}"
@@ -365,6 +365,7 @@ def _line(preview: NotesPreview, item: NotesItem) -> str:
         details += [owner, f"due {long_date(due)}" if due else ""]
     if item.changed_fields and item.kind is not NotesItemKind.DONE:
         details.append(f"changes: {', '.join(item.changed_fields)}")
+    details.append(item.warning)
     if item.is_conflict:
         details.append("may undo a later correction")
     details += (f"may be A-{number}" for number in item.choices)

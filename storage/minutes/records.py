@@ -1,12 +1,13 @@
 """Storage for minutes and meeting notes."""
 
+from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 from functools import cache
 from typing import Any
 
 from pydantic import TypeAdapter
-from sqlmodel import Session
+from sqlmodel import Session, col, select
 
 from bot.domain.common.errors import StaleVersionError
 from bot.domain.meetings import MinutesStatus
@@ -229,3 +230,14 @@ def delete_approval(session: Session, meeting_id: int) -> None:
 def approval(session: Session, meeting_id: int) -> MinutesApproval | None:
     """Return the approval of a meeting's minutes, if any."""
     return _APPROVALS.first(session, meeting_id=meeting_id)
+
+
+def bodies_with(session: Session, sig_id: int, words: str) -> Sequence[str]:
+    """Return the texts of a group's minutes that contain some words, newest first."""
+    query = (
+        select(MinutesRow.body)
+        .join(MeetingRow)
+        .where(MeetingRow.sig_id == sig_id, col(MinutesRow.body).contains(words))
+        .order_by(col(MinutesRow.id).desc())
+    )
+    return session.exec(query).all()

@@ -23,8 +23,9 @@ SAVED = "The agenda has been saved."
 EDITED = Post.of(
     "You've edited the agenda since this preview, so please check it again."
 )
-_MAX_QUOTES = 60
-_MAX_QUOTE = 600
+# Slack refuses a message of more than about 13,000 characters.
+_MAX_QUOTES = 25
+_MAX_QUOTE = 250
 
 
 def preview(

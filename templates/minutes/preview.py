@@ -183,7 +183,8 @@ def _page_size(view: NotesPreview) -> int:
     """Return fewer items per page if there are changes or emails to show with them."""
     draft = view.draft
     has_changes = any(
-        i.changed_fields or i.kept_fields or i.remark or i.adopts for i in draft.items
+        i.changed_fields or i.kept_fields or i.remark or i.adopts or i.warning
+        for i in draft.items
     )
     has_warnings = (
         draft.replies
@@ -316,8 +317,8 @@ def _status_warnings(draft: NotesDraft) -> Iterator[str]:
         label = "items" if unread[1:] else "item"
         listed = truncate(series(unread), _MAX_LABEL)
         yield (
-            f"Please check the status of {label} {listed}, which I couldn't fully "
-            "read. Use *Edit an item* to close or postpone an action."
+            f"Please check the status or date of {label} {listed}, which I couldn't "
+            "fully read. Use *Edit an item* to close or postpone an action."
         )
 
 

@@ -91,6 +91,8 @@ def lines(view: NotesPreview, item: NotesItem) -> Iterator[str]:
     if not item.choices:
         yield from _status(view, item)
         yield from _changes(view, item)
+    if item.warning:
+        yield f":warning: {item.warning}"
 
 
 def _status(view: NotesPreview, item: NotesItem) -> Iterator[str]:
@@ -109,7 +111,7 @@ def _status(view: NotesPreview, item: NotesItem) -> Iterator[str]:
         yield "_It isn't on the action list, so nothing changes._"
     elif item.closed_for and ALL_CLUSTERS in item.outcome.owners:
         clusters = truncate(names(view, item.closed_for), _MAX_OWNERS)
-        yield f"_Closed only for {clusters}._"
+        yield f"_The notes close it only for {clusters}._"
     elif item.is_uncertain and item.is_copy:
         yield ":warning: Tick this only if it applies to every cluster."
     elif item.is_done and not item.affected:
@@ -126,7 +128,7 @@ def _changes(view: NotesPreview, item: NotesItem) -> Iterator[str]:
             for name in item.changed_fields
         )
         yield f":pencil2: Changes the {series([*changes])}."
-    if item.is_conflict and not item.selected:
+    if item.is_conflict and not (item.selected or item.warning):
         yield ":warning: This may undo a later correction, so I've left it unticked."
     if item.kept_fields:
         labels = series([_FIELD_LABELS[name] for name in item.kept_fields])

@@ -321,6 +321,8 @@ def new_item_modal(
     head = f"For *{options.meeting.ref}* {mrkdwn(options.meeting.title)}."
     if not options.may_order:
         head += " The chair decides what goes on the agenda."
+    else:
+        head += " To add a whole agenda, send it to me as a direct message."
     intro = [head]
     if len(text) > TITLE_LIMIT:
         intro += [

@@ -44,9 +44,10 @@ class NotesItem:
     that they are some or all. ``adopts`` maps the ids of unmatched statements about
     this action to their meetings. ``edited`` are the fields edited in this preview,
     ``read_status`` the status before that, and ``corrected`` the fields edited in the
-    text of the minutes. ``is_unread`` means that some of ``remark`` is not applied.
+    text of the minutes. ``is_unread`` marks a status or date that was not understood.
     ``prefilled`` are the cells that a template came with, and ``is_fresh`` means that
     the others were written for this meeting, so that none of them is a copy.
+    ``warning`` explains an offer that the notes do not make themselves.
 
     ``result`` is the action after saving, ``closed_as`` and ``closed_on`` its closure,
     and ``affected`` the copies whose status changes. ``is_omitted`` means that only the
@@ -87,6 +88,7 @@ class NotesItem:
     is_suggestion: bool = False
     prefilled: tuple[str, ...] = ()
     is_fresh: bool = False
+    warning: str = ""
     result: ItemValues | None = None
     closed_as: ActionStatus | None = None
     closed_on: date | None = None

@@ -1,11 +1,12 @@
 """Propose for the preview which stored record each item of the notes is about."""
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.actions.numbers import listed_numbers
 from bot.domain.actions.statements import Statement, in_force, owners_of, repeats
+from bot.domain.minutes import scope
 from bot.domain.minutes.candidates import (
     RELATED_SCORE,
     Candidate,
@@ -28,32 +29,64 @@ def link_items(items: Sequence[NotesItem], history: History) -> list[NotesItem]:
     linked = list(items)
     taken: dict[int, NotesItem] = {}
     compared: dict[int, list[Comparison]] = {}
+    replaced: list[Candidate] = []
     for index, item in enumerate(items):
         if item.is_decision or item.read is None:
             continue
         if item.is_linked_by_hand:
             taken |= dict.fromkeys(item.numbers, item)
-        elif "text" in item.prefilled:
-            printed = next(each for each in candidates if _is_printed_row(item, each))
+        elif printed := _printed_as(item, candidates, history):
             linked[index] = _link(item, printed, history)
             taken |= dict.fromkeys(linked[index].numbers, item)
         elif item.cells.text:
             linked[index] = _unlinked(item)
-            compared[index] = _compare(item, candidates, history)
+            found = _compare(item, candidates, history)
+            narrower = [each for each in found if _is_replaced(each, history)]
+            replaced += (each.candidate for each in narrower)
+            compared[index] = [each for each in found if each not in narrower]
         else:
             linked[index] = _link_by_number(_unlinked(item), candidates, history)
+    _link_best(linked, compared, taken, history)
+    offers = scope.cancellations(linked, candidates, replaced, history)
+    return [*_adopt(linked, history), *offers]
+
+
+def _link_best(
+    items: list[NotesItem],
+    compared: Mapping[int, Sequence[Comparison]],
+    taken: dict[int, NotesItem],
+    history: History,
+) -> None:
+    """Give each action to the item that fits it best, and ask where that is unclear."""
+    unlinked = list(items)
     pairs = [(i, each) for i in compared for each in compared[i] if each.fit is Fit.YES]
     best: dict[int, Comparison] = {}
     for index, match in sorted(pairs, key=lambda pair: pair[1].rank, reverse=True):
-        item = _link(linked[index], match.candidate, history)
+        item = _link(unlinked[index], match.candidate, history)
         if index not in best and taken.keys().isdisjoint(item.numbers):
             best[index] = match
-            linked[index] = item
+            items[index] = item
             taken |= dict.fromkeys(item.numbers, item)
     for index, comparisons in compared.items():
         if doubts := _doubts(best.get(index), comparisons, taken):
-            linked[index] = _ask(_unlinked(items[index]), doubts)
-    return list(_adopt(linked, history))
+            items[index] = _ask(unlinked[index], doubts)
+
+
+def _is_replaced(match: Comparison, history: History) -> bool:
+    item = match.item
+    is_printed = "text" in item.prefilled and _is_printed_row(item, match.candidate)
+    is_same = is_printed or match.fit is Fit.YES
+    return is_same and scope.is_widened(item, match.candidate, history)
+
+
+def _printed_as(
+    item: NotesItem, candidates: Sequence[Candidate], history: History
+) -> Candidate | None:
+    """Return the action whose number and wording a template's row still has."""
+    if "text" not in item.prefilled:
+        return None
+    printed = next(each for each in candidates if _is_printed_row(item, each))
+    return None if scope.is_widened(item, printed, history) else printed
 
 
 def link_by_hand(item: NotesItem, number: int | None, history: History) -> NotesItem:
@@ -196,7 +229,10 @@ def _copies_meant(
     if item.prefilled and not (item.owners or item.closed_for):
         printed = listed_numbers(item.row or "")[0]
         numbered = tuple(number for number in printed if number in candidate.numbers)
-    return named or numbered or candidate.numbers
+    # Copies that a later meeting added are no part of what these minutes said.
+    own = tuple(filter(history.earlier_version, candidate.numbers))
+    is_single = item.owners and ALL_CLUSTERS not in item.owners
+    return named or numbered or (own if is_single else ()) or candidate.numbers
 
 
 def _with_earlier_edits(item: NotesItem, earlier: Statement) -> NotesItem:

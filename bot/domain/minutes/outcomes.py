@@ -20,6 +20,10 @@ from bot.domain.minutes.drafts import ITEM_FIELDS, NotesDraft, NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import NotesItemKind
 
+_OUTDATED = (
+    "The later minutes say something else, which would then apply, so I've left this "
+    "unticked. Correct those minutes first."
+)
 _KINDS = {
     ActionStatus.DONE: NotesItemKind.DONE,
     ActionStatus.CANCELLED: NotesItemKind.CANCEL,
@@ -225,6 +229,16 @@ def _describe(item: NotesItem, history: History) -> NotesItem:
         history.result(said[0].action, said) for said in statements_of(item, history)
     ]
     return _with_effect(item, copies, history)
+
+
+def with_conflict(item: NotesItem, history: History) -> NotesItem:
+    """Untick a correction that would make a later copy of the old cell look new."""
+    if item.is_decision or not any(map(history.earlier_version, item.numbers)):
+        return item
+    for name in item.changed_fields:
+        if getattr(item, name) == getattr(item.current, name) and not item.is_omitted:
+            return replace(item, selected=False, is_conflict=True, warning=_OUTDATED)
+    return item
 
 
 def _with_effect(

@@ -56,3 +56,9 @@ def test_every_form_is_erased_and_the_chair_checks_the_rest(group, slack):
     group.wait_for(chair, "no more places")
 
     assert group.meeting().decisions[1].text == "[…] keeps the keys, not Anna Kairys"
+
+    attendance = group.meeting().attendance
+    group.save(group.paste(NOTES + "\nThe old file is sent again."))
+
+    assert "tamm" not in stored_text(group).lower()
+    assert group.meeting().attendance == attendance

@@ -65,7 +65,8 @@ class Sequence:
         for index, item in enumerate(view.draft.items):
             if item.choices:
                 self.group.answer(view, index, numbers.get(item.text))
-        self.group.confirm(view)
+        conflicts = (at for at, i in enumerate(view.draft.items) if i.is_conflict)
+        self.group.confirm(view, dict.fromkeys(conflicts, True))
         self.versions[number].append(rows)
         return rows
 

@@ -111,7 +111,7 @@ def test_updating_records_keeps_an_edit_to_the_attendance(group):
 def test_status_that_is_not_applied_is_pointed_out(group, status):
     text = shown(group.preview(2, table(ROOM.replace("Open", status))))
 
-    assert "Please check the status of item 1" in text
+    assert "Please check the status or date of item 1" in text
 
 
 def test_struck_through_row_is_pointed_out(group):
@@ -130,3 +130,13 @@ def test_rewritten_row_with_the_same_owner_and_date_is_asked_about(group):
     row = ROOM.replace("1 | Book a room", " | Reserve the venue")
 
     assert "Same as A-1" in shown(group.preview(2, table(row)))
+
+
+def test_correction_that_would_revive_a_later_copy_starts_unticked(group):
+    group.do(actions.set_due_date, number=1, due_on=date(2027, 8, 1))
+    group.save(2, NOTES)
+    group.save(3, NOTES)
+
+    assert "later minutes" in group.save(2, NOTES.replace("June", "August"))
+
+    assert group.actions()[0].due_on == date(2027, 8, 1)

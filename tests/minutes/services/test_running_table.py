@@ -288,3 +288,32 @@ def test_country_code_is_not_taken_for_initials(group):
     draft = group.do(drafts.parse, text=text, names={"UMEMBER": "Pia Tamm"}, held=1)
 
     assert draft.items[0].closed_for == ("pt",)
+
+
+def test_cluster_that_a_row_no_longer_names_can_be_cancelled(group):
+    group.save(1, table(LOGOS))
+    narrowed = table(LOGOS.replace("All", "Estonia"))
+    assert "Cancel A-1" in group.save(2, narrowed)
+    assert group.statuses() == ["open", "open"]
+
+    group.save(2, narrowed, ticks={0: True})
+    group.save(2, narrowed)
+    group.save(3, narrowed)
+
+    assert group.statuses() == ["cancelled", "open"]
+
+
+def test_action_that_is_widened_to_all_clusters_is_replaced(group):
+    widened = table(ROOM.replace("Anna Tamm", "All"))
+    group.save(1, table(ROOM))
+    group.save(2, widened)
+    group.undo(2)
+    assert group.statuses() == ["open", "cancelled", "cancelled"]
+
+    for number, text in ((2, widened), (1, table(ROOM)), (2, widened), (3, widened)):
+        group.save(number, text)
+        assert [(a.meeting, a.is_open) for a in group.actions()] == [
+            (1, False),
+            (2, True),
+            (2, True),
+        ]

@@ -69,10 +69,11 @@ def propose(
     ]
     draft = replace(draft, items=(*decisions, *actions, *dropped))
     draft = outcomes.describe(draft, history)
+    items = (outcomes.with_conflict(item, history) for item in draft.items)
     approved = {ref: None for each in earlier if draft.text for ref in each.approved}
     return replace(
         draft,
-        items=tuple(sorted(draft.items, key=_position)),
+        items=tuple(sorted(items, key=_position)),
         is_template=parsed.is_template,
         approvals=tuple(
             approvals.propose(work, draft.held_on, parsed.approvals, approved)
@@ -110,7 +111,7 @@ def _position(item: NotesItem) -> tuple[bool, ...]:
         not item.is_editable,
         not item.choices,
         not item.is_decision,
-        not item.is_unread,
+        not (item.is_unread or item.warning),
         item.kind is NotesItemKind.CLOSED,
         item.is_unchanged and not item.is_decision,
         *(item.kind is not kind for kind in NotesItemKind),
@@ -200,6 +201,8 @@ def _action(
     )
     if not statuses.is_plain(action.remark):
         item = _with_remark(item, action.remark, index)
+    if any(map(str.isdigit, item.due_text)) and not (item.due or item.is_done):
+        item = replace(item, is_unread=True)
     return replace(item, read=ImportedItem(kind=item.kind, read=item.values))
 
 

@@ -1,5 +1,6 @@
 """Parse a text into a draft: its meeting, attendance, decisions and actions."""
 
+import html
 import uuid
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
@@ -9,6 +10,7 @@ from itertools import compress
 
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.permissions import Role
+from bot.domain.common.privacy import REDACTED, PersonIdentifiers
 from bot.domain.common.text import clean_with_tabs
 from bot.domain.group.owners import OwnerIndex
 from bot.domain.meetings import Attendance, Meeting, MinutesStatus
@@ -32,11 +34,13 @@ from bot.domain.minutes.notes import (
     parse_notes,
 )
 from bot.domain.minutes.notes.parts import split_meetings
+from bot.paper_import.erased_names import find_erased
 from bot.sandbox import run
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.minutes.notes import items as note_items
+from storage.group import fingerprints
 from storage.meetings import records as meeting_rows
 from storage.minutes import records as minutes_rows
 
@@ -84,7 +88,7 @@ def read(
     Raises:
         InvalidInputError: The text is empty or too long.
     """
-    text = clean_with_tabs(text).strip()
+    text = _without_erased(work, clean_with_tabs(text).strip(), names)
     past = past_meetings(work)
     parts = run(split_meetings, text, work.today) if part != 0 else []
     if not parts:
@@ -120,6 +124,21 @@ def read(
         readings=(*readings, Reading(day=draft.held_on, meeting=fixed, part=0)),
         must_choose=not (part or is_clear),
     )
+
+
+def _without_erased(work: UnitOfWork, text: str, names: SlackNames) -> str:
+    """Remove the names that a copied file has where earlier minutes now have a gap."""
+    erased = fingerprints.for_draft(work.session, work.sig.id)
+    if not erased.values:
+        return text
+    bodies = minutes_rows.bodies_with(work.session, work.sig.id, REDACTED)
+    lines = (line for body in bodies for line in body.split("\n") if REDACTED in line)
+    gaps = html.unescape("\n\n".join(dict.fromkeys(lines)))[:MAX_NOTES]
+    found = run(find_erased, gaps, text[:MAX_NOTES], erased).gaps.values()
+    # Someone who has joined again, or a namesake, stays.
+    members = {m.person.display_name for m in owners.named_members(work, names)}
+    gone = [name for name in found if erased.fits(name) and name not in members]
+    return str(PersonIdentifiers(names=gone).redact(text)) if gone else text
 
 
 def _with_doubted_date(
@@ -175,6 +194,10 @@ def _read_meeting(
         replies = "\n\n".join(note.text for note in notes)
         parsed = _merge_replies(parsed, _parse(replies, day, index))
     attendance, strangers, without_cluster = _attendance(work, parsed, index, meeting)
+    if meeting and REDACTED in text:  # an erased attendee's cluster was still there
+        kept = (k for k in meeting.attendance.present if k not in attendance.apologies)
+        present = dict.fromkeys((*attendance.present, *kept))
+        attendance = replace(attendance, present=tuple(present))
     versions = minutes_rows.versions(work.session, meeting.id) if meeting else ()
     earlier = corrections.imports_in_force(versions)
     draft = NotesDraft(
