@@ -80,8 +80,10 @@ def receive(
     ``held`` is the meeting's number or date. ``omissions`` say what could not be read
     from the file.
     """
-    draft = replace(_read(request, text, file_name, held), omissions=omissions)
-    _show(request, draft)
+    draft = _read(request, text, file_name, held)
+    if draft.is_template:  # its page header only repeats the title
+        omissions = tuple(each for each in omissions if "Minutes of M-" not in each)
+    _show(request, replace(draft, omissions=omissions))
 
 
 def offer_changes(request: Request, number: int) -> None:

@@ -5,6 +5,7 @@ from datetime import date
 
 from bot.domain.actions.statements import full_text
 from bot.domain.meetings import AgendaState, Meeting
+from bot.domain.meetings.agendas import AgendaKind
 from bot.domain.minutes.documents import MinutesTemplate
 from bot.domain.minutes.notes import places
 from templates.common.files import (
@@ -65,7 +66,7 @@ def _markdown(template: MinutesTemplate, *, padding: str) -> str:
             if heading in places.HINTS:
                 parts.append(f"*{places.HINTS[heading]}*")
             parts.append("\n".join(_table(columns, rows, padding)))
-    for heading in (*_items(meeting), places.OTHER_BUSINESS):
+    for heading in _items(meeting):
         parts.append(f"## {heading}")
         # The space after the label keeps what is typed there from being bold.
         parts += (f"**{name}:** {padding}" for name in ("Notes", "Decision", "Action"))
@@ -78,7 +79,11 @@ def _tables(
     attendance = [*template.replies.items(), ("",)]
     yield places.ATTENDANCE, places.ATTENDANCE_COLUMNS, attendance
     approvals = [
-        [f"{'Minutes of' if a.is_minutes else 'Recommendation'} {a.ref}: {a.title}"]
+        [
+            f"Minutes of {a.ref} ({a.title})"
+            if a.is_minutes
+            else f"Recommendation {a.ref} “{a.title}”"
+        ]
         for a in template.approvals
     ]
     yield places.APPROVALS, places.APPROVAL_COLUMNS, approvals
@@ -88,7 +93,7 @@ def _tables(
     ]
     yield places.ACTIONS, places.ACTION_COLUMNS, actions + [[]] * _EMPTY_ROWS
     finished = [
-        [f"{row.ref} {row.action.title}", row.owner, _day(row.action.done_on)]
+        [f"{row.ref} “{row.action.title}”", row.owner, _day(row.action.done_on)]
         for row in template.finished
     ]
     yield places.FINISHED, places.FINISHED_COLUMNS, finished
@@ -111,6 +116,8 @@ def _items(meeting: Meeting) -> Iterator[str]:
     for number, item in enumerate(ordered, start=1):
         state = places.PROPOSED if item.state is AgendaState.PROPOSED else ""
         yield f"Item {number}: {markdown_inline(item.title)}{state}"
+    if all(item.kind != AgendaKind.AOB for item in ordered):
+        yield places.OTHER_BUSINESS
 
 
 def _day(day: date | None) -> str:

@@ -23,9 +23,6 @@ from bot.domain.minutes import (
 )
 from bot.domain.minutes.edits import notes_section
 from bot.domain.minutes.models import NO_OWNER
-from bot.domain.minutes.notes.filled_in import written_text
-from bot.domain.minutes.notes.lines import normalise_spaces
-from bot.domain.minutes.notes.places import is_template
 from bot.domain.minutes.text import normalise_spacing
 from templates.common.files import OutgoingFile
 from templates.common.messages import pack_lines
@@ -102,8 +99,6 @@ def compose(record: MinutesSource, notes: str) -> str:
         head, separator, rest = text_of(record).partition(f"\n{_PRESENT}\n")
         _, heading, tail = rest.partition("\n## ")
         return f"{head}\n{present}\n{heading}{tail}" if separator else head
-    if is_template(notes):
-        notes = written_text(normalise_spaces(notes))
     return compose_markdown(record, notes and notes_to_markdown(notes))
 
 

@@ -6,6 +6,7 @@ import re
 from contextlib import suppress
 
 from bot.domain.common.errors import UnavailableError
+from bot.domain.group.owners import means_everyone
 from bot.domain.meetings import Meeting
 from bot.domain.minutes import MinutesSource
 from bot.domain.minutes.documents import GroupDesign
@@ -23,6 +24,7 @@ from templates.whitepaper.documents import pdf, word
 from templates.whitepaper.documents.pages import DESIGN
 
 _EMPTY_SECTION = re.compile(r"(?m)^## (?:Agenda|Decisions|Actions|Comp.+)\n+(?=## |\Z)")
+_EMPTY_ITEM = re.compile(r"(?m)^## Item \d.*$(?=\n+## |\Z)")
 _AGENDA = re.compile(r"(?m)^## Agenda\n\n((?:- .+\n)+)")
 _ATTENDANCE = re.compile(rf"(?s)\A### {places.ATTENDANCE}\n\n(.*?)(?=\n### |\Z)")
 _ACTIONS_HEADER = " | ".join(places.ACTION_COLUMNS)
@@ -30,7 +32,7 @@ _NEW_ROW = re.compile(
     r"\|  \| (?P<text>[^|]+) \| (?P<who>[^|]*) "
     r"\| (?P<due>[^|]*) \| (?P<status>[^|]*) \|"
 )
-_LINE_END = re.compile(r"(?m) \||\s*(?:<br ?/?>|\\)?$")
+_LINE_END = re.compile(r"(?m)\. (?=[A-Z])| \||\s*(?:<br ?/?>|\\)?$")
 
 
 def pdf_file(record: MinutesSource, design: GroupDesign) -> OutgoingFile:
@@ -112,6 +114,7 @@ def printable(body: str) -> str:
         notes = re.sub(r"(?m)^#(?=##)", "", notes)
     else:
         notes = f"## Notes\n\n{notes}"
+    notes = _EMPTY_ITEM.sub(r"\g<0>\n\n*Nothing was recorded under this item.*", notes)
     return _EMPTY_SECTION.sub("", head) + notes + tail
 
 
@@ -132,7 +135,7 @@ def _with_number(notes: str, entry: Entry) -> str | None:
     line = found[0]
     if _ACTIONS_HEADER in notes and (row := _NEW_ROW.fullmatch(line)):
         owner, _, due = map(markdown_inline, entry.details.partition(", due "))
-        is_named = NO_OWNER in owner or owner in row["who"]
+        is_named = NO_OWNER in owner or owner in row["who"] or means_everyone(owner)
         who = row["who"] if is_named else f"{row['who']} ({owner})"
         cells = ref, row["text"], who, due or row["due"], row["status"]
         return notes.replace(line, f"| {' | '.join(cells)} |", 1)
@@ -142,7 +145,8 @@ def _with_number(notes: str, entry: Entry) -> str | None:
         if fact not in {"adopted", f"*{NO_OWNER}*"}
         and re.sub(r"^due | \d{4}$", "", fact) not in html.unescape(line)
     ]
-    start = max(0, line.lower().find(entry.markdown.lower()))
+    start = line.lower().find(entry.markdown.lower())
+    start = start + len(entry.markdown) if start >= 0 else len(line.rstrip(" |"))
     end = next(_LINE_END.finditer(line, start)).start()
     tag = ", ".join([f"recorded as **{ref}**", *facts])
     return notes.replace(line, f"{line[:end]} ({tag}){line[end:]}", 1)

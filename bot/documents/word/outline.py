@@ -45,7 +45,10 @@ def paragraph(element: HtmlElement, *, with_links: bool = False) -> TextBlock:
 
 
 def plain_text(node: HtmlElement | str, *, with_links: bool = False) -> str:
-    """Return the visible text; ``with_links`` puts each address after its label."""
+    """Return the visible text.
+
+    ``with_links`` puts each address after its label, and marks ~~deleted~~ words.
+    """
     if isinstance(node, str):
         return ITEM.sub("", node).translate(_PLAIN_HYPHENS)
     if node.tag == "br":
@@ -55,6 +58,8 @@ def plain_text(node: HtmlElement | str, *, with_links: bool = False) -> str:
     text = "".join(plain_text(child, with_links=with_links) for child in node.children)
     if node.tag == "sup" and node.kind != NOTE_MARK and text.isdecimal():
         return text.translate(_SUPERSCRIPTS)
+    if node.tag == "s" and with_links and text.strip():
+        text = text.replace(text.strip(), f"~~{text.strip()}~~")
     if node.tag == "a" and with_links:
         return text + link_note(text, node.attributes.get("href", ""))
     return text

@@ -25,7 +25,7 @@ from bot.domain.group.registers import ask_for_full_name
 
 _EVERYONE = re.compile(
     r"(?:all|every|each|tous|toutes|chaque|alle|jede[rs]?|elke?|tod[oa]s|cada)"
-    r"(?: (?:the|of|les|los|las))?(?: (?:sig|wg|group|cluster))?"
+    r"(?: (?:the|of|les|los|las|\d+))?(?: (?:sig|wg|group|cluster))?"
     r"(?: (?:us|one|clusters?|members?|partners?|participants?|attendees|membres?"
     r"|partenaires?|mitglieder|teilnehmer|teilnehmenden?|leden|deelnemers|miembros?"
     r"|socios?|participantes|leads|managers))?"

@@ -81,7 +81,8 @@ def classify_agenda(name: str, text: str) -> Classification | None:
     notes = parse_notes(text, held_on=date(2000, 1, 1))
     has_outcomes = any(item.selected for item in notes.actions + notes.decisions)
     is_reported = any(mentions(_REPORTED, line.text) for line in lines)
-    doubts = sum((has_outcomes, is_reported, bool(notes.present), not is_titled))
+    is_announced = is_titled or all(line.is_numbered for line in lines)
+    doubts = sum((has_outcomes, is_reported, bool(notes.present), not is_announced))
     kind = None if doubts else ContentKind.AGENDA
     return None if doubts > 1 else Classification(kind=kind, text=text, is_guess=True)
 

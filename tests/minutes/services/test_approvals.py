@@ -31,8 +31,8 @@ def group(database):
 
 
 def marked(group):
-    text = group.template(2).replace("2027 |  |", f"2027 {MARKED}")
-    return text.replace("vouchers |  |", f"vouchers {MARKED}")
+    text = group.template(2).replace(") |  |", f") {MARKED}")
+    return text.replace("” |  |", f"” {MARKED}")
 
 
 def recommendation(group):

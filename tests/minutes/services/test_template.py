@@ -149,6 +149,10 @@ def test_own_minutes_can_be_copied(group, number):
         ("No reply", 2, "joined late?"),
         ("No reply", 1, "was there"),
         ("Minutes of M-1", 1, "Yes, except item 3"),
+        ("No reply", 0, "Lisbon Health Cluster X"),
+        ("Minutes of M-1", 0, "Minutes of M-1 (12 January 2027) - yes"),
+        ("A-1", 1, "Book a room - DONE"),
+        ("A-1", 4, "Done by Friday"),
         ("A-1", 4, "nearly"),
         ("A-1", 3, "after the summer"),
         (EMPTY_ROW, 2, "Piet alone"),
@@ -170,7 +174,11 @@ def test_unreadable_entry_is_quoted_and_kept(group, row, column, value):
         ("Decision", "none"),
         ("Decision", "No decision was taken."),
         ("Decision", "\n\nThe room was cold."),
+        ("Decision", "~~We change lab.~~"),
+        ("Decision", "approved"),
         ("Action", "Anna"),
+        ("Action", "Anna can't, so Piet calls the school"),
+        ("Action", "Anna makes the map; Piet takes photos by Friday"),
         ("Notes", "A-1 is done.\n\n- Anna will pay by 3 May\n\nRESOLVED that we pay."),
     ],
 )
@@ -189,6 +197,7 @@ def test_word_file_is_read_without_its_styles(group):
     word.tables[2].add_row().cells[1].text = "Pay the bill"
     word.add_paragraph("Item 7: Fees")
     word.add_paragraph("Decision: R-9 is adopted.")
+    word.paragraphs[-1].add_run(" R-8 is, too.").font.strike = True
     for paragraph in word.paragraphs:
         paragraph.style = "Normal"
     saved = io.BytesIO()

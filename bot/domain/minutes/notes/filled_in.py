@@ -1,11 +1,12 @@
 """Read what was written in the places of a template, and quote what is unreadable."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
 from bot.domain.actions.numbers import format_numbers, listed_numbers
 from bot.domain.common.folding import fold_aligned
+from bot.domain.group.owners import OwnerIndex
 from bot.domain.minutes.notes import places, statuses, vocabulary
 from bot.domain.minutes.notes.actions import ActionReader, is_done
 from bot.domain.minutes.notes.markup import strip_markup
@@ -24,8 +25,14 @@ _YES = r"x+|y|yes|ja|oui|si|ok|1|\[x\]|[✓✗✘\u00d7+]"
 _NO = r"|no?|non|nein|nee|0|absent|[-/]+"
 _APPROVED = rf"(?:{_YES}|approved|adopted|agreed)"
 _EMPTY = r"\W*(?:none|n/?a|nil|no|nothing|no (?:decision|action)s?)?\W*"
-_UNDECIDED = rf"{vocabulary.NOTHING}|(?:deferred|postponed|see|no decision)\b.*|.*\?"
+_UNDECIDED = (
+    rf"{vocabulary.NOTHING}|(?:deferred|postponed|see|no decision)\b.*|.*\?|\w+"
+)
 _REFERENCE = re.compile(r"\b[MR]-\d{1,6}\b")
+_SUBJECT = re.compile(r"[\w ]*\b[MR]-\d+(?: \(\d\d? \w+ \d{4}\)| [“\"].*[”\"])?")
+_LATER_SUBJECT = re.compile(
+    r"(?:[;,.]| but| so| and then)(?: [a-z]+)? ([A-ZÀ-Þ]\w+) [a-z]"
+)
 _DECISION_ENTRY = re.compile(r"D-\d+ (.+?)(?: \((?:[^()]*; )?adopted[^()]*\))?")
 _ACTION_ENTRY = re.compile(
     r"(?P<action>.+) \((?P<owner>[^()]+?)(?:, due (?P<due>[^()]+))?\)\W*(?P<status>.*)"
@@ -37,7 +44,8 @@ _HEADINGS = {Place.LABEL, Place.HEADING}
 class FilledInReader:
     """Collects the entries of a template."""
 
-    def __init__(self, reader: ActionReader) -> None:
+    def __init__(self, reader: ActionReader, group: OwnerIndex | None) -> None:
+        self._group = group
         self._reader = reader
         self._present: list[Attendee] = []
         self._absent: list[Attendee] = []
@@ -98,14 +106,24 @@ class FilledInReader:
         elif name and is_excused and _is(_NO, present):
             self._absent.append(Attendee(name))
         else:
-            return reply in places.REPLIES and _is(_NO, present) and _is(_NO, apologies)
-        return True
+            is_unmarked = _is(_NO, present) and _is(_NO, apologies)
+            return reply in places.REPLIES and is_unmarked and self._is_exact(name)
+        return reply not in places.REPLIES or self._is_exact(name)
+
+    def _is_exact(self, name: str) -> bool:
+        """Whether nothing has been added to a cluster's name."""
+        if self._group is None:
+            return True
+        return any(each.name == name for each in self._group.resolve(name).candidates)
 
     def _approval(self, line: PlacedLine) -> bool:
         subject, *answers = line.cells.values()
         answer = " ".join(answers).strip()
         reference = _REFERENCE.search(subject)
         if reference is None:
+            return False
+        if line.is_struck or not _SUBJECT.fullmatch(subject):
+            self._approvals[reference[0]] = False
             return False
         is_approved = _is(
             rf"{_APPROVED}(?:,? {_APPROVED})?(?:,? unanimous\w*)?", answer
@@ -122,6 +140,8 @@ class FilledInReader:
         )
         numbers, rest = listed_numbers(number)
         if not (text or numbers) or text[MAX_ITEM_LENGTH:]:
+            return False
+        if not status and self._reader.read(text).is_done:  # in the wrong column
             return False
         action = ProposedAction(
             text=text,
@@ -157,9 +177,15 @@ class FilledInReader:
         is_bare = self._reader.people.is_person(line.text)
         if numbers or is_bare or not all(action.text for action in actions):
             return False
+        # In "Anna can't, so Piet calls", the first name is not the owner.
+        others = (
+            name for each in actions for name in _LATER_SUBJECT.findall(each.text)
+        )
+        is_clear = not any(map(self._reader.people.is_known, others))
         for action in actions:
-            self._add_action(replace(action, is_suggestion=not _is_certain(line)))
-        return True
+            is_certain = is_clear and _is_certain(line)
+            self._add_action(replace(action, is_suggestion=not is_certain))
+        return is_clear
 
     def _add_decision(self, text: str, *, is_certain: bool) -> None:
         for at, other in enumerate(self._decisions[:MAX_ITEMS]):
@@ -186,7 +212,9 @@ def _is_certain(line: PlacedLine) -> bool:
 def _is_untouched(line: PlacedLine) -> bool:
     """Whether an entry among the finished actions still has its number and date."""
     day = line.cells.get(places.FINISHED_COLUMNS[-1], "")
-    return bool(listed_numbers(_quoted(line))[0]) and _is(r"|\d\d? \w+ \d{4}", day)
+    numbers, title = listed_numbers(next(iter(line.cells.values()), line.text))
+    is_whole = title.endswith(("”", '"') if line.cells else ")")
+    return bool(numbers) and is_whole and _is(r"|\d\d? \w+ \d{4}", day)
 
 
 def _attendance_cells(line: PlacedLine) -> Iterator[str]:
@@ -199,10 +227,11 @@ def _quoted(line: PlacedLine) -> str:
     return " | ".join(filter(None, line.cells.values())) or line.text
 
 
-def written_text(text: str) -> str:
+def written_text(text: str, unread: Collection[str] = ()) -> str:
     """Return a template without its hints, its empty places and its attendance marks.
 
     The minutes list the title, the attendance and the finished actions themselves.
+    ``unread`` are the entries that the preview has quoted, which are always kept.
     """
     kept: list[str] = []
     waiting: list[str] = []
@@ -214,7 +243,7 @@ def written_text(text: str) -> str:
                 kept.append(waiting.pop())
         elif line.place is Place.HEADER:
             waiting = [*(w for w in waiting if w.startswith("\n#")), f"\n{line.raw}"]
-        elif written := _written(line):
+        elif written := _written(line, is_unread=_quoted(line) in unread):
             is_row = written == line.raw and (line.cells or written.startswith("|"))
             kept += [each for each in waiting if is_row or each.startswith("\n#")]
             waiting = [e for e in waiting if not (is_row or e.startswith("\n#"))]
@@ -223,15 +252,16 @@ def written_text(text: str) -> str:
     return "\n".join(kept).strip()
 
 
-def _written(line: PlacedLine) -> str:
+def _written(line: PlacedLine, *, is_unread: bool) -> str:
     """Return what the minutes keep of a line."""
     if line.place is Place.ATTENDANCE:
-        return _attendance_remark(line) if line.cells else ""
+        return _attendance_remark(line, is_unread=is_unread) if line.cells else ""
+    if is_unread:
+        return line.raw
     is_blank = {
         Place.TITLE: True,
-        Place.FINISHED: _is_untouched(line),
-        Place.APPROVAL: not any([*line.cells.values()][1:])
-        and _REFERENCE.search(line.text),
+        Place.FINISHED: True,
+        Place.APPROVAL: not any([*line.cells.values()][1:]),
     }
     if is_blank.get(line.place) or (line.place in _MARKED and _is(_EMPTY, line.text)):
         return ""
@@ -240,13 +270,14 @@ def _written(line: PlacedLine) -> str:
     return line.raw
 
 
-def _attendance_remark(line: PlacedLine) -> str:
+def _attendance_remark(line: PlacedLine, *, is_unread: bool) -> str:
     """Return a row of the attendance table if it was added, or has more than a mark."""
     name, reply, *_ = _attendance_cells(line)
     cells = dict([*line.cells.items()][1:])
     if reply in places.REPLIES:
         del cells[places.ATTENDANCE_COLUMNS[1]]
-        if all(_is(f"{_YES}|present|{_NO}", cell) for cell in cells.values()):
+        marks = (_is(f"{_YES}|present|{_NO}", cell) for cell in cells.values())
+        if all(marks) and not is_unread:
             return ""
     remarks = (
         column.lower() if _is(_YES, cell) else f"{column.lower()}: {cell}"

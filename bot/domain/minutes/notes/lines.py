@@ -40,7 +40,7 @@ _RULE = re.compile(r"[-=_*~ ]{3,}")
 _TABLE_RULE = re.compile(r"[-:| +]+")
 _BOLD = re.compile(r"([*_]{1,3})[^*_]+\1:?")
 _STRUCK = re.compile(r"~~?[^~\s][^~]{2,}[^~\s]~(?!\w)|<(?:s|del|strike)>")
-_DELETED = re.compile(r"~~[^~]+~~")
+DELETED = re.compile(r"~~[^~]+~~")
 _BOLD_TOPIC = re.compile(r"\*\*([^*]{1,100}[^\W_])\*\* (?=[A-Z])")
 _LABEL = re.compile(r"[^:.]{1,40}:(?:\s|$)|[\[@]|<(?!http)")
 _MAIL_WRAP = re.compile(r"(?m)^.{55,80}\n[> ]{0,9}[a-z]{2}")
@@ -198,7 +198,7 @@ def _line(raw: str, *, follows_blank: bool, follows_rule: bool) -> NotesLine:
     elif "\t" in text and not (checkbox or heading):
         cells = text.split("\t")
     # A struck-through name or date has been replaced by the one beside it.
-    cells = [_DELETED.sub("", cell).strip() or cell for cell in cells]
+    cells = [DELETED.sub("", cell).strip() or cell for cell in cells]
     topic = _BOLD_TOPIC.match(text) if bullet else None
     return NotesLine(
         text=_plain(text),

@@ -122,11 +122,11 @@ def _parse_template(
 ) -> ParsedNotes:
     lines = list(places.placed_lines(text))
     rest = "\n\n".join(line.raw for line in lines if line.place in _FREE_TEXT)
-    message = MailMessage(body=rest)
+    message = MailMessage(body=rest.replace(places.UNAPPROVED, ""))
     prose = _parse(message, held_on=held_on, group=group, is_day_known=is_day_known)
     day = held_on if is_day_known else prose.held_on or held_on
     reader = ActionReader(day, NameRecogniser(text, prose.present, group, ""))
-    notes = FilledInReader(reader).read(lines, prose)
+    notes = FilledInReader(reader, group).read(lines, prose)
     # The title, "Minutes of M-4", and the table of approvals mention nothing.
     written = (line.text for line in lines if line.place in _STATEMENTS)
     mentioned = dict.fromkeys(mentioned_approvals("\n".join(written)), False)

@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
 from enum import Enum, auto
 
-from bot.domain.minutes.notes.lines import NotesLine, read_row, split_lines
+from bot.domain.minutes.notes.lines import DELETED, NotesLine, read_row, split_lines
 from bot.domain.minutes.notes.tables import read_header
 
 # Templates that have been handed out contain these words, so they never change.
@@ -49,13 +49,13 @@ _OWN_MINUTES = re.compile(
     r"\W{0,9}Present\W{0,9}\n"
 )
 _TITLE = re.compile(
-    r"Minutes of M-\d+: |Date: .{1,20}$|.+, \d\d? \w+ \d{4}(?:\.$|, \d)"
+    r"Minutes of M-\d+: |Date: \d\d? \w+ \d{4}$|.+, \d\d? \w+ \d{4}(?:\.$|, \d)"
     f"|{UNAPPROVED}$|Approved on .{{1,20}}$"
 )
 # As the printed minutes number a decision or action: "(recorded as A-7, due 3 May)".
 _NUMBER_TAG = re.compile(r" \(recorded as \**[DA]-\d(?:[^()]|\([^()]*\)){0,300}\)")
 _TITLE_LINES = 3
-_ITEM = re.compile(r"(?i)[\s#*]*item \d{1,3}\b")
+_ITEM = re.compile(r"(?i)[\s#*]*item \d{1,3}[a-z]?\b")
 _NOTES_LABEL = re.compile(r"^[\s*#]*Notes\**:\**")
 _MARKER = re.compile(r"(?i)(?:(decision)|action(?: point| item)?)s?(?: \d\d?)? ?:")
 _SECOND_MARKER = re.compile(r"(?<=\S) +(?=\**(?:Decision|Action|DECISION|ACTION)\**:)")
@@ -200,6 +200,9 @@ def _paragraph(raw: str, line: NotesLine, listed: Place) -> PlacedLine:
     if marker := _MARKER.match(text):
         place = Place.DECISION if marker[1] else Place.ACTION
         text = text[marker.end() :].strip()
+        kept = read_row(DELETED.sub("", raw)).text.partition(":")[2].strip()
+        if "~~" in raw and kept.strip("."):  # only some words are struck through
+            return PlacedLine(place, raw, kept)
     elif _ITEM.match(raw) and not text.endswith("."):
         place = Place.LABEL if text.endswith(PROPOSED) else Place.HEADING
     elif text in _LABELS and not line.is_bullet:

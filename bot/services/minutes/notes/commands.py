@@ -17,6 +17,8 @@ from bot.domain.minutes.drafts import ImportedNotes, NotesDraft
 from bot.domain.minutes.edits import FROM_NOTES, MergedText
 from bot.domain.minutes.entries import with_current_entries
 from bot.domain.minutes.imports import ImportedItem, NotesImport, NotesItemKind
+from bot.domain.minutes.notes.filled_in import written_text
+from bot.domain.minutes.notes.lines import normalise_spaces
 from bot.domain.minutes.notes.places import prepared_at
 from bot.domain.scheduling.planning import new_meeting, start_fields
 from bot.services.group.unit_of_work import UserUnitOfWork, command
@@ -137,7 +139,10 @@ def _publish(
     """Save a version made from the notes; return its text and whether it was posted."""
     done = (a for a in record.read_out if a.action.number not in draft.contradicted)
     record = replace(record, read_out=tuple(done))
-    composed = minutes_text.tidy_body(compose(record, draft.text))
+    notes = draft.text
+    if draft.is_template:  # never empty, which would keep the earlier text
+        notes = written_text(normalise_spaces(notes), draft.unread) + "\n"
+    composed = minutes_text.tidy_body(compose(record, notes))
     if draft.edit_of and record.newest:
         composed = with_current_entries(
             edits.with_attendance_of(composed, record.newest.body),

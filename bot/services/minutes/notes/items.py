@@ -13,6 +13,7 @@ from bot.domain.minutes.imports import ImportedItem, NotesImport, NotesItemKind
 from bot.domain.minutes.notes import ParsedNotes, ProposedAction, statuses
 from bot.domain.minutes.notes.duplicates import distinct_text
 from bot.domain.minutes.notes.places import prepared_at
+from bot.domain.minutes.notes.vocabulary import NEXT_MEETING, mentions
 from bot.services.group import owners
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.minutes import approvals, statements
@@ -177,6 +178,7 @@ def _action(
     text = distinct if is_distinct else action.text
     # A running table has the new actions too, whatever its heading says.
     is_tracked = action.is_open or (action.row is not None and not action.remark)
+    is_next_meeting = mentions(f"^(?:by )?(?:the )?{NEXT_MEETING}$", action.due_text)
     is_stated = action.selected or action.is_done or (action.is_review and is_tracked)
     item = NotesItem(
         kind=NotesItemKind.ACTION,
@@ -189,7 +191,7 @@ def _action(
             owners.key_of(owner, directory): owners.label_of(owner)
             for owner in (ambiguous.candidates if ambiguous else ())
         },
-        due=action.due,
+        due=action.due or (history.default_due if is_next_meeting else None),
         due_text=action.due_text,
         row=_row(action),
         is_done=action.is_done,

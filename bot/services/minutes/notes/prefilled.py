@@ -43,7 +43,8 @@ def mark(
     added = []
     for action, item in rows:
         numbers = listed_numbers(action.row or "")[0]
-        if numbers and history.actions.keys() >= set(numbers) and item.selected:
+        is_ours = numbers and history.actions.keys() >= set(numbers)
+        if is_ours and not item.is_suggestion:
             numbered.append((numbers, action, item))
         else:
             added.append(item)
