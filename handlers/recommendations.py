@@ -7,6 +7,7 @@ from slack_sdk.models.views import View
 from bot.domain.common.errors import (
     InvalidTransitionError,
 )
+from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, is_reference, parse
 from bot.domain.common.text import decode_slack
 from bot.domain.recommendations import RecommendationStatus
@@ -175,6 +176,8 @@ def _submit_recommendation(request: Request) -> Post | AnyView:
 
 def _open_step_modal(request: Request) -> None:
     request, view = _button_target(request)
+    if _FORMS[request.action_id] == recommendation_modals.OBJECTION:
+        request.require(Permission.VOTE)  # before they type a reason
     record = view.record
     closes_on = today(request.deps.clock, request.caller.sig) + _DEFAULT_ROUND
     request.open_modal(
@@ -214,7 +217,7 @@ def _submit_round(request: Request) -> Post | View:
 def _record_stance(request: Request) -> None:
     number, sig_id, seen = recommendation_messages.read_button(request.value)
     reply = RoundReply(stance=_STANCES[request.action_id], seen=seen)
-    outcome = request.for_group(sig_id).read(
+    outcome = request.for_group(sig_id).save(
         rounds.record_reply, number=number, reply=reply
     )
     request.reply(recommendation_messages.reply_confirmation(outcome))

@@ -25,6 +25,7 @@ from storage.common.queries import (
     column,
     first_or_raise,
     linked,
+    pairs,
 )
 from storage.common.statements import add_links, delete_rows, update_rows, upsert
 from storage.group.directory import KEY
@@ -277,6 +278,19 @@ def save_position(
         "cluster_id": cluster_id,
     }
     upsert(session, table, key, values)
+
+
+def voters(session: Session, record: RecommendationRecord) -> dict[int, int | None]:
+    """Return who gave each cluster's reply in the latest round, by cluster id."""
+    table = RecommendationPositionRow
+    number = record.round.number if record.round else 0
+    return pairs(
+        session,
+        table.cluster_id,
+        table.person_id,
+        recommendation_id=record.id,
+        number=number,
+    )
 
 
 def overdue(session: Session, now: datetime) -> list[tuple[int, int]]:

@@ -214,6 +214,9 @@ def _items(inbox: Inbox) -> Iterator[_Item]:
         country = COUNTRIES.get(cluster.country, cluster.country)
         text = f"*{mrkdwn(cluster.name)}* ({country})\nNew cluster, no vote yet"
         yield _Item(text, member_views.confirm_button(proposal))
+    for claim in inbox.claims:
+        choices = member_views.claim_buttons(claim)
+        yield _Item(member_views.claim_text(claim), choices[0], choices)
     for record in inbox.recommendations:
         title = mrkdwn(truncate(record.recommendation.title, _MAX_TITLE))
         text = f"*{record.ref}* {title}\n{_why_waiting(record)}"

@@ -18,6 +18,7 @@ from bot.domain.common.outbox import (
     SkipReason,
 )
 from bot.features.registry import FALLBACKS, RENDERERS, UPDATES
+from bot.services.group.members import presence
 from bot.services.overview import delivery, message_limits
 from bot.services.waiting.notifications import is_unwanted
 from bot.slack import errors
@@ -332,6 +333,10 @@ class OutboxWorker:
 
     def _fail(self, message: OutboxMessage, reason: str) -> None:
         logger.warning("Message %s cannot be delivered: %s", message.id, reason)
+        if reason == "user_disabled":
+            presence.record_accounts(
+                self.db, self.clock, message.sig_id, {message.recipient: True}
+            )
         fallback = FALLBACKS.get(message.kind, delivery.fail)
         fallback(self.db, message, worker=self.worker, reason=reason, now=self.clock())
 

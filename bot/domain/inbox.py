@@ -5,7 +5,7 @@ from datetime import date, timedelta
 from enum import Enum, auto
 
 from bot.domain.actions import ActionView
-from bot.domain.group.members import ClusterProposal
+from bot.domain.group.members import ClusterClaim, ClusterProposal
 from bot.domain.practices import Practice
 from bot.domain.practices.corrections import CorrectionView
 from bot.domain.recommendations.rounds import RecommendationRecord
@@ -63,6 +63,7 @@ class Inbox:
     new_ideas: int = 0
     recommendations: tuple[RecommendationRecord, ...] = ()
     clusters: tuple[ClusterProposal, ...] = ()
+    claims: tuple[ClusterClaim, ...] = ()
     objections: tuple[CorrectionView, ...] = ()
     overdue_actions: tuple[ActionView, ...] = ()
     paper_requests: tuple[PaperRequest, ...] = ()
@@ -81,6 +82,7 @@ class Inbox:
             self.ideas,
             self.recommendations,
             self.clusters,
+            self.claims,
             self.objections,
             self.overdue_actions,
             self.paper_requests,

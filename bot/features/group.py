@@ -8,6 +8,7 @@ from bot.features.base import Feature, renderer
 from bot.features.command import Command
 from bot.intents.catalogue import Effect, IntentSpec
 from bot.services.group import (
+    claims,
     clusters,
     form_drafts,
     members,
@@ -239,6 +240,15 @@ FEATURE = Feature(
         MessageKind.CLUSTER_PROPOSED: _proposal(member_views.proposed),
         MessageKind.CLUSTER_PROPOSAL_REFRESH: _proposal(member_views.proposed),
         MessageKind.CLUSTER_PROPOSAL_DECIDED: _proposal(member_views.decided),
+        MessageKind.CLUSTER_CLAIMED: renderer(
+            claims.load_question, member_views.claimed
+        ),
+        MessageKind.CLAIM_DECIDED: renderer(
+            claims.load_outcome, member_views.claim_decided
+        ),
+        MessageKind.VOTE_REPLACED: renderer(
+            member_notifications.load_replaced, roles.vote_replaced
+        ),
         MessageKind.EXTERNAL_INVITED: renderer(
             members.load_invitation_message, member_views.invited
         ),

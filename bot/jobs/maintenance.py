@@ -11,7 +11,7 @@ from bot.jobs import erasures
 from bot.jobs.periodic import PeriodicJobs, PeriodicTask
 from bot.services.overview import backups, privacy
 from bot.services.overview.search import refresh_index, refresh_vectors
-from bot.slack import group_pages, name_refresh
+from bot.slack import group_pages, member_sync, name_refresh
 from bot.slack.deps import Deps
 
 
@@ -30,12 +30,15 @@ class MaintenanceJobs(PeriodicJobs):
         self._folder = folder
         self._started_on: dict[str, date] = {}
         self._retry_backup_at: datetime | None = None
+        self._compared_at: datetime | None = None
+        self._compare_after = timedelta()
         self._lock = threading.Lock()
 
     def tasks(self, groups: Sequence[Sig]) -> Iterator[PeriodicTask]:
         context = self._deps.db_and_clock
         retention = self._deps.retention
         tasks: list[PeriodicTask] = [
+            self._compare_members,  # first, so that no alarm goes to a dead account
             partial(name_refresh.refresh, self._deps),
             partial(refresh_index, self._deps.db),
             *(partial(group_pages.refresh, self._deps, sig) for sig in groups),
@@ -53,6 +56,16 @@ class MaintenanceJobs(PeriodicJobs):
         """Serialise ``run`` with the background thread."""
         with self._lock:
             task()
+
+    def _compare_members(self) -> None:
+        """Compare at start and daily; after a failure, try again every hour."""
+        now = self.clock()
+        if self._compared_at and abs(now - self._compared_at) < self._compare_after:
+            return
+        self._compared_at = now
+        self._compare_after = timedelta(hours=1)
+        if member_sync.compare_all(self._deps):
+            self._compare_after = timedelta(days=1)
 
     def _back_up(self) -> None:
         """Back up once a day; after a failure, try again every hour."""

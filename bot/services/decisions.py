@@ -36,6 +36,7 @@ from bot.domain.meetings.decisions import (
     RecordedDecision,
     VoteChoice,
 )
+from bot.services.group.members.notifications import tell_replaced
 from bot.services.group.unit_of_work import (
     UnitOfWork,
     UserUnitOfWork,
@@ -342,6 +343,7 @@ def vote(work: UserUnitOfWork, *, number: int, choice: VoteChoice) -> VoteResult
         if own_ballots
         else None
     )
+    _tell_replaced_voters(work, recorded, {cluster.id: choice})
     if _cast(work, recorded, cluster.id, choice):
         decision_rows.touch(work.session, recorded.decision.id)
         recorded = refresh(
@@ -382,8 +384,10 @@ def enter_votes(
             "One of these clusters is no longer in the group. Please select them again."
         )
         raise InvalidInputError({VoteChoice.FOR.value: unknown})
-    for key, choice in votes.items():
-        _cast(work, recorded, cluster_ids[key], choice)
+    by_id = {cluster_ids[key]: choice for key, choice in votes.items()}
+    _tell_replaced_voters(work, recorded, by_id)
+    for cluster_id, choice in by_id.items():
+        _cast(work, recorded, cluster_id, choice)
     view = decision_view(work, decision_rows.find(work.session, work.sig.id, number))
     if not view.count.is_met:
         message = f"There's no quorum: {decision_rules.describe_quorum(view.count)}"
@@ -465,6 +469,18 @@ def _close_vote(work: UnitOfWork, view: DecisionView) -> DecisionView:
         else:  # another decision superseded it first, so both stay in force
             decision = replace(decision, supersedes=None)
     return replace(view, recorded=store(work, decision, "closed"))
+
+
+def _tell_replaced_voters(
+    work: UnitOfWork, decision: RecordedDecision, choices: Mapping[int, VoteChoice]
+) -> None:
+    """Tell those whose votes these choices, given by cluster id, will replace."""
+    seats = seats_of(work)
+    voters = decision_rows.voters(work.session, decision.decision.id)
+    for cluster_id, choice in choices.items():
+        differing = {b.cluster for b in decision.ballots if b.choice != choice}
+        for voter_id in seats.replaced_voters(cluster_id, voters, differing):
+            tell_replaced(work, voter_id, cluster_id, decision.ref)
 
 
 def _cast(

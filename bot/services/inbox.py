@@ -6,6 +6,7 @@ from bot.domain.common.permissions import Permission
 from bot.domain.inbox import STALLED_AFTER, Inbox, PaperRequestKind
 from bot.domain.practices import IN_REVIEW, PracticeStatus
 from bot.services.actions.queries import long_overdue
+from bot.services.group import claims
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
 from bot.services.practices.corrections import open_objections
 from bot.services.practices.queries import may_accept
@@ -40,6 +41,7 @@ def pending(work: UnitOfWork) -> Inbox:
         new_ideas=len(ideas) - len(stalled),
         recommendations=tuple(record for record in records if record.awaits_chair),
         clusters=cluster_proposal_rows.undecided(session, sig_id),
+        claims=claims.undecided(work),
         objections=open_objections(work),
         overdue_actions=long_overdue(work),
         paper_requests=paper_requests(session, sig_id),
@@ -61,6 +63,7 @@ def for_caller(work: UserUnitOfWork) -> Inbox:
         edits=tuple(p for p in inbox.edits if may_accept(work, p)),
         recommendations=inbox.recommendations if may_decide else (),
         clusters=inbox.clusters if work.may(Permission.MANAGE_CLUSTERS) else (),
+        claims=inbox.claims if work.may(Permission.MANAGE_MEMBERS) else (),
         objections=inbox.objections if work.may(Permission.REJECT_PRACTICE) else (),
         overdue_actions=inbox.overdue_actions if may_manage_actions else (),
         agenda_items=inbox.agenda_items if work.may(Permission.ORDER_AGENDA) else (),

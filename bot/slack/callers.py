@@ -144,9 +144,24 @@ def newcomer_origin(args: Args, deps: Deps, *, team: str | None) -> Origin:
     origin = origin_of(args)
     if not origin.is_outside:
         origin = replace(origin, user_team_id=team)
-    if members.load_welcome(deps.db, origin).is_new:
+    welcome = members.load_welcome(deps.db, origin)
+    if welcome.is_new:
         members.require_may_join(profile_of(args, origin))
+        _require_in_channel(args, origin, welcome.sig)
     return origin
+
+
+def _require_in_channel(args: Args, origin: Origin, sig: Sig) -> None:
+    """Keep a button in an old direct message from opening a private group."""
+    if sig.channel_id is None or sig.channel_id == origin.channel_id:
+        return
+    channel = lookups.channel_roster(args.client, sig.channel_id)
+    if channel is None:
+        raise UnavailableError(_UNKNOWN)
+    if channel.is_private and origin.user_id not in channel.user_ids:
+        raise NotAllowedError(
+            "To join, ask the chair to add you to the group's channel."
+        )
 
 
 def permissions_lookup(deps: Deps) -> Callable[[Args], frozenset[Permission] | None]:
@@ -206,6 +221,7 @@ def account_of(args: Args, user_id: str) -> SlackAccount:
         user_id=user_id,
         team_id=workspace_of(details, home) or home,
         zone=details.get("tz"),
+        is_slack_guest=profile_from(details, home).is_guest,
     )
 
 

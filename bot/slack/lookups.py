@@ -14,6 +14,7 @@ from slack_sdk.web import SlackResponse
 from bot.domain.common import slack_input
 from bot.domain.common.content import ContentSource
 from bot.domain.common.errors import NotFoundError, UnavailableError
+from bot.domain.group.presence import ChannelRoster
 from bot.slack import errors
 from bot.slack.retries import with_retries
 
@@ -186,6 +187,23 @@ def channel_members(client: WebClient, channel: str) -> list[str]:
         code = errors.error_code(error)
         logger.info("A channel's members could not be read: %s", code)
         return []
+
+
+def channel_roster(client: WebClient, channel: str) -> ChannelRoster | None:
+    """Return who is in a channel; None if Slack's answer is missing or incomplete."""
+    try:
+        info = client.conversations_info(channel=channel)["channel"]
+        user_ids = frozenset(channel_members(client, channel))
+        is_private = bool(info.get("is_private"))
+        # The bot sees a private channel only from inside, so a full list includes it.
+        if is_private and client.auth_test()["user_id"] not in user_ids:
+            return None
+    except (*errors.CALL_ERRORS, UnavailableError) as error:
+        logger.info("A channel could not be read: %s", type(error).__name__)
+        return None
+    if info.get("is_archived") or not user_ids:
+        return None
+    return ChannelRoster(channel_id=channel, is_private=is_private, user_ids=user_ids)
 
 
 def channel_accounts(client: WebClient, channel: str) -> dict[str, Json]:

@@ -2,8 +2,8 @@
 
 import copy
 import uuid
-from collections.abc import Callable, Iterable, Mapping, Sequence
-from contextlib import suppress
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
 from functools import cached_property, partial
 from typing import Any, ParamSpec, TypeVar
@@ -12,18 +12,24 @@ from slack_bolt import Args
 from slack_sdk.models.views import View
 
 from bot.domain.common.content import ContentKind
-from bot.domain.common.errors import ConvenorError, InvalidInputError
+from bot.domain.common.errors import ConvenorError, InvalidInputError, UnconfirmedError
 from bot.domain.common.permissions import Permission
-from bot.domain.common.text import clean
+from bot.domain.common.text import clean, decode_slack, digest
 from bot.memory import release_if_large
 from bot.services.group import form_drafts
 from bot.services.group.callers import Caller, Origin, require_permission
+from bot.services.group.claims import KEPT_REQUEST
 from bot.services.group.unit_of_work import UseCase
 from bot.slack.callers import caller, is_in_modal, origin_of
 from bot.slack.deps import Deps
 from bot.slack.durable_jobs.runner import JobWork, deliver_files, start_job
 from bot.slack.files import SharedFile
-from bot.slack.listeners import FileKind, Listeners, SubcommandHandler
+from bot.slack.listeners import (
+    FileKind,
+    Listeners,
+    SubcommandHandler,
+    replayable_request,
+)
 from bot.slack.payloads import channel_of, is_from_home
 from bot.slack.replies import (
     AnyView,
@@ -167,7 +173,8 @@ class Request:
 
     def run(self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
         """Run a use case as the caller, without waking the outbox worker."""
-        return use_case(self.deps.db, self.deps.clock, self.caller, *args, **kwargs)
+        with _kept_if_unconfirmed(self):
+            return use_case(self.deps.db, self.deps.clock, self.caller, *args, **kwargs)
 
     def read(self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
         """Run a query as the caller."""
@@ -195,7 +202,8 @@ class Request:
 
     def require(self, permission: Permission) -> None:
         """Raise ``NotAllowedError`` unless the caller has the permission."""
-        require_permission(self.deps.clock, self.caller, permission)
+        with _kept_if_unconfirmed(self):
+            require_permission(self.deps.clock, self.caller, permission)
 
     def new_modal_state(self, record_id: int = 0, version: int = 1) -> RecordModalState:
         """Return the state for a new modal, with a fresh nonce."""
@@ -436,6 +444,36 @@ class Router:
             f"{expandable.RESTORE}:{callback_id}" for callback_id in callback_ids
         )
         self.action(*restore_ids, handler=restore)
+
+
+@contextmanager
+def _kept_if_unconfirmed(request: Request) -> Iterator[None]:
+    """Keep a command or click that must wait, to offer it with the confirmation."""
+    try:
+        yield
+    except UnconfirmedError as error:
+        body = request.args.body
+        if command := body.get("command"):
+            label = subject = f"{command} {body.get('text') or ''}"
+        elif body.get("actions") and not is_in_modal(body):
+            about = (body.get("message") or {}).get("text")
+            pressed = (body["actions"][0].get("text") or {}).get("text")
+            label = ": ".join(filter(None, (pressed, about)))
+            # Another choice in the same vote replaces the first.
+            message_ts = (body.get("container") or {}).get("message_ts")
+            subject = f"{message_ts or request.action_id}:{request.value}"
+        else:
+            raise
+        request.run(
+            form_drafts.save_draft,
+            form=f"{KEPT_REQUEST}@{digest(subject)}",
+            view=uuid.uuid4().hex,
+            values={
+                "label": decode_slack(label),
+                "request": replayable_request(request.args),
+            },
+        )
+        raise UnconfirmedError(f"{error} I've kept your request for then.") from None
 
 
 def _submit(

@@ -29,6 +29,7 @@ _SHARED = "notifying the chair when the channel is shared with another organisat
 # https://docs.slack.dev/reference/events
 EVENTS: Mapping[str, str] = {
     "member_joined_channel": "greeting a new channel, and welcoming new members",
+    "member_left_channel": "ending access when someone leaves a private channel",
     "channel_archive": _ARCHIVED,
     "channel_unarchive": _ARCHIVED,
     "channel_deleted": _LOST,

@@ -7,8 +7,10 @@ from typing import Any
 from slack_sdk.models.views import View
 
 from bot.domain.common.form_input import FormValues
-from bot.services.group import members
+from bot.services.group import claims, form_drafts, members
+from bot.services.group.callers import groups_in
 from bot.services.group.members import AccountEvent
+from bot.slack import member_sync
 from bot.slack.callers import NewcomerError, newcomer_origin
 from bot.slack.listeners import replayable_request
 from bot.slack.replies import in_same_modal
@@ -33,6 +35,10 @@ def bind(on: Router) -> None:
     on.event("user_change", handler=_account_changed)
     on.action(member_views.CHOOSE_CLUSTER, handler=_choose_cluster)
     on.action(member_views.ADD_CLUSTER, member_views.DECLINE_CLUSTER, handler=_decide)
+    on.action(
+        member_views.CONFIRM_MEMBER, member_views.DECLINE_MEMBER, handler=_decide_claim
+    )
+    on.action(member_views.CONTINUE, handler=_continue)
 
 
 def _choose_cluster(request: Request) -> None:
@@ -110,6 +116,7 @@ def _resume(request: Request, result: members.JoinResult) -> None:
                 result.cluster,
                 voter=voter,
                 has_proposed=result.has_proposed,
+                is_confirmed=result.caller.actor.is_confirmed,
                 sig_id=0 if pending else result.caller.sig.id,
             )
         )
@@ -130,6 +137,27 @@ def _decide(request: Request) -> None:
     request.reply(member_views.decided_for_actor(notice))
 
 
+def _decide_claim(request: Request) -> None:
+    button = request.value_as(member_views.ClaimButton)
+    claim = request.for_group(button.sig_id).save(
+        claims.decide,
+        person_id=button.person_id,
+        cluster_id=button.cluster_id,
+        is_confirmed=request.action_id == member_views.CONFIRM_MEMBER,
+    )
+    request.reply(member_views.claim_decided_for_actor(claim))
+
+
+def _continue(request: Request) -> None:
+    """Resume what someone tried to do before they were confirmed."""
+    button = request.value_as(member_views.KeptRequestButton)
+    request = request.for_group(button.sig_id)
+    if kept := request.read(form_drafts.find, form=button.key).get("request"):
+        request.redispatch(kept, channel=request.caller.sig.channel_id)
+    else:
+        request.reply(member_views.request_expired(button.sig_id))
+
+
 def _account_changed(request: Request) -> None:
     body = request.args.body
     user = body["event"]["user"]
@@ -142,3 +170,7 @@ def _account_changed(request: Request) -> None:
     )
     members.apply_account_event(*request.deps.db_and_clock, event)
     request.deps.wake()
+    groups = groups_in(request.deps.db, request.origin.team_id)
+    member_sync.compare_one(
+        request.deps, request.args.client, groups, event.user_id, account=user
+    )

@@ -28,8 +28,9 @@ from bot.domain.group.models import ChannelState, ChannelStatus, Sig, SigState
 from bot.domain.group.settings import form_values
 from bot.services.group import checklist as checklist_service
 from bot.services.group import members, setup
-from bot.services.group.callers import Origin
+from bot.services.group.callers import Origin, groups_in
 from bot.services.group.setup import Founder
+from bot.slack import member_sync
 from bot.slack.callers import profile_of
 from bot.slack.deps import Deps
 from bot.slack.oauth import OAuthWorkspaces
@@ -80,6 +81,7 @@ def bind(on: Router) -> None:
     on.event(*_EVENT_STATES, handler=_channel_changed)
     on.event("channel_id_changed", handler=_channel_id_changed)
     on.event("member_joined_channel", handler=_member_joined)
+    on.event("member_left_channel", handler=partial(_compare_member, has_left=True))
     # A workspace uninstalled the app or revoked its tokens.
     if isinstance(workspaces := on.deps.workspaces, OAuthWorkspaces):
         on.event(
@@ -328,10 +330,23 @@ def _member_joined(request: Request) -> None:
         setup.greet(*request.deps.db_and_clock, team_id=team_id, channel_id=channel_id)
         request.deps.wake()
     elif is_used:
+        _compare_member(request, has_left=False)
         origin = replace(request.origin, user_id=user, channel_id=channel_id)
         members.require_may_join(profile_of(request.args, origin))
         setup.welcome(*request.deps.db_and_clock, origin=origin)
         request.deps.wake()
+
+
+def _compare_member(request: Request, *, has_left: bool) -> None:
+    event = request.args.body["event"]
+    groups = [
+        sig
+        for sig in groups_in(request.deps.db, request.origin.team_id)
+        if sig.channel_id == event["channel"]
+    ]
+    member_sync.compare_one(
+        request.deps, request.args.client, groups, str(event["user"]), has_left=has_left
+    )
 
 
 def _refresh_channel(request: Request, channel_id: str, fallback: ChannelState) -> None:

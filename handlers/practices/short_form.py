@@ -340,7 +340,12 @@ def _submit_as_newcomer(request: Request) -> Post | View:
     if not joined.has_changed:
         return post
     voter = joined.voter.user_id if joined.voter else None
-    greeting = member_modals.greeting(joined.cluster, voter=voter, is_added=False)
+    greeting = member_modals.greeting(
+        joined.cluster,
+        voter=voter,
+        is_added=False,
+        is_confirmed=joined.caller.actor.is_confirmed,
+    )
     return Post.of(greeting, post.blocks, text=f"{greeting}\n{post.text}")
 
 

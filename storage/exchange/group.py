@@ -153,6 +153,7 @@ def save_people(rows: GroupRows, document: ExchangeDocument) -> None:
         membership.extra = dict(entry.extra) or None
         if not existing_id:
             membership.position = position = position + 1
+            membership.may_be_slack_guest = True  # until compared with Slack
         membership.organisation_id = _save_organisation(rows, membership, member)
         memberships.append((membership, member))
     # Inviters and corrected contributor roles, now that everyone is stored.

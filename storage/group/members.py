@@ -12,6 +12,7 @@ from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.permissions import Actor, Role
 from bot.domain.group.members import Member
 from bot.domain.group.models import Membership, Person, PersonState
+from bot.domain.group.presence import Presence
 from storage.common.conditions import Not
 from storage.common.mapping import record_of, values_of
 from storage.common.queries import TableQuery, column
@@ -20,6 +21,7 @@ from storage.common.statements import (
     insert_new,
     insert_record,
     revise_rows,
+    update_rows,
     upsert,
 )
 from storage.tables import (
@@ -192,17 +194,32 @@ _SAVED_COLUMNS = (
     "listed_as",
     "position",
     "extra",
+    "is_confirmed",
 )
+# Also saved for a suspended member, who comes back exactly as they were.
+_SUSPENDED_COLUMNS = ("email", "seen_in", "may_be_slack_guest")
 
 
 def end(
-    session: Session, sig_id: int, person_id: int, *, by: int, now: datetime
+    session: Session, sig_id: int, person_id: int, *, by: int | None, now: datetime
 ) -> bool:
-    """End a membership, saving it for a restore; return whether there was one."""
+    """End a membership, saving it for a restore; return whether there was one.
+
+    Without ``by``, it is only suspended.
+    """
     row = session.get(MembershipRow, (sig_id, person_id), populate_existing=True)
     if row is None:
         return False
-    values = {"ended_at": now, "ended_by": by, "place": _to_json(row)}
+    place = _to_json(row)
+    if by is None:
+        place |= {name: getattr(row, name) for name in _SUSPENDED_COLUMNS}
+        place["joined_at"] = row.created_at.isoformat()
+    values = {
+        "ended_at": now,
+        "ended_by": by,
+        "place": place,
+        "is_suspended": by is None,
+    }
     upsert(session, FormerMemberRow, {"sig_id": sig_id, "person_id": person_id}, values)
     session.delete(row)
     session.flush()
@@ -223,6 +240,9 @@ def restore(session: Session, sig_id: int, person_id: int) -> bool:
     session.add(MembershipRow(sig_id=sig_id, person_id=person_id, **values))
     session.delete(former)
     session.flush()
+    if joined_at := former.place.get("joined_at"):  # decides who represents a cluster
+        since = {"created_at": datetime.fromisoformat(joined_at)}
+        update_rows(session, MembershipRow, since, sig_id=sig_id, person_id=person_id)
     return True
 
 
@@ -241,6 +261,37 @@ def was_removed(session: Session, sig_id: int, person_id: int) -> bool:
     """Return whether the person was removed by someone else."""
     former = _former_row(session, sig_id, person_id)
     return former is not None and former.ended_by != person_id
+
+
+def is_suspended(session: Session, sig_id: int, person_id: int) -> bool:
+    """Return whether the person's membership ended with their place in Slack."""
+    former = _former_row(session, sig_id, person_id)
+    return former is not None and former.is_suspended
+
+
+def presences(session: Session, sig_id: int) -> list[Presence]:
+    """Return what is known of the current and suspended members who use Slack."""
+    known = {
+        row.person_id: record_of(Presence, row, user_id=row.person.user_id)
+        for row in MEMBERS.rows(session, sig_id=sig_id)
+        if row.person.user_id
+    }
+    suspended = select(FormerMemberRow).filter_by(sig_id=sig_id, is_suspended=True)
+    for former in session.exec(suspended).all():
+        saved = MembershipRow(
+            sig_id=sig_id, person_id=former.person_id, **_from_json(former.place)
+        )
+        user_id = person(session, former.person_id).user_id
+        presence = record_of(Presence, saved, user_id=user_id, is_suspended=True)
+        known.setdefault(former.person_id, presence)
+    return [*known.values()]
+
+
+def set_presence(
+    session: Session, sig_id: int, person_id: int, **values: str | bool | None
+) -> None:
+    """Store fields of a ``Presence``, without making an open role form stale."""
+    update_rows(session, MembershipRow, values, sig_id=sig_id, person_id=person_id)
 
 
 def delete_former(session: Session, sig_id: int, person_id: int) -> None:
@@ -262,7 +313,8 @@ def _to_json(row: MembershipRow) -> dict[str, Any]:
 
 def _from_json(data: Mapping[str, Any]) -> dict[str, Any]:
     last_day = data["expires_on"]
-    return {name: data[name] for name in _SAVED_COLUMNS} | {
+    names = (*_SAVED_COLUMNS, *_SUSPENDED_COLUMNS)
+    return {name: data[name] for name in names if name in data} | {
         "role": Role(data["role"]),
         "expires_on": date.fromisoformat(last_day) if last_day else None,
     }

@@ -15,7 +15,7 @@ from bot.domain.meetings.decisions import (
     VoteChoice,
 )
 from storage.common.mapping import record_of
-from storage.common.queries import Repository, TableQuery, column, first_or_raise
+from storage.common.queries import Repository, TableQuery, column, first_or_raise, pairs
 from storage.common.statements import insert_row, revise_rows, update_versioned, upsert
 from storage.group.directory import KEY
 from storage.group.sigs import next_number
@@ -126,6 +126,13 @@ def cast(
         return False
     upsert(session, BallotRow, key, {"choice": choice.value, "person_id": person_id})
     return True
+
+
+def voters(session: Session, decision_id: int) -> dict[int, int | None]:
+    """Return who cast each cluster's vote, by cluster id."""
+    return pairs(
+        session, BallotRow.cluster_id, BallotRow.person_id, decision_id=decision_id
+    )
 
 
 def _id_of(session: Session, sig_id: int, number: int | None) -> int | None:

@@ -176,12 +176,20 @@ class MembershipRow(Table, Versioned, table=True):
     listed_as: SystemText[str] = "members"
     position: int = 0
     extra: UserText[Json | None] = json_field()
+    is_confirmed: bool = Field(
+        default=True, sa_column_kwargs={"server_default": sa.text("true")}
+    )
+    seen_in: SystemText[str | None] = None
+    may_be_slack_guest: bool = Field(
+        default=False, sa_column_kwargs={"server_default": sa.text("false")}
+    )
 
 
 class FormerMemberRow(Table, table=True):
     """A former member; ``place`` holds their membership so that it can be restored.
 
-    Someone who left by choice (``ended_by`` is the person) may rejoin.
+    Someone who left by choice (``ended_by`` is the person) may rejoin. Someone who
+    ``is_suspended`` lost their place in Slack, and is restored when they regain it.
     """
 
     __kept__ = RetentionPolicy(DataPurpose.GROUP, "role, cluster and address")
@@ -191,6 +199,9 @@ class FormerMemberRow(Table, table=True):
     ended_at: datetime
     ended_by: Mentioned = optional_fk("person.id")
     place: UserText[Json] = json_field(default={})
+    is_suspended: bool = Field(
+        default=False, sa_column_kwargs={"server_default": sa.text("false")}
+    )
 
 
 class ClusterProposalRow(Table, OfGroup, Versioned, table=True):

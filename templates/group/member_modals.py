@@ -317,24 +317,42 @@ def read_selection(view: Mapping[str, Any]) -> ClusterSelection:
     return ClusterSelection(is_unlisted=value == UNLISTED)
 
 
-def greeting(cluster: Cluster | None, *, voter: str | None, is_added: bool) -> str:
+def greeting(
+    cluster: Cluster | None,
+    *,
+    voter: str | None,
+    is_added: bool,
+    is_confirmed: bool = True,
+) -> str:
     """Welcome a new member; ``voter`` is their cluster's existing representative."""
     if cluster is None:
         return "Welcome! You've joined the group."
     name = mrkdwn(cluster.name)
-    if is_added:
-        return f"Welcome! I've added *{name}*, and you represent it."
     text = f"Welcome! You represent *{name}*."
+    if is_added:
+        text = f"Welcome! I've added *{name}*, and you represent it."
     if voter is not None:
         text += f" <@{voter}> casts its vote, and you stand in when they're away."
+    if not is_confirmed:
+        text += (
+            " You can share practices and reply to invitations now, and vote once "
+            "you've been confirmed. I've asked for that."
+        )
     return text
 
 
 def joined_message(
-    cluster: Cluster | None, *, voter: str | None, has_proposed: bool, sig_id: int = 0
+    cluster: Cluster | None,
+    *,
+    voter: str | None,
+    has_proposed: bool,
+    sig_id: int = 0,
+    is_confirmed: bool = True,
 ) -> Post:
     """Return the greeting as a message, with a button for a first step."""
-    text = greeting(cluster, voter=voter, is_added=has_proposed)
+    text = greeting(
+        cluster, voter=voter, is_added=has_proposed, is_confirmed=is_confirmed
+    )
     share = buttons.button("Share a practice", buttons.PROPOSE, sig_id)
     return paragraph(text, *([share] if sig_id else []))
 

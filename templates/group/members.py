@@ -8,6 +8,7 @@ from bot.domain.common.permissions import Role
 from bot.domain.group.clusters import OrganisationKind
 from bot.domain.group.members import (
     ChairVacancy,
+    ClusterClaim,
     ClusterProposal,
     GuestNotice,
     Member,
@@ -17,9 +18,16 @@ from bot.domain.group.members import (
     Roster,
 )
 from bot.domain.group.models import Membership, ProposalState, Sig
-from templates.common import pagination
+from templates.common import buttons, pagination
 from templates.common.button_values import ButtonValue
-from templates.common.messages import Confirm, Post, button, fallback_text, paragraph
+from templates.common.messages import (
+    Confirm,
+    Post,
+    button,
+    fallback_text,
+    paragraph,
+    section,
+)
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, country, inside, long_date, look_up
 from templates.group import labels as group_labels
@@ -28,6 +36,10 @@ from templates.group.registers import address
 ADD_CLUSTER = "members_cluster_add"
 DECLINE_CLUSTER = "members_cluster_decline"
 CHOOSE_CLUSTER = "members_cluster_choose"
+CONFIRM_MEMBER = "members_claim_confirm"
+DECLINE_MEMBER = "members_claim_decline"
+CONTINUE = "members_claim_continue"
+_LABEL_LIMIT = 200
 SHARE = "members_external_share"
 MY_PRACTICES = "members_external_mine"
 EXTEND = "members_external_extend"
@@ -49,6 +61,21 @@ class ProposalButton(ButtonValue, template="{sig_id}:{proposal_id}:{version}"):
     sig_id: int
     proposal_id: int
     version: int
+
+
+class ClaimButton(ButtonValue, template="{sig_id}:{person_id}:{cluster_id}"):
+    """A person, and the cluster that a button confirms or declines them for."""
+
+    sig_id: int
+    person_id: int
+    cluster_id: int
+
+
+class KeptRequestButton(ButtonValue, template="{sig_id}:{key}"):
+    """A request that was kept until its sender was confirmed."""
+
+    sig_id: int
+    key: str
 
 
 class GuestAccessButton(ButtonValue, template="{sig_id}:{person_id}:{last_day}"):
@@ -74,7 +101,7 @@ def proposed(notice: ProposalNotice) -> Post:
         f"with a new cluster: {_cluster(notice)}."
     )
     if proposal.state is ProposalState.OPEN:
-        text += " It can take part now, and vote once you've confirmed it."
+        text += " They can vote and answer for it once you've confirmed it."
         value = _proposal_value(proposal)
         decline = button("Decline", DECLINE_CLUSTER, value, confirm=_CONFIRM_DECLINE)
         return paragraph(text, confirm_button(proposal), decline)
@@ -124,6 +151,68 @@ def decided_for_actor(notice: ProposalNotice) -> Post:
         )
     name = mrkdwn(notice.cluster.name if notice.cluster else "")
     return paragraph(f"*{name}* now has a vote. I've notified {proposer}.")
+
+
+def claimed(claim: ClusterClaim) -> Post:
+    """Ask a representative or leader whether someone belongs to a cluster."""
+    return paragraph(claim_text(claim), *claim_buttons(claim))
+
+
+def claim_text(claim: ClusterClaim) -> str:
+    """Say who is waiting to be confirmed."""
+    return (
+        f"{member_name(claim.member)} has joined *{mrkdwn(claim.sig.name)}* for "
+        f"*{mrkdwn(claim.cluster.name)}*. They can vote and answer for it once "
+        "you've confirmed that they belong to it."
+    )
+
+
+def claim_buttons(claim: ClusterClaim) -> tuple[ButtonElement, ButtonElement]:
+    """Return the buttons that confirm and decline someone."""
+    value = ClaimButton(
+        sig_id=claim.sig.id,
+        person_id=claim.member.person.id,
+        cluster_id=claim.cluster.id,
+    )
+    confirm = button("Confirm member", CONFIRM_MEMBER, value, style="primary")
+    return confirm, button("Decline", DECLINE_MEMBER, value)
+
+
+def claim_decided(claim: ClusterClaim) -> Post:
+    """Tell someone whether they were confirmed, and offer what they tried to do."""
+    sig_id = claim.sig.id
+    where = f"*{mrkdwn(claim.cluster.name)}* in *{mrkdwn(claim.sig.name)}*"
+    if claim.is_declined:
+        text = (
+            f"You weren't confirmed for {where}. You're still in the group; ask the "
+            "chair if this doesn't seem right."
+        )
+        return paragraph(text, button("Choose my cluster", CHOOSE_CLUSTER, sig_id))
+    text = f"You've been confirmed, so you can now vote and answer for {where}."
+    if claim.kept:
+        text += " What you tried earlier doesn't count until you press *Continue*:"
+    kept = [
+        section(
+            mrkdwn(truncate(label, _LABEL_LIMIT)) or "Your request",
+            button("Continue", CONTINUE, KeptRequestButton(sig_id=sig_id, key=key)),
+        )
+        for key, label in claim.kept
+    ]
+    return Post.of(text, kept, text=text)
+
+
+def claim_decided_for_actor(claim: ClusterClaim) -> Post:
+    """Confirm a decision about a member to the person who took it."""
+    outcome = "is no longer listed under" if claim.is_declined else "can now vote for"
+    return paragraph(
+        f"{member_name(claim.member)} {outcome} *{mrkdwn(claim.cluster.name)}*."
+    )
+
+
+def request_expired(sig_id: int) -> Post:
+    """Say that a kept request has been deleted."""
+    text = "I no longer have this request. The overview shows what's still open."
+    return paragraph(text, buttons.button("Show overview", buttons.START, sig_id))
 
 
 def invited(notice: GuestNotice) -> Post:
@@ -181,10 +270,10 @@ def chair_deactivated(vacancy: ChairVacancy) -> Post:
         if vacancy.sig.channel_id
         else "the group's channel"
     )
-    text = (
-        f"*{mrkdwn(vacancy.sig.name)}* no longer has a chair, because the chair's "
-        "Slack account has been deactivated. "
-    )
+    reason = "the chair's Slack account has been deactivated"
+    if vacancy.is_suspended:
+        reason = "the chair has left the channel or become a Slack guest"
+    text = f"*{mrkdwn(vacancy.sig.name)}* no longer has a chair, because {reason}. "
     if vacancy.can_appoint:
         text += f"To appoint a new one, type `/sig members change` in {channel}."
     else:
@@ -391,6 +480,8 @@ def _line(entry: MemberEntry) -> str:
     facts = [_role(entry)] if is_named else []
     if entry.member.membership.role is Role.EXTERNAL:
         facts += filter(None, _affiliation(entry))
+    if not entry.member.membership.is_confirmed:
+        facts.append("not confirmed yet")
     line = " — ".join(filter(None, (member_name(entry.member), ", ".join(facts))))
     return line if entry.member.is_active else f"{line} (account deactivated)"
 

@@ -10,6 +10,7 @@ from bot.domain.group.changes import (
     ChairNotice,
     DepartureNotice,
     Handover,
+    ReplacedVote,
     RoleNotice,
     UnrepresentedCluster,
 )
@@ -91,6 +92,12 @@ def role_changed(notice: RoleNotice) -> Post:
     sig = notice.sig
     change = notice.change
     group = f"*{mrkdwn(sig.name)}*"
+    if change.new is None and notice.is_suspended:
+        return paragraph(
+            f"Your access to {group} has ended, because you've left its channel or "
+            "become a Slack guest. Nothing has been deleted, and you'll get your role "
+            "back when you return. If this is a mistake, please contact the chair."
+        )
     if change.new is None:
         return paragraph(
             f"You've been removed from {group}. Your practices have been kept. If "
@@ -131,10 +138,33 @@ def member_left(notice: DepartureNotice) -> Post:
     text = f"{name or 'A member'} has left {group}."
     if notice.person and notice.person.state is PersonState.LEFT:
         text += " Their Slack account has been deactivated."
+    elif notice.is_suspended:
+        text += (
+            " They're no longer in the channel, or have become a Slack guest. Nothing "
+            "has been deleted, and they'll get their role back when they return."
+        )
     if notice.unrepresented is None:
         return paragraph(text, _command(notice.sig, "List members", "/sig members"))
     text += f" {_no_representative(notice.unrepresented)}"
     return paragraph(text, _appoint_button(notice.sig))
+
+
+def vote_replaced(notice: ReplacedVote) -> Post:
+    """Tell someone that a colleague has replaced their vote or position."""
+    subject = mrkdwn(notice.subject)
+    what, command = {
+        "D-": (f"vote on {subject}", "/decision show"),
+        "R-": (f"reply to {subject}", "/whitepaper recommend"),
+    }.get(subject[:2], (f"position on the section “{subject}”", "/whitepaper comments"))
+    text = (
+        f"{_name(notice.by) or 'A colleague'} has replaced your {what} for "
+        f"*{mrkdwn(notice.cluster.name)}*. If that wasn't agreed, please talk to them "
+        "or the chair."
+    )
+    show = buttons.button(
+        "Show", buttons.OPEN, notice.sig.id, argument=f"{command} {notice.subject}"
+    )
+    return paragraph(text, show)
 
 
 def cluster_unrepresented(notice: UnrepresentedCluster) -> Post:

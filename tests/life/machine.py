@@ -6,7 +6,7 @@ from hypothesis import assume
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, rule
 
-from life.checks import access, editions, erasure, errors, messages
+from life.checks import access, editions, erasure, errors, messages, rights
 from life.group import NothingToDoError
 from life.rules import clusters, everyday, meetings, membership, paper, practices  # noqa: F401 - registers the rules
 from life.weights import WEIGHTS
@@ -40,7 +40,7 @@ class Life(RuleBasedStateMachine):
         assume(any(seed))  # Hypothesis's first example is the same for every life
         self._counts.clear()  # it also plays a failing life twice
         self.group = self._stack.enter_context(self._new_group())
-        self.group.checks = _CHECKS
+        self.group.checks = (rights.Rights(), *_CHECKS)
         for function in (membership.found_group, *self._opening):
             self._play(function, seed)
 

@@ -47,4 +47,5 @@ WHOLE_PAPER = (
     paper.publish_while_slack_fails,
     everyday.back_up_and_restore,
     everyday.export_and_import,
+    membership.rejoin_and_vote,
 )

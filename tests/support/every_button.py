@@ -165,6 +165,7 @@ def _unseen_buttons(sig_id):
     values = {
         "sig_setup_move": str(sig_id),
         "home_join": "",
+        "members_claim_continue": f"{sig_id}:kept_request@ab",
         **dict.fromkeys(("digest_pause", "digest_stop", "digest_resume"), str(sig_id)),
         "succession_page_before": f"{sig_id}:0",
         "succession_page_after": f"{sig_id}:5",

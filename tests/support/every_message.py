@@ -289,6 +289,21 @@ _MESSAGES: dict[MessageKind, MessageFactory] = {
     K.ROLE_CHANGED: _message(
         K.ROLE_CHANGED, _editor_id, to="editor", key="members:role:member:editor:1"
     ),
+    K.CLUSTER_CLAIMED: _message(
+        K.CLUSTER_CLAIMED,
+        "claimant",
+        to="chair",
+        key=lambda scene: f"members:claim:{scene.ids.other}:1",
+    ),
+    K.CLAIM_DECIDED: _message(
+        K.CLAIM_DECIDED,
+        _editor_id,
+        to="editor",
+        key=lambda scene: f"members:claim:{scene.ids.home}:1",
+    ),
+    K.VOTE_REPLACED: _message(
+        K.VOTE_REPLACED, "home", key=lambda scene: f"replaced:D-1:{_editor_id(scene)}:1"
+    ),
     K.MEMBER_LEFT: _message(K.MEMBER_LEFT, "gone", to="chair", key="members:left:0:1"),
     K.CLUSTER_UNREPRESENTED: _message(
         K.CLUSTER_UNREPRESENTED, _unrepresented_cluster_id, to="chair"

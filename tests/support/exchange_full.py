@@ -71,6 +71,7 @@ MEMBER = {
     "name": "cluster manager",
     "cluster": "cl-ee",
     "slack_user_id": "U0EE",
+    "confirmed": False,
     "slack_team_id": "T0HOME",
 }
 GUEST = {

@@ -43,7 +43,8 @@ EXPORTED: Mapping[str, Mapping[str, str]] = {
     "meeting_series": _VERSIONED | _SOURCE,
     "membership": _VERSIONED
     | _EXTRA
-    | {"email": "an address is personal and asked for again"},
+    | {"email": "an address is personal and asked for again"}
+    | dict.fromkeys(("seen_in", "may_be_slack_guest"), "is read from Slack again"),
     "minutes": _UPDATED_AT
     | {"notes_import": "only serves to undo or repeat an import on this server"},
     "minutes_answer": _PLAIN | {"source": "is made anew of the meeting"},

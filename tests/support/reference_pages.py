@@ -17,7 +17,8 @@ _ROLES = """\
 # Roles and permissions
 
 The chair or secretariat assigns roles with `/sig members change`. An alternate is a
-cluster's second person, with the same rights as a member.
+cluster's second person, with the same rights as a member. Someone who chose their own
+cluster acts for it only [once confirmed](../SECURITY.md).
 
 Guests are limited to their invitation: its meetings, its last day, and whether it
 allows sharing practices. They can read their own practices and accepted public ones.

@@ -124,6 +124,14 @@ def _seed_members(scene, session):
     ids.someone = _add_member(
         scene, session, "someone", Role.MEMBER, cluster_id=ids.home
     ).person.id
+    ids.claimant = _add_member(
+        scene,
+        session,
+        "claimant",
+        Role.ALTERNATE,
+        cluster_id=ids.other,
+        is_confirmed=False,
+    ).person.id
     ids.proposal = _add_cluster_proposal(scene, session, "newcomer")
     ids.declined = _add_cluster_proposal(scene, session, "latecomer")
     former = _add_member(scene, session, "gone", Role.MEMBER, cluster_id=ids.home)

@@ -140,6 +140,16 @@ RULES: Table = {
     "group.members.guests.let_expire": (
         requires(INVITE, arguments=by_id("person_id", "guest")),
     ),
+    "group.claims.decide": (
+        requires(
+            Permission.MANAGE_MEMBERS,
+            arguments=lambda scene, _: {
+                "person_id": scene.ids.claimant,
+                "cluster_id": scene.ids.other,
+                "is_confirmed": True,
+            },
+        ),
+    ),
     "group.cluster_proposals.accept_cluster": (
         requires(
             MANAGE_CLUSTERS, arguments=by_id("proposal_id", "proposal", version=1)

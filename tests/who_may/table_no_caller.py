@@ -36,6 +36,8 @@ NO_CALLER = {
     "group.callers.groups_for": NEWCOMER,
     "overview.home.screen": OWN_HOME,
     "group.members.commands.apply_account_event": SLACK,
+    "group.members.presence.record_accounts": SLACK,
+    "group.members.presence.record_presence": SLACK,
     "group.callers.find": "every handler, to find out who the caller is",
     "group.members.onboarding.load_welcome": NEWCOMER,
     "group.members.onboarding.join": NEWCOMER,

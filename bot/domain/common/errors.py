@@ -50,6 +50,10 @@ class NotAllowedError(ConvenorError):
     """The user's role does not permit the operation."""
 
 
+class UnconfirmedError(NotAllowedError):
+    """The user chose their own cluster, and nobody has confirmed that yet."""
+
+
 class SetupNeededError(ConvenorError):
     """The channel or user does not belong to a group yet."""
 

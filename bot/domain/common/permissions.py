@@ -5,7 +5,7 @@ from datetime import date
 from enum import StrEnum
 from typing import Self
 
-from bot.domain.common.errors import NotAllowedError
+from bot.domain.common.errors import NotAllowedError, UnconfirmedError
 
 
 class Role(StrEnum):
@@ -111,6 +111,17 @@ class Permission(StrEnum):
 
 
 TABLE = {permission: permission.roles for permission in Permission}
+# `may` still grants these to an unconfirmed member, so that they are shown the buttons
+# and learn what they are waiting for.
+_FOR_CLUSTER = {
+    Permission.VOTE,
+    Permission.ANSWER_POLL,
+    Permission.ANSWER_CALL,
+    Permission.EDIT_OWN_CLUSTER,
+    Permission.STATE_OFFER,
+    Permission.MATCH_OFFERS,
+    Permission.INVITE_EXTERNAL,
+}
 _ROLE_DESCRIPTIONS = {
     _INSIDERS: "members of the group",
     _CONTRIBUTORS: "members of the group",
@@ -140,6 +151,12 @@ class Actor:
     may_submit: bool = True
     expires_on: date | None = None
     meetings: tuple[int, ...] | None = None
+    is_confirmed: bool = True
+
+    @property
+    def speaks_for(self) -> int | None:
+        """The id of their cluster, once they have been confirmed for it."""
+        return self.cluster_id if self.is_confirmed else None
 
     def may_attend(self, number: int) -> bool:
         """Return whether the person is invited to the meeting with this number."""
@@ -175,3 +192,15 @@ def require(actor: Actor, permission: Permission, *, today: date) -> None:
             "ask your chair."
         )
         raise NotAllowedError(message)
+    if permission in _FOR_CLUSTER:
+        require_confirmed(actor)
+
+
+def require_confirmed(actor: Actor) -> None:
+    """Raise ``UnconfirmedError`` if the actor may not speak for their cluster yet."""
+    if actor.speaks_for != actor.cluster_id:
+        raise UnconfirmedError(
+            "You can do this once your cluster's representative, the chair or the "
+            "secretariat has confirmed that you belong to the cluster. I've asked "
+            "for that and will let you know."
+        )

@@ -145,6 +145,7 @@ class MemberRecord:
     credit: Annotated[tuple[str, ...] | None, MultiChoiceField(CreditRole)] = None
     credit_by: Annotated[str | None, PERSON] = None
     may_submit: Annotated[bool, Flag()] = True
+    is_confirmed: Annotated[bool, Flag(), JsonKey("confirmed")] = True
     state: Annotated[PersonState, EnumField(PersonState)] = PersonState.ACTIVE
     kind: Annotated[str | None, SLUG] = None
     country: Annotated[str | None, Country()] = None
@@ -218,6 +219,11 @@ def _merge_member(new: MemberRecord, old: MemberRecord) -> MemberRecord:
     name = (new if new.is_named else old).name
     state = (new if old.state is PersonState.ACTIVE else old).state
     merged = replace(merged, name=name, state=state)
+    # An older file must neither give rights back nor undo a confirmation.
+    if not old.is_confirmed:
+        merged = copy_fields(merged, old, "role", "cluster")
+    if merged.cluster == old.cluster:
+        merged = copy_fields(merged, old, "is_confirmed")
     # Nor does it change manually chosen contributor roles.
     return (
         merged
@@ -237,7 +243,9 @@ def _redirect_member(
 
 @merge_warnings.register
 def _member_warnings(new: MemberRecord, old: MemberRecord, _name: str) -> Iterator[str]:
-    if new.role is not old.role:
+    if not old.is_confirmed and (new.is_confirmed or new.role is not old.role):
+        yield f"member {new.key}: role and cluster were kept; confirm them in Slack."
+    elif new.role is not old.role:
         yield f"member {new.key}: role {old.role.value} -> {new.role.value}"
     if new.credit is not None and old.credit not in {None, new.credit}:
         yield f"member {new.key}: the existing contributor roles were kept."

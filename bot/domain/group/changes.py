@@ -24,6 +24,7 @@ class RoleNotice:
 
     sig: Sig
     change: RoleChange
+    is_suspended: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -47,6 +48,20 @@ class DepartureNotice:
     person: Person | None
     unrepresented: Cluster | None = None
     is_guest: bool = False
+    is_suspended: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ReplacedVote:
+    """The data for telling someone that their vote or position has been replaced.
+
+    ``subject`` is a reference such as ``D-3``, or a section's key.
+    """
+
+    sig: Sig
+    cluster: Cluster
+    by: Person | None
+    subject: str
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

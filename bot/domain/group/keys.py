@@ -93,3 +93,18 @@ class NotReachedKey(TypedKey, template="unreached:{kind}:{people}:{cause}"):
     kind: MessageKind
     people: frozenset[int]
     cause: str
+
+
+class ClaimKey(TypedKey, template="members:claim:{cluster_id}:{nonce}"):
+    """Asks to confirm someone for a cluster, or tells them the answer."""
+
+    cluster_id: int
+    nonce: str
+
+
+class ReplacedVoteKey(TypedKey, template="replaced:{subject}:{by}:{nonce}"):
+    """Tells a voter who has replaced their vote on a record."""
+
+    subject: str
+    by: int
+    nonce: str

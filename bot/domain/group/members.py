@@ -145,6 +145,25 @@ class ChairVacancy:
 
     sig: Sig
     can_appoint: bool
+    is_suspended: bool = False
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ClusterClaim:
+    """A member and the cluster that they chose for themselves.
+
+    ``kept`` has the labels of what they tried to do meanwhile, by key.
+    """
+
+    sig: Sig
+    member: Member
+    cluster: Cluster
+    kept: tuple[tuple[str, str], ...] = ()
+
+    @property
+    def is_declined(self) -> bool:
+        """Whether they are no longer listed under the cluster."""
+        return self.member.membership.cluster_id != self.cluster.id
 
 
 def listed_name(name: str, user_id: str | None) -> str:
@@ -177,6 +196,7 @@ def representatives(members: Iterable[Member]) -> Mapping[int, int]:
         if (
             cluster
             and member.is_active
+            and member.membership.is_confirmed
             and can_represent_cluster(member.membership.role)
         ):
             candidates.setdefault(cluster, []).append(member)
@@ -223,6 +243,12 @@ def with_cluster(
     is_member = membership.role is Role.MEMBER
     role = role_of_newcomer(others, cluster_id) if is_member else membership.role
     return replace(membership, role=role, cluster_id=cluster_id)
+
+
+def without_cluster(membership: Membership) -> Membership:
+    """Return the membership without a cluster, and so with nothing to confirm."""
+    role = Role.MEMBER if membership.role is Role.ALTERNATE else membership.role
+    return replace(membership, role=role, cluster_id=None, is_confirmed=True)
 
 
 def first_by_role(

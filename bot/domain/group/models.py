@@ -232,7 +232,7 @@ class Membership:
 
     ``cluster_id`` is the cluster they represent. The remaining fields apply to guests:
     who invited them, why, until when (inclusive), and to which meetings by number (None
-    for all).
+    for all). ``is_confirmed`` is False while the cluster is only their own claim.
     """
 
     sig_id: int
@@ -245,6 +245,7 @@ class Membership:
     may_submit: bool = True
     meetings: tuple[int, ...] | None = None
     invited_by: int | None = None
+    is_confirmed: bool = True
     version: int = 1
 
     @property

@@ -100,7 +100,7 @@ class StoredSection:
         if self.owner_person_id is not None:
             return self.owner_person_id == actor.person_id
         cluster = self.owner_cluster_id
-        return cluster is not None and cluster == actor.cluster_id
+        return cluster is not None and cluster == actor.speaks_for
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -13,7 +13,12 @@ from bot.domain.actions.statements import change_of, sources_of
 from bot.domain.common.dates import today_in
 from bot.domain.common.errors import ErrorMessage, NotAllowedError, StaleVersionError
 from bot.domain.common.outbox import MessageKind, OutboxMessage
-from bot.domain.common.permissions import REPRESENTATIVE_ROLES, Permission, Role
+from bot.domain.common.permissions import (
+    REPRESENTATIVE_ROLES,
+    Permission,
+    Role,
+    require_confirmed,
+)
 from bot.domain.common.references import RecordKind, parse
 from bot.domain.common.text import decode_slack
 from bot.domain.group.cluster_profiles import is_former
@@ -86,6 +91,8 @@ def get_editable(
     ref = view.action.ref
     co_owners = ", its co-owners" if view.co_owner_names else ""
     if not may_update(work, view):
+        if work.caller.actor.cluster_id in view.clusters:
+            require_confirmed(work.caller.actor)
         raise NotAllowedError(
             (
                 f"{ref} is assigned to {owner_label(view)}. Only its "
@@ -201,7 +208,7 @@ def is_callers(work: UserUnitOfWork, view: ActionView) -> bool:
     """Whether the caller, or the cluster they represent, is an owner or co-owner."""
     actor = work.caller.actor
     represents = (
-        actor.role in REPRESENTATIVE_ROLES and actor.cluster_id in view.clusters
+        actor.role in REPRESENTATIVE_ROLES and actor.speaks_for in view.clusters
     )
     return represents or work.caller.person.id in view.people
 

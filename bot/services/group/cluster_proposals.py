@@ -1,4 +1,4 @@
-"""Clusters that newcomers add. They take part at once, and vote once confirmed."""
+"""Clusters that newcomers add. One press confirms both cluster and newcomer."""
 
 from dataclasses import replace
 from datetime import timedelta
@@ -7,12 +7,13 @@ from bot.domain.common import names
 from bot.domain.common.errors import InvalidTransitionError, StaleVersionError
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.outbox import MessageKind, OutboxMessage
-from bot.domain.common.permissions import Permission, Role
+from bot.domain.common.permissions import Permission
 from bot.domain.group import members as member_rules
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.keys import ClusterProposalKey
 from bot.domain.group.members import ClusterProposal, ProposalNotice, ProposedCluster
 from bot.domain.group.models import Person, ProposalState
+from bot.services.group import claims
 from bot.services.group.members import queries as member_queries
 from bot.services.group.members.queries import GroupSnapshot
 from bot.services.group.unit_of_work import (
@@ -29,8 +30,6 @@ from storage.group import members as member_rows
 
 _MESSAGE_TTL = timedelta(days=60)
 _KEY_LIMIT = 40
-# Who decides: the secretariat and chairs or, failing that, the vice chairs.
-_DECIDERS = {Role.SECRETARIAT, Role.CHAIR}, {Role.VICE_CHAIR}
 _FOLLOW_UPS = {
     MessageKind.CLUSTER_PROPOSAL_REFRESH: "refresh",
     MessageKind.CLUSTER_PROPOSAL_DECIDED: "decided",
@@ -50,6 +49,7 @@ def add_own_cluster(
     form.raise_errors()
     if existing := member_rules.find_cluster(proposed.name, group.active):
         return existing, False
+    withdraw_proposal(work, person.id)
     cluster = _add(work, proposed)
     member = group.find(person.id)
     work.audit("added", "cluster", cluster.id)
@@ -57,7 +57,7 @@ def add_own_cluster(
         proposal = cluster_proposal_rows.store(
             work.session, work.sig.id, person.id, proposed=proposed, added=cluster.id
         )
-        for decider in member_rules.first_by_role(group.members, *_DECIDERS):
+        for decider in member_rules.first_by_role(group.members, *claims.DECIDERS):
             _notify(work, proposal, MessageKind.CLUSTER_PROPOSED, decider)
     return cluster, True
 
@@ -75,7 +75,19 @@ def accept_cluster(
     if proposal.state is ProposalState.OPEN:
         cluster_id = proposal.cluster_id or _add_legacy_cluster(work, group, proposal)
         proposal = _decide(work, group, proposal, cluster_id)
+        _confirm_proposer(work, group, proposal)
     return _notice(work, proposal)
+
+
+def _confirm_proposer(
+    work: UnitOfWork, group: GroupSnapshot, proposal: ClusterProposal
+) -> None:
+    proposer = group.find(proposal.person_id)
+    if proposer and proposer.membership.cluster_id == proposal.cluster_id:
+        membership = replace(proposer.membership, is_confirmed=True)
+        member_rows.set_membership(work.session, membership)
+        if claims.kept_requests(work, proposal.person_id):
+            claims.tell_outcome(work, membership)
 
 
 def _add_legacy_cluster(
@@ -108,13 +120,29 @@ def decline_cluster(
     return _notice(work, proposal)
 
 
+def withdraw_proposal(work: UnitOfWork, person_id: int) -> None:
+    """Remove the cluster of an open proposal that is about to be erased or replaced.
+
+    Without the proposal it would count as confirmed. It stays if someone has been
+    confirmed for it.
+    """
+    proposal = cluster_proposal_rows.first(
+        work.session, work.sig.id, person_id=person_id, state=ProposalState.OPEN
+    )
+    if proposal is None:
+        return
+    group = member_queries.load(work.session, work.sig)
+    cluster = group.cluster(proposal.cluster_id)
+    if cluster and cluster.id not in member_rules.representatives(group.members):
+        _remove(work, group, cluster)
+
+
 def _remove(work: UnitOfWork, group: GroupSnapshot, cluster: Cluster) -> None:
     for member in group.members:
         membership = member.membership
         if membership.cluster_id == cluster.id:
-            role = Role.MEMBER if membership.role is Role.ALTERNATE else membership.role
             member_rows.set_membership(
-                work.session, replace(membership, role=role, cluster_id=None)
+                work.session, member_rules.without_cluster(membership)
             )
     cluster_rows.assign_cluster(work.session, None, cluster_id=cluster.id)
     cluster_rows.remove_cluster(work.session, work.sig.id, cluster)
@@ -179,7 +207,7 @@ def _decide(
     )
     proposer = member_rows.person(work.session, proposal.person_id)
     _notify(work, decided, MessageKind.CLUSTER_PROPOSAL_DECIDED, proposer)
-    for decider in member_rules.first_by_role(group.members, *_DECIDERS):
+    for decider in member_rules.first_by_role(group.members, *claims.DECIDERS):
         _notify(work, decided, MessageKind.CLUSTER_PROPOSAL_REFRESH, decider)
     work.audit(decided.state.value, "cluster_proposal", decided.id)
     return decided

@@ -179,6 +179,7 @@ def _check_names(work: UserUnitOfWork, form: FormReader, cluster: Cluster) -> No
 def _require_editable(work: UserUnitOfWork, cluster: Cluster) -> Cluster:
     if not _may_edit(work, cluster):
         work.require(Permission.MANAGE_CLUSTERS)
+    work.require(Permission.EDIT_OWN_CLUSTER)
     return cluster
 
 

@@ -78,7 +78,7 @@ def contact_of(
     actor = member_rows.actor(work.session, offer.sig_id, offer.person_id)
     if actor is None or not may(actor, Permission.STATE_OFFER, today=work.today):
         return None
-    if not belongs_to(offer, actor.cluster_id, successors):
+    if not belongs_to(offer, actor.speaks_for, successors):
         return None
     person = member_rows.person(work.session, offer.person_id)
     return person if person.user_id else None

@@ -1,6 +1,6 @@
 """Look up the meetings that a caller may see, and the clusters that have a vote."""
 
-from collections.abc import Callable, Collection, Iterable
+from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
 from typing import TypeVar
 
@@ -111,6 +111,24 @@ class VotingClusters:
     def voting_key_of(self, cluster_id: int | None) -> str | None:
         """Return the key of the cluster that now votes for this one."""
         return self.lineage.vote_holder(self.key_of(cluster_id))
+
+    def replaced_voters(
+        self,
+        cluster_id: int,
+        voters: Mapping[int, int | None],
+        differing: Collection[str],
+    ) -> set[int | None]:
+        """Return whose votes a cluster's new one replaces, also from before a merger.
+
+        ``differing`` has the keys of the clusters whose vote is not the new one.
+        """
+        holder = self.voting_key_of(cluster_id)
+        earlier = [cluster_id] if cluster_id in voters else voters
+        return {
+            voters[other]
+            for other in earlier
+            if self.voting_key_of(other) == holder and self.key_of(other) in differing
+        }
 
     def representatives_of(
         self, keys: Collection[str], members: Iterable[Member]

@@ -132,7 +132,7 @@ def _report_failure(db: Database, now: datetime, reason: str) -> None:
         for sig in sig_rows.all_sigs(session):
             if chair := member_rows.first_with(session, sig.id, [Role.CHAIR], LEADERS):
                 work = UnitOfWork(session=session, sig=sig, now=now)
-                key = f"backup:{sig.id}:{since}"
+                key = f"backup:{sig.id}:{since}:{chair.id}"
                 work.notify_user(chair, MessageKind.BACKUP_FAILED, sig.id, key=key)
 
 

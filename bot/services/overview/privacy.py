@@ -27,6 +27,7 @@ from bot.domain.group.members import require_another_chair
 from bot.domain.group.models import Person, Sig
 from bot.services.email import notifications as email_notifications
 from bot.services.group.callers import Caller, Origin, sig_of
+from bot.services.group.cluster_proposals import withdraw_proposal
 from bot.services.group.members.commands import end_membership
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
 from bot.services.overview import privacy_reviews
@@ -271,6 +272,7 @@ def _erase_person(
     """Remove a person from the group and redact anything written since the search."""
     if member_rows.any_membership(work.session, work.sig.id, person.id):
         end_membership(work, person.id)
+    withdraw_proposal(work, person.id)
     former = former_identifiers(work.session, work.sig.id)
     identifier, *_ = former.get(person.id, [identifiers.account])
     fingerprints.add(work.session, work.sig.id, identifiers.names, identifier)

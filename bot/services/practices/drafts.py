@@ -3,8 +3,6 @@
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 
-from sqlmodel import Session
-
 from bot.domain.common.contact_details import fingerprints, unconfirmed
 from bot.domain.common.errors import InvalidInputError, NotAllowedError
 from bot.domain.common.permissions import REPRESENTATIVE_ROLES, Permission, Role
@@ -27,6 +25,7 @@ from bot.domain.practices import (
 from bot.domain.practices.drafts import cluster_defaults, merge_content
 from bot.domain.practices.models import PracticeEvent
 from bot.domain.practices.validation import contacts_in
+from bot.services.group import claims
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
 from bot.services.practices import notifications, queries
 from bot.services.practices.notifications import save_version
@@ -109,7 +108,7 @@ def get_or_build_draft(
             return practice
     membership = member_rows.membership(session, sig_id, person_id)
     if membership and cluster_id and membership.cluster_id is None:
-        membership = _set_cluster(session, membership, cluster_id)
+        membership = _set_cluster(work, membership, cluster_id)
     if practice is None:
         content = default_content(work, membership.cluster_id if membership else None)
         practice = Practice(sig_id=sig_id, author_id=person_id, content=content)
@@ -209,18 +208,16 @@ def submit(
 
 
 def _set_cluster(
-    session: Session, membership: Membership, cluster_id: int
+    work: UserUnitOfWork, membership: Membership, cluster_id: int
 ) -> Membership:
     """Record which cluster the person represents, if their role represents one."""
     if membership.role not in REPRESENTATIVE_ROLES:
         return membership
-    active_ids = {
-        cluster.id for cluster in cluster_rows.active(session, membership.sig_id)
-    }
+    active_ids = {cluster.id for cluster in work.active_clusters()}
     if cluster_id not in active_ids:
         raise InvalidInputError({"cluster": "I don't recognise this cluster."})
     updated = replace(membership, cluster_id=cluster_id)
-    member_rows.set_membership(session, updated)
+    claims.save_own_choice(work, updated)
     return updated
 
 

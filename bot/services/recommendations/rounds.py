@@ -1,5 +1,7 @@
 """Use cases for deciding on a recommendation, by consultation or by the chair."""
 
+from dataclasses import replace
+
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.form_input import FormReader, FormValues, clean_field
@@ -27,6 +29,7 @@ from bot.domain.recommendations.rounds import (
     Stance,
     changed_since,
 )
+from bot.services.group.members.notifications import tell_replaced
 from bot.services.group.unit_of_work import (
     UnitOfWork,
     UserUnitOfWork,
@@ -107,6 +110,14 @@ def record_reply(
         is_printed=reply.is_printed and is_objection,
         said_at=work.now,
     )
+    voters = recommendation_rows.voters(work.session, record)
+    differing = {
+        earlier.cluster
+        for earlier in record.positions
+        if replace(earlier, cluster=cluster.key, said_at=work.now) != position
+    }
+    for voter_id in seats_of(work).replaced_voters(cluster.id, voters, differing):
+        tell_replaced(work, voter_id, cluster.id, record.ref)
     person_id = work.caller.person.id
     recommendation_rows.save_position(
         work.session, record, position, cluster_id=cluster.id, person_id=person_id

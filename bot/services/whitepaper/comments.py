@@ -8,7 +8,7 @@ from datetime import datetime, timedelta
 from bot.domain.common.errors import InvalidInputError, NotFoundError
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.outbox import MessageKind, OutboxMessage
-from bot.domain.common.permissions import Permission
+from bot.domain.common.permissions import Permission, require_confirmed
 from bot.domain.practices import Practice
 from bot.domain.whitepaper import comments as comment_rules
 from bot.domain.whitepaper.comments import (
@@ -28,6 +28,7 @@ from bot.domain.whitepaper.comments import (
 from bot.domain.whitepaper.keys import ForwardedCommentKey
 from bot.domain.whitepaper.sections import StoredSection, may_write
 from bot.domain.whitepaper.states import CommentKind, CommentState
+from bot.services.group.members.notifications import tell_replaced
 from bot.services.group.unit_of_work import (
     UnitOfWork,
     UserUnitOfWork,
@@ -146,7 +147,7 @@ def _comment_views(
     """Yield comments as the caller sees them."""
     clusters = {cluster.id: cluster.name for cluster in work.clusters()}
     labels = member_labels(work)
-    own_cluster = work.caller.actor.cluster_id
+    own_cluster = work.caller.actor.speaks_for
     consolidated = {
         number
         for comment in comments
@@ -216,6 +217,7 @@ def store_comment(
 
 
 def _require_cluster(work: UserUnitOfWork) -> int:
+    require_confirmed(work.caller.actor)
     if work.caller.actor.cluster_id is None:
         raise InvalidInputError({"text": _NO_CLUSTER})
     return work.caller.actor.cluster_id
@@ -300,6 +302,9 @@ def save_position(
     else:
         new = replace(edited, version=_FIRST_VERSION)
         saved = comment_rows.add(work.session, work.sig.id, new, nonce=nonce)
+    tell_replaced(
+        work, current.comment.person_id, cluster_id, current.stored.section.key
+    )
     work.audit("stated", "comment", saved.id)
     return replace(current, comment=saved)
 

@@ -15,7 +15,7 @@ from bot.domain.common.errors import (
     NotFoundError,
 )
 from bot.domain.common.merging import merge_order
-from bot.domain.common.permissions import Permission
+from bot.domain.common.permissions import Permission, require_confirmed
 from bot.domain.common.text import normalise_line
 from bot.domain.group.models import Sig
 from bot.domain.whitepaper import Section, SectionMode, SectionState
@@ -229,6 +229,8 @@ def require_writer(work: UserUnitOfWork, section: StoredSection) -> None:
     """
     if may_write(work.caller.actor, section):
         return
+    if section.owner_cluster_id == work.caller.actor.cluster_id:
+        require_confirmed(work.caller.actor)
     owner = owner_label(section, member_labels(work))
     raise NotAllowedError(
         f"Only the editors and the owner ({owner}) can edit {section.section.title}. "

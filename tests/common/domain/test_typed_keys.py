@@ -15,11 +15,13 @@ from bot.domain.common.references import RecordKind
 from bot.domain.common.typed_keys import TypedKey
 from bot.domain.group.keys import (
     ChairChangeKey,
+    ClaimKey,
     ClusterProposalKey,
     DepartureKey,
     EmailKey,
     ExpiryWarningKey,
     NotReachedKey,
+    ReplacedVoteKey,
     RoleChangeKey,
 )
 from bot.domain.group.mailboxes import LinkPurpose
@@ -68,6 +70,8 @@ KEYS = {
     "members:chairs::4:fb60": ChairChangeKey(
         incoming=frozenset(), outgoing=frozenset({4}), nonce="fb60"
     ),
+    "members:claim:4:fb60": ClaimKey(cluster_id=4, nonce="fb60"),
+    "replaced:D-3:7:fb60": ReplacedVoteKey(subject="D-3", by=7, nonce="fb60"),
     "members:left:0:fb60": DepartureKey(unrepresented_id=0, nonce="fb60"),
     "members:left:0:fb60:external": DepartureKey(
         unrepresented_id=0, nonce="fb60", role=Role.EXTERNAL

@@ -15,7 +15,13 @@ from templates.common.button_values import ButtonValue, MalformedValueError, rea
 from templates.common.messages import read_value
 from templates.common.pagination import RecordPageButton
 from templates.email.subscriptions import SubscriberButton
-from templates.group.members import GuestAccessButton, MemberPageButton, ProposalButton
+from templates.group.members import (
+    ClaimButton,
+    GuestAccessButton,
+    KeptRequestButton,
+    MemberPageButton,
+    ProposalButton,
+)
 from templates.group.messages import SettingsStepButton
 from templates.imports.reimport import ReimportButton
 from templates.inbox import RevisionsButton
@@ -70,6 +76,8 @@ WRITTEN = [
     ("10:", MemberPageButton(offset=10)),
     ("10:Health: North", MemberPageButton(offset=10, only="Health: North")),
     ("10:two\nlines", MemberPageButton(offset=10, only="two\nlines")),
+    ("2:5:4", ClaimButton(sig_id=2, person_id=5, cluster_id=4)),
+    ("2:kept_request@ab", KeptRequestButton(sig_id=2, key="kept_request@ab")),
     ("2:5:3", ProposalButton(sig_id=2, proposal_id=5, version=3)),
     ("2", SettingsStepButton(step=2)),
     ('{"f":"F1","g":2}', ReimportButton(file_id="F1", sig_id=2)),

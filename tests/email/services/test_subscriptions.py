@@ -1,12 +1,18 @@
 """Giving and withdrawing consent to email, and the links that depend on it."""
 
+from datetime import timedelta
+
 import pytest
 
 from bot.domain.common.errors import InvalidInputError, NotAllowedError, NotFoundError
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Role
-from bot.services.email import subscriptions
+from bot.domain.meetings.decisions import DecisionKind
+from bot.domain.recommendations.rounds import RoundReply, Stance
+from bot.services.email import notifications, subscriptions
 from bot.services.overview import privacy
+from bot.services.recommendations import commands as recommendations
+from bot.services.recommendations import rounds
 
 from support import stored
 from support.factories import NOW
@@ -120,3 +126,68 @@ def test_new_subscriber_is_sent_the_invitation_that_they_missed(group, database)
 
     after = stored.column(database, "outbox.object_id", recipient=recipient)
     assert after == [*before, meeting.id]
+
+
+def test_requests_are_only_emailed_with_consent(group):
+    group.do(subscriptions.subscribe, "other", address=ADDRESS)
+    group.decide(kind=DecisionKind.WRITTEN)
+
+    notifications.enqueue_due(group.database, group.clock)
+
+    assert purposes(group).count("vote") == 1
+
+
+def test_queued_request_is_not_sent_to_an_address_without_consent(group):
+    group.decide(kind=DecisionKind.WRITTEN)
+    notifications.enqueue_due(group.database, group.clock)
+    emails = stored.messages(group.database, MessageKind.LETTER)
+    email = emails[purposes(group).index("vote")]
+    assert notifications.load_message(group.database, email, now=NOW)
+
+    group.do(subscriptions.subscribe, "member", address=ADDRESS)
+
+    assert notifications.load_message(group.database, email, now=NOW) is None
+
+
+def test_guests_email_lists_only_their_meetings(group):
+    own, _ = (add_meeting(group.database, group.sig.id, days=n) for n in (5, 9))
+    stored.update(
+        group.database, "membership", {"meetings": [own.number]}, role=Role.EXTERNAL
+    )
+    group.do(subscriptions.subscribe, "guest", address=ADDRESS)
+    group.do(subscriptions.confirm, "guest")
+    group.do(subscriptions.renew_links, "guest")
+
+    email = stored.messages(group.database, MessageKind.LETTER)[-1]
+    content = notifications.load_message(group.database, email, now=NOW)
+
+    assert [meeting.number for meeting in content.upcoming.meetings] == [own.number]
+
+
+def test_second_consultation_gets_its_own_email(group):
+    values = {
+        "title": "Vouchers",
+        "statement": "Regions should share vouchers.",
+        "addressees": ["eu"],
+    }
+    view = group.do(recommendations.propose, "member", nonce="n", values=values)
+    closing = {"closes_on": str(NOW.date() + timedelta(7))}
+
+    for _ in range(2):
+        group.do(
+            rounds.open_round,
+            "chair",
+            number=1,
+            version=view.record.version,
+            values=closing,
+        )
+        notifications.enqueue_due(group.database, group.clock)
+        group.do(
+            rounds.record_reply,
+            "other",
+            number=1,
+            reply=RoundReply(stance=Stance.OBJECT, reason="No."),
+        )
+        view = group.do(rounds.close_round, "chair", number=1)
+
+    assert purposes(group).count("position") == 2

@@ -9,6 +9,7 @@ from bot.domain.common.errors import (
     NotFoundError,
     StaleVersionError,
 )
+from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Role
 from bot.domain.group.members import ProposedCluster
 from bot.domain.practices import ShortFormAnswers
@@ -85,7 +86,7 @@ def test_listed_cluster_is_joined_not_duplicated(group, secretariat):
     joined = group.join("UNEW", proposed=LITHUANIA | {"name": "ESTONIA!"})
 
     assert (joined.cluster.id, joined.has_proposed) == (group.estonia.id, False)
-    assert group.messages() == []
+    assert group.messages(MessageKind.CLUSTER_PROPOSED) == []
 
 
 def test_chairs_cluster_needs_no_confirmation(group, chair):

@@ -108,6 +108,7 @@ def test_concurrent_joins_create_one_person(group):
 
 def test_second_person_of_cluster_joins_as_alternate(group):
     first = group.join("UFIRST", cluster_id=group.estonia.id)
+    group.change(group.add(Role.CHAIR, "UBOSS"), "UFIRST", Role.MEMBER, group.estonia)
     second = group.join("USECOND", "other", cluster_id=group.estonia.id)
 
     assert first.voter is None

@@ -39,11 +39,13 @@ def _assign(group, person, role):
 
 def _add_member(group, **traits):
     person = SlackPerson(group, **traits)
-    return person.type("/practice mine").submit(cluster=_cluster(group, person))
+    person.type("/practice mine").submit(cluster=_cluster(group, person))
+    group.chair.type("/practice review").press("members_claim_confirm")
+    return person
 
 
 def _add_guest(group):
-    guest = SlackPerson(group, is_restricted=True)
+    guest = SlackPerson(group, is_restricted=group.chance(0.5))
     host = group.member.type("/sig members invite").press("More options")
     host.submit(person=guest.account)
     guest.type("/practice mine").submit()
@@ -80,6 +82,27 @@ def hand_over(group):
 @weight(2)
 def leave(group):
     group.someone().type("/sig leave").press_any()
+
+
+@weight(4)
+def rejoin_and_vote(group):
+    """Leave, come back for any cluster, and try to vote for it."""
+    person = group.someone("member", "alternate", "observer", "external", None)
+    if person.role:
+        person.type("/sig leave").press_any()
+    person.type("/practice mine").submit().respond("decision_vote_.*")
+
+
+@weight(1)
+def erase_and_rejoin(group):
+    """Come back under a new name, as the checks allow no trace of the old one."""
+    erase_in_slack(group)
+    SlackPerson(group).type("/practice mine").submit().respond("decision_vote_.*")
+
+
+@weight(6)
+def answer_claim(group):
+    group.member.respond("members_claim_.*|members_cluster_choose")
 
 
 @weight(1)

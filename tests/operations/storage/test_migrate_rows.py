@@ -227,3 +227,27 @@ def test_downgrade_to_first_release_keeps_rows(first_release_url):
         names = connection.exec_driver_sql("SELECT name FROM organisation").all()
         roles = connection.exec_driver_sql("SELECT role FROM membership").all()
     assert (names, roles) == ([("Cluster",)], [("chair",)])
+
+
+@pytest.mark.slow
+def test_members_are_confirmed_and_expected_where_they_joined(first_release_url):
+    url = first_release_url
+    query = "SELECT is_confirmed, seen_in, may_be_slack_guest FROM membership"
+    migrate.upgrade(url, "0034")
+    for verb, kind, expected in (
+        ("added", "person", (True, None, True)),
+        ("joined", "person", (True, "CSIG", False)),
+        ("moved", "sig", (True, None, False)),
+    ):
+        with _connection(url) as connection:
+            connection.exec_driver_sql("UPDATE sig SET channel_id = 'CSIG'")
+            log = sa.Table("audit_event", sa.MetaData(), autoload_with=connection)
+            stamps = dict.fromkeys(("at", "created_at", "updated_at"), _SOME_DAY)
+            event = {"sig_id": 1, "verb": verb, "object_kind": kind, "object_id": 1}
+            connection.execute(sa.insert(log), event | stamps)
+
+        migrate.upgrade(url, "0035")
+
+        with _connection(url) as connection:
+            assert connection.exec_driver_sql(query).one() == expected
+        migrate.downgrade(url, "0034")

@@ -658,3 +658,20 @@ def test_replaced_recommendation_is_adopted_again(ctx):
 
     assert (record.status, record.other) == (Status.ADOPTED, None)
     assert len(logged(ctx)) == 1
+
+
+def test_first_voter_is_told_only_of_a_colleagues_different_reply(ctx):
+    colleague = ctx.group.add(Role.ALTERNATE, "UALT", ctx.group.estonia)
+    propose(ctx)
+    consult(ctx)
+
+    for caller, reason in (
+        (ctx.latvian, "No."),
+        (ctx.estonian, "Too early."),
+        (ctx.estonian, "Too late."),
+        (colleague, "Too costly."),
+        (ctx.estonian, "Too costly."),
+    ):
+        reply(ctx, caller, Stance.OBJECT, reason=reason)
+
+    assert [m.recipient for m in ctx.group.messages("vote_replaced")] == ["UEE"]

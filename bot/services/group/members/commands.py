@@ -4,7 +4,7 @@ A guest's sponsor is warned a week before their access expires. When someone lea
 chair and secretariat are asked to reassign their work.
 """
 
-from collections.abc import Container, Iterator
+from collections.abc import Collection, Container, Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from datetime import date, datetime
@@ -17,6 +17,7 @@ from bot.domain.common.errors import InvalidInputError, NotFoundError, StaleVers
 from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
 from bot.domain.common.permissions import LEADERS, Permission, Role
 from bot.domain.group import members as member_rules
+from bot.domain.group.changes import chair_ids
 from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.guests import expiry_recipients, warning_due
@@ -29,6 +30,7 @@ from bot.domain.group.members import (
     first_by_role,
 )
 from bot.domain.group.models import Membership, Person, PersonState
+from bot.services.group import claims
 from bot.services.group.members import queries as member_queries
 from bot.services.group.members.notifications import announce_changes
 from bot.services.group.members.queries import GroupSnapshot, SlackAccount
@@ -215,10 +217,8 @@ def change(
     updated = member_rules.with_role(
         membership, role, cluster_id, is_outside=is_outside
     )
-    if member and (membership.role, membership.cluster_id) == (
-        role,
-        updated.cluster_id,
-    ):
+    is_same = (membership.role, membership.cluster_id) == (role, updated.cluster_id)
+    if member and is_same and membership.is_confirmed:
         return group.entry(membership.person_id)
     if membership.version != version:
         raise StaleVersionError(_STALE)
@@ -226,6 +226,11 @@ def change(
         member_rules.require_another_chair(group.members, membership.person_id)
     person = person or account.add(work.session)
     member_rows.admit(work.session, replace(updated, person_id=person.id))
+    member_rows.set_presence(
+        work.session, work.sig.id, person.id, may_be_slack_guest=account.is_slack_guest
+    )
+    if not membership.is_confirmed:
+        claims.tell_outcome(work, updated)
     record_change(work, "changed_role" if member else "added", person.id)
     announce_changes(work, group.members)
     return member_queries.entry(work, person.id)
@@ -253,6 +258,10 @@ def restore(work: UserUnitOfWork, *, person_id: int) -> MemberEntry:
     if member_rows.any_membership(work.session, work.sig.id, person_id) is None:
         if not member_rows.restore(work.session, work.sig.id, person_id):
             raise NotFoundError("This person has no earlier membership to restore.")
+        # The next comparison with Slack must not overrule the chair.
+        member_rows.set_presence(
+            work.session, work.sig.id, person_id, seen_in=None, may_be_slack_guest=True
+        )
         record_change(work, "put_back", person_id)
         announce_changes(work, group.members)
     return member_queries.entry(work, person_id)
@@ -324,7 +333,13 @@ def load_vacancy_message(
     if first_by_role(members, {Role.CHAIR}):
         return None
     leaders = {person.user_id for person in first_by_role(members, LEADERS)}
-    return ChairVacancy(sig=work.sig, can_appoint=message.recipient in leaders)
+    return ChairVacancy(
+        sig=work.sig,
+        can_appoint=message.recipient in leaders,
+        is_suspended=member_rows.is_suspended(
+            work.session, work.sig.id, message.object_id
+        ),
+    )
 
 
 def _record_account_change(
@@ -341,12 +356,17 @@ def _record_account_change(
         replace(member, person=active) if member.person.id == person.id else member
         for member in group.members
     ]
+    report_loss(work, person, before)
+
+
+def report_loss(work: UnitOfWork, person: Person, before: Collection[Member]) -> None:
+    """Report that someone has lost access through Slack, even the last chair."""
     announce_changes(work, before)
     reassign_actions_of(work, person.id)
-    was_chair = group.member(person.id).membership.role is Role.CHAIR
-    if was_chair and not first_by_role(group.members, {Role.CHAIR}):
-        prefix = f"chairless:{sig_id}:{person.id}:{int(now.timestamp())}"
-        for recipient in first_by_role(group.members, *_VACANCY_RECIPIENTS):
+    members = work.roster()
+    if person.id in chair_ids(before) and not chair_ids(members):
+        prefix = f"chairless:{work.sig.id}:{person.id}:{int(work.now.timestamp())}"
+        for recipient in first_by_role(members, *_VACANCY_RECIPIENTS):
             key = f"{prefix}:{recipient.id}"
             work.enqueue(
                 MessageKind.CHAIR_GONE, person.id, to=recipient.user_id, key=key

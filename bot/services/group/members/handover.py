@@ -61,6 +61,9 @@ def _appoint(work: UserUnitOfWork, group: GroupSnapshot, account: SlackAccount) 
         cluster_id=member.membership.cluster_id if member else None,
     )
     member_rows.admit(work.session, chair)
+    member_rows.set_presence(
+        work.session, work.sig.id, person.id, may_be_slack_guest=account.is_slack_guest
+    )
     record_change(work, "changed_role" if member else "added", person.id)
     return person.id
 

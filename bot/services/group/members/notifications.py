@@ -8,10 +8,11 @@ import uuid
 from collections.abc import Collection
 
 from bot.domain.common.outbox import MessageKind, OutboxMessage
-from bot.domain.common.permissions import Role
+from bot.domain.common.permissions import Permission, Role
 from bot.domain.group.changes import (
     ChairNotice,
     DepartureNotice,
+    ReplacedVote,
     RoleChange,
     RoleNotice,
     RosterChange,
@@ -19,9 +20,15 @@ from bot.domain.group.changes import (
     chair_ids,
 )
 from bot.domain.group.clusters import Cluster
-from bot.domain.group.keys import ChairChangeKey, DepartureKey, RoleChangeKey
+from bot.domain.group.keys import (
+    ChairChangeKey,
+    DepartureKey,
+    ReplacedVoteKey,
+    RoleChangeKey,
+)
 from bot.domain.group.members import Member, first_by_role, representatives
 from bot.services.group.unit_of_work import UnitOfWork, message_loader
+from storage.group import clusters as cluster_rows
 from storage.group import members as member_rows
 
 
@@ -89,7 +96,11 @@ def load_role_notice(work: UnitOfWork, message: OutboxMessage) -> RoleNotice | N
     if current != key.new or person.recipient != message.recipient:
         return None
     change = RoleChange(person=person, old=key.old, new=key.new)
-    return RoleNotice(sig=work.sig, change=change)
+    return RoleNotice(
+        sig=work.sig,
+        change=change,
+        is_suspended=member_rows.is_suspended(work.session, work.sig.id, person_id),
+    )
 
 
 @message_loader
@@ -127,6 +138,7 @@ def load_departure(work: UnitOfWork, message: OutboxMessage) -> DepartureNotice 
         person=person,
         unrepresented=cluster,
         is_guest=key.role is Role.EXTERNAL,
+        is_suspended=member_rows.is_suspended(work.session, work.sig.id, person_id),
     )
 
 
@@ -137,6 +149,38 @@ def load_unrepresented(
     """Load a cluster, or return None if it has a representative again."""
     cluster = _if_unrepresented(work, message.object_id)
     return UnrepresentedCluster(sig=work.sig, cluster=cluster) if cluster else None
+
+
+def tell_replaced(
+    work: UnitOfWork, voter_id: int | None, cluster_id: int, subject: str
+) -> None:
+    """Tell a voter that someone else has replaced their cluster's vote or position."""
+    for person in work.people_with(Permission.READ_DECISIONS.roles):
+        if person.id == voter_id != work.actor_id:
+            key = ReplacedVoteKey(
+                subject=subject, by=work.actor_id or 0, nonce=_nonce()
+            )
+            # The vote may close before their quiet hours end.
+            work.notify_user(
+                person,
+                MessageKind.VOTE_REPLACED,
+                cluster_id,
+                key=str(key),
+                at_once=True,
+            )
+
+
+@message_loader
+def load_replaced(work: UnitOfWork, message: OutboxMessage) -> ReplacedVote:
+    """Load who has replaced a cluster's vote."""
+    key = ReplacedVoteKey.parse(message.key)
+    is_named = _may_be_named(work, key.by)
+    return ReplacedVote(
+        sig=work.sig,
+        cluster=cluster_rows.cluster(work.session, work.sig.id, message.object_id),
+        by=member_rows.person(work.session, key.by) if is_named else None,
+        subject=key.subject,
+    )
 
 
 def _if_unrepresented(work: UnitOfWork, cluster_id: int) -> Cluster | None:

@@ -12,9 +12,11 @@ from bot.domain.common.permissions import Actor, Role
 from bot.domain.group import members as member_rules
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.models import Membership, Person, PersonState, Sig
+from bot.services.group import claims
 from bot.services.group.callers import Caller, Origin, Profile, sig_of
 from bot.services.group.cluster_proposals import add_own_cluster
 from bot.services.group.members import queries as member_queries
+from bot.services.group.members.commands import record_change
 from bot.services.group.members.queries import GroupSnapshot, SlackAccount
 from bot.services.group.unit_of_work import UnitOfWork
 from storage.common import audit
@@ -88,7 +90,9 @@ def load_welcome(db: Database, origin: Origin) -> WelcomeData:
             sig=sig,
             chairs=member_rows.members_with(session, sig.id, [Role.CHAIR]),
             clusters=cluster_rows.active(session, sig.id),
-            is_new=membership is None,
+            is_new=not (
+                person and member_rows.any_membership(session, sig.id, person.id)
+            ),
             asks_cluster=member_rules.needs_cluster(membership),
             shows_notice=person is None or not privacy.has_seen(person.notice_version),
             cluster=clusters.get(membership.cluster_id or 0) if membership else None,
@@ -144,25 +148,21 @@ def join(
             raise InvalidInputError({"cluster": member_queries.CLUSTER_NOT_LISTED})
         person = person or account.add(session)
         work = UnitOfWork(session=session, sig=sig, now=clock(), actor_id=person.id)
+        is_new = group.find(person.id) is None
+        if is_new and membership and member_rows.restore(session, sig.id, person.id):
+            record_change(work, "returned", person.id)
         is_added = False
         if proposed is not None and member_rules.needs_cluster(membership):
             cluster, is_added = add_own_cluster(work, group, person, proposed)
             group = member_queries.load(session, sig)
             cluster_id = cluster.id
         has_changed = membership is None or bool(
-            cluster_id and membership.cluster_id is None
+            cluster_id and member_rules.needs_cluster(membership)
         )
-        if membership is None:
-            membership = Membership(
-                sig_id=sig.id, person_id=person.id, role=Role.MEMBER
-            )
-            work.audit("joined", "person", person.id)
         if has_changed:
-            updated = member_rules.with_cluster(membership, cluster_id, group.members)
-            member_rows.admit(session, updated)
-        if has_changed and cluster_id:
-            filters = {"sig_id": sig.id, "author_id": person.id, "cluster_id": None}
-            cluster_rows.assign_cluster(session, cluster_id, **filters)
+            _enrol(work, person, membership, cluster_id)
+        if is_new:
+            member_rows.set_presence(session, sig.id, person.id, seen_in=sig.channel_id)
         caller = _as_caller(work, record_notice_seen(work, person))
         return JoinResult(
             caller=caller,
@@ -174,6 +174,25 @@ def join(
                 session, f"welcome:{nonce}", work.now
             ),
         )
+
+
+def _enrol(
+    work: UnitOfWork,
+    person: Person,
+    membership: Membership | None,
+    cluster_id: int | None,
+) -> None:
+    """Add a newcomer, or give a member and their practices the chosen cluster."""
+    if membership is None:
+        membership = Membership(
+            sig_id=work.sig.id, person_id=person.id, role=Role.MEMBER
+        )
+        work.audit("joined", "person", person.id)
+    updated = member_rules.with_cluster(membership, cluster_id, work.roster())
+    claims.save_own_choice(work, updated)
+    if cluster_id:
+        filters = {"sig_id": work.sig.id, "author_id": person.id, "cluster_id": None}
+        cluster_rows.assign_cluster(work.session, cluster_id, **filters)
 
 
 def _other_voter(work: UnitOfWork, group: GroupSnapshot, actor: Actor) -> Person | None:
@@ -222,6 +241,8 @@ def _membership(
 ) -> Membership | None:
     """Return someone's membership, or None if they are free to join.
 
+    A guest or observer who has left gets their former membership.
+
     Raises:
         NotAllowedError: They were removed, or need an invitation.
     """
@@ -230,16 +251,20 @@ def _membership(
     )
     if membership is None and origin.is_outside:
         require_may_join(Profile(is_outside=True))
-    if (
-        membership is None
-        and person
-        and member_rows.was_removed(session, sig.id, person.id)
-    ):
+    if membership or person is None:
+        return membership
+    if member_rows.is_suspended(session, sig.id, person.id):
+        raise NotAllowedError(
+            f"To use {sig.name} again, you need to be in its channel with a full "
+            "Slack account. Please ask its chair."
+        )
+    if member_rows.was_removed(session, sig.id, person.id):
         message = (
             f"You're no longer a member of {sig.name}. To rejoin, please ask its chair."
         )
         raise NotAllowedError(message)
-    return membership
+    former = member_rows.former_membership(session, sig.id, person.id)
+    return former if former and former.role in {Role.EXTERNAL, Role.OBSERVER} else None
 
 
 def record_notice_seen(work: UnitOfWork, person: Person) -> Person:

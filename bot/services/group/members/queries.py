@@ -36,6 +36,7 @@ class SlackAccount:
     user_id: str
     team_id: str
     zone: str | None = None
+    is_slack_guest: bool = False
 
     def find(self, session: Session) -> Person | None:
         """Return the account's person, if stored."""

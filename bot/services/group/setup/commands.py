@@ -338,6 +338,7 @@ def make_chair(session: Session, sig: Sig, account: SlackAccount) -> Person:
         membership = Membership(sig_id=sig.id, person_id=person.id, role=Role.CHAIR)
         cluster_id = existing.cluster_id if existing else None
         member_rows.set_membership(session, replace(membership, cluster_id=cluster_id))
+        member_rows.set_presence(session, sig.id, person.id, may_be_slack_guest=True)
     return person
 
 

@@ -1,0 +1,203 @@
+"""Nobody gains rights by their own act, and rights end when their reason ends."""
+
+from datetime import timedelta
+
+import pytest
+
+from bot.domain.common.outbox import MessageKind
+from bot.domain.common.permissions import Role
+from bot.domain.decisions import DecisionProposal
+from bot.domain.meetings.decisions import DecisionKind, VoteChoice
+from bot.services import decisions
+from bot.services.group import members
+
+from support import stored
+from support.clocks import Clock, tick
+from support.groups import TEAM, assign_role
+from support.scenarios_meetings import in_channel, run_command
+
+CHANNEL = "CSIG"
+
+
+@pytest.fixture
+def clock():
+    return Clock()
+
+
+@pytest.fixture
+def slack(slack):
+    slack.workspace.channels[CHANNEL].private = True
+    return slack
+
+
+@pytest.fixture
+def db(convenor, clock):
+    assign_role(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
+    tick(convenor)
+    later(convenor, clock, days=1)
+    return convenor.deps.db
+
+
+def later(convenor, clock, **time):
+    clock.advance(**time)
+    tick(convenor)
+    tick(convenor)
+
+
+def find(db, user):
+    return members.find(
+        db, members.Origin(team_id=TEAM, user_id=user, channel_id=CHANNEL)
+    )
+
+
+def told(slack, user, words):
+    def found():
+        person = slack.person(user)
+        messages = [*person.direct_messages()]
+        if user in slack.workspace.channels[CHANNEL].members:
+            messages += person.messages(CHANNEL)
+        return [m for m in messages if words in f"{m.blocks} {m.text}"]
+
+    slack.wait_until(found)
+    return found()[-1]
+
+
+def test_newcomers_vote_waits_for_confirmation(slack, convenor, db, clock):
+    ends_on = clock().date() + timedelta(7)
+    proposal = DecisionProposal(
+        text="Buy it.", kind=DecisionKind.WRITTEN, ends_on=ends_on
+    )
+    decisions.record(db, clock, find(db, "UCHAIR"), nonce="n", proposal=proposal)
+    tick(convenor)
+    member = slack.person("UMEMBER")
+    newcomer = slack.person("UNEW")
+    member.press(in_channel(member, "Buy it")[0], "Against")
+    slack.wait_until(lambda: stored.column(db, "ballot.choice"))
+
+    newcomer.press(in_channel(newcomer, "Buy it")[0], VoteChoice.FOR.word)
+    slack.wait_until(lambda: newcomer.view)
+    newcomer.fill({"cluster": "Cluster EE"})
+    newcomer.submit()
+    told(slack, "UNEW", "kept your request")
+    assert stored.column(db, "ballot.choice") == ["against"]
+
+    member.press(told(slack, "UMEMBER", "Confirm member"), "Confirm member")
+    newcomer.press(told(slack, "UNEW", "members_claim_continue"), "Continue")
+    notice = told(slack, "UMEMBER", "<@UNEW> has replaced your vote on D-1")
+    assert stored.column(db, "ballot.choice") == ["for"]
+    member.press(notice, "Show")
+    slack.wait_until(lambda: "Buy it" in str(member.direct_messages()[-1].blocks))
+    assert slack.complaints == []
+
+
+def test_leaving_ends_access_until_they_return(slack, db):
+    stored.update(db, "membership", {"email": "a@example.org"})
+    before = find(db, "UMEMBER")
+    joined = stored.column(db, "membership.created_at")
+
+    slack.person("UMEMBER").leave(CHANNEL)
+    told(slack, "UCHAIR", "no longer in the channel")
+    assert find(db, "UMEMBER") is None
+
+    slack.person("UMEMBER").join(CHANNEL)
+    slack.wait_until(lambda: find(db, "UMEMBER") == before)
+    assert stored.column(db, "membership.created_at") == joined
+    assert set(stored.column(db, "membership.email")) == {"a@example.org"}
+
+
+def test_becoming_a_slack_guest_ends_access(slack, db):
+    slack.admin.change_user("UMEMBER", is_restricted=True)
+    told(slack, "UMEMBER", "Your access")
+    run_command(slack, slack.person("UMEMBER"), "/decision", "list", "invitation")
+
+    slack.admin.change_user("UMEMBER", is_restricted=False)
+    slack.wait_until(lambda: find(db, "UMEMBER"))
+
+
+def test_missed_events_are_caught_up_daily(slack, convenor, db, clock):
+    slack.workspace.users["UCHAIR"].deleted = True
+    slack.workspace.channels[CHANNEL].members.remove("UMEMBER")
+
+    later(convenor, clock, days=1)
+
+    assert find(db, "UCHAIR") is find(db, "UMEMBER") is None
+    told(slack, "UOTHER", "no longer has a chair")
+
+
+def test_members_are_compared_at_start(slack, convenor, db, start):
+    convenor.close()
+    slack.workspace.users["UCHAIR"].deleted = True
+
+    start()
+
+    told(slack, "UOTHER", "no longer has a chair")
+
+
+@pytest.mark.parametrize("method", ["conversations.members", "conversations.info"])
+def test_failed_answer_removes_nobody_and_is_retried(
+    slack, convenor, db, clock, method
+):
+    slack.workspace.channels[CHANNEL].members.remove("UMEMBER")
+    slack.faults.refuse("channel_not_found", method=method)
+
+    later(convenor, clock, days=1)
+    assert stored.column(db, "former_member.person_id") == []
+
+    later(convenor, clock, hours=1)
+    assert find(db, "UMEMBER") is None
+
+
+def test_failed_account_list_removes_nobody(slack, convenor, db, clock):
+    slack.faults.refuse("internal_error", method="users.list")
+
+    later(convenor, clock, days=1)
+
+    assert find(db, "UMEMBER")
+
+
+@pytest.mark.parametrize("has_moved", [True, False])
+def test_new_or_public_channel_removes_nobody(slack, convenor, db, clock, has_moved):
+    channel = slack.workspace.channels["CELSE" if has_moved else CHANNEL]
+    channel.private = has_moved
+    channel.members.remove("UMEMBER")
+    stored.update(db, "sig", {"channel_id": channel.id})
+
+    later(convenor, clock, days=1)
+
+    assert stored.column(db, "former_member.person_id") == []
+
+
+def test_delivery_to_a_dead_account_is_acted_on(slack, convenor, db, clock):
+    slack.workspace.users["UCHAIR"].deleted = True
+
+    members.leave(db, clock, find(db, "UMEMBER"))
+    later(convenor, clock, minutes=10)
+
+    assert stored.column(db, "outbox.reason", kind=MessageKind.MEMBER_LEFT) == [
+        "user_disabled"
+    ]
+    assert stored.messages(db, MessageKind.CHAIR_GONE)
+
+
+def test_old_button_does_not_open_a_private_group(slack, convenor, db, clock):
+    person = slack.person("UNEW")
+    account = members.SlackAccount(team_id=TEAM, user_id="UNEW")
+    members.change(
+        db,
+        clock,
+        find(db, "UCHAIR"),
+        account=account,
+        version=0,
+        role=Role.MEMBER,
+        cluster_id=None,
+    )
+    tick(convenor)
+    members.leave(db, clock, find(db, "UNEW"))
+    person.leave(CHANNEL)
+
+    person.press(told(slack, "UNEW", "been added"), "Show overview")
+    slack.wait_until(lambda: person.view)
+    person.fill({"cluster": "Cluster EE"})
+    person.submit()
+
+    assert find(db, "UNEW") is None
