@@ -249,6 +249,12 @@ def saved(result: ImportedNotes) -> Post:
         )
         for a in unowned[:_MAX_UNOWNED]
     )
+    text += _remarks(result)
+    return Post.of(text, rows, read, undo, move_buttons(result.sig_id, result.record))
+
+
+def _remarks(result: ImportedNotes) -> str:
+    text = ""
     if result.replaced_edits:
         passages = count(result.replaced_edits, "passage")
         text += (
@@ -263,7 +269,7 @@ def saved(result: ImportedNotes) -> Post:
             f"\n:warning: I've left out {count(result.unanswered, 'item')} that I had "
             "asked about. To answer, select *Undo* or send the notes again."
         )
-    return Post.of(text, rows, read, undo, move_buttons(result.sig_id, result.record))
+    return text
 
 
 def offer_forwarding(preview: NotesPreview) -> Post:

@@ -28,6 +28,7 @@ _EMPTY_ITEM = re.compile(r"(?m)^## Item \d.*$(?=\n+## |\Z)")
 _AGENDA = re.compile(r"(?m)^## Agenda\n\n((?:- .+\n)+)")
 _ATTENDANCE = re.compile(rf"(?s)\A### {places.ATTENDANCE}\n\n(.*?)(?=\n### |\Z)")
 _ACTIONS_HEADER = " | ".join(places.ACTION_COLUMNS)
+_ACTION_TABLE = re.compile(rf"{re.escape(_ACTIONS_HEADER)}.*\n(?:\|.*\n)+")
 _NEW_ROW = re.compile(
     r"\|  \| (?P<text>[^|]+) \| (?P<who>[^|]*) "
     r"\| (?P<due>[^|]*) \| (?P<status>[^|]*) \|"
@@ -114,6 +115,8 @@ def printable(body: str) -> str:
         notes = re.sub(r"(?m)^#(?=##)", "", notes)
     else:
         notes = f"## Notes\n\n{notes}"
+    if "**Action:**" in notes:
+        notes = _ACTION_TABLE.sub(rf"\g<0>\n*{places.FURTHER_ACTIONS}*\n", notes)
     notes = _EMPTY_ITEM.sub(r"\g<0>\n\n*Nothing was recorded under this item.*", notes)
     return _EMPTY_SECTION.sub("", head) + notes + tail
 

@@ -40,6 +40,7 @@ class ActionCancelReason(StrEnum):
     """Why notes cancelled an action. The value is stored, so it never changes."""
 
     REPORTED = "Cancelled in the minutes."
+    REPLACED = "Reassigned in the minutes, under a new number."
     OMITTED = "Not in the corrected minutes."
 
 
@@ -212,11 +213,9 @@ def _is_new_status(
     if statement.status is status:
         return False
     # Dropping an action for all clusters doesn't undo the work of those that did it.
-    if (
-        ALL_CLUSTERS in statement.read_owners
-        and statement.closes
-        and status in FINISHED
-    ):
+    is_for_some = statement.read_owners and "owners" not in statement.fields
+    is_shared = is_for_some or ALL_CLUSTERS in statement.read_owners
+    if is_shared and statement.closes and status in FINISHED:
         return False
     if previous is None or not previous.is_minuted:
         return statement.closes

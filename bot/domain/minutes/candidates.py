@@ -59,6 +59,9 @@ class Candidate:
         self.starts_at = origin.at if origin else history.blank.at
         self.earlier = history.earlier_version(self.numbers[0])
         self.is_open = any(copy.is_open for copy in copies)
+        self.is_replaced = not self.is_open and any(
+            each.reason == ActionCancelReason.REPLACED for each in before
+        )
         self.is_recent = any(each.meeting == previous for each in before)
         closed = {s.action: s.closes for s in before if "status" in s.fields}
         self.is_reported = all(closed.get(number) for number in self.numbers)
@@ -197,7 +200,8 @@ class Comparison:
     def _fit(self) -> Fit:
         candidate = self.candidate
         doubt = Fit.MAYBE if candidate.is_current else Fit.NO
-        if candidate.is_later and self.item.is_done and not self.same_number:
+        is_premature = candidate.is_later and self.item.is_done and not self.same_number
+        if is_premature or candidate.is_replaced:
             return Fit.NO
         if not self._has_same_wording():
             return doubt if self._is_related() else Fit.NO

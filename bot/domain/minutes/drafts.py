@@ -47,7 +47,8 @@ class NotesItem:
     text of the minutes. ``is_unread`` marks a status or date that was not understood.
     ``prefilled`` are the cells that a template came with, and ``is_fresh`` means that
     the others were written for this meeting, so that none of them is a copy.
-    ``warning`` explains an offer that the notes do not make themselves.
+    ``warning`` explains an offer that the notes do not make themselves, and
+    ``is_replaced`` means that it cancels an action that continues as another.
 
     ``result`` is the action after saving, ``closed_as`` and ``closed_on`` its closure,
     and ``affected`` the copies whose status changes. ``is_omitted`` means that only the
@@ -89,6 +90,7 @@ class NotesItem:
     prefilled: tuple[str, ...] = ()
     is_fresh: bool = False
     warning: str = ""
+    is_replaced: bool = False
     result: ItemValues | None = None
     closed_as: ActionStatus | None = None
     closed_on: date | None = None

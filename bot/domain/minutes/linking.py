@@ -41,9 +41,13 @@ def link_items(items: Sequence[NotesItem], history: History) -> list[NotesItem]:
         elif item.cells.text:
             linked[index] = _unlinked(item)
             found = _compare(item, candidates, history)
-            narrower = [each for each in found if _is_replaced(each, history)]
-            replaced += (each.candidate for each in narrower)
-            compared[index] = [each for each in found if each not in narrower]
+            ended = [each for each in found if _is_replaced(each, history)]
+            for each in ended[:1]:
+                replaced.append(each.candidate)
+                if each.same_due or not item.due:  # a copied date says nothing new
+                    due = action_values(each.candidate.copies).due
+                    linked[index] = replace(linked[index], due=due)
+            compared[index] = [each for each in found if each not in ended]
         else:
             linked[index] = _link_by_number(_unlinked(item), candidates, history)
     _link_best(linked, compared, taken, history)
@@ -76,7 +80,7 @@ def _is_replaced(match: Comparison, history: History) -> bool:
     item = match.item
     is_printed = "text" in item.prefilled and _is_printed_row(item, match.candidate)
     is_same = is_printed or match.fit is Fit.YES
-    return is_same and scope.is_widened(item, match.candidate, history)
+    return is_same and scope.is_rescoped(item, match.candidate, history)
 
 
 def _printed_as(
@@ -86,7 +90,7 @@ def _printed_as(
     if "text" not in item.prefilled:
         return None
     printed = next(each for each in candidates if _is_printed_row(item, each))
-    return None if scope.is_widened(item, printed, history) else printed
+    return None if scope.is_rescoped(item, printed, history) else printed
 
 
 def link_by_hand(item: NotesItem, number: int | None, history: History) -> NotesItem:

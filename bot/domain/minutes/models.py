@@ -232,7 +232,10 @@ def minuted_actions(
     groups: dict[object, list[ActionItem]] = defaultdict(list)
     for action in actions:
         # What later minutes cancel was still agreed, unlike an action saved by mistake.
-        was_agreed = action.reason == ActionCancelReason.REPORTED
+        was_agreed = action.reason in {
+            ActionCancelReason.REPORTED,
+            ActionCancelReason.REPLACED,
+        }
         if was_agreed or action.status is not ActionStatus.CANCELLED:
             is_shared = action.owner in clusters and not action.co_owners
             groups[

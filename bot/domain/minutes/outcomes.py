@@ -136,6 +136,8 @@ def _statement(
         is_open = False
     if is_closed and item.is_cancelled:
         reason = ActionCancelReason.REPORTED
+        if item.is_replaced:
+            reason = ActionCancelReason.REPLACED
         statement = replace(statement, status=ActionStatus.CANCELLED, reason=reason)
     elif is_closed:
         statement = replace(statement, status=ActionStatus.DONE)

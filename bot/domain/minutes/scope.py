@@ -8,15 +8,24 @@ from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ImportedItem, ItemValues, NotesItemKind
 
-_WIDENED = "The action for all clusters replaces it."
+_REPLACED = "It has been reassigned, and continues under a new number."
 _NARROWED = "Its row now names only other clusters. Tick this if it's no longer needed."
 
 
-def is_widened(item: NotesItem, candidate: Candidate, history: History) -> bool:
-    """Whether an item gives all clusters what an earlier meeting gave one owner."""
-    is_single = ALL_CLUSTERS not in candidate.owners
-    is_earlier = candidate.starts_at < history.blank.at
-    return ALL_CLUSTERS in item.owners and not item.is_done and is_single and is_earlier
+def is_rescoped(item: NotesItem, candidate: Candidate, history: History) -> bool:
+    """Whether an item moves an earlier action between one owner and all clusters.
+
+    That ends the action and starts another, since each copy has its own history.
+    """
+    is_own = candidate.copies[0].meeting == history.blank.meeting
+    if is_own or candidate.is_later or candidate.has_lapsed or item.is_done:
+        return False
+    if not item.owners or "owners" in item.prefilled:
+        return False
+    if ALL_CLUSTERS in item.owners:
+        return ALL_CLUSTERS not in candidate.owners
+    is_shared = len(candidate.copies) > 1 and item.row is not None
+    return is_shared and candidate.owners.isdisjoint(item.owners)
 
 
 def cancellations(
@@ -52,7 +61,8 @@ def cancellations(
                 selected=is_replaced or bool(earlier and earlier.closes),
                 is_done=True,
                 is_cancelled=True,
-                is_copy=not is_replaced,
+                is_copy=len(candidate.copies) > 1,
+                is_replaced=is_replaced,
                 is_linked_by_hand=True,
-                warning=_WIDENED if is_replaced else _NARROWED,
+                warning=_REPLACED if is_replaced else _NARROWED,
             )

@@ -74,9 +74,10 @@ def test_other_texts_are_no_agenda(text):
     assert classify_agenda("", text) is None
 
 
-def test_only_a_titled_list_is_clear():
+def test_only_a_titled_or_bare_list_is_clear():
     assert classify_agenda("agenda_may.pdf", ITEMS).kind is ContentKind.AGENDA
-    assert classify_agenda("", ITEMS).kind is None
+    assert classify_agenda("", ITEMS).kind is ContentKind.AGENDA
+    assert classify_agenda("", f"Hello\n{ITEMS}").kind is None
     assert classify_agenda("", f"Agenda\n{ITEMS}They were too high.").kind is None
 
 

@@ -162,3 +162,11 @@ def test_list_of_dates_splits_nothing(group):
     text = "Schedule\n\n12 January 2027\n\n12 February 2027"
 
     assert group.preview(2, text).draft.text == text
+
+
+def test_any_date_above_the_attendance_starts_a_part(group):
+    text = (JANUARY + FEBRUARY).replace(
+        "# Meeting of", "# Our record\n\nHeld online on"
+    )
+
+    assert "450" not in group.preview(2, text).draft.text

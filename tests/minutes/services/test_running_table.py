@@ -222,7 +222,7 @@ def test_preview_is_renewed_if_other_minutes_were_saved_meanwhile(group):
         (table(done(LOGOS, "Piet done, Anna not yet")), "done open"),
         (table(done(LOGOS, "Done (1 of 2)")), "open open"),
         (table(done(LOGOS.replace("All", "Anna Tamm"))), "open done"),
-        (table(LOGOS.replace("All", "Anna Tamm")), "open cancelled"),
+        (table(LOGOS.replace("All", "Anna Tamm")), "cancelled cancelled open"),
         ("ACTION: Anna Tamm to send the logos", "open open"),
         ("A-2 done", "open done"),
         ("A-1 to A-2 done", "done done"),
@@ -317,3 +317,25 @@ def test_action_that_is_widened_to_all_clusters_is_replaced(group):
             (2, True),
             (2, True),
         ]
+
+
+def test_copies_keep_their_history_when_a_row_changes_scope(group):
+    group.save(1, table(LOGOS))
+    group.do(actions.complete, number=1)
+
+    group.save(2, table(LOGOS.replace("All", "Piet Sousa")))
+    group.do(actions.set_due_date, number=3, due_on=AUGUST)
+    group.save(3, table(LOGOS))
+    group.save(4, table(LOGOS))
+
+    assert group.statuses() == ["done", "cancelled", "cancelled", "open", "open"]
+    assert {action.due_on for action in group.actions()[2:]} == {AUGUST}
+
+
+def test_dropping_some_copies_leaves_a_finished_one_done(group):
+    group.save(1, table(LOGOS))
+    group.do(actions.complete, number=1)
+
+    group.save(2, table(done(LOGOS, "Dropped").replace("All", "Estonia, Portugal")))
+
+    assert group.statuses() == ["done", "cancelled"]

@@ -153,6 +153,10 @@ def test_own_minutes_can_be_copied(group, number):
         ("Minutes of M-1", 0, "Minutes of M-1 (12 January 2027) - yes"),
         ("A-1", 1, "Book a room - DONE"),
         ("A-1", 4, "Done by Friday"),
+        ("No reply", 2, "✗"),
+        ("Minutes of M-1", 1, "✗"),
+        (EMPTY_ROW, 0, "Order badges | Piet"),
+        ("A-1", 4, "done?"),
         ("A-1", 4, "nearly"),
         ("A-1", 3, "after the summer"),
         (EMPTY_ROW, 2, "Piet alone"),
@@ -176,6 +180,8 @@ def test_unreadable_entry_is_quoted_and_kept(group, row, column, value):
         ("Decision", "\n\nThe room was cold."),
         ("Decision", "~~We change lab.~~"),
         ("Decision", "approved"),
+        ("Decision", "not discussed, no time"),
+        ("Action", "everyone except Piet to send photos"),
         ("Action", "Anna"),
         ("Action", "Anna can't, so Piet calls the school"),
         ("Action", "Anna makes the map; Piet takes photos by Friday"),
@@ -186,6 +192,31 @@ def test_doubtful_text_is_not_ticked(group, label, words):
     draft = group.preview(2, after(group.template(2), label, words)).draft
 
     assert not any(item.selected for item in draft.items)
+
+
+def test_cross_beside_a_tick_is_not_taken_for_yes(group):
+    text = write(write(group.template(2), "Lisbon", 2, "✓"), "Tallinn", 2, "x")
+
+    draft = group.preview(2, text).draft
+
+    assert (draft.attendance.present, len(draft.unread)) == (("pt",), 1)
+
+
+@pytest.mark.parametrize(
+    "words",
+    [
+        "Anna: minutes to the auditor",
+        "Anna will notarise the statutes by 3 May",
+        "Anna and Piet to liaise with Porto",
+        "Notarise the statutes (Anna, 3 May)",
+        "Anna sends the slides",
+    ],
+)
+def test_plain_action_is_ticked(group, words):
+    (item,) = group.preview(2, after(group.template(2), "Action", words)).draft.items
+
+    assert item.selected
+    assert item.owners
 
 
 def test_word_file_is_read_without_its_styles(group):

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 from bot.domain.actions.numbers import format_numbers, listed_numbers
 from bot.domain.common.folding import fold_aligned
-from bot.domain.group.owners import OwnerIndex
+from bot.domain.group.owners import OwnerIndex, means_everyone
 from bot.domain.minutes.notes import places, statuses, vocabulary
 from bot.domain.minutes.notes.actions import ActionReader, is_done
 from bot.domain.minutes.notes.markup import strip_markup
@@ -19,15 +19,15 @@ from bot.domain.minutes.notes.models import (
     ProposedAction,
     ProposedDecision,
 )
+from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.places import Place, PlacedLine
 
-_YES = r"x+|y|yes|ja|oui|si|ok|1|\[x\]|[✓✗✘\u00d7+]"
+_YES = r"x+|y|yes|ja|oui|si|ok|1|\[x\]|[✓+]"
 _NO = r"|no?|non|nein|nee|0|absent|[-/]+"
 _APPROVED = rf"(?:{_YES}|approved|adopted|agreed)"
 _EMPTY = r"\W*(?:none|n/?a|nil|no|nothing|no (?:decision|action)s?)?\W*"
-_UNDECIDED = (
-    rf"{vocabulary.NOTHING}|(?:deferred|postponed|see|no decision)\b.*|.*\?|\w+"
-)
+_PUT_OFF = r"deferred|postponed|skipped|see|no (?:decision|time)|not(?! to )|we did not"
+_UNDECIDED = rf"{vocabulary.NOTHING}|(?:{_PUT_OFF})\b.*|.*\?|\w+"
 _REFERENCE = re.compile(r"\b[MR]-\d{1,6}\b")
 _SUBJECT = re.compile(r"[\w ]*\b[MR]-\d+(?: \(\d\d? \w+ \d{4}\)| [“\"].*[”\"])?")
 _LATER_SUBJECT = re.compile(
@@ -37,7 +37,9 @@ _DECISION_ENTRY = re.compile(r"D-\d+ (.+?)(?: \((?:[^()]*; )?adopted[^()]*\))?")
 _ACTION_ENTRY = re.compile(
     r"(?P<action>.+) \((?P<owner>[^()]+?)(?:, due (?P<due>[^()]+))?\)\W*(?P<status>.*)"
 )
+_DAY = re.compile(r"\b\d\d?(?: [^\W\d]{3}|[./]\d\d?[./\d]*)")
 _MARKED = {Place.DECISION, Place.ACTION}
+_TICKED = {Place.ATTENDANCE, Place.APPROVAL}
 _HEADINGS = {Place.LABEL, Place.HEADING}
 
 
@@ -54,8 +56,7 @@ class FilledInReader:
         self._approvals: dict[str, bool] = {}
         self._unread: list[str] = []
 
-    def read(self, lines: Sequence[PlacedLine], prose: ParsedNotes) -> ParsedNotes:
-        """Return the entries, followed by what the ``prose`` suggests."""
+    def _read_places(self, lines: Sequence[PlacedLine]) -> None:
         readers = {
             Place.ATTENDANCE: self._attendance,
             Place.APPROVAL: self._approval,
@@ -65,18 +66,33 @@ class FilledInReader:
             Place.FINISHED: _is_untouched,
         }
         above = Place.TITLE
+        is_in_table = False
+        marks = {
+            cell
+            for line in lines
+            if line.place in _TICKED
+            for cell in line.cells.values()
+        }
         for line in lines:
             is_read = True
-            if line.place in readers:
+            if line.place in _HEADINGS:
+                is_in_table = line.text in places.HINTS
+            elif line.place in _TICKED and "✓" in marks and _has_cross(line):
+                is_read = False  # beside ticks, an X may mean no
+            elif line.place in readers:
                 is_read = readers[line.place](line)
             elif line.place is Place.PROSE and above in _MARKED:
                 # It may be the entry, a second one or only a remark.
                 is_read = readers[above](line)
-            elif line.place is Place.PROSE:  # a row that has lost its columns
-                is_read = not listed_numbers(line.text)[0]
+            elif line.place is Place.PROSE:  # beside a table, or a row without columns
+                is_read = not (is_in_table or listed_numbers(line.text)[0])
             if not is_read:
                 self._unread.append(_quoted(line))
             above = above if line.place is Place.PROSE else line.place
+
+    def read(self, lines: Sequence[PlacedLine], prose: ParsedNotes) -> ParsedNotes:
+        """Return the entries, followed by what the ``prose`` suggests."""
+        self._read_places(lines)
         for decision in prose.decisions:
             self._add_decision(decision.text, is_certain=False)
         for action in prose.actions:
@@ -141,7 +157,10 @@ class FilledInReader:
         numbers, rest = listed_numbers(number)
         if not (text or numbers) or text[MAX_ITEM_LENGTH:]:
             return False
-        if not status and self._reader.read(text).is_done:  # in the wrong column
+        is_misplaced = not status and self._reader.read(text).is_done
+        is_shifted = not numbers and not _is(r"(?:new|\S*\d\S*|\W*)", number)
+        is_several = bool(_DAY.findall(due)[1:]) or (";" in who and ";" in text)
+        if is_misplaced or is_shifted or (is_several and not numbers):
             return False
         action = ProposedAction(
             text=text,
@@ -182,6 +201,7 @@ class FilledInReader:
             name for each in actions for name in _LATER_SUBJECT.findall(each.text)
         )
         is_clear = not any(map(self._reader.people.is_known, others))
+        is_clear = is_clear and all(_is_plain(each, line.text) for each in actions)
         for action in actions:
             is_certain = is_clear and _is_certain(line)
             self._add_action(replace(action, is_suggestion=not is_certain))
@@ -203,6 +223,21 @@ class FilledInReader:
 
 def _is(source: str, text: str) -> bool:
     return bool(vocabulary.pattern(source).fullmatch(fold_aligned(text).rstrip(".!")))
+
+
+def _has_cross(line: PlacedLine) -> bool:
+    answers = (places.ATTENDANCE_COLUMNS[2], places.APPROVAL_COLUMNS[1])
+    return any(_is("x", line.cells.get(column, "")) for column in answers)
+
+
+def _is_plain(action: ProposedAction, line: str) -> bool:
+    """Whether the task starts the line, or clearly follows its owners."""
+    before = line.lower().partition(action.text.lower().partition(" ")[0])[0]
+    is_introduced = _is(rf"|.*(?:[-:>]| {vocabulary.WILL}) ?", before)
+    is_limited = vocabulary.mentions(vocabulary.RESERVATION, line.partition(" to ")[0])
+    if is_limited and any(map(means_everyone, action.owners)):  # "all except Piet"
+        return False
+    return is_introduced or starts_with_verb(action.text)
 
 
 def _is_certain(line: PlacedLine) -> bool:

@@ -1,7 +1,7 @@
 """Split a running document, which holds several meetings, into their parts."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from itertools import pairwise
 from typing import NamedTuple
@@ -78,7 +78,8 @@ def _headings(lines: Sequence[str], today: date) -> Iterator[_Heading]:
         above = lines[filled[index - 1]] if index else ""
         # "Next meeting", and beneath it "Date: 3 May".
         is_announced = mentions(rf"{vocabulary.NEXT_MEETING}(?=\W*$)", above)
-        if not is_announced and (day := _date_of(lines[number], today)):
+        below = (lines[each] for each in filled[index + 1 : index + 3])
+        if not is_announced and (day := _date_of(lines[number], below, today)):
             days[index] = day
     for index, following in pairwise([*days, len(filled)]):
         opening = filled[index + 1 : following][:_OPENING_LINES]
@@ -89,11 +90,12 @@ def _headings(lines: Sequence[str], today: date) -> Iterator[_Heading]:
             yield _Heading(filled[index], days[index], has_attendance)
 
 
-def _date_of(raw: str, today: date) -> date | None:
+def _date_of(raw: str, below: Iterable[str], today: date) -> date | None:
     if len(raw) > _MAX_HEADING or not DATE.search(raw):
         return None
     for line in read_lines(raw):
         is_named = line.is_title or mentions(_LABEL, line.text) or not _shape(raw)
+        is_named = is_named or any(mentions(_ATTENDANCE, each) for each in below)
         if is_named and not (line.is_bullet or line.cells[2:]):
             return meeting_date([line], today)
     return None

@@ -50,7 +50,7 @@ _CLOSED_BY = rf"(?:\b(?:has|have|is|are) )?\b{_CLOSED}\b(?: by\b| for\b)?|✓"
 
 def is_qualified(text: str) -> bool:
     """Whether a text calls something done or cancelled, but with a reservation."""
-    return mentions(_QUALIFIED, text)
+    return mentions(rf"{_QUALIFIED}|{_CLOSED}(?= ?\(?\?)", text)
 
 
 def may_close(remark: str) -> bool:
@@ -83,7 +83,7 @@ def with_status(action: ProposedAction, status: str) -> ProposedAction:
 
 def is_plain(remark: str) -> bool:
     """Whether a remark is only a status, perhaps with a date or "by all"."""
-    return bool(pattern(_PLAIN).fullmatch(fold_aligned(remark)))
+    return "?" not in remark and bool(pattern(_PLAIN).fullmatch(fold_aligned(remark)))
 
 
 def closers(remark: str) -> list[str]:
@@ -93,7 +93,8 @@ def closers(remark: str) -> list[str]:
     names = []
     for start, end in pairwise([0, *ends, len(remark)]):
         clause = remark[start:end]
-        if mentions(f"{vocabulary.OPEN}|{vocabulary.RESERVATION}|not|be", clause):
+        pending = f"not|be(?= {_CLOSED})"  # "BE" alone is Belgium
+        if mentions(f"{vocabulary.OPEN}|{vocabulary.RESERVATION}|{pending}", clause):
             continue
         if status := pattern(_CLOSED_BY).search(folded[start:end]):
             names += [clause[: status.start()], clause[status.end() :]]
