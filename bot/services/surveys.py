@@ -24,6 +24,7 @@ from bot.domain.surveys import (
     SurveyView,
     latest_answers,
 )
+from bot.services.group.members.notifications import tell_replaced
 from bot.services.group.unit_of_work import (
     UnitOfWork,
     UserUnitOfWork,
@@ -340,6 +341,8 @@ def answer(work: UserUnitOfWork, *, survey_id: int, values: FormValues) -> Surve
         survey_rows.save_answer(work.session, survey.id, new, cluster_id=cluster.id)
         survey = survey_rows.get(work.session, work.sig.id, survey_id)
         record_change(work, survey, "answered")
+        if before and before.text != new.text:
+            tell_replaced(work, before.person_id, cluster.id, f"Q-{survey.id}")
     return _view(work, survey)
 
 

@@ -65,14 +65,12 @@ def _subject(request: Request) -> Caller:
 
 def _notice(request: Request) -> None:
     origin = replace(request.origin, sig_id=request.sig_id)
-    welcome = members.load_welcome(request.deps.db, origin)
+    sig, chairs = privacy.controller(request.deps.db, origin)
     caller = members.find(request.deps.db, origin)
-    parts = privacy_texts.notice(
-        welcome.sig.name, privacy.uses(), request.deps.retention
-    )
+    parts = privacy_texts.notice(sig.name, privacy.uses(), request.deps.retention)
     if request.sig_id and request.action_id == privacy_notice.READ:
         # Pushed on top of the welcome modal.
-        request.open_modal(as_view(privacy_views.notice(parts, welcome.chairs), ""))
+        request.open_modal(as_view(privacy_views.notice(parts, chairs), ""))
         return
     may_manage = caller is not None and caller.may(
         request.deps.clock, Permission.MANAGE_MEMBERS
@@ -80,8 +78,8 @@ def _notice(request: Request) -> None:
     request.reply(
         privacy_views.notice(
             parts,
-            welcome.chairs,
-            *privacy_views.rights_buttons(welcome.sig.id, is_leader=may_manage),
+            chairs,
+            *privacy_views.rights_buttons(sig.id, is_leader=may_manage),
         )
     )
 

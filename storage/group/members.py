@@ -269,6 +269,27 @@ def is_suspended(session: Session, sig_id: int, person_id: int) -> bool:
     return former is not None and former.is_suspended
 
 
+def end_suspension(session: Session, sig_id: int, person_id: int, *, by: int) -> bool:
+    """Turn a suspension into a removal; return whether there was one."""
+    former = _former_row(session, sig_id, person_id)
+    if former is None or not former.is_suspended:
+        return False
+    former.is_suspended = False
+    former.ended_by = by
+    former.place = {name: former.place[name] for name in _SAVED_COLUMNS}
+    session.flush()
+    return True
+
+
+def suspended_from(session: Session, team_id: str, user_id: str) -> list[int]:
+    """Return the ids of the groups in which a Slack user is suspended."""
+    found = find_person(session, team_id, user_id)
+    if found is None:
+        return []
+    where = {"person_id": found.id, "is_suspended": True}
+    return list(column(session, FormerMemberRow.sig_id, **where))
+
+
 def presences(session: Session, sig_id: int) -> list[Presence]:
     """Return what is known of the current and suspended members who use Slack."""
     known = {

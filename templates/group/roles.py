@@ -18,10 +18,12 @@ from bot.domain.group.clusters import Cluster
 from bot.domain.group.members import ROLES_AFTER_HANDOVER
 from bot.domain.group.models import Person, PersonState, Sig
 from templates.common import buttons, forms
-from templates.common.messages import Post, paragraph
+from templates.common.messages import Post, button, paragraph
 from templates.common.text import mrkdwn
 from templates.group.labels import ROLES
 from templates.group.member_modals import MemberModalState
+from templates.group.members import REMOVE
+from templates.overview.privacy import MINE
 
 HANDOVER = "members_handover_form"
 _LEADING = "schedule meetings, accept practices, manage members and publish the paper"
@@ -96,7 +98,8 @@ def role_changed(notice: RoleNotice) -> Post:
         return paragraph(
             f"Your access to {group} has ended, because you've left its channel or "
             "become a Slack guest. Nothing has been deleted, and you'll get your role "
-            "back when you return. If this is a mistake, please contact the chair."
+            "back when you return. If this is a mistake, please contact the chair.",
+            button("My data", MINE, sig.id),
         )
     if change.new is None:
         return paragraph(
@@ -136,34 +139,43 @@ def member_left(notice: DepartureNotice) -> Post:
     if notice.is_guest:
         name = f"{name} (guest)" if name else "A guest"
     text = f"{name or 'A member'} has left {group}."
+    removal = []
     if notice.person and notice.person.state is PersonState.LEFT:
         text += " Their Slack account has been deactivated."
-    elif notice.is_suspended:
+    elif notice.person and notice.is_suspended:
+        removal.append(button("Remove from group", REMOVE, notice.person.id))
         text += (
             " They're no longer in the channel, or have become a Slack guest. Nothing "
             "has been deleted, and they'll get their role back when they return."
         )
     if notice.unrepresented is None:
-        return paragraph(text, _command(notice.sig, "List members", "/sig members"))
+        return paragraph(
+            text, _command(notice.sig, "List members", "/sig members"), *removal
+        )
     text += f" {_no_representative(notice.unrepresented)}"
-    return paragraph(text, _appoint_button(notice.sig))
+    return paragraph(text, _appoint_button(notice.sig), *removal)
 
 
 def vote_replaced(notice: ReplacedVote) -> Post:
     """Tell someone that a colleague has replaced their vote or position."""
     subject = mrkdwn(notice.subject)
     what, command = {
-        "D-": (f"vote on {subject}", "/decision show"),
-        "R-": (f"reply to {subject}", "/whitepaper recommend"),
-    }.get(subject[:2], (f"position on the section “{subject}”", "/whitepaper comments"))
+        "D-": (f"vote on {subject}", f"/decision show {notice.subject}"),
+        "R-": (f"reply to {subject}", f"/whitepaper recommend {notice.subject}"),
+        "Q-": ("answer to a survey", "/sig ask list"),
+    }.get(
+        subject[:2],
+        (
+            f"position on the section “{subject}”",
+            f"/whitepaper comments {notice.subject}",
+        ),
+    )
     text = (
         f"{_name(notice.by) or 'A colleague'} has replaced your {what} for "
         f"*{mrkdwn(notice.cluster.name)}*. If that wasn't agreed, please talk to them "
         "or the chair."
     )
-    show = buttons.button(
-        "Show", buttons.OPEN, notice.sig.id, argument=f"{command} {notice.subject}"
-    )
+    show = buttons.button("Show", buttons.OPEN, notice.sig.id, argument=command)
     return paragraph(text, show)
 
 

@@ -92,6 +92,7 @@ NO_CALLER = {
     "practices.images.checksums": CHECKED,
     "whitepaper.editions.picture_looks": CHECKED,
     "overview.privacy.subject": "any user, member or not, about their own data",
+    "overview.privacy.controller": "any user, member or not, for the privacy notice",
     "overview.privacy.erase_group": OPERATOR,
     "overview.privacy.count_expired": OPERATOR,
     "overview.privacy.row_counts": OPERATOR,

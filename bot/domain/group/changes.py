@@ -55,7 +55,7 @@ class DepartureNotice:
 class ReplacedVote:
     """The data for telling someone that their vote or position has been replaced.
 
-    ``subject`` is a reference such as ``D-3``, or a section's key.
+    ``subject`` is a reference such as ``D-3``, ``Q-3`` for a survey, or a section key.
     """
 
     sig: Sig

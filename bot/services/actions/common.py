@@ -362,6 +362,7 @@ def representative_ids(
         for member in members
         if member.membership.cluster_id in clusters
         and member.is_active
+        and member.membership.is_confirmed
         and member.membership.role in REPRESENTATIVE_ROLES
     )
 

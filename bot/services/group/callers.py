@@ -15,6 +15,7 @@ from bot.domain.group.members import Member
 from bot.domain.group.models import Person, Sig
 from storage.common.database import Database
 from storage.common.mapping import record_of
+from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
 
 
@@ -166,6 +167,9 @@ def sig_of(session: Session, origin: Origin) -> Sig:
     if channel_group := _channel_group(session, origin):
         return channel_group
     groups = sig_rows.of_person(session, origin.home_team_id, origin.user_id)
+    if not groups:  # someone who has left the channel must still reach their data
+        ids = member_rows.suspended_from(session, origin.home_team_id, origin.user_id)
+        groups = sig_rows.all_sigs(session, ids) if ids else ()
     # An imported group has no workspace yet.
     candidates = tuple(sig for sig in groups if sig.team_id in {origin.team_id, None})
     if len(candidates) == 1:

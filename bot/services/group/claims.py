@@ -37,6 +37,9 @@ def save_own_choice(work: UnitOfWork, membership: Membership) -> None:
     """Store a membership whose holder chose its cluster, and ask to confirm them."""
     is_confirmed = membership.cluster_id is None or membership.role in LEADERS
     member_rows.admit(work.session, replace(membership, is_confirmed=is_confirmed))
+    # What they tried to do for an earlier cluster is not offered for this one.
+    outdated = [key for key, _ in kept_requests(work, membership.person_id)]
+    form_drafts.clear_keys(work.session, membership.person_id, work.sig.id, outdated)
     for claim in undecided(work):
         if claim.member.person.id == membership.person_id:
             for person in _deciders(work, claim):

@@ -60,6 +60,13 @@ def uses() -> Mapping[DataPurpose, Sequence[str]]:
     return personal_data.categories_by_purpose()
 
 
+def controller(db: Database, origin: Origin) -> tuple[Sig, tuple[Person, ...]]:
+    """Return the group and chairs that a notice names, also for a former member."""
+    with db.read() as session:
+        sig = sig_of(session, origin)
+        return sig, member_rows.members_with(session, sig.id, [Role.CHAIR])
+
+
 def subject(db: Database, origin: Origin) -> Caller:
     """Return the data subject; a non-member gets no other permissions.
 

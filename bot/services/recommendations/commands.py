@@ -182,7 +182,7 @@ def propose(
             _parse_form(work, values, BLANK),
             source=nonce,
             author_id=work.caller.person.id,
-            cluster_id=work.caller.actor.cluster_id,
+            cluster_id=work.caller.actor.speaks_for,
         )
         work.audit("proposed", "recommendation", record.id)
         for chair in work.people_with(LEADERS):

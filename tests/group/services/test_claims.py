@@ -14,11 +14,16 @@ from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Role
 from bot.domain.exchange.group import MemberRecord, merge_record
 from bot.services import decisions, inbox, practices, surveys
+from bot.services.actions import commands as actions
 from bot.services.group import claims, clusters, members
 from bot.services.matching import offers
+from bot.services.minutes.notes import commands as notes
+from bot.services.minutes.notes import drafts
 from bot.services.overview import privacy
 from bot.services.polls import commands as polls
+from bot.services.recommendations import commands as recommendations
 from bot.services.whitepaper import comments
+from templates.minutes import document
 
 from support import stored
 from support.people import Group
@@ -176,3 +181,22 @@ def test_older_export_neither_confirms_nor_undoes_it():
 
     assert merge_record(replace(confirmed, cluster="lv"), waiting) == waiting
     assert merge_record(waiting, confirmed) == confirmed
+
+
+def test_unconfirmed_proposal_is_not_the_clusters_support(group):
+    values = {"statement": "Buy our kit.", "title": "Kit", "addressees": ["regional"]}
+
+    view = group.do(recommendations.propose, group.new, nonce="n", values=values)
+
+    assert view.record.author_cluster_id is None
+
+
+def test_unconfirmed_member_neither_gets_nor_closes_the_clusters_action(group):
+    draft = group.do(drafts.parse, group.chair, text="Action: Estonia to pay", names={})
+    group.do(drafts.store, group.chair, draft=draft)
+    group.do(notes.save, group.chair, token=draft.token, compose=document.compose)
+
+    told = {m.recipient for m in group.messages(MessageKind.ACTIONS_ASSIGNED)}
+    assert told == {"UEE", "UALT"}
+    with pytest.raises(UnconfirmedError):
+        group.do(actions.complete, group.new, number=1)

@@ -201,3 +201,21 @@ def test_old_button_does_not_open_a_private_group(slack, convenor, db, clock):
     person.submit()
 
     assert find(db, "UNEW") is None
+
+
+def test_leaver_reaches_their_data_and_can_be_removed(slack, convenor, db, clock):
+    person = slack.person("UMEMBER")
+    direct = slack.workspace.direct_channel("UMEMBER").id
+    person.leave(CHANNEL)
+    notice = told(slack, "UCHAIR", "no longer in the channel")
+
+    person.command("/sig", "privacy", channel=direct)
+    told(slack, "UMEMBER", "Delete my data")
+    person.command("/decision", "list", channel=direct)
+    told(slack, "UMEMBER", "you need to be in its channel")
+
+    slack.person("UCHAIR").press(notice, "Remove from group")
+    slack.wait_until(lambda: not any(stored.column(db, "former_member.is_suspended")))
+    person.join(CHANNEL)
+    later(convenor, clock, days=1)
+    assert find(db, "UMEMBER") is None

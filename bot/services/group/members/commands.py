@@ -282,6 +282,8 @@ def end_membership(work: UnitOfWork, person_id: int) -> Member:
     membership = member_rows.former_membership(work.session, work.sig.id, person_id)
     if membership is None:
         raise NotFoundError(member_queries.NOT_A_MEMBER)
+    if member_rows.end_suspension(work.session, work.sig.id, person_id, by=by):
+        work.audit("removed", "person", person_id)
     person = member_rows.person(work.session, person_id)
     return Member(person=person, membership=membership, joined_at=work.now)
 

@@ -20,6 +20,7 @@ from bot.domain.group.changes import (
     chair_ids,
 )
 from bot.domain.group.clusters import Cluster
+from bot.domain.group.guests import has_expired
 from bot.domain.group.keys import (
     ChairChangeKey,
     DepartureKey,
@@ -94,6 +95,11 @@ def load_role_notice(work: UnitOfWork, message: OutboxMessage) -> RoleNotice | N
     current = membership.role if membership else None
     person = member_rows.person(work.session, person_id)
     if current != key.new or person.recipient != message.recipient:
+        return None
+    # Back in the channel, they may still lack the rights that the notice lists.
+    if membership and (
+        not membership.is_confirmed or has_expired(membership, work.today)
+    ):
         return None
     change = RoleChange(person=person, old=key.old, new=key.new)
     return RoleNotice(
