@@ -23,7 +23,6 @@ from templates.common.text import mrkdwn
 from templates.group.labels import ROLES
 from templates.group.member_modals import MemberModalState
 from templates.group.members import REMOVE
-from templates.overview.privacy import MINE
 
 HANDOVER = "members_handover_form"
 _LEADING = "schedule meetings, accept practices, manage members and publish the paper"
@@ -98,8 +97,8 @@ def role_changed(notice: RoleNotice) -> Post:
         return paragraph(
             f"Your access to {group} has ended, because you've left its channel or "
             "become a Slack guest. Nothing has been deleted, and you'll get your role "
-            "back when you return. If this is a mistake, please contact the chair.",
-            button("My data", MINE, sig.id),
+            "back when you return. If this is a mistake, please contact the chair. "
+            "To see or delete your data, type `/sig privacy` here."
         )
     if change.new is None:
         return paragraph(
