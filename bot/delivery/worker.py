@@ -175,7 +175,11 @@ class OutboxWorker:
             channel, ts = poster.update(earlier, post)
         except SlackApiError as error:
             failure = errors.classify(error)
-            if failure.code == "message_not_found":
+            # After a move, the earlier post is in a channel that may be archived.
+            is_left_behind = (
+                failure.channel_status and earlier.channel_id != message.recipient
+            )
+            if failure.code == "message_not_found" or is_left_behind:
                 self._finish(message, MessageState.CANCELLED, failure.code)
             else:
                 self._handle_error(message, failure)

@@ -193,9 +193,9 @@ def _page_size(view: NotesPreview) -> int:
         or any(_status_warnings(draft))
     )
     size = _SHORT_PAGE_SIZE if has_changes or has_warnings else PAGE_SIZE
-    # An item takes the room of two approvals, or of five quotations.
+    # An item takes the room of two approvals, or of three quotations.
     approvals = min(len(draft.approvals), _MAX_APPROVALS)
-    return max(1, size - approvals // 2 - min(len(draft.unread), _MAX_QUOTES) // 5)
+    return max(1, size - approvals // 2 - min(len(draft.unread), _MAX_QUOTES) // 3)
 
 
 def _item_ref(view: NotesPreview, index: int) -> DraftItemRef:
@@ -372,6 +372,7 @@ def _approvals(view: NotesPreview) -> Iterator[Content]:
         if obstacle:
             yield f"{text}\n:warning: {obstacle}"
         else:
+            text += "" if each.selected else "\nUnless you tick this, it stays open."
             box = _tick(preview_items.approval_label(each), is_on=each.selected)
             yield section(text, box, block_id=_block_id(view, index, "approval"))
     if rest := [each.ref for each in approvals[_MAX_APPROVALS:] if each.selected]:

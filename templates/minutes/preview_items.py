@@ -156,6 +156,8 @@ def _owner(view: NotesPreview, item: NotesItem) -> str:
     )
     if ALL_CLUSTERS in item.outcome.owners:
         parts = [f"All {count(len(view.clusters), 'cluster')}"]
+        if item.is_copy and not item.is_shared:
+            parts = [count(len(item.numbers), "cluster")]
     if item.unknown_owner:
         written = truncate(mrkdwn(item.written), _MAX_LABEL)
         problem = "matches several names" if item.candidates else "isn't in the group"

@@ -224,6 +224,8 @@ def _merge_member(new: MemberRecord, old: MemberRecord) -> MemberRecord:
         merged = copy_fields(merged, old, "role", "cluster")
     if merged.cluster == old.cluster:
         merged = copy_fields(merged, old, "is_confirmed")
+    elif old.user_id and merged.cluster:
+        merged = replace(merged, is_confirmed=False)
     # Nor does it change manually chosen contributor roles.
     return (
         merged
@@ -247,5 +249,9 @@ def _member_warnings(new: MemberRecord, old: MemberRecord, _name: str) -> Iterat
         yield f"member {new.key}: role and cluster were kept; confirm them in Slack."
     elif new.role is not old.role:
         yield f"member {new.key}: role {old.role.value} -> {new.role.value}"
+    if old.user_id and old.is_confirmed and new.cluster != old.cluster:
+        change = f"{old.cluster or 'none'} -> {new.cluster or 'none'}"
+        step = "; confirm them in Slack." if new.cluster else ""
+        yield f"member {new.key}: cluster {change}{step}"
     if new.credit is not None and old.credit not in {None, new.credit}:
         yield f"member {new.key}: the existing contributor roles were kept."

@@ -62,6 +62,7 @@ class Candidate:
         self.is_replaced = not self.is_open and any(
             each.reason == ActionCancelReason.REPLACED for each in before
         )
+        self.is_continued = any(s.reason != ActionCancelReason.REPLACED for s in after)
         self.is_recent = any(each.meeting == previous for each in before)
         closed = {s.action: s.closes for s in before if "status" in s.fields}
         self.is_reported = all(closed.get(number) for number in self.numbers)
@@ -175,7 +176,11 @@ class Comparison:
         self.same_due = bool(item.due) and is_known
         self.other_due = bool(item.due) and not is_known
         self.is_report = item.is_done or item.is_earlier or item.is_open
+        is_shared = ALL_CLUSTERS in candidate.owners
+        self.same_scope = (ALL_CLUSTERS in item.owners) == is_shared
         self.fit = self._fit()
+        if candidate.is_replaced:  # it is only matched to keep it cancelled
+            self.fit = Fit.YES if self._has_same_wording() else Fit.NO
 
     @property
     def rank(self) -> tuple[float, ...]:
@@ -186,6 +191,7 @@ class Comparison:
             not self.item.is_suggestion,
             self.score,
             self.same_owner,
+            self.same_scope,
             self.same_number + self.same_due,
             is_repeated,
             self.candidate.is_own,
@@ -200,8 +206,7 @@ class Comparison:
     def _fit(self) -> Fit:
         candidate = self.candidate
         doubt = Fit.MAYBE if candidate.is_current else Fit.NO
-        is_premature = candidate.is_later and self.item.is_done and not self.same_number
-        if is_premature or candidate.is_replaced:
+        if candidate.is_later and self.item.is_done and not self.same_number:
             return Fit.NO
         if not self._has_same_wording():
             return doubt if self._is_related() else Fit.NO

@@ -39,15 +39,17 @@ def link_items(items: Sequence[NotesItem], history: History) -> list[NotesItem]:
             linked[index] = _link(item, printed, history)
             taken |= dict.fromkeys(linked[index].numbers, item)
         elif item.cells.text:
-            linked[index] = _unlinked(item)
             found = _compare(item, candidates, history)
             ended = [each for each in found if _is_replaced(each, history)]
-            for each in ended[:1]:
-                replaced.append(each.candidate)
-                if each.same_due or not item.due:  # a copied date says nothing new
-                    due = action_values(each.candidate.copies).due
-                    linked[index] = replace(linked[index], due=due)
-            compared[index] = [each for each in found if each not in ended]
+            linked[index] = _successor(_unlinked(item), ended)
+            if not linked[index].is_suggestion:
+                replaced += (each.candidate for each in ended)
+            compared[index] = [
+                each
+                for each in found
+                if not (each in ended or each.candidate.is_replaced)
+                and (each.fit is Fit.YES or not ended)
+            ]
         else:
             linked[index] = _link_by_number(_unlinked(item), candidates, history)
     _link_best(linked, compared, taken, history)
@@ -74,6 +76,17 @@ def _link_best(
     for index, comparisons in compared.items():
         if doubts := _doubts(best.get(index), comparisons, taken):
             items[index] = _ask(unlinked[index], doubts)
+
+
+def _successor(item: NotesItem, ended: Sequence[Comparison]) -> NotesItem:
+    """Return an item with the due date of the action that it replaces, if any."""
+    if any(each.candidate.is_continued and each.candidate.is_open for each in ended):
+        return scope.overtaken(item)
+    for each in ended:
+        is_unstated = not (item.due or each.candidate.is_replaced)
+        if not each.candidate.has_lapsed and (each.same_due or is_unstated):
+            return replace(item, due=action_values(each.candidate.copies).due)
+    return item
 
 
 def _is_replaced(match: Comparison, history: History) -> bool:
@@ -146,7 +159,10 @@ def _doubts(
     for each in comparisons:
         rival = taken.get(each.candidate.numbers[0])
         if best:
-            is_doubt = not rival and each.rank == best.rank and each is not best
+            is_as_good = each.rank == best.rank or (
+                best.candidate.has_lapsed and each.same_number
+            )
+            is_doubt = not rival and is_as_good and each is not best
             is_doubt = is_doubt and each.candidate.is_open
         elif rival:  # the notes may list one action twice: in a review, and as a task
             is_twice = rival.is_earlier != each.item.is_earlier and not rival.is_done

@@ -1,27 +1,33 @@
 """Rows whose owner changes to all clusters, or from all clusters to some of them."""
 
 from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from bot.domain.actions import ALL_CLUSTERS
+from bot.domain.actions.statements import ActionCancelReason
 from bot.domain.minutes.candidates import Candidate
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ImportedItem, ItemValues, NotesItemKind
 
 _REPLACED = "It has been reassigned, and continues under a new number."
+_OVERTAKEN = "Later minutes assign this differently, so I've left it unticked."
 _NARROWED = "Its row now names only other clusters. Tick this if it's no longer needed."
 
 
 def is_rescoped(item: NotesItem, candidate: Candidate, history: History) -> bool:
-    """Whether an item moves an earlier action between one owner and all clusters.
+    """Whether an item moves an action between one owner and all clusters.
 
-    That ends the action and starts another, since each copy has its own history.
+    That ends the action and starts another, since each copy has its own history. All
+    minutes with the new owner say so, so that any of them can be withdrawn.
     """
-    is_own = candidate.copies[0].meeting == history.blank.meeting
-    if is_own or candidate.is_later or candidate.has_lapsed or item.is_done:
-        return False
     if not item.owners or "owners" in item.prefilled:
         return False
+    if item.is_done and not candidate.is_replaced:
+        return False
+    said = [each for n in candidate.numbers for each in history.by_action[n]]
+    if item.row is None and all(map(history.is_own, said)) and candidate.is_own:
+        return False  # it is only corrected
     if ALL_CLUSTERS in item.owners:
         return ALL_CLUSTERS not in candidate.owners
     is_shared = len(candidate.copies) > 1 and item.row is not None
@@ -46,11 +52,14 @@ def cancellations(
         is_replaced = candidate in replaced
         if not is_replaced and narrowed.isdisjoint(candidate.numbers):
             continue
+        copies = (history.result(n, []) for n in candidate.numbers if n not in listed)
         numbers = tuple(
-            number
-            for number in candidate.numbers
-            if number not in listed and history.result(number, []).is_open
+            copy.number
+            for copy in copies
+            if copy.is_open
+            or (is_replaced and copy.reason == ActionCancelReason.REPLACED)
         )
+        warning = _REPLACED if is_replaced else _NARROWED
         if numbers:
             earlier = history.earlier_version(numbers[0])
             yield NotesItem(
@@ -64,5 +73,10 @@ def cancellations(
                 is_copy=len(candidate.copies) > 1,
                 is_replaced=is_replaced,
                 is_linked_by_hand=True,
-                warning=_REPLACED if is_replaced else _NARROWED,
+                warning=warning if candidate.is_open else "",
             )
+
+
+def overtaken(item: NotesItem) -> NotesItem:
+    """Untick a row whose action later minutes give another scope."""
+    return replace(item, selected=False, is_suggestion=True, warning=_OVERTAKEN)

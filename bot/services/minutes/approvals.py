@@ -21,7 +21,7 @@ from storage.meetings import records as meeting_rows
 from storage.minutes import records as minutes_rows
 
 _NOT_PENDING = "It isn't awaiting approval, so nothing changes."
-_CORRECTIONS = "Resolve the suggested corrections, then select Approve in the minutes."
+_CORRECTIONS = "Resolve the suggested corrections before you save, or approve it later."
 _STAYS = (
     "The earlier notes approved it, and that stands. To take it back, undo or withdraw "
     "those minutes."
@@ -71,7 +71,7 @@ def _with_version(work: UnitOfWork, approval: Approval) -> Approval:
     meeting_id = meeting_rows.meeting_ids(work.session, work.sig.id)[approval.number]
     feedback = minutes_rows.list_feedback(work.session, meeting_id)
     if any(each.text and not each.is_settled for each in feedback):
-        return replace(approval, obstacle=_CORRECTIONS)
+        approval = replace(approval, obstacle=_CORRECTIONS)
     latest = latest_version(minutes_rows.versions(work.session, meeting_id))
     return replace(approval, version=latest.revision if latest else 0)
 
@@ -87,14 +87,12 @@ def apply(
         except ConvenorError as error:  # raised before anything is written
             results.append(replace(approval, obstacle=str(error)))
         else:
-            results.append(approval)
+            results.append(replace(approval, obstacle=""))
     return tuple(results)
 
 
 def _approve(work: UserUnitOfWork, meeting: Meeting, approval: Approval) -> None:
     work.require(_permission(approval))
-    if approval.obstacle:
-        raise ConvenorError(approval.obstacle)
     if approval.is_minutes:
         minutes_commands.record_approval(
             work, approval.number, approval.version, at=meeting

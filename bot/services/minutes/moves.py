@@ -13,7 +13,6 @@ from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes.corrections import imports_in_force
 from bot.domain.minutes.history import minuted_at, withdrawn_with
 from bot.domain.minutes.imports import NotesImport, merge_attendance
-from bot.domain.minutes.notes.actions import read_due
 from bot.domain.minutes.withdrawals import Withdrawal
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
@@ -118,7 +117,7 @@ def _move_statements(
     for each in stored:
         if not each.is_in_force or each.revision not in revisions:
             continue
-        moved = _restated(each, blank)
+        moved = _restated(work, each, blank)
         if each.at == minuted_at(source, work.now):  # also an overwritten cell
             moved = replace(moved, at=blank.at, day=blank.day)
         if restored.get(each.decision or 0, each.text) == each.text:
@@ -128,14 +127,16 @@ def _move_statements(
     statements.notify(work, statements.apply(work, changes))
 
 
-def _restated(statement: Statement, blank: Statement) -> Statement:
+def _restated(
+    work: UserUnitOfWork, statement: Statement, blank: Statement
+) -> Statement:
     """Return a statement as one of another meeting's minutes."""
     moved = replace(statement, id=0, meeting=blank.meeting, revision=blank.revision)
     if not statement.is_minuted:
         return moved
     moved = replace(moved, at=blank.at, day=blank.day)
     # "By Friday" counts from the meeting, unless the date was edited in the preview.
-    due = blank.day and read_due(statement.due_text, blank.day)
+    due = blank.day and statements.due_date(work, statement.due_text, blank.day)
     if due and statement.due_on == statement.read_due:
         return replace(moved, due_on=due, read_due=due)
     return moved

@@ -24,6 +24,8 @@ from bot.domain.minutes.history import (
     minuted_at,
     unrecorded_wording,
 )
+from bot.domain.minutes.notes.actions import read_due
+from bot.domain.minutes.notes.vocabulary import NEXT_MEETING, mentions
 from bot.services import decisions
 from bot.services.actions import common as action_common
 from bot.services.group import owners
@@ -108,6 +110,15 @@ def next_meeting(work: UnitOfWork, meeting: Meeting | None) -> date | None:
         if m.is_upcoming and m.starts_at > after
     )
     return min(days, default=None)
+
+
+def due_date(work: UnitOfWork, text: str, day: date) -> date | None:
+    """Read a due date, or "next meeting", in the minutes of a meeting on this day."""
+    if not mentions(f"^(?:by )?(?:the )?{NEXT_MEETING}$", text):
+        return read_due(text, day)
+    meetings = meeting_rows.all_meetings(work.session, work.sig.id)
+    days = (each.starts_local.date() for each in meetings if not each.is_cancelled)
+    return min((each for each in days if each > day), default=None)
 
 
 def of_meeting(work: UnitOfWork, meeting: Meeting) -> tuple[Statement, ...]:

@@ -189,7 +189,9 @@ def channel_lost(
     after the corresponding Slack event, and the chair and secretariat are notified
     once.
     """
-    channel_id = message.recipient.removeprefix(f"{FILE}:")
+    # A reply goes to its thread, which a move leaves in the old channel.
+    thread = thread_of(db, message)
+    channel_id = (thread[0] if thread else message.recipient).removeprefix(f"{FILE}:")
     with db.read() as session:
         sig = sig_rows.get(session, message.sig_id) if message.sig_id else None
     if sig is None or sig.team_id is None or sig.channel_id != channel_id:

@@ -4,7 +4,9 @@ from bot.services.minutes import withdrawals
 from bot.services.minutes.notes import commands, drafts
 from templates.minutes import document
 
+from support import stored
 from support.email_group import *  # noqa: F403
+from support.email_group import ADDRESS
 
 
 def test_minutes_are_emailed_as_a_pdf(subscribed, clock):
@@ -20,3 +22,14 @@ def test_minutes_are_emailed_as_a_pdf(subscribed, clock):
     assert attachment.get_content().startswith(b"%PDF")
     subscribed.do(withdrawals.withdraw, number=1)
     assert any("withdrawn" in mail["Subject"] for mail in subscribed.mails())
+
+
+def test_guest_gets_only_the_minutes_of_their_meetings(subscribed, clock):
+    guest = {"role": "external", "meetings": [9]}
+    stored.update(subscribed.deps.db, "membership", guest, email=ADDRESS)
+    draft = subscribed.do(drafts.parse, text="Decision: Buy a van", names={})
+    subscribed.do(drafts.store, draft=draft)
+
+    subscribed.do(commands.save, token=draft.token, compose=document.compose)
+
+    assert not stored.messages(subscribed.deps.db, "minutes_email")

@@ -1,7 +1,7 @@
 """Confirming people who chose their own cluster, and coming back after leaving."""
 
 from dataclasses import replace
-from datetime import date
+from datetime import date, timedelta
 
 import pytest
 
@@ -181,6 +181,8 @@ def test_older_export_neither_confirms_nor_undoes_it():
 
     assert merge_record(replace(confirmed, cluster="lv"), waiting) == waiting
     assert merge_record(waiting, confirmed) == confirmed
+    declined = replace(confirmed, cluster=None, user_id="U1")
+    assert not merge_record(confirmed, declined).is_confirmed
 
 
 def test_unconfirmed_proposal_is_not_the_clusters_support(group):
@@ -200,3 +202,14 @@ def test_unconfirmed_member_neither_gets_nor_closes_the_clusters_action(group):
     assert told == {"UEE", "UALT"}
     with pytest.raises(UnconfirmedError):
         group.do(actions.complete, group.new, number=1)
+
+
+def test_replaced_survey_answer_is_reported(group):
+    day = (group.clock() + timedelta(days=7)).date().isoformat()
+    values = {"text": "How many members?", "until": day}
+    group.do(surveys.send_survey, group.chair, nonce="n", values=values)
+
+    for user in ("UEE", "UALT"):
+        group.do(surveys.answer, group.find(user), survey_id=1, values={"text": user})
+
+    assert [m.recipient for m in group.messages(MessageKind.VOTE_REPLACED)] == ["UEE"]

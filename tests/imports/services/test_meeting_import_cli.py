@@ -140,3 +140,16 @@ def test_dry_run_works_without_group(run, tmp_path):
     ]
     assert run(NOTES, "--yes", url=url).exit_code == 1
     assert not (tmp_path / "none.db").exists()
+
+
+def test_template_is_written_once_and_can_be_imported(group, run, sqlite_url, tmp_path):
+    args = ["meeting", "template", "--meeting", "M-1", "--output", "out"]
+    args += ["--format", "md", "--database-url", sqlite_url]
+    assert CliRunner().invoke(app, args).exit_code == 0
+    file = tmp_path / "out" / "minutes-template-m-1.md"
+    file.write_text(file.read_text().replace("Decision:** ", "Decision:** We stay"))
+
+    assert CliRunner().invoke(app, args).exit_code != 0
+
+    decisions = json.loads(run(file.read_text(), "--json").stdout)["decisions"]
+    assert decisions == [{"text": "We stay", "selected": True}]

@@ -219,3 +219,19 @@ def test_leaver_reaches_their_data_and_can_be_removed(slack, convenor, db, clock
     person.join(CHANNEL)
     later(convenor, clock, days=1)
     assert find(db, "UMEMBER") is None
+
+
+def test_post_in_the_old_channel_does_not_archive_the_new(slack, convenor, db, clock):
+    ends_on = clock().date() + timedelta(2)
+    proposal = DecisionProposal(
+        text="Buy it.", kind=DecisionKind.WRITTEN, ends_on=ends_on
+    )
+    decisions.record(db, clock, find(db, "UCHAIR"), nonce="n", proposal=proposal)
+    tick(convenor)
+    slack.workspace.channels[CHANNEL].archived = True
+    stored.update(db, "sig", {"channel_id": "CELSE"})
+
+    later(convenor, clock, days=3)
+
+    assert "is_archived" in stored.column(db, "outbox.reason")
+    assert stored.column(db, "sig.state") == ["active"]

@@ -120,3 +120,20 @@ def test_open_correction_names_its_author_and_stops_the_approval(group):
 )
 def test_approval_of_minutes_is_told_from_other_decisions(text, expected):
     assert only_approves_minutes(text) is expected
+
+
+def test_correction_can_be_resolved_between_preview_and_saving(group):
+    group.do(minutes.suggest_correction, "member", number=1, nonce="n", text="Not so")
+    view = group.preview(2, marked(group))
+    group.do(minutes.resolve_correction, answer_id=group.record(1).corrections[0].id)
+
+    group.confirm(view)
+
+    assert states(group) == ("approved", "adopted")
+
+
+def test_refused_or_contradicted_approval_is_shown_unticked(group):
+    text = marked(group).replace(MARKED, "| No |", 1) + "\nDecision: R-1 is not adopted"
+
+    assert group.save(2, text).count("it stays open") == 2
+    assert states(group) == ("circulated", "proposed")

@@ -1,5 +1,6 @@
 """Minutes that are copied from last month's, with a running table of actions."""
 
+import random
 from datetime import date
 from itertools import permutations
 
@@ -339,3 +340,55 @@ def test_dropping_some_copies_leaves_a_finished_one_done(group):
     group.save(2, table(done(LOGOS, "Dropped").replace("All", "Estonia, Portugal")))
 
     assert group.statuses() == ["done", "cancelled"]
+
+
+@pytest.mark.parametrize(
+    ("first", "then"), [("Anna Tamm", "All"), ("All", "Anna Tamm")]
+)
+@pytest.mark.parametrize(
+    ("order", "withdrawn"), [((2, 3), 2), ((3, 2), 3), ((2, 3), 3)]
+)
+def test_change_of_scope_lasts_while_any_minutes_have_it(
+    group, first, then, order, withdrawn
+):
+    group.save(1, table(ROOM.replace("Anna Tamm", first)))
+    for action in group.actions():
+        group.do(actions.set_due_date, number=action.number, due_on=AUGUST)
+    for number in order:
+        group.save(number, table(ROOM.replace("Anna Tamm", then)))
+
+    group.withdraw(withdrawn)
+
+    dates = [action.due_on for action in group.actions() if action.is_open]
+    assert dates == [AUGUST] * (2 if then == "All" else 1)
+
+
+@pytest.mark.parametrize("count", [1, 2, 3])
+@pytest.mark.parametrize("seed", range(3))
+def test_latest_minutes_decide_the_scope(group, seed, count):
+    choices = random.Random(seed * 3 + count)  # noqa: S311 - not for secrets
+    owners = {}
+    for step in range(7):
+        number = choices.randint(1, count + 1)
+        owners[number] = choices.choice(["Anna Tamm", "All"])
+        print(number, owners)  # noqa: T201 - shown on failure
+        row = ROOM.replace("Anna Tamm", owners[number])
+        group.save(number, f"Version {step}\n\n{table(row)}")
+
+        expected = [None, None] if owners[max(owners)] == "All" else ["Anna Tamm"]
+        assert [owner_of(a) for a in group.actions() if a.is_open] == expected
+
+
+def test_row_with_an_owner_is_one_action(group):
+    group.save(1, table(ROOM.replace("Book a room", "Invite Prof. Lind to open it")))
+
+    assert [a.title for a in group.actions()] == ["Invite Prof. Lind to open it"]
+
+
+def test_next_meeting_is_the_one_after_the_minutes(group):
+    group.save(2, table(ROOM.replace("1 June 2027", "next meeting")))
+    assert group.actions()[0].due_on == date(2027, 3, 12)
+
+    group.move(2, 1)
+
+    assert group.actions()[0].due_on == date(2027, 2, 12)

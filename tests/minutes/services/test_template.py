@@ -2,18 +2,21 @@
 
 import io
 import re
+from dataclasses import replace
 from datetime import date
 
 import docx
 import pytest
 
 from bot.documents import read_document
+from bot.domain.minutes.approvals import Approval
 from bot.services.actions import commands as actions
 from bot.services.minutes import documents
 from bot.services.minutes.notes import drafts
 from templates.minutes import blank, printing
 
-from support.monthly_minutes import MonthlyGroup, owner_of, table
+from support import stored
+from support.monthly_minutes import MonthlyGroup, owner_of, shown, table
 from support.saved_notes import NAMES
 
 ROWS = (
@@ -182,6 +185,8 @@ def test_unreadable_entry_is_quoted_and_kept(group, row, column, value):
         ("Decision", "approved"),
         ("Decision", "not discussed, no time"),
         ("Action", "everyone except Piet to send photos"),
+        ("Decision", "TBD next time"),
+        ("Action", "same as last month"),
         ("Action", "Anna"),
         ("Action", "Anna can't, so Piet calls the school"),
         ("Action", "Anna makes the map; Piet takes photos by Friday"),
@@ -192,6 +197,12 @@ def test_doubtful_text_is_not_ticked(group, label, words):
     draft = group.preview(2, after(group.template(2), label, words)).draft
 
     assert not any(item.selected for item in draft.items)
+
+
+def test_mistyped_label_is_quoted(group):
+    text = after(group.template(2), "Notes", "\n\nDecison: the fee stays")
+
+    assert group.preview(2, text).draft.unread == ("Decison: the fee stays",)
 
 
 def test_cross_beside_a_tick_is_not_taken_for_yes(group):
@@ -268,3 +279,23 @@ def test_sentence_becomes_an_action_without_retyping(group):
     added = group.actions()[-1]
     assert (added.title, owner_of(added)) == ("See to it", "Piet Sousa")
     assert added.due_on == date(2027, 5, 3)
+
+
+def test_minutes_say_nothing_of_an_item_that_was_only_proposed(group):
+    stored.update(group.database, "agenda_item", {"state": "proposed"})
+
+    group.save(2, "We discussed the licence.")
+
+    assert "proposed" not in group.record(2).newest.body
+
+
+def test_fullest_preview_fits_into_a_message(group):
+    words = "a long entry " * 40
+    lines = "".join(f"\nAction: Zora to send {n} {words}" for n in range(20))
+    view = group.preview(2, group.template(2) + lines)
+    offers = tuple(
+        Approval(ref=f"R-{n}", title=words, selected=True) for n in range(30)
+    )
+    draft = replace(view.draft, approvals=offers, unread=(words,) * 30)
+
+    assert len(shown(replace(view, draft=draft))) < 13_000

@@ -120,6 +120,7 @@ def test_internal_decisions_and_numbers_are_left_out():
         make_decision(3, text="Hidden: close A-4."),
         make_decision(4, text="Hidden: ask <@U123>."),
         make_decision(5, text="Hidden ruling.", kind="chair_ruling"),
+        make_decision(6, text="The last minutes were approved."),
     )
 
     text = text_of(
@@ -129,6 +130,7 @@ def test_internal_decisions_and_numbers_are_left_out():
     )
 
     assert "Meet monthly." in text
+    assert "were approved" not in text
     assert "Copy “Alder”." in text
     assert "Hidden" not in text
 

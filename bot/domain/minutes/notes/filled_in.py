@@ -26,8 +26,12 @@ _YES = r"x+|y|yes|ja|oui|si|ok|1|\[x\]|[✓+]"
 _NO = r"|no?|non|nein|nee|0|absent|[-/]+"
 _APPROVED = rf"(?:{_YES}|approved|adopted|agreed)"
 _EMPTY = r"\W*(?:none|n/?a|nil|no|nothing|no (?:decision|action)s?)?\W*"
-_PUT_OFF = r"deferred|postponed|skipped|see|no (?:decision|time)|not(?! to )|we did not"
+_PUT_OFF = (
+    r"deferred|postponed|skipped|tb[acd]|see|no (?:decision|time)"
+    r"|not(?! to )|we did not"
+)
 _UNDECIDED = rf"{vocabulary.NOTHING}|(?:{_PUT_OFF})\b.*|.*\?|\w+"
+_MISTYPED = r"(?:de[cs]+is\w+|act?io?n)\b.+"
 _REFERENCE = re.compile(r"\b[MR]-\d{1,6}\b")
 _SUBJECT = re.compile(r"[\w ]*\b[MR]-\d+(?: \(\d\d? \w+ \d{4}\)| [“\"].*[”\"])?")
 _LATER_SUBJECT = re.compile(
@@ -85,7 +89,8 @@ class FilledInReader:
                 # It may be the entry, a second one or only a remark.
                 is_read = readers[above](line)
             elif line.place is Place.PROSE:  # beside a table, or a row without columns
-                is_read = not (is_in_table or listed_numbers(line.text)[0])
+                is_entry = listed_numbers(line.text)[0] or _is(_MISTYPED, line.text)
+                is_read = not (is_in_table or is_entry)
             if not is_read:
                 self._unread.append(_quoted(line))
             above = above if line.place is Place.PROSE else line.place
@@ -93,6 +98,10 @@ class FilledInReader:
     def read(self, lines: Sequence[PlacedLine], prose: ParsedNotes) -> ParsedNotes:
         """Return the entries, followed by what the ``prose`` suggests."""
         self._read_places(lines)
+        for decision in self._decisions:  # "R-3 is not adopted after all"
+            if vocabulary.mentions(f"rejected|{_PUT_OFF}", decision.text):
+                doubted = self._approvals.keys() & _REFERENCE.findall(decision.text)
+                self._approvals |= dict.fromkeys(doubted, False)
         for decision in prose.decisions:
             self._add_decision(decision.text, is_certain=False)
         for action in prose.actions:
@@ -144,7 +153,7 @@ class FilledInReader:
         is_approved = _is(
             rf"{_APPROVED}(?:,? {_APPROVED})?(?:,? unanimous\w*)?", answer
         )
-        if not _is(_NO, answer):
+        if answer:
             self._approvals[reference[0]] = is_approved
         return is_approved or _is(_NO, answer)
 
@@ -237,7 +246,8 @@ def _is_plain(action: ProposedAction, line: str) -> bool:
     is_limited = vocabulary.mentions(vocabulary.RESERVATION, line.partition(" to ")[0])
     if is_limited and any(map(means_everyone, action.owners)):  # "all except Piet"
         return False
-    return is_introduced or starts_with_verb(action.text)
+    is_assigned = bool(action.owners or action.due)
+    return (is_introduced and is_assigned) or starts_with_verb(action.text)
 
 
 def _is_certain(line: PlacedLine) -> bool:

@@ -81,6 +81,9 @@ def row_items(
         is_plan = {"owner", "task"} <= row.keys() and ("due" in row or "status" in row)
         text = longest if is_listed or is_plan else ""
     actions = reader.read_all(text, owners) if text else []
+    others_named = (name for each in actions[1:] for name in each.owners)
+    if owners and not all(map(reader.people.is_known, others_named)):
+        actions = [reader.read(text, owners)]  # "Invite Prof. Lind to speak"
     if (
         "action" in row
         and "owner" not in row

@@ -13,7 +13,6 @@ from bot.domain.minutes.imports import ImportedItem, NotesImport, NotesItemKind
 from bot.domain.minutes.notes import ParsedNotes, ProposedAction, statuses
 from bot.domain.minutes.notes.duplicates import distinct_text
 from bot.domain.minutes.notes.places import prepared_at
-from bot.domain.minutes.notes.vocabulary import NEXT_MEETING, mentions
 from bot.services.group import owners
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.minutes import approvals, statements
@@ -58,7 +57,13 @@ def propose(
     dropped = list(_withdrawals(decisions, history)) if draft.text else []
     withdrawn = {item.numbers for item in dropped if item.selected}
     decisions = [item for item in decisions if item.numbers not in withdrawn]
-    actions = [_action(each, index, directory, history) for each in parsed.actions]
+    dated = (
+        replace(each, due=statements.due_date(work, each.due_text, draft.held_on))
+        if each.due_text and not each.due
+        else each
+        for each in parsed.actions
+    )
+    actions = [_action(each, index, directory, history) for each in dated]
     if parsed.is_template:
         rows = zip(parsed.actions, actions, strict=True)
         actions = prefilled.mark(work, rows, history, prepared_at(draft.text))
@@ -178,7 +183,6 @@ def _action(
     text = distinct if is_distinct else action.text
     # A running table has the new actions too, whatever its heading says.
     is_tracked = action.is_open or (action.row is not None and not action.remark)
-    is_next_meeting = mentions(f"^(?:by )?(?:the )?{NEXT_MEETING}$", action.due_text)
     is_stated = action.selected or action.is_done or (action.is_review and is_tracked)
     item = NotesItem(
         kind=NotesItemKind.ACTION,
@@ -191,7 +195,7 @@ def _action(
             owners.key_of(owner, directory): owners.label_of(owner)
             for owner in (ambiguous.candidates if ambiguous else ())
         },
-        due=action.due or (history.default_due if is_next_meeting else None),
+        due=action.due,
         due_text=action.due_text,
         row=_row(action),
         is_done=action.is_done,
