@@ -82,7 +82,7 @@ def _successor(item: NotesItem, ended: Sequence[Comparison]) -> NotesItem:
     """Return an item with the due date of the action that it replaces, if any."""
     if any(each.candidate.is_continued and each.candidate.is_open for each in ended):
         return scope.overtaken(item)
-    for each in ended:
+    for each in (each for each in ended if not each.same_scope):
         is_unstated = not (item.due or each.candidate.is_replaced)
         if not each.candidate.has_lapsed and (each.same_due or is_unstated):
             return replace(item, due=action_values(each.candidate.copies).due)
@@ -93,7 +93,10 @@ def _is_replaced(match: Comparison, history: History) -> bool:
     item = match.item
     is_printed = "text" in item.prefilled and _is_printed_row(item, match.candidate)
     is_same = is_printed or match.fit is Fit.YES
-    return is_same and scope.is_rescoped(item, match.candidate, history)
+    is_rescoped = scope.is_rescoped(item, match.candidate, history)
+    return is_same and (
+        is_rescoped or (match.candidate.is_replaced and item.row is not None)
+    )
 
 
 def _printed_as(

@@ -21,9 +21,7 @@ def is_rescoped(item: NotesItem, candidate: Candidate, history: History) -> bool
     That ends the action and starts another, since each copy has its own history. All
     minutes with the new owner say so, so that any of them can be withdrawn.
     """
-    if not item.owners or "owners" in item.prefilled:
-        return False
-    if item.is_done and not candidate.is_replaced:
+    if item.is_done or not item.owners or "owners" in item.prefilled:
         return False
     said = [each for n in candidate.numbers for each in history.by_action[n]]
     if item.row is None and all(map(history.is_own, said)) and candidate.is_own:

@@ -392,3 +392,12 @@ def test_next_meeting_is_the_one_after_the_minutes(group):
     group.move(2, 1)
 
     assert group.actions()[0].due_on == date(2027, 2, 12)
+
+
+def test_withdrawing_a_reversed_change_of_scope_doubles_nothing(group):
+    for number, owner in enumerate(("Anna Tamm", "All", "Anna Tamm"), start=1):
+        group.save(number, table(ROOM.replace("Anna Tamm", owner)))
+
+    group.withdraw(2)
+
+    assert group.statuses().count("open") == 1
