@@ -48,6 +48,12 @@ def tick(convenor):
     wait_for(lambda: not has_due_messages(convenor.deps, MessageState.CLAIMED))
 
 
+def finish_starting(slack, convenor):
+    """Wait for the first comparison with Slack, so that its calls are not counted."""
+    tick(convenor)
+    slack.calls.clear()
+
+
 def has_due_messages(deps, *states):
     """Return whether any message in these states is due."""
     with deps.db.read() as session:

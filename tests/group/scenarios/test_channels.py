@@ -14,6 +14,7 @@ from storage.common import outbox
 from storage.group import sigs as sig_rows
 from storage.tables import OutboxRow
 
+from support.clocks import finish_starting
 from support.forms import messages_with
 from support.setup_forms import (
     add_admin,
@@ -237,6 +238,7 @@ def test_setup_form_warns_of_already_shared_channel(slack, convenor, admin):
 
 
 def test_event_state_is_used_when_lookup_fails(slack, convenor, admin):
+    finish_starting(slack, convenor)
     slack.faults.refuse("internal_error", method="conversations.info")
 
     slack.admin.archive(CHANNEL)

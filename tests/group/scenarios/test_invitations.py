@@ -8,7 +8,7 @@ from templates.common import buttons
 from templates.common.messages import row
 from templates.group import checklist
 
-from support.clocks import Clock, tick
+from support.clocks import Clock, finish_starting, tick
 from support.groups import TEAM
 from support.scenario_fixtures import CHAIR, CHANNEL
 
@@ -21,6 +21,7 @@ def clock():
 @pytest.fixture
 def press(slack, convenor):
     """Press Invite as someone, and return the reply."""
+    finish_starting(slack, convenor)
     sig = members.find(convenor.deps.db, Origin(team_id=TEAM, user_id=CHAIR)).sig
     blocks = [
         b.to_dict() for b in row(buttons.button("Invite", checklist.INVITE, sig.id))

@@ -12,7 +12,7 @@ from bot.services.overview import privacy
 from storage.group import members as member_rows
 from storage.group import sigs
 
-from support.clocks import Clock, tick
+from support.clocks import Clock, finish_starting, tick
 from support.groups import TEAM, onboard
 from support.scenario_fixtures import CHAIR, CHANNEL
 
@@ -26,6 +26,7 @@ def clock():
 
 @pytest.fixture
 def chair(slack, convenor):
+    finish_starting(slack, convenor)
     slack.workspace.users[MARIA].real_name = "Maria Example"
     return slack.person(CHAIR)
 
