@@ -70,6 +70,8 @@ def tick_label(item: NotesItem) -> str:
 
 def closure(item: NotesItem) -> str:
     """Return "done since 3 May 2027" for an action that is closed."""
+    if item.numbers[1:]:  # each copy has its own outcome and day
+        return "closed"
     since = f" since {long_date(item.closed_on)}" if item.closed_on else ""
     return f"{item.closed_as}{since}"
 
@@ -106,7 +108,7 @@ def _status(view: NotesPreview, item: NotesItem) -> Iterator[str]:
         meetings = series([f"M-{number}" for number in sorted({*item.adopts.values()})])
         yield f"_Also in the minutes of {truncate(meetings, _MAX_LABEL)}._"
     if item.closed_as and not item.affected:
-        yield f"_It has been {closure(item)}, and stays {item.closed_as}._"
+        yield f"_It has been {closure(item)}, and stays that way._"
     elif item.kind is NotesItemKind.CLOSED:
         yield "_It isn't on the action list, so nothing changes._"
     elif item.closed_for and ALL_CLUSTERS in item.outcome.owners:

@@ -180,8 +180,8 @@ def _differs(name: str, statement: Statement, previous: Statement) -> bool:
     old_value, old_cell = _value_and_cell(name, previous)
     if value == old_value:
         return False
-    if value != cell:
-        return True
+    if value != cell:  # corrected or inherited; not new if a person has replaced it
+        return previous.is_minuted or value != old_cell
     if name == "text":  # a review in prose paraphrases, and renames nothing
         is_copied = repeats(statement.text, previous.read_text)
         return statement.row is not None and not is_copied

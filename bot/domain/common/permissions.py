@@ -201,6 +201,6 @@ def require_confirmed(actor: Actor) -> None:
     if actor.speaks_for != actor.cluster_id:
         raise UnconfirmedError(
             "You can do this once your cluster's representative, the chair or the "
-            "secretariat has confirmed that you belong to the cluster. I've asked "
-            "for that and will let you know."
+            "secretariat has confirmed that you belong to the cluster. It's in the "
+            "chair's inbox, and I'll let you know."
         )

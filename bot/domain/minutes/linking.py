@@ -41,7 +41,7 @@ def link_items(items: Sequence[NotesItem], history: History) -> list[NotesItem]:
         elif item.cells.text:
             found = _compare(item, candidates, history)
             ended = [each for each in found if _is_replaced(each, history)]
-            linked[index] = _successor(_unlinked(item), ended)
+            linked[index] = scope.successor(_unlinked(item), ended, history)
             if not linked[index].is_suggestion:
                 replaced += (each.candidate for each in ended)
             compared[index] = [
@@ -76,17 +76,6 @@ def _link_best(
     for index, comparisons in compared.items():
         if doubts := _doubts(best.get(index), comparisons, taken):
             items[index] = _ask(unlinked[index], doubts)
-
-
-def _successor(item: NotesItem, ended: Sequence[Comparison]) -> NotesItem:
-    """Return an item with the due date of the action that it replaces, if any."""
-    if any(each.candidate.is_continued and each.candidate.is_open for each in ended):
-        return scope.overtaken(item)
-    for each in (each for each in ended if not each.same_scope):
-        is_unstated = not (item.due or each.candidate.is_replaced)
-        if not each.candidate.has_lapsed and (each.same_due or is_unstated):
-            return replace(item, due=action_values(each.candidate.copies).due)
-    return item
 
 
 def _is_replaced(match: Comparison, history: History) -> bool:
@@ -217,6 +206,9 @@ def _link(item: NotesItem, candidate: Candidate, history: History) -> NotesItem:
     )
     if is_copy and item.is_uncertain:
         item = replace(item, selected=False)
+    clusters = {history.cluster_of.get(key) for key in owners_of(candidate.copies[0])}
+    if item.closed_for and len(clusters) > 1 and not clusters <= set(item.closed_for):
+        item = replace(item, selected=False, is_unread=True)  # one of two has finished
     if item.written in candidate.owner_texts and candidate.copies[0].owner:
         item = replace(item, candidates={})  # the name has been resolved before
     return _with_earlier_edits(item, earlier) if earlier and not item.edited else item

@@ -5,13 +5,15 @@ from dataclasses import replace
 
 from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.actions.statements import ActionCancelReason
-from bot.domain.minutes.candidates import Candidate
+from bot.domain.minutes.candidates import Candidate, Comparison
+from bot.domain.minutes.corrections import action_values
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ImportedItem, ItemValues, NotesItemKind
 
 _REPLACED = "It has been reassigned, and continues under a new number."
 _OVERTAKEN = "Later minutes assign this differently, so I've left it unticked."
+_FINISHED = "Its previous owner has already closed it, so I've left it unticked."
 _NARROWED = "Its row now names only other clusters. Tick this if it's no longer needed."
 
 
@@ -75,6 +77,27 @@ def cancellations(
             )
 
 
-def overtaken(item: NotesItem) -> NotesItem:
-    """Untick a row whose action later minutes give another scope."""
-    return replace(item, selected=False, is_suggestion=True, warning=_OVERTAKEN)
+def successor(
+    item: NotesItem, ended: Sequence[Comparison], history: History
+) -> NotesItem:
+    """Return an item with the due date of what it replaces, or unticked in doubt."""
+    if any(each.candidate.is_continued and each.candidate.is_open for each in ended):
+        return _unticked(item, _OVERTAKEN)
+    clusters = {history.cluster_of.get(key) for key in item.owners}
+    for each in ended:
+        candidate = each.candidate
+        if each.same_scope or candidate.has_lapsed:
+            continue
+        is_finished = not candidate.is_open and all(
+            copy.reason != ActionCancelReason.REPLACED for copy in candidate.copies
+        )
+        if is_finished and candidate.is_current:
+            return _unticked(item, _FINISHED)
+        own = [c for c in candidate.copies if c.owner in clusters and not c.done_on]
+        if each.same_due or not (item.due or candidate.is_replaced):
+            return replace(item, due=action_values(own or candidate.copies).due)
+    return item
+
+
+def _unticked(item: NotesItem, warning: str) -> NotesItem:
+    return replace(item, selected=False, is_suggestion=True, warning=warning)

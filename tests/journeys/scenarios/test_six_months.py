@@ -75,6 +75,9 @@ def test_direct_messages_per_month(months):
         kinds = dict(Counter(key.partition(":")[0] for key in keys))
         print(person.user.real_name, f"{per_month[person.id]:.1f} a month", kinds)  # noqa: T201
     assert per_month["UBRUNO"] <= 3
+    templates = [key for _, key, _ in received(months.chair) if ":template:" in key]
+    assert len(templates) == len(MEETING_DAYS)
+    assert per_month.pop(months.chair.id) <= 4 + 1  # the minutes template
     assert max(per_month.values()) <= 4
 
     def mentions(person, task):

@@ -401,3 +401,33 @@ def test_withdrawing_a_reversed_change_of_scope_doubles_nothing(group):
     group.withdraw(2)
 
     assert group.statuses().count("open") == 1
+
+
+def test_new_owner_keeps_their_clusters_date_and_later_changes(group):
+    narrowed = table(LOGOS.replace("All", "Anna Tamm"))
+    group.save(1, table(LOGOS))
+    group.do(actions.set_due_date, number=2, due_on=AUGUST)
+    group.save(2, narrowed)
+    assert group.actions()[2].due_on == AUGUST
+    group.do(actions.set_due_date, number=3, due_on=date(2027, 9, 1))
+    group.save(3, narrowed)
+
+    group.withdraw(2)
+
+    assert group.actions()[2].due_on == date(2027, 9, 1)
+
+
+def test_finished_action_does_not_return_with_another_scope(group):
+    group.save(1, table(ROOM))
+    group.do(actions.complete, number=1)
+
+    assert "already closed it" in group.save(2, table(ROOM.replace("Anna Tamm", "All")))
+    assert group.statuses() == ["done"]
+
+
+def test_one_of_two_owners_does_not_close_their_action(group):
+    row = ROOM.replace("Anna Tamm", "Estonia, Portugal")
+    group.save(1, table(row))
+
+    assert "Please check the status" in group.save(2, table(done(row, "Done: PT")))
+    assert group.statuses() == ["open"]

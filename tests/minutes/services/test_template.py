@@ -299,3 +299,22 @@ def test_fullest_preview_fits_into_a_message(group):
     draft = replace(view.draft, approvals=offers, unread=(words,) * 30)
 
     assert len(shown(replace(view, draft=draft))) < 13_000
+
+
+def test_leftovers_of_two_months_ago_change_nothing(group):
+    text = filled_in(group.template(2))
+    group.save(2, text)
+    group.save(3, write(group.template(3), "A-5", 2, "Piet"))
+    before = state(group), group.decisions()
+
+    assert "left over from M-2" in group.save(4, text)
+
+    assert (state(group), group.decisions()) == before
+
+
+def test_struck_through_marks_do_not_count(group):
+    text = write(group.template(2), "Lisbon", 2, "~~X~~")
+
+    draft = group.preview(2, write(text, "Minutes of M-1", 1, "~~Yes~~")).draft
+
+    assert (draft.attendance.present, draft.approvals, len(draft.unread)) == ((), (), 2)

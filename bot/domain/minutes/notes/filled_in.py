@@ -83,6 +83,8 @@ class FilledInReader:
                 is_in_table = line.text in places.HINTS
             elif line.place in _TICKED and "✓" in marks and _has_cross(line):
                 is_read = False  # beside ticks, an X may mean no
+            elif line.place in _TICKED and "~~" in line.raw:
+                is_read = False
             elif line.place in readers:
                 is_read = readers[line.place](line)
             elif line.place is Place.PROSE and above in _MARKED:
@@ -147,7 +149,7 @@ class FilledInReader:
         reference = _REFERENCE.search(subject)
         if reference is None:
             return False
-        if line.is_struck or not _SUBJECT.fullmatch(subject):
+        if not _SUBJECT.fullmatch(subject):
             self._approvals[reference[0]] = False
             return False
         is_approved = _is(
@@ -318,6 +320,8 @@ def _written(line: PlacedLine, *, is_unread: bool) -> str:
 def _attendance_remark(line: PlacedLine, *, is_unread: bool) -> str:
     """Return a row of the attendance table if it was added, or has more than a mark."""
     name, reply, *_ = _attendance_cells(line)
+    if "~~" in line.raw:
+        return f"{name}: entry struck through"
     cells = dict([*line.cells.items()][1:])
     if reply in places.REPLIES:
         del cells[places.ATTENDANCE_COLUMNS[1]]

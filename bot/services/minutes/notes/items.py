@@ -64,9 +64,10 @@ def propose(
         for each in parsed.actions
     )
     actions = [_action(each, index, directory, history) for each in dated]
+    prepared = prepared_at(draft.text)
     if parsed.is_template:
         rows = zip(parsed.actions, actions, strict=True)
-        actions = prefilled.mark(work, rows, history, prepared_at(draft.text))
+        actions = prefilled.mark(work, rows, history, prepared)
     actions = [
         replace(item, selected=False)
         if _is_settled(item, draft, history, earlier)
@@ -76,6 +77,7 @@ def propose(
     draft = replace(draft, items=(*decisions, *actions, *dropped))
     draft = outcomes.describe(draft, history)
     items = (outcomes.with_conflict(item, history) for item in draft.items)
+    items = (prefilled.without_leftover(item, history, prepared) for item in items)
     approved = {ref: None for each in earlier if draft.text for ref in each.approved}
     return replace(
         draft,

@@ -74,6 +74,28 @@ def mark(
     return items
 
 
+def without_leftover(
+    item: NotesItem, history: History, prepared_at: datetime | None
+) -> NotesItem:
+    """Untick an entry that an earlier meeting wrote in the same, reused template."""
+    if prepared_at is None or item.is_unchanged or item.warning or not item.read:
+        return item
+    cells = item.cells.text, item.cells.owners, item.due_text, item.is_done
+    for each in history.statements:
+        is_earlier = each.is_minuted and prepared_at < each.at < history.blank.at
+        is_same = cells == (
+            each.read_text,
+            each.read_owners,
+            each.due_text,
+            each.closes,
+        )
+        is_about_it = each.read_text or each.action in item.numbers
+        if each.is_in_force and is_earlier and is_same and is_about_it:
+            warning = f"This may be left over from M-{each.meeting}, so it's unticked."
+            return replace(item, selected=False, is_suggestion=True, warning=warning)
+    return item
+
+
 def _is_twin(item: NotesItem, row: NotesItem) -> bool:
     """Whether an entry repeats a row, rather than setting a similar task."""
     score = similarity(keywords(item.text), keywords(row.text))
