@@ -12,7 +12,7 @@ from support import every_button, every_message
 from who_may.scene import Scene, clock
 from who_may.seed import seed_scene
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.timeout(900)]
 
 TOO_LARGE = 2**63  # for SQLite; PostgreSQL's limit is lower
 BAD_PARTS = ("", "x\0", "-1", str(TOO_LARGE))

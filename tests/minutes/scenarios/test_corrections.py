@@ -6,6 +6,7 @@ import pytest
 
 from bot.domain.actions import ActionStatus
 from bot.domain.meetings import Attendance, DecisionStatus, MinutesStatus
+from bot.domain.minutes import latest_version
 from storage.meetings import decisions
 
 from support.clocks import Clock, tick
@@ -143,7 +144,7 @@ def test_withdrawn_minutes_leave_the_channel_and_can_be_restored(group, slack, t
     chair.press(group.wait_for(chair, "Draft (version 2)"), "Circulate")
     group.wait_for(chair, "have been circulated")
     tick(group.convenor)
-    group.wait_for(piet, "We compared")
+    group.wait_for(piet, "CC BY (adopted)")
 
     undo(group, "have been circulated")
 
@@ -245,7 +246,8 @@ def test_corrected_notes_reopen_and_move_an_action_and_tell_its_owner(group, sla
     group.save(group.paste(NOTES))
     group.advance_to(SECOND + timedelta(hours=2))
     group.save(group.paste(f"Notes\n{review}\nCompleted.\nDecision: we go on"))
-    group.wait_for(piet, "Completed since")
+    group.wait_for(piet, "Minutes of M-2")
+    assert "Completed since" in group.minutes(2)[-1].body
     done = group.actions()[0]
 
     later = "by 30 June 2027\nCarried forward."
@@ -255,13 +257,13 @@ def test_corrected_notes_reopen_and_move_an_action_and_tell_its_owner(group, sla
     assert (slides.status, str(slides.due_on)) == (ActionStatus.OPEN, "2027-06-30")
     group.wait_for(piet, "reopened")
     group.wait_for(piet, "replaced by version 2")
-    assert not messages_with(piet, "Completed since")
+    assert "Completed since" not in group.minutes(2)[-1].body
 
     undo(group, "1 reopened")
 
     slides = group.actions()[0]
     assert (slides.done_on, slides.due_on) == (done.done_on, done.due_on)
-    group.wait_for(piet, "Completed since")
+    assert "Completed since" in latest_version(group.minutes(2)).body
 
 
 def test_owner_is_told_that_the_minutes_cancel_an_action(group, slack):

@@ -317,7 +317,7 @@ def test_long_notes_are_paged_and_saved_in_full(group):
     assert len(group.actions()) == 100
     assert group.minutes()[-1].body.count(prose.strip()) == 100
     group.wait_for(group.slack.person("UOTHER"), "100 new actions")
-    group.wait_for(chair, "Select Read minutes to see the rest")
+    group.wait_for(chair, "The full minutes list the rest")
 
 
 @pytest.mark.parametrize(
