@@ -99,7 +99,8 @@ def ballots_by_poll(
     """Return the votes in several polls, in a fixed number of queries."""
     keys = {row.id: row.key for row in CLUSTERS.rows(session, sig_id=sig_id)}
     roster = MEMBERS.rows(session, sig_id=sig_id, state=Not(PersonState.ERASED))
-    members = [row for row in roster if row.state is PersonState.ACTIVE]
+    active = [row for row in roster if row.state is PersonState.ACTIVE]
+    members = [row for row in active if row.is_confirmed]
     current = {row.person_id: keys.get(row.cluster_id) for row in members}
     votes: dict[int, list[PollVote]] = {poll_id: [] for poll_id in poll_ids}
     for row in _ANSWERS.rows(session, poll_id=poll_ids):

@@ -15,7 +15,7 @@ from bot.domain.common.outbox import MessageKind, MessageState
 from bot.domain.common.permissions import Role
 from bot.domain.polls import PollAnswer
 from bot.services.polls import commands as polls
-from storage.group import sigs
+from storage.group import members, sigs
 
 from support.groups import add_caller, remove_membership
 from support.people import Group, reload
@@ -277,3 +277,14 @@ def test_guest_cannot_see_polls(env):
     ):
         with pytest.raises(NotAllowedError):
             env.do(use_case, caller, **arguments)
+
+
+def test_answer_does_not_count_while_its_author_awaits_confirmation(env):
+    poll = env.open()
+    env.answer(env.member, poll, "yes")
+
+    with env.database.begin() as session:
+        held = members.membership(session, env.group.sig.id, env.member.person.id)
+        members.set_membership(session, replace(held, is_confirmed=False))
+
+    assert env.view(poll).tally.counts[0].yes == frozenset()
