@@ -113,7 +113,7 @@ def _show(request: Request, name: str) -> None:
         return
     card = minutes_messages.card(
         record,
-        document.text_of(record),
+        printing.printable(document.text_of(record)),
         sig_id=request.caller.sig.id,
         may_write=may_write,
         may_approve=Permission.APPROVE_MINUTES in permissions,

@@ -83,3 +83,16 @@ def test_bare_refusal_keeps_its_words():
     assert [(d.text, d.selected) for d in notes.decisions] == [
         ("Fee: Not adopted", False)
     ]
+
+
+@pytest.mark.parametrize(
+    ("line", "saved"),
+    [
+        ("Decision: Agreed: the fee is EUR 400", ["The fee is EUR 400"]),
+        ("Decision: Action: Anna to book a room", ["Book a room"]),
+        ("Decision:\nAction:", []),
+        ("We talked for long. Decision:", []),
+    ],
+)
+def test_empty_marker_is_no_decision(line, saved):
+    assert ticked(f"## Fee\n{line}") == saved

@@ -56,6 +56,8 @@ def test_post_is_short_and_its_pdf_goes_with_it(group, slack):
     slack.wait_until(lambda: files(slack, ".pdf"))
     text = read_document("minutes.pdf", files(slack, ".pdf")[0].data).text
     assert (text.count("We compared"), text.count("CC BY")) == (1, 1)
+    group.chair.press(group.wait_for(group.chair, "Please check them"), "Read minutes")
+    assert text_of(group.wait_for(group.chair, "We compared")).count("CC BY") == 1
 
     group.chair.press(group.wait_for(group.chair, "have been posted"), "Undo")
     group.wait_for(group.chair, "I've posted a correction")

@@ -16,7 +16,7 @@ from bot.domain.minutes.notes.models import (
     ProposedAction,
     ProposedDecision,
 )
-from bot.domain.minutes.notes.motions import is_put_off
+from bot.domain.minutes.notes.motions import is_put_off, result_of
 from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.prose import SENTENCE_END
 from bot.domain.minutes.notes.vocabulary import pattern
@@ -118,8 +118,10 @@ def _decision(body: str, before: str, marker: _Marker, text: str) -> ProposedDec
     is_draft = vocabulary.mentions("^(?:proposed|draft)$|not$", lead)
     if not _is_subjunctive(body):
         body = body.removeprefix("that ")
+    # "AGREED" says something by itself, and "Decision:" does not.
+    is_label = word.endswith(":") and result_of(word, has_motion=True) is None
     return ProposedDecision(
-        text=as_sentence(body or word),
+        text=as_sentence(body or ("" if is_label else word)),
         selected=not (is_draft or is_deferred),
     )
 
