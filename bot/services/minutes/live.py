@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 from dataclasses import replace
 from datetime import datetime, timedelta
+from functools import partial
 
 from bot.domain import meetings, minutes
 from bot.domain.actions import ActionItem, ActionStatus
@@ -278,10 +279,12 @@ def load_record(
     """Load everything recorded about a meeting; its actions as they are, or were."""
     session = work.session
     sig = work.sig
-    directory = work.directory()
-    all_actions = action_rows.all_actions(session, sig.id, parties=directory)
-    reported = carryover.reported_actions(work, all_actions, meeting)
-    own = [action for action in all_actions if action.meeting == meeting.number]
+    load = partial(action_rows.all_actions, session, sig.id, parties=work.directory())
+    if meeting.status is MeetingStatus.HELD:
+        reported = load(id=action_rows.reported_in(session, meeting.id))
+    else:
+        reported = carryover.reported_actions(work, load(), meeting)
+    own = list(load(meeting_id=meeting.id))
     if as_minuted:
         own = statements.as_minuted(work, meeting, own)
 
