@@ -45,6 +45,7 @@ _OUTCOMES = ("Decisions\n", "Actions\n", "Later additions\n")
 _NOTHING = "*Nothing was recorded.*"
 # Except where it would start a character reference (CommonMark 0.31, 6.2).
 _LONE_AMPERSAND = re.compile(r"&amp;(?!#?\w+;)")
+_ADOPTED = re.compile(r"(?m)^(- \*\*D-\d+\*\* .+) \(adopted\)$")
 _DEEP = re.compile(r"(?m)^#{4,6} ")
 _HEADING = re.compile(r"#{1,6} +(?P<title>.+)")
 _BULLET = re.compile(r"[-*+] +(?P<text>.+)")
@@ -242,7 +243,13 @@ def outcomes(body: str) -> str:
     """Return the lists of decisions and actions in minutes."""
     sections = body.replace(notes_section(body), "").split("\n## ")
     lists = (s for s in sections if s.startswith(_OUTCOMES) and _NOTHING not in s)
-    return "\n".join(f"## {each}".replace("\n\n", "\n") for each in lists)
+    text = "\n".join(f"## {each}".replace("\n\n", "\n") for each in lists)
+    return without_adopted(text)
+
+
+def without_adopted(text: str) -> str:
+    """Drop the status of minuted decisions, which misleads after "R-3 is rejected"."""
+    return _ADOPTED.sub(r"\1", text)
 
 
 def page(record: MinutesSource, *, language: str) -> str:

@@ -359,7 +359,7 @@ def _unread(draft: NotesDraft) -> str:
         return ""
     quotes = [f"> {truncate(mrkdwn(each), _MAX_QUOTE)}" for each in draft.unread]
     more = f"…and {len(quotes) - _MAX_QUOTES} more."
-    lead = ":warning: *I couldn't read these entries*, so they only stay in the text:"
+    lead = ":warning: *I couldn't read these entries* in full. They stay in the text:"
     return "\n".join([lead, *truncate_list(quotes, _MAX_QUOTES, more)])
 
 

@@ -99,7 +99,7 @@ def printable(body: str) -> str:
     notes = notes_section(body)
     head, separator, tail = body.partition(f"## Notes\n\n{notes}")
     if not (notes and separator):
-        return body
+        return document.without_adopted(body)
     for entry in read_entries(head).values():
         if numbered := _with_number(notes, entry):
             notes = numbered
@@ -118,7 +118,7 @@ def printable(body: str) -> str:
     if "**Action:**" in notes:
         notes = _ACTION_TABLE.sub(rf"\g<0>\n*{places.FURTHER_ACTIONS}*\n", notes)
     notes = _EMPTY_ITEM.sub(r"\g<0>\n\n*Nothing was recorded under this item.*", notes)
-    return _EMPTY_SECTION.sub("", head) + notes + tail
+    return document.without_adopted(_EMPTY_SECTION.sub("", head)) + notes + tail
 
 
 def _with_number(notes: str, entry: Entry) -> str | None:

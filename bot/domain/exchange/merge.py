@@ -35,6 +35,7 @@ from bot.domain.exchange.rules import (
 from bot.domain.group.clusters import Cluster, OrganisationStatus
 from bot.domain.group.successions import Lineage
 from bot.domain.group.themes import successors
+from bot.domain.meetings import DecisionStatus
 from bot.domain.recommendations.log_entries import ReopeningEntry
 
 _WITH_THEMES = (PracticeRecord, RecommendationRecord, OfferRecord)
@@ -97,6 +98,9 @@ def _is_reopened(record: object, decisions: Mapping[int, DecisionRecord]) -> boo
     """Return whether it is a recommendation whose adoption has since been undone."""
     if not isinstance(record, RecommendationRecord) or record.decision is None:
         return False
+    adoption = decisions.get(record.decision)
+    if adoption and adoption.status is DecisionStatus.REJECTED:  # with its minutes
+        return True
     later = (d for number, d in decisions.items() if number > record.decision)
     entries = (ReopeningEntry.match(decision.text) for decision in later)
     return any(entry and entry.number == record.number for entry in entries)

@@ -59,7 +59,17 @@ def mentioned_approvals(text: str) -> Iterator[str]:
 
 def only_approves_minutes(decision: str) -> bool:
     """Whether a decision says that minutes are approved, and nothing else."""
+    return _only_approves(decision, _MINUTES, _QUALIFIER)
+
+
+def only_adopts(decision: str, ref: str) -> bool:
+    """Whether a decision says that this recommendation is adopted, and nothing else."""
+    others = rf"{_QUALIFIER}|is|has|recommendations?|r-\d+"
+    return _only_approves(decision, rf"\b{ref.lower()}\b", others)
+
+
+def _only_approves(decision: str, subject: str, words: str) -> bool:
     text = decision.lower()
-    if not (re.search(_MINUTES, text) and re.search(_APPROVE, text)):
+    if not (re.search(subject, text) and re.search(_APPROVE, text)):
         return False
-    return all(re.fullmatch(_QUALIFIER, w) for w in re.findall(r"\w[\w'-]*", text))
+    return all(re.fullmatch(words, w) for w in re.findall(r"\w[\w'-]*", text))

@@ -6,15 +6,18 @@ from datetime import date
 
 from bot.domain.common.errors import ConvenorError
 from bot.domain.common.permissions import Permission
-from bot.domain.meetings import Meeting, MinutesStatus
+from bot.domain.meetings import DecisionStatus, Meeting, MinutesStatus
 from bot.domain.minutes import latest_version
-from bot.domain.minutes.approvals import LAST_MINUTES, Approval
+from bot.domain.minutes.approvals import LAST_MINUTES, Approval, only_adopts
+from bot.domain.minutes.corrections import imports_in_force
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.log_entries import AdoptionEntry
-from bot.domain.recommendations.rounds import ChairDecision
+from bot.domain.recommendations.rounds import ChairDecision, RecommendationRecord
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
 from bot.services.minutes import commands as minutes_commands
-from bot.services.recommendations import rounds
+from bot.services.minutes import statements
+from bot.services.minutes.notes import records
+from bot.services.recommendations import decision_log, rounds
 from storage import recommendations as recommendation_rows
 from storage.meetings import decisions as decision_rows
 from storage.meetings import records as meeting_rows
@@ -23,8 +26,8 @@ from storage.minutes import records as minutes_rows
 _NOT_PENDING = "It isn't awaiting approval, so nothing changes."
 _CORRECTIONS = "Resolve the suggested corrections before you save, or approve it later."
 _STAYS = (
-    "The earlier notes approved it, and that stands. To take it back, undo or withdraw "
-    "those minutes."
+    "The earlier version of these minutes approved it, and that stands. To take it "
+    "back, withdraw the minutes first, then send this version again."
 )
 
 
@@ -51,7 +54,9 @@ def propose(
 
     ``earlier`` are those that other versions of the same minutes have approved.
     """
-    waiting = {each.ref: each for each in pending(work, day)} if stated else {}
+    waiting = (
+        {each.ref: each for each in pending(work, day)} if stated or earlier else {}
+    )
     if LAST_MINUTES in stated:
         last = [ref for ref, each in waiting.items() if each.is_minutes][-1:]
         stated = {**dict.fromkeys(last, False), **stated}
@@ -61,7 +66,7 @@ def propose(
         elif is_marked and ref not in earlier:
             yield Approval(ref=ref, obstacle=_NOT_PENDING)
     for ref in earlier:
-        if ref not in stated and ref[0] not in stated and ref not in waiting:
+        if not stated.get(ref) and ref not in waiting:
             yield Approval(ref=ref, obstacle=_STAYS)
 
 
@@ -80,6 +85,7 @@ def apply(
     work: UserUnitOfWork, meeting: Meeting, approvals: Iterable[Approval]
 ) -> tuple[Approval, ...]:
     """Approve the ticked ones; return them, each with the reason if it was refused."""
+    _renew_decisions(work, meeting)
     results = []
     for approval in (each for each in approvals if each.selected):
         try:
@@ -98,15 +104,46 @@ def _approve(work: UserUnitOfWork, meeting: Meeting, approval: Approval) -> None
             work, approval.number, approval.version, at=meeting
         )
         return
+    record = recommendation_rows.lock(work.session, work.sig.id, approval.number)
+    if record.version != approval.version or not record.is_open:
+        raise ConvenorError("It has changed since the preview. Please check it first.")
     ruling = ChairDecision(
         status=RecommendationStatus.ADOPTED,
-        version=approval.version,
+        version=_with_decision(work, meeting, record).version,
         reason=_reason(meeting),
     )
     rounds.apply_ruling(work, approval.number, ruling)
-    if not _is_approved_at(work, approval, meeting):
-        raise ConvenorError("It has changed since the preview. Please check it first.")
-    _attribute(work, approval, meeting)
+
+
+def _with_decision(
+    work: UnitOfWork, meeting: Meeting, record: RecommendationRecord
+) -> RecommendationRecord:
+    """Link a recommendation to the meeting's decision to adopt it, added if missing."""
+    adopted = record.recommendation
+    text = str(AdoptionEntry(number=adopted.number, title=adopted.title))
+    for each in decision_rows.of_meeting(work.session, meeting.id):
+        decision = each.decision
+        is_adoption = decision.text == text or only_adopts(decision.text, record.ref)
+        if is_adoption and decision.status is DecisionStatus.ADOPTED:
+            number = decision.number
+            break
+    else:
+        blank = statements.blank_statement(work, meeting, meeting.starts_local.date())
+        said = replace(blank, fields=("text",), text=text, is_added_by_hand=True)
+        number = records.add_decision(work, meeting, said)
+    linked = replace(record, recommendation=replace(adopted, decision=number))
+    return recommendation_rows.update(work.session, linked)
+
+
+def _renew_decisions(work: UnitOfWork, meeting: Meeting) -> None:
+    """Record an adoption again if a correction has dropped the line that stated it."""
+    imports = imports_in_force(minutes_rows.versions(work.session, meeting.id))
+    for approval in (Approval(ref=ref) for each in imports for ref in each.approved):
+        if approval.is_minutes or not _is_approved_at(work, approval, meeting):
+            continue
+        record = recommendation_rows.lock(work.session, work.sig.id, approval.number)
+        if decision_log.is_withdrawn(work, record):
+            _with_decision(work, meeting, record)
 
 
 def take_back(work: UserUnitOfWork, meeting: Meeting, refs: Iterable[str]) -> list[str]:
@@ -165,9 +202,4 @@ def _attribute(work: UnitOfWork, approval: Approval, meeting: Meeting) -> None:
         minutes_rows.move_approval(work.session, meeting_id, meeting.id, day)
         return
     record = recommendation_rows.lock(*scope, approval.number)
-    if record.reason != _reason(meeting):
-        moved = replace(record, reason=_reason(meeting))
-        recommendation_rows.update(work.session, moved)
-    logged = decision_rows.lock(*scope, record.recommendation.decision or 0).decision
-    if AdoptionEntry.match(logged.text):
-        decision_rows.save(*scope, replace(logged, decided_on=day))
+    recommendation_rows.update(work.session, replace(record, reason=_reason(meeting)))

@@ -8,6 +8,7 @@ from bot.domain.common.permissions import Role
 from bot.services.recommendations import rounds
 from bot.services.scheduling import commands as scheduling
 
+from support import stored
 from support.exchange_files import clock, export_json, find_record, import_json
 from support.groups import add_caller
 
@@ -79,3 +80,12 @@ def test_only_a_fresh_file_cancels_a_reopened_meeting(database, chair, export):
     assert report.is_empty
     assert report.warnings == ("M-1 remains held, although the file says cancelled.",)
     assert find_record(export(), "meetings", "M-1")["status"] == "cancelled"
+
+
+def test_withdrawn_adoption_stays_undone(database, chair, export):
+    stored.update(database, "decision", {"status": "rejected"})
+    rounds.reopen(database, clock, chair, number=1)
+
+    import_json(database, {"recommendations": [RECOMMENDATION]})
+
+    assert find_record(export(), "recommendations", "R-1")["status"] == "proposed"

@@ -137,3 +137,56 @@ def test_refused_or_contradicted_approval_is_shown_unticked(group):
 
     assert group.save(2, text).count("it stays open") == 2
     assert states(group) == ("circulated", "proposed")
+
+
+ADOPTION = "R-1 is adopted: Share vouchers"
+
+
+def test_adoption_is_a_decision_of_the_meeting_and_undo_withdraws_it(group):
+    group.save(2, marked(group))
+    assert group.decisions()[1:] == [(2, ADOPTION)]
+
+    group.undo(2)
+
+    assert group.decisions()[1:] == [(None, ADOPTION)]
+    assert recommendation(group).recommendation.decision is None
+
+
+@pytest.mark.parametrize("line", ["R-1 is adopted", "We adopt recommendation R-1"])
+def test_adoption_that_is_also_minuted_is_one_decision(group, line):
+    group.save(2, f"{marked(group)}\nDecision: {line}")
+
+    assert group.decisions()[1:] == [(2, line)]
+    assert recommendation(group).recommendation.decision == 2
+
+
+def test_other_decision_on_a_recommendation_is_not_its_adoption(group):
+    group.save(2, f"{marked(group)}\nDecision: We agreed to translate R-1")
+
+    assert group.decisions()[2:] == [(2, ADOPTION)]
+
+
+@pytest.mark.parametrize("line", ["", "Decision: R-1 is adopted"])
+def test_adoption_keeps_a_decision_when_the_minutes_are_corrected(group, line):
+    text = marked(group)
+    group.save(2, f"{text}\n{line}")
+    view = group.preview(2, f"{text}\nDecision: Sell the boat")
+
+    group.confirm(view, dict.fromkeys(range(len(view.draft.items)), True))
+
+    number = recommendation(group).recommendation.decision
+    assert group.decisions()[number - 1] == (2, ADOPTION)
+    assert len(group.record(2).decisions) == 2
+
+
+def test_correction_to_no_says_how_to_take_the_approval_back(group):
+    text = marked(group)
+    group.save(2, text)
+
+    assert group.save(2, text.replace(MARKED, "| No |")).count("that stands") == 2
+
+
+def test_minuted_rejection_is_not_labelled_as_adopted(group):
+    group.save(2, "Decision: R-1 is rejected")
+
+    assert document.outcomes(group.record(2).newest.body).endswith("R-1 is rejected\n")

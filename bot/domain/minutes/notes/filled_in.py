@@ -101,7 +101,7 @@ class FilledInReader:
         """Return the entries, followed by what the ``prose`` suggests."""
         self._read_places(lines)
         for decision in self._decisions:  # "R-3 is not adopted after all"
-            if vocabulary.mentions(f"rejected|{_PUT_OFF}", decision.text):
+            if vocabulary.mentions(f"rejected|withdrawn|{_PUT_OFF}", decision.text):
                 doubted = self._approvals.keys() & _REFERENCE.findall(decision.text)
                 self._approvals |= dict.fromkeys(doubted, False)
         for decision in prose.decisions:
