@@ -32,13 +32,15 @@ class MaintenanceJobs(PeriodicJobs):
         self._retry_backup_at: datetime | None = None
         self._compared_at: datetime | None = None
         self._compare_after = timedelta()
+        self._compared_channels = set[str | None]()
         self._lock = threading.Lock()
 
     def tasks(self, groups: Sequence[Sig]) -> Iterator[PeriodicTask]:
         context = self._deps.db_and_clock
         retention = self._deps.retention
         tasks: list[PeriodicTask] = [
-            self._compare_members,  # first, so that no alarm goes to a dead account
+            # First, so that no alarm goes to a dead account.
+            partial(self._compare_members, {sig.channel_id for sig in groups}),
             partial(name_refresh.refresh, self._deps),
             partial(refresh_index, self._deps.db),
             *(partial(group_pages.refresh, self._deps, sig) for sig in groups),
@@ -57,11 +59,13 @@ class MaintenanceJobs(PeriodicJobs):
         with self._lock:
             task()
 
-    def _compare_members(self) -> None:
-        """Compare at start and daily; after a failure, try again every hour."""
+    def _compare_members(self, channels: set[str | None]) -> None:
+        """Compare at start, daily and in a new channel; hourly after a failure."""
         now = self.clock()
-        if self._compared_at and abs(now - self._compared_at) < self._compare_after:
+        last = self._compared_at if channels <= self._compared_channels else None
+        if last and abs(now - last) < self._compare_after:
             return
+        self._compared_channels = channels
         self._compared_at = now
         self._compare_after = timedelta(hours=1)
         if member_sync.compare_all(self._deps):

@@ -38,6 +38,7 @@ def bind(on: Router) -> None:
 def _form(request: Request, state: RecordModalState, card: ClusterCard | None) -> View:
     if card is None or not card.may_manage:
         request.require(Permission.MANAGE_CLUSTERS)
+    request.require(Permission.EDIT_OWN_CLUSTER)
     return cluster_views.basics(
         state, EditResult(stored=card.record if card else BLANK)
     )

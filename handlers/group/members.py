@@ -1,14 +1,16 @@
 """`/sig members`, `/sig handover` and `/sig leave`: members, roles and guests."""
 
 from dataclasses import replace
+from functools import partial
 
 from slack_sdk.models.views import View
 
 from bot.domain.common.errors import NotAllowedError
 from bot.domain.common.permissions import Permission, Role
-from bot.domain.group.members import mentioned_user
+from bot.domain.group.members import MemberEntry, mentioned_user
 from bot.services.group import members
 from bot.services.group.members import SlackAccount
+from bot.slack import member_sync
 from bot.slack.callers import account_of
 from bot.slack.router import Request, Router, SelectOptions
 from templates.common.messages import Post, paragraph
@@ -120,6 +122,7 @@ def _remove(request: Request) -> None:
 
 def _restore(request: Request) -> None:
     entry = request.save(members.restore, person_id=request.number)
+    _record_presence(request, entry)
     request.reply(member_views.changed(entry), instead=True)
 
 
@@ -137,6 +140,7 @@ def _submit_handover(request: Request) -> Post:
         successor=account_of(request.args, request.text("person")),
         own_role=Role(request.text("role")),
     )
+    _record_presence(request, handover.incoming)
     return roles.handed_over(handover)
 
 
@@ -189,7 +193,20 @@ def _submit_role(request: Request) -> Post:
         role=Role(inputs.get("role") or ""),
         cluster_id=int(inputs.get("cluster") or 0) or None,
     )
+    _record_presence(request, entry)
     return member_views.changed(entry)
+
+
+def _record_presence(request: Request, entry: MemberEntry) -> None:
+    """Check that someone is in the channel, since only then can they leave it."""
+    compare = partial(
+        member_sync.compare_one,
+        request.deps,
+        request.args.client,
+        [request.caller.sig],
+        entry.member.person.user_id or "",
+    )
+    request.run_in_background(compare)
 
 
 def _find_cluster(request: Request, text: str) -> SelectOptions:
@@ -227,6 +244,7 @@ def _submit_invitation(request: Request) -> Post:
     entry = request.save(
         members.invite, account=account, version=state.version, values=request.inputs
     )
+    _record_presence(request, entry)
     return member_views.invitation_sent(entry)
 
 

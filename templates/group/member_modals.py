@@ -90,8 +90,8 @@ def change(
     )
     blocks = (
         (
-            f"<@{state.user}> {status}. Each cluster has one vote, cast by its "
-            "representative."
+            f"<@{state.user}> {status}. Each cluster has one vote, which any of its "
+            "members and alternates can cast."
         ),
         forms.menu("role", "Role", roles, selected, placeholder=None, required=True),
         cluster_menu(

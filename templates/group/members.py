@@ -4,7 +4,7 @@ from datetime import date
 
 from slack_sdk.models.blocks import ButtonElement
 
-from bot.domain.common.permissions import Role
+from bot.domain.common.permissions import Permission, Role
 from bot.domain.group.clusters import OrganisationKind
 from bot.domain.group.members import (
     ChairVacancy,
@@ -52,6 +52,13 @@ _CONFIRM_DECLINE = Confirm(
     "It will be deleted. This can't be undone, but you can add it again.",
     "Decline",
     "Cancel",
+)
+_CONSEQUENCES = (
+    "They'll lose access to members-only content and can't rejoin unless they're "
+    "restored. Their practices will be kept."
+)
+CONFIRM_REMOVAL = Confirm(
+    "Remove this person?", _CONSEQUENCES, "Remove", "Cancel", is_danger=True
 )
 
 
@@ -332,10 +339,6 @@ _KIND_LIMIT = 40
 _KIND_LABELS = {str(kind): kind.word for kind in OrganisationKind}
 # The number of maximum-length lines that fit in one section block.
 _LINES_PER_BLOCK = 8
-_CONSEQUENCES = (
-    "They'll lose access to members-only content and can't rejoin unless they're "
-    "restored. Their practices will be kept."
-)
 # Asks for a mention, which Slack resolves to an account.
 MENTION_REQUIRED = (
     "Who do you mean? Type @ and select the person, for example `/sig members show "
@@ -407,8 +410,10 @@ def changed(entry: MemberEntry) -> Post:
     """Confirm a member's new role and cluster."""
     text = f"{member_name(entry.member)} now has the role *{_role(entry)}*"
     text += f" ({mrkdwn(entry.cluster.name)})." if entry.cluster else "."
-    if entry.cluster is not None and not entry.is_voting:
-        text += " Someone else votes for that cluster."
+    membership = entry.member.membership
+    may_vote = membership.role in Permission.VOTE.roles and membership.is_confirmed
+    if entry.cluster is not None and may_vote and not entry.is_voting:
+        text += " They can cast or change its vote, as its representative can."
     return paragraph(text)
 
 
@@ -420,7 +425,10 @@ def invitation_sent(entry: MemberEntry) -> Post:
             *_terms(entry),
         ]
     )
-    text += "\nA week before their access ends, I'll ask whether to extend it."
+    text += (
+        "\nIf their access lasts more than a week, I'll ask a week before it ends "
+        "whether to extend it."
+    )
     return paragraph(text)
 
 
@@ -527,11 +535,12 @@ def _terms(entry: MemberEntry, kind: str = "") -> list[str]:
 
 def _remove_button(entry: MemberEntry) -> ButtonElement:
     """Return a Remove button with a confirmation, as it is easy to tap by accident."""
-    confirm = Confirm(
-        "Remove this person?", _CONSEQUENCES, "Remove", "Cancel", is_danger=True
-    )
     return button(
-        "Remove", REMOVE, entry.member.person.id, confirm=confirm, style="danger"
+        "Remove",
+        REMOVE,
+        entry.member.person.id,
+        confirm=CONFIRM_REMOVAL,
+        style="danger",
     )
 
 

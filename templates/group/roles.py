@@ -22,7 +22,7 @@ from templates.common.messages import Post, button, paragraph
 from templates.common.text import mrkdwn
 from templates.group.labels import ROLES
 from templates.group.member_modals import MemberModalState
-from templates.group.members import REMOVE
+from templates.group.members import CONFIRM_REMOVAL, REMOVE
 
 HANDOVER = "members_handover_form"
 _LEADING = "schedule meetings, accept practices, manage members and publish the paper"
@@ -142,7 +142,11 @@ def member_left(notice: DepartureNotice) -> Post:
     if notice.person and notice.person.state is PersonState.LEFT:
         text += " Their Slack account has been deactivated."
     elif notice.person and notice.is_suspended:
-        removal.append(button("Remove from group", REMOVE, notice.person.id))
+        removal.append(
+            button(
+                "Remove from group", REMOVE, notice.person.id, confirm=CONFIRM_REMOVAL
+            )
+        )
         text += (
             " They're no longer in the channel, or have become a Slack guest. Nothing "
             "has been deleted, and they'll get their role back when they return."

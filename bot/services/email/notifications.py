@@ -192,6 +192,8 @@ def _reminder_stamp(request: EmailRequest, now: datetime) -> str:
 
 def _requests(work: UserUnitOfWork, waiting: Waiting) -> Iterator[EmailRequest]:
     """Yield the open requests to the caller, each of which gets its own email."""
+    if not work.caller.actor.is_confirmed:  # they are asked once their answer counts
+        waiting = Waiting(ideas=waiting.ideas)
     for poll in waiting.polls:
         yield EmailRequest(
             LinkPurpose.POLL, poll.deadline_at, poll.id, poll.title, zone=poll.zone

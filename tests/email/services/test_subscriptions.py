@@ -191,3 +191,12 @@ def test_second_consultation_gets_its_own_email(group):
         view = group.do(rounds.close_round, "chair", number=1)
 
     assert purposes(group).count("position") == 2
+
+
+def test_vote_is_emailed_once_the_recipient_is_confirmed(group):
+    group.decide(kind=DecisionKind.WRITTEN)
+
+    for is_confirmed in (False, True):
+        stored.update(group.database, "membership", {"is_confirmed": is_confirmed})
+        notifications.enqueue_due(group.database, group.clock)
+        assert ("vote" in purposes(group)) is is_confirmed

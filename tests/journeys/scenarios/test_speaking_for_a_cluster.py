@@ -235,3 +235,41 @@ def test_post_in_the_old_channel_does_not_archive_the_new(slack, convenor, db, c
 
     assert "is_archived" in stored.column(db, "outbox.reason")
     assert stored.column(db, "sig.state") == ["active"]
+
+
+def test_assigned_member_who_leaves_at_once_loses_access(slack, convenor, db, clock):
+    chair = slack.person("UCHAIR")
+    chair.command("/sig", "members change", channel=CHANNEL)
+    slack.wait_until(lambda: chair.view)
+    chair.fill({"person": "UNEW"})
+    chair.submit()
+    chair.fill({"cluster": "Cluster EE"})
+    chair.submit()
+    told(slack, "UCHAIR", "They can cast or change its vote")
+    slack.wait_until(lambda: all(stored.column(db, "membership.seen_in")))
+
+    slack.workspace.channels[CHANNEL].members.remove("UNEW")
+    later(convenor, clock, days=1)
+
+    assert find(db, "UNEW") is None
+
+
+def test_leaving_a_new_channel_on_its_first_day_ends_access(slack, convenor, db, clock):
+    channel = slack.workspace.channels["CELSE"]
+    channel.private = True
+    stored.update(db, "sig", {"channel_id": channel.id})
+    later(convenor, clock, minutes=10)
+
+    channel.members.remove("UMEMBER")
+    later(convenor, clock, days=1)
+
+    assert len(stored.column(db, "former_member.person_id")) == 1
+
+
+def test_cluster_form_waits_for_confirmation(slack, db):
+    stored.update(db, "membership", {"is_confirmed": False})
+
+    member = slack.person("UMEMBER")
+    run_command(slack, member, "/sig", "clusters edit", "kept your request")
+
+    assert member.view is None
