@@ -10,6 +10,7 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 
 from bot.domain.actions import ActionStatus
+from bot.domain.actions.statements import ActionCancelReason
 from bot.domain.common.zones import zone_label
 from bot.domain.meetings import AgendaItem, AgendaState, DecisionStatus, Meeting
 from bot.domain.meetings.agendas import has_vote
@@ -222,7 +223,8 @@ def _action(entry: MinutedAction) -> str:
     action = entry.action
     owner = markdown_inline(entry.owner) if entry.owner else f"*{NO_OWNER}*"
     due = f", due {long_date(action.due_on)}" if action.due_on else ""
-    if action.status is ActionStatus.CANCELLED:
+    is_replaced = action.reason == ActionCancelReason.REPLACED
+    if action.status is ActionStatus.CANCELLED and not is_replaced:
         due = ", since cancelled"
     return f"**{entry.ref}** {markdown_inline(action.title)} ({owner}{due})"
 

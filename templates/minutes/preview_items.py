@@ -55,6 +55,8 @@ def tick_label(item: NotesItem) -> str:
     """Return what ticking an item does."""
     if item.kind is NotesItemKind.WITHDRAW:
         return f"Withdraw {item.link}"
+    if item.affected and item.cancelled_for:
+        return f"Close {action_refs(item.affected)}"
     if item.kind in _STATUS_LABELS:
         return _STATUS_LABELS[item.kind].format(
             action_refs(item.affected or item.numbers)
@@ -107,13 +109,24 @@ def _status(view: NotesPreview, item: NotesItem) -> Iterator[str]:
     if item.adopts:
         meetings = series([f"M-{number}" for number in sorted({*item.adopts.values()})])
         yield f"_Also in the minutes of {truncate(meetings, _MAX_LABEL)}._"
-    if item.closed_as and not item.affected:
+    if item.ended:
+        yield f":pencil2: Replaces {action_refs(item.ended)}, which I'll cancel."
+    yield from _closure_notes(view, item)
+
+
+def _closure_notes(view: NotesPreview, item: NotesItem) -> Iterator[str]:
+    if item.is_replaced:
+        yield "_Later minutes reassign it, so it won't be open._"
+    elif item.closed_as and not item.affected:
         yield f"_It has been {closure(item)}, and stays that way._"
     elif item.kind is NotesItemKind.CLOSED:
         yield "_It isn't on the action list, so nothing changes._"
     elif item.closed_for and ALL_CLUSTERS in item.outcome.owners:
         clusters = truncate(names(view, item.closed_for), _MAX_OWNERS)
         yield f"_The notes close it only for {clusters}._"
+        if item.cancelled_for:
+            clusters = truncate(names(view, item.cancelled_for), _MAX_LABEL)
+            yield f"_They cancel it for {clusters}._"
     elif item.is_uncertain and item.is_copy:
         yield ":warning: Tick this only if it applies to every cluster."
     elif item.is_done and not item.affected:

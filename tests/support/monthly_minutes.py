@@ -63,6 +63,13 @@ class MonthlyGroup:
         token = view.draft.token
         return self.do(drafts.choose_link, token=token, index=index, number=number)
 
+    def edit_item(self, view, **changes):
+        """Change the first item of a preview."""
+        item = view.draft.items[0].outcome
+        values = {"text": item.text, "owners": item.owners, "due": str(item.due)}
+        token = view.draft.token
+        return self.do(drafts.edit_item, token=token, index=0, values=values | changes)
+
     def template(self, number):
         """Return a meeting's template as Markdown."""
         template = self.do(documents.get_template, text=str(number))

@@ -30,6 +30,7 @@ from bot.domain.common.records import (
 )
 from bot.domain.common.references import RecordKind
 from bot.domain.common.text import shorten
+from bot.domain.common.typed_keys import TypedKey
 
 FIELDS = ("text", "owners", "due", "status", "meeting")
 # The time of whatever a record held before statements were kept for it.
@@ -50,6 +51,12 @@ class StatementKind(StrEnum):
     CREATED = "created"
     MINUTED = "minuted"
     CHANGED = "changed"
+
+
+class ReplacedBy(TypedKey, template="Continues as A-{number}."):
+    """The reason of a statement that a row is now another action. It never changes."""
+
+    number: int
 
 
 _RANKS = {kind: rank for rank, kind in enumerate(StatementKind)}
@@ -112,6 +119,23 @@ class Statement:
         return self.kind is StatementKind.MINUTED
 
     @property
+    def successor(self) -> int | None:
+        """The action that the minutes list in this one's place, if it says so."""
+        key = ReplacedBy.match(self.reason) if self.reason and not self.fields else None
+        return key.number if key else None
+
+    @property
+    def is_listing(self) -> bool:
+        """Whether minutes list this record itself."""
+        return self.is_minuted and not self.successor
+
+    @property
+    def names_owners(self) -> bool:
+        """Whether minutes say who the row is for, which decides on its action."""
+        is_named = self.successor or self.read_owners or "owners" in self.fields
+        return self.is_minuted and bool(is_named)
+
+    @property
     def closes(self) -> bool:
         """Whether it says that the action is done or cancelled."""
         return "status" in self.fields and self.status in FINISHED
@@ -145,7 +169,7 @@ def origin_of(statements: Sequence[Statement]) -> Statement | None:
     """Return the statement that brings a record about, if one is in force."""
     ordered = in_force(statements)
     created = [each for each in ordered if each.kind is StatementKind.CREATED]
-    minuted = [each for each in ordered if each.is_minuted]
+    minuted = [each for each in ordered if each.is_listing]
     return next(iter(created + minuted), None)
 
 
@@ -248,6 +272,9 @@ def compute_action(
     # An action that someone has started or closed is their work, and stays.
     if origin is None and "status" not in sources:
         action = _lapsed(action, statements)
+    if action.is_open and _is_replaced(statements):
+        reason = ActionCancelReason.REPLACED.value
+        action = replace(action, status=ActionStatus.CANCELLED, reason=reason)
     is_from_minutes = origin and origin.is_minuted and "meeting" not in sources
     if origin and is_from_minutes and origin.meeting != action.meeting:
         action = replace(action, meeting=origin.meeting, agenda_item=None)
@@ -255,6 +282,19 @@ def compute_action(
     if until and (not action.is_open or until > (action.due_on or until)):
         action = replace(action, snoozed_until=None)
     return action
+
+
+def _is_replaced(statements: Sequence[Statement]) -> bool:
+    """Whether the latest minutes list another action instead, and it isn't reopened."""
+    is_replaced = False
+    is_reopened = False
+    for each in in_force(statements):
+        if each.names_owners:
+            is_replaced = bool(each.successor)
+            is_reopened &= is_replaced
+        elif not each.is_minuted and "status" in each.fields:
+            is_reopened |= is_replaced and each.status is ActionStatus.OPEN
+    return is_replaced and not is_reopened
 
 
 def _with_text(action: ActionItem, text: str) -> ActionItem:
@@ -279,7 +319,7 @@ def _with_status(action: ActionItem, source: Statement | None) -> ActionItem:
 
 def _lapsed(action: ActionItem, statements: Sequence[Statement]) -> ActionItem:
     """Cancel an action that no minutes in force mention."""
-    last = [each for each in statements if each.is_minuted][-1]
+    last = ([each for each in statements if each.is_listing] or statements)[-1]
     reason = ActionCancelReason.OMITTED.value
     if last.is_withdrawn:
         reason = f"The minutes of M-{last.meeting} were withdrawn."
@@ -353,7 +393,7 @@ def unrecorded(
     Imports, mergers and earlier releases write the row directly. Such a change is
     dated as early as it can have happened, so that the next minutes can override it.
     """
-    if not (origin_of(statements) or any(each.is_minuted for each in statements)):
+    if not (origin_of(statements) or any(each.is_listing for each in statements)):
         creation = replace(creation_of(action, BEGINNING), fields=("text",))
         statements = [creation, *statements]
         yield creation

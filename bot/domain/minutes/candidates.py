@@ -10,6 +10,7 @@ from bot.domain.actions import ALL_CLUSTERS, ActionItem
 from bot.domain.actions.numbers import listed_numbers
 from bot.domain.actions.statements import (
     ActionCancelReason,
+    Statement,
     full_text,
     in_force,
     origin_of,
@@ -38,7 +39,11 @@ class Fit(IntEnum):
 
 
 class Candidate:
-    """An action, or the copies of one for all clusters, and how minutes list it."""
+    """An action, or the copies of one for all clusters, and how minutes list it.
+
+    ``counterpart`` is the same task for all clusters instead of one owner, or the
+    reverse. ``assignment`` is what the nearest minutes that name its owners say.
+    """
 
     def __init__(
         self, copies: Sequence[ActionItem], history: History, previous: int | None
@@ -46,7 +51,7 @@ class Candidate:
         self.copies = copies
         self.numbers = tuple(copy.number for copy in copies)
         stored = [s for number in self.numbers for s in history.by_action[number]]
-        minuted = [each for each in stored if each.is_minuted]
+        minuted = [each for each in stored if each.is_listing]
         own = [each for each in minuted if history.is_own(each)]
         others = [each for each in in_force(minuted) if not history.is_own(each)]
         before = [each for each in others if each.at <= history.blank.at]
@@ -58,11 +63,12 @@ class Candidate:
         self.is_later = origin in after and not own
         self.starts_at = origin.at if origin else history.blank.at
         self.earlier = history.earlier_version(self.numbers[0])
-        self.is_open = any(copy.is_open for copy in copies)
-        self.is_replaced = not self.is_open and any(
-            each.reason == ActionCancelReason.REPLACED for each in before
+        self.is_open = any(
+            copy.is_open or copy.reason == ActionCancelReason.REPLACED
+            for copy in copies
         )
-        self.is_continued = any(s.reason != ActionCancelReason.REPLACED for s in after)
+        self.counterpart: Candidate | None = None
+        self.assignment = _assignment(stored, history)
         self.is_recent = any(each.meeting == previous for each in before)
         closed = {s.action: s.closes for s in before if "status" in s.fields}
         self.is_reported = all(closed.get(number) for number in self.numbers)
@@ -85,6 +91,11 @@ class Candidate:
         self.due_texts = {s.due_text for s in minuted if re.search(r"\d", s.due_text)}
         self.owner_texts = {each.owner_text for each in minuted} - {""}
 
+    @property
+    def is_replaced(self) -> bool:
+        """Whether its counterpart has its place at the time of these minutes."""
+        return bool(self.assignment and self.assignment.successor)
+
     def resembles(self, words: Keywords) -> bool:
         """Whether any of its wordings has much in common with these words."""
         return any(similarity(words, each) for each in self.wordings)
@@ -99,6 +110,12 @@ class Candidate:
         if used and used.isdisjoint(self.numbers):
             return ()
         return tuple(number for number in _numbers_in(row) if number in self.numbers)
+
+
+def _assignment(stored: Sequence[Statement], history: History) -> Statement | None:
+    named = in_force(each for each in stored if each.names_owners)
+    before = [each for each in named if each.at <= history.blank.at]
+    return before[-1] if before else next(iter(named), None)
 
 
 @lru_cache(maxsize=4096)
@@ -117,12 +134,18 @@ def candidates_of(history: History) -> list[Candidate]:
         if each.is_minuted and each.at <= history.blank.at and not history.is_own(each)
     ]
     previous = earlier[-1] if earlier else None
-    return [Candidate(copies, history, previous) for copies in groups.values()]
+    candidates = [Candidate(copies, history, previous) for copies in groups.values()]
+    by_number = {number: each for each in candidates for number in each.numbers}
+    for each in history.statements:
+        if each.action and (successor := by_number.get(each.successor or 0)):
+            by_number[each.action].counterpart = successor
+            successor.counterpart = by_number[each.action]
+    return candidates
 
 
 def link_options(item: NotesItem | None, history: History) -> dict[str, str]:
     """Return the records that the user can link an item to, likeliest first."""
-    numbers = {*item.numbers, *item.choices} if item else set()
+    numbers = {*item.numbers, *item.replaces, *item.choices} if item else set()
     if item and item.is_decision:
         return {
             each.ref: f"{each.ref} {each.decision.text}"
@@ -138,7 +161,7 @@ def link_options(item: NotesItem | None, history: History) -> dict[str, str]:
 
 
 def _group_key(action: ActionItem, history: History) -> object:
-    stored = history.by_action[action.number]
+    stored = [each for each in history.by_action[action.number] if not each.successor]
     if action.reason == ActionCancelReason.OMITTED and action.meeting:
         return action.number  # the action is no longer one for all clusters
     shared = [s for s in in_force(stored) or stored if ALL_CLUSTERS in s.read_owners]
@@ -179,8 +202,6 @@ class Comparison:
         is_shared = ALL_CLUSTERS in candidate.owners
         self.same_scope = (ALL_CLUSTERS in item.owners) == is_shared
         self.fit = self._fit()
-        if candidate.is_replaced:  # it is only matched to keep it cancelled
-            self.fit = Fit.YES if self._has_same_wording() else Fit.NO
 
     @property
     def rank(self) -> tuple[float, ...]:

@@ -38,7 +38,8 @@ class NotesItem:
     ``is_uncertain`` means that it is unclear which clusters have closed their copies.
 
     ``row``, ``due_text``, ``remark`` and ``is_open`` are as in ``ProposedAction``, and
-    ``closed_for`` are the only clusters that the remark closes it for. ``choices`` are
+    ``closed_for`` are the only clusters that the remark closes it for, and
+    ``cancelled_for`` those of them that have dropped it. ``choices`` are
     the actions that it may be, while the user has not answered. ``is_shared`` means
     that ``numbers`` are all the copies of an action for all clusters, and ``is_copy``
     that they are some or all. ``adopts`` maps the ids of unmatched statements about
@@ -47,8 +48,9 @@ class NotesItem:
     text of the minutes. ``is_unread`` marks a status or date that was not understood.
     ``prefilled`` are the cells that a template came with, and ``is_fresh`` means that
     the others were written for this meeting, so that none of them is a copy.
-    ``warning`` explains an offer that the notes do not make themselves, and
-    ``is_replaced`` means that it cancels an action that continues as another.
+    ``warning`` explains an offer that the notes do not make themselves.
+    ``replaces`` are the task's actions with another scope, ``ended`` those of them that
+    saving cancels, and ``is_replaced`` means that later minutes replace this one.
 
     ``result`` is the action after saving, ``closed_as`` and ``closed_on`` its closure,
     and ``affected`` the copies whose status changes. ``is_omitted`` means that only the
@@ -77,6 +79,7 @@ class NotesItem:
     remark: str = ""
     is_open: bool = False
     closed_for: tuple[str, ...] = ()
+    cancelled_for: tuple[str, ...] = ()
     choices: Mapping[int, ItemValues] = field(default_factory=dict)
     is_linked_by_hand: bool = False
     is_shared: bool = False
@@ -90,6 +93,8 @@ class NotesItem:
     prefilled: tuple[str, ...] = ()
     is_fresh: bool = False
     warning: str = ""
+    replaces: tuple[int, ...] = ()
+    ended: tuple[int, ...] = ()
     is_replaced: bool = False
     result: ItemValues | None = None
     closed_as: ActionStatus | None = None
@@ -106,6 +111,11 @@ class NotesItem:
     def is_editable(self) -> bool:
         """Whether it is an item of these notes, rather than one that they leave out."""
         return not self.is_omitted and self.kind is not NotesItemKind.WITHDRAW
+
+    @property
+    def records(self) -> tuple[int, ...]:
+        """The numbers of all stored records that it says something about."""
+        return self.numbers + self.replaces
 
     @property
     def cells(self) -> ItemValues:
@@ -151,8 +161,8 @@ class NotesItem:
     @property
     def link(self) -> str:
         """The reference of its record, ``NEW_RECORD``, or empty if that is unclear."""
-        if self.numbers:
-            return f"{'D' if self.is_decision else 'A'}-{self.numbers[0]}"
+        if self.records:
+            return f"{'D' if self.is_decision else 'A'}-{self.records[0]}"
         return "" if self.choices or self.adopts else NEW_RECORD
 
     @property
@@ -191,6 +201,7 @@ class NotesItem:
             is_cancelled=status is ActionStatus.CANCELLED,
             is_carried_forward=False,
             closed_for=(),
+            cancelled_for=(),
             is_unread=False,
             read_status=self.read_status or self.status,
             edited=(*self.edited, "status"),
@@ -275,7 +286,7 @@ class NotesDraft:
     @property
     def actions(self) -> set[int]:
         """The numbers of the stored actions that its items are about."""
-        return {n for item in self.items if not item.is_decision for n in item.numbers}
+        return {n for item in self.items if not item.is_decision for n in item.records}
 
     def with_ticks(self, ticks: Mapping[int, bool]) -> "NotesDraft":
         """Return a copy with items ticked or unticked by index."""

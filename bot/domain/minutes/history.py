@@ -61,7 +61,8 @@ class History:
 
     def earlier_version(self, number: int | None) -> Statement | None:
         """Return what this meeting's minutes in force say about an action."""
-        return next((s for s in self.own if number and s.action == number), None)
+        said = (s for s in self.own if number and s.action == number)
+        return next((each for each in said if not each.successor), None)
 
     def has_lapsed(self, action: ActionItem) -> bool:
         """Whether an action is cancelled only because no minutes mention it now."""

@@ -29,31 +29,22 @@ def link_items(items: Sequence[NotesItem], history: History) -> list[NotesItem]:
     linked = list(items)
     taken: dict[int, NotesItem] = {}
     compared: dict[int, list[Comparison]] = {}
-    replaced: list[Candidate] = []
     for index, item in enumerate(items):
         if item.is_decision or item.read is None:
             continue
         if item.is_linked_by_hand:
-            taken |= dict.fromkeys(item.numbers, item)
-        elif printed := _printed_as(item, candidates, history):
+            taken |= dict.fromkeys(item.records, item)
+        elif "text" in item.prefilled:
+            printed = next(each for each in candidates if _is_printed_row(item, each))
             linked[index] = _link(item, printed, history)
-            taken |= dict.fromkeys(linked[index].numbers, item)
+            taken |= dict.fromkeys(linked[index].records, item)
         elif item.cells.text:
-            found = _compare(item, candidates, history)
-            ended = [each for each in found if _is_replaced(each, history)]
-            linked[index] = scope.successor(_unlinked(item), ended, history)
-            if not linked[index].is_suggestion:
-                replaced += (each.candidate for each in ended)
-            compared[index] = [
-                each
-                for each in found
-                if not (each in ended or each.candidate.is_replaced)
-                and (each.fit is Fit.YES or not ended)
-            ]
+            linked[index] = _unlinked(item)
+            compared[index] = _compare(item, candidates, history)
         else:
             linked[index] = _link_by_number(_unlinked(item), candidates, history)
     _link_best(linked, compared, taken, history)
-    offers = scope.cancellations(linked, candidates, replaced, history)
+    offers = scope.cancellations(linked, candidates, history)
     return [*_adopt(linked, history), *offers]
 
 
@@ -69,33 +60,13 @@ def _link_best(
     best: dict[int, Comparison] = {}
     for index, match in sorted(pairs, key=lambda pair: pair[1].rank, reverse=True):
         item = _link(unlinked[index], match.candidate, history)
-        if index not in best and taken.keys().isdisjoint(item.numbers):
+        if index not in best and taken.keys().isdisjoint(item.numbers or item.replaces):
             best[index] = match
             items[index] = item
-            taken |= dict.fromkeys(item.numbers, item)
+            taken |= dict.fromkeys(item.records, item)
     for index, comparisons in compared.items():
         if doubts := _doubts(best.get(index), comparisons, taken):
             items[index] = _ask(unlinked[index], doubts)
-
-
-def _is_replaced(match: Comparison, history: History) -> bool:
-    item = match.item
-    is_printed = "text" in item.prefilled and _is_printed_row(item, match.candidate)
-    is_same = is_printed or match.fit is Fit.YES
-    is_rescoped = scope.is_rescoped(item, match.candidate, history)
-    return is_same and (
-        is_rescoped or (match.candidate.is_replaced and item.row is not None)
-    )
-
-
-def _printed_as(
-    item: NotesItem, candidates: Sequence[Candidate], history: History
-) -> Candidate | None:
-    """Return the action whose number and wording a template's row still has."""
-    if "text" not in item.prefilled:
-        return None
-    printed = next(each for each in candidates if _is_printed_row(item, each))
-    return None if scope.is_rescoped(item, printed, history) else printed
 
 
 def link_by_hand(item: NotesItem, number: int | None, history: History) -> NotesItem:
@@ -114,6 +85,7 @@ def _unlinked(item: NotesItem) -> NotesItem:
     return replace(
         item,
         numbers=(),
+        replaces=(),
         choices={},
         adopts={},
         current=None,
@@ -131,7 +103,8 @@ def _compare(
     closures = [s.at for s in in_force(_unmatched_mentions(item, history)) if s.closes]
     found = []
     for candidate in candidates:
-        if not (candidate.is_current or candidate.resembles(words)):
+        is_plausible = candidate.is_current or candidate.resembles(words)
+        if candidate.is_replaced or not is_plausible:
             continue
         # Later minutes have completed this task, and then set it again.
         if candidate.is_later and any(at <= candidate.starts_at for at in closures):
@@ -179,6 +152,7 @@ def _link_by_number(
 ) -> NotesItem:
     """Link "A-2 done", in which the number may be the secretariat's own."""
     theirs = [c for c in candidates if item.row in c.rows and not c.is_withdrawn]
+    theirs = [c for c in theirs if not c.is_replaced]
     theirs = [c for c in theirs if c.is_current] or theirs
     if len(theirs) == 1:
         return _link(item, theirs[0], history)
@@ -189,8 +163,26 @@ def _link_by_number(
 
 
 def _link(item: NotesItem, candidate: Candidate, history: History) -> NotesItem:
+    written = item
     if item.prefilled and _is_printed_row(item, candidate):
-        item = _without_prefilled(item)
+        written = _without_prefilled(item)
+    written, meant = scope.resolve(written, candidate, history)
+    if meant is None:  # a new record needs the prefilled cells too
+        text = written.text or action_values(candidate.copies).text
+        return replace(written, text=text, due=written.due or item.due)
+    return _link_copies(written, meant, history)
+
+
+def with_edited_owners(item: NotesItem, history: History) -> NotesItem:
+    """Link an item again if its owners were edited, since they decide on its copies."""
+    if item.is_decision or "owners" not in item.edited or not item.records:
+        return item
+    if item.is_copy and not item.is_shared and not item.numbers[1:]:
+        return item  # one cluster's part says nothing about the others
+    return link_by_hand(item, item.records[0], history)
+
+
+def _link_copies(item: NotesItem, candidate: Candidate, history: History) -> NotesItem:
     numbers = _copies_meant(item, candidate, history)
     is_copy = len(candidate.copies) > 1
     names_each = len(item.owners) >= len(numbers)

@@ -15,6 +15,7 @@ from bot.domain.actions.statements import (
     owners_of,
     sources_of,
 )
+from bot.domain.minutes import scope
 from bot.domain.minutes.corrections import action_values
 from bot.domain.minutes.drafts import ITEM_FIELDS, NotesDraft, NotesItem
 from bot.domain.minutes.history import History
@@ -24,6 +25,8 @@ _OUTDATED = (
     "The later minutes say something else, which would then apply, so I've left this "
     "unticked. Correct those minutes first."
 )
+# Stands for an action's number in a preview, where it may not have one yet.
+_UNNUMBERED = 1
 _KINDS = {
     ActionStatus.DONE: NotesItemKind.DONE,
     ActionStatus.CANCELLED: NotesItemKind.CANCEL,
@@ -45,6 +48,8 @@ def statements_of(item: NotesItem, history: History) -> Iterator[list[Statement]
                 reason=ActionCancelReason.OMITTED,
             )
         said = [statement, *_adopted(item, statement, history)]
+        if number is None:
+            said += scope.earlier_replacements(item, history)
         others = history.others(number) if number else []
         if item.is_fresh:
             said += _overwritten(statement, others)
@@ -97,7 +102,7 @@ def _is_for_all(item: NotesItem) -> bool:
 
 def _cluster_of(number: int, history: History) -> tuple[str, ...]:
     """Return whom a copy was made for, although it may have been reassigned."""
-    stored = history.by_action[number]
+    stored = [each for each in history.by_action[number] if not each.successor]
     shared = [each for each in stored if ALL_CLUSTERS in each.read_owners]
     created = [each for each in stored if each.kind is StatementKind.CREATED]
     sources = shared[::-1] + created
@@ -130,14 +135,15 @@ def _statement(
         is_added_by_hand=item.read is None,
     )
     is_closed = item.is_done
+    is_cancelled = item.is_cancelled
     is_open = item.is_open or item.is_carried_forward
     if statement.is_partial:
-        is_closed = history.cluster_of.get(statement.owner or "") in item.closed_for
+        cluster = history.cluster_of.get(statement.owner or "")
+        is_closed = cluster in item.closed_for
+        is_cancelled = cluster in item.cancelled_for
         is_open = False
-    if is_closed and item.is_cancelled:
+    if is_closed and is_cancelled:
         reason = ActionCancelReason.REPORTED
-        if item.is_replaced:
-            reason = ActionCancelReason.REPLACED
         statement = replace(statement, status=ActionStatus.CANCELLED, reason=reason)
     elif is_closed:
         statement = replace(statement, status=ActionStatus.DONE)
@@ -230,7 +236,18 @@ def _describe(item: NotesItem, history: History) -> NotesItem:
     copies = [
         history.result(said[0].action, said) for said in statements_of(item, history)
     ]
-    return _with_effect(item, copies, history)
+    item = _with_effect(item, copies, history)
+    ended = tuple(
+        each.action
+        for each in scope.replacements(item, _UNNUMBERED, history)
+        if each.action and history.actions[each.action].is_open
+        if not history.result(each.action, [each]).is_open
+    )
+    item = replace(item, ended=ended, is_replaced=False)
+    if any(copy.reason == ActionCancelReason.REPLACED for copy in copies):
+        kind = NotesItemKind.ACTION
+        return replace(item, kind=kind, closed_as=None, affected=(), is_replaced=True)
+    return item
 
 
 def with_conflict(item: NotesItem, history: History) -> NotesItem:
@@ -277,7 +294,7 @@ def _omitted(items: Sequence[NotesItem], history: History) -> Iterator[NotesItem
     groups: dict[object, list[int]] = {}
     for each in history.own:
         if each.action and each.action not in mentioned and not each.is_added_by_hand:
-            key = each.row, each.text, each.read_owners
+            key = each.row, each.text, each.read_owners, each.successor
             groups.setdefault(key, []).append(each.action)
     for numbers in groups.values():
         item = NotesItem(
@@ -297,4 +314,4 @@ def actions_of(item: NotesItem, history: History) -> set[int]:
         return set()
     texts = {each.text for each in history.own if each.action in item.choices}
     possible = {s.action for s in history.own if s.action and s.text in texts}
-    return possible.union(item.numbers)
+    return possible.union(item.records)

@@ -1,46 +1,134 @@
-"""Rows whose owner changes to all clusters, or from all clusters to some of them."""
+"""Rows whose owner changes to all clusters, or from all clusters to some of them.
+
+Each cluster's copy has its own history, so such a row has two sets of records: the
+copies, and one action for a single owner. All minutes that name its owners state which
+of the two they mean, and the latest in force decide which is open.
+"""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from bot.domain.actions import ALL_CLUSTERS
-from bot.domain.actions.statements import ActionCancelReason
-from bot.domain.minutes.candidates import Candidate, Comparison
-from bot.domain.minutes.corrections import action_values
+from bot.domain.actions.statements import ReplacedBy, Statement, in_force, sources_of
+from bot.domain.minutes.candidates import Candidate
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ImportedItem, ItemValues, NotesItemKind
 
-_REPLACED = "It has been reassigned, and continues under a new number."
-_OVERTAKEN = "Later minutes assign this differently, so I've left it unticked."
 _FINISHED = "Its previous owner has already closed it, so I've left it unticked."
 _NARROWED = "Its row now names only other clusters. Tick this if it's no longer needed."
 
 
-def is_rescoped(item: NotesItem, candidate: Candidate, history: History) -> bool:
-    """Whether an item moves an action between one owner and all clusters.
+def resolve(
+    item: NotesItem, candidate: Candidate, history: History
+) -> tuple[NotesItem, Candidate | None]:
+    """Return an item and the records that it means; None if they must be added."""
+    if candidate.is_replaced and (item.text or item.prefilled):
+        candidate = candidate.counterpart or candidate
+    meant: Candidate | None = candidate
+    other = candidate.counterpart
+    if _has_other_scope(item, candidate, history):
+        if (item.is_done and not item.closed_for) or _is_copied(item, candidate):
+            item = replace(item, owners=())
+        else:
+            meant, other = other, candidate
+            is_closed = not (candidate.is_open or candidate.has_lapsed)
+            is_doubtful = is_closed and candidate.is_current and not candidate.is_later
+            if is_doubtful and not item.is_linked_by_hand:
+                item = replace(
+                    item, selected=False, is_suggestion=True, warning=_FINISHED
+                )
+    if other and (item.owners or item.cells.owners):
+        item = replace(item, replaces=other.numbers)
+        item = _with_inherited_date(item, other, history, is_new=meant is None)
+    return item, meant
 
-    That ends the action and starts another, since each copy has its own history. All
-    minutes with the new owner say so, so that any of them can be withdrawn.
-    """
-    if item.is_done or not item.owners or "owners" in item.prefilled:
-        return False
+
+def _has_other_scope(item: NotesItem, candidate: Candidate, history: History) -> bool:
     said = [each for n in candidate.numbers for each in history.by_action[n]]
-    if item.row is None and all(map(history.is_own, said)) and candidate.is_own:
-        return False  # it is only corrected
+    is_corrected = item.row is None and candidate.is_own and not candidate.counterpart
+    if not item.owners or (is_corrected and all(map(history.is_own, said))):
+        return False
+    is_shared = len(candidate.copies) > 1
     if ALL_CLUSTERS in item.owners:
-        return ALL_CLUSTERS not in candidate.owners
-    is_shared = len(candidate.copies) > 1 and item.row is not None
-    return is_shared and candidate.owners.isdisjoint(item.owners)
+        return not is_shared and len(history.clusters) > 1
+    owners = set(item.owners)
+    # Outside its row, or with "Done", a name means that cluster's part.
+    if item.is_done or (item.row is None and not candidate.is_own):
+        owners.update(history.cluster_of.get(key, key) for key in item.owners)
+    return is_shared and owners.isdisjoint(copy.owner for copy in candidate.copies)
+
+
+def _is_copied(item: NotesItem, candidate: Candidate) -> bool:
+    """Whether its owners only repeat a cell that was overruled in the last minutes."""
+    last = candidate.assignment
+    if "owners" in item.edited or last is None:
+        return False
+    if candidate.copies[1:] and ALL_CLUSTERS not in last.read_owners:
+        return False  # those minutes only reported one cluster's part
+    other = candidate.counterpart and candidate.counterpart.assignment
+    return item.cells.owners == (other or last).read_owners
+
+
+def _with_inherited_date(
+    item: NotesItem, other: Candidate, history: History, *, is_new: bool
+) -> NotesItem:
+    """Keep a postponement of the replaced action, unless the row has a new date."""
+    clusters = {history.cluster_of.get(key) for key in item.owners}
+    unfinished = [copy for copy in other.copies if not copy.done_on]
+    dates = set()
+    for copy in [c for c in unfinished if c.owner in clusters] or unfinished:
+        said = [s for s in history.others(copy.number) if s.at <= history.blank.at]
+        cells = [s.read_due for s in in_force(said) if s.is_listing and s.read_due]
+        source = sources_of(said).get("due")
+        if source and (item.due in cells[-1:] or (is_new and not item.due)):
+            dates.add(source.due_on)
+    return replace(item, due=dates.pop()) if len(dates) == 1 else item
+
+
+def replacements(item: NotesItem, number: int, history: History) -> Iterator[Statement]:
+    """Yield the statements that the item's other records continue as this action."""
+    for replaced in item.replaces:
+        cells = item.cells.owners
+        earlier = history.earlier_version(replaced)
+        if earlier and "owners" in item.corrected:  # the file still has the old cell
+            cells = earlier.read_owners
+        said = replace(history.blank, text=item.text, row=item.row, read_owners=cells)
+        yield _replacement(said, replaced, number)
+
+
+def earlier_replacements(item: NotesItem, history: History) -> Iterator[Statement]:
+    """Yield for a new record that the minutes saved so far meant the other ones."""
+    by_version = {
+        (each.meeting, each.revision): each
+        for number in item.replaces
+        for each in history.by_action[number]
+        if each.names_owners and each.is_listing
+    }
+    for each in by_version.values():
+        said = _replacement(each, None, item.replaces[0])
+        is_corrected = each in history.own
+        yield (
+            replace(said, replaced_by=history.blank.revision) if is_corrected else said
+        )
+
+
+def _replacement(said: Statement, action: int | None, successor: int) -> Statement:
+    return replace(
+        said,
+        id=0,
+        action=action,
+        fields=(),
+        owner=None,
+        co_owners=(),
+        reason=str(ReplacedBy(number=successor)),
+    )
 
 
 def cancellations(
-    items: Sequence[NotesItem],
-    candidates: Sequence[Candidate],
-    replaced: Sequence[Candidate],
-    history: History,
+    items: Sequence[NotesItem], candidates: Sequence[Candidate], history: History
 ) -> Iterator[NotesItem]:
-    """Offer to cancel what has been replaced, and the copies that no row names."""
+    """Offer to cancel the copies that no row names any more."""
     actions = [item for item in items if not item.is_decision]
     listed = {number for item in actions for number in item.numbers}
     narrowed = {
@@ -49,55 +137,20 @@ def cancellations(
         if item.is_copy and item.owners and item.row is not None and not item.is_done
     }
     for candidate in candidates:
-        is_replaced = candidate in replaced
-        if not is_replaced and narrowed.isdisjoint(candidate.numbers):
+        if narrowed.isdisjoint(candidate.numbers):
             continue
         copies = (history.result(n, []) for n in candidate.numbers if n not in listed)
-        numbers = tuple(
-            copy.number
-            for copy in copies
-            if copy.is_open
-            or (is_replaced and copy.reason == ActionCancelReason.REPLACED)
-        )
-        warning = _REPLACED if is_replaced else _NARROWED
-        if numbers:
+        if numbers := tuple(copy.number for copy in copies if copy.is_open):
             earlier = history.earlier_version(numbers[0])
             yield NotesItem(
                 kind=NotesItemKind.ACTION,
                 text="",
                 read=ImportedItem(kind=NotesItemKind.ACTION, read=ItemValues()),
                 numbers=numbers,
-                selected=is_replaced or bool(earlier and earlier.closes),
+                selected=bool(earlier and earlier.closes),
                 is_done=True,
                 is_cancelled=True,
-                is_copy=len(candidate.copies) > 1,
-                is_replaced=is_replaced,
+                is_copy=True,
                 is_linked_by_hand=True,
-                warning=warning if candidate.is_open else "",
+                warning=_NARROWED if candidate.is_open else "",
             )
-
-
-def successor(
-    item: NotesItem, ended: Sequence[Comparison], history: History
-) -> NotesItem:
-    """Return an item with the due date of what it replaces, or unticked in doubt."""
-    if any(each.candidate.is_continued and each.candidate.is_open for each in ended):
-        return _unticked(item, _OVERTAKEN)
-    clusters = {history.cluster_of.get(key) for key in item.owners}
-    for each in ended:
-        candidate = each.candidate
-        if each.same_scope or candidate.has_lapsed:
-            continue
-        is_finished = not candidate.is_open and all(
-            copy.reason != ActionCancelReason.REPLACED for copy in candidate.copies
-        )
-        if is_finished and candidate.is_current:
-            return _unticked(item, _FINISHED)
-        own = [c for c in candidate.copies if c.owner in clusters and not c.done_on]
-        if each.same_due or not (item.due or candidate.is_replaced):
-            return replace(item, due=action_values(own or candidate.copies).due)
-    return item
-
-
-def _unticked(item: NotesItem, warning: str) -> NotesItem:
-    return replace(item, selected=False, is_suggestion=True, warning=warning)

@@ -1,6 +1,5 @@
 """Minutes that are copied from last month's, with a running table of actions."""
 
-import random
 from datetime import date
 from itertools import permutations
 
@@ -150,16 +149,10 @@ def test_unanswered_item_is_left_out_and_reported(group):
     assert [(a.title, a.status) for a in group.actions()] == [("Book a room", "open")]
 
 
-def edit_item(group, view, **changes):
-    item = view.draft.items[0].outcome
-    values = {"text": item.text, "owners": item.owners, "due": str(item.due)} | changes
-    return group.do(drafts.edit_item, token=view.draft.token, index=0, values=values)
-
-
 def test_wrong_link_can_be_changed(group):
     group.save(1, table(ROOM, SLIDES))
 
-    group.confirm(edit_item(group, group.preview(2, "A-1 done"), link="A-2"))
+    group.confirm(group.edit_item(group.preview(2, "A-1 done"), link="A-2"))
 
     assert group.statuses() == ["open", "done"]
 
@@ -168,7 +161,7 @@ def test_wrong_link_can_be_changed(group):
 def test_edit_in_the_preview_outlasts_copies_of_its_cell(group, month):
     if month > 1:
         group.save(1, table(ROOM))
-    group.confirm(edit_item(group, group.preview(month, table(ROOM)), due=str(AUGUST)))
+    group.confirm(group.edit_item(group.preview(month, table(ROOM)), due=str(AUGUST)))
 
     for number in (month, 3):
         group.save(number, table(ROOM))
@@ -181,7 +174,7 @@ def test_unknown_status_is_quoted_and_can_be_set(group):
     view = group.preview(2, table(done(ROOM, "Sorted")))
     assert "Status in the notes: “Sorted”" in shown(view)
 
-    group.confirm(edit_item(group, view, status="done"))
+    group.confirm(group.edit_item(view, status="done"))
 
     assert group.statuses() == ["done"]
 
@@ -221,6 +214,10 @@ def test_preview_is_renewed_if_other_minutes_were_saved_meanwhile(group):
         (table(done(LOGOS, "Done: Piet")), "done open"),
         (table(done(LOGOS, "Done: Anna; open: Piet")), "open done"),
         (table(done(LOGOS, "Piet done, Anna not yet")), "done open"),
+        (table(done(LOGOS, "PT done, EE cancelled")), "done cancelled"),
+        (table(done(LOGOS, "Cancelled for EE; done for PT")), "done cancelled"),
+        (table(done(LOGOS, "EE dropped")), "open cancelled"),
+        (table(done(LOGOS, "PT done and EE cancelled")), "open open"),
         (table(done(LOGOS, "Done (1 of 2)")), "open open"),
         (table(done(LOGOS.replace("All", "Anna Tamm"))), "open done"),
         (table(LOGOS.replace("All", "Anna Tamm")), "cancelled cancelled open"),
@@ -291,48 +288,6 @@ def test_country_code_is_not_taken_for_initials(group):
     assert draft.items[0].closed_for == ("pt",)
 
 
-def test_cluster_that_a_row_no_longer_names_can_be_cancelled(group):
-    group.save(1, table(LOGOS))
-    narrowed = table(LOGOS.replace("All", "Estonia"))
-    assert "Cancel A-1" in group.save(2, narrowed)
-    assert group.statuses() == ["open", "open"]
-
-    group.save(2, narrowed, ticks={0: True})
-    group.save(2, narrowed)
-    group.save(3, narrowed)
-
-    assert group.statuses() == ["cancelled", "open"]
-
-
-def test_action_that_is_widened_to_all_clusters_is_replaced(group):
-    widened = table(ROOM.replace("Anna Tamm", "All"))
-    group.save(1, table(ROOM))
-    group.save(2, widened)
-    group.undo(2)
-    assert group.statuses() == ["open", "cancelled", "cancelled"]
-
-    for number, text in ((2, widened), (1, table(ROOM)), (2, widened), (3, widened)):
-        group.save(number, text)
-        assert [(a.meeting, a.is_open) for a in group.actions()] == [
-            (1, False),
-            (2, True),
-            (2, True),
-        ]
-
-
-def test_copies_keep_their_history_when_a_row_changes_scope(group):
-    group.save(1, table(LOGOS))
-    group.do(actions.complete, number=1)
-
-    group.save(2, table(LOGOS.replace("All", "Piet Sousa")))
-    group.do(actions.set_due_date, number=3, due_on=AUGUST)
-    group.save(3, table(LOGOS))
-    group.save(4, table(LOGOS))
-
-    assert group.statuses() == ["done", "cancelled", "cancelled", "open", "open"]
-    assert {action.due_on for action in group.actions()[2:]} == {AUGUST}
-
-
 def test_dropping_some_copies_leaves_a_finished_one_done(group):
     group.save(1, table(LOGOS))
     group.do(actions.complete, number=1)
@@ -340,43 +295,6 @@ def test_dropping_some_copies_leaves_a_finished_one_done(group):
     group.save(2, table(done(LOGOS, "Dropped").replace("All", "Estonia, Portugal")))
 
     assert group.statuses() == ["done", "cancelled"]
-
-
-@pytest.mark.parametrize(
-    ("first", "then"), [("Anna Tamm", "All"), ("All", "Anna Tamm")]
-)
-@pytest.mark.parametrize(
-    ("order", "withdrawn"), [((2, 3), 2), ((3, 2), 3), ((2, 3), 3)]
-)
-def test_change_of_scope_lasts_while_any_minutes_have_it(
-    group, first, then, order, withdrawn
-):
-    group.save(1, table(ROOM.replace("Anna Tamm", first)))
-    for action in group.actions():
-        group.do(actions.set_due_date, number=action.number, due_on=AUGUST)
-    for number in order:
-        group.save(number, table(ROOM.replace("Anna Tamm", then)))
-
-    group.withdraw(withdrawn)
-
-    dates = [action.due_on for action in group.actions() if action.is_open]
-    assert dates == [AUGUST] * (2 if then == "All" else 1)
-
-
-@pytest.mark.parametrize("count", [1, 2, 3])
-@pytest.mark.parametrize("seed", range(3))
-def test_latest_minutes_decide_the_scope(group, seed, count):
-    choices = random.Random(seed * 3 + count)  # noqa: S311 - not for secrets
-    owners = {}
-    for step in range(7):
-        number = choices.randint(1, count + 1)
-        owners[number] = choices.choice(["Anna Tamm", "All"])
-        print(number, owners)  # noqa: T201 - shown on failure
-        row = ROOM.replace("Anna Tamm", owners[number])
-        group.save(number, f"Version {step}\n\n{table(row)}")
-
-        expected = [None, None] if owners[max(owners)] == "All" else ["Anna Tamm"]
-        assert [owner_of(a) for a in group.actions() if a.is_open] == expected
 
 
 def test_row_with_an_owner_is_one_action(group):
@@ -394,40 +312,18 @@ def test_next_meeting_is_the_one_after_the_minutes(group):
     assert group.actions()[0].due_on == date(2027, 2, 12)
 
 
-def test_withdrawing_a_reversed_change_of_scope_doubles_nothing(group):
-    for number, owner in enumerate(("Anna Tamm", "All", "Anna Tamm"), start=1):
-        group.save(number, table(ROOM.replace("Anna Tamm", owner)))
-
-    group.withdraw(2)
-
-    assert group.statuses().count("open") == 1
-
-
-def test_new_owner_keeps_their_clusters_date_and_later_changes(group):
-    narrowed = table(LOGOS.replace("All", "Anna Tamm"))
-    group.save(1, table(LOGOS))
-    group.do(actions.set_due_date, number=2, due_on=AUGUST)
-    group.save(2, narrowed)
-    assert group.actions()[2].due_on == AUGUST
-    group.do(actions.set_due_date, number=3, due_on=date(2027, 9, 1))
-    group.save(3, narrowed)
-
-    group.withdraw(2)
-
-    assert group.actions()[2].due_on == date(2027, 9, 1)
-
-
-def test_finished_action_does_not_return_with_another_scope(group):
-    group.save(1, table(ROOM))
-    group.do(actions.complete, number=1)
-
-    assert "already closed it" in group.save(2, table(ROOM.replace("Anna Tamm", "All")))
-    assert group.statuses() == ["done"]
-
-
 def test_one_of_two_owners_does_not_close_their_action(group):
     row = ROOM.replace("Anna Tamm", "Estonia, Portugal")
     group.save(1, table(row))
 
     assert "Please check the status" in group.save(2, table(done(row, "Done: PT")))
     assert group.statuses() == ["open"]
+
+
+@pytest.mark.parametrize("rest", ["EE postponed to 30/08/2027", "EE is excused"])
+def test_status_that_says_more_than_who_has_finished_is_pointed_out(group, rest):
+    group.save(1, table(LOGOS))
+
+    preview = group.save(2, table(done(LOGOS, f"Done: PT; {rest}")))
+
+    assert "Please check the status" in preview

@@ -1,5 +1,7 @@
 """Read what has become of an action: completed, cancelled or carried forward."""
 
+import re
+from collections.abc import Iterator
 from dataclasses import replace
 from itertools import pairwise
 
@@ -86,16 +88,35 @@ def is_plain(remark: str) -> bool:
     return "?" not in remark and bool(pattern(_PLAIN).fullmatch(fold_aligned(remark)))
 
 
-def closers(remark: str) -> list[str]:
-    """Return the possible names in "Done: PL, IT; open: FR" or "PL and IT done"."""
-    folded = fold_aligned(remark)
-    ends = [match.end() for match in pattern(_CLAUSE_END).finditer(folded)]
-    names = []
-    for start, end in pairwise([0, *ends, len(remark)]):
-        clause = remark[start:end]
-        pending = f"not|be(?= {_CLOSED})"  # "BE" alone is Belgium
-        if mentions(f"{vocabulary.OPEN}|{vocabulary.RESERVATION}|{pending}", clause):
-            continue
-        if status := pattern(_CLOSED_BY).search(folded[start:end]):
-            names += [clause[: status.start()], clause[status.end() :]]
-    return [name for part in names if (name := part.strip(" .,;:()-\u2013"))]
+def closers(remark: str) -> Iterator[tuple[str, bool]]:
+    """Yield the possible names in "Done: PL; IT dropped", and whether they cancel."""
+    for clause in _clauses(remark):
+        if status := _closure_in(clause):
+            is_cancelled = mentions(vocabulary.CANCELLED, status[0])
+            for part in (clause[: status.start()], clause[status.end() :]):
+                if name := part.strip(" .,;:()-\u2013"):
+                    yield name, is_cancelled
+
+
+def says_more(remark: str) -> bool:
+    """Whether a remark says anything but who has closed an action and who has not."""
+    return any(
+        any(map(str.isdigit, clause)) or not mentions(f"{vocabulary.OPEN}|not", clause)
+        for clause in _clauses(remark)
+        if any(map(str.isalnum, clause)) and not _closure_in(clause)
+    )
+
+
+def _clauses(remark: str) -> list[str]:
+    ends = [end.end() for end in pattern(_CLAUSE_END).finditer(fold_aligned(remark))]
+    return [remark[start:end] for start, end in pairwise([0, *ends, len(remark)])]
+
+
+def _closure_in(clause: str) -> re.Match[str] | None:
+    """Find the word that closes an action, unless the clause has another status too."""
+    pending = f"not|be(?= {_CLOSED})"  # "BE" alone is Belgium
+    if mentions(f"{vocabulary.OPEN}|{vocabulary.RESERVATION}|{pending}", clause):
+        return None
+    if mentions(vocabulary.DONE, clause) and mentions(vocabulary.CANCELLED, clause):
+        return None
+    return pattern(_CLOSED_BY).search(fold_aligned(clause))

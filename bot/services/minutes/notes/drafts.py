@@ -96,6 +96,7 @@ def choose_owner(
             candidates={},
             edited=(*item.edited, "owners"),
         )
+        item = linking.with_edited_owners(item, note_items.history_of(work, draft))
     return _save_changed(work, draft.with_item(index, item))
 
 
@@ -136,7 +137,7 @@ def recheck(
     old = load(work, token).with_ticks(ticks)
     new = note_items.up_to_date(work, old)
     before, after = (
-        [(item.numbers, item.choices, item.adopts) for item in draft.items]
+        [(item.records, item.choices, item.adopts) for item in draft.items]
         for draft in (old, new)
     )
     is_repeat = all(item.is_unchanged for item in new.items if item.selected)
@@ -177,6 +178,8 @@ def edit_item(
         history = note_items.history_of(work, draft)
         number = int(link[2:]) if link in link_options(item, history) else None
         item = linking.link_by_hand(item, number, history)
+    elif "owners" in item.edited:
+        item = linking.with_edited_owners(item, note_items.history_of(work, draft))
     if status and is_new_status:
         item = item.with_status(ActionStatus(status))
     if old is None or not old.is_editable:

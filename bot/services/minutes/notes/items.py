@@ -226,17 +226,19 @@ def _row(action: ProposedAction) -> str | None:
 def _with_remark(item: NotesItem, remark: str, index: OwnerIndex) -> NotesItem:
     """Read which clusters a status such as "Done: PL, IT" is about."""
     matches = [
-        m for names in statuses.closers(remark) for m in index.resolve_each(names)
+        (match, is_cancelled)
+        for names, is_cancelled in statuses.closers(remark)
+        for match in index.resolve_each(names)
     ]
-    keys = []
-    for match in matches:
+    keys = {}
+    for match, is_cancelled in matches:
         # Here "DE" is the country, even if it is also someone's initials.
         clusters = [each for each in match.candidates if each.person is None]
         meant = clusters or match.candidates
         if len(meant) == 1 and meant[0].cluster:
-            keys.append(meant[0].cluster.key)
+            keys[meant[0].cluster.key] = is_cancelled
     if keys:
-        is_unread = len(keys) < len(matches)
+        is_unread = len(keys) < len(matches) or statuses.says_more(remark)
     elif item.is_open or item.is_carried_forward:
         is_unread = statuses.may_close(remark) or any(map(str.isdigit, remark))
     else:
@@ -246,5 +248,6 @@ def _with_remark(item: NotesItem, remark: str, index: OwnerIndex) -> NotesItem:
         is_unread=is_unread,
         remark=remark,
         closed_for=tuple(keys),
+        cancelled_for=tuple(key for key, is_cancelled in keys.items() if is_cancelled),
         is_uncertain=item.is_done and not keys,
     )

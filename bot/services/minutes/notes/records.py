@@ -9,7 +9,7 @@ from bot.domain.actions.rules import ActionChange
 from bot.domain.actions.statements import Statement, StatementKind
 from bot.domain.meetings import Decision, DecisionStatus, Meeting
 from bot.domain.meetings.decisions import NOTES_SOURCE, DecisionKind
-from bot.domain.minutes import corrections, outcomes
+from bot.domain.minutes import corrections, outcomes, scope
 from bot.domain.minutes.drafts import OWNER_NOTE, NotesDraft, NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ItemValues
@@ -85,7 +85,7 @@ def _replaced(draft: NotesDraft, history: History) -> Iterator[Statement]:
     """Yield the earlier version's statements, except where the user keeps them."""
     ticked = [item for item in draft.items if item.selected and not item.choices]
     decisions = {n for item in ticked if item.is_decision for n in item.numbers}
-    actions = {n for item in ticked if not item.is_decision for n in item.numbers}
+    actions = {n for item in ticked if not item.is_decision for n in item.records}
     shown = {n for item in draft.items for n in outcomes.actions_of(item, history)}
     listed = {n for item in draft.items if item.is_decision for n in item.numbers}
     for each in history.own:
@@ -116,6 +116,7 @@ def _action(
             linked = [replace(each, action=number) for each in said]
             statement_rows.save(work.session, work.sig.id, linked)
         numbers.append(number)
+    about_stored += scope.replacements(item, numbers[0], history)
     return tuple(numbers), about_stored
 
 

@@ -90,6 +90,7 @@ def _changed_entries(
             item = _action(int(ref[2:]), history)
             if item and new:
                 item = _edited(work, item, old, new, names=names, day=draft.held_on)
+                item = linking.with_edited_owners(item, history)
             elif item:
                 item = replace(item, is_omitted=True)
         if item:
@@ -138,8 +139,9 @@ def _changed_notes(
 
 def _as_correction(item: NotesItem, before: Sequence[NotesItem]) -> NotesItem:
     """Mark the cells of a stored action's row that an edit has changed."""
-    old = next((each for each in before if each.link == item.link), None)
-    if old is None or not (item.numbers and item.read):
+    rows = (each for each in before if not each.is_decision)
+    old = next((each for each in rows if {*each.records} & {*item.records}), None)
+    if old is None or item.is_decision or not item.read:
         return item
     values = {
         name: getattr(item.cells, name)
