@@ -40,6 +40,8 @@ def line(view: ActionView, today: date, *, with_owner: bool = True) -> str:
         remaining = [copy for copy in view.copies if copy.action.is_open]
         remaining.sort(key=lambda copy: copy.action.sort_key)
         facts[1:] = [due(remaining[0].action, today)] if remaining else []
+        if len({copy.action.due_on for copy in remaining}) > 1:
+            facts.append("some clusters have more time")
         if len(remaining) < len(view.copies) and remaining:
             names = ", ".join(f"{mrkdwn(c.owner)} ({c.action.ref})" for c in remaining)
             facts.append(f"still open: {truncate(names, _NAMES)}")

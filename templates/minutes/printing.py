@@ -33,6 +33,7 @@ _NEW_ROW = re.compile(
     r"\|  \| (?P<text>[^|]+) \| (?P<who>[^|]*) "
     r"\| (?P<due>[^|]*) \| (?P<status>[^|]*) \|"
 )
+_STRUCK = re.compile(r"&#126;&#126;(\S[^|\n]{0,2000}?)&#126;&#126;")
 _LINE_END = re.compile(r"(?m)\. (?=[A-Z])| \||\s*(?:<br ?/?>|\\)?$")
 
 
@@ -69,7 +70,8 @@ def _printed_text(record: MinutesSource, design: GroupDesign) -> str:
     state = places.UNAPPROVED
     if record.approval:
         state = f"Approved on {long_date(record.approval.approved_on)}"
-    return in_design(printable(document.text_of(record)), record.meeting, design, state)
+    text = _STRUCK.sub(r"<s>\1</s>", printable(document.text_of(record)))
+    return in_design(text, record.meeting, design, state)
 
 
 def in_design(text: str, meeting: Meeting, design: GroupDesign, state: str = "") -> str:

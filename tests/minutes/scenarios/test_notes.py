@@ -516,3 +516,17 @@ def test_deferred_question_is_included_in_next_digest(empty_group, slack):
     assert all("This week in" in m.text for m in unsolicited)
     assert len(unsolicited) == 3
     assert any("is still an idea" in text_of(m) for m in unsolicited)
+
+
+@pytest.mark.slow
+def test_line_for_all_clusters_says_if_their_dates_differ(group):
+    chair = group.chair
+    chair.command("/action", "All: send the figures by 1 March", channel=CHANNEL)
+    chair.press(group.wait_for(chair, "Is this right?"), "Save")
+    group.slack.wait_until(group.actions)
+    chair.command("/action", "due A-2 1 April", channel=CHANNEL)
+    group.wait_for(chair, "1 April")
+
+    chair.command("/action", "list", channel=CHANNEL)
+
+    assert "1 March" in text_of(group.wait_for(chair, "some clusters have more time"))

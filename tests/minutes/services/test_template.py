@@ -318,3 +318,12 @@ def test_struck_through_marks_do_not_count(group):
     draft = group.preview(2, write(text, "Minutes of M-1", 1, "~~Yes~~")).draft
 
     assert (draft.attendance.present, draft.approvals, len(draft.unread)) == ((), (), 2)
+
+
+@pytest.mark.slow
+def test_struck_words_are_printed_without_markup(group):
+    group.save(2, "We meet in ~~Porto~~ Ghent.")
+
+    file = printing.pdf_file(group.record(2), group.do(documents.get_design))
+
+    assert "We meet in Porto Ghent" in read_document(file.name, file.content).text
