@@ -40,7 +40,7 @@ _LINE_END = re.compile(r"(?m)\. (?=[A-Z])| \||\s*(?:<br ?/?>|\\)?$")
 def pdf_file(record: MinutesSource, design: GroupDesign) -> OutgoingFile:
     """Return the minutes as a PDF, or as a web page if none can be made."""
     page = document.files(record, language=design.language)[1]
-    text = _printed_text(record, design)
+    text = _STRUCK.sub(r"(struck out: \1)", _printed_text(record, design))
     with suppress(UnavailableError):
         return OutgoingFile(
             name=f"{page.name.removesuffix('.html')}.pdf",
@@ -70,7 +70,7 @@ def _printed_text(record: MinutesSource, design: GroupDesign) -> str:
     state = places.UNAPPROVED
     if record.approval:
         state = f"Approved on {long_date(record.approval.approved_on)}"
-    text = _STRUCK.sub(r"<s>\1</s>", printable(document.text_of(record)))
+    text = printable(document.text_of(record))
     return in_design(text, record.meeting, design, state)
 
 

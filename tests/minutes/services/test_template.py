@@ -326,4 +326,4 @@ def test_struck_words_are_printed_without_markup(group):
 
     file = printing.pdf_file(group.record(2), group.do(documents.get_design))
 
-    assert "We meet in Porto Ghent" in read_document(file.name, file.content).text
+    assert "in (struck out: Porto) Ghent" in read_document(file.name, file.content).text
