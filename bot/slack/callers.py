@@ -19,7 +19,7 @@ from bot.domain.group.members import can_represent_cluster
 from bot.domain.group.models import Sig
 from bot.services.group import members
 from bot.services.group.callers import groups_in
-from bot.services.group.members import Caller, Origin, Profile, SlackAccount
+from bot.services.group.members import Caller, Origin, Profile, SlackAccount, presence
 from bot.slack import lookups
 from bot.slack.deps import Deps
 from bot.slack.payloads import channel_of, group_of, user_of
@@ -79,6 +79,9 @@ def caller(args: Args, deps: Deps, *, sig_id: int | None = None) -> Caller:
         member = members.reactivate(deps.db, deps.clock, origin)
     if member is None:
         member = _newcomer(args, deps, origin)
+    is_first_seen = origin.channel_id == member.sig.channel_id != member.actor.seen_in
+    if is_first_seen and not args.body.get("is_replayed"):  # a replay sets its channel
+        presence.record_seen(deps.db, member.sig, member.person.id)
     if not member.has_seen_notice:
         team = member.person.team_id
         raise NewcomerError(replace(origin, user_team_id=team), member.person.zone)

@@ -459,9 +459,7 @@ def _kept_if_unconfirmed(request: Request) -> Iterator[None]:
             about = (body.get("message") or {}).get("text")
             pressed = (body["actions"][0].get("text") or {}).get("text")
             label = ": ".join(filter(None, (pressed, about)))
-            # Another choice in the same vote replaces the first.
-            message_ts = (body.get("container") or {}).get("message_ts")
-            subject = f"{message_ts or request.action_id}:{request.value}"
+            subject = f"{request.action_id}:{request.value}"
         else:
             raise
         request.run(

@@ -195,6 +195,11 @@ def claim_decided(claim: ClusterClaim) -> Post:
             "chair if this doesn't seem right."
         )
         return paragraph(text, button("Choose my cluster", CHOOSE_CLUSTER, sig_id))
+    if not claim.has_vote:
+        return paragraph(
+            f"You've been confirmed for {where}. The cluster itself still awaits the "
+            "chair's confirmation, and I'll let you know when it can vote."
+        )
     text = f"You've been confirmed, so you can now vote and answer for {where}."
     if claim.kept:
         text += " What you tried earlier doesn't count until you press *Continue*:"
@@ -210,6 +215,12 @@ def claim_decided(claim: ClusterClaim) -> Post:
 
 def claim_decided_for_actor(claim: ClusterClaim) -> Post:
     """Confirm a decision about a member to the person who took it."""
+    if not (claim.has_vote or claim.is_declined):
+        return paragraph(
+            f"{member_name(claim.member)} has been confirmed. "
+            f"*{mrkdwn(claim.cluster.name)}* can vote once the cluster has been "
+            "confirmed too; it's in the chair's inbox."
+        )
     outcome = "is no longer listed under" if claim.is_declined else "can now vote for"
     return paragraph(
         f"{member_name(claim.member)} {outcome} *{mrkdwn(claim.cluster.name)}*."

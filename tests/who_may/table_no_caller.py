@@ -38,6 +38,7 @@ NO_CALLER = {
     "group.members.commands.apply_account_event": SLACK,
     "group.members.presence.record_accounts": SLACK,
     "group.members.presence.record_presence": SLACK,
+    "group.members.presence.record_seen": SLACK,
     "group.callers.find": "every handler, to find out who the caller is",
     "group.members.onboarding.load_welcome": NEWCOMER,
     "group.members.onboarding.join": NEWCOMER,

@@ -1,6 +1,6 @@
 """Roles and the permission table that every use case checks."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date
 from enum import StrEnum
 from typing import Self
@@ -141,7 +141,8 @@ class Actor:
 
     Three fields restrict guests and are ignored for other roles: ``may_submit``,
     ``expires_on`` (the last day of access, in the group's time zone) and ``meetings``
-    (the numbers of the meetings they may attend, or None for all).
+    (the numbers of the meetings they may attend, or None for all). ``seen_in`` is the
+    channel that they were last known to be in.
     """
 
     person_id: int
@@ -152,6 +153,7 @@ class Actor:
     expires_on: date | None = None
     meetings: tuple[int, ...] | None = None
     is_confirmed: bool = True
+    seen_in: str | None = field(default=None, compare=False)
 
     @property
     def speaks_for(self) -> int | None:

@@ -152,13 +152,15 @@ class ChairVacancy:
 class ClusterClaim:
     """A member and the cluster that they chose for themselves.
 
-    ``kept`` has the labels of what they tried to do meanwhile, by key.
+    ``kept`` has the labels of what they tried to do meanwhile, by key. ``has_vote`` is
+    False while the cluster itself awaits confirmation.
     """
 
     sig: Sig
     member: Member
     cluster: Cluster
     kept: tuple[tuple[str, str], ...] = ()
+    has_vote: bool = True
 
     @property
     def is_declined(self) -> bool:

@@ -122,7 +122,13 @@ def _claim(work: UnitOfWork, person_id: int, cluster_id: int) -> ClusterClaim:
     for member in work.roster():
         if member.person.id == person_id:
             cluster = cluster_rows.cluster(work.session, work.sig.id, cluster_id)
-            return ClusterClaim(sig=work.sig, member=member, cluster=cluster)
+            waiting = cluster_proposal_rows.without_vote(work.session, work.sig.id)
+            return ClusterClaim(
+                sig=work.sig,
+                member=member,
+                cluster=cluster,
+                has_vote=cluster_id not in waiting,
+            )
     raise NotFoundError("This person is no longer in the group.")
 
 

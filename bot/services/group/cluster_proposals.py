@@ -76,6 +76,15 @@ def accept_cluster(
         cluster_id = proposal.cluster_id or _add_legacy_cluster(work, group, proposal)
         proposal = _decide(work, group, proposal, cluster_id)
         _confirm_proposer(work, group, proposal)
+        for member in group.members:
+            membership = member.membership
+            has_waited = membership.cluster_id == cluster_id and membership.is_confirmed
+            if (
+                has_waited
+                and member.person.id != proposal.person_id
+                and member.person.user_id
+            ):
+                claims.tell_outcome(work, membership)
     return _notice(work, proposal)
 
 

@@ -5,7 +5,12 @@ from dataclasses import dataclass
 from typing import TypeVar
 
 from bot.domain import meetings
-from bot.domain.common.errors import ErrorMessage, NotAllowedError, NotFoundError
+from bot.domain.common.errors import (
+    ErrorMessage,
+    NotAllowedError,
+    NotFoundError,
+    UnconfirmedError,
+)
 from bot.domain.common.outbox import OutboxMessage
 from bot.domain.common.references import RecordKind, label, parse
 from bot.domain.group.clusters import Cluster, OrganisationStatus
@@ -163,7 +168,7 @@ def voting_cluster_of(work: UserUnitOfWork) -> Cluster:
     """Return the caller's cluster, if it has a vote."""
     cluster = cluster_of(work)
     if cluster.key not in seats_of(work).voting:
-        raise NotAllowedError("Your cluster can vote once the chair has confirmed it.")
+        raise UnconfirmedError("Your cluster can vote once the chair has confirmed it.")
     return cluster
 
 

@@ -23,6 +23,7 @@ from bot.services.overview import privacy
 from bot.services.polls import commands as polls
 from bot.services.recommendations import commands as recommendations
 from bot.services.whitepaper import comments
+from templates.group import members as member_views
 from templates.minutes import document
 
 from support import stored
@@ -213,3 +214,25 @@ def test_replaced_survey_answer_is_reported(group):
         group.do(surveys.answer, group.find(user), survey_id=1, values={"text": user})
 
     assert [m.recipient for m in group.messages(MessageKind.VOTE_REPLACED)] == ["UEE"]
+
+
+def test_member_confirmed_before_their_cluster_hears_of_both(group):
+    cluster = group.join("UVENDOR", proposed=NEW_CLUSTER).cluster
+    person = group.join("USECOND", cluster_id=cluster.id).caller.person
+    (proposal,) = group.do(inbox.read, group.chair).clusters
+
+    claim = group.do(
+        claims.decide,
+        group.chair,
+        person_id=person.id,
+        cluster_id=cluster.id,
+        is_confirmed=True,
+    )
+    assert "can now vote" not in member_views.claim_decided(claim).text
+    assert "can now vote" not in member_views.claim_decided_for_actor(claim).text
+
+    group.do(members.accept_cluster, group.chair, proposal_id=proposal.id, version=1)
+
+    _, message = group.messages(MessageKind.CLAIM_DECIDED)
+    claim = claims.load_outcome(group.database, message)
+    assert "can now vote" in member_views.claim_decided(claim).text

@@ -273,3 +273,19 @@ def test_cluster_form_waits_for_confirmation(slack, db):
     run_command(slack, member, "/sig", "clusters edit", "kept your request")
 
     assert member.view is None
+
+
+@pytest.mark.parametrize("is_in_channel", [True, False])
+def test_request_shows_presence_only_in_the_channel(
+    slack, convenor, db, clock, is_in_channel
+):
+    stored.update(db, "membership", {"seen_in": None})
+    direct = slack.workspace.direct_channel("UMEMBER").id
+    channel = CHANNEL if is_in_channel else direct
+    slack.person("UMEMBER").command("/sig", "members", channel=channel)
+    told(slack, "UMEMBER", "<@UCHAIR>")
+
+    slack.workspace.channels[CHANNEL].members.remove("UMEMBER")
+    later(convenor, clock, days=1)
+
+    assert (find(db, "UMEMBER") is None) is is_in_channel

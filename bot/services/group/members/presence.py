@@ -62,3 +62,9 @@ def record_presence(
             member_rows.end(*where, by=None, now=work.now)
             record_change(work, "suspended", person.id)
             report_loss(work, person, members)
+
+
+def record_seen(db: Database, sig: Sig, person_id: int) -> None:
+    """Record that a member is in the group's channel, so that leaving it counts."""
+    with db.begin() as session:
+        member_rows.set_presence(session, sig.id, person_id, seen_in=sig.channel_id)
