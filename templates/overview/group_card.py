@@ -37,7 +37,7 @@ def card(sig: Sig, roster: Roster) -> Post:
 
 
 def _people(roster: Roster) -> Iterator[str]:
-    members = [entry.member for entry in roster.entries]
+    members = [entry.member for entry in roster.entries if entry.member.is_active]
     for role, label in _CONTACTS.items():
         if names := [member_name(m) for m in members if m.membership.role is role]:
             yield f"*{label}:* {', '.join(names)}"

@@ -289,3 +289,20 @@ def test_request_shows_presence_only_in_the_channel(
     later(convenor, clock, days=1)
 
     assert (find(db, "UMEMBER") is None) is is_in_channel
+
+
+@pytest.mark.parametrize("has_event", [True, False])
+def test_deactivated_chair_is_unlisted_until_their_return(slack, db, has_event):
+    slack.admin.change_user("UCHAIR", deleted=True)
+    told(slack, "UMEMBER", "is no longer a chair")
+    slack.person("UMEMBER").command("/sig", "", channel=CHANNEL)
+    assert "<@UCHAIR>" not in str(told(slack, "UMEMBER", "Members:").blocks)
+
+    if has_event:
+        slack.admin.change_user("UCHAIR", deleted=False)
+    else:
+        slack.workspace.users["UCHAIR"].deleted = False
+        direct = slack.workspace.direct_channel("UCHAIR").id
+        slack.person("UCHAIR").command("/sig", "members", channel=direct)
+
+    told(slack, "UMEMBER", "<@UCHAIR> is now")

@@ -32,7 +32,7 @@ from bot.domain.group.members import (
 from bot.domain.group.models import Membership, Person, PersonState
 from bot.services.group import claims
 from bot.services.group.members import queries as member_queries
-from bot.services.group.members.notifications import announce_changes
+from bot.services.group.members.notifications import announce_changes, announce_return
 from bot.services.group.members.queries import GroupSnapshot, SlackAccount
 from bot.services.group.unit_of_work import (
     UnitOfWork,
@@ -352,6 +352,7 @@ def _record_account_change(
     is_back = person.state is PersonState.ACTIVE
     record_change(work, "reactivated" if is_back else "deactivated", person.id)
     if is_back:
+        announce_return(work, person.id)
         return
     active = replace(person, state=PersonState.ACTIVE)
     before = [

@@ -41,6 +41,13 @@ def announce_changes(work: UnitOfWork, before: Collection[Member]) -> None:
     _tell_chairs(work, change)
 
 
+def announce_return(work: UnitOfWork, person_id: int) -> None:
+    """Tell the channel if a reactivated account is a chair again."""
+    members = work.roster()
+    others = [member for member in members if member.person.id != person_id]
+    _tell_channel(work, RosterChange(before=others, after=members))
+
+
 def _tell_new_roles(work: UnitOfWork, change: RosterChange) -> None:
     for role in change.roles:
         if role.person.id != work.actor_id:

@@ -17,6 +17,7 @@ from bot.services.group.callers import Caller, Origin, Profile, sig_of
 from bot.services.group.cluster_proposals import add_own_cluster
 from bot.services.group.members import queries as member_queries
 from bot.services.group.members.commands import record_change
+from bot.services.group.members.notifications import announce_return
 from bot.services.group.members.queries import GroupSnapshot, SlackAccount
 from bot.services.group.unit_of_work import UnitOfWork
 from storage.common import audit
@@ -228,6 +229,7 @@ def reactivate(db: Database, clock: Clock, origin: Origin) -> Caller | None:
         )
         work = UnitOfWork(session=session, sig=sig, now=clock(), actor_id=person.id)
         work.audit("returned", "person", person.id)
+        announce_return(work, person.id)
         actor = member_rows.actor(session, sig.id, person.id)
     return Caller(sig=sig, person=person, actor=actor) if actor else None
 
