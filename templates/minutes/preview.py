@@ -372,11 +372,11 @@ def _approvals(view: NotesPreview) -> Iterator[Content]:
         if obstacle:
             yield f"{text}\n:warning: {obstacle}"
         else:
-            text += "" if each.selected else "\nUnless you tick this, it stays open."
+            text = "\n".join([text, *preview_items.approval_notes(view, each)])
             box = _tick(preview_items.approval_label(each), is_on=each.selected)
             yield section(text, box, block_id=_block_id(view, index, "approval"))
     if rest := [each.ref for each in approvals[_MAX_APPROVALS:] if each.selected]:
-        yield f"Also marked as approved: {truncate(series(rest), _MAX_NAMES)}."
+        yield f"Also applied as marked: {truncate(series(rest), _MAX_NAMES)}."
 
 
 def _items(view: NotesPreview, start: int) -> Iterator[Content]:

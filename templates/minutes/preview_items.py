@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.actions.numbers import format_numbers
-from bot.domain.minutes.approvals import Approval
+from bot.domain.minutes.approvals import Approval, states_adoption
 from bot.domain.minutes.drafts import NotesItem, NotesItemKind, NotesPreview
 from bot.domain.minutes.imports import ItemValues
 from templates.common.text import mrkdwn, truncate
@@ -200,15 +200,35 @@ def names(view: NotesPreview, keys: Iterable[str]) -> str:
     return truncate(", ".join(filter(None, labels)), _MAX_NAMES)
 
 
+def approval_notes(view: NotesPreview, approval: Approval) -> Iterator[str]:
+    """Yield what an approval's checkbox leaves unsaid."""
+    if approval.is_reversal:
+        yield "The earlier version approved it. That stays on record unless taken back."
+        return
+    if not approval.selected:
+        yield "Unless you tick this, it stays open."
+    is_stated = any(
+        states_adoption(item.text, approval.ref, approval.title)
+        for item in view.draft.items
+        if item.kind is NotesItemKind.DECISION and item.selected
+    )
+    if not (approval.is_minutes or is_stated):
+        yield "Its adoption is recorded as a decision, so untick any that repeats it."
+
+
 def approval_label(approval: Approval) -> str:
     """Return what ticking an approval does."""
+    if approval.is_reversal:
+        return f"Take back the approval of {approval.ref}"
     verb = "Approve the minutes of" if approval.is_minutes else "Adopt"
     return f"{verb} {approval.ref}"
 
 
 def approval_outcome(approval: Approval) -> str:
     """Return, as plain text, what saving did with an approval."""
-    if approval.is_minutes:
+    if approval.is_reversal:
+        done = f"taken back the approval of {approval.ref}"
+    elif approval.is_minutes:
         done = f"approved the minutes of {approval.ref}"
     else:
         done = f"marked {approval.ref} as adopted"

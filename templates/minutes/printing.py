@@ -15,6 +15,7 @@ from bot.domain.minutes.entries import Entry, read_entries
 from bot.domain.minutes.models import NO_OWNER
 from bot.domain.minutes.notes import places
 from bot.domain.minutes.notes.vocabulary import DONE, mentions
+from bot.domain.recommendations.log_entries import AdoptionEntry
 from bot.domain.whitepaper.editions import PublicationKind
 from templates.common.files import OutgoingFile
 from templates.common.text import markdown_inline
@@ -119,17 +120,19 @@ def printable(body: str) -> str:
         notes = f"## Notes\n\n{notes}"
     if "**Action:**" in notes:
         notes = _ACTION_TABLE.sub(rf"\g<0>\n*{places.FURTHER_ACTIONS}*\n", notes)
-    notes = _EMPTY_ITEM.sub(r"\g<0>\n\n*Nothing was recorded under this item.*", notes)
+    notes = _EMPTY_ITEM.sub(rf"\g<0>\n\n*{places.NOTHING_RECORDED}*", notes)
     return document.without_adopted(_EMPTY_SECTION.sub("", head)) + notes + tail
 
 
 def _with_number(notes: str, entry: Entry) -> str | None:
     """Add an entry's number and details where the notes have it, if in one place."""
     ref = entry.line.split("**")[1]
+    adoption = AdoptionEntry.match(entry.text)
+    wording = f"| Recommendation R-{adoption.number} " if adoption else entry.text
     lines = [
         line
         for line in notes.split("\n")
-        if entry.text.lower() in html.unescape(line).lower()
+        if wording.lower() in html.unescape(line).lower()
     ]
     if "marked as done" in entry.details:
         return notes if any(mentions(DONE, line) for line in lines) else None

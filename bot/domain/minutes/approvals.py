@@ -22,7 +22,8 @@ LAST_MINUTES = "M"
 class Approval:
     """Minutes (M-3) or a recommendation (R-2) in the ``version`` that was shown.
 
-    ``obstacle`` says why saving the notes cannot approve it.
+    ``obstacle`` says why saving the notes cannot approve it. ``is_reversal`` means
+    that these minutes have approved it already, and selecting it takes that back.
     """
 
     ref: str
@@ -30,6 +31,7 @@ class Approval:
     version: int = 0
     selected: bool = False
     obstacle: str = ""
+    is_reversal: bool = False
 
     @property
     def is_minutes(self) -> bool:
@@ -59,17 +61,16 @@ def mentioned_approvals(text: str) -> Iterator[str]:
 
 def only_approves_minutes(decision: str) -> bool:
     """Whether a decision says that minutes are approved, and nothing else."""
-    return _only_approves(decision, _MINUTES, _QUALIFIER)
-
-
-def only_adopts(decision: str, ref: str) -> bool:
-    """Whether a decision says that this recommendation is adopted, and nothing else."""
-    others = rf"{_QUALIFIER}|is|has|recommendations?|r-\d+"
-    return _only_approves(decision, rf"\b{ref.lower()}\b", others)
-
-
-def _only_approves(decision: str, subject: str, words: str) -> bool:
     text = decision.lower()
-    if not (re.search(subject, text) and re.search(_APPROVE, text)):
+    if not (re.search(_MINUTES, text) and re.search(_APPROVE, text)):
         return False
-    return all(re.fullmatch(words, w) for w in re.findall(r"\w[\w'-]*", text))
+    return all(re.fullmatch(_QUALIFIER, w) for w in re.findall(r"\w[\w'-]*", text))
+
+
+def states_adoption(decision: str, ref: str, title: str) -> bool:
+    """Whether a decision records that this recommendation is adopted."""
+    text = decision.lower().replace(title.lower(), "recommendation")
+    refs = [f"R-{number}" for number in re.findall(r"\br-? ?(\d+)", text)]
+    is_named = ref in refs if refs else "recommendation" in text
+    is_denied = re.search(r"\bnot\b|n['\u2019]t\b|reject|postpon|defer", text)
+    return bool(is_named and re.search("adopt|approv|accept", text) and not is_denied)

@@ -61,6 +61,7 @@ class Candidate:
         self.is_withdrawn = bool(minuted) and origin is None
         self.has_lapsed = any(map(history.has_lapsed, copies))
         self.is_later = origin in after and not own
+        self.is_continued = bool(after)
         self.starts_at = origin.at if origin else history.blank.at
         self.earlier = history.earlier_version(self.numbers[0])
         self.is_open = any(

@@ -151,7 +151,12 @@ class NotesItem:
     def kept_fields(self) -> tuple[str, ...]:
         """The fields in which the stored record is kept although the notes differ."""
         differences = self._differences(self.read.read) if self.read else ()
-        return tuple(name for name in differences if name not in self.changed_fields)
+        # The owners in a row about some copies only say which ones are meant.
+        applied = {
+            *self.changed_fields,
+            *(["owners"] if self.is_copy and self.owners else []),
+        }
+        return tuple(name for name in differences if name not in applied)
 
     @property
     def unknown_owner(self) -> str:

@@ -73,7 +73,8 @@ def from_notes(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
 def last_applied(versions: Sequence[MinutesVersion]) -> str:
     """Return the last text that the decisions and actions were saved from, if any."""
     for version in reversed(versions):
-        is_applied = version.notes_import and version.notes_import.has_statements
+        notes = version.notes_import
+        is_applied = notes and (notes.has_statements or notes.has_approvals)
         if (is_applied or is_from_notes(version)) and not version.is_withdrawn:
             return version.body
     return ""

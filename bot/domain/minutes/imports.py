@@ -7,6 +7,7 @@ from enum import StrEnum
 from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.actions.models import FINISHED
 from bot.domain.meetings import Attendance
+from bot.domain.minutes.approvals import Approval
 
 
 class NotesItemKind(StrEnum):
@@ -99,7 +100,8 @@ class NotesImport:
     is the text made from the notes, if the minutes differ because edits were kept.
     ``stated_on`` is the date in the notes. ``actions`` and ``decisions`` are only found
     in imports from before schema 0034. ``approved`` are the references of the minutes
-    and recommendations that it approved. ``prepared_at`` is when its template was made.
+    and recommendations that it approved, and ``unapproved`` what it took back.
+    ``prepared_at`` is when its template was made.
     """
 
     items: tuple[ImportedItem, ...] = ()
@@ -118,13 +120,19 @@ class NotesImport:
     is_template: bool = False
     prepared_at: datetime | None = None
     approved: tuple[str, ...] = ()
+    unapproved: tuple[Approval, ...] = ()
+
+    @property
+    def has_approvals(self) -> bool:
+        """Whether it gave an approval or took one back."""
+        return bool(self.approved or self.unapproved)
 
     @property
     def has_changes(self) -> bool:
         """Whether it changed a decision, an action item or the attendance."""
         is_same_attendance = self.attendance_before == self.attendance_after
         has_records = self.has_statements or self.actions or self.decisions
-        return bool(has_records or self.approved) or not is_same_attendance
+        return bool(has_records or self.has_approvals) or not is_same_attendance
 
 
 def merge_attendance(

@@ -49,7 +49,7 @@ def statements_of(item: NotesItem, history: History) -> Iterator[list[Statement]
             )
         said = [statement, *_adopted(item, statement, history)]
         if number is None:
-            said += scope.earlier_replacements(item, history)
+            said += scope.inherited_statements(item, history)
         others = history.others(number) if number else []
         if item.is_fresh:
             said += _overwritten(statement, others)

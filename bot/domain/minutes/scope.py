@@ -33,7 +33,9 @@ def resolve(
         else:
             meant, other = other, candidate
             is_closed = not (candidate.is_open or candidate.has_lapsed)
-            is_doubtful = is_closed and candidate.is_current and not candidate.is_later
+            is_doubtful = (
+                is_closed and candidate.is_current and not candidate.is_continued
+            )
             if is_doubtful and not item.is_linked_by_hand:
                 item = replace(
                     item, selected=False, is_suggestion=True, warning=_FINISHED
@@ -97,8 +99,8 @@ def replacements(item: NotesItem, number: int, history: History) -> Iterator[Sta
         yield _replacement(said, replaced, number)
 
 
-def earlier_replacements(item: NotesItem, history: History) -> Iterator[Statement]:
-    """Yield for a new record that the minutes saved so far meant the other ones."""
+def inherited_statements(item: NotesItem, history: History) -> Iterator[Statement]:
+    """Yield what the minutes saved so far say about a record that is being added."""
     by_version = {
         (each.meeting, each.revision): each
         for number in item.replaces
@@ -106,6 +108,12 @@ def earlier_replacements(item: NotesItem, history: History) -> Iterator[Statemen
         if each.names_owners and each.is_listing
     }
     for each in by_version.values():
+        is_later = each.at > history.blank.at
+        if is_later and each.closes and each.read_owners == item.owners:
+            # They closed it for its new owners before this record existed.
+            closure = replace(each, id=0, action=None, fields=("status",))
+            yield replace(closure, read_owners=())
+            continue
         said = _replacement(each, None, item.replaces[0])
         is_corrected = each in history.own
         yield (

@@ -1,6 +1,7 @@
 """Approve earlier minutes and adopt recommendations when a meeting's notes say so."""
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import replace
 from datetime import date
 
@@ -8,7 +9,7 @@ from bot.domain.common.errors import ConvenorError
 from bot.domain.common.permissions import Permission
 from bot.domain.meetings import DecisionStatus, Meeting, MinutesStatus
 from bot.domain.minutes import latest_version
-from bot.domain.minutes.approvals import LAST_MINUTES, Approval, only_adopts
+from bot.domain.minutes.approvals import LAST_MINUTES, Approval, states_adoption
 from bot.domain.minutes.corrections import imports_in_force
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.log_entries import AdoptionEntry
@@ -24,11 +25,8 @@ from storage.meetings import records as meeting_rows
 from storage.minutes import records as minutes_rows
 
 _NOT_PENDING = "It isn't awaiting approval, so nothing changes."
+_CHANGED = "It has changed since the preview. Please check it first."
 _CORRECTIONS = "Resolve the suggested corrections before you save, or approve it later."
-_STAYS = (
-    "The earlier version of these minutes approved it, and that stands. To take it "
-    "back, withdraw the minutes first, then send this version again."
-)
 
 
 def pending(work: UnitOfWork, day: date) -> Iterator[Approval]:
@@ -49,10 +47,12 @@ def propose(
     day: date,
     stated: Mapping[str, bool],
     earlier: Collection[str] = (),
+    refused: Collection[str] = (),
 ) -> Iterator[Approval]:
     """Yield the preview's lines for the references that notes mark or only mention.
 
-    ``earlier`` are those that other versions of the same minutes have approved.
+    ``earlier`` are those that other versions of the same minutes have approved, and
+    ``refused`` those that the notes answer with No.
     """
     waiting = (
         {each.ref: each for each in pending(work, day)} if stated or earlier else {}
@@ -66,8 +66,8 @@ def propose(
         elif is_marked and ref not in earlier:
             yield Approval(ref=ref, obstacle=_NOT_PENDING)
     for ref in earlier:
-        if not stated.get(ref) and ref not in waiting:
-            yield Approval(ref=ref, obstacle=_STAYS)
+        if ref not in waiting:
+            yield Approval(ref=ref, is_reversal=True, selected=ref in refused)
 
 
 def _with_version(work: UnitOfWork, approval: Approval) -> Approval:
@@ -82,37 +82,77 @@ def _with_version(work: UnitOfWork, approval: Approval) -> Approval:
 
 
 def apply(
-    work: UserUnitOfWork, meeting: Meeting, approvals: Iterable[Approval]
+    work: UserUnitOfWork, meeting: Meeting, approvals: Sequence[Approval]
 ) -> tuple[Approval, ...]:
-    """Approve the ticked ones; return them, each with the reason if it was refused."""
-    _renew_decisions(work, meeting)
+    """Apply the ticked ones; return them, each with the reason if it was refused."""
+    ticked = [each for each in approvals if each.selected]
+    offered = {each.ref for each in approvals}
+    ticked += [
+        Approval(ref=record.ref, is_reversal=True)
+        for record in _without_decision(work, meeting)
+        if record.ref not in offered
+    ]
     results = []
-    for approval in (each for each in approvals if each.selected):
+    for approval in ticked:
+        step = _reverse if approval.is_reversal else _approve
         try:
-            _approve(work, meeting, approval)
+            results.append(step(work, meeting, replace(approval, obstacle="")))
         except ConvenorError as error:  # raised before anything is written
             results.append(replace(approval, obstacle=str(error)))
-        else:
-            results.append(replace(approval, obstacle=""))
+    for record in _without_decision(work, meeting):
+        _with_decision(work, meeting, record)
     return tuple(results)
 
 
-def _approve(work: UserUnitOfWork, meeting: Meeting, approval: Approval) -> None:
+def _reverse(work: UserUnitOfWork, meeting: Meeting, approval: Approval) -> Approval:
+    """Take an approval back, and return it with the version that Undo would approve."""
+    work.require(_permission(approval))
+    if not _is_approved_at(work, approval, meeting):
+        raise ConvenorError(_CHANGED)
+    if approval.is_minutes:
+        minutes_commands.remove_approval(work, approval.number)
+        return _with_version(work, approval)
+    scope = work.session, work.sig.id, approval.number
+    decision = recommendation_rows.lock(*scope).recommendation.decision
+    revision = minutes_rows.next_revision(work.session, meeting.id)
+    added = [
+        replace(each, replaced_by=revision)
+        for each in statements.of_meeting(work, meeting)
+        if each.is_in_force and each.is_added_by_hand and each.decision == decision
+    ]
+    statements.apply(work, added)
+    rounds.undo_ruling(work, approval.number)
+    return replace(approval, version=recommendation_rows.lock(*scope).version)
+
+
+def reinstate(
+    work: UserUnitOfWork, meeting: Meeting, reversed_: Iterable[Approval]
+) -> None:
+    """Approve again what an undone correction took back, unless it has changed."""
+    for approval in reversed_:
+        if approval.ref in _approved_by(work, meeting):
+            work.require(_permission(approval))
+            with suppress(ConvenorError):
+                _approve(work, meeting, approval)
+
+
+def _approve(work: UserUnitOfWork, meeting: Meeting, approval: Approval) -> Approval:
     work.require(_permission(approval))
     if approval.is_minutes:
         minutes_commands.record_approval(
             work, approval.number, approval.version, at=meeting
         )
-        return
+        return approval
     record = recommendation_rows.lock(work.session, work.sig.id, approval.number)
     if record.version != approval.version or not record.is_open:
-        raise ConvenorError("It has changed since the preview. Please check it first.")
+        raise ConvenorError(_CHANGED)
     ruling = ChairDecision(
         status=RecommendationStatus.ADOPTED,
         version=_with_decision(work, meeting, record).version,
         reason=_reason(meeting),
     )
     rounds.apply_ruling(work, approval.number, ruling)
+    return approval
 
 
 def _with_decision(
@@ -123,7 +163,9 @@ def _with_decision(
     text = str(AdoptionEntry(number=adopted.number, title=adopted.title))
     for each in decision_rows.of_meeting(work.session, meeting.id):
         decision = each.decision
-        is_adoption = decision.text == text or only_adopts(decision.text, record.ref)
+        is_adoption = decision.text == text or states_adoption(
+            decision.text, record.ref, adopted.title
+        )
         if is_adoption and decision.status is DecisionStatus.ADOPTED:
             number = decision.number
             break
@@ -135,15 +177,21 @@ def _with_decision(
     return recommendation_rows.update(work.session, linked)
 
 
-def _renew_decisions(work: UnitOfWork, meeting: Meeting) -> None:
-    """Record an adoption again if a correction has dropped the line that stated it."""
+def _approved_by(work: UnitOfWork, meeting: Meeting) -> list[str]:
     imports = imports_in_force(minutes_rows.versions(work.session, meeting.id))
-    for approval in (Approval(ref=ref) for each in imports for ref in each.approved):
+    return sorted({ref for each in imports for ref in each.approved})
+
+
+def _without_decision(
+    work: UnitOfWork, meeting: Meeting
+) -> Iterator[RecommendationRecord]:
+    """Yield what a meeting adopted by a decision that a correction has withdrawn."""
+    for approval in (Approval(ref=ref) for ref in _approved_by(work, meeting)):
         if approval.is_minutes or not _is_approved_at(work, approval, meeting):
             continue
         record = recommendation_rows.lock(work.session, work.sig.id, approval.number)
         if decision_log.is_withdrawn(work, record):
-            _with_decision(work, meeting, record)
+            yield record
 
 
 def take_back(work: UserUnitOfWork, meeting: Meeting, refs: Iterable[str]) -> list[str]:

@@ -29,7 +29,8 @@ def reinstate(
         attendance = merge_attendance(
             attendance, old=record.attendance_before, new=record.attendance_after
         )
-        approved += record.approved
+        dropped = {each.ref for each in record.unapproved}
+        approved = [ref for ref in (*approved, *record.approved) if ref not in dropped]
         if record.has_text:
             notes = replace(record, composed=record.composed or version.body)
     if notes is None:

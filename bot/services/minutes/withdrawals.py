@@ -150,6 +150,8 @@ def retract(
                 changed, withdrawn_at=work.now, withdrawn_reason=reason or None
             )
             minutes_rows.update_version(work.session, meeting.id, changed)
+    for each in imports_in_force(undone):
+        approvals.reinstate(work, meeting, each.unapproved)
     minutes_rows.set_status(work.session, meeting.id, _status(work, meeting))
     minutes_commands.after_change(work, meeting, "withdrew minutes")
     meeting_reminders.replan(work, {meeting.number})

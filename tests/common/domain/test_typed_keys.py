@@ -8,6 +8,7 @@ import pytest
 
 from bot.domain.actions.keys import ActionChangeKey, ActionReminderKey, DigestKey
 from bot.domain.actions.rules import ActionChange
+from bot.domain.actions.statements import ReplacedBy
 from bot.domain.common.keys import GreetingKey, RefreshKey
 from bot.domain.common.outbox import MessageKind, MessageSubject, subject_of
 from bot.domain.common.permissions import Role
@@ -52,6 +53,7 @@ KEYS = {
         number=3, title="Vouchers: a pilot"
     ),
     "R-3 is reopened: Vouchers": ReopeningEntry(number=3, title="Vouchers"),
+    "Continues as A-4.": ReplacedBy(number=4),
     "greeting:T1:C2": GreetingKey(team_id="T1", channel_id="C2"),
     "digest:1:2026-W48:10|31:2": RefreshKey(
         original="digest:1:2026-W48:10", stamp="31:2"

@@ -10,7 +10,7 @@ from bot.services.minutes import commands as minutes
 from bot.services.minutes import withdrawals
 from bot.services.minutes.notes import commands, drafts
 from bot.services.recommendations import commands as recommendations
-from templates.minutes import document
+from templates.minutes import document, printing
 
 from support.monthly_minutes import MonthlyGroup, shown
 
@@ -152,7 +152,9 @@ def test_adoption_is_a_decision_of_the_meeting_and_undo_withdraws_it(group):
     assert recommendation(group).recommendation.decision is None
 
 
-@pytest.mark.parametrize("line", ["R-1 is adopted", "We adopt recommendation R-1"])
+@pytest.mark.parametrize(
+    "line", ["R-1 is adopted", "The group adopted the recommendation on vouchers"]
+)
 def test_adoption_that_is_also_minuted_is_one_decision(group, line):
     group.save(2, f"{marked(group)}\nDecision: {line}")
 
@@ -160,8 +162,16 @@ def test_adoption_that_is_also_minuted_is_one_decision(group, line):
     assert recommendation(group).recommendation.decision == 2
 
 
-def test_other_decision_on_a_recommendation_is_not_its_adoption(group):
-    group.save(2, f"{marked(group)}\nDecision: We agreed to translate R-1")
+@pytest.mark.parametrize(
+    "line",
+    [
+        "We agreed to translate R-1",
+        "Recommendation R-2 is adopted",
+        "The other recommendation is not adopted",
+    ],
+)
+def test_other_decision_on_a_recommendation_is_not_its_adoption(group, line):
+    group.save(2, f"{marked(group)}\nDecision: {line}")
 
     assert group.decisions()[2:] == [(2, ADOPTION)]
 
@@ -179,11 +189,48 @@ def test_adoption_keeps_a_decision_when_the_minutes_are_corrected(group, line):
     assert len(group.record(2).decisions) == 2
 
 
-def test_correction_to_no_says_how_to_take_the_approval_back(group):
+@pytest.mark.parametrize("line", ["", "Decision: R-1 is adopted"])
+def test_correction_to_no_takes_the_approvals_back_until_undone(group, line):
     text = marked(group)
-    group.save(2, text)
+    group.save(2, f"{text}\n{line}")
 
-    assert group.save(2, text.replace(MARKED, "| No |")).count("that stands") == 2
+    assert "Take back" in group.save(2, text.replace(MARKED, "| No |"))
+    assert states(group) == ("circulated", "proposed")
+    assert [meeting for meeting, _ in group.decisions()] == [1, None]
+
+    _, view = group.undo(2)
+    assert states(group) == ("approved", "adopted")
+    assert [meeting for meeting, _ in group.decisions()] == [1, 2]
+
+    group.confirm(view)
+    group.withdraw(2)
+    assert states(group) == ("circulated", "proposed")
+
+
+def test_edit_takes_an_approval_back_or_gives_it(group):
+    group.save(2, marked(group))
+
+    group.confirm(group.edit(2, MARKED, "| No |"))
+    assert states(group) == ("circulated", "proposed")
+    assert ADOPTION not in group.record(2).newest.body
+
+    group.confirm(group.edit(2, "| No |", MARKED))
+    assert states(group) == ("approved", "adopted")
+
+
+def test_deleting_the_adoption_from_the_minutes_takes_it_back(group):
+    group.save(2, f"{marked(group)}\nDecision: Sell the boat")
+
+    group.confirm(group.edit(2, f"- **D-3** {ADOPTION} (adopted)\n", ""))
+
+    assert states(group) == ("approved", "proposed")
+
+
+def test_adoption_is_announced_in_the_preview_and_printed_once(group):
+    assert "is recorded as a decision" in group.save(2, marked(group))
+
+    text = printing.printable(group.record(2).newest.body)
+    assert text.count("Share vouchers") == text.count("D-2") == 1
 
 
 def test_minuted_rejection_is_not_labelled_as_adopted(group):

@@ -219,3 +219,31 @@ def test_finished_action_does_not_return_with_another_scope(group):
 
     assert "already closed it" in group.save(2, table(ROOM.replace("Anna Tamm", "All")))
     assert group.statuses() == ["done"]
+
+
+@both_ways
+def test_completion_saved_before_the_reassignment_applies_to_it(group, first, then):
+    finished = room_for(then).replace("Open", "Done")
+    for number, text in ((1, room_for(first)), (3, finished), (2, room_for(then))):
+        group.save(number, text)
+
+    assert "Same as" not in group.save(4, finished)
+    assert group.actions()[-1].done_on == date(2027, 3, 12)
+    assert (open_owners(group), len(group.actions())) == ([], 3)
+
+
+@both_ways
+def test_reassignment_that_an_edit_reverses_leaves_the_minutes(group, first, then):
+    group.save(1, room_for(first))
+    group.save(2, room_for(then))
+
+    group.confirm(group.edit(2, f"| {then} |", f"| {first} |"))
+
+    assert open_owners(group) == OWNERS[first]
+    assert "A-3" not in group.record(2).newest.body
+
+
+def test_row_that_lists_its_clusters_is_not_said_to_differ(group):
+    group.save(1, room_for("All"))
+
+    assert "Keeps the saved" not in group.save(2, room_for("Estonia, Portugal"))

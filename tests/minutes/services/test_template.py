@@ -182,6 +182,7 @@ def test_unreadable_entry_is_quoted_and_kept(group, row, column, value):
         ("Decision", "No decision was taken."),
         ("Decision", "\n\nThe room was cold."),
         ("Decision", "~~We change lab.~~"),
+        ("Action", "piet make new excel until 25.3., anna check it until 30.3."),
         ("Decision", "approved"),
         ("Decision", "not discussed, no time"),
         ("Action", "everyone except Piet to send photos"),

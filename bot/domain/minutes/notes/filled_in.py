@@ -42,6 +42,7 @@ _ACTION_ENTRY = re.compile(
     r"(?P<action>.+) \((?P<owner>[^()]+?)(?:, due (?P<due>[^()]+))?\)\W*(?P<status>.*)"
 )
 _DAY = re.compile(r"\b\d\d?(?: [^\W\d]{3}|[./]\d\d?[./\d]*)")
+_DEADLINE = r"\b(?:by|before|until|till?|due|bis) \d"
 _MARKED = {Place.DECISION, Place.ACTION}
 _TICKED = {Place.ATTENDANCE, Place.APPROVAL}
 _HEADINGS = {Place.LABEL, Place.HEADING}
@@ -58,6 +59,7 @@ class FilledInReader:
         self._decisions: list[ProposedDecision] = []
         self._actions: list[ProposedAction] = []
         self._approvals: dict[str, bool] = {}
+        self._refused: list[str] = []
         self._unread: list[str] = []
 
     def _read_places(self, lines: Sequence[PlacedLine]) -> None:
@@ -116,6 +118,7 @@ class FilledInReader:
             actions=tuple(self._actions[:MAX_ITEMS]),
             is_truncated=bool(self._decisions[MAX_ITEMS:] or self._actions[MAX_ITEMS:]),
             approvals=self._approvals,
+            refused=tuple(self._refused),
             unread=tuple(self._unread),
             is_template=True,
         )
@@ -157,6 +160,8 @@ class FilledInReader:
         )
         if answer:
             self._approvals[reference[0]] = is_approved
+        if answer and _is(_NO, answer):
+            self._refused.append(reference[0])
         return is_approved or _is(_NO, answer)
 
     def _row(self, line: PlacedLine) -> bool:
@@ -213,6 +218,8 @@ class FilledInReader:
         )
         is_clear = not any(map(self._reader.people.is_known, others))
         is_clear = is_clear and all(_is_plain(each, line.text) for each in actions)
+        deadlines = vocabulary.pattern(_DEADLINE).findall(fold_aligned(line.text))
+        is_clear = is_clear and len(deadlines) <= len(actions)
         for action in actions:
             is_certain = is_clear and _is_certain(line)
             self._add_action(replace(action, is_suggestion=not is_certain))

@@ -79,7 +79,8 @@ class ParsedNotes:
     ``is_truncated`` means that it has more than ``MAX_ITEMS`` actions or decisions.
     ``replies`` are later messages in an email thread, which may correct the notes.
     ``approvals`` maps the references to approve to whether they are clearly marked,
-    and ``unread`` quotes a template's entries that could not be read.
+    and ``refused`` are those marked with No. ``unread`` quotes a template's entries
+    that could not be read.
     """
 
     kind: TextKind = TextKind.NOTES
@@ -93,4 +94,5 @@ class ParsedNotes:
     replies: tuple[str, ...] = ()
     is_template: bool = False
     approvals: Mapping[str, bool] = field(default_factory=dict, hash=False)
+    refused: tuple[str, ...] = ()
     unread: tuple[str, ...] = ()

@@ -28,6 +28,7 @@ OTHER_BUSINESS = "Any other business"
 UNAPPROVED = "Draft, not yet approved"
 PROPOSED = " (proposed)"
 FURTHER_ACTIONS = "Further actions appear under their agenda items."
+NOTHING_RECORDED = "Nothing was recorded under this item."
 HINTS = {
     "": "[Fill in what applies, then send this file to Convenor in Slack.]",
     ATTENDANCE: "[Put an X under Present or Apologies. Add a row for anyone else.]",
@@ -40,7 +41,9 @@ HINTS = {
 _STAMP_FORMAT = "[Prepared %Y-%m-%d %H:%M:%S UTC]"
 
 _STAMP = re.compile(r"\[Prepared [\d: -]{19} UTC\]")
-_OWN_WORDS = "|".join(map(re.escape, (*HINTS.values(), FURTHER_ACTIONS)))
+_OWN_WORDS = "|".join(
+    map(re.escape, (*HINTS.values(), FURTHER_ACTIONS, NOTHING_RECORDED))
+)
 _HINT = re.compile(rf"[*_]?(?:{_OWN_WORDS}|{_STAMP.pattern})[*_]?")
 _BRACKET = re.compile(r"\\(?=[\[\]])")
 _COLUMNS = re.compile(r"\bReplied[\s|*]{1,20}Present[\s|*]{1,20}Apologies\b")

@@ -15,7 +15,7 @@ from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes import text as minutes_text
 from bot.domain.minutes.drafts import ImportedNotes, NotesDraft
 from bot.domain.minutes.edits import FROM_NOTES, MergedText
-from bot.domain.minutes.entries import with_current_entries
+from bot.domain.minutes.entries import read_entries, with_current_entries
 from bot.domain.minutes.imports import ImportedItem, NotesImport, NotesItemKind
 from bot.domain.minutes.notes.filled_in import written_text
 from bot.domain.minutes.notes.lines import normalise_spaces
@@ -64,6 +64,7 @@ def save(
     save_attendance(work, meeting, draft.attendance, shown)
     saved = records.save_items(work, meeting, draft)
     decided = approvals.apply(work, meeting, draft.approvals)
+    applied = [each for each in decided if not each.obstacle]
     draft_rows.delete(work.session, work.sig.id, work.caller.person.id, token)
     record = record_to_print(work, number, is_added=is_added)
     notes_import = NotesImport(
@@ -77,7 +78,8 @@ def save(
         added_meeting=is_added,
         is_template=draft.is_template,
         prepared_at=prepared_at(draft.text),
-        approved=tuple(each.ref for each in decided if not each.obstacle),
+        approved=tuple(each.ref for each in applied if not each.is_reversal),
+        unapproved=tuple(each for each in applied if each.is_reversal),
     )
     text = MergedText("")
     is_posted = False
@@ -148,7 +150,7 @@ def _publish(
             edits.with_attendance_of(composed, record.newest.body),
             earlier=edits.last_applied(record.versions),
             current=compose(replace(record, versions=()), ""),
-            refs={item.link for item in draft.items if item.selected},
+            refs=set(_changed_records(record, draft, notes_import)),
         )
     text = edits.keep_edits(composed, record.versions if draft.text else ())
     if text.body != composed:
@@ -164,6 +166,19 @@ def _publish(
         notes_import=notes_import,
     )
     return text, is_posted
+
+
+def _changed_records(
+    record: MinutesSource, draft: NotesDraft, notes_import: NotesImport
+) -> Iterator[str]:
+    """Yield the references of the records that applying an edit has changed."""
+    for item in draft.items:
+        if item.selected:
+            yield item.link
+            yield from (f"A-{number}" for number in item.replaces)
+    if notes_import.unapproved and record.newest:  # an adoption loses its decision
+        listed = {ref for ref in read_entries(record.newest.body) if ref[0] == "D"}
+        yield from listed - {each.ref for each in record.decisions}
 
 
 def held_meeting(work: UserUnitOfWork, held: int | date) -> tuple[Meeting, bool]:

@@ -327,8 +327,9 @@ def reopen(
         return None
     draft_rows.delete(*key, draft.token)
     draft = note_items.up_to_date(work, draft)
-    stated = {each.ref: each.selected for each in draft.approvals}
-    offers = tuple(approvals.propose(work, draft.held_on, stated))
+    reversals = [each for each in draft.approvals if each.is_reversal]
+    stated = {a.ref: a.selected for a in draft.approvals if not a.is_reversal}
+    offers = (*approvals.propose(work, draft.held_on, stated), *reversals)
     draft = replace(draft, token=parser.new_token(), approvals=offers)
     return _save_and_preview(work, draft)
 

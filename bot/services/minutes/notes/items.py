@@ -84,7 +84,9 @@ def propose(
         items=tuple(sorted(items, key=_position)),
         is_template=parsed.is_template,
         approvals=tuple(
-            approvals.propose(work, draft.held_on, parsed.approvals, approved)
+            approvals.propose(
+                work, draft.held_on, parsed.approvals, approved, parsed.refused
+            )
         ),
         unread=parsed.unread,
         basis=statement_rows.version(work.session, work.sig.id),

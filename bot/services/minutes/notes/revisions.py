@@ -53,8 +53,13 @@ def changes(
     )
     history = note_items.history_of(work, draft)
     items: list[NotesItem] = []
-    if any(map(edits.is_from_notes, record.versions)):
-        items += _changed_notes(work, record, earlier, body, names)
+    is_edited = edits.notes_text(earlier) != edits.notes_text(body)
+    if is_edited and any(map(edits.is_from_notes, record.versions)):
+        old, new = (_read_notes(work, record, text, names) for text in (earlier, body))
+        items += _changed_items(old.items if old else (), new.items if new else ())
+        if old and new:
+            marked = (each for each in new.approvals if each not in old.approvals)
+            draft = replace(draft, approvals=tuple(marked))
     found = {(item.is_decision, item.numbers) for item in items}
     for item in _changed_entries(work, draft, history, (earlier, body), names):
         if item.kind is NotesItemKind.DECISION:
@@ -66,7 +71,7 @@ def changes(
     if restored := record.newest.notes_import:
         stated = dict.fromkeys(restored.approved, True)
         offers = approvals.propose(work, draft.held_on, stated, restored.approved)
-        draft = replace(draft, approvals=tuple(offers))
+        draft = replace(draft, approvals=tuple(a for a in offers if not a.is_reversal))
     return draft if draft.items or draft.approvals else None
 
 
@@ -103,32 +108,25 @@ def _is_same_decision(item: NotesItem, entry: NotesItem) -> bool:
     return item.is_decision and is_same
 
 
-def _changed_notes(
-    work: UserUnitOfWork,
-    record: MinutesSource,
-    earlier: str,
-    body: str,
-    names: SlackNames,
+def _read_notes(
+    work: UserUnitOfWork, record: MinutesSource, body: str, names: SlackNames
+) -> NotesDraft | None:
+    """Read the notes in a version of the minutes, if it has any."""
+    text = edits.notes_text(body)
+    if not text:
+        return None
+    imports = [each for each in imports_in_force(record.versions) if each.has_text]
+    if imports and imports[0].is_template:  # its hints were left out
+        text = f"{introduction(imports[0].prepared_at)}\n\n{text}"
+    number = record.meeting.number
+    return parser.read(work, text[:MAX_NOTES], names=names, held=number, part=0)
+
+
+def _changed_items(
+    before: Sequence[NotesItem], after: Sequence[NotesItem]
 ) -> Iterator[NotesItem]:
     """Yield the items that the notes in the minutes give only since the edit."""
-    number = record.meeting.number
-    imports = [each for each in imports_in_force(record.versions) if each.has_text]
-
-    def read(text: str) -> tuple[NotesItem, ...]:
-        if not text:
-            return ()
-        if imports and imports[0].is_template:  # its hints were left out
-            text = f"{introduction(imports[0].prepared_at)}\n\n{text}"
-        return parser.read(
-            work, text[:MAX_NOTES], names=names, held=number, part=0
-        ).items
-
-    old = edits.notes_text(earlier)
-    new = edits.notes_text(body)
-    if old == new:
-        return
-    before = read(old)
-    for item in read(new):
+    for item in after:
         if item.kind is NotesItemKind.DECISION:
             if all(item.read != each.read for each in before):
                 is_ticked = item.selected or item.is_conflict
