@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.actions.numbers import format_numbers
-from bot.domain.minutes.approvals import Approval, states_adoption
+from bot.domain.minutes.approvals import Approval
 from bot.domain.minutes.drafts import NotesItem, NotesItemKind, NotesPreview
 from bot.domain.minutes.imports import ItemValues
 from templates.common.text import mrkdwn, truncate
@@ -207,11 +207,9 @@ def approval_notes(view: NotesPreview, approval: Approval) -> Iterator[str]:
         return
     if not approval.selected:
         yield "Unless you tick this, it stays open."
-    is_stated = any(
-        states_adoption(item.text, approval.ref, approval.title)
-        for item in view.draft.items
-        if item.kind is NotesItemKind.DECISION and item.selected
-    )
+    is_stated = view.draft.states(approval)
+    if is_stated and not approval.selected:
+        yield ":warning: A decision below says that it's adopted."
     if not (approval.is_minutes or is_stated):
         yield "Its adoption is recorded as a decision, so untick any that repeats it."
 

@@ -27,7 +27,9 @@ from templates.whitepaper.documents.pages import DESIGN
 _EMPTY_SECTION = re.compile(r"(?m)^## (?:Agenda|Decisions|Actions|Comp.+)\n+(?=## |\Z)")
 _EMPTY_ITEM = re.compile(r"(?m)^## Item \d.*$(?=\n+## |\Z)")
 _AGENDA = re.compile(r"(?m)^## Agenda\n\n((?:- .+\n)+)")
-_ATTENDANCE = re.compile(rf"(?s)\A### {places.ATTENDANCE}\n\n(.*?)(?=\n### |\Z)")
+_ATTENDANCE = re.compile(
+    rf"(?s)\A### (?:{places.ATTENDANCE}|Present)\n\n(.*?)(?=\n### |\Z)"
+)
 _ACTIONS_HEADER = " | ".join(places.ACTION_COLUMNS)
 _ACTION_TABLE = re.compile(rf"{re.escape(_ACTIONS_HEADER)}.*\n(?:\|.*\n)+")
 _NEW_ROW = re.compile(
@@ -112,7 +114,9 @@ def printable(body: str) -> str:
         head = head.replace(agenda[0], "")
     if (remarks := _ATTENDANCE.match(notes)) and "\n## Present\n" in head:
         end = head.find("\n## ", head.index("\n## Present\n") + 1)
-        head = f"{head[:end]}\n{remarks[1]}\n{head[end:]}"
+        listed = set(head.split("\n")) - {""}
+        added = "\n".join(each for each in remarks[1].split("\n") if each not in listed)
+        head = f"{head[:end]}\n{added}\n{head[end:]}"
         notes = notes[remarks.end() :].strip()
     if not notes or notes.startswith("### "):  # they have headings of their own
         notes = re.sub(r"(?m)^#(?=##)", "", notes)

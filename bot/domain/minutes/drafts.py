@@ -6,7 +6,7 @@ from datetime import date, timedelta
 
 from bot.domain.actions import ActionStatus
 from bot.domain.meetings import Attendance, Decision, Meeting, MinutesStatus
-from bot.domain.minutes.approvals import Approval
+from bot.domain.minutes.approvals import Approval, states_adoption
 from bot.domain.minutes.imports import ImportedItem, ItemValues
 from bot.domain.minutes.imports import NotesItemKind as NotesItemKind  # noqa: PLC0414
 from bot.domain.minutes.models import MinutesSource
@@ -292,6 +292,14 @@ class NotesDraft:
     def actions(self) -> set[int]:
         """The numbers of the stored actions that its items are about."""
         return {n for item in self.items if not item.is_decision for n in item.records}
+
+    def states(self, approval: Approval) -> bool:
+        """Whether a ticked decision says that this recommendation is adopted."""
+        return not (approval.is_minutes or approval.is_reversal) and any(
+            states_adoption(item.text, approval.ref, approval.title)
+            for item in self.items
+            if item.kind is NotesItemKind.DECISION and item.selected
+        )
 
     def with_ticks(self, ticks: Mapping[int, bool]) -> "NotesDraft":
         """Return a copy with items ticked or unticked by index."""

@@ -237,3 +237,12 @@ def test_minuted_rejection_is_not_labelled_as_adopted(group):
     group.save(2, "Decision: R-1 is rejected")
 
     assert document.outcomes(group.record(2).newest.body).endswith("R-1 is rejected\n")
+
+
+def test_decision_to_adopt_without_its_tick_is_pointed_out(group):
+    view = group.preview(2, "Decision: R-1 is adopted.")
+    assert "A decision below says" in shown(view)
+
+    (result,) = group.confirm(view).approvals
+
+    assert "wasn't ticked" in result.obstacle

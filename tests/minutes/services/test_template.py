@@ -182,6 +182,7 @@ def test_unreadable_entry_is_quoted_and_kept(group, row, column, value):
         ("Decision", "No decision was taken."),
         ("Decision", "\n\nThe room was cold."),
         ("Decision", "~~We change lab.~~"),
+        ("Action", "Piet book the bus 25.3."),
         ("Action", "piet make new excel until 25.3., anna check it until 30.3."),
         ("Decision", "approved"),
         ("Decision", "not discussed, no time"),
@@ -328,3 +329,16 @@ def test_struck_words_are_printed_without_markup(group):
     file = printing.pdf_file(group.record(2), group.do(documents.get_design))
 
     assert "in (struck out: Porto) Ghent" in read_document(file.name, file.content).text
+
+
+def test_older_printed_minutes_repeat_nothing_when_copied(group):
+    group.save(2, write(filled_in(group.template(2)), "No reply |  |", 3, "X"))
+    copy = printing.printable(group.record(2).newest.body)
+    group.save(3, write(group.template(3), "A-5", 3, "1 August 2027"))
+    before = state(group), group.decisions()
+
+    group.save(4, copy)
+
+    assert (state(group), group.decisions()) == before
+    printed = printing.printable(group.record(4).newest.body)
+    assert printed.count("Present") == printed.count("Apologies") == 1

@@ -43,6 +43,9 @@ _ACTION_ENTRY = re.compile(
 )
 _DAY = re.compile(r"\b\d\d?(?: [^\W\d]{3}|[./]\d\d?[./\d]*)")
 _DEADLINE = r"\b(?:by|before|until|till?|due|bis) \d"
+_FINAL_DAY = re.compile(
+    r"(?<!for )(?<!of )(?<![\w./])\d\d?(?:[./]\d[./\d]*| [A-Z]\w+(?: \d{4})?)\W*$"
+)
 _MARKED = {Place.DECISION, Place.ACTION}
 _TICKED = {Place.ATTENDANCE, Place.APPROVAL}
 _HEADINGS = {Place.LABEL, Place.HEADING}
@@ -218,8 +221,7 @@ class FilledInReader:
         )
         is_clear = not any(map(self._reader.people.is_known, others))
         is_clear = is_clear and all(_is_plain(each, line.text) for each in actions)
-        deadlines = vocabulary.pattern(_DEADLINE).findall(fold_aligned(line.text))
-        is_clear = is_clear and len(deadlines) <= len(actions)
+        is_clear = is_clear and not _has_stray_date(actions, line.text)
         for action in actions:
             is_certain = is_clear and _is_certain(line)
             self._add_action(replace(action, is_suggestion=not is_certain))
@@ -257,6 +259,13 @@ def _is_plain(action: ProposedAction, line: str) -> bool:
         return False
     is_assigned = bool(action.owners or action.due)
     return (is_introduced and is_assigned) or starts_with_verb(action.text)
+
+
+def _has_stray_date(actions: Sequence[ProposedAction], line: str) -> bool:
+    """Whether a line may have a deadline that none of its actions was given."""
+    deadlines = vocabulary.pattern(_DEADLINE).findall(fold_aligned(line))
+    undated = (each.text for each in actions if not (each.due or each.due_text))
+    return len(deadlines) > len(actions) or any(map(_FINAL_DAY.search, undated))
 
 
 def _is_certain(line: PlacedLine) -> bool:

@@ -13,6 +13,7 @@ from bot.domain.meetings.models import MeetingFormat
 from bot.domain.minutes import MinutesSource, edits, imports, latest_version
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes import text as minutes_text
+from bot.domain.minutes.approvals import Approval
 from bot.domain.minutes.drafts import ImportedNotes, NotesDraft
 from bot.domain.minutes.edits import FROM_NOTES, MergedText
 from bot.domain.minutes.entries import read_entries, with_current_entries
@@ -37,6 +38,7 @@ from storage.minutes import records as minutes_rows
 # Generates the minutes from the meeting's record and the text of the notes.
 Compose = Callable[[MinutesSource, str], str]
 _AFTER_EDIT = "Decisions and actions updated"
+_UNTICKED = "Its line wasn't ticked. To adopt it, select Undo and tick it."
 _DEFAULT_START = time(10)
 _DEFAULT_MINUTES = 90
 
@@ -98,9 +100,16 @@ def save(
         is_attendance_only=draft.is_attendance_only,
         unanswered=sum(bool(item.choices) for item in draft.items),
         replaced_edits=text.replaced_edits,
-        approvals=decided,
+        approvals=(*decided, *_overlooked(draft)),
         **saved.counts,
     )
+
+
+def _overlooked(draft: NotesDraft) -> Iterator[Approval]:
+    """Yield the recommendations that stay open although a decision adopts them."""
+    for each in draft.approvals:
+        if not (each.selected or each.obstacle) and draft.states(each):
+            yield replace(each, obstacle=_UNTICKED)
 
 
 def _require_unchanged(

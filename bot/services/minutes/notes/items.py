@@ -77,7 +77,8 @@ def propose(
     draft = replace(draft, items=(*decisions, *actions, *dropped))
     draft = outcomes.describe(draft, history)
     items = (outcomes.with_conflict(item, history) for item in draft.items)
-    items = (prefilled.without_leftover(item, history, prepared) for item in items)
+    if parsed.is_template:
+        items = (prefilled.without_leftover(item, history, prepared) for item in items)
     approved = {ref: None for each in earlier if draft.text for ref in each.approved}
     return replace(
         draft,

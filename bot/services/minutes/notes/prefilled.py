@@ -8,6 +8,7 @@ from typing import Any
 from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.actions.numbers import listed_numbers
 from bot.domain.actions.statements import (
+    BEGINNING,
     Statement,
     compute_action,
     full_text,
@@ -77,12 +78,13 @@ def mark(
 def without_leftover(
     item: NotesItem, history: History, prepared_at: datetime | None
 ) -> NotesItem:
-    """Untick an entry that an earlier meeting wrote in the same, reused template."""
-    if prepared_at is None or item.is_unchanged or item.warning or not item.read:
+    """Untick an entry that an earlier meeting wrote in the same, reused file."""
+    since = prepared_at or BEGINNING
+    if item.is_unchanged or item.warning or not item.read:
         return item
     cells = item.cells.text, item.cells.owners, item.due_text, item.is_done
     for each in history.statements:
-        is_earlier = each.is_minuted and prepared_at < each.at < history.blank.at
+        is_earlier = each.is_listing and since < each.at < history.blank.at
         is_same = cells == (
             each.read_text,
             each.read_owners,
