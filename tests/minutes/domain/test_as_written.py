@@ -96,3 +96,17 @@ def test_bare_refusal_keeps_its_words():
 )
 def test_empty_marker_is_no_decision(line, saved):
     assert ticked(f"## Fee\n{line}") == saved
+
+
+@pytest.mark.parametrize(
+    "layout",
+    ["Action: Anna to pay by {}", "| Action | Who | Due |\n| Pay | Anna | {} |"],
+)
+@pytest.mark.parametrize(
+    "written", ["09/07/2028", "9/7/28", "09/07", "9.7.", "09-07-2028"]
+)
+@pytest.mark.parametrize("month", [6, 7, 10])
+def test_day_comes_first_even_if_it_has_passed(layout, written, month):
+    notes = parse_notes(layout.format(written), held_on=date(2028, month, 11))
+
+    assert notes.actions[0].due == date(2028, 7, 9)

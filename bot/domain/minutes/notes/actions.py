@@ -1,6 +1,7 @@
 """Parse one action from notes: its owners, due date and whether it is done."""
 
 import re
+from calendar import month_name
 from dataclasses import dataclass, replace
 from datetime import date
 from itertools import islice
@@ -36,7 +37,9 @@ _TAKES_PEOPLE = re.compile(
 )
 _RAISED = rf"\b{vocabulary.RAISED}(?: on| am)?:? $"
 _MAX_CLAUSES = 12
-_SLASHED = re.compile(r"\b(\d\d?)[/-]\d\d?\b")
+_NUMERIC_DAY = re.compile(
+    r"(?<![\d./-])(\d\d?)[./-](0?[1-9]|1[0-2])\b(?:[./-](?:20)?(\d\d)\b|\.)?"
+)
 _DASH = re.compile(
     r" (?:[-\u2013\u2014|→]|--?>|=>|--) |(?<=[.:,]) (?=[@A-Z])| (?=@\S+$)"
 )
@@ -220,7 +223,7 @@ class ActionReader:
         if action.owners and not is_certain:
             return None
         reading = dates.find(details, dates.DateContext(day=self.held_on)).reading
-        due = None if self.people.is_person(details) else _day(reading)
+        due = None if self.people.is_person(details) else _day(reading, self.held_on)
         if reading and due:
             details = details.replace(reading.words, "")
             action = replace(action, due_text=reading.words)
@@ -240,7 +243,7 @@ class ActionReader:
         reading = extracted.reading
         before = action.text.partition(reading.words)[0] if reading else ""
         is_raised = pattern(_RAISED).search(fold_aligned(before))
-        due = _day(reading) if is_due and not is_raised else None
+        due = _day(reading, self.held_on) if is_due and not is_raised else None
         if reading and due:
             action = replace(action, due_text=reading.words)
         # "Book the room for the workshop on 3 March" needs its date to make sense.
@@ -254,7 +257,7 @@ def read_due(text: str, held_on: date) -> date | None:
     if text == "Jan":  # more often a colleague than a deadline
         return None
     now = dates.DateContext(day=held_on)
-    return _day(dates.read(text, now) or dates.read(f"by {text}", now))
+    return _day(dates.read(text, now) or dates.read(f"by {text}", now), held_on)
 
 
 def is_done(status: str) -> bool:
@@ -327,14 +330,22 @@ def _without_status(text: str) -> tuple[str, str]:
     return rest, match[1] or match[2]
 
 
-def _day(reading: dates.DateReading | None) -> date | None:
+def _day(reading: dates.DateReading | None, held_on: date) -> date | None:
     """Return the day of a reading: 03/04 is in April, and "by March" is its end."""
+    is_range = isinstance(reading, dates.AmbiguousDate) and reading.is_range
+    if isinstance(reading, dates.AmbiguousDate | dates.PastDate) and not is_range:
+        # Of two readings the later one is preferred, but an action may be overdue.
+        words, count = _NUMERIC_DAY.subn(_spelled_out, reading.words, count=1)
+        day_first = dates.read(words, dates.DateContext(day=held_on)) if count else None
+        if isinstance(day_first, dates.ExactDate | dates.PastDate):
+            return day_first.day
     if isinstance(reading, dates.AmbiguousDate):
-        slashed = _SLASHED.search(reading.words) if not reading.is_range else None
-        day_first = [
-            day for day in reading.days if slashed and day.day == int(slashed[1])
-        ]
-        return (day_first or reading.days)[-1]
+        return reading.days[-1]
     return (
         reading.day if isinstance(reading, dates.ExactDate | dates.PastDate) else None
     )
+
+
+def _spelled_out(match: re.Match[str]) -> str:
+    day, month, year = match.groups()
+    return f"{day} {month_name[int(month)]}" + (f" 20{year}" if year else "")
