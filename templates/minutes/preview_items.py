@@ -135,7 +135,7 @@ def _closure_notes(view: NotesPreview, item: NotesItem) -> Iterator[str]:
 
 def _changes(view: NotesPreview, item: NotesItem) -> Iterator[str]:
     """Yield what saving would change in a stored record, and what it would keep."""
-    if item.closed_as:
+    if item.closed_as and (item.affected or not item.changed_fields):
         return
     if item.current and item.changed_fields:
         changes = (

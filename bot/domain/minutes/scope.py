@@ -33,8 +33,8 @@ def resolve(
         else:
             meant, other = other, candidate
             is_closed = not (candidate.is_open or candidate.has_lapsed)
-            is_doubtful = (
-                is_closed and candidate.is_current and not candidate.is_continued
+            is_doubtful = is_closed and not (
+                candidate.earlier or candidate.is_continued
             )
             if is_doubtful and not item.is_linked_by_hand:
                 item = replace(

@@ -253,6 +253,8 @@ def as_minuted(
     minuted = []
     for action in actions:
         own = [each for each in said if each.action == action.number]
+        if any(each.successor for each in own):  # finished before a correction
+            continue
         then = compute_action(action, own, parties) if origin_of(own) else action
         minuted.append(replace(then, status=action.status, reason=action.reason))
     return minuted

@@ -217,7 +217,9 @@ def test_finished_action_does_not_return_with_another_scope(group):
     group.save(1, table(ROOM))
     group.do(actions.complete, number=1)
 
-    assert "already closed it" in group.save(2, table(ROOM.replace("Anna Tamm", "All")))
+    for number in (2, 3, 4):
+        notes = f"{room_for('All')}\nDecision: Print {number} posters"
+        assert "already closed it" in group.save(number, notes)
     assert group.statuses() == ["done"]
 
 
@@ -247,3 +249,15 @@ def test_row_that_lists_its_clusters_is_not_said_to_differ(group):
     group.save(1, room_for("All"))
 
     assert "Keeps the saved" not in group.save(2, room_for("Estonia, Portugal"))
+
+
+@both_ways
+def test_corrected_minutes_drop_a_reassignment_that_was_acted_on(group, first, then):
+    group.save(1, room_for(first))
+    group.save(2, room_for(then))
+    group.do(actions.complete, number=3)
+
+    group.save(2, room_for(first))
+
+    assert open_owners(group) == OWNERS[first]
+    assert "A-3" not in group.record(2).newest.body
