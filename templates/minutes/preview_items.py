@@ -121,7 +121,7 @@ def _closure_notes(view: NotesPreview, item: NotesItem) -> Iterator[str]:
         yield f"_It has been {closure(item)}, and stays that way._"
     elif item.kind is NotesItemKind.CLOSED:
         yield "_It isn't on the action list, so nothing changes._"
-    elif item.closed_for and ALL_CLUSTERS in item.outcome.owners:
+    elif item.closed_for and (item.ended or ALL_CLUSTERS in item.outcome.owners):
         clusters = truncate(names(view, item.closed_for), _MAX_OWNERS)
         yield f"_The notes close it only for {clusters}._"
         if item.cancelled_for:
@@ -130,7 +130,10 @@ def _closure_notes(view: NotesPreview, item: NotesItem) -> Iterator[str]:
     elif item.is_uncertain and item.is_copy:
         yield ":warning: Tick this only if it applies to every cluster."
     elif item.is_done and not item.affected:
-        yield "_It has been reopened or corrected since, and stays open._"
+        yield (
+            "_It has been reopened or corrected, and stays open. If it's finished "
+            "now, use Edit an item._"
+        )
 
 
 def _changes(view: NotesPreview, item: NotesItem) -> Iterator[str]:

@@ -39,16 +39,16 @@ class NotesItem:
 
     ``row``, ``due_text``, ``remark`` and ``is_open`` are as in ``ProposedAction``, and
     ``closed_for`` are the only clusters that the remark closes it for, and
-    ``cancelled_for`` those of them that have dropped it. ``choices`` are
-    the actions that it may be, while the user has not answered. ``is_shared`` means
-    that ``numbers`` are all the copies of an action for all clusters, and ``is_copy``
-    that they are some or all. ``adopts`` maps the ids of unmatched statements about
-    this action to their meetings. ``edited`` are the fields edited in this preview,
-    ``read_status`` the status before that, and ``corrected`` the fields edited in the
-    text of the minutes. ``is_unread`` marks a status or date that was not understood.
-    ``prefilled`` are the cells that a template came with, and ``is_fresh`` means that
-    the others were written for this meeting, so that none of them is a copy.
-    ``warning`` explains an offer that the notes do not make themselves.
+    ``cancelled_for`` those of them that have dropped it. ``done_on`` is the remark's
+    date. ``choices`` are the actions that it may be, while the user has not answered.
+    ``is_shared`` means that ``numbers`` are all the copies of an action for all
+    clusters, and ``is_copy`` that they are some or all. ``adopts`` maps the ids of
+    unmatched statements about this action to their meetings. ``edited`` are the fields
+    edited in this preview, ``read_status`` the status before that, and ``corrected``
+    the fields edited in the text of the minutes. ``is_unread`` marks a status or date
+    that was not understood. ``prefilled`` are the cells that a template came with, and
+    ``is_fresh`` means that the others were written for this meeting, so that none of
+    them is a copy. ``warning`` explains an offer that the notes do not make themselves.
     ``replaces`` are the task's actions with another scope, ``ended`` those of them that
     saving cancels, and ``is_replaced`` means that later minutes replace this one.
 
@@ -80,6 +80,7 @@ class NotesItem:
     is_open: bool = False
     closed_for: tuple[str, ...] = ()
     cancelled_for: tuple[str, ...] = ()
+    done_on: date | None = None
     choices: Mapping[int, ItemValues] = field(default_factory=dict)
     is_linked_by_hand: bool = False
     is_shared: bool = False

@@ -53,6 +53,8 @@ def statements_of(item: NotesItem, history: History) -> Iterator[list[Statement]
         others = history.others(number) if number else []
         if item.is_fresh:
             said += _overwritten(statement, others)
+        elif _is_closed_again(item, others):
+            said += _overwritten(replace(statement, fields=("status",)), others)
         sources = sources_of([*others, *said])
         # An edit in the preview is deliberate, even if its cell is only a copy.
         edited = [name for name in item.edited if name in statement.fields]
@@ -71,6 +73,13 @@ def _overwritten(statement: Statement, others: Sequence[Statement]) -> list[Stat
         lost.remove("status")
     change = replace(statement, kind=StatementKind.CHANGED, fields=tuple(lost))
     return [change] if lost else []
+
+
+def _is_closed_again(item: NotesItem, others: Sequence[Statement]) -> bool:
+    """Whether the date in its status shows that it was written after a reopening."""
+    source = sources_of(others).get("status")
+    is_later = source and item.done_on and source.at.date() <= item.done_on
+    return item.is_done and not item.closed_for and bool(is_later)
 
 
 def is_unmatched(item: NotesItem) -> bool:
@@ -237,17 +246,21 @@ def _describe(item: NotesItem, history: History) -> NotesItem:
         history.result(said[0].action, said) for said in statements_of(item, history)
     ]
     item = _with_effect(item, copies, history)
-    ended = tuple(
-        each.action
-        for each in scope.replacements(item, _UNNUMBERED, history)
-        if each.action and history.actions[each.action].is_open
-        if not history.result(each.action, [each]).is_open
-    )
+    ended = tuple(_ended(item, history))
     item = replace(item, ended=ended, is_replaced=False)
     if any(copy.reason == ActionCancelReason.REPLACED for copy in copies):
         kind = NotesItemKind.ACTION
         return replace(item, kind=kind, closed_as=None, affected=(), is_replaced=True)
     return item
+
+
+def _ended(item: NotesItem, history: History) -> Iterator[int]:
+    """Yield the open actions that are cancelled because the item replaces them."""
+    said = list(scope.replacements(item, _UNNUMBERED, history))
+    for number in item.replaces:
+        after = history.result(number, [s for s in said if s.action == number])
+        if history.actions[number].is_open and after.status is ActionStatus.CANCELLED:
+            yield number
 
 
 def with_conflict(item: NotesItem, history: History) -> NotesItem:

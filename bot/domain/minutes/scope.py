@@ -8,7 +8,7 @@ of the two they mean, and the latest in force decide which is open.
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from bot.domain.actions import ALL_CLUSTERS
+from bot.domain.actions import ALL_CLUSTERS, ActionStatus
 from bot.domain.actions.statements import ReplacedBy, Statement, in_force, sources_of
 from bot.domain.minutes.candidates import Candidate
 from bot.domain.minutes.drafts import NotesItem
@@ -31,7 +31,8 @@ def resolve(
         if (item.is_done and not item.closed_for) or _is_copied(item, candidate):
             item = replace(item, owners=())
         else:
-            meant, other = other, candidate
+            meant = other
+            other = candidate
             is_closed = not (candidate.is_open or candidate.has_lapsed)
             is_doubtful = is_closed and not (
                 candidate.earlier or candidate.is_continued
@@ -43,6 +44,10 @@ def resolve(
     if other and (item.owners or item.cells.owners):
         item = replace(item, replaces=other.numbers)
         item = _with_inherited_date(item, other, history, is_new=meant is None)
+        if other.copies[1:] and _closes_for_others(item, history):
+            item = replace(
+                item, is_done=False, is_cancelled=False, selected=not item.is_suggestion
+            )
     return item, meant
 
 
@@ -56,9 +61,15 @@ def _has_other_scope(item: NotesItem, candidate: Candidate, history: History) ->
         return not is_shared and len(history.clusters) > 1
     owners = set(item.owners)
     # Outside its row, or with "Done", a name means that cluster's part.
-    if item.is_done or (item.row is None and not candidate.is_own):
+    is_finished = item.is_done and not _closes_for_others(item, history)
+    if is_finished or (item.row is None and not candidate.is_own):
         owners.update(history.cluster_of.get(key, key) for key in item.owners)
     return is_shared and owners.isdisjoint(copy.owner for copy in candidate.copies)
+
+
+def _closes_for_others(item: NotesItem, history: History) -> bool:
+    """Whether its status names clusters that its owners don't belong to."""
+    return not set(item.closed_for) <= {history.cluster_of.get(k) for k in item.owners}
 
 
 def _is_copied(item: NotesItem, candidate: Candidate) -> bool:
@@ -97,6 +108,23 @@ def replacements(item: NotesItem, number: int, history: History) -> Iterator[Sta
             cells = earlier.read_owners
         said = replace(history.blank, text=item.text, row=item.row, read_owners=cells)
         yield _replacement(said, replaced, number)
+        if item.replaces[1:]:
+            yield from _closure(item, replace(said, action=replaced), history)
+
+
+def _closure(item: NotesItem, said: Statement, history: History) -> Iterator[Statement]:
+    """Yield that a cluster finished its copy before the rest was reassigned."""
+    copy = history.actions[said.action or 0]
+    cluster = history.cluster_of.get(copy.owner or "")
+    if cluster in item.closed_for and cluster not in item.cancelled_for:
+        yield replace(
+            said,
+            fields=("status",),
+            status=ActionStatus.DONE,
+            owner=copy.owner,
+            read_owners=(),
+            is_partial=True,
+        )
 
 
 def inherited_statements(item: NotesItem, history: History) -> Iterator[Statement]:
@@ -142,7 +170,7 @@ def cancellations(
     narrowed = {
         item.numbers[0]
         for item in actions
-        if item.is_copy and item.owners and item.row is not None and not item.is_done
+        if item.is_copy and item.owners and item.row is not None
     }
     for candidate in candidates:
         if narrowed.isdisjoint(candidate.numbers):

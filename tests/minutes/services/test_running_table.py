@@ -327,3 +327,25 @@ def test_status_that_says_more_than_who_has_finished_is_pointed_out(group, rest)
     preview = group.save(2, table(done(LOGOS, f"Done: PT; {rest}")))
 
     assert "Please check the status" in preview
+
+
+@pytest.mark.parametrize(
+    ("cell", "status"),
+    [("Done", "open"), ("Done 10 February", "open"), ("Done on 10 March 2027", "done")],
+)
+def test_reopened_action_is_closed_by_a_later_completion_date(group, cell, status):
+    group.save(1, table(ROOM))
+    group.save(2, table(done(ROOM)))
+    group.do(actions.reopen, number=1)
+
+    group.save(3, table(done(ROOM, cell)))
+
+    assert group.statuses() == [status]
+
+
+@pytest.mark.parametrize("cell", ["Done 50%", "done 2 of 5"])
+def test_share_of_the_work_closes_nothing(group, cell):
+    group.save(1, table(ROOM))
+
+    assert "Please check the status" in group.save(2, table(done(ROOM, cell)))
+    assert group.statuses() == ["open"]

@@ -261,3 +261,23 @@ def test_corrected_minutes_drop_a_reassignment_that_was_acted_on(group, first, t
 
     assert open_owners(group) == OWNERS[first]
     assert "A-3" not in group.record(2).newest.body
+
+
+def test_one_person_takes_over_what_other_clusters_have_not_finished(group):
+    group.save(1, room_for("All"))
+
+    for number in (2, 2, 3):
+        group.save(number, room_for("Anna Tamm").replace("Open", "Done: PT"))
+        assert group.statuses() == ["done", "cancelled", "open"]
+
+    group.save(4, room_for("Anna Tamm").replace("Open", "Done"))
+    assert group.statuses() == ["done", "cancelled", "done"]
+
+
+def test_row_that_one_person_has_finished_asks_about_the_other_clusters(group):
+    group.save(1, room_for("All"))
+
+    preview = group.save(2, room_for("Anna Tamm").replace("Open", "Done"), {0: True})
+
+    assert "Cancel A-1" in preview
+    assert group.statuses() == ["cancelled", "done"]

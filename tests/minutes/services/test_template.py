@@ -342,3 +342,20 @@ def test_older_printed_minutes_repeat_nothing_when_copied(group):
     assert (state(group), group.decisions()) == before
     printed = printing.printable(group.record(4).newest.body)
     assert printed.count("Present") == printed.count("Apologies") == 1
+
+
+def test_status_with_more_than_done_is_left_to_the_chair(group):
+    text = write(group.template(2), "A-1", 4, "Done first call, contract to sign")
+
+    assert "Please check the status" in group.save(2, text)
+    assert group.actions()[0].is_open
+
+
+def test_minutes_keep_a_label_above_text_and_call_nobody_present(group):
+    text = write(group.template(2), "Lisbon", 2, "excused")
+
+    group.save(2, after(text, "Decision", "\n\nLeave out marinas"))
+
+    body = group.record(2).newest.body
+    assert "Decision:\n\nLeave out marinas" in body
+    assert "Lisbon Health Cluster: excused" in body

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
+from itertools import zip_longest
 
 from bot.domain.actions.numbers import format_numbers, listed_numbers
 from bot.domain.common.folding import fold_aligned
@@ -298,7 +299,7 @@ def written_text(text: str, unread: Collection[str] = ()) -> str:
     """
     kept: list[str] = []
     waiting: list[str] = []
-    for line in places.placed_lines(text):
+    for line in _with_used_labels(list(places.placed_lines(text))):
         if line.place in _HEADINGS:
             title = strip_markup(line.raw.lstrip("# ")).removesuffix(places.PROPOSED)
             waiting = [f"\n# {title}"]
@@ -313,6 +314,17 @@ def written_text(text: str, unread: Collection[str] = ()) -> str:
             is_item = written.lstrip().startswith("- ")
             kept.append(written if is_row or is_item else f"\n{written}")
     return "\n".join(kept).strip()
+
+
+def _with_used_labels(lines: Sequence[PlacedLine]) -> Iterator[PlacedLine]:
+    """Turn an empty "Decision:" into text if something is written beneath it."""
+    for line, below in zip_longest(lines, lines[1:]):
+        is_empty = line.place in _MARKED and not line.text
+        if is_empty and below and below.place is Place.PROSE:
+            label = f"{line.place.name.title()}:"
+            yield PlacedLine(Place.PROSE, label, label)
+        else:
+            yield line
 
 
 def _written(line: PlacedLine, *, is_unread: bool) -> str:
@@ -344,9 +356,13 @@ def _attendance_remark(line: PlacedLine, *, is_unread: bool) -> str:
         marks = (_is(f"{_YES}|present|{_NO}", cell) for cell in cells.values())
         if all(marks) and not is_unread:
             return ""
-    remarks = (
-        column.lower() if _is(_YES, cell) else f"{column.lower()}: {cell}"
-        for column, cell in cells.items()
-        if cell
-    )
-    return ", ".join(filter(None, (name, *remarks)))
+    remarks = [_mark(column, cell) for column, cell in cells.items() if cell]
+    return ": ".join(filter(None, (name, "; ".join(remarks))))
+
+
+def _mark(column: str, cell: str) -> str:
+    if _is(_YES, cell):
+        return column.lower()
+    # Whatever else is written under Present may say the opposite.
+    is_bare = column == places.ATTENDANCE_COLUMNS[2]
+    return cell if is_bare else f"{column.lower()} ({cell})"

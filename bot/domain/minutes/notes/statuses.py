@@ -33,7 +33,7 @@ _CLOSED = f"(?:{vocabulary.DONE}|{vocabulary.CANCELLED})"
 _QUALIFIED = (
     rf"(?<!not ){_CLOSED}\b(?:[^:]{{0,200}}\b{vocabulary.RESERVATION}| in (?!\d|full"
     r"|time|favo|jan|feb|ma[ary]|apr|mei|ju[nl]|aug|sep|o[ck]t|nov|dec)\w+"
-    rf"|(?<!complete) {vocabulary.DEADLINE})"
+    rf"|(?<!complete) {vocabulary.DEADLINE}|\W+\d\d?(?= ?%| (?:out )?of \d))"
 )
 _MAY_CLOSE = (
     rf"(?<!\bbe )(?<!not )(?<!yet )(?!complete \w){_CLOSED}"

@@ -1,5 +1,6 @@
 """Turn the decisions and actions found in notes into the items of a preview."""
 
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
@@ -11,6 +12,7 @@ from bot.domain.minutes.drafts import NotesDraft, NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ImportedItem, NotesImport, NotesItemKind
 from bot.domain.minutes.notes import ParsedNotes, ProposedAction, statuses
+from bot.domain.minutes.notes.actions import read_due
 from bot.domain.minutes.notes.duplicates import distinct_text
 from bot.domain.minutes.notes.places import prepared_at
 from bot.services.group import owners
@@ -43,17 +45,7 @@ def propose(
     """Return the draft with its items, matched with the stored records."""
     history = statements.load_history(work, meeting, draft.held_on)
     directory = work.directory()
-    decisions = [
-        NotesItem(
-            kind=NotesItemKind.DECISION,
-            text=d.text,
-            selected=d.selected,
-            is_cancelled=d.has_failed,
-        )
-        for d in parsed.decisions
-    ]
-    decisions = corrections.match_decisions(decisions, meeting, earlier)
-    decisions = list(linking.link_repeated_decisions(decisions, history))
+    decisions = _decisions(parsed, meeting, earlier, history)
     dropped = list(_withdrawals(decisions, history)) if draft.text else []
     withdrawn = {item.numbers for item in dropped if item.selected}
     decisions = [item for item in decisions if item.numbers not in withdrawn]
@@ -78,7 +70,7 @@ def propose(
     draft = outcomes.describe(draft, history)
     items = (outcomes.with_conflict(item, history) for item in draft.items)
     if parsed.is_template:
-        items = (prefilled.without_leftover(item, history, prepared) for item in items)
+        items = (prefilled.without_guess(item, history, prepared) for item in items)
     approved = {ref: None for each in earlier if draft.text for ref in each.approved}
     return replace(
         draft,
@@ -92,6 +84,25 @@ def propose(
         unread=parsed.unread,
         basis=statement_rows.version(work.session, work.sig.id),
     )
+
+
+def _decisions(
+    parsed: ParsedNotes,
+    meeting: Meeting | None,
+    earlier: Sequence[NotesImport],
+    history: History,
+) -> list[NotesItem]:
+    decisions = [
+        NotesItem(
+            kind=NotesItemKind.DECISION,
+            text=d.text,
+            selected=d.selected,
+            is_cancelled=d.has_failed,
+        )
+        for d in parsed.decisions
+    ]
+    decisions = corrections.match_decisions(decisions, meeting, earlier)
+    return list(linking.link_repeated_decisions(decisions, history))
 
 
 def up_to_date(work: UnitOfWork, draft: NotesDraft) -> NotesDraft:
@@ -212,6 +223,9 @@ def _action(
     )
     if not statuses.is_plain(action.remark):
         item = _with_remark(item, action.remark, index)
+    elif (day := history.blank.day) and (dated := re.search(r"\d.*", action.remark)):
+        done_on = read_due(dated[0], day)
+        item = replace(item, done_on=done_on if done_on and done_on <= day else None)
     if any(map(str.isdigit, item.due_text)) and not (item.due or item.is_done):
         item = replace(item, is_unread=True)
     return replace(item, read=ImportedItem(kind=item.kind, read=item.values))

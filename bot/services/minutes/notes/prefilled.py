@@ -75,10 +75,12 @@ def mark(
     return items
 
 
-def without_leftover(
+def without_guess(
     item: NotesItem, history: History, prepared_at: datetime | None
 ) -> NotesItem:
-    """Untick an entry that an earlier meeting wrote in the same, reused file."""
+    """Untick a qualified "Done", and what an earlier meeting left in a reused file."""
+    if item.is_uncertain and item.affected:
+        return replace(item, selected=False, is_unread=True)
     since = prepared_at or BEGINNING
     if item.is_unchanged or item.warning or not item.read:
         return item
