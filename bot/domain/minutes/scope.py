@@ -108,6 +108,9 @@ def replacements(item: NotesItem, number: int, history: History) -> Iterator[Sta
             cells = earlier.read_owners
         said = replace(history.blank, text=item.text, row=item.row, read_owners=cells)
         yield _replacement(said, replaced, number)
+        for each in history.by_action[replaced]:
+            if _closes_successor(each, item, history):  # the new record takes it over
+                yield replace(_replacement(each, replaced, number), id=each.id)
         if item.replaces[1:]:
             yield from _closure(item, replace(said, action=replaced), history)
 
@@ -136,9 +139,7 @@ def inherited_statements(item: NotesItem, history: History) -> Iterator[Statemen
         if each.names_owners and each.is_listing
     }
     for each in by_version.values():
-        is_later = each.at > history.blank.at
-        if is_later and each.closes and each.read_owners == item.owners:
-            # They closed it for its new owners before this record existed.
+        if _closes_successor(each, item, history):
             closure = replace(each, id=0, action=None, fields=("status",))
             yield replace(closure, read_owners=())
             continue
@@ -147,6 +148,12 @@ def inherited_statements(item: NotesItem, history: History) -> Iterator[Statemen
         yield (
             replace(said, replaced_by=history.blank.revision) if is_corrected else said
         )
+
+
+def _closes_successor(said: Statement, item: NotesItem, history: History) -> bool:
+    """Whether later minutes closed it for its new owners, before they had a record."""
+    is_later = said.is_minuted and said.at > history.blank.at and not item.numbers
+    return is_later and said.closes and said.read_owners == item.owners
 
 
 def _replacement(said: Statement, action: int | None, successor: int) -> Statement:

@@ -18,7 +18,7 @@ from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
 from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes import statements
 from bot.services.minutes.notes import records
-from bot.services.recommendations import decision_log, rounds
+from bot.services.recommendations import rounds
 from storage import recommendations as recommendation_rows
 from storage.meetings import decisions as decision_rows
 from storage.meetings import records as meeting_rows
@@ -121,8 +121,8 @@ def _reverse(work: UserUnitOfWork, meeting: Meeting, approval: Approval) -> Appr
         if each.is_in_force and each.is_added_by_hand and each.decision == decision
     ]
     statements.apply(work, added)
-    rounds.undo_ruling(work, approval.number)
-    return replace(approval, version=recommendation_rows.lock(*scope).version)
+    reopened = rounds.retract_adoption(work, approval.number)
+    return replace(approval, version=reopened.version)
 
 
 def reinstate(
@@ -190,7 +190,9 @@ def _without_decision(
         if approval.is_minutes or not _is_approved_at(work, approval, meeting):
             continue
         record = recommendation_rows.lock(work.session, work.sig.id, approval.number)
-        if decision_log.is_withdrawn(work, record):
+        number = record.recommendation.decision
+        linked = number and decision_rows.find(work.session, work.sig.id, number)
+        if linked and linked.decision.status is DecisionStatus.REJECTED:
             yield record
 
 
@@ -204,7 +206,7 @@ def take_back(work: UserUnitOfWork, meeting: Meeting, refs: Iterable[str]) -> li
         if approval.is_minutes:
             minutes_commands.remove_approval(work, approval.number)
         else:
-            rounds.undo_ruling(work, approval.number)
+            rounds.retract_adoption(work, approval.number)
         undone.append(approval.ref)
     return undone
 

@@ -170,6 +170,14 @@ def _apply_to_actions(
     statement_rows.save(*scope, [*found, *changes])
 
 
+def save_first(work: UnitOfWork, action: ActionItem, said: Sequence[Statement]) -> None:
+    """Store the statements that a new action was computed from."""
+    linked = [replace(each, action=action.number) for each in said]
+    statement_rows.save(work.session, work.sig.id, linked)
+    if reported_in := _reported_in(linked):
+        _update_reports(work, action, None, reported_in)
+
+
 def _reported_in(statements: Iterable[Statement]) -> int | None:
     """Return the meeting whose minutes have marked an action as done."""
     source = sources_of(statements).get("status")

@@ -1,7 +1,7 @@
 """Keeps the group's decision log in step with the status of its recommendations.
 
 An entry is never deleted: when an adoption is undone or repeated for a new wording, a
-new decision supersedes it. One that minutes made is withdrawn with them instead.
+new decision supersedes it.
 """
 
 from dataclasses import replace
@@ -24,23 +24,13 @@ def log_change(
     title = record.recommendation.title
     was_adopted = before is RecommendationStatus.ADOPTED
     if was_adopted and record.is_open:
-        if not is_withdrawn(work, record):
-            _add(work, record, str(ReopeningEntry(number=number, title=title)))
+        _add(work, record, str(ReopeningEntry(number=number, title=title)))
         return _linked_to(record, None)
     is_new = was_adopted or record.recommendation.decision is None
     if record.status is RecommendationStatus.ADOPTED and is_new:
         decision = _add(work, record, str(AdoptionEntry(number=number, title=title)))
         return _linked_to(record, decision)
     return record
-
-
-def is_withdrawn(work: UnitOfWork, record: RecommendationRecord) -> bool:
-    """Whether the decision that adopted it has been withdrawn from the minutes."""
-    number = record.recommendation.decision
-    if number is None:
-        return False
-    decision = decision_rows.find(work.session, work.sig.id, number).decision
-    return decision.status is DecisionStatus.REJECTED
 
 
 def _add(work: UnitOfWork, record: RecommendationRecord, text: str) -> int:

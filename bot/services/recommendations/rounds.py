@@ -198,7 +198,13 @@ def decide(
         work.session, work.sig.id, decided.recommendation.number
     )
     logged = decision_log.log_change(work, before.status, decided)
-    saved = recommendation_rows.update(work.session, logged)
+    return _publish(work, logged, kind, verb)
+
+
+def _publish(
+    work: UnitOfWork, record: RecommendationRecord, kind: MessageKind, verb: str
+) -> RecommendationRecord:
+    saved = recommendation_rows.update(work.session, record)
     key = f"recommendation:{saved.id}:v{saved.version}:{kind}"
     work.post_announcement(kind, saved.id, key=key)
     if kind is MessageKind.RECOMMENDATION_RULED:
@@ -314,13 +320,6 @@ def reopen(
 
     Nothing is saved if it has been decided otherwise since the fingerprint ``seen``.
     """
-    return undo_ruling(work, number, seen)
-
-
-def undo_ruling(
-    work: UserUnitOfWork, number: int, seen: str = ""
-) -> RecommendationResult:
-    """Do the work of ``reopen`` within another use case."""
     record = recommendation_rows.lock(work.session, work.sig.id, number)
     if record.is_open:
         return success(work, record)
@@ -330,6 +329,16 @@ def undo_ruling(
     reopened = recommendation_rules.reopen(record, now=work.now)
     kind = MessageKind.RECOMMENDATION_RULED
     return success(work, decide(work, reopened, kind, "reopened"))
+
+
+def retract_adoption(work: UnitOfWork, number: int) -> RecommendationRecord:
+    """Undo an adoption that minutes recorded by mistake, without logging a ruling."""
+    record = recommendation_rows.lock(work.session, work.sig.id, number)
+    _retire_questions(work, record)
+    reopened = recommendation_rules.reopen(record, now=work.now)
+    unlinked = replace(reopened.recommendation, decision=None)
+    kind = MessageKind.RECOMMENDATION_RULED
+    return _publish(work, replace(reopened, recommendation=unlinked), kind, "reopened")
 
 
 @command(Permission.RULE_RECOMMENDATIONS)

@@ -84,7 +84,7 @@ def test_only_a_fresh_file_cancels_a_reopened_meeting(database, chair, export):
 
 def test_withdrawn_adoption_stays_undone(database, chair, export):
     stored.update(database, "decision", {"status": "rejected"})
-    rounds.reopen(database, clock, chair, number=1)
+    stored.update(database, "recommendation", {"status": "proposed"})
 
     import_json(database, {"recommendations": [RECOMMENDATION]})
 

@@ -246,3 +246,16 @@ def test_decision_to_adopt_without_its_tick_is_pointed_out(group):
     (result,) = group.confirm(view).approvals
 
     assert "wasn't ticked" in result.obstacle
+
+
+def test_reworded_adoption_is_taken_back_without_a_ruling(group):
+    text = f"{marked(group)}\nDecision: R-1 is adopted"
+    group.save(2, text)
+
+    group.save(
+        2, text.replace(MARKED, "| No |").replace("is adopted", "is not adopted")
+    )
+    group.undo(2)
+
+    assert group.decisions()[1:] == [(2, "R-1 is adopted")]
+    assert states(group) == ("approved", "adopted")

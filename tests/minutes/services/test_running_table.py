@@ -349,3 +349,12 @@ def test_share_of_the_work_closes_nothing(group, cell):
 
     assert "Please check the status" in group.save(2, table(done(ROOM, cell)))
     assert group.statuses() == ["open"]
+
+
+def test_completion_saved_before_its_action_is_reported_once(group):
+    group.save(2, table(done(ROOM)))
+    group.save(1, table(ROOM))
+
+    group.save(3, table(SLIDES))
+
+    assert "Book a room" not in group.record(3).newest.body

@@ -231,7 +231,8 @@ def test_completion_saved_before_the_reassignment_applies_to_it(group, first, th
 
     assert "Same as" not in group.save(4, finished)
     assert group.actions()[-1].done_on == date(2027, 3, 12)
-    assert (open_owners(group), len(group.actions())) == ([], 3)
+    expected = ["cancelled"] * len(OWNERS[first]) + ["done"] * len(OWNERS[then])
+    assert group.statuses() == expected
 
 
 @both_ways

@@ -182,6 +182,8 @@ def test_unreadable_entry_is_quoted_and_kept(group, row, column, value):
         ("Decision", "No decision was taken."),
         ("Decision", "\n\nThe room was cold."),
         ("Decision", "~~We change lab.~~"),
+        ("Decision", "We will go to Porto\n\nonly if the grant is approved."),
+        ("Action", "Anna or Piet to chair the workshop"),
         ("Action", "Piet book the bus 25.3."),
         ("Action", "piet make new excel until 25.3., anna check it until 30.3."),
         ("Decision", "approved"),
@@ -359,3 +361,10 @@ def test_minutes_keep_a_label_above_text_and_call_nobody_present(group):
     body = group.record(2).newest.body
     assert "Decision:\n\nLeave out marinas" in body
     assert "Lisbon Health Cluster: excused" in body
+
+
+def test_no_is_a_decision_that_is_offered_and_kept(group):
+    assert "Save this decision" in group.save(
+        2, after(group.template(2), "Decision", "No")
+    )
+    assert "**Decision:** No" in group.record(2).newest.body

@@ -26,7 +26,7 @@ from bot.domain.minutes.notes.places import Place, PlacedLine
 _YES = r"x+|y|yes|ja|oui|si|ok|1|\[x\]|[✓+]"
 _NO = r"|no?|non|nein|nee|0|absent|[-/]+"
 _APPROVED = rf"(?:{_YES}|approved|adopted|agreed)"
-_EMPTY = r"\W*(?:none|n/?a|nil|no|nothing|no (?:decision|action)s?)?\W*"
+_EMPTY = r"\W*(?:none|n/?a|nil|nothing|no (?:decision|action)s?)?\W*"
 _PUT_OFF = (
     r"deferred|postponed|skipped|tb[acd]|see|no (?:decision|time)"
     r"|not(?! to )|we did not"
@@ -83,7 +83,7 @@ class FilledInReader:
             if line.place in _TICKED
             for cell in line.cells.values()
         }
-        for line in lines:
+        for line, below in zip_longest(lines, lines[1:]):
             is_read = True
             if line.place in _HEADINGS:
                 is_in_table = line.text in places.HINTS
@@ -91,6 +91,8 @@ class FilledInReader:
                 is_read = False  # beside ticks, an X may mean no
             elif line.place in _TICKED and "~~" in line.raw:
                 is_read = False
+            elif _runs_on(line, below):  # so it is only offered
+                is_read = readers[line.place](replace(line, place=Place.PROSE))
             elif line.place in readers:
                 is_read = readers[line.place](line)
             elif line.place is Place.PROSE and above in _MARKED:
@@ -246,6 +248,13 @@ def _is(source: str, text: str) -> bool:
     return bool(vocabulary.pattern(source).fullmatch(fold_aligned(text).rstrip(".!")))
 
 
+def _runs_on(line: PlacedLine, below: PlacedLine | None) -> bool:
+    """Whether a marked entry's sentence may continue in the next paragraph."""
+    if line.place not in _MARKED or below is None or below.place is not Place.PROSE:
+        return False
+    return below.text[:1].islower() and not line.text.endswith(".")
+
+
 def _has_cross(line: PlacedLine) -> bool:
     answers = (places.ATTENDANCE_COLUMNS[2], places.APPROVAL_COLUMNS[1])
     return any(_is("x", line.cells.get(column, "")) for column in answers)
@@ -257,6 +266,8 @@ def _is_plain(action: ProposedAction, line: str) -> bool:
     is_introduced = _is(rf"|.*(?:[-:>]| {vocabulary.WILL}) ?", before)
     is_limited = vocabulary.mentions(vocabulary.RESERVATION, line.partition(" to ")[0])
     if is_limited and any(map(means_everyone, action.owners)):  # "all except Piet"
+        return False
+    if " or " in line.partition(" to ")[0] and action.owners:
         return False
     is_assigned = bool(action.owners or action.due)
     return (is_introduced and is_assigned) or starts_with_verb(action.text)

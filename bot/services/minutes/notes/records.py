@@ -112,9 +112,9 @@ def _action(
             if item.unknown_owner:
                 detail = f"{new.detail}\n\n{OWNER_NOTE}{item.written}"
                 new = replace(new, detail=detail.strip())
-            number = creation.add(work, new).view.action.number
-            linked = [replace(each, action=number) for each in said]
-            statement_rows.save(work.session, work.sig.id, linked)
+            added = creation.add(work, new).view.action
+            statements.save_first(work, added, said)
+            number = added.number
         numbers.append(number)
     about_stored += scope.replacements(item, numbers[0], history)
     return tuple(numbers), about_stored
