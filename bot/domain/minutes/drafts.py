@@ -53,8 +53,8 @@ class NotesItem:
     saving cancels, and ``is_replaced`` means that later minutes replace this one.
 
     ``result`` is the action after saving, ``closed_as`` and ``closed_on`` its closure,
-    and ``affected`` the copies whose status changes. ``is_omitted`` means that only the
-    earlier notes have the item.
+    ``affected`` the copies whose status changes, and ``with_own_date`` those that are
+    due on another day. ``is_omitted`` means that only the earlier notes have the item.
     """
 
     kind: NotesItemKind
@@ -101,6 +101,7 @@ class NotesItem:
     closed_as: ActionStatus | None = None
     closed_on: date | None = None
     affected: tuple[int, ...] = ()
+    with_own_date: tuple[int, ...] = ()
     is_omitted: bool = False
 
     @property

@@ -247,6 +247,8 @@ def _describe(item: NotesItem, history: History) -> NotesItem:
     ]
     item = _with_effect(item, copies, history)
     ended = tuple(_ended(item, history))
+    differing = (c.number for c in copies if c.is_open and c.due_on != item.outcome.due)
+    item = replace(item, with_own_date=tuple(filter(None, differing)))
     item = replace(item, ended=ended, is_replaced=False)
     if any(copy.reason == ActionCancelReason.REPLACED for copy in copies):
         kind = NotesItemKind.ACTION
@@ -268,7 +270,8 @@ def with_conflict(item: NotesItem, history: History) -> NotesItem:
     if item.is_decision or not any(map(history.earlier_version, item.numbers)):
         return item
     for name in item.changed_fields:
-        if getattr(item, name) == getattr(item.current, name) and not item.is_omitted:
+        stated = getattr(item, name)
+        if stated and stated != getattr(item.outcome, name) and not item.is_omitted:
             return replace(item, selected=False, is_conflict=True, warning=_OUTDATED)
     return item
 

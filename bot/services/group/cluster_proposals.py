@@ -76,15 +76,7 @@ def accept_cluster(
         cluster_id = proposal.cluster_id or _add_legacy_cluster(work, group, proposal)
         proposal = _decide(work, group, proposal, cluster_id)
         _confirm_proposer(work, group, proposal)
-        for member in group.members:
-            membership = member.membership
-            has_waited = membership.cluster_id == cluster_id and membership.is_confirmed
-            if (
-                has_waited
-                and member.person.id != proposal.person_id
-                and member.person.user_id
-            ):
-                claims.tell_outcome(work, membership)
+        _tell_colleagues(work, group, proposal)
     return _notice(work, proposal)
 
 
@@ -96,6 +88,18 @@ def _confirm_proposer(
         membership = replace(proposer.membership, is_confirmed=True)
         member_rows.set_membership(work.session, membership)
         if claims.kept_requests(work, proposal.person_id):
+            claims.tell_outcome(work, membership)
+
+
+def _tell_colleagues(
+    work: UnitOfWork, group: GroupSnapshot, proposal: ClusterProposal
+) -> None:
+    """Tell those who were confirmed before their cluster that they can now vote."""
+    for member in group.members:
+        membership = member.membership
+        is_listed = membership.cluster_id == proposal.cluster_id
+        is_colleague = is_listed and member.person.id != proposal.person_id
+        if is_colleague and membership.is_confirmed and member.is_in_slack:
             claims.tell_outcome(work, membership)
 
 

@@ -4,7 +4,7 @@ from collections.abc import Collection, Iterable, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, time
 
-from bot.domain.actions import ActionItem, ActionStatus
+from bot.domain.actions import ALL_CLUSTERS, ActionItem, ActionStatus
 from bot.domain.actions.rules import ActionChange
 from bot.domain.actions.statements import (
     Statement,
@@ -264,5 +264,8 @@ def as_minuted(
         if any(each.successor for each in own):  # finished before a correction
             continue
         then = compute_action(action, own, parties) if origin_of(own) else action
-        minuted.append(replace(then, status=action.status, reason=action.reason))
+        # One cluster's copy being cancelled doesn't mean that it was saved by mistake.
+        if not any(ALL_CLUSTERS in each.read_owners for each in own):
+            then = replace(then, status=action.status, reason=action.reason)
+        minuted.append(then)
     return minuted

@@ -358,3 +358,30 @@ def test_completion_saved_before_its_action_is_reported_once(group):
     group.save(3, table(SLIDES))
 
     assert "Book a room" not in group.record(3).newest.body
+
+
+def test_correction_does_not_make_a_later_copy_override_the_owner(group):
+    group.save(1, table(ROOM))
+    group.do(actions.set_due_date, "member", number=1, due_on=AUGUST)
+    group.save(2, table(ROOM))
+
+    preview = group.save(1, table(ROOM.replace("June", "July")))
+
+    assert "Correct those minutes first" in preview
+    assert group.actions()[0].due_on == AUGUST
+
+
+def test_preview_names_the_copies_with_another_date(group):
+    group.save(1, table(LOGOS))
+    group.do(actions.set_due_date, number=2, due_on=AUGUST)
+
+    assert "Another due date applies to A-2" in group.save(2, table(LOGOS))
+
+
+def test_corrected_minutes_keep_a_cluster_that_dropped_out_later(group):
+    group.save(1, table(LOGOS))
+    group.do(actions.cancel, number=1, reason="Not applicable")
+
+    group.save(1, table(LOGOS, ROOM))
+
+    assert "(all 2 clusters, due 1 June 2027)" in group.record(1).newest.body
