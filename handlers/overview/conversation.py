@@ -273,7 +273,8 @@ def _invite(
 
 
 def _is_content(text: str) -> bool:
-    """Whether a message is a long text, a link or a pasted table."""
+    """Whether a message is a long text, a link, a table or a short agenda."""
     plain = decode_slack(MENTION.sub("", text)).strip()
     rows = [line for line in plain.split("\n") if re.search(r"[\t|;]|,\S", line)]
-    return is_content(plain) or len(rows) > 1
+    is_agenda = re.match(r"(?i)\W*agenda\b.*\n+.+\n+.", plain) is not None
+    return is_content(plain) or len(rows) > 1 or is_agenda

@@ -106,7 +106,7 @@ def printable(body: str) -> str:
     if not (notes and separator):
         return document.without_adopted(body)
     for entry in read_entries(head).values():
-        if numbered := _with_number(notes, entry):
+        if numbered := _with_number(notes, entry) or _under_its_item(notes, entry):
             notes = numbered
             head = head.replace(f"{entry.line}\n", "")
     agenda = _AGENDA.search(head)
@@ -128,6 +128,16 @@ def printable(body: str) -> str:
     return document.without_adopted(_EMPTY_SECTION.sub("", head)) + notes + tail
 
 
+def _under_its_item(notes: str, entry: Entry) -> str | None:
+    """Number an entry such as "Approved (Budget)" under the heading that it names."""
+    wording, _, item = entry.markdown.removesuffix(")").rpartition(" (")
+    for section in notes.split("\n#") if wording else ():
+        if section.partition("\n")[0].endswith(item):
+            numbered = _with_number(section, entry._replace(markdown=wording))
+            return numbered and notes.replace(section, numbered, 1)
+    return None
+
+
 def _with_number(notes: str, entry: Entry) -> str | None:
     """Add an entry's number and details where the notes have it, if in one place."""
     ref = entry.line.split("**")[1]
@@ -139,9 +149,15 @@ def _with_number(notes: str, entry: Entry) -> str | None:
         if wording.lower() in html.unescape(line).lower()
     ]
     if "marked as done" in entry.details:
-        return notes if any(mentions(DONE, line) for line in lines) else None
+        return (
+            notes
+            if any("✓" in line or mentions(DONE, line) for line in lines)
+            else None
+        )
     marked = [line for line in lines if re.match(r"(?i)\W*(?:decision|action)\W", line)]
     found = marked or [line for line in lines if line.startswith(("|", "- "))] or lines
+    if found[1:] and (day := re.search(r", due (\d+ \w+)", entry.details)):
+        found = [line for line in found if f" {day[1]}" in line]
     if len(found) != 1 or not entry.line.endswith(")"):
         return None
     line = found[0]

@@ -93,3 +93,11 @@ def test_questions_take_one_press_and_minutes_can_be_moved(group):
 
     group.wait_for(chair, "have been moved to")
     assert [(a.meeting, a.title) for a in group.actions()] == [(1, "Reserve the venue")]
+
+
+def test_agenda_of_two_short_items_is_previewed(group, slack):
+    direct = slack.workspace.direct_channel("UCHAIR").id
+
+    group.chair.say(direct, "Agenda\n1. Auditor\n2. AOB")
+
+    assert "Auditor" in text_of(group.wait_for(group.chair, "agenda_save"))

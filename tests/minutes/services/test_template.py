@@ -368,3 +368,35 @@ def test_no_is_a_decision_that_is_offered_and_kept(group):
         2, after(group.template(2), "Decision", "No")
     )
     assert "**Decision:** No" in group.record(2).newest.body
+
+
+def printed(group, text):
+    group.save(2, text)
+    return printing.printable(group.record(2).newest.body)
+
+
+def test_unread_mark_is_printed_as_written(group):
+    text = write(write(group.template(2), "Lisbon", 2, "x"), "No reply |  |", 2, "✓")
+
+    assert "Lisbon Health Cluster: marked “x”" in printed(group, text)
+
+
+@pytest.mark.parametrize("to", ["Gdansk", "jo@example.org"])
+def test_itinerary_is_printed_unlike_an_email_header(group, to):
+    text = after(group.template(2), "Notes", f"Trip\n\nFrom: Hamburg\n\nTo: {to}")
+
+    assert (f"To: {to}" in printed(group, text)) is (to == "Gdansk")
+
+
+def test_same_words_under_two_items_are_saved_and_printed_once_each(group):
+    text = write(group.template(2), "A-1", 4, "✓")
+    for item, owner, day in (("7: Fair", "Anna", 1), ("8: Members", "Piet", 11)):
+        text += f"\n## Item {item}\n\nDecision: Approved as proposed.\n\n"
+        text += f"Action: {owner} to post the letter by {day} May\n"
+
+    minutes = printed(group, text)
+
+    assert group.decisions()[2] == (2, "Approved as proposed (Members)")
+    assert minutes.count("as proposed") == minutes.count("the letter") == 2
+    assert re.findall(r"recorded as \*\*(...)", minutes) == ["D-2", "A-4", "D-3", "A-5"]
+    assert minutes.count("Book a room") == 1

@@ -10,6 +10,8 @@ from bot.domain.common.folding import fold_aligned
 from bot.domain.group.owners import OwnerIndex, means_everyone
 from bot.domain.minutes.notes import places, statuses, vocabulary
 from bot.domain.minutes.notes.actions import ActionReader, is_done
+from bot.domain.minutes.notes.duplicates import tell_apart
+from bot.domain.minutes.notes.mail import resembles_header
 from bot.domain.minutes.notes.markup import strip_markup
 from bot.domain.minutes.notes.models import (
     MAX_ITEM_LENGTH,
@@ -47,6 +49,7 @@ _DEADLINE = r"\b(?:by|before|until|till?|due|bis) \d"
 _FINAL_DAY = re.compile(
     r"(?<!for )(?<!of )(?<![\w./])\d\d?(?:[./]\d[./\d]*| [A-Z]\w+(?: \d{4})?)\W*$"
 )
+_AGENDA_ITEM = re.compile(r"(?i)item \d\w*\W+(.{1,100})$")
 _MARKED = {Place.DECISION, Place.ACTION}
 _TICKED = {Place.ATTENDANCE, Place.APPROVAL}
 _HEADINGS = {Place.LABEL, Place.HEADING}
@@ -64,6 +67,7 @@ class FilledInReader:
         self._actions: list[ProposedAction] = []
         self._approvals: dict[str, bool] = {}
         self._refused: list[str] = []
+        self._agenda_item = ""
         self._unread: list[str] = []
 
     def _read_places(self, lines: Sequence[PlacedLine]) -> None:
@@ -87,6 +91,8 @@ class FilledInReader:
             is_read = True
             if line.place in _HEADINGS:
                 is_in_table = line.text in places.HINTS
+                item = _AGENDA_ITEM.match(_title(line))
+                self._agenda_item = item[1] if item else ""
             elif line.place in _TICKED and "✓" in marks and _has_cross(line):
                 is_read = False  # beside ticks, an X may mean no
             elif line.place in _TICKED and "~~" in line.raw:
@@ -108,6 +114,7 @@ class FilledInReader:
     def read(self, lines: Sequence[PlacedLine], prose: ParsedNotes) -> ParsedNotes:
         """Return the entries, followed by what the ``prose`` suggests."""
         self._read_places(lines)
+        self._agenda_item = ""
         for decision in self._decisions:  # "R-3 is not adopted after all"
             if vocabulary.mentions(f"rejected|withdrawn|{_PUT_OFF}", decision.text):
                 doubted = self._approvals.keys() & _REFERENCE.findall(decision.text)
@@ -120,7 +127,7 @@ class FilledInReader:
             prose,
             present=(*self._present, *prose.present),
             absent=(*self._absent, *prose.absent),
-            decisions=tuple(self._decisions[:MAX_ITEMS]),
+            decisions=tell_apart(self._decisions[:MAX_ITEMS]),
             actions=tuple(self._actions[:MAX_ITEMS]),
             is_truncated=bool(self._decisions[MAX_ITEMS:] or self._actions[MAX_ITEMS:]),
             approvals=self._approvals,
@@ -232,11 +239,17 @@ class FilledInReader:
 
     def _add_decision(self, text: str, *, is_certain: bool) -> None:
         for at, other in enumerate(self._decisions[:MAX_ITEMS]):
+            if is_certain and len({self._agenda_item, other.agenda_item} - {""}) > 1:
+                continue
             if text == other.text or (not is_certain and text in other.text):
                 selected = other.selected or is_certain
                 self._decisions[at] = replace(other, selected=selected)
                 return
-        self._decisions.append(ProposedDecision(text=text, selected=is_certain))
+        self._decisions.append(
+            ProposedDecision(
+                text=text, selected=is_certain, agenda_item=self._agenda_item
+            )
+        )
 
     def _add_action(self, action: ProposedAction) -> None:
         texts = (other.text for other in self._actions[:MAX_ITEMS])
@@ -298,6 +311,10 @@ def _attendance_cells(line: PlacedLine) -> Iterator[str]:
         yield line.cells.get(name, "").replace("\u2019", "'")
 
 
+def _title(heading: PlacedLine) -> str:
+    return strip_markup(heading.raw.lstrip("# ")).removesuffix(places.PROPOSED)
+
+
 def _quoted(line: PlacedLine) -> str:
     return " | ".join(filter(None, line.cells.values())) or line.text
 
@@ -312,8 +329,7 @@ def written_text(text: str, unread: Collection[str] = ()) -> str:
     waiting: list[str] = []
     for line in _with_used_labels(list(places.placed_lines(text))):
         if line.place in _HEADINGS:
-            title = strip_markup(line.raw.lstrip("# ")).removesuffix(places.PROPOSED)
-            waiting = [f"\n# {title}"]
+            waiting = [f"\n# {_title(line)}"]
             if line.place is Place.HEADING:
                 kept.append(waiting.pop())
         elif line.place is Place.HEADER:
@@ -322,6 +338,8 @@ def written_text(text: str, unread: Collection[str] = ()) -> str:
             is_row = written == line.raw and (line.cells or written.startswith("|"))
             kept += [each for each in waiting if is_row or each.startswith("\n#")]
             waiting = [e for e in waiting if not (is_row or e.startswith("\n#"))]
+            if resembles_header(written) and "@" not in text:
+                written = f"- {written}"  # or it would be removed as an email's header
             is_item = written.lstrip().startswith("- ")
             kept.append(written if is_row or is_item else f"\n{written}")
     return "\n".join(kept).strip()
@@ -367,13 +385,19 @@ def _attendance_remark(line: PlacedLine, *, is_unread: bool) -> str:
         marks = (_is(f"{_YES}|present|{_NO}", cell) for cell in cells.values())
         if all(marks) and not is_unread:
             return ""
-    remarks = [_mark(column, cell) for column, cell in cells.items() if cell]
+    remarks = [
+        _mark(column, cell, is_unread=is_unread)
+        for column, cell in cells.items()
+        if cell
+    ]
     return ": ".join(filter(None, (name, "; ".join(remarks))))
 
 
-def _mark(column: str, cell: str) -> str:
-    if _is(_YES, cell):
+def _mark(column: str, cell: str, *, is_unread: bool) -> str:
+    if _is(_YES, cell) and not is_unread:
         return column.lower()
     # Whatever else is written under Present may say the opposite.
     is_bare = column == places.ATTENDANCE_COLUMNS[2]
+    if is_bare and _is(_YES, cell):
+        return f"marked “{cell}”"
     return cell if is_bare else f"{column.lower()} ({cell})"

@@ -65,6 +65,11 @@ def without_headers(text: str) -> str:
     return f"\n\n{_EARLIER_MESSAGE}\n\n".join(bodies)
 
 
+def resembles_header(line: str) -> bool:
+    """Whether a line starts like an email's header, as "From: Hamburg" does."""
+    return bool(pattern(_HEADER).match(fold_aligned(_bare(line))))
+
+
 def _bare(line: str) -> str:
     return strip_markup(_unquoted(line[:_MAX_LINE]))
 
