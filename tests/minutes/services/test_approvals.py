@@ -260,3 +260,22 @@ def test_reworded_adoption_is_taken_back_without_a_ruling(group):
 
     assert group.decisions()[1:] == [(2, "R-1 is adopted")]
     assert states(group) == ("approved", "adopted")
+
+
+@pytest.mark.parametrize(
+    ("cell", "line", "status"),
+    [
+        ("", "R-1 is adopted.", "adopted"),
+        ("No", "R-1 is adopted.", "proposed"),
+        ("", "R-1 is adopted if Porto agrees.", "proposed"),
+        ("", "~~R-1 is adopted.~~", "proposed"),
+    ],
+)
+def test_templates_plain_decision_adopts_unless_its_row_differs(
+    group, cell, line, status
+):
+    text = group.template(2).replace("” |  |", f"” | {cell} |")
+
+    group.save(2, f"{text}\nDecision: {line}")
+
+    assert recommendation(group).status == status

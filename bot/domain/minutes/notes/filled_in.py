@@ -36,6 +36,7 @@ _PUT_OFF = (
 _UNDECIDED = rf"{vocabulary.NOTHING}|(?:{_PUT_OFF})\b.*|.*\?|\w+"
 _MISTYPED = r"(?:de[cs]+is\w+|act?io?n)\b.+"
 _REFERENCE = re.compile(r"\b[MR]-\d{1,6}\b")
+_ADOPTION = re.compile(r"(?:Recommendation )?(R-\d{1,6}) (?:is |was )?adopted")
 _SUBJECT = re.compile(r"[\w ]*\b[MR]-\d+(?: \(\d\d? \w+ \d{4}\)| [“\"].*[”\"])?")
 _LATER_SUBJECT = re.compile(
     r"(?:[;,.]| but| so| and then)(?: [a-z]+)? ([A-ZÀ-Þ]\w+) [a-z]"
@@ -115,6 +116,9 @@ class FilledInReader:
         """Return the entries, followed by what the ``prose`` suggests."""
         self._read_places(lines)
         self._agenda_item = ""
+        for decision in self._decisions:
+            if decision.selected and (adoption := _ADOPTION.fullmatch(decision.text)):
+                self._approvals.setdefault(adoption[1], True)
         for decision in self._decisions:  # "R-3 is not adopted after all"
             if vocabulary.mentions(f"rejected|withdrawn|{_PUT_OFF}", decision.text):
                 doubted = self._approvals.keys() & _REFERENCE.findall(decision.text)
