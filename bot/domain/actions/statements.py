@@ -173,7 +173,7 @@ def origin_of(statements: Sequence[Statement]) -> Statement | None:
     return next(iter(created + minuted), None)
 
 
-def sources_of(statements: Iterable[Statement]) -> dict[str, Statement]:
+def sources_of(statements: Sequence[Statement]) -> dict[str, Statement]:
     """Return for each field the last statement that said something new about it."""
     sources: dict[str, Statement] = {}
     previous: dict[str, Statement] = {}
@@ -192,10 +192,33 @@ def sources_of(statements: Iterable[Statement]) -> dict[str, Statement]:
                 is_new = name not in previous or _differs(
                     name, statement, previous[name]
                 )
-            if is_new:
+            source = sources.get(name)
+            if is_new and not _repeats_withdrawn(name, statement, source, statements):
                 sources[name] = statement
             previous[name] = statement
     return sources
+
+
+def _repeats_withdrawn(
+    name: str,
+    statement: Statement,
+    change: Statement | None,
+    statements: Sequence[Statement],
+) -> bool:
+    """Whether a cell repeats withdrawn minutes that a person's change has overtaken."""
+    if change is None or change.kind is not StatementKind.CHANGED:
+        return False
+    minuted = (s for s in statements if s.is_minuted and name in s.fields)
+    last = max(
+        (each for each in minuted if each.at < statement.at),
+        key=lambda each: (each.at, each.is_in_force, each.revision),
+        default=None,
+    )
+    if last is None or not last.is_withdrawn or last.at > change.at:
+        return False
+    if name == "status":
+        return change.status is ActionStatus.OPEN and statement.status is last.status
+    return _value_and_cell(name, statement) == _value_and_cell(name, last)
 
 
 def _differs(name: str, statement: Statement, previous: Statement) -> bool:

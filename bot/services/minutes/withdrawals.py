@@ -202,9 +202,9 @@ def _withdraw_statements(
         for decision in meeting.decisions
         if (None, decision.number) in dropped and decision.number not in decisions
     ]
-    kept += [
-        a.ref for a in own if (a.number, None) in dropped and a.number not in actions
-    ]
+    lapsed = {after.number for _, after in difference.actions if not after.meeting}
+    unchanged = (each for each in own if each.number not in {*actions, *lapsed})
+    kept += [each.ref for each in unchanged if (each.number, None) in dropped]
     return Reverted(actions=actions, decisions=decisions, kept=tuple(kept))
 
 

@@ -35,6 +35,7 @@ class Sequence:
         self.month = 1
         self.versions = {number: [] for number in range(1, MONTHS + 1)}
         self.changes = []
+        self.history = {number: [] for number in self.versions}
 
     def step(self):
         steps = [self.meet, self.save, self.change, self.undo, self.withdraw, self.move]
@@ -67,24 +68,37 @@ class Sequence:
                 self.group.answer(view, index, numbers.get(item.text))
         conflicts = (at for at, i in enumerate(view.draft.items) if i.is_conflict)
         self.group.confirm(view, dict.fromkeys(conflicts, True))
-        self.versions[number].append(rows)
+        self.add(number, rows)
         return rows
+
+    def add(self, number, rows):
+        self.versions[number].append(rows)
+        self.history[number].append(rows)
+
+    def retire(self, number):
+        """Withdraw a version; what it said about unknown tasks is forgotten."""
+        rows = self.versions[number].pop()
+        copy = dict(rows)
+        for task in set(rows) - {action.title for action in self.group.actions()}:
+            del rows[task]
+        return copy
 
     def undo(self, number):
         if self.versions[number]:
             self.group.undo(number)
-            self.versions[number].pop()
+            self.retire(number)
 
     def withdraw(self, number):
         if self.versions[number]:
             self.group.withdraw(number)
-            self.versions[number].clear()
+        while self.versions[number]:
+            self.retire(number)
 
     def move(self, number):
         to = self.random.randint(1, self.month)
         if self.versions[number] and to != number:
             self.group.move(number, to)
-            self.versions[to].append(self.versions[number].pop())
+            self.add(to, self.retire(number))
         return to
 
     def change(self, _):
@@ -118,11 +132,27 @@ class Sequence:
         events += [change for change in self.changes if change[1:3] == (task, name)]
         value = None
         cell = "open" if name == "status" else None
-        for *_, new, replaced in sorted(events):
-            if replaced or new != cell or value is None:
+        changed_at = None
+        for at, _, _, new, replaced in sorted(events):
+            is_overtaken = changed_at and (name != "status" or value == "open")
+            copied = is_overtaken and self.withdrawn(task, at, changed_at).get(name)
+            if replaced or new not in {cell, copied} or value is None:
                 value = new
+                changed_at = at if replaced else None
             cell = (cell or replaced) if replaced else new
         return value
+
+    def withdrawn(self, task, at, changed_at):
+        """Return the previous minutes' row, if withdrawn and older than a change."""
+        for number in reversed([n for n in self.versions if start_of(n) < at]):
+            valid = self.versions[number]
+            if valid and task in valid[-1]:
+                break
+            if listed := [rows for rows in self.history[number] if task in rows]:
+                is_valid = any(rows is listed[-1] for rows in valid)
+                is_older = start_of(number) < changed_at
+                return listed[-1][task] if is_older and not is_valid else {}
+        return {}
 
 
 def values_of(action):

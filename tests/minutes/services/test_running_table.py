@@ -385,3 +385,14 @@ def test_corrected_minutes_keep_a_cluster_that_dropped_out_later(group):
     group.save(1, table(LOGOS, ROOM))
 
     assert "(all 2 clusters, due 1 June 2027)" in group.record(1).newest.body
+
+
+def test_copy_of_withdrawn_minutes_overrides_nobody(group):
+    notes = table(ROOM.replace("June", "July"), done(SLIDES))
+    group.save(1, table(ROOM, SLIDES))
+    group.save(2, notes)
+    group.do(actions.set_due_date, "member", number=1, due_on=AUGUST)
+    group.do(actions.reopen, number=2)
+    group.save(3, notes)
+
+    assert group.withdraw(2).actions == ()

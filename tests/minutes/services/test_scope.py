@@ -194,8 +194,7 @@ def test_withdrawing_a_reversed_change_of_scope_doubles_nothing(group):
     for number, owner in enumerate(("Anna Tamm", "All", "Anna Tamm"), start=1):
         group.save(number, table(ROOM.replace("Anna Tamm", owner)))
 
-    group.withdraw(2)
-
+    assert group.withdraw(2).kept == ()
     assert group.statuses().count("open") == 1
 
 
