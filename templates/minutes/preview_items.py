@@ -55,12 +55,8 @@ def tick_label(item: NotesItem) -> str:
     """Return what ticking an item does."""
     if item.kind is NotesItemKind.WITHDRAW:
         return f"Withdraw {item.link}"
-    if item.affected and item.cancelled_for:
-        return f"Close {action_refs(item.affected)}"
     if item.kind in _STATUS_LABELS:
-        return _STATUS_LABELS[item.kind].format(
-            action_refs(item.affected or item.numbers)
-        )
+        return _status_label(item).format(action_refs(item.affected or item.numbers))
     if not item.numbers:
         return f"Save this {item.kind}"
     refs = item.link if item.is_decision else action_refs(item.numbers)
@@ -68,6 +64,14 @@ def tick_label(item: NotesItem) -> str:
         return f"Save again as {refs}"
     effect = "update it" if item.changed_fields else "no change"
     return f"Already saved as {refs}: {effect}"
+
+
+def _status_label(item: NotesItem) -> str:
+    if item.reopened and item.reopened != item.affected:
+        return "Update {}"
+    if item.cancelled_for and not item.reopened:
+        return "Close {}"
+    return _STATUS_LABELS[item.kind]
 
 
 def closure(item: NotesItem) -> str:
@@ -111,7 +115,16 @@ def _status(view: NotesPreview, item: NotesItem) -> Iterator[str]:
         yield f"_Also in the minutes of {truncate(meetings, _MAX_LABEL)}._"
     if item.ended:
         yield f":pencil2: Replaces {action_refs(item.ended)}, which I'll cancel."
-    yield from _closure_notes(view, item)
+    closed = [number for number in item.affected if number not in item.reopened]
+    if item.reopened and closed:
+        yield f"Reopens {action_refs(item.reopened)} and closes {action_refs(closed)}."
+    if item.overruled_by:
+        yield (
+            f":warning: The later minutes of M-{item.overruled_by} say something else, "
+            "which applies. If they're wrong, correct them too."
+        )
+    else:
+        yield from _closure_notes(view, item)
 
 
 def _closure_notes(view: NotesPreview, item: NotesItem) -> Iterator[str]:

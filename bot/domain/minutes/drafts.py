@@ -55,6 +55,8 @@ class NotesItem:
     ``result`` is the action after saving, ``closed_as`` and ``closed_on`` its closure,
     ``affected`` the copies whose status changes, and ``with_own_date`` those that are
     due on another day. ``is_omitted`` means that only the earlier notes have the item.
+    ``reopened`` are the affected copies that open again, and ``overruled_by`` is a
+    later meeting whose minutes say something else.
     """
 
     kind: NotesItemKind
@@ -101,6 +103,8 @@ class NotesItem:
     closed_as: ActionStatus | None = None
     closed_on: date | None = None
     affected: tuple[int, ...] = ()
+    reopened: tuple[int, ...] = ()
+    overruled_by: int | None = None
     with_own_date: tuple[int, ...] = ()
     is_omitted: bool = False
 

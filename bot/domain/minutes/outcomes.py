@@ -247,6 +247,7 @@ def _describe(item: NotesItem, history: History) -> NotesItem:
     ]
     item = _with_effect(item, copies, history)
     ended = tuple(_ended(item, history))
+    item = replace(item, overruled_by=_overruled_by(item, history))
     differing = (c.number for c in copies if c.is_open and c.due_on != item.outcome.due)
     item = replace(item, with_own_date=tuple(filter(None, differing)))
     item = replace(item, ended=ended, is_replaced=False)
@@ -254,6 +255,20 @@ def _describe(item: NotesItem, history: History) -> NotesItem:
         kind = NotesItemKind.ACTION
         return replace(item, kind=kind, closed_as=None, affected=(), is_replaced=True)
     return item
+
+
+def _overruled_by(item: NotesItem, history: History) -> int | None:
+    """Return the later meeting whose minutes keep an item from taking effect."""
+    names = set(item.kept_fields)
+    if item.is_done and not (item.closed_as or item.affected or item.closed_for):
+        names.add("status")
+    if not (names and item.numbers):
+        return None
+    said = next(statements_of(item, history))
+    for name, source in sources_of([*history.others(item.numbers[0]), *said]).items():
+        if name in names and source.is_minuted and source.at > history.blank.at:
+            return source.meeting
+    return None
 
 
 def _ended(item: NotesItem, history: History) -> Iterator[int]:
@@ -296,6 +311,7 @@ def _with_effect(
         kind=_KINDS.get(changed[0].status, NotesItemKind.REOPEN) if changed else kind,
         current=action_values(stored),
         affected=tuple(copy.number for copy in changed),
+        reopened=tuple(copy.number for copy in changed if copy.is_open),
     )
 
 

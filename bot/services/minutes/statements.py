@@ -178,7 +178,7 @@ def save_first(work: UnitOfWork, action: ActionItem, said: Sequence[Statement]) 
         _update_reports(work, action, None, reported_in)
 
 
-def _reported_in(statements: Iterable[Statement]) -> int | None:
+def _reported_in(statements: Sequence[Statement]) -> int | None:
     """Return the meeting whose minutes have marked an action as done."""
     source = sources_of(statements).get("status")
     return source.meeting if source and source.status is ActionStatus.DONE else None

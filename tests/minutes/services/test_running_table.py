@@ -396,3 +396,24 @@ def test_copy_of_withdrawn_minutes_overrides_nobody(group):
     group.save(3, notes)
 
     assert group.withdraw(2).actions == ()
+
+
+def test_correction_that_closes_one_copy_and_reopens_another_says_both(group):
+    group.save(1, table(LOGOS))
+    group.save(2, table(done(LOGOS, "Done: PT")))
+
+    preview = group.save(2, table(done(LOGOS, "Done: EE")))
+
+    assert "Reopens A-1 and closes A-2" in preview
+    assert "Reopen A-1 to A-2" not in preview
+
+
+@pytest.mark.parametrize("row", [done(ROOM), ROOM.replace("June", "July")])
+def test_correction_names_the_later_minutes_that_prevail(group, row):
+    for number in (1, 2, 3):
+        group.save(number, table(ROOM))
+
+    preview = group.save(2, table(row))
+
+    assert "The later minutes of M-3" in preview
+    assert "reopened" not in preview
