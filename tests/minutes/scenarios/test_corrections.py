@@ -21,6 +21,9 @@ from support.notes_group import (
     text_of,
 )
 
+# As the blocks of the channel's post have it in JSON.
+POSTED = r"*Decisions*\n• *D-1* The paper is published under CC BY"
+
 pytestmark = pytest.mark.slow
 
 
@@ -60,7 +63,7 @@ def test_undo_reverses_the_notes_corrects_and_reopens_the_preview(group, slack):
     assert meeting.minutes_status is MinutesStatus.NONE
     assert [version.is_withdrawn for version in group.minutes()] == [True]
     group.wait_for(piet, "These minutes have been withdrawn")
-    assert not messages_with(piet, "*D-1* The paper is published under CC BY")
+    assert not messages_with(piet, POSTED)
     slack.wait_until(lambda: len(messages_with(piet, "Correction:")) == 2)
     private = text_of(piet.direct_messages()[-1])
     assert "Send the slides: cancelled" in private
@@ -70,7 +73,7 @@ def test_undo_reverses_the_notes_corrects_and_reopens_the_preview(group, slack):
 
     assert sum(action.is_open for action in group.actions()) == 5
     assert len(group.meeting().decisions) == 1
-    group.wait_for(piet, "*D-1* The paper is published under CC BY")
+    group.wait_for(piet, POSTED)
 
 
 def test_undo_of_corrected_notes_returns_to_the_earlier_version(group, slack):
@@ -144,7 +147,7 @@ def test_withdrawn_minutes_leave_the_channel_and_can_be_restored(group, slack, t
     chair.press(group.wait_for(chair, "Draft (version 2)"), "Circulate")
     group.wait_for(chair, "have been circulated")
     tick(group.convenor)
-    group.wait_for(piet, "*D-1* The paper is published under CC BY")
+    group.wait_for(piet, POSTED)
 
     undo(group, "have been circulated")
 
