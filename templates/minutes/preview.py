@@ -376,7 +376,8 @@ def _approvals(view: NotesPreview) -> Iterator[Content]:
             box = _tick(preview_items.approval_label(each), is_on=each.selected)
             yield section(text, box, block_id=_block_id(view, index, "approval"))
     if rest := [each.ref for each in approvals[_MAX_APPROVALS:] if each.selected]:
-        yield f"Also applied as marked: {truncate(series(rest), _MAX_NAMES)}."
+        listed = truncate(series(rest), _MAX_NAMES)
+        yield f"Saving will also record the outcome for {listed}."
 
 
 def _items(view: NotesPreview, start: int) -> Iterator[Content]:

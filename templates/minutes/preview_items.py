@@ -120,8 +120,8 @@ def _status(view: NotesPreview, item: NotesItem) -> Iterator[str]:
         yield f"Reopens {action_refs(item.reopened)} and closes {action_refs(closed)}."
     if item.overruled_by:
         yield (
-            f":warning: The later minutes of M-{item.overruled_by} say something else, "
-            "which applies. If they're wrong, correct them too."
+            f":warning: The later minutes of M-{item.overruled_by} differ and take "
+            "precedence. If they're wrong, correct them too."
         )
     else:
         yield from _closure_notes(view, item)

@@ -157,11 +157,9 @@ class NotesItem:
     def kept_fields(self) -> tuple[str, ...]:
         """The fields in which the stored record is kept although the notes differ."""
         differences = self._differences(self.read.read) if self.read else ()
-        # The owners in a row about some copies only say which ones are meant.
-        applied = {
-            *self.changed_fields,
-            *(["owners"] if self.is_copy and self.owners else []),
-        }
+        applied = set(self.changed_fields)
+        if self.is_copy and self.owners:  # they only say which copies are meant
+            applied.add("owners")
         return tuple(name for name in differences if name not in applied)
 
     @property
