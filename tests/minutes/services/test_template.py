@@ -186,6 +186,12 @@ def test_unreadable_entry_is_quoted_and_kept(group, row, column, value):
         ("Action", "Anna or Piet to chair the workshop"),
         ("Action", "Piet book the bus 25.3."),
         ("Action", "piet make new excel until 25.3., anna check it until 30.3."),
+        ("Action", "Piet to prepare slides for the field day on 20 June"),
+        ("Decision", "we not decide yet"),
+        ("Decision", "to be discussed in March"),
+        ("Decision", "The group couldn't agree on a venue"),
+        ("Decision", "still open"),
+        ("Decision", "Maybe we go to Porto"),
         ("Decision", "approved"),
         ("Decision", "not discussed, no time"),
         ("Action", "everyone except Piet to send photos"),
@@ -232,6 +238,31 @@ def test_plain_action_is_ticked(group, words):
 
     assert item.selected
     assert item.owners
+
+
+@pytest.mark.parametrize(
+    "words",
+    ["We will not renew the licence", "Agreed not to raise the fee", "No fee in 2028"],
+)
+def test_decision_against_something_is_ticked(group, words):
+    text = after(group.template(2), "Decision", words)
+
+    (item,) = group.preview(2, text).draft.items
+
+    assert (item.text, item.selected) == (words, True)
+
+
+@pytest.mark.parametrize("event", ["field day", "health week"])
+def test_name_of_an_event_does_not_shift_its_date(group, event):
+    text = f"Action: Piet to print the slides for the {event} on 21 June"
+
+    assert group.preview(2, text).draft.items[0].due == date(2027, 6, 21)
+
+
+def test_sentence_ends_after_a_short_reference(group):
+    group.save(2, "We adopted R-3. The poster needs a new logo.")
+
+    assert group.decisions()[1:] == [(2, "We adopted R-3")]
 
 
 def test_word_file_is_read_without_its_styles(group):

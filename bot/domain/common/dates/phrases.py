@@ -246,6 +246,8 @@ def _offset_from(
         return days.any_of(_offset_from(v, relation, day) for day in anchor.days)
     if not isinstance(anchor, date):
         return None
+    if relation in {TokenKind.ON, TokenKind.FROM} and v.keys() == {"unit"}:
+        return None  # the name of an event: "the open day on 3 March"
     if not relation or (relation is TokenKind.OF and "number" not in v):
         step = 0  # "the week of 3 March"
     elif relation is TokenKind.BEFORE:

@@ -6,6 +6,7 @@ from dataclasses import replace
 from itertools import zip_longest
 
 from bot.domain.actions.numbers import format_numbers, listed_numbers
+from bot.domain.common import dates
 from bot.domain.common.folding import fold_aligned
 from bot.domain.group.owners import OwnerIndex, means_everyone
 from bot.domain.minutes.notes import places, statuses, vocabulary
@@ -29,11 +30,14 @@ _YES = r"x+|y|yes|ja|oui|si|ok|1|\[x\]|[✓+]"
 _NO = r"|no?|non|nein|nee|0|absent|[-/]+"
 _APPROVED = rf"(?:{_YES}|approved|adopted|agreed)"
 _EMPTY = r"\W*(?:none|n/?a|nil|nothing|no (?:decision|action)s?)?\W*"
-_PUT_OFF = (
-    r"deferred|postponed|skipped|tb[acd]|see|no (?:decision|time)"
-    r"|not(?! to )|we did not"
+_DOUBTFUL = r"deferred|postponed|skipped|tb[acd]|maybe|perhaps|pending|still open"
+# An outcome is about its subject. A line about the deciding itself may not be one.
+_DECIDING = r"(?:un)?deci[ds]\w*|discuss\w*|agreed?|consensus|quorum|vot(?:e|ed|ing)"
+_NOT_YET = r"no|not|\w+n't|cannot|yet|to be|will|next|later|again|still|needs?|more"
+_AGREED = r"^(?:\w+ ){0,2}(?<!not )(?<!'t )(?<!be )(?:agreed|decided)\b"
+_NO_OUTCOME = (
+    rf"{vocabulary.NOTHING}|(?:see|no time|not(?! to )|we did not)\b.*|.*\?|\w+"
 )
-_UNDECIDED = rf"{vocabulary.NOTHING}|(?:{_PUT_OFF})\b.*|.*\?|\w+"
 _MISTYPED = r"(?:de[cs]+is\w+|act?io?n)\b.+"
 _REFERENCE = re.compile(r"\b[MR]-\d{1,6}\b")
 _ADOPTION = re.compile(r"(?:Recommendation )?(R-\d{1,6}) (?:is |was )?adopted")
@@ -47,9 +51,7 @@ _ACTION_ENTRY = re.compile(
 )
 _DAY = re.compile(r"\b\d\d?(?: [^\W\d]{3}|[./]\d\d?[./\d]*)")
 _DEADLINE = r"\b(?:by|before|until|till?|due|bis) \d"
-_FINAL_DAY = re.compile(
-    r"(?<!for )(?<!of )(?<![\w./])\d\d?(?:[./]\d[./\d]*| [A-Z]\w+(?: \d{4})?)\W*$"
-)
+_FINAL_DAY = re.compile(r" \d\d?[./]\d\d?$")
 _AGENDA_ITEM = re.compile(r"(?i)item \d\w*\W+(.{1,100})$")
 _MARKED = {Place.DECISION, Place.ACTION}
 _TICKED = {Place.ATTENDANCE, Place.APPROVAL}
@@ -120,7 +122,9 @@ class FilledInReader:
             if decision.selected and (adoption := _ADOPTION.fullmatch(decision.text)):
                 self._approvals.setdefault(adoption[1], True)
         for decision in self._decisions:  # "R-3 is not adopted after all"
-            if vocabulary.mentions(f"rejected|withdrawn|{_PUT_OFF}", decision.text):
+            if vocabulary.mentions(
+                f"rejected|withdrawn|not|{_DOUBTFUL}", decision.text
+            ):
                 doubted = self._approvals.keys() & _REFERENCE.findall(decision.text)
                 self._approvals |= dict.fromkeys(doubted, False)
         for decision in prose.decisions:
@@ -213,7 +217,8 @@ class FilledInReader:
         entry = _DECISION_ENTRY.fullmatch(line.text)
         if not _is(_EMPTY, line.text):
             text = entry[1] if entry else line.text
-            self._add_decision(text.removesuffix("."), is_certain=_is_certain(line))
+            is_certain = _is_certain(line) and bool(entry or _is_settled(text))
+            self._add_decision(text.removesuffix("."), is_certain=is_certain)
         return True
 
     def _action(self, line: PlacedLine) -> bool:
@@ -235,11 +240,24 @@ class FilledInReader:
         )
         is_clear = not any(map(self._reader.people.is_known, others))
         is_clear = is_clear and all(_is_plain(each, line.text) for each in actions)
-        is_clear = is_clear and not _has_stray_date(actions, line.text)
+        is_clear = is_clear and not self._has_stray_date(actions, line.text)
         for action in actions:
             is_certain = is_clear and _is_certain(line)
             self._add_action(replace(action, is_suggestion=not is_certain))
         return is_clear
+
+    def _has_stray_date(self, actions: Sequence[ProposedAction], line: str) -> bool:
+        """Whether a line has a date that may or may not be a deadline."""
+        deadlines = vocabulary.pattern(_DEADLINE).findall(fold_aligned(line))
+        now = dates.DateContext(day=self._reader.held_on)
+        for action in actions:
+            found = dates.find(action.text, now)
+            is_marked = action.due and (
+                found.is_sure or action.due_text not in action.text
+            )
+            if (found.reading or _FINAL_DAY.search(action.text)) and not is_marked:
+                return True
+        return len(deadlines) > len(actions)
 
     def _add_decision(self, text: str, *, is_certain: bool) -> None:
         for at, other in enumerate(self._decisions[:MAX_ITEMS]):
@@ -290,15 +308,16 @@ def _is_plain(action: ProposedAction, line: str) -> bool:
     return (is_introduced and is_assigned) or starts_with_verb(action.text)
 
 
-def _has_stray_date(actions: Sequence[ProposedAction], line: str) -> bool:
-    """Whether a line may have a deadline that none of its actions was given."""
-    deadlines = vocabulary.pattern(_DEADLINE).findall(fold_aligned(line))
-    undated = (each.text for each in actions if not (each.due or each.due_text))
-    return len(deadlines) > len(actions) or any(map(_FINAL_DAY.search, undated))
-
-
 def _is_certain(line: PlacedLine) -> bool:
-    return line.place in _MARKED and not (line.is_struck or _is(_UNDECIDED, line.text))
+    is_doubtful = _is(rf"{_NO_OUTCOME}|(?:{_DOUBTFUL})\b.*", line.text)
+    return line.place in _MARKED and not (line.is_struck or is_doubtful)
+
+
+def _is_settled(decision: str) -> bool:
+    """Whether nothing, anywhere in a decision, says that it has yet to be taken."""
+    text = vocabulary.pattern(_AGREED).sub("", fold_aligned(decision))
+    is_open = all(vocabulary.mentions(each, text) for each in (_DECIDING, _NOT_YET))
+    return not (is_open or vocabulary.mentions(_DOUBTFUL, text))
 
 
 def _is_untouched(line: PlacedLine) -> bool:
