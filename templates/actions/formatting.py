@@ -35,6 +35,8 @@ def line(view: ActionView, today: date, *, with_owner: bool = True) -> str:
     """Return a short mrkdwn summary of an action item, flagging anything missing."""
     action = view.action
     facts = [owner(view)] if with_owner and view.owner else []
+    if facts and view.co_owner_names and not view.copies:
+        facts[0] += f" with {truncate(co_owners(view), _SHORT)}"
     facts += _open_facts(view, today) if action.is_open else [state(action)]
     if view.copies:
         remaining = [copy for copy in view.copies if copy.action.is_open]

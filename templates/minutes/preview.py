@@ -303,14 +303,8 @@ def _status_warnings(draft: NotesDraft) -> Iterator[str]:
     if closed:
         listed = truncate(series(closed), _MAX_NAMES)
         yield f"Still open in these notes, but staying closed: {listed}."
-    reopened = [
-        number
-        for item in draft.items
-        if item.is_done and not (item.closed_as or item.affected or item.closed_for)
-        for number in item.numbers
-    ]
-    if reopened:
-        listed = preview_items.action_refs(reopened)
+    if left_open := [number for item in draft.items for number in item.left_open]:
+        listed = preview_items.action_refs(left_open)
         yield f"Closed in these notes, but staying open: {listed}."
     unread = [str(n) for n, item in enumerate(draft.items, start=1) if item.is_unread]
     if unread:

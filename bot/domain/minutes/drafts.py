@@ -56,7 +56,8 @@ class NotesItem:
     ``affected`` the copies whose status changes, and ``with_own_date`` those that are
     due on another day. ``is_omitted`` means that only the earlier notes have the item.
     ``reopened`` are the affected copies that open again, and ``overruled_by`` is a
-    later meeting whose minutes say something else.
+    later meeting whose minutes say something else. ``left_open`` are the copies that
+    stay open although the item closes them.
     """
 
     kind: NotesItemKind
@@ -104,6 +105,7 @@ class NotesItem:
     closed_on: date | None = None
     affected: tuple[int, ...] = ()
     reopened: tuple[int, ...] = ()
+    left_open: tuple[int, ...] = ()
     overruled_by: int | None = None
     with_own_date: tuple[int, ...] = ()
     is_omitted: bool = False

@@ -296,7 +296,7 @@ def _unmatched_mentions(item: NotesItem, history: History) -> Iterator[Statement
 def link_repeated_decisions(
     items: Sequence[NotesItem], history: History
 ) -> Iterator[NotesItem]:
-    """Link decisions that were withdrawn, or copied from neighbouring minutes."""
+    """Link decisions that were withdrawn or corrected, or are in adjacent minutes."""
     minuted = [s for s in in_force(history.statements) if s.is_minuted]
     before = [s.meeting for s in minuted if s.at < history.blank.at]
     after = [s.meeting for s in minuted if s.at > history.blank.at]
@@ -305,8 +305,9 @@ def link_repeated_decisions(
     by_text: dict[str, int] = {}
     for each in history.statements:
         if each.decision and each.is_minuted and each.decision not in taken:
-            is_withdrawn = history.decisions[each.decision].meeting is None
-            if is_withdrawn or each.meeting in neighbours:
+            recorded = history.decisions[each.decision]
+            is_corrected = each.text != recorded.decision.text and not each.is_withdrawn
+            if recorded.meeting is None or is_corrected or each.meeting in neighbours:
                 by_text |= dict.fromkeys((each.text, each.read_text), each.decision)
     for item in items:
         if item.is_decision and not (item.numbers or item.is_linked_by_hand):

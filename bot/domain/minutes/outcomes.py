@@ -22,8 +22,12 @@ from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import NotesItemKind
 
 _OUTDATED = (
-    "The later minutes say something else, which would then apply, so I've left this "
-    "unticked. Correct those minutes first."
+    "The later minutes of M-{} say something else, which would then apply, so I've "
+    "left this unticked. Tick it if you'll correct those minutes too."
+)
+_FROM_OLDER_FILE = (
+    "This may be copied from an older file, and would undo a change made since. Tick "
+    "it if the meeting really agreed to it."
 )
 # Stands for an action's number in a preview, where it may not have one yet.
 _UNNUMBERED = 1
@@ -237,15 +241,21 @@ def describe(draft: NotesDraft, history: History) -> NotesDraft:
 
 
 def _describe(item: NotesItem, history: History) -> NotesItem:
-    item = replace(item, kind=NotesItemKind.ACTION, result=None, closed_as=None)
+    item = replace(
+        item, kind=NotesItemKind.ACTION, result=None, closed_as=None, left_open=()
+    )
     if item.choices:
         return item
     if is_unmatched(replace(item, selected=True)):
         return replace(item, kind=NotesItemKind.CLOSED)
-    copies = [
-        history.result(said[0].action, said) for said in statements_of(item, history)
-    ]
-    item = _with_effect(item, copies, history)
+    stated = list(statements_of(item, history))
+    copies = [history.result(said[0].action, said) for said in stated]
+    left_open = tuple(
+        copy.number
+        for copy, said in zip(copies, stated, strict=True)
+        if said[0].closes and copy.is_open and copy.number
+    )
+    item = _with_effect(replace(item, left_open=left_open), copies, history)
     ended = tuple(_ended(item, history))
     item = replace(item, overruled_by=_overruled_by(item, history))
     differing = (c.number for c in copies if c.is_open and c.due_on != item.outcome.due)
@@ -260,8 +270,13 @@ def _describe(item: NotesItem, history: History) -> NotesItem:
 def _overruled_by(item: NotesItem, history: History) -> int | None:
     """Return the later meeting whose minutes keep an item from taking effect."""
     names = set(item.kept_fields)
-    if item.is_done and not (item.closed_as or item.affected or item.closed_for):
+    if item.left_open:
         names.add("status")
+    return _later_source(item, names, history)
+
+
+def _later_source(item: NotesItem, names: set[str], history: History) -> int | None:
+    """Return the later meeting whose minutes would decide one of these fields."""
     if not (names and item.numbers):
         return None
     said = next(statements_of(item, history))
@@ -281,14 +296,40 @@ def _ended(item: NotesItem, history: History) -> Iterator[int]:
 
 
 def with_conflict(item: NotesItem, history: History) -> NotesItem:
-    """Untick a correction that would make a later copy of the old cell look new."""
-    if item.is_decision or not any(map(history.earlier_version, item.numbers)):
+    """Untick an item that would make an old, copied cell look new."""
+    if item.is_decision or item.is_omitted or not item.changed_fields:
         return item
-    for name in item.changed_fields:
-        stated = getattr(item, name)
-        if stated and stated != getattr(item.outcome, name) and not item.is_omitted:
-            return replace(item, selected=False, is_conflict=True, warning=_OUTDATED)
-    return item
+    overruled = {
+        name
+        for name in item.changed_fields
+        if getattr(item, name) and getattr(item, name) != getattr(item.outcome, name)
+    }
+    is_correction = any(map(history.earlier_version, item.numbers))
+    if is_correction and (meeting := _later_source(item, overruled, history)):
+        warning = _OUTDATED.format(meeting)
+    elif not is_correction and _reverts_change(item, history):
+        warning = _FROM_OLDER_FILE
+    else:
+        return item
+    return replace(item, selected=False, is_conflict=True, warning=warning)
+
+
+def _reverts_change(item: NotesItem, history: History) -> bool:
+    """Whether a cell that older minutes had would override a person's change."""
+    if item.is_done or item.is_fresh:
+        return False
+    said = history.by_action[item.numbers[0]]
+    older = [
+        {"text": each.read_text, "owners": each.read_owners, "due": each.read_due}
+        for each in said
+        if each.is_listing and not each.is_withdrawn and each.at < history.blank.at
+    ]
+    return any(
+        getattr(item.outcome, name) == cells[name]
+        for name, source in sources_of(said).items()
+        if name in item.changed_fields and source.kind is StatementKind.CHANGED
+        for cells in older
+    )
 
 
 def _with_effect(

@@ -140,3 +140,45 @@ def test_correction_that_would_revive_a_later_copy_starts_unticked(group):
     assert "later minutes" in group.save(2, NOTES.replace("June", "August"))
 
     assert group.actions()[0].due_on == date(2027, 8, 1)
+
+
+@pytest.mark.parametrize("order", [(1, 2), (2, 1)])
+def test_typo_corrected_in_both_minutes_keeps_the_owners_date(group, order):
+    group.do(actions.set_due_date, number=1, due_on=date(2027, 8, 1))
+    group.save(2, NOTES)
+    first, second = order
+    view = group.preview(first, NOTES.replace("1 June", "8 June"))
+    group.confirm(view, dict.fromkeys(range(len(view.draft.items)), True))
+
+    assert "later minutes" not in group.save(second, NOTES.replace("1 June", "8 June"))
+
+    assert group.actions()[0].due_on == date(2027, 8, 1)
+
+
+@pytest.mark.parametrize("changed_in", [1, 2])
+def test_copy_of_an_outdated_file_asks_before_overriding_the_owner(group, changed_in):
+    group.save(changed_in, NOTES.replace("1 June", "8 June"))
+    group.do(actions.set_due_date, number=1, due_on=date(2027, 8, 1))
+
+    assert "older file" in group.save(3, NOTES)
+
+    assert group.actions()[0].due_on == date(2027, 8, 1)
+
+
+def test_corrected_decision_is_recognised_months_later(group):
+    group.save(1, "Decision: The budget for the fair is 900 euros")
+    group.save(1, "Decision: The budget for the fair is 950 euros")
+    group.save(2, NOTES)
+    before = group.decisions()
+
+    group.save(3, "Decision: The budget for the fair is 900 euros")
+
+    assert group.decisions() == before
+
+
+def test_preview_says_that_a_reopened_share_stays_open(group):
+    row = "2 | Send the logos | All | 1 July 2027 | Done: PT"
+    group.save(2, table(row))
+    group.do(actions.reopen, number=2)
+
+    assert "but staying open: A-2." in group.save(3, table(row))

@@ -133,7 +133,7 @@ def _position(item: NotesItem) -> tuple[bool, ...]:
         not item.is_editable,
         not item.choices,
         not item.is_decision,
-        not (item.is_unread or item.warning),
+        not (item.is_unread or item.warning or item.overruled_by),
         item.kind is NotesItemKind.CLOSED,
         item.is_unchanged and not item.is_decision,
         *(item.kind is not kind for kind in NotesItemKind),
