@@ -66,8 +66,10 @@ def _markdown(template: MinutesTemplate, *, padding: str) -> str:
             if heading in places.HINTS:
                 parts.append(f"*{places.HINTS[heading]}*")
             parts.append("\n".join(_table(columns, rows, padding)))
-    for heading in _items(meeting):
+    for index, heading in enumerate(_items(meeting)):
         parts.append(f"## {heading}")
+        if not index:
+            parts.append(f"*{places.OUTCOME_HINT}*")
         # The space after the label keeps what is typed there from being bold.
         parts += (f"**{name}:** {padding}" for name in ("Notes", "Decision", "Action"))
     return "\n\n".join(parts) + "\n"

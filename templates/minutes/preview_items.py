@@ -108,7 +108,10 @@ def _status(view: NotesPreview, item: NotesItem) -> Iterator[str]:
         if item.is_cancelled:
             yield "_It seems that this wasn't carried._"
         if item.result:
-            yield "_Another meeting's minutes have the same decision._"
+            yield (
+                "_Another meeting's minutes have the same decision. If it's left over, "
+                "delete it from your notes, or these minutes will show it too._"
+            )
         return
     if item.adopts:
         meetings = series([f"M-{number}" for number in sorted({*item.adopts.values()})])

@@ -4,6 +4,7 @@ import html
 import json
 import re
 from contextlib import suppress
+from datetime import date
 
 from bot.domain.common.errors import UnavailableError
 from bot.domain.group.owners import means_everyone
@@ -14,6 +15,7 @@ from bot.domain.minutes.edits import notes_section
 from bot.domain.minutes.entries import Entry, read_entries
 from bot.domain.minutes.models import NO_OWNER
 from bot.domain.minutes.notes import places
+from bot.domain.minutes.notes.actions import read_due
 from bot.domain.minutes.notes.vocabulary import DONE, mentions
 from bot.domain.recommendations.log_entries import AdoptionEntry
 from bot.domain.whitepaper.editions import PublicationKind
@@ -36,6 +38,8 @@ _NEW_ROW = re.compile(
     r"\|  \| (?P<text>[^|]+) \| (?P<who>[^|]*) "
     r"\| (?P<due>[^|]*) \| (?P<status>[^|]*) \|"
 )
+# A saved date has its year, and can be read on any later day.
+_LATE_DAY = date(2100, 1, 1)
 _STRUCK = re.compile(r"&#126;&#126;(\S[^|\n]{0,2000}?)&#126;&#126;")
 _LINE_END = re.compile(r"(?m)\. (?=[A-Z])| \||\s*(?:<br ?/?>|\\)?$")
 
@@ -165,7 +169,7 @@ def _with_number(notes: str, entry: Entry) -> str | None:
         owner, _, due = map(markdown_inline, entry.details.partition(", due "))
         is_named = NO_OWNER in owner or owner in row["who"] or means_everyone(owner)
         who = row["who"] if is_named else f"{row['who']} ({owner})"
-        cells = ref, row["text"], who, due or row["due"], row["status"]
+        cells = ref, row["text"], who, _due_cell(row["due"], due), row["status"]
         return notes.replace(line, f"| {' | '.join(cells)} |", 1)
     facts = [
         markdown_inline(fact)
@@ -178,3 +182,12 @@ def _with_number(notes: str, entry: Entry) -> str | None:
     end = next(_LINE_END.finditer(line, start)).start()
     tag = ", ".join([f"recorded as **{ref}**", *facts])
     return notes.replace(line, f"{line[:end]} ({tag}){line[end:]}", 1)
+
+
+def _due_cell(written: str, saved: str) -> str:
+    """Return a new row's saved date, after the cell's words if they say more."""
+    if not saved:
+        return written
+    day = read_due(saved, _LATE_DAY)
+    is_same = not written or (day and read_due(html.unescape(written), day) == day)
+    return saved if is_same else f"{written} (recorded as {saved})"

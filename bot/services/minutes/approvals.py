@@ -24,7 +24,10 @@ from storage.meetings import decisions as decision_rows
 from storage.meetings import records as meeting_rows
 from storage.minutes import records as minutes_rows
 
-_NOT_PENDING = "It isn't awaiting approval, so nothing changes."
+_NOT_PENDING = (
+    "It isn't awaiting approval, so nothing changes. The minutes will still show this "
+    "line, so delete it from your file if it's left over."
+)
 _CHANGED = "It has changed since the preview. Please check it first."
 _CORRECTIONS = "Resolve the suggested corrections before you save, or approve it later."
 

@@ -191,6 +191,11 @@ def test_unreadable_entry_is_quoted_and_kept(group, row, column, value):
         ("Decision", "to be discussed in March"),
         ("Decision", "The group couldn't agree on a venue"),
         ("Decision", "still open"),
+        ("Decision", "we dont decide"),
+        ("Decision", "next time"),
+        ("Decision", "Minutes approved"),
+        ("Action", "Piet already ordered the cages"),
+        ("Action", "Piet: ordered the cages"),
         ("Decision", "Maybe we go to Porto"),
         ("Decision", "approved"),
         ("Decision", "not discussed, no time"),
@@ -431,3 +436,17 @@ def test_same_words_under_two_items_are_saved_and_printed_once_each(group):
     assert minutes.count("as proposed") == minutes.count("the letter") == 2
     assert re.findall(r"recorded as \*\*(...)", minutes) == ["D-2", "A-4", "D-3", "A-5"]
     assert minutes.count("Book a room") == 1
+
+
+def test_unreadable_due_date_is_printed_as_written(group):
+    row = "| | Pay the rent | Anna | 1 May if the grant arrives | |"
+
+    minutes = printed(group, group.template(2).replace(EMPTY_ROW, row, 1))
+
+    assert "1 May if the grant arrives (recorded as " in minutes
+
+
+def test_brackets_around_an_entry_are_not_part_of_it(group):
+    text = after(group.template(2), "Action", "[Anna to get a SIM card]")
+
+    assert group.preview(2, text).draft.items[0].text == "Get a SIM card"

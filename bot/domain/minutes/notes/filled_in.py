@@ -9,6 +9,7 @@ from bot.domain.actions.numbers import format_numbers, listed_numbers
 from bot.domain.common import dates
 from bot.domain.common.folding import fold_aligned
 from bot.domain.group.owners import OwnerIndex, means_everyone
+from bot.domain.minutes.approvals import only_approves_minutes
 from bot.domain.minutes.notes import places, statuses, vocabulary
 from bot.domain.minutes.notes.actions import ActionReader, is_done
 from bot.domain.minutes.notes.duplicates import tell_apart
@@ -32,13 +33,18 @@ _APPROVED = rf"(?:{_YES}|approved|adopted|agreed)"
 _EMPTY = r"\W*(?:none|n/?a|nil|nothing|no (?:decision|action)s?)?\W*"
 _DOUBTFUL = r"deferred|postponed|skipped|tb[acd]|maybe|perhaps|pending|still open"
 # An outcome is about its subject. A line about the deciding itself may not be one.
-_DECIDING = r"(?:un)?deci[ds]\w*|discuss\w*|agreed?|consensus|quorum|vot(?:e|ed|ing)"
-_NOT_YET = r"no|not|\w+n't|cannot|yet|to be|will|next|later|again|still|needs?|more"
+_UNDECIDED = r"(?:un)?decid\w*|^(?:\w+ ){0,2}(?:next \w+|later|again)$"
+_DECIDING = r"decision|discuss\w*|talk|agreed?|consensus|quorum|vot(?:e|ed|ing)"
+_NOT_YET = (
+    r"no|not|\w+n't|(?:do|did|ca|could)nt|cannot|yet|to be|will|next|later|again|still"
+    r"|needs?|more"
+)
+_REPORTED = r"(?:already|has(?! to )|had|was|did|sent|made|\w\w+[^e\W]ed) .*"
 _AGREED = r"^(?:\w+ ){0,2}(?<!not )(?<!'t )(?<!be )(?:agreed|decided)\b"
 _NO_OUTCOME = (
     rf"{vocabulary.NOTHING}|(?:see|no time|not(?! to )|we did not)\b.*|.*\?|\w+"
 )
-_MISTYPED = r"(?:de[cs]+is\w+|act?io?n)\b.+"
+_MISTYPED = r"(?:de[cs]+i[cs]\w+|act?io?n)\b.+"
 _REFERENCE = re.compile(r"\b[MR]-\d{1,6}\b")
 _ADOPTION = re.compile(r"(?:Recommendation )?(R-\d{1,6}) (?:is |was )?adopted")
 _SUBJECT = re.compile(r"[\w ]*\b[MR]-\d+(?: \(\d\d? \w+ \d{4}\)| [“\"].*[”\"])?")
@@ -52,6 +58,7 @@ _ACTION_ENTRY = re.compile(
 _DAY = re.compile(r"\b\d\d?(?: [^\W\d]{3}|[./]\d\d?[./\d]*)")
 _DEADLINE = r"\b(?:by|before|until|till?|due|bis) \d"
 _FINAL_DAY = re.compile(r" \d\d?[./]\d\d?$")
+_BRACKETED = re.compile(r"^\[([^]]+)\]$")
 _AGENDA_ITEM = re.compile(r"(?i)item \d\w*\W+(.{1,100})$")
 _MARKED = {Place.DECISION, Place.ACTION}
 _TICKED = {Place.ATTENDANCE, Place.APPROVAL}
@@ -218,6 +225,7 @@ class FilledInReader:
         if not _is(_EMPTY, line.text):
             text = entry[1] if entry else line.text
             is_certain = _is_certain(line) and bool(entry or _is_settled(text))
+            is_certain &= not only_approves_minutes(text)  # that has a line of its own
             self._add_decision(text.removesuffix("."), is_certain=is_certain)
         return True
 
@@ -230,7 +238,7 @@ class FilledInReader:
             return self._row(replace(line, cells=number | entry.groupdict("")))
         if _is(_EMPTY, line.text):
             return True
-        actions = self._reader.read_all(line.text)
+        actions = self._reader.read_all(_BRACKETED.sub(r"\1", line.text))
         is_bare = self._reader.people.is_person(line.text)
         if numbers or is_bare or not all(action.text for action in actions):
             return False
@@ -302,6 +310,9 @@ def _is_plain(action: ProposedAction, line: str) -> bool:
     is_limited = vocabulary.mentions(vocabulary.RESERVATION, line.partition(" to ")[0])
     if is_limited and any(map(means_everyone, action.owners)):  # "all except Piet"
         return False
+    task = action.text.removeprefix(" and ".join(action.owners)).lstrip()
+    if _is(_REPORTED, task):
+        return False
     if " or " in line.partition(" to ")[0] and action.owners:
         return False
     is_assigned = bool(action.owners or action.due)
@@ -317,7 +328,7 @@ def _is_settled(decision: str) -> bool:
     """Whether nothing, anywhere in a decision, says that it has yet to be taken."""
     text = vocabulary.pattern(_AGREED).sub("", fold_aligned(decision))
     is_open = all(vocabulary.mentions(each, text) for each in (_DECIDING, _NOT_YET))
-    return not (is_open or vocabulary.mentions(_DOUBTFUL, text))
+    return not (is_open or vocabulary.mentions(f"{_DOUBTFUL}|{_UNDECIDED}", text))
 
 
 def _is_untouched(line: PlacedLine) -> bool:

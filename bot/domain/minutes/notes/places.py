@@ -38,11 +38,15 @@ HINTS = {
         "that have finished. Overwrite Who or Due to change them.]"
     ),
 }
+OUTCOME_HINT = (
+    "[Whatever follows Decision or Action is recorded as one. If there is none, leave "
+    "the line empty. For an action, write who will do what by when.]"
+)
 _STAMP_FORMAT = "[Prepared %Y-%m-%d %H:%M:%S UTC]"
 
 _STAMP = re.compile(r"\[Prepared [\d: -]{19} UTC\]")
 _OWN_WORDS = "|".join(
-    map(re.escape, (*HINTS.values(), FURTHER_ACTIONS, NOTHING_RECORDED))
+    map(re.escape, (*HINTS.values(), OUTCOME_HINT, FURTHER_ACTIONS, NOTHING_RECORDED))
 )
 _HINT = re.compile(rf"[*_]?(?:{_OWN_WORDS}|{_STAMP.pattern})[*_]?")
 _BRACKET = re.compile(r"\\(?=[\[\]])")
@@ -57,6 +61,8 @@ _TITLE = re.compile(
 )
 # As the printed minutes number a decision or action: "(recorded as A-7, due 3 May)".
 _NUMBER_TAG = re.compile(r" \(recorded as \**[DA]-\d(?:[^()]|\([^()]*\)){0,300}\)")
+# And the date that a new row was given: "| soon (recorded as 3 May 2027) |".
+_DATE_TAG = re.compile(r"(?<=[|\t])[^|\t]{1,200} \(recorded as (\d\d? \w+ \d{4})\)")
 _TITLE_LINES = 3
 _ITEM = re.compile(r"(?i)[\s#*]*item \d{1,3}[a-z]?\b")
 _NOTES_LABEL = re.compile(r"^[\s*#]*Notes\**:\**")
@@ -159,6 +165,7 @@ def placed_lines(text: str) -> Iterator[PlacedLine]:
 def _lines(text: str) -> Iterator[tuple[str, NotesLine]]:
     for whole in split_lines(_HINT.sub("", _BRACKET.sub("", text))):
         raw = _NOTES_LABEL.sub("", _NUMBER_TAG.sub("", whole))
+        raw = _DATE_TAG.sub(r" \1", raw)
         parts = [raw]
         if _MARKER.search(raw) and not read_row(raw).cells[2:]:
             first, *rest = _SECOND_MARKER.split(raw.replace("\t", " ").lstrip("#"))
