@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Mapping
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import suppress
 from datetime import timedelta
+from functools import partial
 from typing import Any
 
 from apscheduler.schedulers.background import BackgroundScheduler
@@ -14,6 +15,7 @@ from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
 
 from bot.delivery import LEASE, BackgroundWorker, OutboxWorker, factory
+from bot.delivery.email import recheck_server
 from bot.domain.common.clock import Clock, system_clock
 from bot.domain.common.errors import ConvenorError, NotSavedError
 from bot.domain.common.outbox import LATE
@@ -22,6 +24,7 @@ from bot.features import registry
 from bot.intents import classifier
 from bot.jobs.clocks import ClockGuard
 from bot.jobs.maintenance import MaintenanceJobs
+from bot.jobs.monitoring import Monitor
 from bot.jobs.periodic import PeriodicJobs
 from bot.memory import budget
 from bot.metrics import Metrics
@@ -97,8 +100,16 @@ class Convenor:
         self._periodic_jobs = upkeep
         self._homes = homes
         self._maintenance_jobs = MaintenanceJobs(
-            deps, settings.backup_folder, is_clock_trusted=guard.is_trusted
+            deps,
+            settings.backup_folder,
+            is_clock_trusted=guard.is_trusted,
+            recheck_mail=partial(
+                recheck_server, *deps.db_and_clock, settings.mail_server
+            ),
         )
+        heartbeat_url = settings.convenor_heartbeat_url.get_secret_value()
+        self._monitor = Monitor(heartbeat_url, deps.clock, self._is_healthy)
+        self._monitor_worker = BackgroundWorker(self._monitor.call_if_due)
         self._maintenance_worker = BackgroundWorker(
             tuple, self._maintenance_jobs.due_tasks, is_allowed=guard.is_checked
         )
@@ -241,6 +252,7 @@ class Convenor:
 
     def _on_tick(self) -> None:
         self._clock_worker.wake()
+        self._monitor_worker.wake()
         self._outbox_worker.tick()
         self._mail_worker.wake()
         self._maintenance_worker.tick()
@@ -300,6 +312,7 @@ class Convenor:
         self._email_outbox.deliver_due()
         self._homes.refresh()
         self._maintenance_jobs.run()
+        self._monitor.call_if_due()
         self._resume_jobs()
 
     def page(self, token: str, typed: Mapping[str, str]) -> WebPage:
@@ -324,6 +337,9 @@ class Convenor:
         except NotSavedError:
             return [*problems, "the database cannot be reached"]
         return problems if self._can_write else [*problems, "nothing can be saved"]
+
+    def _is_healthy(self) -> bool:
+        return self._maintenance_jobs.is_backed_up() and not self.problems()
 
     def _service_problems(self) -> list[str]:
         if self._is_schema_changed():
@@ -387,6 +403,7 @@ class Convenor:
         self._maintenance_worker.close()
         self._token_worker.close()
         self._clock_worker.close()
+        self._monitor_worker.close()
 
 
 def build(
@@ -418,6 +435,7 @@ def build(
     custom = custom_templates.load(settings.convenor_templates)
     backups.upgrade(settings.database_url, clock, settings.chosen_backup_folder)
     db = db or open_database(settings.database_url, clock=clock)
+    lineage = backups.start_lineage(db, clock, settings.backup_folder)
     workspaces = _workspaces(settings, db, clock)
     slow = ThreadPoolExecutor(SLOW_THREADS, thread_name_prefix="slow")
     slack_outbox, email_outbox = factory.create_workers(
@@ -436,6 +454,7 @@ def build(
         wake=outbox_worker.wake,
         custom=custom,
         metrics=metrics,
+        lineage=lineage,
         **_handler_settings(settings),
     )
     return Convenor(

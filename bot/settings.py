@@ -130,6 +130,7 @@ class Settings(DatabaseSettings):
     convenor_url: str | None = None
     convenor_smtp_url: SecretStr | None = None
     convenor_mail_from: str | None = None
+    convenor_heartbeat_url: SecretStr = SecretStr("")
     log_level: str = "INFO"
 
     @field_validator("port", mode="before")
@@ -194,6 +195,13 @@ class Settings(DatabaseSettings):
         ):
             raise ValueError("must be a URL such as https://convenor.example.eu")
         return value.rstrip("/")
+
+    @field_validator("convenor_heartbeat_url")
+    @classmethod
+    def _heartbeat_url(cls, value: SecretStr) -> SecretStr:
+        if not re.fullmatch(r"|https?://[^\s/@]+(/[!-~]*)?", value.get_secret_value()):
+            raise ValueError("must be an https:// or http:// URL without a login")
+        return value
 
     @field_validator("convenor_smtp_url")
     @classmethod

@@ -74,7 +74,11 @@ def present(database_url: str) -> str | None:
 
 
 def replace(
-    database_url: str, revision: str, fill: Callable[[sa.Connection], None]
+    database_url: str,
+    revision: str,
+    fill: Callable[[sa.Connection], None],
+    *,
+    finish: Callable[[sa.Connection], None] | None = None,
 ) -> None:
     """Atomically recreate the schema at ``revision``, ``fill`` it and upgrade it."""
     from storage.tables import metadata, search
@@ -88,6 +92,32 @@ def replace(
         _migrate(connection, revision)
         fill(connection)
         _migrate(connection, "head")
+        if finish:
+            finish(connection)
+
+
+@contextmanager
+def scratch(revision: str) -> Iterator[sa.Connection]:
+    """Open a temporary SQLite database with this schema, to try a backup in."""
+    from storage.tables import metadata
+
+    engine = sa.create_engine(
+        "sqlite://",
+        # Without a name, SQLite uses a private file that no crash leaves behind.
+        creator=lambda: sqlite3.connect("", isolation_level=None),
+        execution_options={"clock": system_clock},
+        hide_parameters=True,
+        poolclass=sa.NullPool,
+    )
+    with engine.begin() as connection:
+        connection.exec_driver_sql("BEGIN")
+        if revision == head():  # much faster than the migrations
+            metadata.create_all(connection, checkfirst=False)
+            connection.exec_driver_sql(f"CREATE TABLE {_VERSION.name} (version_num)")
+            connection.execute(_VERSION.insert().values(version_num=revision))
+        else:
+            _migrate(connection, revision)
+        yield connection
 
 
 def upgrade(database_url: str, revision: str = "head") -> None:
@@ -196,11 +226,15 @@ def _without_foreign_keys(connection: sqlite3.Connection, _: object) -> None:
     connection.execute("PRAGMA foreign_keys = OFF")
 
 
-def _check_references(connection: sa.Connection) -> None:
-    if connection.dialect.name != "sqlite":
-        return
+def broken_references(connection: sa.Connection) -> str:
+    """Say which tables of a SQLite database refer to missing rows, if any."""
     broken = connection.exec_driver_sql("PRAGMA foreign_key_check").fetchall()
-    if broken:
-        tables = ", ".join(sorted({str(row[0]) for row in broken}))
-        reason = f"some rows in {tables} refer to rows that don't exist"
+    tables = ", ".join(sorted({str(row[0]) for row in broken}))
+    return tables and f"some rows in {tables} refer to rows that don't exist"
+
+
+def _check_references(connection: sa.Connection) -> None:
+    if connection.dialect.name == "sqlite" and (
+        reason := broken_references(connection)
+    ):
         raise NotSavedError(_FAILED.format(name="", reason=reason))

@@ -12,7 +12,7 @@ from bot.domain.practices import Practice, PracticeStatus
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.rounds import RecommendationRecord, Stance
 from templates.actions import formatting as action_formatting
-from templates.common import buttons
+from templates.common import buttons, server
 from templates.common.button_values import ButtonValue
 from templates.common.forms import pack_metadata
 from templates.common.messages import (
@@ -69,7 +69,7 @@ class _Item(NamedTuple):
     """A row with its main button; ``choices`` replace that where there is room."""
 
     text: str
-    main: ButtonElement
+    main: ButtonElement | None = None
     choices: Sequence[ButtonElement] = ()
 
 
@@ -192,6 +192,7 @@ def _accept_all(text: str, action_id: str, inbox: Inbox) -> ButtonElement:
 
 
 def _items(inbox: Inbox) -> Iterator[_Item]:
+    yield from map(_Item, server.fault_texts(inbox.faults))
     for practice in inbox.acceptable:
         yield _practice(practice, inbox.sig_id)
     for request in inbox.paper_requests:

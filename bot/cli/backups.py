@@ -3,18 +3,21 @@
 from collections.abc import Mapping
 from contextlib import closing
 from pathlib import Path
-from typing import Annotated
+from tempfile import NamedTemporaryFile
+from typing import IO, Annotated
 
 import typer
 
 from bot.cli.options import DatabaseUrl, YesOption
 from bot.domain.common.clock import system_clock
-from bot.domain.common.errors import NotFoundError
+from bot.domain.common.errors import ConvenorError, NotFoundError
+from bot.sandbox import limited
 from bot.services.overview import backups
 from bot.settings import load_database_url, load_without_slack
 from storage import migrate
 from storage.common import archives
 from storage.common.database import open_database
+from storage.common.salvage import salvage as salvage_archive
 
 _Archive = Annotated[Path, typer.Argument(help="For example backup.zip.")]
 _TABLE_LABELS = {
@@ -28,29 +31,63 @@ _TABLE_LABELS = {
 
 
 def backup(file: _Archive, *, database_url: DatabaseUrl = None) -> None:
-    """Back up the whole database to a file. The bot can keep running."""
+    """Back up the whole database to a file, and check it. The bot can keep running."""
     url = load_database_url(database_url)
     if migrate.present(url) is None:
         raise NotFoundError("There is no database to back up yet.")
     if file.exists():
         archives.read_manifest(file)  # only overwrite a file that is itself a backup
     with closing(open_database(url)) as database:
-        backups.write(database, system_clock, file)
+        backups.write(database, system_clock, file, is_verified=True)
     typer.echo(f"{file}: {row_summary(archives.read_manifest(file).rows)}")
 
 
 def restore(
-    file: _Archive, *, yes: YesOption = False, database_url: DatabaseUrl = None
+    file: _Archive,
+    *,
+    salvage: Annotated[
+        bool,
+        typer.Option(
+            "--salvage",
+            help="Keep what is intact in a damaged backup, and list the rest.",
+        ),
+    ] = False,
+    yes: YesOption = False,
+    database_url: DatabaseUrl = None,
 ) -> None:
     """Replace the database with a backup. Stop the bot first."""
-    from bot.jobs import restore as job_restore  # noqa: PLC0415 - loads every feature
-
     url = load_database_url(database_url)
     manifest = archives.read_manifest(file)
     typer.echo(
         f"{file}, created {manifest.made_at or 'as an export'}: "
         f"{row_summary(manifest.rows)}"
     )
+    try:
+        with limited(file.stat().st_size):
+            archives.verify(file)
+    except archives.DamagedArchiveError as error:
+        if not salvage:
+            advice = "Use an earlier backup, or add --salvage to keep what is intact."
+            raise ConvenorError(f"{error} {advice}") from None
+        with NamedTemporaryFile() as intact:
+            _salvage(file, intact)
+            _replace_database(url, Path(intact.name), yes=yes, is_salvaged=True)
+    else:
+        _replace_database(url, file, yes=yes, is_salvaged=False)
+
+
+def _salvage(file: Path, intact: IO[bytes]) -> None:
+    with limited(file.stat().st_size):
+        losses = salvage_archive(file, intact)
+    intact.flush()
+    typer.echo("\n  ".join(["The backup is damaged:", *losses]))
+    rows = archives.read_manifest(Path(intact.name)).rows
+    typer.echo(f"What is intact: {row_summary(rows)}")
+
+
+def _replace_database(url: str, file: Path, *, yes: bool, is_salvaged: bool) -> None:
+    from bot.jobs import restore as job_restore  # noqa: PLC0415 - loads every feature
+
     typer.echo(
         "This will replace all groups in the database. Anyone deleted since the "
         "backup will be restored too."
@@ -68,9 +105,10 @@ def restore(
     if safety_copy := backups.back_up_before(step, url, system_clock, folder):
         typer.echo(
             f"The previous data has been saved in {safety_copy}: "
-            f"{row_summary(archives.read_manifest(safety_copy).rows)}"
+            f"{row_summary(archives.read_manifest(safety_copy).rows)} Delete that file "
+            "once you no longer need it."
         )
-    job_restore.restore(url, system_clock, file)
+    job_restore.restore(url, system_clock, file, is_salvaged=is_salvaged)
     typer.echo("Backup restored. You can start the bot again.")
 
 

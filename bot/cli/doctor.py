@@ -4,12 +4,9 @@ import errno
 import logging
 import socket
 import sys
-import tempfile
 from collections.abc import Iterable, Iterator
-from contextlib import closing
 from http import HTTPStatus
 from itertools import tee
-from pathlib import Path
 from typing import Annotated
 from urllib.error import HTTPError
 from urllib.request import urlopen
@@ -20,18 +17,15 @@ import typer
 from bot import settings as bot_settings
 from bot.cli import extras
 from bot.cli.checks import CheckResult, running_bot_problems
+from bot.cli.data_checks import check_all_backups, check_database
 from bot.cli.live import command as live_command
 from bot.cli.mail_checks import check_mail
 from bot.cli.search_checks import check_search_model
 from bot.cli.slack_checks import check_clock, check_slack, check_workspaces
 from bot.domain.common.errors import ConvenorError
 from bot.domain.meetings.calendars import parse_email_address
-from bot.services.overview import backups
 from bot.settings import Settings, SettingsError
 from bot.slack import workspaces
-from storage import migrate
-from storage.common.database import open_database
-from storage.common.heartbeat import BackupStatus
 from templates.whitepaper.documents import custom_templates
 
 _PUBLIC_URL_SECONDS = 10
@@ -115,7 +109,7 @@ def run_checks(*, mail_to: str | None = None) -> Iterator[CheckResult]:
     yield CheckResult("Settings")
     yield from _check_templates(settings)
     yield (database := check_database(settings))
-    yield check_backups(settings, has_database=database.advice is None)
+    yield from check_all_backups(settings, has_database=database.advice is None)
     yield check_port(settings)
     yield from check_mail(settings, mail_to)
     yield from _check_public_url(settings)
@@ -181,45 +175,6 @@ def _check_time_zones() -> CheckResult:
     except ZoneInfoNotFoundError as error:
         return CheckResult("Time zone data", f"{error}. Install it: pip install tzdata")
     return CheckResult("Time zone data")
-
-
-def check_database(settings: Settings) -> CheckResult:
-    try:
-        current = migrate.is_current(settings.database_url)
-    except ConvenorError as error:
-        return CheckResult("Database", str(error))
-    note = "" if current else " (convenor run will upgrade it)"
-    return CheckResult(f"Database{note}")
-
-
-def check_backups(settings: Settings, *, has_database: bool) -> CheckResult:
-    """Check that the folder is writable and that the last nightly backup succeeded."""
-    folder = settings.backup_folder
-    status = BackupStatus()
-    if folder is None:
-        return CheckResult("Nightly backups are off (CONVENOR_BACKUPS=off)")
-    if has_database and migrate.is_current(settings.database_url):
-        with closing(open_database(settings.database_url)) as database:
-            status = backups.status(database)
-    last = f"{status.last_good:%Y-%m-%d %H:%M} UTC" if status.last_good else "none yet"
-    name = f"Nightly backups in {folder.absolute()} (last: {last})"
-    if reason := _why_unwritable(folder.absolute()):
-        advice = "Fix this, or set CONVENOR_BACKUPS to another folder."
-        return CheckResult(name, f"The folder isn't writable: {reason}. {advice}")
-    if status.error:
-        advice = "The bot will try again every hour and whenever it starts."
-        return CheckResult(name, f"The last one failed: {status.error} {advice}")
-    return CheckResult(name)
-
-
-def _why_unwritable(folder: Path) -> str | None:
-    """Try to write to the folder, or to its nearest existing parent."""
-    try:
-        nearest = next(path for path in (folder, *folder.parents) if path.exists())
-        tempfile.TemporaryFile(dir=nearest).close()
-    except OSError as error:
-        return (error.strerror or type(error).__name__).lower()
-    return None
 
 
 def check_port(settings: Settings) -> CheckResult:

@@ -6,11 +6,12 @@ import typer
 
 from bot.cli.backups import row_summary
 from bot.cli.common import current_database
+from bot.cli.data_checks import check_other_backups
 from bot.cli.options import DatabaseUrl, YesOption
 from bot.domain.common.clock import system_clock
 from bot.domain.common.errors import NotFoundError
 from bot.services.overview import privacy
-from bot.settings import load_without_slack
+from bot.settings import load_database_url, load_without_slack
 from storage.group import sigs as sig_rows
 
 
@@ -62,3 +63,6 @@ def erase(
     typer.echo(
         "Group deleted. If CONVENOR_CHANNEL is set to its channel, remove it from .env."
     )
+    folder = load_without_slack().backup_folder
+    for result in check_other_backups(load_database_url(database_url), folder):
+        typer.echo(result.advice or result.name)

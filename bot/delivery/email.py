@@ -18,18 +18,20 @@ import smtplib
 import ssl
 import uuid
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import ExitStack, contextmanager, nullcontext, suppress
 from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 
 from bot.delivery import NotSentError, UndeliverableError
 from bot.delivery.email_content import EmailComposer
 from bot.domain.common.clock import Clock
+from bot.domain.common.errors import NotSavedError
 from bot.domain.common.message_routes import EMAILED
 from bot.domain.common.outbox import OutboxMessage
 from bot.domain.common.text import normalise_line
 from bot.domain.email.replies import SmtpReply
 from bot.domain.email.server import MailServer
+from bot.services.overview import faults
 from bot.slack.workspaces import Workspaces
 from storage.common.database import Database
 from templates.email.messages import (
@@ -44,6 +46,7 @@ LEASE = timedelta(hours=1)
 _REPLY_TIMEOUT = 5 * 60
 _DATA_TIMEOUT = 10 * 60
 _QUIT_TIMEOUT = 5
+_RECHECK_TIMEOUT = 10
 # The time allowed before sending the body, which itself takes up to half an hour.
 _ENVELOPE_TIMEOUT = LEASE / 2
 # Retries back off to about every two hours. Many servers greylist unknown senders, and
@@ -82,7 +85,8 @@ class EmailSender:
 
     ``paused_until`` holds the time before which an unresponsive server is not retried,
     so that each email does not wait for its own timeout. ``url`` is the base URL for
-    links, and ``workspaces`` provides the names of people in Slack.
+    links, and ``workspaces`` provides the names of people in Slack. ``stamp`` keeps
+    Message-IDs unique after a restore, as mailboxes drop an email that repeats one.
     """
 
     db: Database
@@ -92,6 +96,7 @@ class EmailSender:
     url: str | None = None
     context: ssl.SSLContext | None = None
     workspaces: Workspaces | None = None
+    stamp: str = ""
     paused_until: list[datetime] = field(default_factory=list)
 
     def __call__(self, message: OutboxMessage) -> str | None:
@@ -109,7 +114,7 @@ class EmailSender:
             raise UndeliverableError(_UNCONFIRMED)
         now = self.clock()
         domain = self.mail_from.rpartition("@")[2]
-        message_id = f"<{uuid.uuid5(_NAMESPACE, message.key)}@{domain}>"
+        message_id = f"<{uuid.uuid5(_NAMESPACE, message.key + self.stamp)}@{domain}>"
         headers = EmailHeaders(
             to="", mail_from=self.mail_from, message_id=message_id, date=now
         )
@@ -144,7 +149,9 @@ class EmailSender:
                 smtp = stack.enter_context(connect(server, self.context))
             except NotSentError as error:
                 self.paused_until.append(now + error.wait)
+                _report(self.db, now, error)
                 raise
+            _report(self.db, now, None)
             yield smtp
 
     def _send_envelope(self, smtp: smtplib.SMTP, address: str) -> None:
@@ -156,6 +163,30 @@ class EmailSender:
             raise _not_sent(error) from None
         rejection = _SENDER_REJECTED if reply.is_about_sender else _ADDRESS_REJECTED
         _check_reply(reply, rejection=rejection)
+
+
+def recheck_server(db: Database, clock: Clock, server: MailServer | None) -> None:
+    """Try a failing mail server again, in case no email is left to do so."""
+    if faults.mail_error(db) is None:
+        return
+    try:
+        with connect(server, seconds=_RECHECK_TIMEOUT) if server else nullcontext():
+            _report(db, clock(), None)
+    except NotSentError as error:
+        _report(db, clock(), error)
+
+
+def _report(db: Database, now: datetime, error: NotSentError | None) -> None:
+    """Record whether the server could be used; a refusal won't go away by itself."""
+    reason = str(error) if error else None
+    cause = error and error.__cause__
+    is_refused = False
+    if isinstance(cause, smtplib.SMTPResponseException):
+        is_refused = parse_reply(cause.smtp_code, cause.smtp_error).is_permanent
+    if isinstance(cause, smtplib.SMTPAuthenticationError) and reason != _MICROSOFT_HINT:
+        reason = f"the mail server refused the login ({cause.smtp_code})"
+    with suppress(NotSavedError):  # the email must not become uncertain
+        faults.report_mail(db, now, reason, is_lasting=is_refused)
 
 
 @contextmanager

@@ -11,6 +11,7 @@ from bot.domain.common.clock import Clock
 from bot.domain.common.outbox import FILE, MAIL
 from bot.settings import Settings
 from bot.slack.workspaces import Workspaces
+from storage.common import epochs
 from storage.common.database import Database
 
 
@@ -26,6 +27,8 @@ def create_workers(
 
     They are separate because an email can take minutes.
     """
+    with db.read() as session:
+        lineage = epochs.lineage(session)
     mail_from = settings.convenor_mail_from
     uploader = FileUploader(
         db=db, clock=clock, workspaces=workspaces, mail_from=mail_from
@@ -36,6 +39,7 @@ def create_workers(
         server=settings.mail_server,
         mail_from=mail_from,
         url=settings.convenor_url,
+        stamp=lineage.stamp,
         workspaces=workspaces,
     )
     slack_worker = OutboxWorker(
@@ -47,6 +51,7 @@ def create_workers(
         lease=lease,
         carriers={FILE: uploader, MAIL: email_sender},
         by_mail=False,
+        lineage=lineage,
     )
     return slack_worker, replace(
         slack_worker, worker=worker_name(), blocked={}, lease=MAIL_LEASE, by_mail=True

@@ -10,6 +10,7 @@ from slack_sdk.errors import SlackApiError
 
 from bot.delivery import combining
 from bot.domain.common.clock import Clock
+from bot.domain.common.lineage import Lineage
 from bot.domain.common.outbox import (
     LATE,
     MessageKind,
@@ -71,6 +72,7 @@ class OutboxWorker:
     lease: timedelta = LEASE
     carriers: Mapping[str, Carrier] = field(default_factory=dict)
     by_mail: bool | None = None
+    lineage: Lineage = field(default_factory=Lineage)
 
     def deliver_due(self) -> int:
         """Send everything that is due now; return how many rows were handled."""
@@ -110,7 +112,7 @@ class OutboxWorker:
         elif message.kind in UPDATES:
             self._update(message, Poster(workspace.client))
         else:
-            self._send(message, Poster(workspace.client))
+            self._send(message, Poster(workspace.client, lineage=self.lineage))
 
     def _send(self, message: OutboxMessage, poster: Poster) -> None:
         """Post a message, unless it is already in Slack or no longer relevant."""

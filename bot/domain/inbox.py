@@ -1,10 +1,11 @@
 """The items that need a decision from the chair or secretariat."""
 
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, timedelta
 from enum import Enum, auto
 
 from bot.domain.actions import ActionView
+from bot.domain.common.faults import ServerFaults
 from bot.domain.group.members import ClusterClaim, ClusterProposal
 from bot.domain.practices import Practice
 from bot.domain.practices.corrections import CorrectionView
@@ -68,6 +69,7 @@ class Inbox:
     overdue_actions: tuple[ActionView, ...] = ()
     paper_requests: tuple[PaperRequest, ...] = ()
     agenda_items: tuple[AgendaProposal, ...] = ()
+    faults: ServerFaults = field(default_factory=ServerFaults)
     today: date = date.min
 
     @property
@@ -88,4 +90,4 @@ class Inbox:
             self.paper_requests,
             self.agenda_items,
         )
-        return sum(map(len, lists))
+        return sum(map(len, lists)) + len(self.faults)

@@ -17,10 +17,12 @@ from bot.services.overview import (
     contacts,
     delivery,
     digests,
+    faults,
     heartbeat,
     privacy_reviews,
     recap,
     reports,
+    restores,
     status,
 )
 from bot.services.waiting import queries as waiting_queries
@@ -36,7 +38,7 @@ from handlers.overview import practice_cards as practice_cards_handlers
 from handlers.overview import privacy as privacy_handlers
 from handlers.overview import search as search_handlers
 from handlers.overview import status as status_handlers
-from templates.common import notices
+from templates.common import notices, server
 from templates.common.messages import sentence
 from templates.overview import conversation
 from templates.overview import digests as digest_views
@@ -247,8 +249,10 @@ FEATURE = Feature(
         MessageKind.DRAFT_INTERRUPTED: lambda *_: sentence(notices.INTERRUPTED),
         MessageKind.ABSENCE: renderer(heartbeat.load_downtime, notices.outage),
         MessageKind.BACKUP_FAILED: renderer(
-            backups.load_failure, lambda status: notices.backup_failed(status.last_good)
+            backups.load_failure, lambda status: server.backup_failed(*status)
         ),
+        MessageKind.MAIL_FAILED: renderer(faults.load_mail_error, server.mail_failed),
+        MessageKind.RESTORED: renderer(restores.load_restore, server.restored),
         MessageKind.ERASURE_REVIEW: renderer(
             privacy_reviews.load_review, privacy_review_views.review
         ),

@@ -23,7 +23,7 @@ from bot.features import (
     surveys,
     whitepaper,
 )
-from bot.slack import callers, middleware, replies
+from bot.slack import callers, lost_requests, middleware, replies
 from bot.slack.deps import Deps
 from bot.slack.listeners import ANYTHING, Listeners
 from bot.slack.router import Router
@@ -83,6 +83,7 @@ def register(app: App, deps: Deps) -> Listeners:
     Slack redelivers an unacknowledged event three times, and failed deliveries can cost
     an app its subscriptions.
     """
+    lost_requests.register(app, deps)  # first, as it changes the request's body
     middleware.register(app)
     replies.register(app)
     listeners = Listeners(

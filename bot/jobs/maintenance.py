@@ -14,6 +14,8 @@ from bot.services.overview.search import refresh_index, refresh_vectors
 from bot.slack import group_pages, member_sync, name_refresh
 from bot.slack.deps import Deps
 
+_BACKUP_OVERDUE = timedelta(hours=26)
+
 
 class MaintenanceJobs(PeriodicJobs):
     """Runs in its own thread; ``folder`` is for the nightly backups, if enabled."""
@@ -24,10 +26,13 @@ class MaintenanceJobs(PeriodicJobs):
         folder: Path | None,
         *,
         is_clock_trusted: Callable[[], bool] = lambda: True,
+        recheck_mail: PeriodicTask = lambda: None,
     ) -> None:
         super().__init__(*deps.db_and_clock, is_clock_trusted=is_clock_trusted)
         self._deps = deps
         self._folder = folder
+        self._recheck_mail = recheck_mail
+        self._backed_up_at: datetime | None = None
         self._started_on: dict[str, date] = {}
         self._retry_backup_at: datetime | None = None
         self._compared_at: datetime | None = None
@@ -46,6 +51,7 @@ class MaintenanceJobs(PeriodicJobs):
             *(partial(group_pages.refresh, self._deps, sig) for sig in groups),
             partial(erasures.finish, self._deps),
             self._back_up,
+            partial(self._run_daily, "mail", self._recheck_mail),
         ]
         if self.is_clock_trusted():
             sweep = partial(privacy.delete_expired, *context, retention)
@@ -79,8 +85,20 @@ class MaintenanceJobs(PeriodicJobs):
         if is_retry or self._started_on.get("backup") != now.date():
             self._started_on["backup"] = now.date()
             self._retry_backup_at = now + timedelta(hours=1)
-            if backups.nightly(*self._deps.db_and_clock, self._folder, days=days):
+            is_good = False
+            try:
+                is_good = backups.nightly(
+                    *self._deps.db_and_clock, self._folder, days=days
+                )
+            finally:
+                self._backed_up_at = now if is_good else None
+            if is_good:
                 self._retry_backup_at = None
+
+    def is_backed_up(self) -> bool:
+        """Whether the latest nightly run succeeded, and the next is not overdue."""
+        last = self._backed_up_at
+        return last is not None and self.clock() - last < _BACKUP_OVERDUE
 
     def _run_daily(self, name: str, task: PeriodicTask) -> None:
         today = self.clock().date()

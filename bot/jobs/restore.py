@@ -6,13 +6,18 @@ from datetime import datetime, timedelta
 from pathlib import Path
 from time import monotonic, sleep
 
+import sqlalchemy as sa
+from sqlmodel import Session
+
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import ConvenorError
 from bot.jobs.periodic import PeriodicJobs
 from bot.sandbox import limited
+from bot.services.overview import restores
 from storage import migrate
-from storage.common import archives, heartbeat, outbox_plans
+from storage.common import archives, epochs, heartbeat, outbox_plans
 from storage.common.database import Database, open_database
+from storage.group import restored_links
 
 # Three of the bot's heartbeats.
 SILENCE = timedelta(seconds=15)
@@ -51,17 +56,25 @@ def _last_beat(db: Database) -> datetime | None:
         return heartbeat.last_beat(session)
 
 
-def restore(url: str, clock: Clock, file: Path) -> None:
+def restore(url: str, clock: Clock, file: Path, *, is_salvaged: bool = False) -> None:
     """Replace the database with a backup.
 
     Messages that have become due since may already be in Slack, so they are looked up
     there before being posted.
     """
-    made_at = archives.read_manifest(file).made_at
+    made_at = archives.read_manifest(file).moment
+
+    def start_epoch(connection: sa.Connection) -> None:
+        with Session(connection) as session:
+            epoch = epochs.add_restore(
+                session, made_at=made_at, now=clock(), is_incomplete=is_salvaged
+            )
+            restored_links.extend_secrets(session, epoch)
+
     with limited(file.stat().st_size):
-        archives.load(url, file)
+        archives.load(url, file, finish=start_epoch)
     with closing(open_database(url, clock=clock)) as db:
         PeriodicJobs(db, clock).run()
         with db.begin() as session:
-            since = datetime.fromisoformat(made_at) if made_at else None
-            outbox_plans.mark_due_as_uncertain(session, since=since, now=clock())
+            outbox_plans.mark_due_as_uncertain(session, since=made_at, now=clock())
+        restores.announce(db, clock)

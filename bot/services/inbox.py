@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 
+from bot.domain.common.faults import ServerFaults
 from bot.domain.common.permissions import Permission
 from bot.domain.inbox import STALLED_AFTER, Inbox, PaperRequestKind
 from bot.domain.practices import IN_REVIEW, PracticeStatus
@@ -11,6 +12,7 @@ from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
 from bot.services.practices.corrections import open_objections
 from bot.services.practices.queries import may_accept
 from storage import recommendations as recommendation_rows
+from storage.common import heartbeat
 from storage.group import cluster_proposals as cluster_proposal_rows
 from storage.inbox import agenda_proposals, paper_requests
 from storage.practices.queries import undecided
@@ -46,6 +48,7 @@ def pending(work: UnitOfWork) -> Inbox:
         overdue_actions=long_overdue(work),
         paper_requests=paper_requests(session, sig_id),
         agenda_items=agenda_proposals(session, sig_id, work.now),
+        faults=heartbeat.faults(session),
         today=work.today,
     )
 
@@ -67,6 +70,7 @@ def for_caller(work: UserUnitOfWork) -> Inbox:
         objections=inbox.objections if work.may(Permission.REJECT_PRACTICE) else (),
         overdue_actions=inbox.overdue_actions if may_manage_actions else (),
         agenda_items=inbox.agenda_items if work.may(Permission.ORDER_AGENDA) else (),
+        faults=inbox.faults if work.may(Permission.MANAGE_MEMBERS) else ServerFaults(),
         paper_requests=tuple(
             r for r in inbox.paper_requests if work.may(_TO_SETTLE[r.kind])
         ),

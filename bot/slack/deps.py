@@ -5,6 +5,7 @@ from concurrent.futures import Executor
 from dataclasses import dataclass, field
 
 from bot.domain.common.clock import Clock
+from bot.domain.common.lineage import Lineage
 from bot.domain.common.privacy import RetentionPeriods
 from bot.domain.practices import DEFAULT_REVIEWS
 from bot.metrics import Metrics
@@ -40,6 +41,7 @@ class Deps:
     has_mail: bool = False
     custom: CustomTemplates = NO_CUSTOM_TEMPLATES
     retention: RetentionPeriods = field(default_factory=RetentionPeriods)
+    lineage: Lineage = field(default_factory=Lineage)
     metrics: Metrics = field(default_factory=Metrics)
     names: NameCache = field(default_factory=NameCache)
     newcomer_drafts: NewcomerDrafts = field(default_factory=NewcomerDrafts)

@@ -22,8 +22,10 @@ from bot.domain.overview.home import HomeScreen
 from bot.services.group.members import Origin
 from bot.services.overview import home
 from bot.slack import errors
+from bot.slack.payloads import with_stamp
 from bot.slack.workspaces import Workspaces
 from bot.worker import BackgroundWorker
+from storage.common import epochs
 from storage.common.database import Database
 from templates.overview.home import page
 
@@ -83,11 +85,15 @@ class HomeTabs:
         *,
         notice: str = "",
     ) -> bool:
+        with self.db.read() as session:
+            stamp = epochs.lineage(session).stamp
         for _ in range(_MAX_ATTEMPTS):
             view = _view(screen, notice)
             try:
                 response = self.client.views_publish(
-                    user_id=origin.user_id, view=view, hash=shown_hash
+                    user_id=origin.user_id,
+                    view=with_stamp(view, stamp),
+                    hash=shown_hash,
                 )
             except SlackApiError as error:
                 if error.response.get("error") != _HASH_CONFLICT:

@@ -17,6 +17,7 @@ from bot.domain.common.text import decode_slack
 from bot.intents.catalogue import Intent
 from bot.metrics import Metrics
 from bot.services.group.callers import Caller, NoGroupError
+from bot.slack import lost_requests
 from bot.slack.callers import NewcomerError
 from bot.slack.files import SharedFile
 from bot.slack.payloads import channel_of, is_on_home
@@ -25,6 +26,7 @@ from bot.slack.replies import (
     guard_button_value,
     guarded,
     reply,
+    stamped,
     with_origin,
 )
 from templates.common.forms import VALUE
@@ -195,6 +197,9 @@ class Listeners:
                 handler(replayed)
         if handler := self.shortcuts.get(str(body.get("callback_id"))):
             handler(replayed)
+        if handler := self.views.get(body.get("view", {}).get("callback_id")):
+            handler(replayed)
+            replayed.context["after_ack"]()
 
     def subcommand(self, command: str, *words: str, handler: SubcommandHandler) -> None:
         """Register sub-commands of a slash command; "" is the bare command."""
@@ -237,11 +242,12 @@ class Listeners:
         )
 
     def _prepared(self, handler: BoltHandler, name: str = "") -> BoltHandler:
-        """Time a handler, and give its request the help."""
+        """Time a handler, give its request the help, and refuse a lost one."""
 
         def run(args: Args) -> None:
             args.context["help"] = self.help  # labels the buttons of an error
             with self.metrics.time_request(name or _handler_name(args.body)):
+                lost_requests.require_current(args)
                 handler(args)
 
         return run
@@ -343,7 +349,9 @@ def _with_origin_on_ack(handler: BoltHandler) -> Callable[[Args], None]:
 
         def acknowledge(**response: Any) -> BoltResponse:
             if "view" in response:
-                response["view"] = with_origin(args.body, response["view"])
+                response["view"] = stamped(
+                    args, with_origin(args.body, response["view"])
+                )
             return ack(**response)
 
         args.ack = acknowledge  # type: ignore[assignment]  # called the same way

@@ -1,12 +1,19 @@
 """Reads a request's origin and carries it between modals in ``private_metadata``."""
 
 import json
+import re
 from collections.abc import Mapping
 from typing import Any
 
+from slack_sdk.models.views import View
+
+from bot.domain.common.lineage import TOKEN_LENGTH
+from templates.common.forms import METADATA_LIMIT
 from templates.common.text import utf16_length
 
-_LIMIT = 3000  # https://docs.slack.dev/reference/views/modal-views
+# The key in a request's context of the stamp for its views; see ``lost_requests``.
+STAMP = "stamp"
+_STAMPED = re.compile(rf"(?s)(.*)#([0-9a-f]{{{TOKEN_LENGTH}}})")
 
 
 def parse_metadata(meta: str | None) -> dict[str, Any]:
@@ -24,7 +31,7 @@ def merge_metadata(meta: str | None, entries: dict[str, Any]) -> str:
     if meta and not existing:
         return meta
     merged = json.dumps(existing | entries, separators=(",", ":"), ensure_ascii=False)
-    return merged if utf16_length(merged) <= _LIMIT else str(meta)
+    return merged if utf16_length(merged) <= METADATA_LIMIT else str(meta)
 
 
 def add_origin(
@@ -116,3 +123,21 @@ def mark_from_home(body: Mapping[str, Any], meta: str | None) -> str:
 def is_ephemeral(body: Mapping[str, Any]) -> bool:
     """Whether the clicked button is in an ephemeral message."""
     return bool((body.get("container") or {}).get("is_ephemeral"))
+
+
+def with_stamp(view: View | dict[str, Any], stamp: str | None) -> View | dict[str, Any]:
+    """Append a stamp, if there is one, to a view's ``private_metadata``."""
+    if not stamp:
+        return view
+    payload = view.to_dict() if isinstance(view, View) else view
+    metadata = payload.get("private_metadata") or ""
+    return payload | {"private_metadata": f"{metadata}#{stamp}"}
+
+
+def pop_stamp(view: dict[str, Any]) -> str:
+    """Remove a view's stamp and return it; it is empty if there is none."""
+    match = _STAMPED.fullmatch(view.get("private_metadata") or "")
+    if match is None:
+        return ""
+    view["private_metadata"] = match[1]
+    return match[2]

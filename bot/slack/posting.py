@@ -3,7 +3,7 @@
 import logging
 import uuid
 from collections.abc import Callable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import timedelta
 from functools import partial
 from typing import Any, Protocol
@@ -12,6 +12,7 @@ from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
 from slack_sdk.web import SlackResponse
 
+from bot.domain.common.lineage import Lineage
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.slack import errors
 from templates.common.messages import Post
@@ -84,6 +85,7 @@ class Poster:
 
     client: WebClient
     clock_error: timedelta = _MAX_CLOCK_ERROR
+    lineage: Lineage = field(default_factory=Lineage)
 
     def post(
         self, message: OutboxMessage, post: Post, destination: Destination
@@ -105,7 +107,7 @@ class Poster:
             else destination.recipient,
             thread_ts=destination.thread_ts,
             metadata={"event_type": EVENT_TYPE, "event_payload": payload},
-            client_msg_id=str(uuid.uuid5(_NAMESPACE, message.key)),
+            client_msg_id=str(uuid.uuid5(_NAMESPACE, message.key + self.lineage.stamp)),
         )
         response = _send_best_form(post, lambda form: send(**form.arguments()))
         return str(response["channel"]), str(response["ts"])
@@ -155,7 +157,12 @@ class Poster:
         self, message: OutboxMessage, destination: Destination, channel: str
     ) -> Iterator[Mapping[str, Any]]:
         """Yield the messages since the first attempt, newest pages first."""
-        since = (message.first_tried_at or message.due_at) - self.clock_error
+        tried_at = message.first_tried_at or message.due_at
+        # A post about a lost record may have had the same key.
+        restores = (
+            e.started_at for e in self.lineage.restores if e.started_at <= tried_at
+        )
+        since = max([tried_at - self.clock_error, *restores])
         return history(
             self.client, channel, destination.thread_ts, f"{since.timestamp():.6f}"
         )

@@ -221,7 +221,7 @@ def _show_with_trigger(
 ) -> SlackResponse | None:
     """Show a modal and return Slack's response; None if the trigger is used up."""
     try:
-        return show(trigger_id=args.body["trigger_id"], view=view)
+        return show(trigger_id=args.body["trigger_id"], view=stamped(args, view))
     except SlackApiError as error:
         code = error.response.get("error")
         if code == "expired_trigger_id":
@@ -263,7 +263,7 @@ def update_view(args: Args, view: AnyView, *, view_hash: str | None = None) -> b
     The input has been saved by then, so a closed modal is not an error. With
     ``view_hash``, a modal that has changed since is left as it is.
     """
-    payload = with_origin(args.body, view)
+    payload = stamped(args, with_origin(args.body, view))
     try:
         args.client.views_update(
             view_id=args.body["view"]["id"], view=payload, hash=view_hash
@@ -327,6 +327,11 @@ def with_origin(body: Mapping[str, Any], view: AnyView) -> AnyView:
     return payload | {"private_metadata": metadata} if metadata else view
 
 
+def stamped(args: Args, view: AnyView) -> AnyView:
+    """Mark a view as opened since the latest restore."""
+    return payloads.with_stamp(view, args.context.get(payloads.STAMP))
+
+
 def _try_ephemeral(
     args: Args, channel: str | None, post: messages.Post, *, thread: str | None = None
 ) -> bool:
@@ -386,7 +391,7 @@ def _try_modal(args: Args, post: messages.Post) -> bool:
     if not modals.can_open(args):
         return False
     try:
-        args.client.views_open(trigger_id=body["trigger_id"], view=modal)
+        args.client.views_open(trigger_id=body["trigger_id"], view=stamped(args, modal))
     except SlackApiError as error:
         logger.info(
             "The reply modal could not be opened: %s", error.response.get("error")

@@ -22,7 +22,7 @@ from bot.services.group.claims import KEPT_REQUEST
 from bot.services.group.unit_of_work import UseCase
 from bot.slack.callers import caller, is_in_modal, origin_of
 from bot.slack.deps import Deps
-from bot.slack.durable_jobs.runner import JobWork, deliver_files, start_job
+from bot.slack.durable_jobs.runner import JobWork, deliver_files, record_job, start_job
 from bot.slack.files import SharedFile
 from bot.slack.listeners import (
     FileKind,
@@ -231,6 +231,13 @@ class Request:
     def run_job(self, work: JobWork, resume: Mapping[str, Any] | None = None) -> None:
         """Run a durable job in the slow pool; a restart replays this request."""
         start_job(self.args, self.deps, work, resume)
+
+    def submission_job(self, work: AfterAck) -> AfterAck:
+        """Store a form's input before it closes; a restart submits it again."""
+        resume = {"type": "view_submission", "view": self.view}
+        return record_job(
+            self.args, self.deps, lambda _: work(), resume, must_survive=True
+        )
 
     def send_files(
         self,

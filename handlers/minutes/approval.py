@@ -87,9 +87,8 @@ def minutes_command(request: Request, text: str) -> None:
         pasted = rest
     else:
         pasted = text
-    notes.receive(
-        request, pasted, held=parse(first, RecordKind.MEETING) if has_ref else None
-    )
+    held = parse(first, RecordKind.MEETING) if has_ref else None
+    request.run_job(lambda _: notes.receive(request, pasted, held=held))
 
 
 def _show(request: Request, name: str) -> None:

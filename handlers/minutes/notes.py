@@ -232,7 +232,7 @@ def _submit_notes(request: Request) -> AfterAck:
                 omissions=attached[0].omissions if attached else (),
             )
 
-    return partial(request.run_in_background, work)
+    return request.submission_job(work)
 
 
 def _draft_target(request: Request) -> tuple[Request, DraftItemRef]:

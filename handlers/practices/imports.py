@@ -75,7 +75,9 @@ def _submit_file(request: Request) -> AfterAck:
         raise InvalidInputError({practice_imports.PASTED: message})
     if upload:
         require_size(upload.size)
-    return partial(_route_file, request, upload.id if upload else "")
+    return request.submission_job(
+        partial(_route_file, request, upload.id if upload else "")
+    )
 
 
 def _pasted_table(request: Request) -> bytes:

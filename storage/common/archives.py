@@ -11,9 +11,10 @@ import json
 import re
 import secrets
 import zlib
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Generator, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from datetime import UTC, date, datetime, time
+from functools import cache
 from itertools import islice
 from pathlib import Path
 from typing import IO, Any, NamedTuple
@@ -34,15 +35,23 @@ _MANIFEST = "about.json"
 _NOT_AN_ARCHIVE = "{} isn't a Convenor archive, or it's damaged. Nothing was changed."
 # Rows are streamed, because a table such as the audit log may not fit in memory.
 _BATCH_SIZE = 500
+_BATCH_SIZE_WITH_FILES = 2
 # Rebuilt after a restore, or only meaningful to the processes that are running now.
 _NOT_ARCHIVED = {"practice_search", "pulse", "job"}
 # A small archive can unzip to gigabytes, so no read is unlimited.
 _MAX_MANIFEST_BYTES = 100_000
 # Generous, because one row can hold a whole paper, or a file in Base64.
 _MAX_ROW_BYTES = 200_000_000
-_REFLECTED: dict[tuple[str, str | None], Sequence[sa.Table]] = {}
+_COLUMNS = {
+    "sqlite": (
+        "SELECT t.name, c.name FROM sqlite_master t, pragma_table_info(t.name) c "
+        "WHERE t.type = 'table' AND t.rootpage > 0"
+    ),
+    "postgresql": "SELECT table_name, column_name FROM information_schema.columns",
+}
+_REFLECTED: dict[object, sa.MetaData] = {}
 # RuntimeError is what zipfile raises for a password or an unknown compression.
-_DAMAGED = (
+DAMAGE = (
     *(BadZipFile, zlib.error, EOFError, RuntimeError),
     *(LookupError, TypeError, ValueError, AttributeError, OverflowError),
 )
@@ -55,6 +64,21 @@ class ArchiveManifest(NamedTuple):
     rows: Mapping[str, int]
     made_at: str = ""
 
+    @property
+    def moment(self) -> datetime | None:
+        """When the backup was made."""
+        if not self.made_at:
+            return None
+        return datetime.fromisoformat(self.made_at).astimezone(UTC)
+
+
+class DamagedArchiveError(ConvenorError):
+    """An archive cannot be restored in full; ``reason`` says why."""
+
+    def __init__(self, path: object, reason: str) -> None:
+        self.reason = reason
+        super().__init__(f"{path} is damaged: {reason}. Nothing was changed.")
+
 
 def write(
     session: Session, file: IO[bytes], *, sig_id: int | None = None, made_at: str = ""
@@ -66,7 +90,7 @@ def write(
         table.name for table in (personal_data.PERSON, *personal_data.tables())
     }
     with ZipFile(file, "w") as archive:
-        for table in sorted(_tables(connection), key=lambda table: table.name):
+        for table in sorted(_reflect(connection).tables.values(), key=str):
             if sig_id is None or table.name in group_tables:
                 rows = _rows(connection, table, sig_id)
                 counts[table.name] = _write_json(archive, table.name, rows)
@@ -91,35 +115,90 @@ def read_manifest(path: Path) -> ArchiveManifest:
         return manifest
 
 
-def load(url: str, path: Path) -> None:
-    """Replace the database's contents with an archive, atomically."""
+def read_epoch(path: Path) -> str:
+    """Return the token of the epoch that made a backup, if it has one."""
+    declared = read_manifest(path).rows.get("epoch", 0)
+    with _open_archive(path) as archive:
+        rows = list(_read_rows(archive, "epoch", declared)) if declared else []
+        return str(rows[-1]["token"]) if rows else ""
+
+
+def load(
+    url: str, path: Path, *, finish: Callable[[sa.Connection], None] | None = None
+) -> None:
+    """Replace the database's contents with an archive and ``finish``, atomically."""
     manifest = read_manifest(path)
 
     def fill(connection: sa.Connection) -> None:
         with _open_archive(path) as archive:
-            for table in _tables(connection):
-                if (
-                    table.name in manifest.rows
-                    or f"{table.name}.jsonl" in archive.namelist()
-                ):
-                    declared = manifest.rows.get(table.name, 0)
-                    _fill(connection, table, _read_rows(archive, table.name, declared))
+            for table in archived_tables(connection):
+                _fill(connection, table, _rows_of(archive, manifest, table))
 
-    migrate.replace(url, manifest.schema, fill)
+    migrate.replace(url, manifest.schema, fill, finish=finish)
+
+
+def verify(path: Path) -> None:
+    """Load an archive into a temporary database, or raise ``DamagedArchiveError``."""
+    manifest = read_manifest(path)
+    with migrate.scratch(manifest.schema) as connection, ZipFile(path) as archive:
+        for table in archived_tables(connection):
+            rows = _rows_of(archive, manifest, table)
+            try:
+                _fill(connection, table, (_without_files(table, row) for row in rows))
+            except sa.exc.OperationalError as error:
+                raise ConvenorError(f"Can't check a backup: {error.orig}.") from None
+            except (*DAMAGE, sa.exc.StatementError):
+                reason = f"the table {table.name} has unreadable or invalid rows"
+                raise DamagedArchiveError(path, reason) from None
+            finally:
+                rows.close()
+        if reason := migrate.broken_references(connection):
+            raise DamagedArchiveError(path, reason)
+
+
+def _without_files(table: sa.Table, row: dict[str, Any]) -> dict[str, Any]:
+    """Decode a row's files, but keep them out of the temporary folder."""
+    files = (each for each in _file_columns(table) if _from_json(each, row))
+    return row | {each.name: "" for each in files}
+
+
+@cache
+def _file_columns(table: sa.Table) -> Sequence[personal_data.Column]:
+    return [each for each in table.c if isinstance(each.type, sa.LargeBinary)]
+
+
+def _batch_size(table: sa.Table) -> int:
+    return _BATCH_SIZE_WITH_FILES if _file_columns(table) else _BATCH_SIZE
+
+
+def _rows_of(
+    archive: ZipFile, manifest: ArchiveManifest, table: sa.Table
+) -> Generator[Any, None, None]:
+    """Yield a table's rows. Only a group's export may lack a table."""
+    if table.name in manifest.rows or f"{table.name}.jsonl" in archive.namelist():
+        yield from _read_rows(archive, table.name, manifest.rows.get(table.name, 0))
+    elif manifest.made_at:
+        raise DamagedArchiveError(
+            archive.filename, f"the table {table.name} is missing"
+        )
+
+
+def read_lines(archive: ZipFile, name: str) -> Iterator[bytes]:
+    """Yield the rows of a table, unparsed."""
+    with archive.open(f"{name}.jsonl") as part, io.BufferedReader(part) as lines:  # type: ignore[type-var]
+        while line := lines.readline(_MAX_ROW_BYTES):
+            yield line
 
 
 def _read_rows(archive: ZipFile, name: str, declared: int) -> Iterator[Any]:
     """Yield the rows of a table; raise ``ConvenorError`` if some are missing."""
     count = 0
-    with archive.open(f"{name}.jsonl") as lines:
-        while line := lines.readline(_MAX_ROW_BYTES):
-            count += 1
-            yield json.loads(line)
+    for line in read_lines(archive, name):
+        count += 1
+        yield json.loads(line)
     if count != declared:
-        raise ConvenorError(
-            f"{archive.filename} is damaged: it should have {declared} rows of {name} "
-            f"but has {count}. Nothing was changed."
-        )
+        reason = f"it should have {declared} rows of {name} but has {count}"
+        raise DamagedArchiveError(archive.filename, reason)
 
 
 @contextmanager
@@ -129,7 +208,7 @@ def _open_archive(path: Path) -> Iterator[ZipFile]:
             yield archive
     except OSError as error:
         raise ConvenorError(f"Can't read {path}: {error.strerror}.") from None
-    except _DAMAGED:
+    except DAMAGE:
         raise ConvenorError(_NOT_AN_ARCHIVE.format(path)) from None
     except sa.exc.StatementError as error:
         if isinstance(error, sa.exc.DBAPIError):
@@ -138,22 +217,31 @@ def _open_archive(path: Path) -> Iterator[ZipFile]:
         raise ConvenorError(_NOT_AN_ARCHIVE.format(path)) from None
 
 
-def _tables(connection: sa.Connection) -> Sequence[sa.Table]:
+def archived_tables(connection: sa.Connection) -> Sequence[sa.Table]:
+    """Return the tables of a sound database, each after those that it refers to."""
+    return _reflect(connection).sorted_tables
+
+
+def _reflect(connection: sa.Connection) -> sa.MetaData:
     """Reflect our tables, except those that are not archived.
 
     Reflection takes longer than writing a small archive, so it is done once for each
-    dialect and schema revision.
+    schema, which may have lost a table or a column.
     """
-    key = connection.dialect.name, migrate.revision_of(connection)
+    columns = connection.exec_driver_sql(_COLUMNS[connection.dialect.name])
+    ours = metadata.tables.keys() - _NOT_ARCHIVED
+    present = frozenset(tuple(row) for row in columns if row[0] in ours)
+    key = connection.dialect.name, migrate.revision_of(connection), present
     if key not in _REFLECTED:
         reflected = sa.MetaData()
-        ours = metadata.tables.keys() - _NOT_ARCHIVED
-        reflected.reflect(connection, only=lambda name, _: name in ours)
+        reflected.reflect(
+            connection, only=lambda name, _: name in ours, resolve_fks=False
+        )
         for table in reflected.tables.values():
             for column in table.c:
                 if isinstance(column.type, sa.JSON):
                     column.type = sa.JSON(none_as_null=bool(column.nullable))
-        _REFLECTED[key] = reflected.sorted_tables
+        _REFLECTED[key] = reflected
     return _REFLECTED[key]
 
 
@@ -176,7 +264,7 @@ def _rows(
         else:
             order.append(column)
     query = sa.select(*(table.c[name] for name in sorted(names))).where(where)
-    query = query.order_by(*order).execution_options(yield_per=_BATCH_SIZE)
+    query = query.order_by(*order).execution_options(yield_per=_batch_size(table))
     try:
         for row in connection.execute(query).mappings():
             yield {name: _to_json(value) for name, value in row.items()}
@@ -190,6 +278,11 @@ def _to_json(value: Any) -> Any:
     if isinstance(value, date | time):
         return value.isoformat()
     return base64.b64encode(value).decode() if isinstance(value, bytes) else value
+
+
+def values_of(table: sa.Table, row: Mapping[str, Any]) -> dict[str, Any]:
+    """Convert an archived row to the values of its columns."""
+    return {column.name: _from_json(column, row) for column in table.c}
 
 
 def _from_json(column: personal_data.Column, row: Mapping[str, Any]) -> Any:
@@ -218,7 +311,7 @@ def _fill(
         key.parent.name for key in table.foreign_keys if key.column.table is table
     ]
     links = []
-    while batch := list(islice(rows, _BATCH_SIZE)):
+    while batch := list(islice(rows, _batch_size(table))):
         links += [
             (row["id"], {name: row[name]})
             for row in batch
@@ -226,12 +319,7 @@ def _fill(
             if row[name]
         ]
         values = [
-            {
-                column.name: _from_json(column, row)
-                for column in table.c
-                if column.name not in self_references
-            }
-            for row in batch
+            values_of(table, row) | dict.fromkeys(self_references) for row in batch
         ]
         connection.execute(sa.insert(table), values)
     for row_id, link in links:

@@ -1,4 +1,4 @@
-"""The heartbeat, the messages delayed by downtime, and the backup status."""
+"""The heartbeat, the messages delayed by downtime, and the server's faults."""
 
 from datetime import datetime
 from typing import NamedTuple
@@ -6,9 +6,15 @@ from typing import NamedTuple
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
+from bot.domain.common.faults import ServerFaults
 from bot.domain.common.outbox import LATE, MessageState
+from storage.common.queries import TableQuery
 from storage.common.statements import insert_new, update_rows
 from storage.tables import OutboxRow, PulseRow
+
+_FAULTS = TableQuery(
+    lambda row: ServerFaults(row.backup_error, row.backup_at, row.mail_error), PulseRow
+)
 
 
 class BackupStatus(NamedTuple):
@@ -34,6 +40,17 @@ def record_backup(
     insert_new(session, PulseRow, id=1, ready_at=now)
     good = {"backup_at": backup_at} if backup_at else {}
     update_rows(session, PulseRow, {"backup_error": error, **good}, id=1)
+
+
+def record_mail(session: Session, now: datetime, error: str | None) -> None:
+    """Record why the mail server cannot be used, or that it works."""
+    insert_new(session, PulseRow, id=1, ready_at=now)
+    update_rows(session, PulseRow, {"mail_error": error}, id=1)
+
+
+def faults(session: Session) -> ServerFaults:
+    """Return what is wrong with backups and email."""
+    return _FAULTS.first(session) or ServerFaults()
 
 
 def beat(session: Session, now: datetime, *, is_ready: bool) -> datetime:

@@ -4,6 +4,7 @@ Conflicts were resolved when the document was merged, so only the missing values
 existing row are written.
 """
 
+import uuid
 from collections import defaultdict
 from collections.abc import Iterable, Mapping
 from dataclasses import asdict, replace
@@ -30,6 +31,7 @@ from bot.domain.exchange.rules import index_by, sorted_by
 from bot.domain.meetings import AgendaItem, Decision
 from storage.actions import records as action_rows
 from storage.actions import statements as statement_rows
+from storage.common import epochs
 from storage.common.conditions import Not
 from storage.exchange.rows import GroupRows
 from storage.meetings import records as meeting_rows
@@ -210,10 +212,16 @@ def save_parts(rows: GroupRows, document: ExchangeDocument) -> None:
     item_ids = _agenda_item_ids(rows, records)
     meeting_rows = rows.by(MeetingRow, "number")
     items = rows.by(AgendaItemRow, "id")
+    lineage = epochs.lineage(rows.session)
+    restored_at = lineage.epochs[-1].started_at if lineage.stamp else None
     for meeting in records:
         number = meeting.number
         row = meeting_rows[meeting.number]
         rows.fill_missing(row, meeting)
+        if restored_at and row.uid is None and row.created_at >= restored_at:
+            row.uid = str(
+                uuid.uuid4()
+            )  # one derived from its id may be a lost meeting's
         for position, item in enumerate(meeting.agenda, start=1):
             ref = item.carried_from
             source_id = ref and item_ids.get((ref.meeting, ref.point))

@@ -15,6 +15,7 @@ from storage.tables.columns import Table
 from storage.tables.corrections import PracticeCorrectionRow
 from storage.tables.delivery import (
     DigestPauseRow,
+    EpochRow,
     GroupPageRow,
     HomeTabRow,
     InboundRow,

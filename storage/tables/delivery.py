@@ -177,7 +177,7 @@ class PulseRow(Table, WithId, table=True):
     """The heartbeat: a single row with the last time that any process was ready.
 
     ``backup_at`` is the last successful nightly backup; ``backup_error`` says why a
-    later one failed.
+    later one failed, and ``mail_error`` why the mail server cannot be used.
     """
 
     __kept__ = RetentionPolicy(DataPurpose.RUNNING, outside_groups="about the server")
@@ -185,6 +185,18 @@ class PulseRow(Table, WithId, table=True):
     ready_at: datetime
     backup_at: datetime | None = None
     backup_error: SystemText[str | None] = None
+    mail_error: SystemText[str | None] = None
+
+
+class EpochRow(Table, WithId, table=True):
+    """The database's first start, or a restore; see ``Epoch``."""
+
+    __kept__ = RetentionPolicy(DataPurpose.RUNNING, outside_groups="about the server")
+
+    token: SystemText[str]
+    started_at: datetime
+    data_from: datetime
+    is_incomplete: bool = False
 
 
 class JobRow(Table, table=True):

@@ -1,7 +1,6 @@
 """Operational notices: delivery failures, outages, backups and interrupted jobs."""
 
 from collections import Counter
-from datetime import datetime
 
 from bot.domain.common.message_routes import SLACK_ONLY, SUBSCRIBED
 from bot.domain.common.outbox import Downtime, ErrorCode, MessageKind, OutboxMessage
@@ -175,19 +174,6 @@ def outage(downtime: Downtime) -> Post:
         lines.append(f"I skipped {count(downtime.missed, 'out-of-date message')}.")
     lines.append("If this happens often, please tell your Convenor administrator.")
     return paragraph(" ".join(lines))
-
-
-def backup_failed(last_good: datetime | None) -> Post:
-    """Tell a chair that backups have stopped, and who can fix it."""
-    last = (
-        f"The last successful backup was {reader_time(last_good)}. "
-        if last_good
-        else ""
-    )
-    return paragraph(
-        f"Convenor's nightly backup has failed. {last}Nothing is lost and you can keep "
-        "working. Please ask your Convenor administrator to run `convenor doctor`."
-    )
 
 
 def paper_upload_failed(reason: str) -> str:

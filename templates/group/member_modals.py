@@ -21,7 +21,7 @@ from bot.domain.group.members import NAME_LIMIT, MemberEntry
 from bot.domain.group.models import Person
 from templates.common import buttons, forms
 from templates.common.expandable import ExpandableModal
-from templates.common.forms import InputOptions, ModalState, StateKey
+from templates.common.forms import METADATA_LIMIT, InputOptions, ModalState, StateKey
 from templates.common.messages import Content, Post, paragraph, section
 from templates.common.options import MAX_OPTIONS, NO_LABELS, OptionLabels, option
 from templates.common.text import mrkdwn, utf16_length
@@ -242,7 +242,6 @@ REPEAT_COMMAND = (
     "again."
 )
 _STATE_KEYS = {"sig_id": "g", "zone": "z", "team": "w", "asked": "a"}
-_META_LIMIT = 3000
 _EXTRA_OPTIONS = {
     UNLISTED: "My cluster isn't listed",
     NONE: "I don't represent a cluster",
@@ -362,7 +361,7 @@ def _modal_with_state(
 ) -> View:
     """Return a modal, dropping the pending request if it exceeds the metadata limit."""
     meta = forms.to_short_keys(state, _STATE_KEYS)
-    if utf16_length(forms.pack_metadata(meta)) > _META_LIMIT:
+    if utf16_length(forms.pack_metadata(meta)) > METADATA_LIMIT:
         meta |= {"a": {}}
     return forms.modal(
         callback_id, meta, blocks, title=title, submit=submit, close="Not now"

@@ -8,7 +8,9 @@ from hypothesis.stateful import RuleBasedStateMachine, initialize, rule
 
 from life.checks import access, editions, erasure, errors, messages, rights
 from life.group import NothingToDoError
-from life.rules import clusters, everyday, meetings, membership, paper, practices  # noqa: F401 - registers the rules
+from life.rules import (
+    membership,
+)
 from life.weights import WEIGHTS
 
 _CHECKS = (

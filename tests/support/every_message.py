@@ -27,7 +27,7 @@ from bot.services.recommendations import rounds
 from bot.services.whitepaper import arrangement
 from storage.actions import records as actions
 from storage.actions import reminders
-from storage.common import heartbeat, outbox
+from storage.common import epochs, heartbeat, outbox
 from storage.common.statements import update_rows
 from storage.group import members, sigs
 from storage.group.directory import directory
@@ -218,6 +218,19 @@ def _backup_failed(scene: Scene) -> OutboxMessage:
     with scene.database.begin() as session:
         heartbeat.record_backup(session, NOW, error="The folder is read-only.")
     return _message(K.BACKUP_FAILED, _any_row, to="chair")(scene)
+
+
+def _mail_failed(scene: Scene) -> OutboxMessage:
+    with scene.database.begin() as session:
+        heartbeat.record_mail(session, NOW, "the mail server refused the login (535)")
+    return _message(K.MAIL_FAILED, _any_row, to="chair")(scene)
+
+
+def _restored(scene: Scene) -> OutboxMessage:
+    with scene.database.begin() as session:
+        if not epochs.lineage(session).epochs:
+            epochs.add(session, epochs.first_epoch(session, NOW))
+    return _message(K.RESTORED, lambda _: 0, to="channel")(scene)
 
 
 def _new_chair_key(scene: Scene) -> str:
@@ -476,6 +489,8 @@ _MESSAGES: dict[MessageKind, MessageFactory] = {
     K.ABSENCE: _message(K.ABSENCE, _any_row, to="chair", key="absence:1:1790000000"),
     K.DRAFT_INTERRUPTED: _message(K.DRAFT_INTERRUPTED, _any_row, to="channel"),
     K.BACKUP_FAILED: _backup_failed,
+    K.MAIL_FAILED: _mail_failed,
+    K.RESTORED: _restored,
     K.ERASURE_REVIEW: _message(
         K.ERASURE_REVIEW,
         lambda scene: scene.callers["chair"].person.id,

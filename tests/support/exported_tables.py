@@ -135,6 +135,7 @@ EXCLUDED: Mapping[str, str] = {
     "inbound": "what Slack may send again to this server",
     "installation": "tokens of this server",
     "job": "work that this server has not finished yet",
+    "epoch": "when this database was started and restored",
     "pulse": "when this server last worked",
     "introduction": "who answered what to an introduction is told to nobody",
     "unsent_form": "what somebody typed and did not send; only they see it",

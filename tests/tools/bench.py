@@ -32,6 +32,7 @@ from storage.exchange import documents as exchange_rows
 from support import postgres
 from support.paths import DATA
 from tools import (
+    bench_backups,
     bench_commands,
     bench_home,
     bench_meaning,
@@ -77,7 +78,7 @@ def main() -> None:
     arguments = parser.parse_args()
     parts = PARTS | {
         name: partial(PARTS[name], before=arguments.before)
-        for name in ("commands", "preview", "home", "notes")
+        for name in ("backups", "commands", "preview", "home", "notes")
     }
     for part in arguments.only:
         # The files and databases of one part must not affect the next.
@@ -176,6 +177,7 @@ def generate_practices(samples: Sequence[Practice]) -> Iterator[Practice]:
 PARTS = {
     "acknowledging": bench_requests.bench_acks,
     "starting": bench_requests.bench_startup,
+    "backups": bench_backups.bench_backups,
     "commands": bench_commands.bench_commands,
     "files": bench_requests.bench_file_parsing,
     "returned": bench_uploads.bench_returned_draft,

@@ -12,7 +12,7 @@ from bot.services.group import form_drafts
 from bot.services.group.members import Origin
 from bot.services.overview import home, privacy
 from storage import migrate, surveys
-from storage.common import installations
+from storage.common import epochs, installations
 from storage.common.database import open_database
 from storage.common.installations import Installation
 from storage.practices import records as practices
@@ -67,6 +67,7 @@ def fill_remaining(scene):
     )
     scene.do(privacy.erase, "chair", person_id=scene.callers["observer"].person.id)
     with scene.database.begin() as session:
+        epochs.add(session, epochs.first_epoch(session, clock()))
         sig_id = scene.sig.id
         picture = Picture(name="a.png", alt="A", content=b"\x89PNG")
         survey = surveys.list_surveys(session, sig_id)[0]

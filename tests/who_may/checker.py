@@ -113,7 +113,8 @@ def dump(database: Database) -> Dump:
                 key=repr,
             )
             for table in metadata.sorted_tables
-            if table.name not in {"pulse", "job"}  # the database's internal tables
+            if table.name
+            not in {"epoch", "pulse", "job"}  # the database's internal tables
         }
 
 

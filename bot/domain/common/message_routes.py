@@ -101,6 +101,7 @@ SLACK_ONLY = frozenset(
         MessageKind.RETENTION,
         MessageKind.ERASURE_REVIEW,
         MessageKind.BACKUP_FAILED,
+        MessageKind.MAIL_FAILED,
         MessageKind.ABSENCE,
         MessageKind.DELIVERY_FAILED,
     }

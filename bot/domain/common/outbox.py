@@ -156,6 +156,8 @@ class MessageKind(StrEnum):
     RETENTION = "retention"
     ERASURE_REVIEW = "erasure_review"
     BACKUP_FAILED = "backup_failed"
+    MAIL_FAILED = "mail_failed"
+    RESTORED = "restored"
     ABSENCE = "absence"
     DELIVERY_FAILED = "delivery_failed"
     NOT_REACHED = "not_reached"

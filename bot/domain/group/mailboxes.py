@@ -3,7 +3,7 @@
 import hmac
 import re
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import date, datetime, timedelta
 from enum import StrEnum
 from typing import NamedTuple
@@ -18,6 +18,8 @@ GRACE_PERIOD = timedelta(days=14)
 _LASTING_LIFETIME = timedelta(days=180)
 # 128 bits: half of the hash, which is the least that RFC 2104, section 5, recommends.
 _SIGNATURE_LENGTH = 32
+# Each restore appends its token to the secret, so a signature shows its epoch.
+EPOCH_SEPARATOR = ":"
 
 
 class LinkPurpose(StrEnum):
@@ -124,6 +126,15 @@ class Mailbox:
         """Return whether a token was signed for this mailbox and has not expired."""
         is_authentic = hmac.compare_digest(token, link.sign(self.secret))
         return is_authentic and now.timestamp() < link.expires
+
+    def restore_after(self, token: str, link: SignedLink, now: datetime) -> str | None:
+        """Return the token of the first restore since a valid link was signed."""
+        secret, *restores = self.secret.split(EPOCH_SEPARATOR)
+        for restore in restores:
+            if replace(self, secret=secret).accepts_token(token, link, now):
+                return restore
+            secret += EPOCH_SEPARATOR + restore
+        return None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

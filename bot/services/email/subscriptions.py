@@ -1,11 +1,16 @@
 """Email subscriptions: request, confirm by link, and unsubscribe."""
 
+from datetime import datetime
+
+from sqlmodel import Session
+
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import InvalidInputError, NotFoundError
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.permissions import Permission, Role
 from bot.domain.group.mailboxes import (
     LinkPurpose,
+    Mailbox,
     SignedLink,
     Subscriptions,
     parse_token,
@@ -16,12 +21,22 @@ from bot.services.email import notifications as email_notifications
 from bot.services.group.callers import Caller
 from bot.services.group.members.commands import end_membership
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
+from storage.common import epochs
 from storage.common.database import Database
 from storage.group import mailboxes as mailbox_rows
 from storage.group import members as member_rows
+from storage.group import restored_links
 from storage.group import sigs as sig_rows
 from storage.meetings import calendars as calendar_rows
 
+_LINK_LOST = (
+    "This link is about a record that was lost when Convenor was restored from a "
+    "backup. Nothing has been changed. Please ask the group's chair."
+)
+_LINK_EXPIRED_OR_LOST = (
+    "This link has expired, or its record was lost when Convenor's data was replaced. "
+    "Please use the one in your latest email, or ask the group's chair."
+)
 _LINK_EXPIRED = (
     "This link has expired. Please use the one in your latest email, or ask the "
     "group's chair."
@@ -131,13 +146,20 @@ def verify_link(db: Database, clock: Clock, token: str) -> tuple[SignedLink, Cal
             if link
             else None
         )
-        if (
-            link is None
-            or mailbox is None
-            or not mailbox.accepts_token(token, link, clock())
-        ):
-            raise NotFoundError(_LINK_EXPIRED)
+        if not (link and mailbox and _is_valid(session, mailbox, token, link, clock())):
+            has_gap = epochs.lineage(session).stamp
+            raise NotFoundError(_LINK_EXPIRED_OR_LOST if has_gap else _LINK_EXPIRED)
         return link, Caller.of(sig_rows.get(session, link.sig_id), mailbox.member)
+
+
+def _is_valid(
+    session: Session, mailbox: Mailbox, token: str, link: SignedLink, now: datetime
+) -> bool:
+    """Check a link's signature; raise ``NotFoundError`` if its record was lost."""
+    restore = mailbox.restore_after(token, link, now)
+    if restore and not restored_links.has_restored_target(session, link, restore):
+        raise NotFoundError(_LINK_LOST)
+    return bool(restore) or mailbox.accepts_token(token, link, now)
 
 
 def _request_confirmation(work: UnitOfWork, person_id: int, address: str) -> None:

@@ -74,7 +74,7 @@ def answer(
     )
     if rsvp_rows.answer(work.session, meeting.id, reply):
         work.audit("answered", "meeting", meeting.id)
-        _refresh(work, meeting)
+        refresh_counts(work, meeting)
     return _replies(work, meeting)
 
 
@@ -161,7 +161,7 @@ def forecast_of(work: UnitOfWork, meeting: Meeting) -> AttendanceForecast:
     return _forecast(work.sig, seats_of(work), _member_replies(work, meeting))
 
 
-def _refresh(work: UnitOfWork, meeting: Meeting) -> None:
+def refresh_counts(work: UnitOfWork, meeting: Meeting) -> None:
     """Enqueue a batched refresh of the messages that show attendance counts."""
     step = int(_AT_MOST_EVERY.total_seconds())
     now = work.now

@@ -1,56 +1,66 @@
-"""Creates backups (nightly, before an upgrade and on request) and restores them."""
+"""Creates backups (nightly, before an upgrade and on request) and checks them."""
 
 import fcntl
 import logging
 import os
-import re
-import shutil
+import shlex
 import tempfile
-from collections.abc import Iterable
 from contextlib import closing, suppress
-from datetime import UTC, date, datetime, timedelta
+from dataclasses import replace
+from datetime import UTC, date
 from pathlib import Path
 
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import ConvenorError, NotSavedError
-from bot.domain.common.outbox import MessageKind, OutboxMessage
-from bot.domain.common.permissions import LEADERS, Role
+from bot.domain.common.lineage import Lineage
+from bot.domain.common.outbox import OutboxMessage
 from bot.services.group.unit_of_work import UnitOfWork, message_loader
+from bot.services.overview import backup_folders, faults
+from bot.services.overview.backup_folders import (
+    PARTIAL_PREFIX,
+    PARTIAL_SUFFIX,
+    BackupFile,
+)
 from storage import migrate
-from storage.common import archives, heartbeat
-from storage.common.database import Database, open_database
+from storage.common import archives, epochs, heartbeat, integrity
+from storage.common.database import Database, lock_globally, open_database
 from storage.common.engines import read_url
 from storage.common.heartbeat import BackupStatus
-from storage.group import members as member_rows
-from storage.group import sigs as sig_rows
 
 logger = logging.getLogger(__name__)
 
-_BACKUP_NAME = re.compile(r"convenor-(\d{4}-\d\d-\d\d)(-before-.+)?\.zip")
 # After a month's downtime or a clock jump, all earlier backups would be too old.
 _ALWAYS_KEPT = 3
-_PARTIAL_PREFIX = ".convenor-"
-_PARTIAL_SUFFIX = ".partial"
 
 
-def write(db: Database, clock: Clock, file: Path, *, sig_id: int | None = None) -> None:
+def write(
+    db: Database,
+    clock: Clock,
+    file: Path,
+    *,
+    sig_id: int | None = None,
+    is_verified: bool = False,
+) -> None:
     """Write a snapshot of the database or one group, atomically and owner-only.
 
     Raises:
-        ConvenorError: the file cannot be written.
+        ConvenorError: the file cannot be written or, if ``is_verified``, restored.
     """
     made_at = "" if sig_id else clock().isoformat(timespec="seconds")
     try:
         file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
-        _remove_leftovers(file.parent)
-        handle, name = tempfile.mkstemp(_PARTIAL_SUFFIX, _PARTIAL_PREFIX, file.parent)
+        backup_folders.remove_leftovers(file.parent)
+        handle, name = tempfile.mkstemp(PARTIAL_SUFFIX, PARTIAL_PREFIX, file.parent)
         try:
-            with os.fdopen(handle, "wb") as stream, db.read() as session:
+            with os.fdopen(handle, "wb") as stream:
                 with suppress(OSError):  # some network file systems have no locks
                     fcntl.flock(stream, fcntl.LOCK_EX)
-                archives.write(session, stream, sig_id=sig_id, made_at=made_at)
+                with db.read() as session:
+                    archives.write(session, stream, sig_id=sig_id, made_at=made_at)
                 stream.flush()
                 os.fsync(stream)
+                if is_verified:
+                    _verify(Path(name), file)
                 Path(name).replace(file)
         finally:
             Path(name).unlink(missing_ok=True)
@@ -58,82 +68,128 @@ def write(db: Database, clock: Clock, file: Path, *, sig_id: int | None = None) 
         raise ConvenorError(f"Can't write {file}: {error.strerror}.") from None
 
 
-def _remove_leftovers(folder: Path) -> None:
-    """Delete what killed backups left. One that is still running holds its lock."""
-    for partial in folder.glob(f"{_PARTIAL_PREFIX}*{_PARTIAL_SUFFIX}"):
-        with suppress(OSError), partial.open("r+b") as stream:
-            fcntl.flock(stream, fcntl.LOCK_EX | fcntl.LOCK_NB)
-            partial.unlink()
-    # Earlier releases wrote into a hidden temporary folder.
-    for partial in [*folder.glob(".????????/convenor-*.zip")]:
-        with suppress(OSError):
-            is_alone = [*partial.parent.iterdir()] == [partial]
-            if is_alone and _BACKUP_NAME.fullmatch(partial.name):
-                shutil.rmtree(partial.parent)
+def _verify(written: Path, file: Path) -> None:
+    """Keep a backup that fails its check, but never in the place of a good one."""
+    try:
+        archives.verify(written)
+    except archives.DamagedArchiveError as error:
+        kept = written.replace(file.with_stem(file.stem + backup_folders.DAMAGED))
+        raise ConvenorError(
+            f"The database is damaged: {error.reason}. Restore an earlier backup, or "
+            f"keep what is intact with: convenor restore --salvage {_quoted(kept)}"
+        ) from None
+
+
+def _quoted(file: Path) -> str:
+    return shlex.quote(str(file.absolute()))
+
+
+def restore_advice(file: Path) -> str:
+    """Say what to do about the backups beside a new database."""
+    return (
+        "This database is new, but there are backups of an earlier one. If you don't "
+        "need them, move them elsewhere. To get the data back, stop the bot and run: "
+        f"convenor restore {_quoted(file)}"
+    )
+
+
+def start_lineage(db: Database, clock: Clock, folder: Path | None) -> Lineage:
+    """Return the database's lineage, which begins now if it has none."""
+    with db.read() as session:
+        lineage = epochs.lineage(session)
+    if lineage.epochs:
+        return lineage
+    files = automatic_backups(db.url, folder)
+    with db.begin() as session:
+        lock_globally(session)
+        if not epochs.lineage(session).epochs:
+            first = epochs.first_epoch(session, clock())
+            earlier = backup_folders.awaiting_restore(files, Lineage([first]))
+            epochs.add(session, replace(first, is_incomplete=earlier is not None))
+        return epochs.lineage(session)
+
+
+def automatic_backups(url: str, folder: Path | None) -> list[BackupFile]:
+    """Return the backups in the nightly folder, and those beside the database."""
+    return list(backup_folders.backups_in(_folders(url, folder)))
+
+
+def _folders(url: str, folder: Path | None) -> set[Path]:
+    data = _data_folder(url).resolve()
+    return {(folder or data / "backups").resolve(), data}
 
 
 def nightly(
     db: Database, clock: Clock, folder: Path | None, *, days: int | None
 ) -> bool:
-    """Make today's backup, then delete the old ones; False if it failed.
+    """Make and check today's backup, then delete the old ones; False if it failed.
 
     Without a folder, nightly backups are off and only the old ones are deleted. Without
     ``days``, nothing is deleted.
     """
-    now = clock()
-    today = now.astimezone(UTC).date()
-    if folder is not None:
-        file = folder / f"convenor-{today}.zip"
-        try:
-            if is_new := not os.path.isfile(file):  # noqa: PTH113 - never raises
-                write(db, clock, file)
-        except ConvenorError as error:
-            logger.error("The nightly backup failed: %s", error)  # noqa: TRY400
-            _report_failure(db, now, str(error))
-            return False
+    lineage = start_lineage(db, clock, folder)
+    earlier = backup_folders.awaiting_restore(
+        automatic_backups(db.url, folder), lineage
+    )
+    error = restore_advice(earlier) if earlier else None
+    with db.read() as session:
+        # The backup of an empty database would look like the one to restore.
+        is_skipped = earlier is not None and epochs.is_unused(session)
+    try:
+        if folder is not None and not is_skipped:
+            _back_up_today(db, clock, folder, lineage)
+    except ConvenorError as failure:
+        error = str(failure)
+    else:
+        if days is not None:
+            _expire(db.url, folder, lineage, today=_today(clock), days=days)
+    if error:
+        logger.error("The nightly backup failed: %s", error)
+        with suppress(NotSavedError):  # the database itself may be the fault
+            faults.report_backup(db, clock(), error)
+    elif status(db).error:
         with db.begin() as session:
-            last_good = heartbeat.backup_status(session).last_good
-            heartbeat.record_backup(
-                session, now, backup_at=now if is_new else last_good or now
-            )
-    if days is not None:
-        data = _data_folder(db).resolve()
-        folders = {(folder or data / "backups").resolve(), data}
-        # With nightly backups off, no newer one would ever displace those we spare,
-        # and people are promised that their deleted data leaves the backups.
-        spared = min(_ALWAYS_KEPT, days) if folder else 0
-        _delete_old(folders, today=today, days=days, spared=spared)
-    return True
+            heartbeat.record_backup(session, clock())
+    return not error
 
 
-def _delete_old(
-    folders: Iterable[Path], *, today: date, days: int, spared: int
-) -> None:
-    """Delete the backups that are ``days`` old, except the ``spared`` newest ones."""
-    dated: list[tuple[str, Path]] = []
-    for folder in folders:
-        _remove_leftovers(folder)
-        for file in folder.glob("convenor-*.zip"):
-            match = _BACKUP_NAME.fullmatch(file.name)
-            # One dated in the future by a wrong clock must not pass for the newest.
-            if match and match[1] <= str(today):
-                dated.append((match[1], file))
-    for day, file in sorted(dated, reverse=True)[spared:]:
-        if day <= str(today - timedelta(days)):
-            file.unlink(missing_ok=True)
+def _today(clock: Clock) -> date:
+    return clock().astimezone(UTC).date()
 
 
-def _report_failure(db: Database, now: datetime, reason: str) -> None:
-    """Record the failure; notify each group's chair once until a backup succeeds."""
+def _back_up_today(db: Database, clock: Clock, folder: Path, lineage: Lineage) -> None:
+    now = clock()
+    token = lineage.epochs[-1].token
+    existing = {each.path: each.token for each in backup_folders.backups_in([folder])}
+    file = folder / f"convenor-{_today(clock)}.zip"
+    if existing.get(file, token) != token:  # the lost server has made one today
+        file = file.with_stem(f"{file.stem}-{token}")
+    is_new = existing.get(file) != token
+    if is_new:
+        write(db, clock, file, is_verified=True)
     with db.begin() as session:
-        heartbeat.record_backup(session, now, error=reason)
-        last_good = heartbeat.backup_status(session).last_good
-        since = int(last_good.timestamp()) if last_good else 0
-        for sig in sig_rows.all_sigs(session):
-            if chair := member_rows.first_with(session, sig.id, [Role.CHAIR], LEADERS):
-                work = UnitOfWork(session=session, sig=sig, now=now)
-                key = f"backup:{sig.id}:{since}:{chair.id}"
-                work.notify_user(chair, MessageKind.BACKUP_FAILED, sig.id, key=key)
+        before = heartbeat.backup_status(session)
+        made_at = now if is_new else before.last_good or now
+        heartbeat.record_backup(session, now, backup_at=made_at, error=before.error)
+    # A backup reads no index, so it would miss damage there.
+    with db.read() as session:
+        if problem := integrity.damaged_pages(session.connection()):
+            raise ConvenorError(
+                f"The database is damaged: {problem}. Stop the bot, move the file "
+                f"aside and run: convenor restore {_quoted(file)}"
+            )
+
+
+def _expire(
+    url: str, folder: Path | None, lineage: Lineage, *, today: date, days: int
+) -> None:
+    for each in _folders(url, folder):
+        backup_folders.remove_leftovers(each)
+    own = [b for b in automatic_backups(url, folder) if not b.is_foreign(lineage)]
+    # With nightly backups off, no newer one would ever displace those we spare,
+    # and people are promised that their deleted data leaves the backups.
+    spared = min(_ALWAYS_KEPT, days) if folder else 0
+    backup_folders.delete_old(own, today=today, days=days, spared=spared)
 
 
 def status(db: Database) -> BackupStatus:
@@ -157,7 +213,7 @@ def back_up_before(
         return None
     name = f"convenor-{clock():%Y-%m-%d}-before-{step}-of-{schema}.zip"
     with closing(open_database(url)) as db:
-        file = (folder or _data_folder(db)) / name
+        file = (folder or _data_folder(url)) / name
         try:
             write(db, clock, file)
         except NotSavedError:
@@ -171,8 +227,10 @@ def back_up_before(
     return file
 
 
-def _data_folder(db: Database) -> Path:
-    return Path(str(read_url(db.url).database)).parent if db.is_sqlite else Path()
+def _data_folder(url: str) -> Path:
+    parsed = read_url(url)
+    is_file = parsed.get_backend_name() == "sqlite"
+    return Path(str(parsed.database)).parent if is_file else Path()
 
 
 def upgrade(url: str, clock: Clock, folder: Path | None) -> bool:

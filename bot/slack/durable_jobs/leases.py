@@ -28,8 +28,18 @@ class JobLeases:
     held: set[str] = field(default_factory=set)
     unrecorded: set[str] = field(default_factory=set)
 
-    def add(self, team_id: str | None, request: Mapping[str, Any]) -> JobRecord:
-        """Record a job that this process is about to run."""
+    def add(
+        self,
+        team_id: str | None,
+        request: Mapping[str, Any],
+        *,
+        must_survive: bool = False,
+    ) -> JobRecord:
+        """Record a job that this process is about to run.
+
+        Raises:
+            NotSavedError: it ``must_survive`` a restart, and cannot be recorded.
+        """
         now = self.clock()
         key = uuid.uuid4().hex
         job = JobRecord(key=key, team_id=team_id, request=request, created_at=now)
@@ -38,6 +48,9 @@ class JobLeases:
             with self.db.begin() as session:
                 jobs.add(session, job, self.worker, now + self.lease)
         except NotSavedError:
+            if must_survive:
+                self.held.discard(key)
+                raise
             logger.warning("A job could not be recorded; it won't survive a restart.")
             self.unrecorded.add(key)
         return job

@@ -40,17 +40,33 @@ def start_job(
 ) -> None:
     """Record a job and queue it. ``resume`` replaces a request that can't be repeated.
 
-    Commands and button presses can be repeated; forms and events cannot.
+    Commands and button presses can be repeated; events cannot.
     """
+    record_job(args, deps, work, resume)()
+
+
+def record_job(
+    args: Args,
+    deps: Deps,
+    work: JobWork,
+    resume: Mapping[str, Any] | None = None,
+    *,
+    must_survive: bool = False,
+) -> Callable[[], None]:
+    """Record a job, and return the function that queues it."""
     if resumed := args.context.pop(_RESUMED, None):
-        work(resumed)
-        return
+        return partial(work, resumed)
     team_id = args.context["authorize_result"].team_id
-    is_queued = budget.has_queue  # then both threads of the pool are taken
-    record = deps.jobs.add(team_id, _stored_request(args.body, resume))
-    _submit(deps, args, Job(record, deps.jobs, args.client), work)
-    if is_queued:
-        report_queued(args)
+    request = _stored_request(args.body, resume)
+    record = deps.jobs.add(team_id, request, must_survive=must_survive)
+
+    def queue() -> None:
+        is_queued = budget.has_queue  # then both threads of the pool are taken
+        _submit(deps, args, Job(record, deps.jobs, args.client), work)
+        if is_queued:
+            report_queued(args)
+
+    return queue
 
 
 def deliver_files(

@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from slack_sdk.models.blocks import Block, ButtonElement, HeaderBlock, SectionBlock
 
+from bot.domain.common.faults import ServerFaults
 from bot.domain.overview.home import (
     Home,
 )
@@ -67,7 +68,7 @@ def paper(home: Home) -> Post:
     waiting = home.waiting
     tasks = [rows.recommendation(record, home.sig.zone) for record in waiting.rounds]
     tasks += [rows.unwritten_section(part, home.today) for part in waiting.sections]
-    inbox = replace(home.inbox, clusters=(), overdue_actions=())
+    inbox = replace(home.inbox, clusters=(), overdue_actions=(), faults=ServerFaults())
     if inbox:
         text = f"{count(len(inbox), 'item')} for the paper awaiting your decision."
         tasks.insert(

@@ -47,7 +47,8 @@ def test_reminder_sent_after_backup_is_not_repeated(
     restore.restore(settings.database_url, clock, file)
     tick(second := start())
 
-    assert len(chair.messages(CHANNEL)) == announced + 1
+    _reminder, notice = chair.messages(CHANNEL)[announced:]
+    assert "restored from a backup" in notice.text
     clock.advance(days=9)
     tick(second)
-    assert len(chair.messages(CHANNEL)) == announced + 2
+    assert len(chair.messages(CHANNEL)) == announced + 3

@@ -1,0 +1,59 @@
+"""Finds missing tables, damaged pages and references to rows that don't exist."""
+
+from collections.abc import Iterable, Iterator
+
+import sqlalchemy as sa
+
+from storage.tables import metadata
+
+
+def problems(connection: sa.Connection, *, is_current: bool = True) -> Iterator[str]:
+    """Yield what is wrong with a database; only its pages if its schema is older."""
+    if damage := damaged_pages(connection):
+        yield damage
+    if damage or not is_current:
+        return
+    if missing := list(_missing(connection)):
+        yield from missing
+        return
+    if connection.dialect.name == "postgresql":  # it notices damage when it reads
+        for table in metadata.tables.values():
+            size = sa.func.length(sa.cast(table.table_valued(), sa.Text))
+            connection.execute(sa.select(sa.func.max(size)))
+    for key, is_dangling in dangling_references(connection, metadata.tables.values()):
+        count = connection.scalar(sa.select(sa.func.count()).where(is_dangling))
+        yield (
+            f"{key.parent.table.name} has rows ({count}) that refer to a missing "
+            f"{key.column.table.name}"
+        )
+
+
+def damaged_pages(connection: sa.Connection) -> str:
+    """Say so if a SQLite file is damaged."""
+    if connection.dialect.name != "sqlite":
+        return ""
+    result = connection.exec_driver_sql("PRAGMA integrity_check(1)").scalar()
+    return "" if result == "ok" else "the file fails SQLite's integrity check"
+
+
+def _missing(connection: sa.Connection) -> Iterator[str]:
+    present = sa.inspect(connection).get_multi_columns()
+    for name, table in metadata.tables.items():
+        columns = {each["name"] for each in present.get((None, name), ())}
+        if not columns:
+            yield f"the table {name} is missing"
+        elif lacking := sorted(set(table.c.keys()) - columns):
+            yield f"the table {name} lacks {', '.join(lacking)}"
+
+
+def dangling_references(
+    connection: sa.Connection, tables: Iterable[sa.Table]
+) -> Iterator[tuple[sa.ForeignKey, sa.ColumnElement[bool]]]:
+    """Yield each broken foreign key, with the condition that selects its rows."""
+    for table in tables:
+        for key in sorted(table.foreign_keys, key=lambda key: key.parent.name):
+            target = key.column.table.alias().c[key.column.name]
+            has_target = sa.exists().where(target == key.parent)
+            is_dangling = key.parent.is_not(None) & ~has_target
+            if connection.scalar(sa.select(1).where(is_dangling).limit(1)):
+                yield key, is_dangling
