@@ -132,7 +132,10 @@ def _status(view: NotesPreview, item: NotesItem) -> Iterator[str]:
 
 def _closure_notes(view: NotesPreview, item: NotesItem) -> Iterator[str]:
     if item.is_replaced:
-        yield "_Later minutes reassign it, so it won't be open._"
+        yield (
+            ":warning: Later minutes reassign it, so it won't be open. If they're "
+            "wrong, correct them too."
+        )
     elif item.closed_as and not item.affected:
         yield f"_It has been {closure(item)}, and stays that way._"
     elif item.kind is NotesItemKind.CLOSED:

@@ -11,6 +11,7 @@ from bot.domain.actions.numbers import listed_numbers
 from bot.domain.actions.statements import (
     ActionCancelReason,
     Statement,
+    StatementKind,
     full_text,
     in_force,
     origin_of,
@@ -165,7 +166,14 @@ def _group_key(action: ActionItem, history: History) -> object:
     stored = [each for each in history.by_action[action.number] if not each.successor]
     if action.reason == ActionCancelReason.OMITTED and action.meeting:
         return action.number  # the action is no longer one for all clusters
-    shared = [s for s in in_force(stored) or stored if ALL_CLUSTERS in s.read_owners]
+    current = in_force(stored)
+    # A report on one cluster's part doesn't make that part an action of its own.
+    is_assigned = any(
+        "owners" in s.fields for s in current if s.kind is not StatementKind.CHANGED
+    )
+    shared = [
+        s for s in (current if is_assigned else stored) if ALL_CLUSTERS in s.read_owners
+    ]
     if shared:
         last = shared[-1]
         return last.meeting, last.revision, last.row, last.text, last.read_due

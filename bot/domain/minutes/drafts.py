@@ -165,6 +165,12 @@ class NotesItem:
         return tuple(name for name in differences if name not in applied)
 
     @property
+    def overruled_fields(self) -> tuple[str, ...]:
+        """The fields that saving would change, but not to what the item says."""
+        stated = (name for name in self.changed_fields if getattr(self, name))
+        return tuple(n for n in stated if getattr(self, n) != getattr(self.outcome, n))
+
+    @property
     def unknown_owner(self) -> str:
         """The name in the notes that could not be resolved, unless the user has."""
         return self.written if self.owners == self.cells.owners else ""

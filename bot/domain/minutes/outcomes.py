@@ -21,14 +21,6 @@ from bot.domain.minutes.drafts import ITEM_FIELDS, NotesDraft, NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import NotesItemKind
 
-_OUTDATED = (
-    "The later minutes of M-{} say something else, which would then apply, so I've "
-    "left this unticked. Tick it if you'll correct those minutes too."
-)
-_FROM_OLDER_FILE = (
-    "This may be copied from an older file, and would undo a change made since. Tick "
-    "it if the meeting really agreed to it."
-)
 # Stands for an action's number in a preview, where it may not have one yet.
 _UNNUMBERED = 1
 _KINDS = {
@@ -269,14 +261,9 @@ def _describe(item: NotesItem, history: History) -> NotesItem:
 
 def _overruled_by(item: NotesItem, history: History) -> int | None:
     """Return the later meeting whose minutes keep an item from taking effect."""
-    names = set(item.kept_fields)
+    names = {*item.kept_fields, *item.overruled_fields}
     if item.left_open:
         names.add("status")
-    return _later_source(item, names, history)
-
-
-def _later_source(item: NotesItem, names: set[str], history: History) -> int | None:
-    """Return the later meeting whose minutes would decide one of these fields."""
     if not (names and item.numbers):
         return None
     said = next(statements_of(item, history))
@@ -293,43 +280,6 @@ def _ended(item: NotesItem, history: History) -> Iterator[int]:
         after = history.result(number, [s for s in said if s.action == number])
         if history.actions[number].is_open and after.status is ActionStatus.CANCELLED:
             yield number
-
-
-def with_conflict(item: NotesItem, history: History) -> NotesItem:
-    """Untick an item that would make an old, copied cell look new."""
-    if item.is_decision or item.is_omitted or not item.changed_fields:
-        return item
-    overruled = {
-        name
-        for name in item.changed_fields
-        if getattr(item, name) and getattr(item, name) != getattr(item.outcome, name)
-    }
-    is_correction = any(map(history.earlier_version, item.numbers))
-    if is_correction and (meeting := _later_source(item, overruled, history)):
-        warning = _OUTDATED.format(meeting)
-    elif not is_correction and _reverts_change(item, history):
-        warning = _FROM_OLDER_FILE
-    else:
-        return item
-    return replace(item, selected=False, is_conflict=True, warning=warning)
-
-
-def _reverts_change(item: NotesItem, history: History) -> bool:
-    """Whether a cell that older minutes had would override a person's change."""
-    if item.is_done or item.is_fresh:
-        return False
-    said = history.by_action[item.numbers[0]]
-    older = [
-        {"text": each.read_text, "owners": each.read_owners, "due": each.read_due}
-        for each in said
-        if each.is_listing and not each.is_withdrawn and each.at < history.blank.at
-    ]
-    return any(
-        getattr(item.outcome, name) == cells[name]
-        for name, source in sources_of(said).items()
-        if name in item.changed_fields and source.kind is StatementKind.CHANGED
-        for cells in older
-    )
 
 
 def _with_effect(

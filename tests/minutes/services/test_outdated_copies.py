@@ -182,3 +182,23 @@ def test_preview_says_that_a_reopened_share_stays_open(group):
     group.do(actions.reopen, number=2)
 
     assert "but staying open: A-2." in group.save(3, table(row))
+
+
+def test_withdrawing_first_does_not_let_a_correction_override_the_owner(group):
+    group.do(actions.set_due_date, number=1, due_on=date(2027, 8, 1))
+    group.save(2, NOTES)
+    group.withdraw(1)
+
+    assert "later minutes of M-2" in group.save(1, NOTES.replace("June", "July"))
+
+    assert group.actions()[0].due_on == date(2027, 8, 1)
+
+
+@pytest.mark.parametrize("mistake", [("June", "July"), ("Open", "Done")])
+def test_copy_of_a_corrected_mistake_is_pointed_out(group, mistake):
+    group.save(2, NOTES.replace(*mistake))
+    group.save(2, NOTES)
+
+    assert "M-2 said before they were corrected" in group.save(
+        3, NOTES.replace(*mistake)
+    )

@@ -281,3 +281,20 @@ def test_row_that_one_person_has_finished_asks_about_the_other_clusters(group):
 
     assert "Cancel A-1" in preview
     assert group.statuses() == ["cancelled", "done"]
+
+
+def test_narrowed_row_keeps_its_copies_when_the_first_minutes_return(group):
+    group.save(1, room_for("All"))
+    group.save(2, room_for("Estonia"))
+    group.withdraw(1)
+
+    group.save(1, room_for("All"))
+
+    assert group.statuses() == ["open", "open"]
+
+
+def test_action_that_later_minutes_replace_is_not_counted_as_new(group):
+    for number in (1, 2):
+        group.save(number, room_for("Anna Tamm"))
+
+    assert not group.confirm(group.preview(1, room_for("All"))).actions

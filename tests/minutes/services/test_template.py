@@ -191,6 +191,15 @@ def test_unreadable_entry_is_quoted_and_kept(group, row, column, value):
         ("Decision", "to be discussed in March"),
         ("Decision", "The group couldn't agree on a venue"),
         ("Decision", "still open"),
+        ("Decision", "we come back to this in May"),
+        ("Decision", "Anna proposes to raise the fee"),
+        ("Action", "Anna will not send the slides"),
+        ("Action", "Anna is on holiday until 3 May"),
+        ("Action", "Anna asks Piet to call the lab"),
+        ("Decision", "There were no decisions."),
+        ("Decision", "Same as above"),
+        ("Action", "Anna to send the map before the 20 April workshop, by 1 March"),
+        ("Action", "Anna to send the map by Friday or Monday to the school"),
         ("Decision", "we dont decide"),
         ("Decision", "next time"),
         ("Decision", "Minutes approved"),
@@ -236,6 +245,7 @@ def test_cross_beside_a_tick_is_not_taken_for_yes(group):
         "Anna and Piet to liaise with Porto",
         "Notarise the statutes (Anna, 3 May)",
         "Anna sends the slides",
+        "Anna to print the map for the fair on 20 June by 1 May",
     ],
 )
 def test_plain_action_is_ticked(group, words):
@@ -247,7 +257,11 @@ def test_plain_action_is_ticked(group, words):
 
 @pytest.mark.parametrize(
     "words",
-    ["We will not renew the licence", "Agreed not to raise the fee", "No fee in 2028"],
+    [
+        "We will not renew the licence",
+        "Agreed not to raise the fee",
+        "No meeting in August",
+    ],
 )
 def test_decision_against_something_is_ticked(group, words):
     text = after(group.template(2), "Decision", words)
@@ -450,3 +464,17 @@ def test_brackets_around_an_entry_are_not_part_of_it(group):
     text = after(group.template(2), "Action", "[Anna to get a SIM card]")
 
     assert group.preview(2, text).draft.items[0].text == "Get a SIM card"
+
+
+def test_row_for_one_of_two_people_is_not_ticked(group):
+    row = "| | Count the birds | Anna or Piet | | |"
+
+    (item,) = group.preview(2, group.template(2).replace(EMPTY_ROW, row, 1)).draft.items
+
+    assert not item.selected
+
+
+def test_wrong_weekday_does_not_move_a_date(group):
+    text = "Action: Anna to send the map by Friday 12 May"
+
+    assert group.preview(2, text).draft.items[0].due == date(2027, 5, 12)

@@ -340,7 +340,10 @@ def _day(reading: dates.DateReading | None, held_on: date) -> date | None:
         if isinstance(day_first, dates.ExactDate | dates.PastDate):
             return day_first.day
     if isinstance(reading, dates.AmbiguousDate):
-        return reading.days[-1]
+        # If the weekday in "Friday 12 May" is wrong, the number counts.
+        numbers = () if is_range else re.findall(r"\b\d\d?(?!\d)", reading.words)
+        written = [day for day in reading.days if day.day in map(int, numbers)]
+        return (written or reading.days)[-1]
     return (
         reading.day if isinstance(reading, dates.ExactDate | dates.PastDate) else None
     )

@@ -6,11 +6,9 @@ from dataclasses import replace
 from itertools import zip_longest
 
 from bot.domain.actions.numbers import format_numbers, listed_numbers
-from bot.domain.common import dates
 from bot.domain.common.folding import fold_aligned
-from bot.domain.group.owners import OwnerIndex, means_everyone
-from bot.domain.minutes.approvals import only_approves_minutes
-from bot.domain.minutes.notes import places, statuses, vocabulary
+from bot.domain.group.owners import OwnerIndex
+from bot.domain.minutes.notes import certainty, places, statuses, vocabulary
 from bot.domain.minutes.notes.actions import ActionReader, is_done
 from bot.domain.minutes.notes.duplicates import tell_apart
 from bot.domain.minutes.notes.mail import resembles_header
@@ -24,40 +22,21 @@ from bot.domain.minutes.notes.models import (
     ProposedAction,
     ProposedDecision,
 )
-from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.places import Place, PlacedLine
 
 _YES = r"x+|y|yes|ja|oui|si|ok|1|\[x\]|[✓+]"
 _NO = r"|no?|non|nein|nee|0|absent|[-/]+"
 _APPROVED = rf"(?:{_YES}|approved|adopted|agreed)"
 _EMPTY = r"\W*(?:none|n/?a|nil|nothing|no (?:decision|action)s?)?\W*"
-_DOUBTFUL = r"deferred|postponed|skipped|tb[acd]|maybe|perhaps|pending|still open"
-# An outcome is about its subject. A line about the deciding itself may not be one.
-_UNDECIDED = r"(?:un)?decid\w*|^(?:\w+ ){0,2}(?:next \w+|later|again)$"
-_DECIDING = r"decision|discuss\w*|talk|agreed?|consensus|quorum|vot(?:e|ed|ing)"
-_NOT_YET = (
-    r"no|not|\w+n't|(?:do|did|ca|could)nt|cannot|yet|to be|will|next|later|again|still"
-    r"|needs?|more"
-)
-_REPORTED = r"(?:already|has(?! to )|had|was|did|sent|made|\w\w+[^e\W]ed) .*"
-_AGREED = r"^(?:\w+ ){0,2}(?<!not )(?<!'t )(?<!be )(?:agreed|decided)\b"
-_NO_OUTCOME = (
-    rf"{vocabulary.NOTHING}|(?:see|no time|not(?! to )|we did not)\b.*|.*\?|\w+"
-)
 _MISTYPED = r"(?:de[cs]+i[cs]\w+|act?io?n)\b.+"
 _REFERENCE = re.compile(r"\b[MR]-\d{1,6}\b")
 _ADOPTION = re.compile(r"(?:Recommendation )?(R-\d{1,6}) (?:is |was )?adopted")
 _SUBJECT = re.compile(r"[\w ]*\b[MR]-\d+(?: \(\d\d? \w+ \d{4}\)| [“\"].*[”\"])?")
-_LATER_SUBJECT = re.compile(
-    r"(?:[;,.]| but| so| and then)(?: [a-z]+)? ([A-ZÀ-Þ]\w+) [a-z]"
-)
 _DECISION_ENTRY = re.compile(r"D-\d+ (.+?)(?: \((?:[^()]*; )?adopted[^()]*\))?")
 _ACTION_ENTRY = re.compile(
     r"(?P<action>.+) \((?P<owner>[^()]+?)(?:, due (?P<due>[^()]+))?\)\W*(?P<status>.*)"
 )
 _DAY = re.compile(r"\b\d\d?(?: [^\W\d]{3}|[./]\d\d?[./\d]*)")
-_DEADLINE = r"\b(?:by|before|until|till?|due|bis) \d"
-_FINAL_DAY = re.compile(r" \d\d?[./]\d\d?$")
 _BRACKETED = re.compile(r"^\[([^]]+)\]$")
 _AGENDA_ITEM = re.compile(r"(?i)item \d\w*\W+(.{1,100})$")
 _MARKED = {Place.DECISION, Place.ACTION}
@@ -130,7 +109,7 @@ class FilledInReader:
                 self._approvals.setdefault(adoption[1], True)
         for decision in self._decisions:  # "R-3 is not adopted after all"
             if vocabulary.mentions(
-                f"rejected|withdrawn|not|{_DOUBTFUL}", decision.text
+                f"rejected|withdrawn|not|{certainty.PUT_OFF}", decision.text
             ):
                 doubted = self._approvals.keys() & _REFERENCE.findall(decision.text)
                 self._approvals |= dict.fromkeys(doubted, False)
@@ -214,6 +193,7 @@ class FilledInReader:
             row=format_numbers(numbers) if numbers and not rest else number,
             remark=status or (STRUCK if line.is_struck else ""),
             is_done=is_done(status),
+            is_suggestion=" or " in who and not numbers,
         )
         self._add_action(statuses.with_status(action, statuses.status_of(status)))
         return not any(cells.values())
@@ -224,8 +204,7 @@ class FilledInReader:
         entry = _DECISION_ENTRY.fullmatch(line.text)
         if not _is(_EMPTY, line.text):
             text = entry[1] if entry else line.text
-            is_certain = _is_certain(line) and bool(entry or _is_settled(text))
-            is_certain &= not only_approves_minutes(text)  # that has a line of its own
+            is_certain = _is_certain(line) and bool(entry or certainty.is_settled(text))
             self._add_decision(text.removesuffix("."), is_certain=is_certain)
         return True
 
@@ -242,30 +221,11 @@ class FilledInReader:
         is_bare = self._reader.people.is_person(line.text)
         if numbers or is_bare or not all(action.text for action in actions):
             return False
-        # In "Anna can't, so Piet calls", the first name is not the owner.
-        others = (
-            name for each in actions for name in _LATER_SUBJECT.findall(each.text)
-        )
-        is_clear = not any(map(self._reader.people.is_known, others))
-        is_clear = is_clear and all(_is_plain(each, line.text) for each in actions)
-        is_clear = is_clear and not self._has_stray_date(actions, line.text)
+        is_clear = certainty.are_clear(actions, line.text, self._reader)
         for action in actions:
             is_certain = is_clear and _is_certain(line)
             self._add_action(replace(action, is_suggestion=not is_certain))
         return is_clear
-
-    def _has_stray_date(self, actions: Sequence[ProposedAction], line: str) -> bool:
-        """Whether a line has a date that may or may not be a deadline."""
-        deadlines = vocabulary.pattern(_DEADLINE).findall(fold_aligned(line))
-        now = dates.DateContext(day=self._reader.held_on)
-        for action in actions:
-            found = dates.find(action.text, now)
-            is_marked = action.due and (
-                found.is_sure or action.due_text not in action.text
-            )
-            if (found.reading or _FINAL_DAY.search(action.text)) and not is_marked:
-                return True
-        return len(deadlines) > len(actions)
 
     def _add_decision(self, text: str, *, is_certain: bool) -> None:
         for at, other in enumerate(self._decisions[:MAX_ITEMS]):
@@ -303,32 +263,9 @@ def _has_cross(line: PlacedLine) -> bool:
     return any(_is("x", line.cells.get(column, "")) for column in answers)
 
 
-def _is_plain(action: ProposedAction, line: str) -> bool:
-    """Whether the task starts the line, or clearly follows its owners."""
-    before = line.lower().partition(action.text.lower().partition(" ")[0])[0]
-    is_introduced = _is(rf"|.*(?:[-:>]| {vocabulary.WILL}) ?", before)
-    is_limited = vocabulary.mentions(vocabulary.RESERVATION, line.partition(" to ")[0])
-    if is_limited and any(map(means_everyone, action.owners)):  # "all except Piet"
-        return False
-    task = action.text.removeprefix(" and ".join(action.owners)).lstrip()
-    if _is(_REPORTED, task):
-        return False
-    if " or " in line.partition(" to ")[0] and action.owners:
-        return False
-    is_assigned = bool(action.owners or action.due)
-    return (is_introduced and is_assigned) or starts_with_verb(action.text)
-
-
 def _is_certain(line: PlacedLine) -> bool:
-    is_doubtful = _is(rf"{_NO_OUTCOME}|(?:{_DOUBTFUL})\b.*", line.text)
-    return line.place in _MARKED and not (line.is_struck or is_doubtful)
-
-
-def _is_settled(decision: str) -> bool:
-    """Whether nothing, anywhere in a decision, says that it has yet to be taken."""
-    text = vocabulary.pattern(_AGREED).sub("", fold_aligned(decision))
-    is_open = all(vocabulary.mentions(each, text) for each in (_DECIDING, _NOT_YET))
-    return not (is_open or vocabulary.mentions(f"{_DOUBTFUL}|{_UNDECIDED}", text))
+    is_marked = line.place in _MARKED and not line.is_struck
+    return is_marked and certainty.is_outcome(line.text)
 
 
 def _is_untouched(line: PlacedLine) -> bool:

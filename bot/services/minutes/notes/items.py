@@ -7,7 +7,7 @@ from dataclasses import replace
 from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.group.owners import OwnerIndex
 from bot.domain.meetings import Meeting
-from bot.domain.minutes import corrections, linking, outcomes
+from bot.domain.minutes import conflicts, corrections, linking, outcomes
 from bot.domain.minutes.drafts import NotesDraft, NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ImportedItem, NotesImport, NotesItemKind
@@ -68,7 +68,7 @@ def propose(
     ]
     draft = replace(draft, items=(*decisions, *actions, *dropped))
     draft = outcomes.describe(draft, history)
-    items = (outcomes.with_conflict(item, history) for item in draft.items)
+    items = (conflicts.with_conflict(item, history) for item in draft.items)
     if parsed.is_template:
         items = (prefilled.without_guess(item, history, prepared) for item in items)
     approved = {ref: None for each in earlier if draft.text for ref in each.approved}
@@ -133,7 +133,7 @@ def _position(item: NotesItem) -> tuple[bool, ...]:
         not item.is_editable,
         not item.choices,
         not item.is_decision,
-        not (item.is_unread or item.warning or item.overruled_by),
+        not (item.is_unread or item.warning or item.overruled_by or item.is_replaced),
         item.kind is NotesItemKind.CLOSED,
         item.is_unchanged and not item.is_decision,
         *(item.kind is not kind for kind in NotesItemKind),

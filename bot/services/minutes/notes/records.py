@@ -56,7 +56,7 @@ def save_items(work: UserUnitOfWork, meeting: Meeting, draft: NotesDraft) -> Sav
                 numbers, said = _decision(work, meeting, item, history)
             else:
                 numbers, said = _action(work, item, history)
-            if not item.numbers:
+            if not (item.numbers or item.is_replaced):
                 saved.counts["decisions" if item.is_decision else "actions"] += 1
             saved.numbers[index] = numbers
             saved.is_new |= numbers != item.numbers
