@@ -427,12 +427,11 @@ def build(
         UnavailableError: its URL is invalid, or a package is missing.
         ConvenorError: a custom template has an error.
     """
-    if slack_url is not None:
-        settings = settings.model_copy(update={"slack_api_url": slack_url})
+    settings = _with_slack_url(settings, slack_url)
     guard = ClockGuard(clock, client(settings) if checks_clock else None)
     clock = guard.now if checks_clock else clock
     _configure_process(settings)
-    custom = custom_templates.load(settings.convenor_templates)
+    options = _handler_settings(settings)
     backups.upgrade(settings.database_url, clock, settings.chosen_backup_folder)
     db = db or open_database(settings.database_url, clock=clock)
     lineage = backups.start_lineage(db, clock, settings.backup_folder)
@@ -452,10 +451,9 @@ def build(
         slow=slow,
         jobs=JobLeases(db, clock, lease),
         wake=outbox_worker.wake,
-        custom=custom,
         metrics=metrics,
         lineage=lineage,
-        **_handler_settings(settings),
+        **options,
     )
     return Convenor(
         settings,
@@ -470,6 +468,10 @@ def build(
     )
 
 
+def _with_slack_url(settings: Settings, url: str | None) -> Settings:
+    return settings.model_copy(update={"slack_api_url": url}) if url else settings
+
+
 def _configure_process(settings: Settings) -> None:
     """Apply the settings that all bots in this process share."""
     budget.megabytes = settings.convenor_memory_mb
@@ -478,6 +480,7 @@ def _configure_process(settings: Settings) -> None:
 
 def _handler_settings(settings: Settings) -> dict[str, Any]:
     return {
+        "custom": custom_templates.load(settings.convenor_templates),
         "reviews": settings.convenor_reviews,
         "public_url": settings.convenor_url,
         "has_mail": settings.mail_server is not None,

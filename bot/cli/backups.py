@@ -62,6 +62,7 @@ def restore(
         f"{file}, created {manifest.made_at or 'as an export'}: "
         f"{row_summary(manifest.rows)}"
     )
+    _require_stopped(url)
     try:
         with limited(file.stat().st_size):
             archives.verify(file)
@@ -74,6 +75,16 @@ def restore(
             _replace_database(url, Path(intact.name), yes=yes, is_salvaged=True)
     else:
         _replace_database(url, file, yes=yes, is_salvaged=False)
+
+
+def _require_stopped(url: str) -> None:
+    from bot.jobs import restore as job_restore  # noqa: PLC0415 - loads every feature
+
+    job_restore.require_stopped(
+        url,
+        system_clock,
+        on_wait=lambda: typer.echo("Checking that the bot has stopped…"),
+    )
 
 
 def _salvage(file: Path, intact: IO[bytes]) -> None:
@@ -95,11 +106,7 @@ def _replace_database(url: str, file: Path, *, yes: bool, is_salvaged: bool) -> 
     if not (yes or typer.confirm("Restore this backup?")):
         typer.echo("Nothing was changed.")
         return
-    job_restore.require_stopped(
-        url,
-        system_clock,
-        on_wait=lambda: typer.echo("Checking that the bot has stopped…"),
-    )
+    _require_stopped(url)  # again, as the question may have waited
     step = f"restore-{system_clock():%H%M%S%f}"
     folder = load_without_slack().chosen_backup_folder
     if safety_copy := backups.back_up_before(step, url, system_clock, folder):

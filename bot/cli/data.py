@@ -97,8 +97,13 @@ def import_archive(url: str, file: Path) -> None:
                     "convenor.json."
                 )
                 raise ConvenorError(f"{file} needs an empty database. {advice}")
-    with limited(file.stat().st_size):
-        archives.load(url, file)
+    if manifest.made_at:  # a backup, so there is a lost period
+        from bot.jobs.restore import restore  # noqa: PLC0415 - loads every feature
+
+        restore(url, system_clock, file)
+    else:
+        with limited(file.stat().st_size):
+            archives.load(url, file)
     typer.echo(f"Imported {row_summary(manifest.rows)}")
 
 

@@ -31,7 +31,11 @@ def register(app: App, deps: Deps) -> None:
             is_lost = payloads.pop_stamp(view) != stamp
             refusal = server.OUTDATED_VIEWS[view["type"]] if is_lost else ""
         else:
-            refusal = _refusal(deps, body) if stamp and "container" in body else ""
+            refusal = (
+                _refusal(deps, body)
+                if "message_ts" in body.get("container", ())
+                else ""
+            )
         request.context[_REFUSAL] = refusal
         # A form that is shown again with the error must not pass for a new one.
         request.context[payloads.STAMP] = "" if refusal else stamp
@@ -59,7 +63,10 @@ def _refusal(deps: Deps, body: Mapping[str, Any]) -> str:
     posted = _moment(ts)
     edited = _moment(message.get("edited", {}).get("ts", ts))
     if not lineage.restores:
-        return server.OTHER_DATABASE if lineage.may_lack(posted) else ""
+        is_older = any(posted < each.data_from for each in lineage.epochs)
+        key = payloads.outbox_key(body)
+        is_taken = is_older and restores.has_other_post(deps.db, key=key, ts=ts)
+        return server.OTHER_DATABASE if is_taken or lineage.may_lack(posted) else ""
     restore = lineage.restore_that_lost(posted) or lineage.restore_that_lost(edited)
     # Slack doesn't say when an ephemeral message was last replaced.
     is_doubtful = payloads.is_ephemeral(body) or lineage.may_lack(posted)

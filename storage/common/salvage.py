@@ -10,6 +10,7 @@ from zipfile import ZipFile
 import sqlalchemy as sa
 from sqlmodel import Session
 
+from bot.domain.common.outbox import topic_of
 from bot.domain.common.references import RecordKind, label
 from storage import migrate
 from storage.common import archives, integrity
@@ -113,12 +114,11 @@ def _raise_counters(connection: sa.Connection, tables: dict[str, sa.Table]) -> N
 def _forget_messages(connection: sa.Connection, tables: dict[str, sa.Table]) -> None:
     """Free the missing records' keys, or those that get their ids go unannounced."""
     outbox = tables["outbox"]
-    for topic, name in _TOPICS.items():
-        record_id = sa.cast(sa.func.substr(outbox.c.key, len(topic) + 2), sa.Integer)
-        connection.execute(
-            sa.delete(outbox).where(
-                outbox.c.key.startswith(f"{topic}:"),
-                record_id > 0,
-                record_id.not_in(sa.select(tables[name].c.id)),
-            )
-        )
+    ids = {
+        topic: set(connection.scalars(sa.select(tables[name].c.id)))
+        for topic, name in _TOPICS.items()
+    }
+    for key in connection.scalars(sa.select(outbox.c.key)).all():
+        topic, record_id = topic_of(key)
+        if topic in ids and record_id not in ids[topic]:
+            connection.execute(sa.delete(outbox).filter_by(key=key))

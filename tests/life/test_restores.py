@@ -2,6 +2,8 @@
 
 import pytest
 
+from storage.common.salvage import salvage
+
 from life.checks import errors
 from life.rules import membership
 from life.rules.restores import back_up, go_back_to, restore_older_backup
@@ -100,3 +102,19 @@ def test_older_messages_that_may_have_changed_are_refused(group):
     for buttons in (private, changed, untouched):
         replies = chair.press(".*", buttons[:1]).last.replies
         assert any("was lost" in r.text for r in replies) is (buttons is not untouched)
+
+
+def test_record_that_a_salvaged_backup_lacks_leaves_nothing_behind(group):
+    buttons = propose(group, "Raise the fee")
+    group.clock.advance(minutes=1)
+    with group.bot.db.begin() as session:
+        session.connection().exec_driver_sql("DELETE FROM decision")
+    intact = group.folder / "intact.zip"
+    with intact.open("wb") as output:
+        salvage(back_up(group), output)
+
+    go_back_to(group, intact, is_salvaged=True)
+
+    propose(group, "Close the office")
+    assert any(o.key and "Close the office" in o.text for o in group.history)
+    assert "was lost" in group.chair.press("In favour", buttons).last.replies[0].text

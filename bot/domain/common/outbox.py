@@ -259,6 +259,12 @@ class _RecordKey(TypedKey, template="{topic}:{record_id}:{details}"):
     details: str
 
 
+def topic_of(key: str) -> tuple[str, int]:
+    """Return the topic and record id in a key; they are empty if it names no record."""
+    parsed = _RecordKey.match(key)
+    return (parsed.topic, parsed.record_id) if parsed else ("", 0)
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class MessageSubject:
     """The kind and id of the record that a message's key refers to."""
@@ -292,10 +298,8 @@ class DeliveryLogEntry:
 
 def subject_of(key: str) -> MessageSubject | None:
     """Return the record that a message key refers to, if any."""
-    parsed = _RecordKey.match(key)
-    if parsed is None or parsed.topic not in _KINDS:
-        return None
-    return MessageSubject(kind=_KINDS[parsed.topic], id=parsed.record_id)
+    topic, record_id = topic_of(key)
+    return MessageSubject(kind=_KINDS[topic], id=record_id) if topic in _KINDS else None
 
 
 class Downtime(NamedTuple):

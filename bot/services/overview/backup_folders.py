@@ -67,11 +67,13 @@ def _read(path: Path, day: str) -> BackupFile:
 
 
 def awaiting_restore(files: Iterable[BackupFile], lineage: Lineage) -> Path | None:
-    """Return another database's latest backup, if this one has never been restored."""
+    """Return another database's last nightly backup, unless this one is restored."""
     candidates = [
         (each.is_good, each.made_at, each.path)
         for each in files
-        if each.made_at and each.is_foreign(lineage)
+        if each.made_at
+        and each.is_foreign(lineage)
+        and "-before-" not in each.path.name
     ]
     return max(candidates)[-1] if candidates and not lineage.restores else None
 

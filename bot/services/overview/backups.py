@@ -99,14 +99,18 @@ def start_lineage(db: Database, clock: Clock, folder: Path | None) -> Lineage:
         lineage = epochs.lineage(session)
     if lineage.epochs:
         return lineage
-    files = automatic_backups(db.url, folder)
     with db.begin() as session:
         lock_globally(session)
         if not epochs.lineage(session).epochs:
             first = epochs.first_epoch(session, clock())
-            earlier = backup_folders.awaiting_restore(files, Lineage([first]))
+            earlier = _awaiting_restore(folder, Lineage([first]))
             epochs.add(session, replace(first, is_incomplete=earlier is not None))
         return epochs.lineage(session)
+
+
+def _awaiting_restore(folder: Path | None, lineage: Lineage) -> Path | None:
+    files = backup_folders.backups_in([folder] if folder else [])
+    return backup_folders.awaiting_restore(files, lineage)
 
 
 def automatic_backups(url: str, folder: Path | None) -> list[BackupFile]:
@@ -128,9 +132,7 @@ def nightly(
     ``days``, nothing is deleted.
     """
     lineage = start_lineage(db, clock, folder)
-    earlier = backup_folders.awaiting_restore(
-        automatic_backups(db.url, folder), lineage
-    )
+    earlier = _awaiting_restore(folder, lineage)
     error = restore_advice(earlier) if earlier else None
     with db.read() as session:
         # The backup of an empty database would look like the one to restore.

@@ -74,3 +74,10 @@ def has_survived(db: Database, restore: Epoch, *, channel: str, ts: str) -> bool
             created_at=Before(restore.started_at),
         )
     return bool(posts)
+
+
+def has_other_post(db: Database, *, key: str, ts: str) -> bool:
+    """Whether this database has used a post's key for a post of its own."""
+    with db.read() as session:
+        own = outbox.by_key(session, key)
+    return own is not None and own.ts not in {None, ts}

@@ -18,10 +18,10 @@ def back_up(group):
     return file
 
 
-def go_back_to(group, file):
+def go_back_to(group, file, **options):
     group.bot.stop()
     group.clock.advance(seconds=1)
-    restore(group.bot.settings.database_url, group.clock, file)
+    restore(group.bot.settings.database_url, group.clock, file, **options)
     return group.perform(None, "is restored", group.bot.start)
 
 

@@ -153,6 +153,15 @@ def test_damage_is_found_and_the_rest_is_salvaged(clock, damage, named):
     assert sql(intact) == before
 
 
+def test_imported_backup_counts_as_a_restore():
+    run("backup backup.zip")
+    Path("convenor.db").unlink()
+
+    run("import backup.zip")
+
+    assert sql("SELECT count(*) FROM epoch") == [(2,)]
+
+
 def test_salvage_skips_only_the_unreadable_row():
     run("backup good.zip")
     with ZipFile("good.zip") as good, ZipFile("bad.zip", "w") as bad:
