@@ -18,7 +18,8 @@ from storage.common.heartbeat import BackupStatus
 
 _DAMAGED = (
     "It's damaged: {}. Run `convenor backup FILE` to save what can still be read. Then "
-    "stop the bot and restore that file or an earlier backup (docs/backups.md)."
+    "stop the bot, move any SQLite file aside with its -wal and -shm files, and "
+    "restore that backup or an earlier one (docs/backups.md)."
 )
 
 
@@ -97,6 +98,12 @@ def check_other_backups(url: str, folder: Path | None) -> Iterator[CheckResult]:
     files = backups.automatic_backups(url, folder)
     if file := backup_folders.awaiting_restore(files, lineage):
         yield CheckResult("Earlier backups", backups.restore_advice(file))
+        for each in files:
+            if each.path.name > file.name and not (each.made_at and each.is_good):
+                yield CheckResult(
+                    f"{each.path} is newer, but damaged or unreadable",
+                    "Use the backup above.",
+                )
     elif kept := [str(each.path) for each in files if each.is_foreign(lineage)]:
         lead = (
             "These backups never expire, as they may hold data that this database "

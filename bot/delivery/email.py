@@ -183,8 +183,6 @@ def _report(db: Database, now: datetime, error: NotSentError | None) -> None:
     is_refused = False
     if isinstance(cause, smtplib.SMTPResponseException):
         is_refused = parse_reply(cause.smtp_code, cause.smtp_error).is_permanent
-    if isinstance(cause, smtplib.SMTPAuthenticationError) and reason != _MICROSOFT_HINT:
-        reason = f"the mail server refused the login ({cause.smtp_code})"
     with suppress(NotSavedError):  # the email must not become uncertain
         faults.report_mail(db, now, reason, is_lasting=is_refused)
 
@@ -301,6 +299,7 @@ def _not_sent(error: Exception) -> NotSentError:
     if _PASSWORDS_OFF.search(str(getattr(error, "smtp_error", ""))):
         return PasswordsDisabledError(_MICROSOFT_HINT, wait=_FIRST_RETRY)
     reason = f"{type(error).__name__} {code}".strip()
-    return NotSentError(
-        f"no connection to the mail server ({reason})", wait=_FIRST_RETRY
-    )
+    problem = "no connection to the mail server"
+    if isinstance(error, smtplib.SMTPAuthenticationError):
+        problem = "the mail server refused the login"
+    return NotSentError(f"{problem} ({reason})", wait=_FIRST_RETRY)

@@ -44,6 +44,7 @@ from templates.overview import conversation
 from templates.overview import digests as digest_views
 from templates.overview import privacy as privacy_views
 from templates.overview import privacy_reviews as privacy_review_views
+from templates.overview.restores import restored
 
 _group = partial(renderer, setup.load_message)
 
@@ -252,7 +253,7 @@ FEATURE = Feature(
             backups.load_failure, lambda status: server.backup_failed(*status)
         ),
         MessageKind.MAIL_FAILED: renderer(faults.load_mail_error, server.mail_failed),
-        MessageKind.RESTORED: renderer(restores.load_restore, server.restored),
+        MessageKind.RESTORED: renderer(restores.load_restore, restored),
         MessageKind.ERASURE_REVIEW: renderer(
             privacy_reviews.load_review, privacy_review_views.review
         ),

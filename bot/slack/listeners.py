@@ -136,7 +136,8 @@ class Listeners:
     Handlers run in the pool after the acknowledgement, except for a modal's
     ``on_submit``, which runs before it, commits and acknowledges. Bolt gets one
     listener of each type, which looks the handler up by name; otherwise it would try
-    hundreds of listeners on every request.
+    hundreds of listeners on every request. A command or event that one of the
+    ``paste_detectors`` recognises also runs first, so that a crash loses nothing.
     """
 
     app: App
@@ -154,6 +155,9 @@ class Listeners:
     homes: list[HomePublisher] = field(default_factory=list)
     files: list[FileKind] = field(default_factory=list)
     contents: dict[ContentKind, ContentHandler] = field(default_factory=dict)
+    paste_detectors: list[Callable[[Mapping[str, Any]], bool]] = field(
+        default_factory=list
+    )
     intents: Mapping[str, Intent] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
@@ -165,6 +169,7 @@ class Listeners:
 
         command = self._with_onboarding(dispatch(self.commands))
         command = guarded(self._with_setup_offer(command))
+        app.command(ANYTHING, [self._is_paste])(_before_ack(command))
         app.command(ANYTHING, _matcher(self.commands))(ack=_acknowledge, lazy=[command])
         press = self._with_onboarding(dispatch(self.actions))
         press = self._with_home_refresh(guarded(press))
@@ -227,9 +232,13 @@ class Listeners:
 
     def event(self, name: str, *, handler: BoltHandler) -> None:
         """Register an event handler; it must be idempotent, as Slack may redeliver."""
-        self.app.event(name)(
-            ack=_acknowledge, lazy=[_log_errors(self._prepared(handler, name))]
-        )
+        run = _log_errors(self._prepared(handler, name))
+        if name in {"message", "app_mention"}:
+            self.app.event(name, [self._is_paste])(_before_ack(run))
+        self.app.event(name)(ack=_acknowledge, lazy=[run])
+
+    def _is_paste(self, body: Mapping[str, Any]) -> bool:
+        return any(detects(body) for detects in self.paste_detectors)
 
     def kind_of(self, file: SharedFile) -> FileKind:
         """Return the kind of a file or pasted text."""
@@ -339,6 +348,14 @@ def _dispatcher(handlers: Mapping[str, BoltHandler]) -> BoltHandler:
 
 def _acknowledge(args: Args) -> None:
     args.ack()
+
+
+def _before_ack(handler: BoltHandler) -> BoltHandler:
+    def run(args: Args) -> None:
+        handler(args)
+        args.ack()
+
+    return run
 
 
 def _with_origin_on_ack(handler: BoltHandler) -> Callable[[Args], None]:

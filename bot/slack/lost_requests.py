@@ -65,8 +65,10 @@ def _refusal(deps: Deps, body: Mapping[str, Any]) -> str:
     if not lineage.restores:
         is_older = any(posted < each.data_from for each in lineage.epochs)
         key = payloads.outbox_key(body)
-        is_taken = is_older and restores.has_other_post(deps.db, key=key, ts=ts)
-        return server.OTHER_DATABASE if is_taken or lineage.may_lack(posted) else ""
+        is_foreign = (
+            is_older and key and not restores.is_own_post(deps.db, key=key, ts=ts)
+        )
+        return server.OTHER_DATABASE if is_foreign or lineage.may_lack(posted) else ""
     restore = lineage.restore_that_lost(posted) or lineage.restore_that_lost(edited)
     # Slack doesn't say when an ephemeral message was last replaced.
     is_doubtful = payloads.is_ephemeral(body) or lineage.may_lack(posted)

@@ -1,6 +1,9 @@
 """`/meeting minutes`: read, edit, circulate, correct, approve and download minutes."""
 
+import re
+from collections.abc import Mapping
 from functools import partial
+from typing import Any
 
 from slack_sdk.models.views import View
 
@@ -37,6 +40,7 @@ _SAVE_AS = "Please save it as plain text (UTF-8)."
 
 def bind(on: Router) -> None:
     notes.bind(on)
+    on.listeners.paste_detectors.append(_is_command_with_notes)
     on.action(TEMPLATE, handler=_send_template)
     on.action(MINUTES, handler=_open)
     on.action(
@@ -66,14 +70,23 @@ def bind(on: Router) -> None:
     on.form(minutes_modals.FILE_FORM, on_submit=_submit_file)
 
 
+def _is_notes(text: str) -> bool:
+    """Whether it is more than a few words such as "of M-4", which ask for minutes."""
+    return "\n" in text or ":" in text or len(text.split()) >= _MIN_NOTES_WORDS
+
+
+def _is_command_with_notes(body: Mapping[str, Any]) -> bool:
+    match = re.match(r"(?is)minutes\s+(.*)", body.get("text") or "")
+    return bool(body.get("command") == "/meeting" and match and _is_notes(match[1]))
+
+
 def minutes_command(request: Request, text: str) -> None:
     """Show the named meeting's minutes, or parse the notes pasted after the command."""
     parts = iter(text.split(maxsplit=1))
     first = next(parts, "")
     rest = next(parts, "")
     has_ref = is_reference(first, RecordKind.MEETING)
-    # A few words, such as "of M-4", are a request for minutes rather than notes.
-    if "\n" not in text and ":" not in text and len(text.split()) < _MIN_NOTES_WORDS:
+    if not _is_notes(text):
         refs = (word for word in text.split() if is_reference(word, RecordKind.MEETING))
         _show(request, next(refs, text))
         return
@@ -81,14 +94,15 @@ def minutes_command(request: Request, text: str) -> None:
     typed = str(request.args.body.get("text") or "")
     leading_words = 2 if has_ref else 1  # the sub-command, and the reference
     raw = typed.split(maxsplit=leading_words)[-1]
-    if "<@" in raw:
-        pasted = plain_text(raw, slack_names(request))
-    elif has_ref:
-        pasted = rest
-    else:
-        pasted = text
     held = parse(first, RecordKind.MEETING) if has_ref else None
-    request.run_job(lambda _: notes.receive(request, pasted, held=held))
+
+    def read() -> None:
+        pasted = rest if has_ref else text
+        if "<@" in raw:
+            pasted = plain_text(raw, slack_names(request))
+        notes.receive(request, pasted, held=held)
+
+    request.run_job(lambda _: read())
 
 
 def _show(request: Request, name: str) -> None:

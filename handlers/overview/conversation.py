@@ -55,6 +55,9 @@ _SUBJECTS = {
 
 
 def bind(on: Router) -> None:
+    on.listeners.paste_detectors.append(
+        lambda body: _is_content(str(body.get("event", {}).get("text") or ""))
+    )
     on.event("app_mention", handler=_on_message)
     on.event("message", handler=_on_direct_message)
     groups = (f"{conversation.IN_GROUP}_{index}" for index in range(_MAX_GROUPS))

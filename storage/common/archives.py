@@ -12,7 +12,7 @@ import re
 import secrets
 import zlib
 from collections.abc import Callable, Generator, Iterator, Mapping, Sequence
-from contextlib import contextmanager
+from contextlib import contextmanager, nullcontext, suppress
 from datetime import UTC, date, datetime, time
 from functools import cache
 from itertools import islice
@@ -81,9 +81,18 @@ class DamagedArchiveError(ConvenorError):
 
 
 def write(
-    session: Session, file: IO[bytes], *, sig_id: int | None = None, made_at: str = ""
+    session: Session,
+    file: IO[bytes],
+    *,
+    sig_id: int | None = None,
+    made_at: str = "",
+    skips_damage: bool = False,
 ) -> None:
-    """Write the whole database, or one group without secrets and as CSV too."""
+    """Write the whole database, or one group without secrets and as CSV too.
+
+    With ``skips_damage``, a table is written as far as it can be read, and is then left
+    out of the manifest, so that the archive fails its check.
+    """
     connection = session.connection()
     counts = {}
     group_tables = {
@@ -93,7 +102,8 @@ def write(
         for table in sorted(_reflect(connection).tables.values(), key=str):
             if sig_id is None or table.name in group_tables:
                 rows = _rows(connection, table, sig_id)
-                counts[table.name] = _write_json(archive, table.name, rows)
+                with _skipping_damage() if skips_damage else nullcontext():
+                    counts[table.name] = _write_json(archive, table.name, rows)
                 if sig_id is not None and counts[table.name]:
                     _write_csv(archive, table.name, _rows(connection, table, sig_id))
         with _open_entry(archive, _MANIFEST) as part:
@@ -101,6 +111,16 @@ def write(
                 migrate.revision_of(connection) or "", counts, made_at
             )
             json.dump(manifest._asdict(), part, indent=2)
+
+
+@contextmanager
+def _skipping_damage() -> Iterator[None]:
+    try:
+        with suppress(NotSavedError):  # a garbled value
+            yield
+    except sa.exc.DatabaseError as error:
+        if getattr(error.orig, "sqlite_errorname", "") != "SQLITE_CORRUPT":
+            raise
 
 
 def read_manifest(path: Path) -> ArchiveManifest:
@@ -175,12 +195,11 @@ def _rows_of(
     archive: ZipFile, manifest: ArchiveManifest, table: sa.Table
 ) -> Generator[Any, None, None]:
     """Yield a table's rows. Only a group's export may lack a table."""
+    if manifest.made_at and table.name not in manifest.rows:
+        reason = f"the table {table.name} is missing or incomplete"
+        raise DamagedArchiveError(archive.filename, reason)
     if table.name in manifest.rows or f"{table.name}.jsonl" in archive.namelist():
         yield from _read_rows(archive, table.name, manifest.rows.get(table.name, 0))
-    elif manifest.made_at:
-        raise DamagedArchiveError(
-            archive.filename, f"the table {table.name} is missing"
-        )
 
 
 def read_lines(archive: ZipFile, name: str) -> Iterator[bytes]:

@@ -38,7 +38,9 @@ def salvage(path: Path, output: IO[bytes]) -> list[str]:
         for table in tables:
             copied = _copy_rows(connection, archive, table)
             if table.name not in manifest.rows:
-                losses.append(f"{table.name}: the whole table is missing")
+                losses.append(
+                    f"{table.name}: missing or incomplete, {_count(copied)} kept"
+                )
             elif unreadable := manifest.rows[table.name] - copied:
                 losses.append(f"{table.name}: {_count(unreadable)} can't be read")
         while removed := list(_remove_dangling(connection, tables)):

@@ -7,7 +7,7 @@ from bot.domain.common.faults import ServerFaults
 from bot.domain.common.lineage import Epoch
 from templates.common.messages import Post, paragraph
 from templates.common.text import mrkdwn, truncate
-from templates.common.words import long_date, reader_time
+from templates.common.words import long_date
 
 OUTDATED_VIEWS = {
     "modal": (
@@ -24,21 +24,9 @@ OTHER_DATABASE = (
     "Convenor is running on a new database, so this record is lost unless your "
     "Convenor administrator restores a backup. I haven't changed anything."
 )
+ALSO_DAMAGED = "The backup was damaged, so some older records are missing too. "
 _MAX_REASON = 600
 _FORWARD = "Please forward this to whoever runs your Convenor server:"
-
-
-def restored(restore: Epoch) -> Post:
-    """Tell a channel which period is missing."""
-    damage = "The backup was damaged, so some older records are missing too. "
-    return paragraph(
-        ":warning: *Convenor has been restored from a backup.* Anything recorded "
-        f"between {reader_time(restore.data_from)} and "
-        f"{reader_time(restore.started_at)} was lost. "
-        f"{damage if restore.is_incomplete else ''}If you voted, replied, added "
-        "something or deleted your data in that time, please do it again. New records "
-        "may get the numbers of lost ones."
-    )
 
 
 def lost_button(restore: Epoch) -> str:
@@ -46,8 +34,9 @@ def lost_button(restore: Epoch) -> str:
     return (
         "This button no longer works, because Convenor has been restored from a "
         f"backup. Any record created between {_utc(restore.data_from)} and "
-        f"{_utc(restore.started_at)} was lost. I haven't changed anything. Type /sig "
-        "to see what's there now."
+        f"{_utc(restore.started_at)} was lost. "
+        f"{ALSO_DAMAGED if restore.is_incomplete else ''}I haven't changed anything. "
+        "Type /sig to see what's there now."
     )
 
 

@@ -12,7 +12,6 @@ TO_A_CHANNEL = {
     MessageKind.CHAIR_CHANGED,
     MessageKind.BOT_GREETING,
     MessageKind.GROUP_SET_UP,
-    MessageKind.RESTORED,
     MessageKind.ROUND_OPENED,
     MessageKind.ROUND_REMINDER,
     MessageKind.ROUND_ENDED,

@@ -43,7 +43,9 @@ def test_one_backup_is_restored_twice_during_a_vote(group):
         group.chair.press("Against", kept)
         lost[invite(group, f"{year}-03-0{day}")] = propose(group, text)
         outputs = go_back_to(group, file).outputs
-        assert sum("has been restored" in each.text for each in outputs) == 1
+        notices = [each for each in outputs if "has been restored" in each.text]
+        assert [each.reader for each in notices] == [None, group.email_member]
+        assert all(f"1 March {year}" in each.text for each in notices)
         assert any(o.kind == "update" and "Buy a van" in o.text for o in outputs)
     propose(group, "Close the office")
     new_link = invite(group, f"{year}-03-04")

@@ -84,7 +84,7 @@ NO_CALLER = {
     "overview.faults.report_backup": PERIODIC_JOB,
     "overview.faults.report_mail": WORKER,
     "overview.restores.announce": OPERATOR,
-    "overview.restores.has_other_post": SLACK,
+    "overview.restores.is_own_post": SLACK,
     "overview.restores.has_survived": SLACK,
     "overview.backups.status": OPERATOR,
     "overview.backups.write": OPERATOR,

@@ -34,6 +34,7 @@ EMAILED = frozenset(
         MessageKind.COMMENT_ANSWERED,
         MessageKind.EDITION_PUBLISHED,
         MessageKind.EDITION_WITHDRAWN,
+        MessageKind.RESTORED,
         MessageKind.NOT_REACHED,
     }
 )

@@ -84,7 +84,7 @@ def delete_old(
     """Delete the backups that are ``days`` old, except the ``spared`` newest ones."""
     # One dated in the future by a wrong clock must not pass for the newest.
     good = [each for each in files if each.is_good and each.day <= str(today)]
-    good.sort(key=lambda each: (each.day, each.path), reverse=True)
+    good.sort(key=lambda each: (each.day, str(each.made_at or "")), reverse=True)
     for each in files:
         if each.day <= str(today - timedelta(days)) and each not in good[:spared]:
             each.path.unlink(missing_ok=True)

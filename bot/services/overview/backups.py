@@ -48,7 +48,8 @@ def write(
     """
     made_at = "" if sig_id else clock().isoformat(timespec="seconds")
     try:
-        file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
+        with suppress(FileExistsError):  # if it isn't a folder, the next step says so
+            file.parent.mkdir(mode=0o700, parents=True)
         backup_folders.remove_leftovers(file.parent)
         handle, name = tempfile.mkstemp(PARTIAL_SUFFIX, PARTIAL_PREFIX, file.parent)
         try:
@@ -56,7 +57,13 @@ def write(
                 with suppress(OSError):  # some network file systems have no locks
                     fcntl.flock(stream, fcntl.LOCK_EX)
                 with db.read() as session:
-                    archives.write(session, stream, sig_id=sig_id, made_at=made_at)
+                    archives.write(
+                        session,
+                        stream,
+                        sig_id=sig_id,
+                        made_at=made_at,
+                        skips_damage=is_verified,
+                    )
                 stream.flush()
                 os.fsync(stream)
                 if is_verified:

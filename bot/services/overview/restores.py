@@ -3,13 +3,16 @@
 from datetime import timedelta
 
 from bot.domain.common.clock import Clock
-from bot.domain.common.lineage import Epoch
-from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
+from bot.domain.common.lineage import Epoch, Lineage
+from bot.domain.common.outbox import MAIL, MessageKind, MessageState, OutboxMessage
+from bot.domain.common.permissions import Role
+from bot.domain.meetings import Meeting
 from bot.services.group.unit_of_work import UnitOfWork, message_loader
 from bot.services.meetings import rsvps
 from storage.common import epochs, outbox
 from storage.common.conditions import Before
 from storage.common.database import Database
+from storage.group import mailboxes as mailbox_rows
 from storage.group import sigs as sig_rows
 from storage.meetings import records as meeting_rows
 
@@ -36,14 +39,35 @@ _ABOUT_ONE_RECORD = {
 
 
 def announce(db: Database, clock: Clock) -> None:
-    """Tell each channel which period is missing, and update its recent posts."""
+    """Tell each group which period is missing, and update its recent posts."""
     with db.begin() as session:
         lineage = epochs.lineage(session)
         for sig in sig_rows.all_sigs(session):
             work = UnitOfWork(session=session, sig=sig, now=clock())
-            key = f"restored:{sig.id}:{lineage.stamp}"
-            work.notify_channel(MessageKind.RESTORED, len(lineage.restores), key=key)
+            _notify(work, lineage)
             _refresh_posts(work, lineage.restores[-1])
+
+
+def _notify(work: UnitOfWork, lineage: Lineage) -> None:
+    key = f"restored:{work.sig.id}:{lineage.stamp}"
+    number = len(lineage.restores)
+    work.notify_channel(MessageKind.RESTORED, number, key=key)
+    for mailbox in mailbox_rows.of_group(work.session, work.sig.id).values():
+        person = mailbox.member.person
+        if not person.user_id and work.can_reach(person):
+            work.notify_user(
+                person,
+                MessageKind.RESTORED,
+                number,
+                at_once=True,
+                key=f"{key}:{person.id}",
+            )
+
+
+def _upcoming(work: UnitOfWork) -> list[Meeting]:
+    meetings = meeting_rows.all_meetings(work.session, work.sig.id)
+    upcoming = (m for m in meetings if m.is_upcoming and m.starts_at > work.now)
+    return sorted(upcoming, key=lambda meeting: meeting.starts_at)
 
 
 def _refresh_posts(work: UnitOfWork, restore: Epoch) -> None:
@@ -52,15 +76,29 @@ def _refresh_posts(work: UnitOfWork, restore: Epoch) -> None:
         if post.due_at > restore.data_from - _REFRESHED_FOR:
             key = f"{post.key}:restored:{restore.token}"
             work.notify_channel(_REFRESHES[post.kind], post.object_id, key=key)
-    for meeting in meeting_rows.all_meetings(work.session, work.sig.id):
-        if meeting.is_upcoming:
-            rsvps.refresh_counts(work, meeting)
+    for meeting in _upcoming(work):
+        rsvps.refresh_counts(work, meeting)
 
 
 @message_loader
-def load_restore(work: UnitOfWork, message: OutboxMessage) -> Epoch:
-    """Return the restore that a notice is about."""
-    return epochs.lineage(work.session).epochs[message.object_id]
+def load_restore(
+    work: UnitOfWork, message: OutboxMessage
+) -> tuple[Epoch, list[Meeting]]:
+    """Return the restore that a notice is about, and the meetings that now apply."""
+    restore = epochs.lineage(work.session).epochs[message.object_id]
+    if message.recipient.startswith(MAIL) and not _is_member(work, message.recipient):
+        return restore, []
+    return restore, _upcoming(work)
+
+
+def _is_member(work: UnitOfWork, recipient: str) -> bool:
+    """Whether an email goes to a member; a guest only knows their own meetings."""
+    mailboxes = mailbox_rows.of_group(work.session, work.sig.id).values()
+    return any(
+        each.member.person.recipient == recipient
+        and each.member.membership.role is not Role.EXTERNAL
+        for each in mailboxes
+    )
 
 
 def has_survived(db: Database, restore: Epoch, *, channel: str, ts: str) -> bool:
@@ -76,8 +114,8 @@ def has_survived(db: Database, restore: Epoch, *, channel: str, ts: str) -> bool
     return bool(posts)
 
 
-def has_other_post(db: Database, *, key: str, ts: str) -> bool:
-    """Whether this database has used a post's key for a post of its own."""
+def is_own_post(db: Database, *, key: str, ts: str) -> bool:
+    """Whether this database has sent, or is sending, this post."""
     with db.read() as session:
         own = outbox.by_key(session, key)
-    return own is not None and own.ts not in {None, ts}
+    return own is not None and own.ts in {None, ts}

@@ -1,9 +1,11 @@
 """Pasted text is stored before it is read, so that a restart loses nothing."""
 
 import pytest
+from slack_bolt import BoltRequest
 
 from support import stored
 from support.clocks import tick
+from support.groups import TEAM
 from support.processes import wait_for
 from support.setup_forms import fill
 
@@ -34,3 +36,33 @@ def test_pasted_text_survives_a_restart(slack, start, command, words, values):
 
     messages = [*chair.messages("CSIG"), *chair.direct_messages()]
     assert sum("Buy a van" in str(each.blocks) for each in messages) == 1
+
+
+@pytest.mark.parametrize("is_command", [False, True])
+def test_pasted_text_is_stored_before_the_acknowledgement(convenor, is_command):
+    text = f"minutes {NOTES}\n" + "We talked about the van for a long time.\n" * 20
+    message = {
+        "type": "message",
+        "channel_type": "im",
+        "channel": "DCHAIR",
+        "ts": "1.0",
+    }
+    body = {
+        "type": "event_callback",
+        "event": message | {"user": "UCHAIR", "text": text},
+    }
+    if is_command:
+        body = {
+            "command": "/meeting",
+            "text": text,
+            "user_id": "UCHAIR",
+            "channel_id": "CSIG",
+        }
+    for pool in convenor._pools:  # nothing runs after the acknowledgement
+        pool.shutdown()
+
+    convenor.slack.dispatch(
+        BoltRequest(body=body | {"team_id": TEAM}, mode="socket_mode")
+    )
+
+    assert len(stored.column(convenor.deps.db, "job.key")) == 1

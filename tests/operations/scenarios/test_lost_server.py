@@ -95,6 +95,7 @@ def test_manual_brings_the_group_back(slack, start, database_url, tmp_path):
     migrate.replace(database_url, migrate.head(), lambda _: None)
     tick(early := start())
     too_early = propose(slack, "Start afresh")
+    wait_for(lambda: too_early.ts in stored.column(early.deps.db, "outbox.ts"))
     member.press(kept, "decision_vote_for")
     post_with(slack, "running on a new database")
 

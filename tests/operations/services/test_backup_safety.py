@@ -183,6 +183,10 @@ def test_zeroed_page_is_found(clock, name):
 
     assert "damaged" in diagnosis()
     assert not night(clock, after=0)
+    (backup,) = files()
+    Path("convenor.db").unlink()
+    run(f"restore {backup} --yes --salvage")
+    assert sql("SELECT id FROM action_item")
 
 
 def test_dropped_table_is_found_in_either_database(database):
