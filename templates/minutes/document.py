@@ -62,7 +62,7 @@ def text_of(record: MinutesSource) -> str:
     newest = record.newest
     if newest is None:
         return generate(record)
-    late = _later_additions(record, newest.takes_in)
+    late = _later_additions(record.without_listed, newest.takes_in)
     return normalise_spacing("\n\n".join([newest.body, *late]))
 
 

@@ -193,22 +193,25 @@ def sources_of(statements: Sequence[Statement]) -> dict[str, Statement]:
                     name, statement, previous[name]
                 )
             source = sources.get(name)
-            if is_new and not _repeats_withdrawn(name, statement, source, statements):
+            if is_new and not _is_outdated(name, statement, source, statements):
                 sources[name] = statement
             previous[name] = statement
     return sources
 
 
-def _repeats_withdrawn(
+def _is_outdated(
     name: str,
     statement: Statement,
     change: Statement | None,
     statements: Sequence[Statement],
 ) -> bool:
-    """Whether a cell repeats withdrawn minutes that a person's change has overtaken."""
+    """Whether a person's change has overtaken the old file that a cell comes from."""
     if change is None or change.kind is not StatementKind.CHANGED:
         return False
-    minuted = (s for s in statements if s.is_minuted and name in s.fields)
+    minuted = [s for s in statements if s.is_minuted and name in s.fields]
+    original = first_version(each for each in minuted if each.at <= change.at)
+    if name != "status" and original and not _differs(name, statement, original):
+        return True
     last = max(
         (each for each in minuted if each.at < statement.at),
         key=lambda each: (each.at, each.is_in_force, each.revision),
@@ -219,6 +222,15 @@ def _repeats_withdrawn(
     if name == "status":
         return change.status is ActionStatus.OPEN and statement.status is last.status
     return _value_and_cell(name, statement) == _value_and_cell(name, last)
+
+
+def first_version(minuted: Iterable[Statement]) -> Statement | None:
+    """Return what the latest of these minutes said before any correction.
+
+    Later versions don't count, as one of them may be another month's, sent by mistake.
+    """
+    kept = (each for each in minuted if not each.is_withdrawn)
+    return max(kept, key=lambda each: (each.at, -each.revision), default=None)
 
 
 def _differs(name: str, statement: Statement, previous: Statement) -> bool:

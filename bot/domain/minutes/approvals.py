@@ -5,7 +5,9 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 _MINUTES = r"(?<!\d )\b(?:minutes|protokoll|proc[eè]s-verbal|notulen|acta)\b"
-_APPROVE = r"approv|adopt|accept|confirm|agreed|genehmig|approuv|goedgekeurd|aprob"
+_APPROVE = (
+    r"approv|adopt|accept|confirm|agreed|\bok\b|genehmig|approuv|goedgekeurd|aprob"
+)
 _QUALIFIER = (
     r"(?:the|last|previous|earlier|draft|meetings?(?:'s)?|of|from|for|held|on|and|as"
     r"|to|that|it|we|group|members|was|were|are|be|been|have|a|an|true|accurate"

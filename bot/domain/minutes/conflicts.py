@@ -3,7 +3,12 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.domain.actions.statements import Statement, StatementKind, sources_of
+from bot.domain.actions.statements import (
+    Statement,
+    StatementKind,
+    first_version,
+    sources_of,
+)
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ItemValues
@@ -16,12 +21,15 @@ _FROM_OLDER_FILE = (
     "This may be copied from an older file, and would undo a change made since. Tick "
     "it if the meeting really agreed to it."
 )
-_UNCORRECTED = "This is what the minutes of M-{} said before they were corrected."
+_UNCORRECTED = (
+    "This is what the minutes of M-{} said before they were corrected. Tick it if it's "
+    "right now."
+)
 
 
 def with_conflict(item: NotesItem, history: History) -> NotesItem:
-    """Untick or flag an item that would make an old, copied cell look new."""
-    if item.is_decision or item.is_omitted or item.is_unchanged or not item.current:
+    """Untick an item that would make an old, copied cell look new."""
+    if item.is_decision or item.is_omitted or item.is_unchanged or not item.numbers:
         return item
     listed = [each for each in history.by_action[item.numbers[0]] if each.is_listing]
     own = [_cells(each) for each in listed if history.is_own(each)]
@@ -33,11 +41,11 @@ def with_conflict(item: NotesItem, history: History) -> NotesItem:
         return _unticked(item, _OUTDATED.format(later)) if later else item
     if item.is_fresh:
         return item
-    if _reverts_change(item, older, history):
+    original = first_version(older)
+    if original and _reverts_correction(item, original, history):
+        return _unticked(item, _UNCORRECTED.format(original.meeting))
+    if _reverts_change(item, [s for s in older if s.is_in_force], history):
         return _unticked(item, _FROM_OLDER_FILE)
-    repeated = [s for s in older if (_cells(s), s.closes) == (item.cells, item.is_done)]
-    if repeated and all(each.replaced_by for each in repeated) and not item.warning:
-        return replace(item, warning=_UNCORRECTED.format(repeated[-1].meeting))
     return item
 
 
@@ -49,6 +57,26 @@ def _unticked(item: NotesItem, warning: str) -> NotesItem:
 
 def _cells(said: Statement) -> ItemValues:
     return ItemValues(text=said.read_text, owners=said.read_owners, due=said.read_due)
+
+
+def _reverts_correction(item: NotesItem, original: Statement, history: History) -> bool:
+    """Whether an item brings back what was corrected in the previous minutes."""
+    if original.is_in_force:
+        return False
+    if item.current is None:  # the correction has removed the row
+        said = (s for s in history.statements if s.meeting == original.meeting)
+        first = first_version(each for each in said if each.is_minuted)
+        return first is not None and first.revision == original.revision
+    if item.affected:
+        said = (each for n in item.affected for each in history.by_action[n])
+        version = original.meeting, original.revision
+        before = [s for s in said if (s.meeting, s.revision) == version]
+        closed = {each.action for each in before if each.closes}
+        return closed == {*item.affected} - {*item.reopened}
+    return any(
+        getattr(item.cells, name) == getattr(_cells(original), name)
+        for name in item.changed_fields
+    )
 
 
 def _reverts_change(

@@ -3,7 +3,7 @@
 import operator
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from dataclasses import astuple, dataclass
+from dataclasses import astuple, dataclass, replace
 from datetime import date, datetime
 
 from bot.domain.actions import ActionItem, ActionStatus
@@ -144,7 +144,8 @@ class MinutesSource:
 
     ``read_out`` holds the actions completed since the previous meeting.
     ``is_time_known`` is False if notes added the meeting, as they only give its day.
-    ``has_statements`` is only loaded for editing.
+    ``has_statements`` is only loaded for editing. ``listed`` are the references of the
+    records in the saved notes, which may have belonged to earlier minutes then.
     """
 
     group: str
@@ -159,6 +160,7 @@ class MinutesSource:
     approval: MinutesApproval | None = None
     is_time_known: bool = True
     has_statements: bool = False
+    listed: frozenset[str] = frozenset()
 
     @property
     def newest(self) -> MinutesVersion | None:
@@ -192,6 +194,16 @@ class MinutesSource:
             action=max(
                 ((item.last or item.action).id for item in self.actions), default=0
             ),
+        )
+
+    @property
+    def without_listed(self) -> "MinutesSource":
+        """The same record, with only what can be an addition to the text."""
+        refs = self.listed
+        return replace(
+            self,
+            decisions=tuple(d for d in self.decisions if d.decision.ref not in refs),
+            actions=tuple(a for a in self.actions if a.action.ref not in refs),
         )
 
     @property

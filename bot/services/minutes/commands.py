@@ -405,7 +405,7 @@ def _require_approvable(record: MinutesSource, revision: int) -> None:
             "mark each correction as resolved first.",
             next_step=f"/meeting minutes {ref}",
         )
-    if record.takes_in.exceeds(latest.takes_in):
+    if record.without_listed.takes_in.exceeds(latest.takes_in):
         raise InvalidTransitionError(
             f"Something has been added to {ref} since these minutes were written. "
             "Please circulate them again so that everyone can see it."

@@ -308,6 +308,7 @@ def load_record(
         versions=minutes_rows.versions(session, meeting.id),
         answers=minutes_rows.list_feedback(session, meeting.id),
         approval=minutes_rows.approval(session, meeting.id),
+        listed=frozenset(statements.listed_in(work, meeting)),
     )
 
 

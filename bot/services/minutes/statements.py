@@ -1,6 +1,6 @@
 """Change which statements apply, and bring the actions and decisions up to date."""
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import date, datetime, time
 
@@ -15,6 +15,7 @@ from bot.domain.actions.statements import (
     sources_of,
     unrecorded,
 )
+from bot.domain.common.references import RecordKind, label
 from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.decisions import RecordedDecision
@@ -126,6 +127,16 @@ def of_meeting(work: UnitOfWork, meeting: Meeting) -> tuple[Statement, ...]:
     return statement_rows.all_statements(
         work.session, work.sig.id, meeting_id=meeting.id
     )
+
+
+def listed_in(work: UnitOfWork, meeting: Meeting) -> Iterator[str]:
+    """Yield the references of the records that a meeting's notes in force list."""
+    for each in of_meeting(work, meeting):
+        if each.is_in_force and each.is_listing and not each.is_added_by_hand:
+            if each.action:
+                yield label(RecordKind.ACTION, each.action)
+            elif each.decision:
+                yield label(RecordKind.DECISION, each.decision)
 
 
 def apply(work: UserUnitOfWork, changes: Sequence[Statement]) -> Difference:

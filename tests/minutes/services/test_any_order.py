@@ -136,11 +136,19 @@ class Sequence:
         for at, _, _, new, replaced in sorted(events):
             is_overtaken = changed_at and (name != "status" or value == "open")
             copied = is_overtaken and self.withdrawn(task, at, changed_at).get(name)
-            if replaced or new not in {cell, copied} or value is None:
+            is_value = changed_at and name != "status"
+            original = is_value and self.uncorrected(task, changed_at).get(name)
+            if replaced or new not in {cell, copied, original} or value is None:
                 value = new
                 changed_at = at if replaced else None
             cell = (cell or replaced) if replaced else new
         return value
+
+    def uncorrected(self, task, changed_at):
+        """Return the first version of the last row from before a change."""
+        earlier = [n for n in reversed(self.versions) if start_of(n) < changed_at]
+        versions = (rows for number in earlier for rows in self.versions[number])
+        return next((rows[task] for rows in versions if task in rows), {})
 
     def withdrawn(self, task, at, changed_at):
         """Return the previous minutes' row, if withdrawn and older than a change."""

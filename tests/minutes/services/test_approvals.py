@@ -115,6 +115,7 @@ def test_open_correction_names_its_author_and_stops_the_approval(group):
         ("The minutes of the meeting held on 3 May 2027 were approved", True),
         ("minutes of january is approved", True),
         ("To approve the minutes of M-3", True),
+        ("minutes is ok", True),
         ("The minutes and the budget were approved", False),
         ("Minutes will be approved by email", False),
     ],

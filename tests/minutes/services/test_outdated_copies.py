@@ -7,6 +7,7 @@ import pytest
 from bot.services.actions import commands as actions
 from bot.services.minutes import commands as minutes
 from bot.services.minutes.notes import drafts
+from templates.minutes import document
 
 from support import stored
 from support.monthly_minutes import MonthlyGroup, owner_of, shown, table
@@ -156,11 +157,11 @@ def test_typo_corrected_in_both_minutes_keeps_the_owners_date(group, order):
 
 
 @pytest.mark.parametrize("changed_in", [1, 2])
-def test_copy_of_an_outdated_file_asks_before_overriding_the_owner(group, changed_in):
+def test_copy_of_an_outdated_file_does_not_override_the_owner(group, changed_in):
     group.save(changed_in, NOTES.replace("1 June", "8 June"))
     group.do(actions.set_due_date, number=1, due_on=date(2027, 8, 1))
 
-    assert "older file" in group.save(3, NOTES)
+    assert ("older file" in group.save(3, NOTES)) is (changed_in == 2)
 
     assert group.actions()[0].due_on == date(2027, 8, 1)
 
@@ -194,11 +195,53 @@ def test_withdrawing_first_does_not_let_a_correction_override_the_owner(group):
     assert group.actions()[0].due_on == date(2027, 8, 1)
 
 
-@pytest.mark.parametrize("mistake", [("June", "July"), ("Open", "Done")])
-def test_copy_of_a_corrected_mistake_is_pointed_out(group, mistake):
-    group.save(2, NOTES.replace(*mistake))
-    group.save(2, NOTES)
+@pytest.mark.parametrize(
+    ("first", "corrected"),
+    [
+        (NOTES.replace("June", "July"), NOTES),
+        (NOTES.replace("Open", "Done"), NOTES),
+        (NOTES, NOTES.replace("Open", "Done")),
+        (NOTES, NOTES.replace("| Anna Tamm", "| Piet Sousa")),
+        (NOTES + "| 2 | Send the slides | Anna Tamm | | Open |\n", NOTES),
+    ],
+)
+def test_copy_of_an_uncorrected_file_keeps_the_correction(group, first, corrected):
+    group.save(2, first)
+    group.save(2, corrected)
+    before = state(group)
 
-    assert "M-2 said before they were corrected" in group.save(
-        3, NOTES.replace(*mistake)
-    )
+    for number in (3, 4):
+        assert "M-2 said before they were corrected" in group.save(number, first)
+        assert state(group) == before
+
+
+def test_misfiled_minutes_apply_once_sent_for_their_own_meeting(group):
+    group.do(actions.set_due_date, number=1, due_on=date(2027, 8, 1))
+    notes = NOTES.replace("June", "July") + "| 2 | Send slides | Anna Tamm | | Open |\n"
+    group.save(1, notes)
+    group.save(1, NOTES)
+
+    group.save(2, notes)
+
+    assert group.statuses() == ["open", "open"]
+    assert group.actions()[0].due_on == date(2027, 7, 1)
+
+
+def test_withdrawal_adds_nothing_to_the_next_minutes(group):
+    group.save(2, NOTES)
+    text = document.text_of(group.record(2))
+
+    group.withdraw(1)
+
+    assert document.text_of(group.record(2)) == text
+    group.do(minutes.approve, number=2, revision=1)
+
+
+def test_typo_corrected_month_by_month_never_overrides_the_owner(group):
+    group.do(actions.set_due_date, number=1, due_on=date(2027, 8, 1))
+    group.save(2, NOTES)
+    group.save(3, NOTES)
+
+    for number in (1, 2, 3, 4):
+        group.save(number, NOTES.replace("1 June", "8 June"))
+        assert group.actions()[0].due_on == date(2027, 8, 1)

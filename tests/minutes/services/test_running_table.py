@@ -367,7 +367,7 @@ def test_correction_does_not_make_a_later_copy_override_the_owner(group):
 
     preview = group.save(1, table(ROOM.replace("June", "July")))
 
-    assert "correct those minutes too" in preview
+    assert "correct those minutes too" not in preview
     assert group.actions()[0].due_on == AUGUST
 
 
