@@ -234,7 +234,6 @@ def broken_references(connection: sa.Connection) -> str:
 
 
 def _check_references(connection: sa.Connection) -> None:
-    if connection.dialect.name == "sqlite" and (
-        reason := broken_references(connection)
-    ):
+    is_sqlite = connection.dialect.name == "sqlite"
+    if is_sqlite and (reason := broken_references(connection)):
         raise NotSavedError(_FAILED.format(name="", reason=reason))

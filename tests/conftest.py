@@ -183,8 +183,8 @@ def sqlite_path(tmp_path_factory) -> Path:
 def sqlite_url(migrated_sqlite, sqlite_path, engines) -> str:
     """The URL of a fresh, migrated SQLite database."""
     engines.disconnect(f"sqlite:///{sqlite_path}")
-    for old in sqlite_path.parent.glob(f"{sqlite_path.name}*"):
-        old.unlink()
+    shutil.rmtree(sqlite_path.parent)  # with the last test's backups
+    sqlite_path.parent.mkdir()
     return f"sqlite:///{shutil.copy(migrated_sqlite, sqlite_path)}"
 
 

@@ -86,7 +86,7 @@ class HomeTabs:
         notice: str = "",
     ) -> bool:
         with self.db.read() as session:
-            stamp = epochs.lineage(session).stamp
+            stamp = epochs.lineage(session).token
         for _ in range(_MAX_ATTEMPTS):
             view = _view(screen, notice)
             try:

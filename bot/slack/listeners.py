@@ -155,10 +155,10 @@ class Listeners:
     homes: list[HomePublisher] = field(default_factory=list)
     files: list[FileKind] = field(default_factory=list)
     contents: dict[ContentKind, ContentHandler] = field(default_factory=dict)
+    intents: Mapping[str, Intent] = field(default_factory=dict)
     paste_detectors: list[Callable[[Mapping[str, Any]], bool]] = field(
         default_factory=list
     )
-    intents: Mapping[str, Intent] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
         """Register one dispatching Bolt listener for each type of request."""

@@ -1,4 +1,4 @@
-"""Refuses the buttons and forms of a period that a restore has discarded.
+"""Refuses the buttons and forms of another database, or of a discarded period.
 
 The lost records' numbers are given out again, so these could reach other records.
 A message is dated by Slack's timestamps. A view has none, so it carries a stamp.
@@ -26,19 +26,19 @@ def register(app: App, deps: Deps) -> None:
         next: Callable[[], BoltResponse],  # noqa: A002 - Bolt's name
     ) -> BoltResponse:
         body = request.body
-        stamp = deps.lineage.stamp
+        lineage = deps.lineage
+        refusal = ""
+        request.context[payloads.STAMP] = lineage.token
         if view := body.get("view"):
-            is_lost = payloads.pop_stamp(view) != stamp
-            refusal = server.OUTDATED_VIEWS[view["type"]] if is_lost else ""
-        else:
-            refusal = (
-                _refusal(deps, body)
-                if "message_ts" in body.get("container", ())
-                else ""
-            )
+            stamp = payloads.pop_stamp(view)
+            # An earlier release's view has none, which is fine while nothing is lost.
+            if stamp not in {lineage.token, lineage.stamp}:
+                refusal = server.OUTDATED_VIEWS[view["type"]]
+                # A form that is shown again with the error must not pass for a new one.
+                request.context[payloads.STAMP] = stamp
+        elif "message_ts" in body.get("container", ()):
+            refusal = _refusal(deps, body)
         request.context[_REFUSAL] = refusal
-        # A form that is shown again with the error must not pass for a new one.
-        request.context[payloads.STAMP] = "" if refusal else stamp
         if refusal and body["type"] == "view_submission" and not _has_inputs(body):
             notice = messages.as_view(messages.sentence(refusal), "").to_dict()
             return request.context.ack(response_action="update", view=notice)
@@ -62,13 +62,8 @@ def _refusal(deps: Deps, body: Mapping[str, Any]) -> str:
     ts = body["container"]["message_ts"]
     posted = _moment(ts)
     edited = _moment(message.get("edited", {}).get("ts", ts))
-    if not lineage.restores:
-        is_older = any(posted < each.data_from for each in lineage.epochs)
-        key = payloads.outbox_key(body)
-        is_foreign = (
-            is_older and key and not restores.is_own_post(deps.db, key=key, ts=ts)
-        )
-        return server.OTHER_DATABASE if is_foreign or lineage.may_lack(posted) else ""
+    if _predates_database(deps, body, ts):
+        return server.OTHER_DATABASE
     restore = lineage.restore_that_lost(posted) or lineage.restore_that_lost(edited)
     # Slack doesn't say when an ephemeral message was last replaced.
     is_doubtful = payloads.is_ephemeral(body) or lineage.may_lack(posted)
@@ -80,6 +75,15 @@ def _refusal(deps: Deps, body: Mapping[str, Any]) -> str:
     has_survived = restores.has_survived(deps.db, restore, channel=channel, ts=ts)
     is_safe = has_survived and not combined.is_combined(message)
     return "" if is_safe else server.lost_button(restore)
+
+
+def _predates_database(deps: Deps, body: Mapping[str, Any], ts: str) -> bool:
+    """Whether a message is older than all data, allowing for a fast server clock."""
+    key = payloads.outbox_key(body)
+    clicked = _moment(body.get("actions", [{}])[0].get("action_ts", ts))
+    first = deps.lineage.epochs[:1]
+    is_older = any(_moment(ts) < each.data_from <= clicked for each in first)
+    return is_older and not (key and restores.is_own_post(deps.db, key=key, ts=ts))
 
 
 def _moment(ts: str) -> datetime:

@@ -1,19 +1,17 @@
 """Reads a request's origin and carries it between modals in ``private_metadata``."""
 
 import json
-import re
 from collections.abc import Mapping
 from typing import Any
 
 from slack_sdk.models.views import View
 
-from bot.domain.common.lineage import TOKEN_LENGTH
-from templates.common.forms import METADATA_LIMIT
+from templates.common.forms import METADATA_LIMIT, pack_metadata
 from templates.common.text import utf16_length
 
 # The key in a request's context of the stamp for its views; see ``lost_requests``.
 STAMP = "stamp"
-_STAMPED = re.compile(rf"(?s)(.*)#([0-9a-f]{{{TOKEN_LENGTH}}})")
+_STAMP_KEY = "#"
 
 
 def parse_metadata(meta: str | None) -> dict[str, Any]:
@@ -30,7 +28,7 @@ def merge_metadata(meta: str | None, entries: dict[str, Any]) -> str:
     existing = parse_metadata(meta)
     if meta and not existing:
         return meta
-    merged = json.dumps(existing | entries, separators=(",", ":"), ensure_ascii=False)
+    merged = pack_metadata(existing | entries)
     return merged if utf16_length(merged) <= METADATA_LIMIT else str(meta)
 
 
@@ -126,18 +124,17 @@ def is_ephemeral(body: Mapping[str, Any]) -> bool:
 
 
 def with_stamp(view: View | dict[str, Any], stamp: str | None) -> View | dict[str, Any]:
-    """Append a stamp, if there is one, to a view's ``private_metadata``."""
+    """Add a stamp, if there is one, to a view's ``private_metadata``."""
     if not stamp:
         return view
     payload = view.to_dict() if isinstance(view, View) else view
-    metadata = payload.get("private_metadata") or ""
-    return payload | {"private_metadata": f"{metadata}#{stamp}"}
+    metadata = parse_metadata(payload.get("private_metadata")) | {_STAMP_KEY: stamp}
+    return payload | {"private_metadata": pack_metadata(metadata)}
 
 
 def pop_stamp(view: dict[str, Any]) -> str:
     """Remove a view's stamp and return it; it is empty if there is none."""
-    match = _STAMPED.fullmatch(view.get("private_metadata") or "")
-    if match is None:
-        return ""
-    view["private_metadata"] = match[1]
-    return match[2]
+    metadata = parse_metadata(view.get("private_metadata"))
+    if stamp := metadata.pop(_STAMP_KEY, ""):
+        view["private_metadata"] = pack_metadata(metadata) if metadata else ""
+    return str(stamp)

@@ -26,7 +26,7 @@ from sqlmodel import Session
 from bot.domain.common.errors import ConvenorError, NotSavedError
 from bot.domain.common.tables import cell
 from storage import migrate
-from storage.common import personal_data
+from storage.common import integrity, personal_data
 from storage.common.database import DAMAGED_FILE
 from storage.tables import metadata
 from storage.tables.personal import DataClass
@@ -172,7 +172,11 @@ def verify(path: Path) -> None:
                 raise DamagedArchiveError(path, reason) from None
             finally:
                 rows.close()
-        if reason := migrate.broken_references(connection):
+        reason = migrate.broken_references(connection)
+        # What an earlier release would have restored is never refused.
+        if "epoch" in manifest.rows:
+            reason = reason or integrity.missing_records(connection)
+        if reason:
             raise DamagedArchiveError(path, reason)
 
 

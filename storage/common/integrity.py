@@ -4,7 +4,20 @@ from collections.abc import Iterable, Iterator
 
 import sqlalchemy as sa
 
+from bot.domain.common.outbox import topic_of
 from storage.tables import metadata
+
+# The tables whose ids follow these words in the keys of the outbox.
+_TOPICS = {
+    "action": "action_item",
+    "call": "call",
+    "decision": "decision",
+    "meeting": "meeting",
+    "minutes": "meeting",
+    "poll": "poll",
+    "practice": "practice",
+    "recommendation": "recommendation",
+}
 
 
 def problems(connection: sa.Connection, *, is_current: bool = True) -> Iterator[str]:
@@ -26,6 +39,8 @@ def problems(connection: sa.Connection, *, is_current: bool = True) -> Iterator[
             f"{key.parent.table.name} has rows ({count}) that refer to a missing "
             f"{key.column.table.name}"
         )
+    if problem := missing_records(connection):
+        yield problem
 
 
 def damaged_pages(connection: sa.Connection) -> str:
@@ -57,3 +72,25 @@ def dangling_references(
             is_dangling = key.parent.is_not(None) & ~has_target
             if connection.scalar(sa.select(1).where(is_dangling).limit(1)):
                 yield key, is_dangling
+
+
+def missing_records(connection: sa.Connection) -> str:
+    """Say so if a posted record is gone, since SQLite may give its id to the next."""
+    # Only a practice can be deleted on purpose.
+    tables = set(dangling_messages(connection).values()) - {"practice"}
+    return f"messages refer to a missing {min(tables)}" if tables else ""
+
+
+def dangling_messages(connection: sa.Connection) -> dict[str, str]:
+    """Map the keys of the messages about missing records to those records' tables."""
+    tables = metadata.tables
+    ids = {
+        topic: set(connection.scalars(sa.select(tables[name].c.id)))
+        for topic, name in _TOPICS.items()
+    }
+    dangling = {}
+    for key in connection.scalars(sa.select(tables["outbox"].c.key)):
+        topic, record_id = topic_of(key)
+        if topic in ids and record_id not in ids[topic]:
+            dangling[key] = _TOPICS[topic]
+    return dangling

@@ -1,8 +1,10 @@
 """Copies what is readable and consistent in a damaged backup to a sound one."""
 
 import json
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
+from itertools import islice
 from pathlib import Path
 from typing import IO, Any
 from zipfile import ZipFile
@@ -10,7 +12,6 @@ from zipfile import ZipFile
 import sqlalchemy as sa
 from sqlmodel import Session
 
-from bot.domain.common.outbox import topic_of
 from bot.domain.common.references import RecordKind, label
 from storage import migrate
 from storage.common import archives, integrity
@@ -22,11 +23,7 @@ _NUMBERED = {
     "decision": RecordKind.DECISION,
     "recommendation": RecordKind.RECOMMENDATION,
 }
-# The tables whose ids follow these words in the keys of the outbox.
-_TOPICS = {name: name for name in (*_NUMBERED, "poll", "call")} | {
-    "action": "action_item",
-    "minutes": "meeting",
-}
+_MAX_NAMED = 500
 
 
 def salvage(path: Path, output: IO[bytes]) -> list[str]:
@@ -47,7 +44,8 @@ def salvage(path: Path, output: IO[bytes]) -> list[str]:
             losses += removed
         by_name = {table.name: table for table in tables}
         _raise_counters(connection, by_name)
-        _forget_messages(connection, by_name)
+        losses += _missing_numbers(connection, by_name)
+        losses += _forget_messages(connection, by_name["outbox"])
         with Session(connection) as session:
             archives.write(session, output, made_at=manifest.made_at)
     return losses
@@ -113,14 +111,27 @@ def _raise_counters(connection: sa.Connection, tables: dict[str, sa.Table]) -> N
         connection.execute(insert.from_select(names, highest))
 
 
-def _forget_messages(connection: sa.Connection, tables: dict[str, sa.Table]) -> None:
+def _missing_numbers(
+    connection: sa.Connection, tables: dict[str, sa.Table]
+) -> Iterator[str]:
+    """Name the records whose numbers have been given out, but which aren't there."""
+    counters = tables["sig_counter"].c
+    for name, kind in _NUMBERED.items():
+        given = sa.select(counters.sig_id, counters.last).filter_by(kind=kind.value)
+        for sig_id, last in connection.execute(given).all():
+            numbers = sa.select(tables[name].c.number).filter_by(sig_id=sig_id)
+            present = set(connection.scalars(numbers))
+            missing = (n for n in range(1, last + 1) if n not in present)
+            refs = [label(kind, number) for number in islice(missing, _MAX_NAMED)]
+            if refs:
+                more = " and others" if next(missing, None) else ""
+                yield f"{name}: {', '.join(refs)}{more} not found in group {sig_id}"
+
+
+def _forget_messages(connection: sa.Connection, outbox: sa.Table) -> Iterator[str]:
     """Free the missing records' keys, or those that get their ids go unannounced."""
-    outbox = tables["outbox"]
-    ids = {
-        topic: set(connection.scalars(sa.select(tables[name].c.id)))
-        for topic, name in _TOPICS.items()
-    }
-    for key in connection.scalars(sa.select(outbox.c.key)).all():
-        topic, record_id = topic_of(key)
-        if topic in ids and record_id not in ids[topic]:
-            connection.execute(sa.delete(outbox).filter_by(key=key))
+    keys = integrity.dangling_messages(connection)
+    for key in keys:
+        connection.execute(sa.delete(outbox).filter_by(key=key))
+    for table, count in Counter(keys.values()).items():
+        yield f"outbox: {_count(count)} left out, as the {table} is missing"

@@ -219,9 +219,8 @@ def save_parts(rows: GroupRows, document: ExchangeDocument) -> None:
         row = meeting_rows[meeting.number]
         rows.fill_missing(row, meeting)
         if restored_at and row.uid is None and row.created_at >= restored_at:
-            row.uid = str(
-                uuid.uuid4()
-            )  # one derived from its id may be a lost meeting's
+            # One derived from its id may be a lost meeting's.
+            row.uid = str(uuid.uuid4())
         for position, item in enumerate(meeting.agenda, start=1):
             ref = item.carried_from
             source_id = ref and item_ids.get((ref.meeting, ref.point))

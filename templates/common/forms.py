@@ -46,8 +46,8 @@ from templates.common.options import (
 )
 from templates.common.text import plain, prefilled
 
-# Slack's 3,000 characters, less the stamp that views get after a restore.
-METADATA_LIMIT = 2990
+# Slack's 3,000 characters, less the stamp that every view gets.
+METADATA_LIMIT = 2985
 VALUE = "value"
 SEARCH_PLACEHOLDER = "Select or type to search"
 _FILE_LIMIT_HINT = "Maximum size: 10 MB."

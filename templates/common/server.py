@@ -16,7 +16,7 @@ OUTDATED_VIEWS = {
         "open the form again."
     ),
     "home": (
-        "This page was from before Convenor's data was restored, so I've refreshed it "
+        "This page was from before Convenor's data was replaced, so I've refreshed it "
         "and changed nothing. If the item is gone, it was lost."
     ),
 }
@@ -36,7 +36,7 @@ def lost_button(restore: Epoch) -> str:
         f"backup. Any record created between {_utc(restore.data_from)} and "
         f"{_utc(restore.started_at)} was lost. "
         f"{ALSO_DAMAGED if restore.is_incomplete else ''}I haven't changed anything. "
-        "Type /sig to see what's there now."
+        "To see what's there now, type /sig."
     )
 
 

@@ -2,6 +2,8 @@
 
 import pytest
 
+from bot.services.overview import backups
+from storage import migrate
 from storage.common.salvage import salvage
 
 from life.checks import errors
@@ -111,12 +113,33 @@ def test_record_that_a_salvaged_backup_lacks_leaves_nothing_behind(group):
     group.clock.advance(minutes=1)
     with group.bot.db.begin() as session:
         session.connection().exec_driver_sql("DELETE FROM decision")
+    damaged = group.folder / "damaged.zip"
+    backups.write(group.bot.db, group.clock, damaged)
     intact = group.folder / "intact.zip"
     with intact.open("wb") as output:
-        salvage(back_up(group), output)
+        salvage(damaged, output)
 
     go_back_to(group, intact, is_salvaged=True)
 
     propose(group, "Close the office")
     assert any(o.key and "Close the office" in o.text for o in group.history)
     assert "was lost" in group.chair.press("In favour", buttons).last.replies[0].text
+
+
+def test_replacement_without_backups_refuses_everything_older(group):
+    chair = group.chair
+    member = group.someone("member")
+    subscriber = group.email_member
+    link = invite(group, f"{group.clock().year + 1}-03-01")
+    chair.type("/action").submit(title="Book the room", owner=member.account)
+    private = member.type("/action list").offered()
+    chair.type("/meeting schedule")
+    group.bot.stop()
+    group.clock.advance(minutes=1)
+    migrate.replace(group.bot.settings.database_url, migrate.head(), lambda _: None)
+    group.perform(None, "is replaced", group.bot.start)
+
+    assert "new database" in member.press(".*", private[:1]).last.replies[0].text
+    chair.press("More options").submit()
+    assert "may have been lost" in str(chair.client.view_errors)
+    assert "was lost" in subscriber.visit(link, do="yes").html

@@ -34,10 +34,15 @@ class Lineage:
         return self.epochs[1:]
 
     @property
+    def token(self) -> str:
+        """The current epoch's token, which every view carries."""
+        return self.epochs[-1].token if self.epochs else ""
+
+    @property
     def stamp(self) -> str:
-        """What tells today's forms and ids from lost ones; empty if none are lost."""
+        """What tells today's ids from lost ones; empty if none are known to be lost."""
         has_gap = self.restores or any(each.is_incomplete for each in self.epochs)
-        return self.epochs[-1].token if has_gap else ""
+        return self.token if has_gap else ""
 
     def restore_that_lost(self, moment: datetime) -> Epoch | None:
         """Return the restore that discarded whatever happened at this moment."""

@@ -21,7 +21,6 @@ from bot.services.email import notifications as email_notifications
 from bot.services.group.callers import Caller
 from bot.services.group.members.commands import end_membership
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
-from storage.common import epochs
 from storage.common.database import Database
 from storage.group import mailboxes as mailbox_rows
 from storage.group import members as member_rows
@@ -33,13 +32,9 @@ _LINK_LOST = (
     "This link is about a record that was lost when Convenor was restored from a "
     "backup. Nothing has been changed. Please ask the group's chair."
 )
-_LINK_EXPIRED_OR_LOST = (
-    "This link has expired, or its record was lost when Convenor's data was replaced. "
-    "Please use the one in your latest email, or ask the group's chair."
-)
 _LINK_EXPIRED = (
-    "This link has expired. Please use the one in your latest email, or ask the "
-    "group's chair."
+    "This link has expired, or its record was lost. Please use the one in your latest "
+    "email, or ask the group's chair."
 )
 
 
@@ -147,8 +142,7 @@ def verify_link(db: Database, clock: Clock, token: str) -> tuple[SignedLink, Cal
             else None
         )
         if not (link and mailbox and _is_valid(session, mailbox, token, link, clock())):
-            has_gap = epochs.lineage(session).stamp
-            raise NotFoundError(_LINK_EXPIRED_OR_LOST if has_gap else _LINK_EXPIRED)
+            raise NotFoundError(_LINK_EXPIRED)
         return link, Caller.of(sig_rows.get(session, link.sig_id), mailbox.member)
 
 

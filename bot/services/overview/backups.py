@@ -82,8 +82,9 @@ def _verify(written: Path, file: Path) -> None:
     except archives.DamagedArchiveError as error:
         kept = written.replace(file.with_stem(file.stem + backup_folders.DAMAGED))
         raise ConvenorError(
-            f"The database is damaged: {error.reason}. Restore an earlier backup, or "
-            f"keep what is intact with: convenor restore --salvage {_quoted(kept)}"
+            f"The database is damaged: {error.reason}. Stop the bot and move any "
+            "SQLite file aside. Then restore an earlier backup, or keep what is intact "
+            f"with: convenor restore --salvage {_quoted(kept)}"
         ) from None
 
 
@@ -141,10 +142,10 @@ def nightly(
     lineage = start_lineage(db, clock, folder)
     earlier = _awaiting_restore(folder, lineage)
     error = restore_advice(earlier) if earlier else None
-    with db.read() as session:
-        # The backup of an empty database would look like the one to restore.
-        is_skipped = earlier is not None and epochs.is_unused(session)
     try:
+        with db.read() as session:
+            # The backup of an empty database would look like the one to restore.
+            is_skipped = earlier is not None and epochs.is_unused(session)
         if folder is not None and not is_skipped:
             _back_up_today(db, clock, folder, lineage)
     except ConvenorError as failure:
@@ -168,7 +169,7 @@ def _today(clock: Clock) -> date:
 
 def _back_up_today(db: Database, clock: Clock, folder: Path, lineage: Lineage) -> None:
     now = clock()
-    token = lineage.epochs[-1].token
+    token = lineage.token
     existing = {each.path: each.token for each in backup_folders.backups_in([folder])}
     file = folder / f"convenor-{_today(clock)}.zip"
     if existing.get(file, token) != token:  # the lost server has made one today

@@ -185,11 +185,13 @@ def opened(harness, reset, finished):
     )
     _open_as_newcomer(harness)
     built = [(chair.id, view.to_dict()) for view in _built_forms(harness.scene)]
-    return built + [
+    shown = [
         (item.to, item.body)
         for item in harness.slack.workspace.published
         if item.kind == "modal" and item.body["title"]["text"] != "Forged"
     ]
+    # Commands run concurrently, so the forms to add and to edit open in either order.
+    return built + sorted(shown, key=lambda pair: -str(pair[1]).count("'initial_"))
 
 
 def test_no_optional_input_is_refused_for_being_empty(harness, reset, opened, messages):

@@ -113,7 +113,12 @@ def check_once(group, event):
             # Several things can happen while time passes, but not the same one twice.
             # A calendar needs one invitation for each meeting of a series.
             is_invitation = output.kind == "email" and "When: " in output.text
-            topic = output.body["text"] if is_invitation or not event.actor else ""
+            # The minutes stand in for the channel's post, not for a personal message.
+            is_minutes = (
+                output.kind == "email" and "minutes are attached" in output.text
+            )
+            is_separate = is_invitation or is_minutes or not event.actor
+            topic = output.body["text"] if is_separate else ""
             counts[output.reader, output.kind, topic] += 1
     twice = [key for key, count in counts.items() if count > 1]
     assert not twice, f"Two messages for one event: {twice}"

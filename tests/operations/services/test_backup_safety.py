@@ -7,18 +7,21 @@ from pathlib import Path
 from zipfile import ZipFile
 
 import pytest
+import sqlalchemy as sa
 from typer.testing import CliRunner
 
 from bot.cli import data_checks
 from bot.cli.application import app
 from bot.cli.demo_group import SAMPLE
+from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.jobs.restore import restore
 from bot.services import exchange
 from bot.services.overview import backups
 from bot.settings import DatabaseSettings
 from storage import migrate
-from storage.common import integrity
+from storage.common import integrity, outbox
 from storage.common.database import open_database
+from storage.tables import MeetingRow
 
 from support.clocks import Clock
 from support.factories import NOW
@@ -207,3 +210,23 @@ def test_meeting_imported_after_a_restore_has_a_uid_of_its_own(clock, migrated_s
         exchange.import_file(database, clock, SAMPLE)
 
     assert sql("SELECT DISTINCT uid IS NULL FROM meeting") == [(0,)]
+
+
+def test_missing_record_is_found_although_only_a_post_refers_to_it(clock):
+    ((last, number),) = sql("SELECT max(id), number FROM meeting")
+    with closing(open_database(URL)) as database, database.begin() as session:
+        announcement = OutboxMessage(
+            key=f"meeting:{last}:started",
+            kind=MessageKind.MEETING_CLOSED,
+            sig_id=1,
+            object_id=last,
+            recipient="CSIG",
+            due_at=NOW,
+        )
+        outbox.enqueue(session, announcement)
+        session.execute(sa.delete(MeetingRow).filter_by(id=last))  # this cascades
+
+    assert "missing meeting" in diagnosis()
+    run("backup now.zip", exit_code=1)
+    assert f"M-{number} not found" in run("restore now-damaged.zip --yes --salvage")
+    assert diagnosis() is None
