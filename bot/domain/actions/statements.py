@@ -209,7 +209,9 @@ def _is_outdated(
     if change is None or change.kind is not StatementKind.CHANGED:
         return False
     minuted = [s for s in statements if s.is_minuted and name in s.fields]
-    original = first_version(each for each in minuted if each.at <= change.at)
+    original = first_version(
+        s for s in minuted if s.at <= change.at and not s.is_withdrawn
+    )
     if name != "status" and original and not _differs(name, statement, original):
         return True
     last = max(
@@ -229,8 +231,7 @@ def first_version(minuted: Iterable[Statement]) -> Statement | None:
 
     Later versions don't count, as one of them may be another month's, sent by mistake.
     """
-    kept = (each for each in minuted if not each.is_withdrawn)
-    return max(kept, key=lambda each: (each.at, -each.revision), default=None)
+    return max(minuted, key=lambda each: (each.at, -each.revision), default=None)
 
 
 def _differs(name: str, statement: Statement, previous: Statement) -> bool:

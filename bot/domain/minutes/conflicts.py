@@ -35,13 +35,13 @@ def with_conflict(item: NotesItem, history: History) -> NotesItem:
     own = [_cells(each) for each in listed if history.is_own(each)]
     is_correction = bool(own) and own[-1] != item.cells
     is_correction |= any(map(history.earlier_version, item.numbers))
-    older = [s for s in listed if not s.is_withdrawn and s.at < history.blank.at]
+    older = [s for s in listed if s.at < history.blank.at]
     if is_correction:
         later = item.overruled_fields and item.overruled_by
         return _unticked(item, _OUTDATED.format(later)) if later else item
     if item.is_fresh:
         return item
-    original = first_version(older)
+    original = first_version(s for s in older if s.meeting in history.minuted_meetings)
     if original and _reverts_correction(item, original, history):
         return _unticked(item, _UNCORRECTED.format(original.meeting))
     if _reverts_change(item, [s for s in older if s.is_in_force], history):
@@ -72,7 +72,7 @@ def _reverts_correction(item: NotesItem, original: Statement, history: History) 
         version = original.meeting, original.revision
         before = [s for s in said if (s.meeting, s.revision) == version]
         closed = {each.action for each in before if each.closes}
-        return closed == {*item.affected} - {*item.reopened}
+        return any((n in closed) != (n in item.reopened) for n in item.affected)
     return any(
         getattr(item.cells, name) == getattr(_cells(original), name)
         for name in item.changed_fields

@@ -9,6 +9,8 @@ from bot.domain.common.diff import DiffRange, changed_ranges
 from bot.domain.minutes.models import LATER_ADDITIONS, MinutesVersion
 from bot.domain.minutes.text import normalise_spacing
 
+# The reason of a version that applies an edit. It is stored, so it never changes.
+AFTER_EDIT = "Decisions and actions updated"
 FROM_NOTES = "From "
 _NOTES_HEADING = re.compile(r"(?m)^## Notes$")
 _GENERATED_END = re.compile(
@@ -127,3 +129,12 @@ def _replacements(
 
 def _overlap(one: tuple[int, int], other: tuple[int, int]) -> bool:
     return one == other or (one[0] < other[1] and other[0] < one[1])
+
+
+def last_step(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
+    """Return the latest version, after the edit that it applies if it does."""
+    *earlier, latest = (version for version in versions if not version.is_withdrawn)
+    is_pair = (
+        latest.reason == AFTER_EDIT and earlier[1:] and not earlier[-1].notes_import
+    )
+    return [earlier[-1], latest] if is_pair else [latest]

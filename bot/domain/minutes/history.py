@@ -53,6 +53,11 @@ class History:
         """What this meeting's minutes in force say."""
         return [s for s in self.statements if s.is_in_force and self.is_own(s)]
 
+    @cached_property
+    def minuted_meetings(self) -> set[int | None]:
+        """The meetings whose minutes in force say anything."""
+        return {s.meeting for s in self.statements if s.is_in_force and s.is_minuted}
+
     def is_own(self, statement: Statement) -> bool:
         """Whether a version of this meeting's minutes says it."""
         # What was overwritten in a template is a change at the time of the meeting.

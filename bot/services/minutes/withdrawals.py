@@ -12,7 +12,7 @@ from bot.domain.common.permissions import Permission
 from bot.domain.common.text import normalise_line
 from bot.domain.meetings import Meeting, MinutesStatus
 from bot.domain.meetings.models import CancellationReason
-from bot.domain.minutes import MinutesVersion, imports
+from bot.domain.minutes import MinutesVersion, edits, imports
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes.corrections import imports_in_force
 from bot.domain.minutes.drafts import NotesPreview
@@ -67,10 +67,11 @@ def undo(
         minutes_commands.add_version(
             work, meeting, latest.body, takes_in=latest.takes_in, reason=reason
         )
-    undone = [] if keep_draft else [latest]
-    withdrawal = retract(work, meeting, [latest], undone=undone, reason="")
+    undone = [] if keep_draft else edits.last_step(versions)
+    withdrawal = retract(work, meeting, undone or [latest], undone=undone, reason="")
     withdrawal = without_added_meeting(work, withdrawal, undone)
-    return withdrawal, drafts.reopen(work, meeting, revision) if undone else None
+    has_preview = undone == [latest]
+    return withdrawal, drafts.reopen(work, meeting, revision) if has_preview else None
 
 
 @command(Permission.WRITE_MINUTES)

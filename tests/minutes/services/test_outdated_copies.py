@@ -205,8 +205,13 @@ def test_withdrawing_first_does_not_let_a_correction_override_the_owner(group):
         (NOTES + "| 2 | Send the slides | Anna Tamm | | Open |\n", NOTES),
     ],
 )
-def test_copy_of_an_uncorrected_file_keeps_the_correction(group, first, corrected):
+@pytest.mark.parametrize("is_withdrawn", [False, True])
+def test_copy_of_an_uncorrected_file_keeps_the_correction(
+    group, first, corrected, is_withdrawn
+):
     group.save(2, first)
+    if is_withdrawn:
+        group.withdraw(2)
     group.save(2, corrected)
     before = state(group)
 
@@ -245,3 +250,21 @@ def test_typo_corrected_month_by_month_never_overrides_the_owner(group):
     for number in (1, 2, 3, 4):
         group.save(number, NOTES.replace("1 June", "8 June"))
         assert group.actions()[0].due_on == date(2027, 8, 1)
+
+
+def test_corrected_cluster_is_not_closed_when_its_cell_grows(group):
+    row = "2 | Send the logos | All | 1 July 2027 | "
+    group.save(2, table(row + "Done: PT"))
+    group.save(2, table(row + "Open"))
+
+    assert "before they were corrected" in group.save(3, table(row + "Done: PT, EE"))
+
+
+def test_undo_takes_back_an_edit_together_with_its_effects(group):
+    before = group.record(1).newest, group.decisions()
+    group.confirm(group.edit(1, "a van", "a bus"))
+
+    _, preview = group.undo(1)
+
+    assert (group.record(1).newest, group.decisions()) == before
+    assert preview is None

@@ -37,7 +37,6 @@ from storage.minutes import records as minutes_rows
 
 # Generates the minutes from the meeting's record and the text of the notes.
 Compose = Callable[[MinutesSource, str], str]
-_AFTER_EDIT = "Decisions and actions updated"
 _UNTICKED = "Its line wasn't ticked. To adopt it, select Undo and tick it."
 _DEFAULT_START = time(10)
 _DEFAULT_MINUTES = 90
@@ -170,7 +169,7 @@ def _publish(
         work,
         record,
         text.body,
-        reason=_AFTER_EDIT if draft.edit_of else reason,
+        reason=edits.AFTER_EDIT if draft.edit_of else reason,
         is_posted=not (is_draft and (draft.is_attendance_only or draft.edit_of)),
         notes_import=notes_import,
     )
