@@ -74,9 +74,8 @@ class Candidate:
         self.is_recent = any(each.meeting == previous for each in before)
         closed = {s.action: s.closes for s in before if "status" in s.fields}
         self.is_reported = all(closed.get(number) for number in self.numbers)
-        self.is_current = not self.is_reported and (
-            self.is_open or self.is_recent or self.is_later or bool(self.earlier)
-        )
+        is_nearby = self.is_recent or self.is_later or bool(self.earlier)
+        self.is_current = self.is_open or (is_nearby and not self.is_reported)
         # Numbers may change from month to month, so only the nearest ones count.
         self.rows = set[str]()
         for side in (before, own, after[::-1], minuted if self.is_withdrawn else ()):
@@ -89,8 +88,7 @@ class Candidate:
         if copies[1:]:
             self.owners.add(ALL_CLUSTERS)
         self.dues = {copies[0].due_on, *(each.read_due for each in stored)}
-        # "15 January" is the same date in any month's minutes, unlike "Friday".
-        self.due_texts = {s.due_text for s in minuted if re.search(r"\d", s.due_text)}
+        self.due_texts = {each.due_text for each in minuted} - {""}
         self.owner_texts = {each.owner_text for each in minuted} - {""}
 
     @property
@@ -204,9 +202,13 @@ class Comparison:
             candidate.owners or candidate.owner_texts
         )
         self.other_owner = bool(has_owners) and not self.same_owner
-        is_known = item.due in candidate.dues or item.due_text in candidate.due_texts
+        is_copied = item.due_text in candidate.due_texts
+        # "15 January" is the same date in any month's minutes, unlike "Friday".
+        is_fixed = bool(re.search(r"\d", item.due_text))
+        is_known = item.due in candidate.dues or (is_copied and is_fixed)
         self.same_due = bool(item.due) and is_known
-        self.other_due = bool(item.due) and not is_known
+        is_old_row = is_copied and item.is_done and candidate.is_recent
+        self.other_due = bool(item.due) and not (is_known or is_old_row)
         self.is_report = item.is_done or item.is_earlier or item.is_open
         is_shared = ALL_CLUSTERS in candidate.owners
         self.same_scope = (ALL_CLUSTERS in item.owners) == is_shared

@@ -227,6 +227,7 @@ def describe(draft: NotesDraft, history: History) -> NotesDraft:
         for item in items
         if item.is_open or item.is_carried_forward or item.is_cancelled
         if not (item.is_decision or item.is_copy)
+        if item.row is None or item.is_cancelled  # an open row may only be a copy
         for number in item.numbers
     )
     return replace(draft, items=tuple(items), contradicted=contradicted)

@@ -268,3 +268,33 @@ def test_undo_takes_back_an_edit_together_with_its_effects(group):
 
     assert (group.record(1).newest, group.decisions()) == before
     assert preview is None
+
+
+def test_preview_after_undo_keeps_its_ticks(group):
+    group.save(1, NOTES.replace("Open", "Done"))
+    group.save(2, NOTES)
+
+    _, preview = group.undo(2)
+    group.confirm(preview)
+
+    assert group.statuses() == ["done"]
+
+
+def test_renumbered_row_with_a_relative_date_keeps_its_action(group):
+    row = "| Paint the stand | Anna Tamm | Next meeting |"
+    group.save(1, table(ROOM, f"7 {row} Open"))
+    group.save(2, table(f"7 {row} Done"))
+    assert group.preview(3, table(f"5 {row} Done")).draft.items[0].numbers == (2,)
+    group.do(actions.reopen, number=2)
+
+    group.save(3, table(f"5 {row} Open"))
+
+    assert len(group.actions()) == 2
+
+
+def test_finished_action_is_listed_although_its_row_says_open(group):
+    group.do(actions.complete, number=1)
+
+    group.save(2, NOTES)
+
+    assert "Completed since" in group.record(2).newest.body

@@ -119,7 +119,11 @@ def up_to_date(work: UnitOfWork, draft: NotesDraft) -> NotesDraft:
         else item
         for item in draft.items
     ]
-    items = linking.link_items(items, history)
+    declined = {at: item.numbers for at, item in enumerate(items) if not item.selected}
+    items = [
+        replace(item, selected=False) if declined.get(at) == item.numbers else item
+        for at, item in enumerate(linking.link_items(items, history))
+    ]
     items = list(linking.link_repeated_decisions(items, history))
     if draft.text:
         items += _withdrawals([item for item in items if item.is_decision], history)
