@@ -142,7 +142,7 @@ class EmailSender:
     def _connect(self, server: MailServer, now: datetime) -> Iterator[smtplib.SMTP]:
         until = max(self.paused_until, default=now)
         if until > now:
-            raise NotSentError("the mail server didn't respond", wait=until - now)
+            raise NotSentError("the last connection failed", wait=until - now)
         self.paused_until.clear()
         with ExitStack() as stack:
             try:

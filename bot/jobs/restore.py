@@ -15,7 +15,7 @@ from bot.jobs.periodic import PeriodicJobs
 from bot.sandbox import limited
 from bot.services.overview import restores
 from storage import migrate
-from storage.common import archives, epochs, heartbeat, outbox_plans
+from storage.common import archives, epochs, heartbeat, integrity, outbox_plans
 from storage.common.database import Database, open_database
 from storage.group import restored_links
 
@@ -70,6 +70,8 @@ def restore(url: str, clock: Clock, file: Path, *, is_salvaged: bool = False) ->
                 session, made_at=made_at, now=clock(), is_incomplete=is_salvaged
             )
             restored_links.extend_secrets(session, epoch)
+            if any(each.is_incomplete for each in epochs.lineage(session).restores):
+                integrity.skip_ids(connection)
 
     with limited(file.stat().st_size):
         archives.load(url, file, finish=start_epoch)

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 import sqlalchemy as sa
 
 from bot.domain.common.outbox import topic_of
-from storage.tables import metadata
+from storage.tables import ANNOUNCED, metadata
 
 # The tables whose ids follow these words in the keys of the outbox.
 _TOPICS = {
@@ -18,6 +18,8 @@ _TOPICS = {
     "practice": "practice",
     "recommendation": "recommendation",
 }
+_SKIPPED_IDS = 1000
+_SEQUENCES = sa.table("sqlite_sequence", sa.column("name"), sa.column("seq"))
 
 
 def problems(connection: sa.Connection, *, is_current: bool = True) -> Iterator[str]:
@@ -75,7 +77,7 @@ def dangling_references(
 
 
 def missing_records(connection: sa.Connection) -> str:
-    """Say so if a posted record is gone, since SQLite may give its id to the next."""
+    """Say so if a posted record is gone."""
     # Only a practice can be deleted on purpose.
     tables = set(dangling_messages(connection).values()) - {"practice"}
     return f"messages refer to a missing {min(tables)}" if tables else ""
@@ -94,3 +96,16 @@ def dangling_messages(connection: sa.Connection) -> dict[str, str]:
         if topic in ids and record_id not in ids[topic]:
             dangling[key] = _TOPICS[topic]
     return dangling
+
+
+def skip_ids(connection: sa.Connection) -> None:
+    """Make new records' ids start beyond those of any that are missing."""
+    for name in ANNOUNCED:
+        highest = connection.scalar(sa.select(sa.func.max(metadata.tables[name].c.id)))
+        last = (highest or 0) + _SKIPPED_IDS
+        if connection.dialect.name == "postgresql":
+            sequence = sa.func.pg_get_serial_sequence(name, "id")
+            connection.execute(sa.select(sa.func.setval(sequence, last)))
+        else:
+            connection.execute(sa.delete(_SEQUENCES).filter_by(name=name))
+            connection.execute(sa.insert(_SEQUENCES).values(name=name, seq=last))

@@ -129,7 +129,7 @@ def _missing_numbers(
 
 
 def _forget_messages(connection: sa.Connection, outbox: sa.Table) -> Iterator[str]:
-    """Free the missing records' keys, or those that get their ids go unannounced."""
+    """Delete the messages about missing records, so that their buttons are refused."""
     keys = integrity.dangling_messages(connection)
     for key in keys:
         connection.execute(sa.delete(outbox).filter_by(key=key))

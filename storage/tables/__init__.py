@@ -106,3 +106,17 @@ from storage.tables.work import (
 )
 
 metadata = Table.metadata
+
+# Messages' keys contain these tables' ids, so a reused one would go unannounced.
+ANNOUNCED = (
+    "action_item",
+    "call",
+    "decision",
+    "meeting",
+    "person",
+    "poll",
+    "practice",
+    "recommendation",
+)
+for _name in ANNOUNCED:
+    metadata.tables[_name].dialect_options["sqlite"]["autoincrement"] = True

@@ -21,8 +21,8 @@ def restored(loaded: tuple[Epoch, Sequence[Meeting]]) -> Post:
         f"{reader_time(restore.started_at)} was lost. "
         f"{ALSO_DAMAGED if restore.is_incomplete else ''}If you voted, replied, added "
         "or changed something in that time, please do it again. That includes deleting "
-        "your data, withdrawing consent, and revoking a link or someone's access. New "
-        "records may get the numbers of lost ones."
+        "your data, withdrawing consent, inviting someone, and revoking a link or "
+        "someone's access. New records may get the numbers of lost ones."
     )
     calendar = "Messages and calendar entries from that time may now be wrong."
     if meetings:

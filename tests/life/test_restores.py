@@ -31,6 +31,21 @@ def invite(group, day):
     return group.email_member.links("meeting")[-1]
 
 
+def start_poll(group):
+    group.chair.type("/meeting poll").submit()
+    group.clock.advance(minutes=10)
+    group.perform(None, "sends the emails", group.bot.convenor.tick)
+
+
+def salvaged(group):
+    damaged = group.folder / "damaged.zip"
+    backups.write(group.bot.db, group.clock, damaged)
+    intact = group.folder / "intact.zip"
+    with intact.open("wb") as output:
+        salvage(damaged, output)
+    return intact
+
+
 def test_buttons_of_lost_records_do_nothing(group):
     restore_older_backup(group)
 
@@ -113,13 +128,8 @@ def test_record_that_a_salvaged_backup_lacks_leaves_nothing_behind(group):
     group.clock.advance(minutes=1)
     with group.bot.db.begin() as session:
         session.connection().exec_driver_sql("DELETE FROM decision")
-    damaged = group.folder / "damaged.zip"
-    backups.write(group.bot.db, group.clock, damaged)
-    intact = group.folder / "intact.zip"
-    with intact.open("wb") as output:
-        salvage(damaged, output)
 
-    go_back_to(group, intact, is_salvaged=True)
+    go_back_to(group, salvaged(group), is_salvaged=True)
 
     propose(group, "Close the office")
     assert any(o.key and "Close the office" in o.text for o in group.history)
@@ -143,3 +153,17 @@ def test_replacement_without_backups_refuses_everything_older(group):
     chair.press("More options").submit()
     assert "may have been lost" in str(chair.client.view_errors)
     assert "was lost" in subscriber.visit(link, do="yes").html
+
+
+@pytest.mark.parametrize("is_salvaged", [False, True])
+def test_poll_after_a_lost_one_reaches_everyone(group, is_salvaged):
+    start_poll(group)
+    earlier = set(group.email_member.links("poll"))
+    with group.bot.db.begin() as session:
+        session.connection().exec_driver_sql("DELETE FROM poll")
+    if is_salvaged:
+        go_back_to(group, salvaged(group), is_salvaged=True)
+
+    start_poll(group)
+
+    assert set(group.email_member.links("poll")) > earlier

@@ -23,8 +23,10 @@ from storage.common import integrity, outbox
 from storage.common.database import open_database
 from storage.tables import MeetingRow
 
+from support import stored
 from support.clocks import Clock
 from support.factories import NOW
+from support.live_meeting import make_meeting_group
 
 URL = "sqlite:///convenor.db"
 FOLDER = Path("backups")
@@ -230,3 +232,17 @@ def test_missing_record_is_found_although_only_a_post_refers_to_it(clock):
     run("backup now.zip", exit_code=1)
     assert f"M-{number} not found" in run("restore now-damaged.zip --yes --salvage")
     assert diagnosis() is None
+
+
+@pytest.mark.parametrize("table", integrity.ANNOUNCED)
+def test_sqlite_never_reuses_the_id_of_a_lost_record(table):
+    assert "AUTOINCREMENT" in dict(sql("SELECT name, sql FROM sqlite_master"))[table]
+
+
+def test_ids_are_skipped_in_either_database(database):
+    with database.begin() as session:
+        integrity.skip_ids(session.connection())
+
+    make_meeting_group(database)
+
+    assert min(stored.column(database, "meeting.id")) > 1000
