@@ -154,6 +154,7 @@ def _question(view: NotesPreview) -> str:
 
 def _readings(view: NotesPreview) -> Content:
     draft = view.draft
+    days = [each.day for each in draft.readings if each.part]
     buttons = []
     for index, reading in enumerate(draft.readings):
         label = long_date(reading.day)
@@ -162,6 +163,8 @@ def _readings(view: NotesPreview) -> Content:
         elif reading.part is None:
             is_dated = reading.meeting == draft.meeting
             label = f"M-{reading.meeting}, {'as a correction' if is_dated else label}"
+        elif days.count(reading.day) > 1:
+            label += f" (part {days[: index + 1].count(reading.day)})"
         elif reading.day == draft.stated_on and not draft.must_choose:
             continue
         buttons.append(button(label, READINGS[index], _item_ref(view, index)))

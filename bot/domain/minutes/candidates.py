@@ -215,6 +215,13 @@ class Comparison:
         self.fit = self._fit()
 
     @property
+    def is_identical_row(self) -> bool:
+        """Whether it is a table's row with the same wording, and date or number."""
+        is_same = self.score == 1 and self.same_scope and not self.other_due
+        is_known = self.same_number or (self.same_due and self.same_owner)
+        return self.item.row is not None and is_same and is_known
+
+    @property
     def rank(self) -> tuple[float, ...]:
         """The key by which the better of two matches is the greater."""
         earlier = self.candidate.earlier
@@ -224,6 +231,7 @@ class Comparison:
             self.score,
             self.same_owner,
             self.same_scope,
+            self.same_due and not self.candidate.has_lapsed,
             self.same_number + self.same_due,
             is_repeated,
             self.candidate.is_own,

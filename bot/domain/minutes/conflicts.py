@@ -29,23 +29,33 @@ _UNCORRECTED = (
 
 def with_conflict(item: NotesItem, history: History) -> NotesItem:
     """Untick an item that would make an old, copied cell look new."""
-    if item.is_decision or item.is_omitted or item.is_unchanged or not item.numbers:
+    if not item.is_editable or item.is_unchanged or not item.numbers:
         return item
+    if item.is_decision:
+        said = [s for s in history.statements if s.decision in item.numbers]
+        return item if item.current else _unless_corrected(item, said, history)
     listed = [each for each in history.by_action[item.numbers[0]] if each.is_listing]
     own = [_cells(each) for each in listed if history.is_own(each)]
     is_correction = bool(own) and own[-1] != item.cells
     is_correction |= any(map(history.earlier_version, item.numbers))
-    older = [s for s in listed if s.at < history.blank.at]
     if is_correction:
         later = item.overruled_fields and item.overruled_by
         return _unticked(item, _OUTDATED.format(later)) if later else item
     if item.is_fresh:
         return item
+    older = [s for s in listed if s.is_in_force and s.at < history.blank.at]
+    if _reverts_change(item, older, history):
+        return _unticked(item, _FROM_OLDER_FILE)
+    return _unless_corrected(item, listed, history)
+
+
+def _unless_corrected(
+    item: NotesItem, said: Sequence[Statement], history: History
+) -> NotesItem:
+    older = (s for s in said if s.is_minuted and s.at < history.blank.at)
     original = first_version(s for s in older if s.meeting in history.minuted_meetings)
     if original and _reverts_correction(item, original, history):
         return _unticked(item, _UNCORRECTED.format(original.meeting))
-    if _reverts_change(item, [s for s in older if s.is_in_force], history):
-        return _unticked(item, _FROM_OLDER_FILE)
     return item
 
 

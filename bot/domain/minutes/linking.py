@@ -131,7 +131,7 @@ def _doubts(
             is_doubt = is_doubt and each.candidate.is_open
         elif rival:  # the notes may list one action twice: in a review, and as a task
             is_twice = rival.is_earlier != each.item.is_earlier and not rival.is_done
-            is_doubt = is_twice and each.is_extended
+            is_doubt = (is_twice and each.is_extended) or each.is_identical_row
         else:
             is_doubt = True
         if is_doubt:

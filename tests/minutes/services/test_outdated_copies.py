@@ -298,3 +298,12 @@ def test_finished_action_is_listed_although_its_row_says_open(group):
     group.save(2, NOTES)
 
     assert "Completed since" in group.record(2).newest.body
+
+
+def test_copy_does_not_bring_back_a_decision_that_was_taken_out(group):
+    group.save(1, table(ROOM))
+    before = group.decisions()
+
+    assert "before they were corrected" in group.save(2, NOTES)
+
+    assert group.decisions() == before

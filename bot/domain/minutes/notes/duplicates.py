@@ -132,15 +132,17 @@ def _merge(first: Item, second: Item) -> Item | None:
         return None
     if main.number and other.number and main.number != other.number:
         return None
-    if first.is_done and second.selected:
-        return None  # done last month, and to be done again
+    if _is_set_again(first, second):
+        return None
+    # The remark says for which clusters it is done.
+    closures = [each.remark for each in (first, second) if each.is_done]
     return replace(
         main,
         owners=main.owners or other.owners,
         due=second.due or first.due,
         due_text=second.due_text if second.due else first.due_text,
         row=other.row if main.row is None else main.row,
-        remark=main.remark or other.remark,
+        remark=closures[-1] if closures else main.remark or other.remark,
         is_open=main.is_open or other.is_open,
         number=main.number or other.number,
         is_done=main.is_done or other.is_done,
@@ -148,6 +150,14 @@ def _merge(first: Item, second: Item) -> Item | None:
         agenda_item=main.agenda_item or other.agenda_item,
         selected=main.selected and not other.is_done,
     )
+
+
+def _is_set_again(first: ProposedAction, second: ProposedAction) -> bool:
+    """Whether a task was done last month, and is to be done again."""
+    if first.is_done:
+        return second.selected
+    is_later = first.due and second.due and first.due > second.due
+    return second.is_done and bool(is_later) and _are_separate_rows(first, second)
 
 
 def _owners(item: ProposedAction | ProposedDecision) -> set[str]:

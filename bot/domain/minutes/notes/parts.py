@@ -47,13 +47,17 @@ def split_meetings(text: str, today: date) -> list[MeetingPart]:
     if not found:
         return []
     first = next((each for each in found if each.has_attendance), found[0])
+    headings: list[_Heading] = []
     by_day: dict[date, _Heading] = {}
     for heading in found:
         is_alike = _shape(lines[heading.line]) == _shape(lines[first.line])
         if is_alike or heading.has_attendance:
-            by_day.setdefault(heading.day, heading)
-    headings = list(by_day.values())
-    days = sorted(day for day in by_day if day <= today)
+            earlier = by_day.setdefault(heading.day, heading)
+            # A copied part may have kept its date.
+            is_copy = is_alike and earlier.has_attendance and heading.has_attendance
+            if earlier is heading or is_copy:
+                headings.append(heading)
+    days = sorted(each.day for each in headings if each.day <= today)
     if len(headings) == 1 or not days:
         return []
     starts = _starts(lines, headings)
@@ -65,9 +69,10 @@ def split_meetings(text: str, today: date) -> list[MeetingPart]:
         line = lines[heading.line]
         is_title = line.startswith("#") and mentions(_LABEL, line)
         is_certain = heading.has_attendance or is_title
+        is_certain = is_certain and days.count(heading.day) == 1
         if heading.day <= today:
             parts.append(MeetingPart(heading.day, "\n".join(own).strip(), is_certain))
-    return sorted(parts, reverse=True)
+    return sorted(parts, key=lambda part: part.day, reverse=True)
 
 
 def _headings(lines: Sequence[str], today: date) -> Iterator[_Heading]:

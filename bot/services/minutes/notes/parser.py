@@ -100,6 +100,8 @@ def read(
         p for p in parts if isinstance(day, date) and abs(p.day - day) <= DATE_TOLERANCE
     ]
     chosen = parts[min(part, len(parts)) - 1] if part else (near or parts)[0]
+    if part and [each.day for each in parts].count(chosen.day) > 1:
+        return read(work, chosen.text, names=names, held=held, part=0)
     if not held:
         stated = ParsedNotes(held_on=chosen.day)
         meeting = minutes_drafts.match_meeting(stated, past, today=work.today)

@@ -1,0 +1,65 @@
+"""A file that holds last month's table beside this month's doubles nothing."""
+
+import pytest
+
+from support.monthly_minutes import MonthlyGroup, shown, table
+
+LOGOS = "1 | Send the logos | All | 1 July 2027 | Open"
+PARTLY = LOGOS.replace("Open", "Done: PT")
+HEAD = "Minutes\n\nDate: 12 January 2027\n\nPresent: Anna Tamm\n\n"
+
+
+def logs(*rows):
+    return "\n".join(map(table, rows)).replace("Open actions", "3. Action log")
+
+
+@pytest.fixture
+def group(database):
+    group = MonthlyGroup(database)
+    group.save(1, HEAD + table(LOGOS))
+    group.after(2)
+    return group
+
+
+def test_updated_table_closes_only_the_named_cluster(group):
+    group.save(2, logs(LOGOS, PARTLY))
+
+    assert group.statuses().count("done") == 1
+
+
+def test_row_that_is_listed_twice_is_asked_about(group):
+    count = len(group.actions())
+
+    assert "Same as" in group.save(2, logs(PARTLY, LOGOS))
+
+    assert len(group.actions()) == count
+
+
+def test_task_that_is_set_again_above_its_old_row_is_saved(group):
+    count = len(group.actions())
+    again = "2 | Send the logos | All | 1 July 2028 | Open"
+
+    group.save(2, logs(again, LOGOS.replace("Open", "Done")))
+
+    assert group.statuses() == ["done"] * count + ["open"] * count
+
+
+def test_undone_duplicate_does_not_come_back(group):
+    row = table(LOGOS.replace("1 |", "6 |"))
+    group.confirm(group.answer(group.preview(2, row), 0, None))
+    group.undo(2)
+    before = group.statuses()
+
+    group.save(2, row)
+
+    assert group.statuses() == before
+
+
+def test_part_and_meeting_are_asked_for_if_two_parts_share_a_date(group):
+    text = f"{HEAD}{table(PARTLY)}\n{HEAD}{table(LOGOS)}"
+
+    assert "12 January 2027 (part 2)" in shown(group.preview(None, text))
+
+    view = group.preview(None, text, part=1)
+    assert view.draft.text == (HEAD + table(PARTLY)).strip()
+    assert "Which meeting" in shown(view)
