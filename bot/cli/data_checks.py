@@ -18,8 +18,9 @@ from storage.common.heartbeat import BackupStatus
 
 _DAMAGED = (
     "It's damaged: {}. Run `convenor backup FILE` to save what can still be read. Then "
-    "stop the bot, move any SQLite file aside with its -wal and -shm files, and "
-    "restore that backup or an earlier one (docs/backups.md)."
+    "stop the bot, move the SQLite file aside with its -wal and -shm files or create "
+    "an empty PostgreSQL database, and restore that backup or an earlier one "
+    "(docs/backups.md)."
 )
 
 
@@ -51,6 +52,10 @@ def check_backups(settings: Settings, *, has_database: bool) -> CheckResult:
     if has_database and migrate.is_current(settings.database_url):
         with closing(open_database(settings.database_url)) as database:
             status = backups.status(database)
+    else:
+        files = backup_folders.backups_in([folder])
+        times = (each.made_at for each in files if each.made_at and each.is_good)
+        status = BackupStatus(last_good=max(times, default=None))
     last = f"{status.last_good:%Y-%m-%d %H:%M} UTC" if status.last_good else "none yet"
     name = f"Nightly backups in {folder.absolute()} (last: {last})"
     if reason := _why_unwritable(folder.absolute()):
@@ -96,10 +101,11 @@ def check_other_backups(url: str, folder: Path | None) -> Iterator[CheckResult]:
     elif migrate.present(url):  # the bot checks after the upgrade
         return
     files = backups.automatic_backups(url, folder)
-    if file := backup_folders.awaiting_restore(files, lineage):
-        yield CheckResult("Earlier backups", backups.restore_advice(file))
+    if latest := backup_folders.awaiting_restore(files, lineage):
+        yield CheckResult("Earlier backups", backups.restore_advice(latest))
+        newest = max(each.path.name for each in latest)
         for each in files:
-            if each.path.name > file.name and not (each.made_at and each.is_good):
+            if each.path.name > newest and not (each.made_at and each.is_good):
                 yield CheckResult(
                     f"{each.path} is newer, but damaged or unreadable",
                     "Use the backup above.",

@@ -27,7 +27,7 @@ from bot.domain.common.errors import ConvenorError, NotSavedError
 from bot.domain.common.tables import cell
 from storage import migrate
 from storage.common import integrity, personal_data
-from storage.common.database import DAMAGED_FILE
+from storage.common.database import DAMAGED_FILE, is_damage
 from storage.tables import metadata
 from storage.tables.personal import DataClass
 
@@ -102,7 +102,7 @@ def write(
         for table in sorted(_reflect(connection).tables.values(), key=str):
             if sig_id is None or table.name in group_tables:
                 rows = _rows(connection, table, sig_id)
-                with _skipping_damage() if skips_damage else nullcontext():
+                with _skipping_damage(connection) if skips_damage else nullcontext():
                     counts[table.name] = _write_json(archive, table.name, rows)
                 if sig_id is not None and counts[table.name]:
                     _write_csv(archive, table.name, _rows(connection, table, sig_id))
@@ -114,12 +114,13 @@ def write(
 
 
 @contextmanager
-def _skipping_damage() -> Iterator[None]:
+def _skipping_damage(connection: sa.Connection) -> Iterator[None]:
     try:
-        with suppress(NotSavedError):  # a garbled value
+        # NotSavedError is a garbled value. PostgreSQL only goes on from a savepoint.
+        with suppress(NotSavedError), connection.begin_nested():
             yield
     except sa.exc.DatabaseError as error:
-        if getattr(error.orig, "sqlite_errorname", "") != "SQLITE_CORRUPT":
+        if not is_damage(error):
             raise
 
 

@@ -81,6 +81,11 @@ DAMAGED_FILE = (
     "the database file is damaged. Your Convenor administrator needs to move it aside "
     "and restore a backup."
 )
+_DAMAGED_SERVER = (
+    "the database is damaged. Your Convenor administrator needs to restore a backup "
+    "into a new, empty database."
+)
+_CORRUPTED_STATES = {"XX001", "XX002"}
 _ERROR_MESSAGES = {
     # First, as this error quotes the text, which may have a word such as "busy".
     "could not decode": DAMAGED_FILE,
@@ -292,8 +297,15 @@ def _explain(error: sa.exc.SQLAlchemyError, prefix: str) -> NotSavedError:
     return NotSavedError(prefix + (_message_for(error) or _OTHER))
 
 
+def is_damage(error: sa.exc.SQLAlchemyError) -> bool:
+    """Whether an error means that the stored data is damaged."""
+    return _message_for(error) in {DAMAGED_FILE, _DAMAGED_SERVER}
+
+
 def _message_for(error: sa.exc.SQLAlchemyError) -> str | None:
     cause = getattr(error, "orig", None) or error
+    if getattr(cause, "sqlstate", None) in _CORRUPTED_STATES:
+        return _DAMAGED_SERVER
     text = str(cause).lower()
     if "relation" in text and "does not exist" in text:
         return _ERROR_MESSAGES["no such table"]

@@ -80,7 +80,8 @@ def missing_records(connection: sa.Connection) -> str:
     """Say so if a posted record is gone."""
     # Only a practice can be deleted on purpose.
     tables = set(dangling_messages(connection).values()) - {"practice"}
-    return f"messages refer to a missing {min(tables)}" if tables else ""
+    names = ", ".join(sorted(tables))
+    return names and f"messages refer to a missing {names}"
 
 
 def dangling_messages(connection: sa.Connection) -> dict[str, str]:

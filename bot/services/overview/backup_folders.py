@@ -30,6 +30,7 @@ class BackupFile:
     has_data: bool
     made_at: datetime | None = None
     token: str = ""
+    rows: int = 0
 
     @property
     def is_good(self) -> bool:
@@ -61,21 +62,24 @@ def _read(path: Path, day: str) -> BackupFile:
             has_data=manifest.rows.get("sig") != 0,
             made_at=manifest.moment,
             token=archives.read_epoch(path),
+            rows=sum(manifest.rows.values()),
         )
     except ConvenorError:
         return BackupFile(path, day, has_data=bool(path.stat().st_size))
 
 
-def awaiting_restore(files: Iterable[BackupFile], lineage: Lineage) -> Path | None:
-    """Return another database's last nightly backup, unless this one is restored."""
+def awaiting_restore(files: Iterable[BackupFile], lineage: Lineage) -> list[BackupFile]:
+    """Return each other database's last nightly backup, unless this one is restored."""
     candidates = [
-        (each.is_good, each.made_at, each.path)
+        each
         for each in files
         if each.made_at
         and each.is_foreign(lineage)
         and "-before-" not in each.path.name
     ]
-    return max(candidates)[-1] if candidates and not lineage.restores else None
+    candidates.sort(key=lambda each: (each.is_good, each.made_at))
+    latest = {each.token: each for each in candidates}
+    return [] if lineage.restores else list(latest.values())
 
 
 def delete_old(

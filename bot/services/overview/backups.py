@@ -5,6 +5,7 @@ import logging
 import os
 import shlex
 import tempfile
+from collections.abc import Sequence
 from contextlib import closing, suppress
 from dataclasses import replace
 from datetime import UTC, date
@@ -82,9 +83,10 @@ def _verify(written: Path, file: Path) -> None:
     except archives.DamagedArchiveError as error:
         kept = written.replace(file.with_stem(file.stem + backup_folders.DAMAGED))
         raise ConvenorError(
-            f"The database is damaged: {error.reason}. Stop the bot and move any "
-            "SQLite file aside. Then restore an earlier backup, or keep what is intact "
-            f"with: convenor restore --salvage {_quoted(kept)}"
+            f"The database is damaged: {error.reason}. Stop the bot and move the "
+            "SQLite file aside, or create an empty PostgreSQL database. Then restore "
+            "an earlier backup, or keep what is intact with: "
+            f"convenor restore --salvage {_quoted(kept)}"
         ) from None
 
 
@@ -92,13 +94,21 @@ def _quoted(file: Path) -> str:
     return shlex.quote(str(file.absolute()))
 
 
-def restore_advice(file: Path) -> str:
+def restore_advice(files: Sequence[BackupFile]) -> str:
     """Say what to do about the backups beside a new database."""
-    return (
+    lead = (
         "This database is new, but there are backups of an earlier one. If you don't "
-        "need them, move them elsewhere. To get the data back, stop the bot and run: "
-        f"convenor restore {_quoted(file)}"
+        "need them, move them elsewhere. To get the data back, stop the bot and run"
     )
+    if len(files) == 1:
+        return f"{lead}: convenor restore {_quoted(files[0].path)}"
+    choices = (
+        f"convenor restore {_quoted(each.path)}  "
+        f"# {each.rows} rows, {each.made_at:%Y-%m-%d %H:%M} UTC"
+        for each in files
+    )
+    lead += " one of these. A small one may be from a server that started empty:"
+    return "\n    ".join([lead, *choices])
 
 
 def start_lineage(db: Database, clock: Clock, folder: Path | None) -> Lineage:
@@ -112,11 +122,11 @@ def start_lineage(db: Database, clock: Clock, folder: Path | None) -> Lineage:
         if not epochs.lineage(session).epochs:
             first = epochs.first_epoch(session, clock())
             earlier = _awaiting_restore(folder, Lineage([first]))
-            epochs.add(session, replace(first, is_incomplete=earlier is not None))
+            epochs.add(session, replace(first, is_incomplete=bool(earlier)))
         return epochs.lineage(session)
 
 
-def _awaiting_restore(folder: Path | None, lineage: Lineage) -> Path | None:
+def _awaiting_restore(folder: Path | None, lineage: Lineage) -> list[BackupFile]:
     files = backup_folders.backups_in([folder] if folder else [])
     return backup_folders.awaiting_restore(files, lineage)
 
@@ -145,7 +155,7 @@ def nightly(
     try:
         with db.read() as session:
             # The backup of an empty database would look like the one to restore.
-            is_skipped = earlier is not None and epochs.is_unused(session)
+            is_skipped = bool(earlier) and epochs.is_unused(session)
         if folder is not None and not is_skipped:
             _back_up_today(db, clock, folder, lineage)
     except ConvenorError as failure:

@@ -17,13 +17,13 @@ from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.jobs.restore import restore
 from bot.services import exchange
 from bot.services.overview import backups
-from bot.settings import DatabaseSettings
+from bot.settings import DatabaseSettings, load
 from storage import migrate
 from storage.common import integrity, outbox
 from storage.common.database import open_database
 from storage.tables import MeetingRow
 
-from support import stored
+from support import postgres, stored
 from support.clocks import Clock
 from support.factories import NOW
 from support.live_meeting import make_meeting_group
@@ -246,3 +246,47 @@ def test_ids_are_skipped_in_either_database(database):
     make_meeting_group(database)
 
     assert min(stored.column(database, "meeting.id")) > 1000
+
+
+def test_doctor_names_the_last_backup_of_a_damaged_database(clock):
+    night(clock, after=0)
+    tokens = {"slack_bot_token": "xoxb-1", "slack_app_token": "xapp-1"}
+    settings = load(None, convenor_backups=str(FOLDER), **tokens)
+
+    result = data_checks.check_backups(settings, has_database=False)
+
+    assert f"last: {clock().date()}" in result.name
+
+
+def test_doctor_offers_the_backups_of_each_database(clock, sample_sqlite):
+    for _ in range(2):
+        shutil.copy(sample_sqlite, "convenor.db")
+        night(clock, after=1)
+    Path("convenor.db").unlink()
+
+    (result,) = data_checks.check_other_backups(URL, FOLDER)
+
+    assert [path.name in result.advice for path in files()] == [True, True]
+
+
+@pytest.mark.slow
+def test_damaged_page_in_postgresql_is_found_and_salvaged(postgresql_server):
+    run("backup good.zip")
+    with postgres.new_database(postgresql_server) as url:
+        run(["restore", "good.zip", "--yes", "--database-url", url])
+        with closing(open_database(url)) as database, database.begin() as session:
+            query = session.connection().exec_driver_sql
+            data = query("SHOW data_directory").scalar()
+            file = query("SELECT pg_relation_filepath('action_item')").scalar()
+            name = sa.make_url(url).database
+            query(f"ALTER DATABASE {name} SET enable_indexscan = off")
+        # The existing pages are cached, and only a full scan reads a new one.
+        with Path(data, file).open("ab") as stream:
+            stream.write(b"garbage!" * 1024)
+
+        result = data_checks.check_database(DatabaseSettings(database_url=url))
+        assert "damaged" in result.advice
+        run(["backup", "now.zip", "--database-url", url], exit_code=1)
+
+    assert "action_item: " in run("restore now-damaged.zip --yes --salvage")
+    assert sql("SELECT id FROM meeting")
