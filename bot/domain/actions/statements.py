@@ -10,6 +10,7 @@ from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime, time
 from enum import StrEnum
 from fnmatch import fnmatchcase
+from itertools import groupby
 from typing import Annotated
 
 from bot.domain.actions.drafts import MAX_DETAIL, MAX_TITLE
@@ -177,7 +178,7 @@ def sources_of(statements: Sequence[Statement]) -> dict[str, Statement]:
     """Return for each field the last statement that said something new about it."""
     sources: dict[str, Statement] = {}
     previous: dict[str, Statement] = {}
-    for statement in in_force(statements):
+    for statement in _copies_first(in_force(statements)):
         for name in statement.fields:
             if not statement.is_minuted:
                 sources[name] = statement
@@ -197,6 +198,23 @@ def sources_of(statements: Sequence[Statement]) -> dict[str, Statement]:
                 sources[name] = statement
             previous[name] = statement
     return sources
+
+
+def _copies_first(ordered: Sequence[Statement]) -> Iterator[Statement]:
+    """Put last month's row before this month's where one set of minutes has both."""
+    last = None
+    for (kind, _), group in groupby(ordered, key=lambda s: (s.kind, s.meeting)):
+        said = list(group)
+        if kind is StatementKind.MINUTED:
+            if all(each.row is not None for each in said):
+                copies = [each for each in said if _row_of(each) == last]
+                said = copies + [each for each in said if _row_of(each) != last]
+            last = _row_of(said[-1])
+        yield from said
+
+
+def _row_of(said: Statement) -> tuple[object, ...]:
+    return said.read_text, said.read_owners, said.due_text, said.status
 
 
 def _is_outdated(

@@ -2,7 +2,7 @@
 
 import pytest
 
-from support.monthly_minutes import MonthlyGroup, shown, table
+from support.monthly_minutes import MonthlyGroup, owner_of, shown, table
 
 LOGOS = "1 | Send the logos | All | 1 July 2027 | Open"
 PARTLY = LOGOS.replace("Open", "Done: PT")
@@ -63,3 +63,16 @@ def test_part_and_meeting_are_asked_for_if_two_parts_share_a_date(group):
     view = group.preview(None, text, part=1)
     assert view.draft.text == (HEAD + table(PARTLY)).strip()
     assert "Which meeting" in shown(view)
+
+
+@pytest.mark.parametrize("order", [1, -1])
+def test_old_row_does_not_undo_the_changed_one(group, order):
+    old = "2 | Test the sensors | Anna Tamm | 9 May 2027 | Open"
+    new = "2 | Test the sensors | Piet Sousa | 9 May 2027 | Open"
+    group.save(2, table(old))
+    number = group.actions()[-1].number
+
+    for _ in range(2):
+        view = group.preview(3, logs(*(old, new)[::order]))
+        group.confirm(group.answer(view, 0, number))
+        assert owner_of(group.actions()[number - 1]) == "Piet Sousa"
