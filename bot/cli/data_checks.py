@@ -19,8 +19,8 @@ from storage.common.heartbeat import BackupStatus
 _DAMAGED = (
     "It's damaged: {}. Run `convenor backup FILE` to save what can still be read. Then "
     "stop the bot, move the SQLite file aside with its -wal and -shm files or create "
-    "an empty PostgreSQL database, and restore that backup or an earlier one "
-    "(docs/backups.md)."
+    "an empty PostgreSQL database, and restore that backup with --salvage, or an "
+    "earlier one (docs/backups.md)."
 )
 
 
@@ -52,11 +52,9 @@ def check_backups(settings: Settings, *, has_database: bool) -> CheckResult:
     if has_database and migrate.is_current(settings.database_url):
         with closing(open_database(settings.database_url)) as database:
             status = backups.status(database)
-    else:
-        files = backup_folders.backups_in([folder])
-        times = (each.made_at for each in files if each.made_at and each.is_good)
-        status = BackupStatus(last_good=max(times, default=None))
-    last = f"{status.last_good:%Y-%m-%d %H:%M} UTC" if status.last_good else "none yet"
+    files = backup_folders.backups_in([folder])
+    times = [each.made_at for each in files if each.made_at and each.is_good]
+    last = f"{max(times):%Y-%m-%d %H:%M} UTC" if times else "none yet"
     name = f"Nightly backups in {folder.absolute()} (last: {last})"
     if reason := _why_unwritable(folder.absolute()):
         advice = "Fix this, or set CONVENOR_BACKUPS to another folder."

@@ -42,6 +42,11 @@ def record_backup(
     update_rows(session, PulseRow, {"backup_error": error, **good}, id=1)
 
 
+def forget_backup(session: Session) -> None:
+    """Record that there is no good backup."""
+    update_rows(session, PulseRow, {"backup_at": None}, id=1)
+
+
 def record_mail(session: Session, now: datetime, error: str | None) -> None:
     """Record why the mail server cannot be used, or that it works."""
     insert_new(session, PulseRow, id=1, ready_at=now)

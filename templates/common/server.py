@@ -24,7 +24,10 @@ OTHER_DATABASE = (
     "Convenor is running on a new database, so this record is lost unless your "
     "Convenor administrator restores a backup. I haven't changed anything."
 )
-ALSO_DAMAGED = "The backup was damaged, so some older records are missing too. "
+ALSO_DAMAGED = (
+    "The backup was damaged, so some older records are missing too: please check your "
+    "votes, replies and actions. "
+)
 _MAX_REASON = 600
 _FORWARD = "Please forward this to whoever runs your Convenor server:"
 

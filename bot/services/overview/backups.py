@@ -98,16 +98,17 @@ def restore_advice(files: Sequence[BackupFile]) -> str:
     """Say what to do about the backups beside a new database."""
     lead = (
         "This database is new, but there are backups of an earlier one. If you don't "
-        "need them, move them elsewhere. To get the data back, stop the bot and run"
+        "need them, move them elsewhere. To get the data back, and discard whatever "
+        "has been entered here, stop the bot and run"
     )
     if len(files) == 1:
         return f"{lead}: convenor restore {_quoted(files[0].path)}"
     choices = (
         f"convenor restore {_quoted(each.path)}  "
         f"# {each.rows} rows, {each.made_at:%Y-%m-%d %H:%M} UTC"
-        for each in files
+        for each in reversed(files)
     )
-    lead += " one of these. A small one may be from a server that started empty:"
+    lead += " the first of these, unless it is from a server that started empty:"
     return "\n    ".join([lead, *choices])
 
 
@@ -166,6 +167,9 @@ def nightly(
     if error:
         logger.error("The nightly backup failed: %s", error)
         with suppress(NotSavedError):  # the database itself may be the fault
+            if earlier:  # this database's own backups lack the group's data
+                with db.begin() as session:
+                    heartbeat.forget_backup(session)
             faults.report_backup(db, clock(), error)
     elif status(db).error:
         with db.begin() as session:

@@ -84,6 +84,7 @@ def test_new_database_keeps_the_backups(
     (result,) = data_checks.check_other_backups(URL, FOLDER)
     assert f"convenor restore {file.absolute()}" in result.advice
     assert result.advice in caplog.text
+    assert sql("SELECT backup_at FROM pulse") == [(None,)]
 
 
 def test_backups_of_an_erased_group_expire(clock):
@@ -248,7 +249,7 @@ def test_ids_are_skipped_in_either_database(database):
     assert min(stored.column(database, "meeting.id")) > 1000
 
 
-def test_doctor_names_the_last_backup_of_a_damaged_database(clock):
+def test_doctor_names_the_last_backup_in_the_folder(clock):
     night(clock, after=0)
     tokens = {"slack_bot_token": "xoxb-1", "slack_app_token": "xapp-1"}
     settings = load(None, convenor_backups=str(FOLDER), **tokens)
@@ -256,6 +257,8 @@ def test_doctor_names_the_last_backup_of_a_damaged_database(clock):
     result = data_checks.check_backups(settings, has_database=False)
 
     assert f"last: {clock().date()}" in result.name
+    shutil.rmtree(FOLDER)
+    assert "none yet" in data_checks.check_backups(settings, has_database=True).name
 
 
 def test_doctor_offers_the_backups_of_each_database(clock, sample_sqlite):
