@@ -7,6 +7,7 @@ from bot.domain.actions.statements import (
     Statement,
     StatementKind,
     first_version,
+    in_force,
     sources_of,
 )
 from bot.domain.minutes.drafts import NotesItem
@@ -39,7 +40,9 @@ def with_conflict(item: NotesItem, history: History) -> NotesItem:
     is_correction = bool(own) and own[-1] != item.cells
     is_correction |= any(map(history.earlier_version, item.numbers))
     if is_correction:
-        later = item.overruled_fields and item.overruled_by
+        later = (
+            item.overruled_fields or item.is_status_overruled
+        ) and item.overruled_by
         return _unticked(item, _OUTDATED.format(later)) if later else item
     if item.is_fresh:
         return item
@@ -47,6 +50,23 @@ def with_conflict(item: NotesItem, history: History) -> NotesItem:
     if _reverts_change(item, older, history):
         return _unticked(item, _FROM_OLDER_FILE)
     return _unless_corrected(item, listed, history)
+
+
+def without_copies(rows: Sequence[NotesItem], history: History) -> list[NotesItem]:
+    """Return the rows that differ from the last minutes that listed them."""
+    return [row for row in rows if not _is_copy(row, history)]
+
+
+def _is_copy(row: NotesItem, history: History) -> bool:
+    same = in_force(s for s in history.statements if s.read_text == row.cells.text)
+    earlier = [s for s in same if s.is_listing and s.at < history.blank.at]
+    if not earlier:
+        return False
+    last = earlier[-1]
+    closed = [each for each in earlier if each.at == last.at and each.closes]
+    clusters = {history.cluster_of.get(s.owner or "") for s in closed if s.is_partial}
+    before = last.read_owners, last.due_text, bool(closed), clusters
+    return before == (row.owners, row.due_text, row.is_done, set(row.closed_for))
 
 
 def _unless_corrected(

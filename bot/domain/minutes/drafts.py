@@ -171,6 +171,13 @@ class NotesItem:
         return tuple(n for n in stated if getattr(self, n) != getattr(self.outcome, n))
 
     @property
+    def is_status_overruled(self) -> bool:
+        """Whether saving would close an open row's action, or reopen a closed one's."""
+        if self.is_done:
+            return bool(self.reopened) and not self.closed_for
+        return self.affected != self.reopened
+
+    @property
     def unknown_owner(self) -> str:
         """The name in the notes that could not be resolved, unless the user has."""
         return self.written if self.owners == self.cells.owners else ""

@@ -263,7 +263,7 @@ def _describe(item: NotesItem, history: History) -> NotesItem:
 def _overruled_by(item: NotesItem, history: History) -> int | None:
     """Return the later meeting whose minutes keep an item from taking effect."""
     names = {*item.kept_fields, *item.overruled_fields}
-    if item.left_open:
+    if item.left_open or item.is_status_overruled:
         names.add("status")
     if not (names and item.numbers):
         return None

@@ -307,3 +307,14 @@ def test_copy_does_not_bring_back_a_decision_that_was_taken_out(group):
     assert "before they were corrected" in group.save(2, NOTES)
 
     assert group.decisions() == before
+
+
+def test_correction_to_open_never_closes_the_action(group):
+    done = table(ROOM.replace("Open", "Done"))
+    group.save(2, done)
+    group.do(actions.reopen, number=1)
+    group.save(3, done)
+
+    assert "later minutes of M-3" in group.save(2, table(ROOM))
+
+    assert group.statuses() == ["open"]

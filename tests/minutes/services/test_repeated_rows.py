@@ -76,3 +76,19 @@ def test_old_row_does_not_undo_the_changed_one(group, order):
         view = group.preview(3, logs(*(old, new)[::order]))
         group.confirm(group.answer(view, 0, number))
         assert owner_of(group.actions()[number - 1]) == "Piet Sousa"
+
+
+@pytest.mark.parametrize("order", [1, -1])
+@pytest.mark.parametrize("heading", ["Action log", "Actions from the last meeting"])
+def test_changed_row_wins_wherever_the_old_table_is(group, order, heading):
+    def save(number, old, new):
+        tables = [table(old).replace("Open actions", heading), logs(new)]
+        group.save(number, "\n".join(tables[::order]))
+
+    later = LOGOS.replace("July", "August")
+    save(2, LOGOS, later)
+    assert {action.due_on.month for action in group.actions()} == {8}
+
+    group.save(3, table(PARTLY))
+    save(4, PARTLY, f"{PARTLY}, EE")
+    assert group.statuses() == ["done", "done"]
