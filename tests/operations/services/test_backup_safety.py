@@ -14,6 +14,7 @@ from bot.cli import data_checks
 from bot.cli.application import app
 from bot.cli.demo_group import SAMPLE
 from bot.domain.common.outbox import MessageKind, OutboxMessage
+from bot.domain.group.models import Sig
 from bot.jobs.restore import restore
 from bot.services import exchange
 from bot.services.overview import backups
@@ -21,12 +22,13 @@ from bot.settings import DatabaseSettings, load
 from storage import migrate
 from storage.common import integrity, outbox
 from storage.common.database import open_database
+from storage.group import sigs
 from storage.tables import MeetingRow
 
-from support import postgres, stored
+from support import postgres
 from support.clocks import Clock
 from support.factories import NOW
-from support.live_meeting import make_meeting_group
+from support.scenarios_meetings import add_meeting_now
 
 URL = "sqlite:///convenor.db"
 FOLDER = Path("backups")
@@ -243,10 +245,9 @@ def test_sqlite_never_reuses_the_id_of_a_lost_record(table):
 def test_ids_are_skipped_in_either_database(database):
     with database.begin() as session:
         integrity.skip_ids(session.connection())
+        sig = sigs.add(session, Sig())
 
-    make_meeting_group(database)
-
-    assert min(stored.column(database, "meeting.id")) > 1000
+    assert add_meeting_now(database, sig.id, NOW).id > 1000
 
 
 def test_doctor_names_the_last_backup_in_the_folder(clock):
