@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from bot.domain.actions import ActionStatus
 from bot.domain.actions.statements import (
     Statement,
     StatementKind,
@@ -93,18 +94,26 @@ def _reverts_correction(item: NotesItem, original: Statement, history: History) 
     """Whether an item brings back what was corrected in the previous minutes."""
     if original.is_in_force:
         return False
+    said = [s for s in history.statements if s.meeting == original.meeting]
+    said = [each for each in said if each.is_listing]
     if item.current is None:  # the correction has removed the row
-        said = (s for s in history.statements if s.meeting == original.meeting)
-        first = first_version(each for each in said if each.is_minuted)
-        return first is not None and first.revision == original.revision
+        is_first = original.revision == min(each.revision for each in said)
+        return is_first and item.due_text == original.due_text
+    before = {s.action: s for s in said if s.revision == original.revision}
+    after = {s.action: s for s in said if s.is_in_force}
     if item.affected:
-        said = (each for n in item.affected for each in history.by_action[n])
-        version = original.meeting, original.revision
-        before = [s for s in said if (s.meeting, s.revision) == version]
-        closed = {each.action for each in before if each.closes}
-        return any((n in closed) != (n in item.reopened) for n in item.affected)
+        were_closed = {number for number, each in before.items() if each.closes}
+        are_closed = {number for number, each in after.items() if each.closes}
+        closing = set(item.affected) - set(item.reopened)
+        if (are_closed - were_closed).intersection(item.reopened):
+            return True
+        is_same = (original.status is ActionStatus.CANCELLED) == item.is_cancelled
+        return is_same and bool((were_closed - are_closed) & closing)
+    corrected = after.get(original.action)
+    old = _cells(original)
+    new = _cells(corrected) if corrected else ItemValues()
     return any(
-        getattr(item.cells, name) == getattr(_cells(original), name)
+        getattr(item.cells, name) == getattr(old, name) != getattr(new, name)
         for name in item.changed_fields
     )
 

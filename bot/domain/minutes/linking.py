@@ -131,7 +131,9 @@ def _doubts(
             is_doubt = is_doubt and each.candidate.is_open
         elif rival:  # the notes may list one action twice: in a review, and as a task
             is_twice = rival.is_earlier != each.item.is_earlier and not rival.is_done
-            is_doubt = (is_twice and each.is_extended) or each.is_identical_row
+            is_set_again = rival.is_done and each.other_due
+            is_repeated = each.is_identical_row and not is_set_again
+            is_doubt = (is_twice and each.is_extended) or is_repeated
         else:
             is_doubt = True
         if is_doubt:

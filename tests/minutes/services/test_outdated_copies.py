@@ -318,3 +318,19 @@ def test_correction_to_open_never_closes_the_action(group):
     assert "later minutes of M-3" in group.save(2, table(ROOM))
 
     assert group.statuses() == ["open"]
+
+
+def test_minutes_that_were_only_sent_again_are_not_called_corrected(group):
+    row = "2 | Send the logos | All | 1 July 2027 | Done"
+    group.save(2, table(f"{row}: PT"))
+    group.undo(2)
+    group.save(2, table(f"{row}: PT"))
+    group.do(actions.reopen, number=2)
+
+    assert "were corrected" not in group.save(3, table(row))
+
+
+def test_removed_row_with_another_date_is_not_called_a_copy(group):
+    group.save(1, "Decision: Buy a van")
+
+    assert "were corrected" not in group.save(2, table(ROOM.replace("June", "July")))

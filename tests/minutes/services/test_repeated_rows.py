@@ -92,3 +92,13 @@ def test_changed_row_wins_wherever_the_old_table_is(group, order, heading):
     group.save(3, table(PARTLY))
     save(4, PARTLY, f"{PARTLY}, EE")
     assert group.statuses() == ["done", "done"]
+
+
+@pytest.mark.parametrize("number", ["1", "5"])
+def test_row_with_a_new_date_above_its_copy_is_asked_about(group, number):
+    later = number + LOGOS[1:].replace("July", "August")
+    count = len(group.actions())
+
+    assert "Same as" in group.save(2, table(later, LOGOS))
+
+    assert len(group.actions()) == count
