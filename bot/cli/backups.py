@@ -62,6 +62,8 @@ def restore(
         f"{file}, created {manifest.made_at or 'as an export'}: "
         f"{row_summary(manifest.rows)}"
     )
+    if manifest.rows.get("sig") == 0:
+        typer.echo("Warning: this backup is empty. It doesn't contain any group.")
     _require_stopped(url)
     try:
         with limited(file.stat().st_size):

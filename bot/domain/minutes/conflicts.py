@@ -41,9 +41,8 @@ def with_conflict(item: NotesItem, history: History) -> NotesItem:
     is_correction = bool(own) and own[-1] != item.cells
     is_correction |= any(map(history.earlier_version, item.numbers))
     if is_correction:
-        later = (
-            item.overruled_fields or item.is_status_overruled
-        ) and item.overruled_by
+        is_overruled = item.overruled_fields or item.is_status_overruled
+        later = is_overruled and item.overruled_by
         return _unticked(item, _OUTDATED.format(later)) if later else item
     if item.is_fresh:
         return item

@@ -79,7 +79,7 @@ def awaiting_restore(files: Iterable[BackupFile], lineage: Lineage) -> list[Back
     ]
     candidates.sort(key=lambda each: (each.is_good, each.made_at))
     latest = {each.token: each for each in candidates}
-    return [] if lineage.restores else list(latest.values())
+    return [] if lineage.restores else sorted(latest.values(), key=candidates.index)
 
 
 def delete_old(

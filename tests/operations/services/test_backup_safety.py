@@ -294,3 +294,12 @@ def test_damaged_page_in_postgresql_is_found_and_salvaged(postgresql_server):
 
     assert "action_item: " in run("restore now-damaged.zip --yes --salvage")
     assert sql("SELECT id FROM meeting")
+
+
+def test_restore_warns_of_an_empty_backup(migrated_sqlite):
+    shutil.copy(migrated_sqlite, "convenor.db")
+    run("backup empty.zip")
+
+    result = CliRunner().invoke(app, "restore empty.zip", input="n\n")
+
+    assert "this backup is empty" in result.output
