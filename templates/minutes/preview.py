@@ -330,6 +330,8 @@ def _remarks(view: NotesPreview, start: int) -> Iterator[str]:
         unseen = draft.items[:start] + draft.items[last:]
         if closing := sum(i.selected and i.kind in _CLOSURES for i in unseen):
             yield f"*Saving will also close {count(closing, 'action')} on other pages.*"
+    if draft.has_old_table:
+        yield "I've skipped a table that only repeats earlier minutes."
     if not (draft.items or draft.edit_of):
         yield "I found no decisions or actions. You can add them below."
     elif not all(item.selected for item in draft.items):

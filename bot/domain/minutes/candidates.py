@@ -216,9 +216,9 @@ class Comparison:
 
     @property
     def is_identical_row(self) -> bool:
-        """Whether it is a table's row with the same wording, and owner or number."""
+        """Whether it is a row with the same wording, and owner, number or date."""
         is_same = self.score == 1 and self.same_scope
-        is_known = self.same_number or self.same_owner
+        is_known = self.same_number or self.same_owner or self.same_due
         return self.item.row is not None and is_same and is_known
 
     @property

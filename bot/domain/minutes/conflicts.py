@@ -8,7 +8,6 @@ from bot.domain.actions.statements import (
     Statement,
     StatementKind,
     first_version,
-    in_force,
     sources_of,
 )
 from bot.domain.minutes.drafts import NotesItem
@@ -50,23 +49,6 @@ def with_conflict(item: NotesItem, history: History) -> NotesItem:
     if _reverts_change(item, older, history):
         return _unticked(item, _FROM_OLDER_FILE)
     return _unless_corrected(item, listed, history)
-
-
-def without_copies(rows: Sequence[NotesItem], history: History) -> list[NotesItem]:
-    """Return the rows that differ from the last minutes that listed them."""
-    return [row for row in rows if not _is_copy(row, history)]
-
-
-def _is_copy(row: NotesItem, history: History) -> bool:
-    same = in_force(s for s in history.statements if s.read_text == row.cells.text)
-    earlier = [s for s in same if s.is_listing and s.at < history.blank.at]
-    if not earlier:
-        return False
-    last = earlier[-1]
-    closed = [each for each in earlier if each.at == last.at and each.closes]
-    clusters = {history.cluster_of.get(s.owner or "") for s in closed if s.is_partial}
-    before = last.read_owners, last.due_text, bool(closed), clusters
-    return before == (row.owners, row.due_text, row.is_done, set(row.closed_for))
 
 
 def _unless_corrected(

@@ -301,6 +301,7 @@ class NotesDraft:
     is_template: bool = False
     approvals: tuple[Approval, ...] = ()
     unread: tuple[str, ...] = ()
+    has_old_table: bool = False
 
     @property
     def is_attendance_only(self) -> bool:

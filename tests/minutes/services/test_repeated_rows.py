@@ -6,6 +6,7 @@ from support.monthly_minutes import MonthlyGroup, owner_of, shown, table
 
 LOGOS = "1 | Send the logos | All | 1 July 2027 | Open"
 PARTLY = LOGOS.replace("Open", "Done: PT")
+RENUMBERED = LOGOS.replace("1 |", "4 |")
 HEAD = "Minutes\n\nDate: 12 January 2027\n\nPresent: Anna Tamm\n\n"
 
 
@@ -22,7 +23,7 @@ def group(database):
 
 
 def test_updated_table_closes_only_the_named_cluster(group):
-    group.save(2, logs(LOGOS, PARTLY))
+    group.save(2, logs(RENUMBERED, PARTLY))
 
     assert group.statuses().count("done") == 1
 
@@ -30,7 +31,7 @@ def test_updated_table_closes_only_the_named_cluster(group):
 def test_row_that_is_listed_twice_is_asked_about(group):
     count = len(group.actions())
 
-    assert "Same as" in group.save(2, logs(PARTLY, LOGOS))
+    assert "Same as" in group.save(2, logs(PARTLY, RENUMBERED))
 
     assert len(group.actions()) == count
 
@@ -73,7 +74,7 @@ def test_old_row_does_not_undo_the_changed_one(group, order):
     number = group.actions()[-1].number
 
     for _ in range(2):
-        view = group.preview(3, logs(*(old, new)[::order]))
+        view = group.preview(3, table(*(old, new)[::order]))
         group.confirm(group.answer(view, 0, number))
         assert owner_of(group.actions()[number - 1]) == "Piet Sousa"
 
@@ -102,3 +103,22 @@ def test_row_with_a_new_date_above_its_copy_is_asked_about(group, number):
     assert "Same as" in group.save(2, table(later, LOGOS))
 
     assert len(group.actions()) == count
+
+
+def test_old_table_is_left_unread_and_stays_in_the_text(group):
+    old = table("9 | Print the badges | Anna Tamm | 9 May 2027 | Open")
+    group.save(2, old)
+    count = len(group.actions())
+    text = old.replace("9 |", "6 |").replace("Anna Tamm", "Piet Sousa") + "\n" + old
+
+    view = group.preview(3, text)
+
+    assert "repeats earlier minutes" in shown(view)
+    assert [list(item.choices) for item in view.draft.items] == [[count]]
+    assert view.draft.text == text.strip()
+
+
+def test_unchanged_table_is_read_beside_one_of_new_actions(group):
+    new = "2 | Print the badges | Anna Tamm | 1 July 2027 | Open"
+
+    assert len(group.preview(2, logs(LOGOS, new)).draft.items) == 2

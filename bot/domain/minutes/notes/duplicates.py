@@ -136,10 +136,8 @@ def _merge(first: Item, second: Item) -> Item | None:
         return None
     # The remark says for which clusters it is done.
     closures = [each.remark for each in (first, second) if each.is_done]
-    rows = (*(first.merged_rows or [first]), second)
     return replace(
         main,
-        merged_rows=rows if all(each.row is not None for each in rows) else (),
         owners=main.owners or other.owners,
         due=second.due or first.due,
         due_text=second.due_text if second.due else first.due_text,

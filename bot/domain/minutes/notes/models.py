@@ -52,7 +52,6 @@ class ProposedAction:
     ``row`` is its number in a table, or empty if the table has no numbers. ``due_text``
     and ``remark`` are the due date and the status as written. ``is_open`` means that
     the notes say so. ``is_suggestion`` means that it must not be preselected.
-    ``merged_rows`` are the rows that it was made from, if several tables list it.
     """
 
     text: str
@@ -70,9 +69,6 @@ class ProposedAction:
     remark: str = field(default="", compare=False)
     is_open: bool = field(default=False, compare=False)
     is_suggestion: bool = False
-    merged_rows: tuple["ProposedAction", ...] = field(
-        default=(), compare=False, repr=False
-    )
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -3,7 +3,6 @@
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from datetime import date
 
 from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.group.owners import OwnerIndex
@@ -45,11 +44,18 @@ def propose(
 ) -> NotesDraft:
     """Return the draft with its items, matched with the stored records."""
     history = statements.load_history(work, meeting, draft.held_on)
+    directory = work.directory()
     decisions = _decisions(parsed, meeting, earlier, history)
     dropped = list(_withdrawals(decisions, history)) if draft.text else []
     withdrawn = {item.numbers for item in dropped if item.selected}
     decisions = [item for item in decisions if item.numbers not in withdrawn]
-    actions = list(_actions(work, parsed, draft.held_on, index, history))
+    dated = (
+        replace(each, due=statements.due_date(work, each.due_text, draft.held_on))
+        if each.due_text and not each.due
+        else each
+        for each in parsed.actions
+    )
+    actions = [_action(each, index, directory, history) for each in dated]
     prepared = prepared_at(draft.text)
     if parsed.is_template:
         rows = zip(parsed.actions, actions, strict=True)
@@ -78,28 +84,6 @@ def propose(
         unread=parsed.unread,
         basis=statement_rows.version(work.session, work.sig.id),
     )
-
-
-def _actions(
-    work: UnitOfWork,
-    parsed: ParsedNotes,
-    day: date,
-    index: OwnerIndex,
-    history: History,
-) -> Iterator[NotesItem]:
-    """Yield each action; where last month's table is left in, only its new row."""
-    directory = work.directory()
-
-    def read(action: ProposedAction) -> NotesItem:
-        if action.due_text and not action.due:
-            action = replace(
-                action, due=statements.due_date(work, action.due_text, day)
-            )
-        return _action(action, index, directory, history)
-
-    for action in parsed.actions:
-        changed = conflicts.without_copies([*map(read, action.merged_rows)], history)
-        yield changed[0] if len(changed) == 1 else read(action)
 
 
 def _decisions(

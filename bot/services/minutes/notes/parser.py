@@ -33,6 +33,7 @@ from bot.domain.minutes.notes import (
     match_existing,
     parse_notes,
 )
+from bot.domain.minutes.notes.leftovers import without_old_tables
 from bot.domain.minutes.notes.parts import split_meetings
 from bot.paper_import.erased_names import find_erased
 from bot.sandbox import run
@@ -50,6 +51,7 @@ _TOO_LONG = (
     "saved. Please send them without their annexes."
 )
 _MAX_UNRECOGNISED = 30
+_COPIED_MEETINGS = 3
 _MAX_PARTS = 4
 
 
@@ -186,8 +188,9 @@ def _read_meeting(
     if meeting is None and not isinstance(held, date):
         meeting = minutes_drafts.match_meeting(parsed, past, today=work.today)
     day = meeting.starts_local.date() if meeting else day
-    if day != guess and parsed.actions:  # "by Friday" counts from the meeting
-        parsed = _parse(text, day, index)
+    current = _current_text(work, text, past, day) if parsed.actions else text
+    if (day != guess and parsed.actions) or current != text:
+        parsed = _parse(current, day, index)  # "by Friday" counts from the meeting
     is_notes = parsed.kind is TextKind.NOTES
     notes = minutes_rows.list_notes(work.session, meeting.id) if meeting else ()
     if not (text or notes):
@@ -205,6 +208,7 @@ def _read_meeting(
     draft = NotesDraft(
         token=new_token(),
         kind=parsed.kind,
+        has_old_table=current != text,
         text=text if is_notes else "",
         meeting=meeting.number if meeting else None,
         held_on=day,
@@ -244,6 +248,19 @@ def new_token() -> str:
 def find_meeting(past: Sequence[Meeting], held: int | date | None) -> Meeting | None:
     """Return the meeting with this number, or on this day."""
     return next((m for m in past if held in {m.number, m.starts_local.date()}), None)
+
+
+def _current_text(
+    work: UnitOfWork, text: str, past: Sequence[Meeting], day: date
+) -> str:
+    """Return notes without the tables that are left over from recent minutes."""
+    earlier = [each for each in past if each.starts_local.date() < day]
+    bodies = (
+        version.body
+        for meeting in reversed(earlier[:_COPIED_MEETINGS])
+        for version in minutes_rows.versions(work.session, meeting.id)
+    )
+    return without_old_tables(text, bodies)
 
 
 def _parse(text: str, day: date, index: OwnerIndex) -> ParsedNotes:

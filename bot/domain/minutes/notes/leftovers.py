@@ -1,0 +1,52 @@
+"""Find last month's table where it was left in beside its updated copy."""
+
+import html
+import re
+from collections.abc import Iterable
+from typing import NamedTuple
+
+_TABLE = re.compile(r"(?m)(?:^(?:\||[^\t\n]*\t).*\n?){2,}")
+_Row = tuple[str, ...]
+
+
+class _Table(NamedTuple):
+    text: str
+    header: _Row
+    rows: frozenset[_Row]
+
+    def overlaps(self, other: "_Table") -> bool:
+        """Whether both have the same columns and a task in common."""
+        return self.header == other.header and bool(self.tasks & other.tasks)
+
+    @property
+    def tasks(self) -> set[str]:
+        """The longest cell of each row."""
+        return {max(row, key=len) for row in self.rows}
+
+
+def without_old_tables(text: str, earlier: Iterable[str]) -> str:
+    """Return notes without such tables; ``earlier`` are minutes, oldest first."""
+    tables = _tables(text)
+    if len({each.header for each in tables}) == len(tables):
+        return text
+    for body in earlier:
+        known = {row for table in _tables(html.unescape(body)) for row in table.rows}
+        updated = [each for each in tables if not each.rows <= known]
+        for table in [each for each in tables if each.rows <= known]:
+            if any(map(table.overlaps, updated)):
+                tables.remove(table)
+    kept = {each.text for each in tables}
+    return _TABLE.sub(lambda match: match[0] if match[0] in kept else "", text)
+
+
+def _tables(text: str) -> list[_Table]:
+    tables = []
+    for block in _TABLE.findall(text):
+        header, *rows = map(_cells, block.splitlines())
+        tables.append(_Table(block, header, frozenset(filter(None, rows))))
+    return tables
+
+
+def _cells(line: str) -> _Row:
+    cells = (re.sub(r"[\W_]", "", cell) for cell in re.split(r"[|\t]", line))
+    return tuple(filter(None, cells))
