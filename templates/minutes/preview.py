@@ -331,7 +331,10 @@ def _remarks(view: NotesPreview, start: int) -> Iterator[str]:
         if closing := sum(i.selected and i.kind in _CLOSURES for i in unseen):
             yield f"*Saving will also close {count(closing, 'action')} on other pages.*"
     if draft.has_old_table:
-        yield "I've skipped a table that only repeats earlier minutes."
+        yield (
+            "I've taken no actions from a table that only repeats earlier minutes. It "
+            "stays in the text."
+        )
     if not (draft.items or draft.edit_of):
         yield "I found no decisions or actions. You can add them below."
     elif not all(item.selected for item in draft.items):

@@ -9,7 +9,13 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from bot.domain.actions import ALL_CLUSTERS, ActionStatus
-from bot.domain.actions.statements import ReplacedBy, Statement, in_force, sources_of
+from bot.domain.actions.statements import (
+    ReplacedBy,
+    Statement,
+    in_force,
+    origin_of,
+    sources_of,
+)
 from bot.domain.minutes.candidates import Candidate
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.history import History
@@ -182,7 +188,8 @@ def cancellations(
     for candidate in candidates:
         if narrowed.isdisjoint(candidate.numbers):
             continue
-        copies = (history.result(n, []) for n in candidate.numbers if n not in listed)
+        unlisted = (number for number in candidate.numbers if number not in listed)
+        copies = (history.result(n, []) for n in unlisted if not _is_later(n, history))
         if numbers := tuple(copy.number for copy in copies if copy.is_open):
             earlier = history.earlier_version(numbers[0])
             yield NotesItem(
@@ -197,3 +204,9 @@ def cancellations(
                 is_linked_by_hand=True,
                 warning=_NARROWED if candidate.is_open else "",
             )
+
+
+def _is_later(number: int, history: History) -> bool:
+    """Whether only later minutes set an action, so that these cannot cancel it."""
+    origin = origin_of(history.others(number))
+    return origin is not None and origin.is_minuted and origin.at > history.blank.at

@@ -122,3 +122,13 @@ def test_unchanged_table_is_read_beside_one_of_new_actions(group):
     new = "2 | Print the badges | Anna Tamm | 1 July 2027 | Open"
 
     assert len(group.preview(2, logs(LOGOS, new)).draft.items) == 2
+
+
+def test_narrowed_minutes_omit_a_cluster_that_only_later_ones_name(group):
+    group.save(2, table(LOGOS))
+
+    preview = group.save(1, table(LOGOS.replace("All", "PT")))
+
+    assert "Closed in these notes" not in preview
+    assert "all 2 clusters" not in group.record(1).newest.body
+    assert [action.meeting for action in group.actions()] == [1, 2]
