@@ -27,7 +27,7 @@ from bot.delivery.email_content import EmailComposer
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import NotSavedError
 from bot.domain.common.message_routes import EMAILED
-from bot.domain.common.outbox import OutboxMessage
+from bot.domain.common.outbox import UNCONFIRMED, OutboxMessage
 from bot.domain.common.text import normalise_line
 from bot.domain.email.replies import SmtpReply
 from bot.domain.email.server import MailServer
@@ -55,7 +55,6 @@ _FIRST_RETRY = timedelta(minutes=5)
 _RETRY_DELAYS = (_FIRST_RETRY, 3 * _FIRST_RETRY, 9 * _FIRST_RETRY, 27 * _FIRST_RETRY)
 _RETRY_PERIOD = timedelta(days=5)
 _NAMESPACE = uuid.UUID("c2f0a1de-93f1-4c0e-8d0f-0f5c6b8f6a7d")
-_UNCONFIRMED = "I couldn't confirm whether the email was sent"
 _RETRIES_EXHAUSTED = "the mail server didn't accept it after several attempts"
 _ADDRESS_REJECTED = "the mail server rejected this address ({})"
 # Exchange Online: "550 5.7.30 Basic authentication is not supported for Client
@@ -111,7 +110,7 @@ class EmailSender:
         if self.server is None or self.mail_from is None:
             return None
         if message.is_uncertain:
-            raise UndeliverableError(_UNCONFIRMED)
+            raise UndeliverableError(UNCONFIRMED)
         now = self.clock()
         domain = self.mail_from.rpartition("@")[2]
         message_id = f"<{uuid.uuid5(_NAMESPACE, message.key + self.stamp)}@{domain}>"
@@ -257,7 +256,7 @@ def _send_body(smtp: smtplib.SMTP, data: bytes) -> None:
         reply = parse_reply(error.smtp_code, error.smtp_error)
     except OSError:
         logger.warning("No reply from the mail server; the email may have been sent.")
-        raise UndeliverableError(_UNCONFIRMED) from None
+        raise UndeliverableError(UNCONFIRMED) from None
     _check_reply(reply, rejection=_REJECTED)
 
 

@@ -83,7 +83,7 @@ DAMAGED_FILE = (
 )
 _DAMAGED_SERVER = (
     "the database is damaged. Your Convenor administrator needs to restore a backup "
-    "into a new, empty database."
+    "into a new, empty database, or salvage this one (docs/backups.md)."
 )
 _CORRUPTED_STATES = {"XX001", "XX002"}
 _ERROR_MESSAGES = {

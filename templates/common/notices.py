@@ -3,7 +3,13 @@
 from collections import Counter
 
 from bot.domain.common.message_routes import SLACK_ONLY, SUBSCRIBED
-from bot.domain.common.outbox import Downtime, ErrorCode, MessageKind, OutboxMessage
+from bot.domain.common.outbox import (
+    UNCONFIRMED,
+    Downtime,
+    ErrorCode,
+    MessageKind,
+    OutboxMessage,
+)
 from templates.common.messages import Post, blocks_of, paragraph, sentence
 from templates.common.text import mrkdwn
 from templates.common.words import count, reader_time, series
@@ -131,10 +137,12 @@ INTERRUPTED = (
 def delivery_failed(message: OutboxMessage, *more: OutboxMessage, reason: str) -> Post:
     """Notify the chair of undelivered messages, with the reason and a remedy."""
     cause, remedy = _explain(reason, to=_describe_recipient(message.recipient))
+    outcome = "couldn't be delivered"
+    if reason == UNCONFIRMED:
+        outcome = "may not have arrived"
+        remedy = f"To avoid a duplicate, I won't try again. {_SEE_LOG}"
     if not more:
-        return sentence(
-            f"A {_describe_message(message)} couldn't be delivered: {cause}. {remedy}"
-        )
+        return sentence(f"A {_describe_message(message)} {outcome}: {cause}. {remedy}")
     counts = Counter(_describe_message(failed) for failed in (message, *more))
     lines = [
         f"{count} {description.removeprefix('message ')}"
@@ -142,7 +150,7 @@ def delivery_failed(message: OutboxMessage, *more: OutboxMessage, reason: str) -
     ]
     if len(counts) > _MAX_LINES:
         lines.append("and others; /sig status lists the most recent")
-    summary = f"{len(more) + 1} messages couldn't be delivered: {cause}. {remedy}"
+    summary = f"{len(more) + 1} messages {outcome}: {cause}. {remedy}"
     return sentence("\n• ".join([summary, *lines]))
 
 

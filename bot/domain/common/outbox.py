@@ -16,6 +16,8 @@ LATE = timedelta(minutes=10)
 FILE = "file"
 # Recipient prefix for emails: "mail:<person id>".
 MAIL = "mail"
+# The stored reason for dropping an email after a crash or a restore.
+UNCONFIRMED = "I couldn't confirm whether the email was sent"
 
 
 class MessageKind(StrEnum):

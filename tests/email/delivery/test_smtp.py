@@ -13,11 +13,18 @@ from sqlmodel import select
 
 from bot.delivery import NotSentError
 from bot.delivery.email import connect
-from bot.domain.common.outbox import MessageKind, MessageState
+from bot.domain.common.outbox import (
+    UNCONFIRMED,
+    MessageKind,
+    MessageState,
+    OutboxMessage,
+)
 from bot.domain.email.server import MailServer, parse_server_url
 from storage.tables import OutboxRow
+from templates.common.notices import delivery_failed
 
 from support.calendar_group import in_days
+from support.factories import NOW
 from support.mail_server import UNREACHABLE, free_port, hang_up, outbox_states
 from support.paths import DATA
 
@@ -360,3 +367,16 @@ def test_disabled_basic_auth_is_recognised(smtp, reply, message):
             pass
     finally:
         controller.stop()
+
+
+def test_unconfirmed_email_is_not_called_undelivered():
+    message = OutboxMessage(
+        key="k",
+        kind=MessageKind.RESTORED,
+        sig_id=1,
+        object_id=1,
+        recipient="mail:1",
+        due_at=NOW,
+    )
+
+    assert "may not have arrived" in delivery_failed(message, reason=UNCONFIRMED).text
