@@ -332,8 +332,8 @@ def _remarks(view: NotesPreview, start: int) -> Iterator[str]:
             yield f"*Saving will also close {count(closing, 'action')} on other pages.*"
     if draft.has_old_table:
         yield (
-            "I've taken no actions from a table that only repeats earlier minutes. It "
-            "stays in the text."
+            "One table only repeats earlier minutes, so I've skipped its rows. It will "
+            "still be printed."
         )
     if not (draft.items or draft.edit_of):
         yield "I found no decisions or actions. You can add them below."
