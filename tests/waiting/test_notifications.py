@@ -32,7 +32,7 @@ from support.reminder_group import LEASE, MONDAY, WORKER, add_group
 DAY = timedelta(days=1)
 SECOND = timedelta(seconds=1)
 REMINDER = MessageKind.ACTION_REMINDER
-SURVEY = MessageKind.CALL_ASKED
+SURVEY = MessageKind.CALL_REMINDER
 QUESTION = MessageKind.PRACTICE_QUESTION
 
 
@@ -198,7 +198,20 @@ def test_request_does_not_wait_until_it_expires(group):
     assert limit(group, add(group, SURVEY, MONDAY - SECOND, not_after=MONDAY)) is None
 
 
-def test_request_after_the_digest_is_added_to_it(group):
+@pytest.mark.parametrize("kind", [MessageKind.CALL_ASKED, MessageKind.MEETING_NUDGE])
+def test_request_from_the_chair_is_a_new_message(group, kind):
+    add_digest(group, state="sent")
+
+    assert limit(group, add(group, kind, MONDAY + DAY)) is None
+
+
+def test_request_from_the_chair_does_not_displace_the_digest(group):
+    add(group, MessageKind.CALL_ASKED, MONDAY - SECOND, "sent")
+
+    assert limit(group, add_digest(group)) is None
+
+
+def test_reminder_after_the_digest_is_added_to_it(group):
     digest = add_digest(group, state="sent")
 
     assert limit(group, add(group, SURVEY, MONDAY + DAY)).state == "cancelled"
