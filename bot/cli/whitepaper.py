@@ -53,6 +53,7 @@ class FileFormat(StrEnum):
     HTML = ExportFormat.HTML
     PDF = ExportFormat.PDF
     DOCX = ExportFormat.DOCX
+    GFM = ExportFormat.GFM
 
 
 # The default formats need no optional package.
@@ -69,7 +70,7 @@ def draft(
     output: Annotated[Path, typer.Option(help="The output folder.")] = Path(),
     formats: Annotated[
         list[FileFormat] | None,
-        typer.Option("--format", help="Repeat for several formats."),
+        typer.Option("--format", help="Repeat for several. gfm is GitHub's Markdown."),
     ] = None,
     publication: Annotated[
         PublicationKind, typer.Option(help="The type of publication.")
@@ -108,12 +109,15 @@ def write(
 
     Raises:
         NotFoundError: there is no group yet, or several and none was specified.
-        ConvenorError: the folder is not writable.
+        ConvenorError: the folder is not writable, or two formats share a file name.
         UnavailableError: a package needed for one of the formats is not installed.
     """
+    dialects = {ExportFormat.MARKDOWN, ExportFormat.GFM}
+    if dialects <= {*formats}:
+        raise ConvenorError("Please choose md or gfm: both write the same .md file.")
     with open_group(database_url, sig_id) as (database, group):
         paper, images = build_draft(database, group, as_of)
-        editable_formats = {ExportFormat.MARKDOWN, ExportFormat.DOCX} & {*formats}
+        editable_formats = {*dialects, ExportFormat.DOCX} & {*formats}
         if editable_formats and kind is PublicationKind.REPORT:
             paper_uploads.save_export_base(database, group.id, paper.markdown)
             checksums = summaries.new_checksums(paper.document)

@@ -13,6 +13,7 @@ from bot.domain.whitepaper.changes import with_titles
 from bot.domain.whitepaper.editions import (
     ExportFormat,
     PublicationKind,
+    format_in_slack,
     names_version,
     parse_export_request,
     parse_publication,
@@ -85,7 +86,8 @@ def draft_command(request: Request, text: str) -> None:
         )
         files, error = pdf_and_word(edition, draft.pictures)
         comment = draft_views.file_comment(edition)
-        outcome = upload_publication(uploader, files | draft.files(), comment=comment)
+        files |= draft.files(format_in_slack(ExportFormat.MARKDOWN, edition))
+        outcome = upload_publication(uploader, files, comment=comment)
         is_first = not snapshot.editions or snapshot.editions[0].id == edition.id
         changes = "" if is_first else with_titles(edition.summary, snapshot)
         uploader.show(draft_views.draft_ready(draft, outcome, changes, error))
@@ -197,7 +199,7 @@ def _requested_export(
     edition, images = published or request.read(
         edition_service.get_edition, version=version
     )
-    return requested, edition, images
+    return format_in_slack(requested, edition), edition, images
 
 
 def export_command(request: Request, text: str) -> None:

@@ -14,6 +14,7 @@ from bot.cli import demo_group
 from bot.cli.common import open_group
 from bot.domain.whitepaper import PUBLISHED
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
+from bot.domain.whitepaper.gfm import to_gfm
 from bot.services.whitepaper.editions import snapshot_for_operator
 from storage import migrate
 from storage.common.database import open_database
@@ -32,9 +33,7 @@ NOTICE = (
     "> Convenor generated this paper from [the demo's](demo.md) fictional group. "
     "The text is model-written.\n\n"
 )
-FRONT_MATTER = re.compile(r"\A---\n.*?\n---\n+", re.DOTALL)
-MARKER = re.compile(r"^<!--.*-->\n", re.MULTILINE)
-ANCHOR = re.compile(r"(?:\[\])?\{#([\w-]+)\}")
+IMPORT_MARK = re.compile(r"(?ms)^<!--.*?-->\n| data-sig")
 IMAGE = re.compile(r"(?<=\]\()[\w-]+\.png")
 
 
@@ -53,9 +52,8 @@ def build_edition(folder: Path) -> PaperDraft:
 
 
 def for_github(draft: str) -> str:
-    """Return a draft without its editing markers, and with anchors in HTML."""
-    text = MARKER.sub("", FRONT_MATTER.sub("", draft))
-    text = ANCHOR.sub(r'<a id="\1"></a>', text)
+    """Return a draft in GitHub's dialect, without what only an import needs."""
+    text = IMPORT_MARK.sub("", to_gfm(draft)).lstrip()
     text = IMAGE.sub(rf"{IMAGE_PREFIX}\g<0>", text)
     return NOTICE + text
 

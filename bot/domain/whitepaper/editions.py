@@ -97,6 +97,13 @@ class ExportFormat(LabelledEnum):
     PDF = "pdf", "PDF"
     DOCX = "docx", "a Word document"
     CANVAS = "canvas", "a canvas"
+    GFM = "gfm", "Markdown"
+
+
+def format_in_slack(form: ExportFormat, edition: Edition) -> ExportFormat:
+    """Return GFM for a draft's Markdown; a published file must match its checksum."""
+    is_draft = edition.state is EditionState.DRAFT
+    return ExportFormat.GFM if is_draft and form is ExportFormat.MARKDOWN else form
 
 
 _FORMATS = {str(form): form for form in ExportFormat} | {

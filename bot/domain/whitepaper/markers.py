@@ -20,6 +20,7 @@ from typing import NamedTuple
 from bot.domain.common.encodings import decode_unambiguous
 from bot.domain.common.errors import ImportRejectedError, InvalidInputError
 from bot.domain.common.text import digest
+from bot.domain.whitepaper.gfm import from_gfm
 from bot.domain.whitepaper.models import Section
 
 _SHA_DIGITS = 8
@@ -155,7 +156,7 @@ class _SectionMarker(NamedTuple):
 
 
 def decode_draft(data: bytes) -> str:
-    """Decode a file and normalise its line endings.
+    """Decode a file, and normalise its line endings and its Markdown dialect.
 
     Raises:
         ImportRejectedError: It is too large, or not text.
@@ -171,7 +172,7 @@ def decode_draft(data: bytes) -> str:
         raise import_error(
             "It isn't a text file. Please upload a Word (.docx) or Markdown (.md) file."
         )
-    return text
+    return from_gfm(text)
 
 
 def require_size(size: int) -> None:

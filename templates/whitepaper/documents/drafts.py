@@ -26,7 +26,7 @@ from bot.domain.whitepaper.editions import (
     stamp,
 )
 from templates.common.words import count, first_of, long_date
-from templates.whitepaper.documents.export import file_name
+from templates.whitepaper.documents.export import export, file_name
 from templates.whitepaper.documents.pages import (
     embed_pictures,
     read_front_matter,
@@ -91,11 +91,11 @@ class PaperDraft:
         """The gaps in the paper, as unescaped sentences."""
         return describe_gaps(self.document.missing)
 
-    def files(self) -> dict[str, bytes]:
+    def files(self, dialect: ExportFormat = ExportFormat.MARKDOWN) -> dict[str, bytes]:
         """Return the files by name; the same edition gives the same bytes."""
         page = embed_pictures(self.page, self.pictures)
         return {
-            file_name(self.version, ExportFormat.MARKDOWN): self.markdown.encode(),
+            file_name(self.version, dialect): export(self.edition, dialect).content,
             file_name(self.version, ExportFormat.HTML): page,
         } | {picture.name: picture.content for picture in self.pictures}
 

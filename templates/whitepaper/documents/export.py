@@ -10,6 +10,7 @@ from bot.domain.practices.images import Picture
 from bot.domain.whitepaper import PUBLISHED, Edition
 from bot.domain.whitepaper.document import Document
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
+from bot.domain.whitepaper.gfm import to_gfm
 from bot.domain.whitepaper.markers import metadata_of
 from bot.memory import budget
 from templates.common.text import yaml_string
@@ -28,6 +29,8 @@ _NOT_IN_FILE_NAME = re.compile(r"[^A-Za-z0-9.-]+")
 
 def file_name(version: str, form: str, name: str = _FILE_PREFIX) -> str:
     """Return the name of an edition's file."""
+    if form == ExportFormat.GFM:
+        form = ExportFormat.MARKDOWN
     if not version:
         return f"{name.removesuffix('-')}.{form}"
     safe_version = _NOT_IN_FILE_NAME.sub("-", version).strip(".-") or "draft"
@@ -65,6 +68,8 @@ def export(
         language = front_matter.language
         page = render_page(text, title=title, language=language, pictures=pictures)
         return ExportedFile(content=embed_pictures(page, pictures))
+    if form is ExportFormat.GFM:
+        text = to_gfm(text)
     return ExportedFile(content=text.encode())
 
 

@@ -62,7 +62,7 @@ def test_draft_is_one_message_and_check_sets_title(slack, convenor):
     wait_for_message(slack, chair, "Care that travels")
 
     paper = draft(slack, chair)["md"]
-    assert "# Care that travels {#title-page}\n\nLessons\n" in paper
+    assert '# Care that travels <a id="title-page" data-sig></a>\n\nLessons\n' in paper
     assert 'accent: "00666B"' in paper
     assert "**Contact:** a@example.org" in paper
     assert slack.complaints == []

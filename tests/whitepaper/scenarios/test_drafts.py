@@ -80,7 +80,7 @@ def test_cli_writes_same_bytes(slack, convenor, settings, tmp_path):
         settings.database_url,
         tmp_path / "paper",
         as_of=date(2001, 1, 1),
-        formats=[ExportFormat.MARKDOWN, ExportFormat.HTML],
+        formats=[ExportFormat.GFM, ExportFormat.HTML],
     )
 
     assert {path.suffix[1:]: path.read_text("utf-8") for path in paths} == paper

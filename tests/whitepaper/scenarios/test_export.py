@@ -11,6 +11,7 @@ import pytest
 from bot.cli import whitepaper
 from bot.domain.whitepaper import EditionState
 from bot.domain.whitepaper.editions import ExportFormat
+from bot.domain.whitepaper.gfm import to_gfm
 from storage.group import sigs
 from storage.whitepaper import editions
 from templates.whitepaper.documents import drafts as documents
@@ -66,7 +67,7 @@ def test_member_gets_every_format_by_dm(slack, convenor, edition):
         assert file.name == f"white-paper-0.1.{form}"
         contents[form] = member.download(file)
 
-    assert contents[ExportFormat.MARKDOWN].decode() == edition.markdown
+    assert contents[ExportFormat.MARKDOWN].decode() == to_gfm(edition.markdown)
     assert contents[ExportFormat.HTML].startswith(b"<!DOCTYPE html>")
     assert contents[ExportFormat.PDF].startswith(b"%PDF-1.7")
     assert zipfile.ZipFile(BytesIO(contents[ExportFormat.DOCX])).testzip() is None
@@ -87,7 +88,10 @@ def test_cli_writes_same_bytes(slack, convenor, settings, tmp_path):
     }
 
     paths = whitepaper.write(
-        settings.database_url, tmp_path, as_of=date(2001, 1, 1), formats=FILES
+        settings.database_url,
+        tmp_path,
+        as_of=date(2001, 1, 1),
+        formats=[ExportFormat.GFM, *FILES[1:]],
     )
 
     assert [path.read_bytes() for path in paths] == list(from_slack.values())
@@ -200,7 +204,7 @@ def test_refused_upload_suggests_cli(slack, convenor, edition, caplog):
     member.command("/whitepaper", "export md", channel=CHANNEL)
     slack.wait_until(lambda: dms_with(member, "I'm not allowed to upload files here"))
 
-    assert dms_with(member, "`convenor whitepaper draft --format md`")
+    assert dms_with(member, "`convenor whitepaper draft --format gfm`")
 
 
 def test_disabled_dms_are_reported(slack, convenor, edition, caplog):
@@ -242,3 +246,12 @@ def test_guest_gets_the_published_edition_but_no_draft(slack, convenor, edition)
     guest.command("/whitepaper", "export md 1.1", channel=CHANNEL)
     slack.wait_until(lambda: messages_with(guest, CHANNEL, "can read drafts"))
     assert len(received_files(guest)) == 1
+
+
+def test_markdown_of_a_draft_shows_no_ids(slack, convenor, edition):
+    member = slack.person("UMEMBER")
+
+    file = export(slack, member, "md")
+
+    assert file.name == "white-paper-0.1.md"
+    assert b"{#" not in member.download(file)

@@ -21,14 +21,14 @@ def paper(sqlite_database):
     return seed_paper(sqlite_database)
 
 
-@pytest.fixture
-def draft(paper, sqlite_url, tmp_path):
+@pytest.fixture(params=[ExportFormat.MARKDOWN, ExportFormat.GFM])
+def draft(request, paper, sqlite_url, tmp_path):
     """Return a function that writes a draft with the CLI and returns its path."""
 
     def write_draft():
         day = paper.group.clock().date()
         files = whitepaper.write(
-            sqlite_url, tmp_path / "out", as_of=day, formats=[ExportFormat.MARKDOWN]
+            sqlite_url, tmp_path / "out", as_of=day, formats=[request.param]
         )
         return files[0]
 
@@ -60,6 +60,22 @@ def delete_base(paper):
 
 def test_unedited_cli_draft_has_nothing_to_import(draft, reimport):
     assert reimport(draft()).endswith("There is nothing to import.\n")
+
+
+def test_own_markup_is_imported_as_typed(paper, draft, reimport):
+    text = 'Use {#x} or <a id="p-1"></a>.\n\n```\n## Code {#y}\n```'
+
+    reimport(draft(), ("Our method.", text))
+
+    assert text in paper.body("introduction")
+    assert reimport(draft()).endswith("There is nothing to import.\n")
+
+
+def test_one_dialect_does_not_overwrite_the_other(sqlite_url, tmp_path):
+    args = ["whitepaper", "draft", "--format", "md", "--format", "gfm"]
+    args += ["--database-url", sqlite_url, "--output", str(tmp_path)]
+
+    assert "choose md or gfm" in CliRunner().invoke(app, args).output
 
 
 def test_cli_draft_creates_no_edition(paper, draft):
