@@ -26,6 +26,7 @@ from datetime import datetime, timedelta
 from operator import attrgetter
 
 from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
+from bot.domain.common.references import RecordKind, is_reference, parse
 from bot.domain.common.text import normalise, normalise_line, shorten
 from bot.domain.recommendations.models import (
     BLANK,
@@ -75,8 +76,21 @@ _ADDRESSEE_PATTERNS = {
 NEEDS_OTHER = {RecommendationStatus.MERGED, RecommendationStatus.SUPERSEDED}
 
 
+def split_references(text: str) -> list[str]:
+    """Split a list such as "P-1, P-4 and P-7"."""
+    words = re.split(r"[\s,;&+]+", text)
+    return [word for word in words if word.lower() not in {"", "and"}]
+
+
 def from_sentence(sentence: str) -> Recommendation:
-    """Prefill a recommendation from a sentence, inferring its addressees."""
+    """Prefill a recommendation from a sentence, inferring its addressees.
+
+    A text that only lists practices is taken as the evidence.
+    """
+    words = split_references(sentence)
+    if words and all(is_reference(word, RecordKind.PRACTICE) for word in words):
+        numbers = (parse(word, RecordKind.PRACTICE) for word in words)
+        return replace(BLANK, evidence=tuple(dict.fromkeys(numbers)))
     subject = _SHOULD.split(sentence[:_MAX_SUBJECT], maxsplit=1)
     slugs = (
         slug for slug, words in _ADDRESSEE_PATTERNS.items() if words.search(subject[0])

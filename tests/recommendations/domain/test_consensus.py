@@ -28,6 +28,7 @@ from bot.domain.recommendations.rounds import (
     RoundTally,
     Stance,
 )
+from bot.domain.recommendations.rules import from_sentence
 
 from support.factories_paper import make_recommendation
 
@@ -365,3 +366,17 @@ def test_only_current_ones_have_an_open_round_and_rounds_increase(events):
 
     assert numbers == sorted(numbers)
     assert record.recommendation.number == 3
+
+
+@pytest.mark.parametrize("text", ["P-1 P-4 P-7", "p1, P-4 and P-7, P-1"])
+def test_practice_references_alone_become_the_evidence(text):
+    start = from_sentence(text)
+
+    assert (start.evidence, start.statement) == ((1, 4, 7), "")
+
+
+@pytest.mark.parametrize("text", ["Copy P-1", "P-1 R-2", "2030", "and", ""])
+def test_any_other_text_stays_the_wording(text):
+    start = from_sentence(text)
+
+    assert (start.evidence, start.statement) == ((), text)
