@@ -46,6 +46,8 @@ from storage.tables import (
     WhitePaperRow,
 )
 
+# The round number under which a proposer's endorsement is stored.
+NO_ROUND = 0
 _ROWS = TableQuery(
     Recommendation,
     RecommendationRow,
@@ -160,19 +162,14 @@ def _in_consultation(session: Session, sig_id: int) -> set[int]:
 def _records_of(
     session: Session, rows: Sequence[Row], rounds: Mapping[int, Sequence[Round]]
 ) -> tuple[RecommendationRecord, ...]:
-    ids = [row.id for row in rows if row.id in rounds]
+    ids = [row.id for row in rows]
     positions = _POSITIONS.by(session, "recommendation_id", recommendation_id=ids)
     last = {id_: history[-1] for id_, history in rounds.items()}
     records = []
     for row, recommendation in _with_links(session, rows):
         latest = last.get(row.id)
-        stances = []
-        if latest:
-            stances = [
-                stance
-                for number, stance in positions[row.id]
-                if number == latest.number
-            ]
+        current = latest.number if latest else NO_ROUND
+        stances = [stance for number, stance in positions[row.id] if number == current]
         record = record_of(
             RecommendationRecord,
             row,
@@ -274,16 +271,28 @@ def save_position(
     values = values_of(position, table) | {"person_id": person_id}
     key = {
         "recommendation_id": record.id,
-        "number": record.round.number if record.round else 0,
+        "number": record.round.number if record.round else NO_ROUND,
         "cluster_id": cluster_id,
     }
     upsert(session, table, key, values)
 
 
+def delete_endorsement(session: Session, record: RecommendationRecord) -> None:
+    """Delete the endorsement that the proposer gave before any round."""
+    table = RecommendationPositionRow
+    delete_rows(session, table, recommendation_id=record.id, number=NO_ROUND)
+
+
+def carry_endorsement(session: Session, record: RecommendationRecord) -> None:
+    """Make the proposer's endorsement its reply in the first round."""
+    key = {"recommendation_id": record.id, "number": NO_ROUND}
+    update_rows(session, RecommendationPositionRow, {"number": 1}, **key)
+
+
 def voters(session: Session, record: RecommendationRecord) -> dict[int, int | None]:
     """Return who gave each cluster's reply in the latest round, by cluster id."""
     table = RecommendationPositionRow
-    number = record.round.number if record.round else 0
+    number = record.round.number if record.round else NO_ROUND
     return pairs(
         session,
         table.cluster_id,

@@ -154,20 +154,22 @@ def load_recommendations(rows: GroupRows) -> list[RecommendationRecord]:
     rounds = rows.by_parent(RecommendationRoundRow.recommendation_id, "number")
     positions = rows.by_parent(RecommendationPositionRow.recommendation_id)
 
+    def positions_of(record_id: int, number: int) -> tuple[PositionRecord, ...]:
+        in_round = (row for row in positions[record_id] if row.number == number)
+        records = [rows.record(PositionRecord, row) for row in in_round]
+        return sorted_by(records, "said_at", "cluster")
+
     def to_record(row: RecommendationRoundRow) -> RoundRecord:
-        in_round = (
-            p for p in positions[row.recommendation_id] if p.number == row.number
-        )
-        records = [
-            rows.record(PositionRecord, recommendation) for recommendation in in_round
-        ]
-        return rows.record(
-            RoundRecord, row, positions=sorted_by(records, "said_at", "cluster")
-        )
+        replies = positions_of(row.recommendation_id, row.number)
+        return rows.record(RoundRecord, row, positions=replies)
 
     return [
         rows.record(
-            RecommendationRecord, p, row, rounds=(*map(to_record, rounds[row.id]),)
+            RecommendationRecord,
+            p,
+            row,
+            rounds=(*map(to_record, rounds[row.id]),),
+            positions=positions_of(row.id, recommendation_rows.NO_ROUND),
         )
         for row, p in recommendation_rows.with_rows(rows.session, sig_id=rows.sig_id)
     ]
@@ -182,6 +184,13 @@ def save_recommendations(rows: GroupRows, document: ExchangeDocument) -> None:
         rows.update(
             stored[record.number], record, leave=Recommendation.__dataclass_fields__
         )
+        for position in record.positions:
+            rows.get_or_add(
+                RecommendationPositionRow,
+                position,
+                recommendation_id=stored[record.number].id,
+                number=recommendation_rows.NO_ROUND,
+            )
         for round_ in record.rounds:
             round_key = {
                 "recommendation_id": stored[record.number].id,

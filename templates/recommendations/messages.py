@@ -359,6 +359,9 @@ def _detail_lines(view: RecommendationView) -> Iterator[str]:
             f"*Dissenting opinion{included}:* "
             f"{mrkdwn(truncate(value.dissent, MAX_TEXT))}"
         )
+    if view.tally.support and not (record.round or record.has_outdated_replies):
+        names = (view.names.get(key, key) for key in view.tally.endorsed_by)
+        yield f"*Endorsed by:* {mrkdwn(', '.join(names))}"
     if view.author:
         yield f"_Proposed by {mrkdwn(view.author)}_"
 

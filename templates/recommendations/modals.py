@@ -21,6 +21,7 @@ from bot.domain.recommendations.amendments import (
     is_wording_agreed,
 )
 from bot.domain.recommendations.rounds import (
+    ENDORSE_FIELD,
     REASON_LIMIT,
     RecommendationRecord,
     RecommendationResult,
@@ -136,16 +137,18 @@ def edit_modal(
     addressees = {slug: recommendation_labels.ADDRESSEES[slug] for slug in ADDRESSEES}
     themes = {theme.slug: theme.label for theme in options.themes}
     is_adopted = initial.status is RecommendationStatus.ADOPTED
+    asks_kind = record and is_wording_agreed(record) and not options.endorser
     blocks = (
         forms.note(_ADOPTED) if is_adopted else None,
         fields.input_for(FIELDS["statement"], initial.statement),
         fields.input_for(FIELDS["title"], initial.title, required=False),
-        _kind_input() if record and is_wording_agreed(record) else None,
+        _kind_input() if asks_kind else None,
         fields.input_for(FIELDS["rationale"], initial.rationale, required=False),
         forms.multi_select(
             "addressees", "Addressed to", addressees, initial.addressees, required=True
         ),
         forms.multi_select("evidence", "Supporting practices", practices, evidence),
+        _endorsement_input(options.endorser.name, record) if options.endorser else None,
         forms.multi_select("themes", "Themes", themes, initial.themes),
         fields.input_for(
             FIELDS["horizon"], initial.horizon, words=recommendation_labels.HORIZONS
@@ -154,6 +157,16 @@ def edit_modal(
     meta = _meta(state, sig_id, record) | ({AMENDS: 1} if is_adopted else {})
     view = forms.modal(EDIT_MODAL, meta, blocks, title="Recommendation")
     return ExpandableModal(view, Recommendation)
+
+
+def _endorsement_input(cluster: str, record: RecommendationRecord | None) -> Block:
+    return forms.checkboxes(
+        ENDORSE_FIELD,
+        "Endorsement",
+        {"yes": f"Endorse on behalf of {cluster}"},
+        ["yes"] if record and record.positions else [],
+        hint="If it's adopted, the paper will name your cluster under “Endorsed by”.",
+    )
 
 
 def _kind_input() -> Block:

@@ -201,7 +201,7 @@ class RecommendationRecord(Recommendation):
     """A recommendation with its consultation rounds.
 
     ``other`` is the number of the recommendation that replaced it. ``reason`` explains
-    a replacement or rejection.
+    a replacement or rejection. ``positions`` were taken before any round.
     """
 
     author: Annotated[str | None, PERSON] = None
@@ -212,6 +212,9 @@ class RecommendationRecord(Recommendation):
     rounds: Annotated[
         tuple[RoundRecord, ...],
         NestedRecords(RoundRecord, by="number", says="Round {} appears twice."),
+    ] = ()
+    positions: Annotated[
+        tuple[PositionRecord, ...], NestedRecords(PositionRecord, by="cluster")
     ] = ()
 
     @property
@@ -253,6 +256,8 @@ def _merge_recommendation(
         )
     merged = replace(new, rounds=sorted_by(rounds.values(), "number"))
     merged = fill_empty(merged, old, "author", "author_cluster")
+    # An older file must not bring back an endorsement that has been withdrawn.
+    merged = copy_fields(merged, old, "positions")
     is_same_state = (new.statement, new.progress) == (old.statement, old.progress)
     if is_same_state and old.has_outdated_replies:
         # Files from earlier releases lack the flag.

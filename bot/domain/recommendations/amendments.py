@@ -112,6 +112,8 @@ def amended(
             f"The clusters are being consulted on {record.ref}, so its substance "
             "can't be changed until the consultation closes."
         )
+    if record.is_new_proposal:
+        return replace(changed, positions=())
     return replace(changed, has_outdated_replies=True)
 
 

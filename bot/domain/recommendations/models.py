@@ -22,7 +22,7 @@ from bot.domain.common.records import (
     declared_fields,
 )
 from bot.domain.common.references import RecordKind, label
-from bot.domain.group.clusters import Theme
+from bot.domain.group.clusters import Cluster, Theme
 from bot.domain.practices import Provenance
 
 # In the order in which the paper groups them.
@@ -58,7 +58,7 @@ class Recommendation:
     """A recommendation; ``evidence`` and ``decision`` are record numbers.
 
     ``endorsed_by`` holds the keys of the clusters that explicitly supported it in its
-    last round.
+    last round or, before any round, when proposing it.
     """
 
     number: Annotated[int, Numbered(RecordKind.RECOMMENDATION)]
@@ -96,10 +96,14 @@ class Recommendation:
 
 
 class RecommendationOptions(NamedTuple):
-    """The modal's options: themes, and practice titles by reference."""
+    """The modal's options: themes, and practice titles by reference.
+
+    ``endorser`` is the cluster for which the caller may endorse the proposal.
+    """
 
     themes: Sequence[Theme]
     practices: Mapping[str, str]
+    endorser: Cluster | None = None
 
 
 FIELDS = {spec.attribute: spec for spec in declared_fields(Recommendation)}

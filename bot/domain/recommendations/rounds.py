@@ -20,6 +20,7 @@ from bot.domain.common.text import digest
 from bot.domain.group.successions import Lineage
 from bot.domain.recommendations.models import Recommendation, RecommendationStatus
 
+ENDORSE_FIELD = "endorse"
 REASON_LIMIT = 1000
 # The clusters that must be behind a recommendation, counting the one that proposed it.
 MIN_SUPPORTERS = 2
@@ -68,6 +69,7 @@ class Round:
 class RecommendationRecord:
     """A stored recommendation, with the ``positions`` from its last round.
 
+    Before any round, the only position is the proposer's endorsement, if it gave one.
     ``other`` is the number of the recommendation it was merged into or superseded by.
     ``has_outdated_replies`` means that its substance has changed since it was adopted
     or the clusters replied, and that no round on the new wording has closed yet.
@@ -99,6 +101,11 @@ class RecommendationRecord:
     def is_open(self) -> bool:
         """Whether it is still undecided."""
         return self.status in OPEN
+
+    @property
+    def is_new_proposal(self) -> bool:
+        """Whether it is undecided, and at most its proposer has taken a position."""
+        return self.is_open and self.round is None and not self.has_outdated_replies
 
     @property
     def has_open_round(self) -> bool:

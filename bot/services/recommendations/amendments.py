@@ -46,7 +46,10 @@ def save_edit(
     kind: ChangeKind | None,
 ) -> RecommendationRecord:
     """Store an edit of a locked record; rewording an adopted one is announced."""
-    saved = recommendation_rows.update(work.session, amended(record, edited, kind))
+    changed = amended(record, edited, kind)
+    if record.positions and not changed.positions:
+        recommendation_rows.delete_endorsement(work.session, record)
+    saved = recommendation_rows.update(work.session, changed)
     work.audit("edited", "recommendation", saved.id)
     is_adopted = record.status is RecommendationStatus.ADOPTED
     if is_adopted and recommendation_rules.is_reworded(record.recommendation, edited):

@@ -1,13 +1,13 @@
 """Use cases for viewing, proposing and editing recommendations."""
 
-import re
 from dataclasses import replace
 
-from bot.domain.common.errors import NotAllowedError
+from bot.domain.common.errors import InvalidInputError, NotAllowedError
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import LEADERS, Permission
 from bot.domain.common.references import RecordKind, is_reference, parse
+from bot.domain.group.clusters import Cluster
 from bot.domain.practices import IN_REVIEW
 from bot.domain.practices.models import DECIDED
 from bot.domain.recommendations import (
@@ -29,9 +29,12 @@ from bot.domain.recommendations.amendments import (
     with_current_title,
 )
 from bot.domain.recommendations.rounds import (
+    ENDORSE_FIELD,
+    ClusterStance,
     RecommendationRecord,
     RecommendationResult,
     RecommendationView,
+    Stance,
     changed_since,
     tally_round,
 )
@@ -113,6 +116,7 @@ _CLOSED = {
     RecommendationStatus.MERGED,
     RecommendationStatus.SUPERSEDED,
 }
+_ENDORSEMENT_DENIED = "You can't endorse this for a cluster now. Please untick the box."
 _EDIT_DENIED = "Only the author and the editors can edit this recommendation."
 
 
@@ -164,9 +168,49 @@ def form_options(
         for p in practice_rows.list_numbered(work.session, work.sig.id)
         if p.status in DECIDED | IN_REVIEW or p.number in cited
     }
-    return RecommendationOptions(
-        theme_rows.themes(work.session, work.sig.id), practices
-    ), record
+    themes = theme_rows.themes(work.session, work.sig.id)
+    return RecommendationOptions(themes, practices, _endorser(work, record)), record
+
+
+def _endorser(
+    work: UserUnitOfWork, record: RecommendationRecord | None
+) -> Cluster | None:
+    """Return the caller's cluster, if they vote for it and this is its new proposal."""
+    own_id = work.caller.actor.speaks_for
+    if own_id is None or not work.may(Permission.VOTE):
+        return None
+    if record and not (record.is_new_proposal and record.author_cluster_id == own_id):
+        return None
+    seats = seats_of(work)
+    voting = {c.key: c for c in seats.clusters if c.key in seats.voting}
+    return voting.get(seats.voting_key_of(own_id) or "")
+
+
+def _save_endorsement(
+    work: UserUnitOfWork, record: RecommendationRecord, values: FormValues
+) -> RecommendationRecord:
+    """Record or withdraw the proposer's endorsement, if the form offered it."""
+    is_ticked = bool(values.get(ENDORSE_FIELD))
+    if ENDORSE_FIELD not in values or is_ticked == bool(record.positions):
+        return record
+    cluster = _endorser(work, record)
+    if cluster is None:
+        if is_ticked:
+            raise InvalidInputError({ENDORSE_FIELD: _ENDORSEMENT_DENIED})
+        return record
+    if is_ticked:
+        recommendation_rows.save_position(
+            work.session,
+            record,
+            ClusterStance(cluster=cluster.key, stance=Stance.SUPPORT, said_at=work.now),
+            cluster_id=cluster.id,
+            person_id=work.caller.person.id,
+        )
+    else:
+        recommendation_rows.delete_endorsement(work.session, record)
+    work.audit("answered", "recommendation", record.id)
+    number = record.recommendation.number
+    return recommendation_rows.find(work.session, work.sig.id, number)
 
 
 @command(Permission.PROPOSE_RECOMMENDATION)
@@ -185,6 +229,7 @@ def propose(
             cluster_id=work.caller.actor.speaks_for,
         )
         work.audit("proposed", "recommendation", record.id)
+        record = _save_endorsement(work, record, values)
         for chair in work.people_with(LEADERS):
             if chair.id != work.actor_id:
                 key = f"recommendation:{record.id}:proposed:{chair.id}"
@@ -213,11 +258,11 @@ def edit(
     recommendation_rows.lock(work.session, work.sig.id, number)
     record = _get_editable(work, number, amends=amends)
     edited = _parse_form(work, values, record.recommendation)
-    if edited == record.recommendation:
-        return success(work, record)
-    if record.version != version:
-        return stale_result(work, record, seen=seen)
-    return success(work, save_edit(work, record, edited, _parse_kind(values)))
+    if edited != record.recommendation:
+        if record.version != version:
+            return stale_result(work, record, seen=seen)
+        record = save_edit(work, record, edited, _parse_kind(values))
+    return success(work, _save_endorsement(work, record, values))
 
 
 def _parse_kind(values: FormValues) -> ChangeKind | None:
@@ -272,9 +317,7 @@ def _parse_evidence(work: UserUnitOfWork, form: FormReader) -> tuple[int, ...]:
     """Parse the selected practices; modals of earlier releases send typed numbers."""
     selected = form.values.get("evidence") or ()
     text = selected if isinstance(selected, str) else " ".join(selected)
-    references = [
-        word for word in re.split(r"[\s,;&+]+", text) if word.lower() not in {"", "and"}
-    ]
+    references = recommendation_rules.split_references(text)
     practices = practice_rows.list_numbered(work.session, work.sig.id)
     existing = {p.number for p in practices}
     numbers: list[int] = []

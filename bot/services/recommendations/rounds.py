@@ -76,6 +76,9 @@ def open_round(
     )
     if record.version != version:
         return stale_result(work, record, seen=seen)
+    # There is no proposer after a change of substance, or once its cluster has split.
+    if record.positions and not record.round and view_of(work, record).tally.proposer:
+        recommendation_rows.carry_endorsement(work.session, record)
     saved = recommendation_rows.update(work.session, opened)
     _announce(work, saved)
     work.audit("asked", "recommendation", saved.id)

@@ -117,6 +117,20 @@ def test_missing_older_revisions_are_added(database, file, tmp_path):
     ]
 
 
+@pytest.mark.parametrize("is_new", [True, False])
+def test_endorsement_comes_only_with_a_new_proposal(database, file, tmp_path, is_new):
+    proposal = file["recommendations"][0]
+    proposal["rounds"] = []
+    if not is_new:
+        import_json(database, file)
+    proposal["positions"] = [make_position("c", "support")]
+
+    import_json(database, file)
+
+    exported = export_to(database, tmp_path)["recommendations"][0]
+    assert exported.get("positions") == (proposal["positions"] if is_new else None)
+
+
 def test_latest_position_per_cluster_wins(database, file, tmp_path):
     import_json(database, file)
     other = copy.deepcopy(file)

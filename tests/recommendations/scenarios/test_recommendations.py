@@ -244,3 +244,21 @@ def start_second_round(convenor, **changes):
         version=record.version,
         values={"closes_on": (deps.clock().date() + timedelta(days=7)).isoformat()},
     )
+
+
+def test_proposer_endorses_in_the_form(slack, convenor):
+    member = slack.person("UMEMBER")
+    assign_role(convenor.deps.db, CHANNEL, "UMEMBER", Role.MEMBER, "EE")
+    member.command("/whitepaper", "recommend", channel=CHANNEL)
+    slack.wait_until(lambda: member.view is not None)
+    member.fill(VALUES | {"endorse": ["yes"]})
+    assert member.submit().errors == {}
+    slack.wait_until(lambda: "*Endorsed by:*" in str(member.messages(CHANNEL)))
+
+    member.press(messages_with(member, CHANNEL, "Saved as")[0], "Edit")
+    slack.wait_until(lambda: member.view is not None)
+    member.fill({"statement": "Regions should pay."})
+    assert member.submit().errors == {}
+
+    slack.wait_until(lambda: len(messages_with(member, CHANNEL, "Saved as")) == 2)
+    assert "*Endorsed by:*" in str(messages_with(member, CHANNEL, "Saved as")[-1])

@@ -225,3 +225,13 @@ def test_reply_racing_close_is_counted_or_rejected(vote, attempt):
     assert len(vote.view().tally.against) == accepted
     expected = Status.DISCUSSED if accepted else Status.ADOPTED
     assert ended.result().record.status is expected, attempt
+
+
+def test_split_proposer_does_not_second_its_own_proposal(vote):
+    values = VALUES | {"endorse": ["yes"]}
+    view = vote.do(recommendations.propose, vote.one, nonce="own", values=values)
+    vote.change(SuccessionKind.SPLIT, (vote.group.estonia,), new=("North", "South"))
+    day = vote.group.clock.moment.date() + timedelta(days=7)
+    args = {"version": view.record.version, "values": {"closes_on": day.isoformat()}}
+
+    assert not vote.do(rounds.open_round, None, number=2, **args).view.tally.support

@@ -1,5 +1,6 @@
 """Recommendation use cases: proposing, consulting, deciding and printing."""
 
+from dataclasses import replace
 from datetime import timedelta
 
 import pytest
@@ -13,6 +14,7 @@ from bot.domain.common.errors import (
 from bot.domain.common.outbox import OutboxMessage
 from bot.domain.common.permissions import Role
 from bot.domain.recommendations import RecommendationStatus as Status
+from bot.domain.recommendations.amendments import KIND_FIELD
 from bot.domain.recommendations.rounds import (
     ChairDecision,
     Facet,
@@ -28,6 +30,7 @@ from bot.services.recommendations import rounds
 from bot.services.whitepaper import outline
 from templates.recommendations import messages as cards
 
+from support import stored
 from support.factories import make_content
 from support.paper_group import seed_paper
 from support.review_group import DECLARED
@@ -675,3 +678,121 @@ def test_first_voter_is_told_only_of_a_colleagues_different_reply(ctx):
         reply(ctx, caller, Stance.OBJECT, reason=reason)
 
     assert [m.recipient for m in ctx.group.messages("vote_replaced")] == ["UEE"]
+
+
+# --- the proposer's endorsement -----------------------------------------------------
+
+ENDORSED = "**Endorsed by:** Estonia."
+
+
+def edit_as(ctx, caller, **changes):
+    return ctx.do(
+        recommendations.edit,
+        caller,
+        number=1,
+        version=get_view(ctx).record.version,
+        values=VALUES | {"statement": "Regions should pay."} | changes,
+        amends=True,
+    )
+
+
+@pytest.mark.parametrize("ticked", [["yes"], []])
+def test_direct_adoption_prints_the_proposers_endorsement(ctx, ticked):
+    assert propose(ctx, endorse=ticked) == propose(ctx, endorse=ticked)
+    decide(ctx, Status.ADOPTED)
+
+    assert (ENDORSED in ctx.draft()) is bool(ticked)
+
+
+@pytest.mark.parametrize("is_in_cluster", [True, False])
+def test_only_someone_who_speaks_for_a_cluster_can_endorse(ctx, is_in_cluster):
+    cluster = ctx.group.estonia if is_in_cluster else None
+    role = Role.SECRETARIAT if is_in_cluster else Role.MEMBER
+    caller = ctx.group.add(role, "UNEW", cluster)
+
+    options, _ = ctx.do(recommendations.form_options, caller)
+
+    assert options.endorser is None
+    with pytest.raises(InvalidInputError, match="can't endorse"):
+        propose(ctx, caller=caller, endorse=["yes"])
+
+
+def test_unconfirmed_member_cannot_endorse(ctx):
+    member = ctx.estonian
+    changes = {"is_confirmed": False}
+    stored.update(ctx.group.database, "membership", changes, person_id=member.person.id)
+    caller = replace(member, actor=replace(member.actor, **changes))
+
+    with pytest.raises(InvalidInputError, match="can't endorse"):
+        propose(ctx, caller=caller, endorse=["yes"])
+
+
+def test_proposers_endorsement_alone_does_not_carry_a_consultation(ctx):
+    propose(ctx, endorse=["yes"])
+    consult(ctx)
+    close_overdue(ctx)
+
+    assert get_view(ctx).record.status is Status.DISCUSSED
+    assert not consult(ctx).view.tally.support
+
+
+def test_proposers_endorsement_is_its_reply_until_it_objects(ctx):
+    propose(ctx, endorse=["yes"])
+    consult(ctx)
+    reply(ctx, ctx.latvian, Stance.SUPPORT)
+    close_overdue(ctx)
+    assert "**Endorsed by:** Estonia and Latvia." in ctx.draft()
+
+    reply(ctx, ctx.estonian, Stance.OBJECT, reason="Too costly.")
+
+    assert "**Endorsed by:** Latvia." in ctx.draft()
+
+
+@pytest.mark.parametrize(
+    ("who", "changes", "is_kept"),
+    [
+        ("chair", {KIND_FIELD: "editorial"}, True),
+        ("chair", {KIND_FIELD: "substance"}, False),
+        ("estonian", {"endorse": ["yes"]}, True),
+        ("estonian", {"endorse": [], "statement": VALUES["statement"]}, False),
+    ],
+)
+def test_editing_an_endorsed_proposal(ctx, who, changes, is_kept):
+    propose(ctx, endorse=["yes"])
+
+    edit_as(ctx, getattr(ctx, who), **changes)
+
+    assert not decide(ctx, Status.ADOPTED).awaits_chair
+    assert (ENDORSED in ctx.draft()) is is_kept
+
+
+def test_proposer_cannot_endorse_a_wording_that_they_have_not_seen(ctx):
+    version = propose(ctx).version
+    edit_as(ctx, ctx.chair)
+
+    values = VALUES | {"endorse": ["yes"]}
+    ctx.do(recommendations.edit, ctx.estonian, number=1, version=version, values=values)
+
+    assert not get_view(ctx).tally.support
+
+
+def test_endorsement_is_offered_only_to_the_proposer_before_a_consultation(ctx):
+    def endorser(caller):
+        return ctx.do(recommendations.form_options, caller, number=1)[0].endorser
+
+    propose(ctx)
+    assert endorser(ctx.estonian).name == "Estonia"
+    assert endorser(ctx.group.add(Role.CHAIR, "UNEW", ctx.group.latvia)) is None
+    consult(ctx)
+    close_overdue(ctx)
+    assert endorser(ctx.estonian) is None
+
+
+def test_endorsement_of_an_earlier_substance_is_not_a_reply(ctx):
+    propose(ctx, endorse=["yes"])
+    decide(ctx, Status.ADOPTED)
+
+    edit_as(ctx, ctx.chair)
+
+    assert ENDORSED not in ctx.draft()
+    assert not consult(ctx).view.tally.support
