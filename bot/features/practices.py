@@ -244,6 +244,12 @@ _COMMANDS = (
         ),
     ),
     Command(
+        "/practice difficulties",
+        handler=theme_handlers.difficulties_command,
+        use_case=theme_service.assign_difficulty_kinds,
+        help="set the kinds of difficulty of all practices; add P-7 for just one",
+    ),
+    Command(
         "/practice picture",
         "P-7",
         handler=images_handlers.picture_command,

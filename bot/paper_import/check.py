@@ -19,7 +19,7 @@ from bot.domain.whitepaper.former_layout import (
     without_layout_changes,
     without_new_facts,
 )
-from bot.domain.whitepaper.models import SUMMARY
+from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
 from bot.domain.whitepaper.record_fields import FACTS, FieldKey, RecordKey
 from bot.domain.whitepaper.reimport import (
     UNPLACED,
@@ -449,7 +449,7 @@ def _edited_automatic_lines(plan: PaperImportPlan) -> set[str]:
     """Return the lines that are saved with the editor's words and today's figures."""
     lines = set[str]()
     for edit in plan.clean_edits:
-        if edit.was_automatic or edit.key == SUMMARY:
+        if edit.was_automatic or edit.key in {SUMMARY, ANALYSIS}:
             lines |= set(plain_lines(edit.result)) - set(plain_lines(edit.current))
     return lines
 

@@ -1,5 +1,8 @@
 """Handles the inputs that all forms share: autosave, requirements and long menus."""
 
+from collections.abc import Mapping
+from typing import Any
+
 from bot.services.group import form_drafts
 from bot.slack.replies import update_view
 from bot.slack.router import Request, Router, SelectOptions, autosave
@@ -35,7 +38,11 @@ def _discard(request: Request) -> None:
 
 
 def update_requirements(request: Request) -> None:
-    view = requirements.updated(request.view)
+    update_open_form(request, requirements.updated(request.view))
+
+
+def update_open_form(request: Request, view: Mapping[str, Any]) -> None:
+    """Show a changed form to someone who is still filling it in."""
     if view != request.view:
         # The hash keeps a late update from replacing the form's next step.
         update_view(

@@ -6,6 +6,7 @@ Opening a link never changes anything, because mail clients prefetch links.
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from http import HTTPStatus
+from typing import Any
 
 from bot.domain.common.errors import ConvenorError, InvalidInputError, NotSavedError
 from bot.domain.common.file_positions import FilePosition, RawAnswer
@@ -14,6 +15,10 @@ from bot.domain.common.text import digest
 from bot.domain.group.mailboxes import LinkPurpose
 from bot.domain.meetings import Rsvp
 from bot.domain.practices import FOLLOW_UP_FIELDS, ShortFormAnswers, offline_form
+from bot.domain.practices.content import LESSON_FIELDS
+from bot.domain.practices.difficulties import DIFFICULTY_KINDS
+from bot.domain.practices.excerpts import EXCERPT_FIELDS
+from bot.domain.practices.follow_ups import open_lessons
 from bot.domain.practices.offline_form.answers import parse_answers
 from bot.services import practices, surveys
 from bot.services.email import subscriptions as subscription_service
@@ -24,14 +29,18 @@ from bot.services.practices import follow_ups
 from bot.slack.deps import Deps
 from handlers.overview import link_tasks
 from handlers.overview.link_requests import LinkRequest
-from templates.overview import link_pages, privacy_texts
+from templates.overview import link_pages, privacy_texts, task_pages
 from templates.overview.link_pages import NOTHING, SEND, WebPage
 from templates.practices import offline_form as offline_form_views
+from templates.practices import sentence_menus
+from templates.practices.form import PracticeFormValues
+from templates.practices.notifications import edited_for_author
 
 _ZONE_CHANGED = (
     "The time zone has changed since you opened this page. Please check the times and "
     "save again."
 )
+_SUBMITTED = "Your practice has been submitted for approval."
 _EMPTY = "Please give an answer, or use the other button to skip this."
 
 
@@ -140,18 +149,12 @@ def _share(request: LinkRequest, form: WebPage) -> WebPage:
 
 
 def _practice(request: LinkRequest) -> WebPage:
-    """Complete a practice idea one question at a time, then submit it."""
+    """Complete a practice idea one question at a time, submit it and add lessons."""
     practice_id = request.link.record_id
     if request["revision"].isdecimal():
-        revision = int(request["revision"][:9])
-        needed = request.deps.reviews
-        request.run(
-            follow_ups.confirm,
-            practice_id=practice_id,
-            revision=revision,
-            needed=needed,
-        )
-        return link_pages.thanks("Your practice has been submitted for approval.")
+        return _submit_practice(request)
+    if request["name"] == link_pages.LESSONS:
+        return _save_lessons(request)
     themes = request.run(practices.form_options).themes
     by_name = {q.name: q for q in offline_form_views.questions(themes)}
     if request["name"] in FOLLOW_UP_FIELDS:
@@ -161,7 +164,33 @@ def _practice(request: LinkRequest) -> WebPage:
         return link_pages.thanks("There are no more questions about this practice.")
     if pending.name is None:
         return link_pages.complete(pending)
+    if pending.name in LESSON_FIELDS:
+        return link_pages.lessons(pending.practice)
     return link_pages.question(pending, by_name[pending.name])
+
+
+def _submit_practice(request: LinkRequest) -> WebPage:
+    practice = request.run(
+        follow_ups.confirm,
+        practice_id=request.link.record_id,
+        revision=int(request["revision"][:9]),
+        needed=request.deps.reviews,
+    )
+    if open_lessons(practice):
+        return link_pages.lessons(practice, confirmation=_SUBMITTED)
+    return link_pages.thanks(_SUBMITTED)
+
+
+def _save_lessons(request: LinkRequest) -> WebPage:
+    ticked = request.ticked("difficulty_kinds")
+    changes = {
+        "difficulties": request["difficulties"],
+        "difficulty_kinds": tuple(kind for kind in DIFFICULTY_KINDS if kind in ticked),
+        "transfer": request["transfer"],
+    }
+    _save_answer(request, changes)
+    practice = request.run(practices.read, practice_id=request.link.record_id)
+    return task_pages.confirmation(edited_for_author(practice))
 
 
 def _answer(request: LinkRequest, question: offline_form.FormQuestion) -> None:
@@ -170,16 +199,27 @@ def _answer(request: LinkRequest, question: offline_form.FormQuestion) -> None:
     if request["do"] == NOTHING:
         request.run(follow_ups.skip_question, practice_id=practice_id, field=name)
         return
+    if name in EXCERPT_FIELDS and request.ticked(sentence_menus.menu_name(name)):
+        _save_answer(request, {name: request["text"]})
+        return
     parsed, problems = parse_answers(
         {name: RawAnswer(FilePosition(), _text(request))}, [question]
     )
     if problems:
         raise InvalidInputError({"text": problems[0].message})
-    changes = {name: getattr(parsed.content, name)}
+    _save_answer(request, {name: getattr(parsed.content, name)})
+
+
+def _save_answer(request: LinkRequest, changes: Mapping[str, Any]) -> None:
+    chosen = {
+        name: request.ticked(sentence_menus.menu_name(name)) for name in EXCERPT_FIELDS
+    }
     request.run(
         follow_ups.answer,
-        practice_id=practice_id,
-        change=lambda old: replace(old, **changes),
+        practice_id=request.link.record_id,
+        change=PracticeFormValues(content=changes, chosen=chosen).apply_to,
+        needed=request.deps.reviews,
+        is_about_lessons="difficulties" in changes,
     )
 
 

@@ -28,6 +28,11 @@ class LinkRequest:
     def __getitem__(self, name: str) -> str:
         return self.values.get(name, "")
 
+    def ticked(self, name: str) -> tuple[str, ...]:
+        """Return the values that were ticked in a group of checkboxes."""
+        keys = (key.partition(":") for key in self.values)
+        return tuple(value for group, _, value in keys if group == name)
+
     def run(self, use_case: UseCase[P, T], *args: P.args, **kwargs: P.kwargs) -> T:
         """Run a use case as the link's owner; wake the outbox after a submission."""
         result = use_case(self.deps.db, self.deps.clock, self.caller, *args, **kwargs)

@@ -1,6 +1,7 @@
 """Follow-up questions about a practice: answer, postpone or skip."""
 
 from bot.domain.common.permissions import Permission
+from bot.domain.practices.excerpts import with_chosen
 from bot.services import practices
 from bot.slack.router import Request, Router
 from handlers.practices.long_form import base_context, read_submission, with_options
@@ -11,6 +12,7 @@ from templates.practices.form import PracticeModalState
 
 def bind(on: Router) -> None:
     on.action(follow_ups.ANSWER, handler=_open)
+    on.action(follow_ups.CHOOSE_DIFFICULTY, handler=_open_with_difficulty)
     on.action(follow_ups.LATER, handler=_postpone)
     on.action(follow_ups.UNKNOWN, handler=_skip)
     on.form(form.QUESTION, on_submit=_submit_answer)
@@ -18,15 +20,23 @@ def bind(on: Router) -> None:
 
 def _open(request: Request) -> None:
     button = request.value_as(follow_ups.QuestionButton)
-    request = request.for_group(button.sig_id)
-    practice = request.read(practices.read, practice_id=button.practice_id)
+    _open_question(request.for_group(button.sig_id), button.practice_id, button.field)
+
+
+def _open_with_difficulty(request: Request) -> None:
+    choice = request.value_as(follow_ups.DifficultyChoice)
+    request = request.for_group(choice.sig_id)
+    _open_question(request, choice.practice_id, "difficulties", choice.sentence)
+
+
+def _open_question(request: Request, practice_id: int, name: str, *chosen: str) -> None:
+    practice = request.read(practices.read, practice_id=practice_id)
     state = PracticeModalState(
-        sig_id=button.sig_id, practice_id=practice.id, number=practice.number
+        sig_id=practice.sig_id, practice_id=practice.id, number=practice.number
     )
     context = with_options(request, base_context(request, practice, state))
-    request.open_modal(
-        follow_ups.question_modal(state, button.field, practice.content, context)
-    )
+    content = with_chosen(practice.content, name, chosen)
+    request.open_modal(follow_ups.question_modal(state, name, content, context))
 
 
 def _submit_answer(request: Request) -> Post:
@@ -36,6 +46,7 @@ def _submit_answer(request: Request) -> Post:
         practice_id=state.practice_id or 0,
         change=answers.apply_to,
         needed=request.deps.reviews,
+        is_about_lessons="difficulties" in answers.content,
     )
     return follow_ups.answered(question)
 

@@ -3,11 +3,13 @@
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
+from typing import Any
 
 from slack_sdk.models.views import View
 
 from bot import sandbox
 from bot.domain.common.content import is_description
+from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, is_reference
 from bot.domain.group.members import can_represent_cluster
@@ -30,15 +32,17 @@ from bot.services.group import members
 from bot.services.group.callers import Caller, require_permission
 from bot.services.group.members.onboarding import JoinResult
 from bot.slack.callers import NewcomerError, newcomer_origin
+from bot.slack.replies import AnyView
 from bot.slack.router import Request, Router, autosave
-from handlers.group.form_drafts import update_requirements
+from handlers.group.form_drafts import update_open_form, update_requirements
 from handlers.practices import long_form as long_form_handlers
 from handlers.practices.lookup import COMMAND, read_button
+from templates.common import expandable
 from templates.common.forms import pack_metadata
 from templates.common.messages import Post, as_view
 from templates.group import member_modals
 from templates.practices import buttons as practice_buttons
-from templates.practices import form, short_form
+from templates.practices import follow_ups, form, short_form
 from templates.practices import lists as practice_lists
 from templates.practices.form import PracticeModalState
 
@@ -48,6 +52,7 @@ def bind(on: Router) -> None:
     on.action(practice_lists.BEGIN, handler=_start_with_title)
     on.action(practice_buttons.CONTINUE, practice_buttons.COMPLETE, handler=_continue)
     on.action(practice_buttons.CONFIRM, handler=_allow_publication)
+    on.action(short_form.CONSENT, handler=_consent_changed)
     on.action(short_form.MORE, handler=_switch_to_long_form)
     on.action(short_form.NEWCOMER_VALUE, handler=_newcomer_input, anybody=True)
     on.form(form.IDEA, on_submit=_submit, expand=_current_form)
@@ -172,7 +177,21 @@ def _newcomer_draft(request: Request, sig_id: int) -> ShortFormAnswers | None:
 
 def _newcomer_input(request: Request) -> None:
     _save_newcomer_draft(request)
-    update_requirements(request)
+    if request.args.payload.get("block_id") == form.MAY_PRINT:
+        update_open_form(request, _with_current_sentences(request))
+    else:
+        update_requirements(request)
+
+
+def _consent_changed(request: Request) -> None:
+    autosave(request)
+    update_open_form(request, _with_current_sentences(request))
+
+
+def _with_current_sentences(request: Request) -> dict[str, Any]:
+    _, answers = long_form_handlers.read_submission(request)
+    idea = answers.idea or ShortFormAnswers()
+    return short_form.with_current_sentences(request.view, idea)
 
 
 def _save_newcomer_draft(request: Request) -> None:
@@ -263,6 +282,16 @@ def _switch_to_long_form(request: Request) -> None:
         request.open_modal(view)
 
 
+def _share_or_ask(request: Request) -> Practice | AnyView:
+    """Share the form's content, or offer its sentences if it lacks a result."""
+    try:
+        return _share(request)
+    except InvalidInputError as error:
+        if "result" not in error.fields:
+            raise
+        return expandable.with_notes(_with_current_sentences(request), error.fields)
+
+
 def _share(request: Request) -> Practice | View:
     """Share the form's content, warning first if it contains contact details."""
     state, answers = long_form_handlers.read_submission(request)
@@ -300,6 +329,7 @@ def _share(request: Request) -> Practice | View:
 def _confirmation(request: Request, practice: Practice) -> Post:
     if practice.status is PracticeStatus.IDEA:
         post = short_form.shared_as_idea(practice, request.caller.sig.licence)
+        post = follow_ups.with_lessons_question(post, practice)
     else:
         post = long_form_handlers.submission_confirmation(request, practice)
     _, answers = long_form_handlers.read_submission(request)
@@ -308,9 +338,9 @@ def _confirmation(request: Request, practice: Practice) -> Post:
     return post
 
 
-def _submit(request: Request) -> Post | View:
-    outcome = _share(request)
-    if isinstance(outcome, View):
+def _submit(request: Request) -> Post | AnyView:
+    outcome = _share_or_ask(request)
+    if not isinstance(outcome, Practice):
         autosave(request)
         return outcome
     _discard_newcomer_draft(request)
@@ -320,11 +350,11 @@ def _submit(request: Request) -> Post | View:
     return post
 
 
-def _submit_as_newcomer(request: Request) -> Post | View:
+def _submit_as_newcomer(request: Request) -> Post | AnyView:
     """Confirm a newcomer's practice, and ask for their cluster if it is not listed."""
-    outcome = _share(request)
+    outcome = _share_or_ask(request)
     joined: JoinResult = request.args.context["joined"]
-    if isinstance(outcome, View):
+    if not isinstance(outcome, Practice):
         return outcome
     _discard_newcomer_draft(request)
     post = _confirmation(request, outcome)

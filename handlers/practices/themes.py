@@ -1,15 +1,17 @@
-"""`/practice themes`: set the themes of all accepted practices, or of one."""
+"""`/practice themes` and `/practice difficulties`: classify all practices, or one."""
 
 from bot.domain.common.references import RecordKind, parse
 from bot.domain.practices import Practice
 from bot.services.practices import themes as theme_service
 from bot.slack.router import Request, Router
 from templates.common.messages import Post
+from templates.practices import difficulties as difficulty_views
 from templates.practices import themes as theme_views
 
 
 def bind(on: Router) -> None:
     on.form(theme_views.FORM, on_submit=_submit)
+    on.form(difficulty_views.FORM, on_submit=_submit_difficulties)
     on.action(*theme_views.ADD, handler=_add)
 
 
@@ -52,3 +54,18 @@ def _submit(request: Request) -> Post:
     unthemed = request.save(theme_service.assign, chosen=chosen)
     sig_id = request.caller.sig.id
     return theme_views.saved(len(chosen), unthemed=unthemed, sig_id=sig_id)
+
+
+def difficulties_command(request: Request, name: str) -> None:
+    number = parse(name, RecordKind.PRACTICE) if name.strip() else None
+    practices, _ = request.read(theme_service.form_data, number=number)
+    if practices:
+        request.open_modal(difficulty_views.form(request.new_modal_state(), practices))
+    else:
+        request.reply(theme_views.no_practices(request.caller.sig.id))
+
+
+def _submit_difficulties(request: Request) -> Post:
+    chosen = theme_views.read_changes(request.view)
+    request.save(theme_service.assign_difficulty_kinds, chosen=chosen)
+    return difficulty_views.saved(len(chosen), sig_id=request.caller.sig.id)

@@ -8,7 +8,7 @@ from functools import partial
 from slack_sdk.models.views import View
 
 from bot.domain.whitepaper import Section, SectionState
-from bot.domain.whitepaper.models import SUMMARY
+from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
 from bot.domain.whitepaper.outline import OutlineTemplate
 from bot.domain.whitepaper.sections import FORM_LIMIT, StoredSection
 from bot.services.actions import queries as action_queries
@@ -230,7 +230,8 @@ def edit_command(request: Request, name: str | int) -> None:
 
 def _default_text(request: Request, section: Section) -> str:
     """Return the text that is printed, if all or part of it is automatic."""
-    if not (section.key == SUMMARY or (section.is_opening and not section.has_words)):
+    is_live = section.key in {SUMMARY, ANALYSIS}
+    if not (is_live or (section.is_opening and not section.has_words)):
         return ""
     paper = request.read(edition_service.current_document)
     remember_automatic_text(request, paper)

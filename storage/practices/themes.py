@@ -1,4 +1,4 @@
-"""Storage for filing a practice under themes, without a new revision of its text."""
+"""Storage for classifying a practice, without a new revision of its text."""
 
 from collections.abc import Sequence
 
@@ -6,7 +6,7 @@ from sqlmodel import Session
 
 from bot.domain.practices.models import Practice
 from storage.common.queries import column
-from storage.common.statements import add_links, delete_rows, revise_rows
+from storage.common.statements import add_links, delete_rows, revise_rows, update_rows
 from storage.group.themes import theme_ids
 from storage.tables import PracticeRevisionRow, PracticeRow, PracticeThemeRow
 
@@ -25,4 +25,19 @@ def assign(session: Session, practice: Practice, slugs: Sequence[str]) -> None:
         owner = {"revision_id": revision_id}
         delete_rows(session, PracticeThemeRow, **owner)
         add_links(session, PracticeThemeRow, owner, "theme_id", ids)
+    revise_rows(session, PracticeRow, {}, id=practice.id)
+
+
+def assign_difficulty_kinds(
+    session: Session, practice: Practice, kinds: Sequence[str]
+) -> None:
+    """Set the kinds in a locked practice's accepted and latest revisions."""
+    for revision in {practice.revision, practice.accepted_revision} - {None}:
+        update_rows(
+            session,
+            PracticeRevisionRow,
+            {"difficulty_kinds": kinds},
+            practice_id=practice.id,
+            revision=revision,
+        )
     revise_rows(session, PracticeRow, {}, id=practice.id)

@@ -106,6 +106,9 @@ class PracticeRevisionRow(Table, WithId, columns_of(PracticeContent), table=True
     links: UserText[list[str]] = json_field(default=())
     provenance: UserText[list[Json]] = json_field(default=())
     formatted: SystemText[list[str]] = json_field(default=())
+    difficulty_kinds: SystemText[list[str]] = Field(
+        (), sa_type=sa.JSON, sa_column_kwargs={"server_default": sa.text("'[]'")}
+    )
 
 
 class PracticeThemeRow(Table, table=True):

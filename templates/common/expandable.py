@@ -47,7 +47,7 @@ _DRAFT_BANNER = f"{_TRANSIENT_PREFIX}unsent"
 _METADATA_LIMIT = 2700
 _VALUE_LIMIT = 80
 _DRAFT_NAME_LIMIT = 30
-_NEVER_SAVED = {"email", "consent", "visibility", "printed_name"}
+_NEVER_SAVED = {"email", "consent", "publish", "visibility", "printed_name"}
 _CONSENTS = {"consent", "publish"}
 _ON_KEYSTROKE = DispatchActionConfig(trigger_actions_on=["on_character_entered"])
 

@@ -12,6 +12,7 @@ from templates.email import plain_text
 from templates.email.messages import EmailLinks
 from templates.practices import buttons as practice_buttons
 from templates.practices import corrections as correction_views
+from templates.practices import follow_ups
 
 # These get one link, to the page of the message's own record.
 _RECORD_LINKS = {
@@ -61,6 +62,9 @@ def _page_of(action_id: str, value: str) -> tuple[LinkPurpose, int] | None:
             return LinkPurpose.EDIT, practice_buttons.read_target(value).practice_id
         case practice_buttons.CONFIRM | practice_buttons.COMPLETE:
             return LinkPurpose.PRACTICE, practice_buttons.read_target(value).practice_id
+        case follow_ups.ANSWER:
+            question = follow_ups.QuestionButton.parse(value)
+            return LinkPurpose.PRACTICE, question.practice_id
         case correction_views.OBJECT:
             return LinkPurpose.OBJECTION, correction_views.read_target(value).id
         case action_formatting.DONE:

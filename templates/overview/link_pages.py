@@ -10,17 +10,21 @@ from bot.domain.polls import VoterAnswers
 from bot.domain.practices import Practice, PracticeStatus, offline_form
 from bot.domain.practices.content import LABELS, PLACE_LABEL
 from bot.domain.practices.corrections import TEXT_FIELDS
+from bot.domain.practices.difficulties import DIFFICULTY_KINDS
+from bot.domain.practices.excerpts import EXCERPT_FIELDS, sentence_choices
 from bot.domain.practices.follow_ups import FollowUpQuestion
 from bot.domain.surveys import SurveyView
 from templates.email.upcoming import format_time
 from templates.group import labels as group_labels
 from templates.overview.privacy_texts import ASK_THE_CHAIR
+from templates.practices import follow_ups, sentence_menus
 from templates.practices.formatting import sections_of
 from templates.surveys.messages import closing_date
 from templates.whitepaper.site import builder as site_builder
 
 SEND = "send"
 NOTHING = "nothing"
+LESSONS = "lessons"
 RSVP_LABELS = {"yes": "Yes", "maybe": "Maybe", "no": "No"}
 _AVAILABILITY_LABELS = {"yes": "Yes", "if_need_be": "If need be", "no": "No"}
 _TEXT_INPUTS = ("what", "where", "result", "text", "reason", *TEXT_FIELDS)
@@ -32,12 +36,13 @@ _CHANGE = "Your answer has been saved. To change it, open the link again."
 
 
 class WebInput(NamedTuple):
-    """A text field with ``rows`` lines, or a single choice from ``choices``."""
+    """A text field with ``rows`` lines, or one or several of ``choices``."""
 
     name: str
     label: str
     choices: Mapping[str, str] | None = None
     rows: int = 4
+    is_multiple: bool = False
 
 
 @dataclass(frozen=True, slots=True)
@@ -206,6 +211,7 @@ def survey(view: SurveyView) -> WebPage:
         WebInput("result", LABELS["evidence"]),
     ]
     lines = [until, "Please don't include anything that could identify a patient."]
+    lines.append("If your text states the result, you can select that sentence next.")
     return WebPage(f"Practices about {view.survey.text}", lines, buttons, inputs)
 
 
@@ -236,10 +242,43 @@ def question(
                 "text",
                 form_question.label,
                 form_question.options if form_question.is_listed else None,
-            )
+            ),
+            *_sentences(follow_up.practice, form_question.name),
         ],
         hidden={"name": form_question.name},
     )
+
+
+def lessons(practice: Practice, *, confirmation: str = "") -> WebPage:
+    """Return the page that asks for the main difficulty, its kind and advice."""
+    content = practice.content
+    kinds = "difficulty_kinds"
+    inputs = [
+        WebInput("difficulties", LABELS["difficulties"]),
+        *_sentences(practice, "difficulties"),
+        WebInput(kinds, LABELS[kinds], DIFFICULTY_KINDS, is_multiple=True),
+        WebInput("transfer", LABELS["transfer"]),
+        *_sentences(practice, "transfer"),
+    ]
+    typed = {"difficulties": content.difficulties, "transfer": content.transfer}
+    typed |= {f"{kinds}:{kind}": "on" for kind in content.difficulty_kinds}
+    return WebPage(
+        content.title,
+        [confirmation, f"{follow_ups.LESSONS_QUESTION} {follow_ups.LESSONS_PURPOSE}"],
+        {SEND: "Save"},
+        inputs,
+        typed=typed,
+        hidden={"name": LESSONS},
+    )
+
+
+def _sentences(practice: Practice, field: str) -> list[WebInput]:
+    if field not in EXCERPT_FIELDS:
+        return []
+    choices = sentence_choices(practice.content, field)
+    name = sentence_menus.menu_name(field)
+    checkboxes = WebInput(name, sentence_menus.LABEL, choices, is_multiple=True)
+    return [checkboxes] if choices else []
 
 
 def complete(follow_up: FollowUpQuestion) -> WebPage:

@@ -17,6 +17,7 @@ from bot.domain.common.records import FieldSpec, ShortText, declared_fields
 from bot.domain.common.rich_text import to_slack
 from bot.domain.group.clusters import Cluster, Theme
 from bot.domain.practices.content import FIELDS, FORMATTABLE, Funding, PracticeContent
+from bot.domain.practices.difficulties import DIFFICULTY_KINDS, suggested_kinds
 from bot.domain.practices.models import Practice
 from bot.domain.practices.texts import document_of
 from bot.domain.practices.validation import (
@@ -257,6 +258,8 @@ def inputs_for(
                 blocks += forms.multi_select(
                     name, label, formatting.field_options(name), chosen
                 )
+            case "difficulty_kinds":
+                blocks += [_difficulty_kinds(content)]
             case "funding":
                 blocks += (
                     _funding_input(spec, content.funding)
@@ -265,6 +268,20 @@ def inputs_for(
             case _:
                 blocks += [input_of(name, content)]
     return blocks
+
+
+def _difficulty_kinds(content: PracticeContent) -> InputBlock:
+    name = "difficulty_kinds"
+    hint = f"Tick any that apply. {kinds_hint(content.difficulties)}".strip()
+    ticked = content.difficulty_kinds
+    label = formatting.field(name)
+    return forms.checkboxes(name, label, DIFFICULTY_KINDS, ticked, hint=hint)
+
+
+def kinds_hint(difficulty: str) -> str:
+    """Return the kinds that a difficulty's wording suggests, if any."""
+    labels = " · ".join(suggested_kinds(difficulty))
+    return f"Suggested: {labels}" if labels else ""
 
 
 def _region(content: PracticeContent) -> InputBlock:

@@ -1,15 +1,17 @@
 """Follow-up questions about a practice, and the request for permission to publish."""
 
-from slack_sdk.models.blocks import ButtonElement
+from slack_sdk.models.blocks import Block, ButtonElement, StaticSelectElement
 from slack_sdk.models.views import View
 
-from bot.domain.practices import PracticeContent, PracticeStatus
-from bot.domain.practices.content import FIELDS
-from bot.domain.practices.follow_ups import FollowUpQuestion
+from bot.domain.practices import Practice, PracticeContent, PracticeStatus
+from bot.domain.practices.content import FIELDS, LESSON_FIELDS
+from bot.domain.practices.excerpts import EXCERPT_FIELDS, sentence_choices
+from bot.domain.practices.follow_ups import FollowUpQuestion, open_lessons
+from templates.common import requirements
 from templates.common.button_values import ButtonValue
-from templates.common.messages import Post, button, paragraph
+from templates.common.messages import Post, blocks_of, button, paragraph, section
 from templates.practices import buttons as practice_buttons
-from templates.practices import fields
+from templates.practices import fields, sentence_menus
 from templates.practices.fields import PracticeFormContext
 from templates.practices.form import QUESTION, PracticeModalState, modal
 from templates.practices.formatting import quoted_title
@@ -18,6 +20,14 @@ from templates.practices.short_form import permission_button, permission_text
 ANSWER = "practice_question_answer"
 LATER = "practice_question_later"
 UNKNOWN = "practice_question_unknown"
+CHOOSE_DIFFICULTY = "practice_choose_difficulty"
+LESSONS_TITLE = "Difficulty and advice"
+LESSONS_QUESTION = "What was the main difficulty, and what would you advise others?"
+LESSONS_PURPOSE = (
+    "The white paper uses this to show the obstacles that practices share."
+)
+# More could exceed the size of a message; the modal has them all.
+_MAX_IN_MESSAGE = 40
 
 
 class QuestionButton(ButtonValue, template="{practice_id}:{sig_id}:{field}"):
@@ -29,6 +39,50 @@ class QuestionButton(ButtonValue, template="{practice_id}:{sig_id}:{field}"):
 
     def is_valid(self) -> bool:
         return self.field in FIELDS
+
+
+class DifficultyChoice(ButtonValue, template="{practice_id}:{sig_id}:{sentence}"):
+    """The sentence that an author chose as their practice's main difficulty."""
+
+    practice_id: int
+    sig_id: int
+    sentence: str
+
+
+def with_lessons_question(post: Post, practice: Practice) -> Post:
+    """Follow a confirmation with the question about the lessons, if that is open."""
+    if not open_lessons(practice):
+        return post
+    text = f"*{LESSONS_QUESTION}* {LESSONS_PURPOSE}"
+    question = section(text, _difficulty_menu(practice))
+    blocks = blocks_of(post.blocks, question, lessons_button(practice))
+    return Post(text=post.text, blocks=blocks)
+
+
+def lessons_button(practice: Practice) -> ButtonElement:
+    """Return the button that opens the question about the lessons."""
+    value = QuestionButton(
+        practice_id=practice.id, sig_id=practice.sig_id, field=LESSON_FIELDS[0]
+    )
+    return button("Add difficulty and advice", ANSWER, value)
+
+
+def _difficulty_menu(practice: Practice) -> StaticSelectElement | None:
+    """Return a menu that opens the question with its first answer filled in."""
+    choices = sentence_choices(practice.content, "difficulties")
+    if practice.content.difficulties or not 1 < len(choices) <= _MAX_IN_MESSAGE:
+        return None
+    options = []
+    for key, sentence in choices.items():
+        value = DifficultyChoice(
+            practice_id=practice.id, sig_id=practice.sig_id, sentence=key
+        )
+        options.append(sentence_menus.sentence_option(str(value), sentence))
+    return StaticSelectElement(
+        action_id=CHOOSE_DIFFICULTY,
+        placeholder="Choose the difficulty",
+        options=options,
+    )
 
 
 def weekly_question(question: FollowUpQuestion) -> Post:
@@ -78,13 +132,30 @@ def question_modal(
     context: PracticeFormContext,
 ) -> View:
     """Return the prefilled modal for a single question."""
-    inputs = fields.inputs_for([name], content, context)
-    return modal(QUESTION, state, inputs, title="One question", submit="Save")
+    if name in LESSON_FIELDS:
+        inputs = [_inputs(each, content, context) for each in LESSON_FIELDS]
+        blocks = blocks_of(LESSONS_QUESTION, inputs)
+        return modal(QUESTION, state, blocks, title=LESSONS_TITLE, submit="Save")
+    single = _inputs(name, content, context)
+    view = modal(QUESTION, state, single, title="One question", submit="Save")
+    if name == "evidence":
+        unchosen = {sentence_menus.menu_name(name): requirements.NO_VALUE}
+        return requirements.require_if(view, evidence=unchosen)
+    return view
+
+
+def _inputs(
+    name: str, content: PracticeContent, context: PracticeFormContext
+) -> list[Block]:
+    menu = sentence_menus.menu(name, content) if name in EXCERPT_FIELDS else []
+    return [*fields.inputs_for([name], content, context), *menu]
 
 
 def _question(question: FollowUpQuestion, head: str) -> Post:
     label = FIELDS[question.name or ""].label
     text = f"{head}\n*{label.text}*\n{label.hint or ''}".strip()
+    if question.name in LESSON_FIELDS:
+        text = f"{head}\n*{LESSONS_TITLE}*\n{LESSONS_QUESTION}"
     return paragraph(
         text,
         _button("Answer", ANSWER, question, style="primary"),

@@ -26,6 +26,7 @@ from bot.domain.practices.content import (
     STEP_2_FIELDS,
     Attribution,
 )
+from bot.domain.practices.excerpts import with_chosen
 from bot.domain.practices.reviews import WHOLE_PRACTICE
 from bot.domain.practices.texts import with_document
 from bot.domain.practices.validation import with_region, without_other_region
@@ -36,7 +37,7 @@ from templates.common.messages import Confirm, Content, blocks_of, button, row, 
 from templates.common.options import MAX_OPTIONS, option
 from templates.common.text import mrkdwn, truncate
 from templates.practices import buttons as practice_buttons
-from templates.practices import fields, formatting
+from templates.practices import fields, formatting, sentence_menus
 from templates.practices.fields import PracticeFormContext
 
 IDEA = "practice_idea"
@@ -126,7 +127,8 @@ class PracticeFormValues:
 
     ``declared`` is set if the step asked for consent, and ``idea`` holds all answers of
     the short form. ``documents`` are the rich text values. ``region`` is the region as
-    entered, or None if the step does not ask for it.
+    entered, or None if the step does not ask for it. ``chosen`` are the ids of
+    the description's sentences that were selected, by field.
     """
 
     content: Mapping[str, Any] = field(default_factory=dict)
@@ -135,6 +137,7 @@ class PracticeFormValues:
     cluster_id: int | None = None
     declared: Declaration | None = None
     idea: ShortFormAnswers | None = None
+    chosen: Mapping[str, Sequence[str]] = field(default_factory=dict)
 
     def apply_to(self, content: PracticeContent) -> PracticeContent:
         """Return ``content`` with the fields of this step replaced."""
@@ -143,6 +146,8 @@ class PracticeFormValues:
         for name, document in self.documents.items():
             content = with_document(content, name, document)
         content = replace(content, **self.content)
+        for name, ids in self.chosen.items():
+            content = with_chosen(content, name, ids)
         if self.region is not None:
             return with_region(content, self.region)
         return without_other_region(content)
@@ -272,6 +277,7 @@ def read_answers(
         region=values.get("nuts") or "" if "nuts" in field_names else None,
         cluster_id=int(values.get("cluster") or fields.NO_CLUSTER) or None,
         declared=declared,
+        chosen=sentence_menus.read(values),
     )
 
 
@@ -286,6 +292,7 @@ def _read_idea(values: Mapping[str, Any], names: NameLookup) -> ShortFormAnswers
         result=values.get("result") or "",
         may_print=bool(values.get(MAY_PRINT)),
         document=document,
+        chosen=sentence_menus.read(values)["evidence"],
     )
 
 

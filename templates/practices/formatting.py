@@ -18,6 +18,8 @@ from bot.domain.practices.content import (
     PracticeContent,
     Visibility,
 )
+from bot.domain.practices.difficulties import DIFFICULTY_KINDS
+from bot.domain.practices.excerpts import without_excerpts
 from bot.domain.practices.models import Practice, PracticeLabel
 from bot.domain.practices.texts import readable_text
 from bot.domain.practices.validation import LIMITS, RECOMMENDED_LENGTHS
@@ -33,6 +35,7 @@ _OPTIONS: Mapping[str, Mapping[Any, str]] = {
     "country": COUNTRIES,
     "language": LANGUAGES,
     "target_groups": {slug: look_up(GROUPS, slug) for slug in TARGET_GROUPS},
+    "difficulty_kinds": DIFFICULTY_KINDS,
     "trl": labels.TRL,
     "visibility": {option: option.word for option in reversed(Visibility)},
 }
@@ -92,8 +95,9 @@ def value(content: PracticeContent, name: str, themes: Mapping[str, str]) -> str
         return readable_text(content, name)
     if isinstance(stored, Funding):
         return _funding_text(stored)
-    if name == "themes":
-        return ", ".join(themes.get(slug, slug) for slug in stored)
+    if name in {"themes", "difficulty_kinds"}:
+        names = _OPTIONS.get(name, themes)
+        return ", ".join(names.get(slug, slug) for slug in stored)
     if name == "provenance":
         return "\n".join(f"{claim.claim} ({claim.status})" for claim in stored)
     if isinstance(stored, tuple):
@@ -136,6 +140,7 @@ def accepted_as(label: PracticeLabel | None) -> str:
 def sections_of(content: PracticeContent) -> list[PracticeSection]:
     """Return the non-empty sections in reading order."""
     names = ("title_original", *SECTION_FIELDS, "links")
+    content = without_excerpts(content)
     return [part for name in names if (part := _section(content, name)).text]
 
 

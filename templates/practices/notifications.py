@@ -5,6 +5,7 @@ from dataclasses import replace
 
 from bot.domain.common.references import RecordKind, label
 from bot.domain.practices.content import Attribution, Visibility
+from bot.domain.practices.follow_ups import open_lessons
 from bot.domain.practices.models import (
     IN_REVIEW,
     Practice,
@@ -17,6 +18,7 @@ from templates.common.text import mrkdwn, truncate
 from templates.practices import buttons as practice_buttons
 from templates.practices import formatting
 from templates.practices.buttons import button
+from templates.practices.follow_ups import lessons_button
 from templates.practices.formatting import quoted_title
 from templates.practices.themes import themes_button
 
@@ -146,7 +148,8 @@ def accepted(practice: Practice) -> Post:
     if practice.is_left_out or not is_printable:
         line += f". {publication}"
     heading = "These practices of yours have been accepted. Thank you!"
-    return combined.listable(paragraph(text), heading, line)
+    question = [lessons_button(practice)] if open_lessons(practice) else []
+    return combined.listable(paragraph(text, *question), heading, line)
 
 
 def rejected(practice: Practice) -> Post:

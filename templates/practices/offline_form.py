@@ -44,7 +44,8 @@ _ORDER = (
     *("title", "title_original", "language", "summary", "problem", "description"),
     *("stakeholders", "target_groups", "organisation", "country", "scope", "type"),
     *("themes", "stage", "start", "end", "resources", "funding", "evidence"),
-    *("evidence_level", "difficulties", "transfer", "transfer_readiness", "trl"),
+    *("evidence_level", "difficulties", "difficulty_kinds", "transfer"),
+    *("transfer_readiness", "trl"),
     *("twinning_role", "looking_for", "links", "valid_as_of", "interest_disclosure"),
     "submitter_role",
 )

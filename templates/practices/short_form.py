@@ -28,7 +28,7 @@ from templates.group import labels as group_labels
 from templates.group import member_modals, privacy_notice
 from templates.group import members as member_views
 from templates.practices import buttons as practice_buttons
-from templates.practices import formatting
+from templates.practices import formatting, sentence_menus
 from templates.practices.form import (
     FIRST_IDEA,
     IDEA,
@@ -39,10 +39,12 @@ from templates.practices.form import (
 )
 
 MORE = "practice_more_questions"
+CONSENT = "practice_consent"
 NEWCOMER_VALUE = "practice_first_value"
 # Slack's limit for a plain text input
 # (https://docs.slack.dev/reference/block-kit/block-elements/plain-text-input-element).
 _RESULT_LIMIT = 3000
+_RESULT_MENU = sentence_menus.menu_name("evidence")
 _PLACE_LIMIT = 150
 _CONTACTS_LIMIT = 300
 _DETAIL_LIMIT = 120
@@ -92,7 +94,6 @@ def view(
         _permission(idea, licence),
         row(button("More questions", MORE), block_id="idea_actions"),
     )
-    # Wrapped last, so that the consent is never autosaved and restored.
     return ExpandableModal(_modal(IDEA, state, blocks))
 
 
@@ -125,7 +126,34 @@ def newcomer_view(
 def _modal(callback_id: str, state: PracticeModalState, blocks: Content) -> View:
     form = modal(callback_id, state, blocks, title="Share a practice", submit="Share")
     consent = {MAY_PRINT: requirements.ANY_VALUE}
-    return requirements.require_if(form, title=consent, where=consent, result=consent)
+    unchosen = consent | {_RESULT_MENU: requirements.NO_VALUE}
+    return requirements.require_if(form, title=consent, where=consent, result=unchosen)
+
+
+def with_current_sentences(
+    view: Mapping[str, Any], idea: ShortFormAnswers
+) -> dict[str, Any]:
+    """Return an open form that offers the sentences which its text has now."""
+    blocks = []
+    for block in view["blocks"]:
+        if block.get("block_id") != _RESULT_MENU:
+            blocks.append(block)
+        if block.get("block_id") == "result":
+            for menu in map(InputBlock.to_dict, _result_menu(idea)):
+                menu["element"]["action_id"] = block["element"]["action_id"]
+                blocks.append(menu)
+    return requirements.updated({**view, "blocks": blocks})
+
+
+def _result_menu(idea: ShortFormAnswers) -> list[InputBlock]:
+    if idea.result and not idea.chosen:
+        return []
+    text = ShortFormAnswers(what=idea.what, document=idea.document)
+    content = text.apply_to(PracticeContent())
+    menus = sentence_menus.menu("evidence", content, idea.chosen)
+    for menu in menus:
+        report_changes(menu)
+    return menus
 
 
 def shared_as_idea(practice: Practice, licence: str) -> Post:
@@ -244,12 +272,13 @@ def _inputs(idea: ShortFormAnswers) -> list[InputBlock]:
             lines=bool(idea.result),  # one line keeps the blank form on one screen
             placeholder="One sentence, ideally with a figure",
         ),
+        *_result_menu(idea),
     ]
 
 
 def _permission(idea: ShortFormAnswers, licence: str) -> InputBlock:
     label = f"It may be published under {group_labels.LICENCES.get(licence, licence)}"
-    return forms.checkboxes(
+    block = forms.checkboxes(
         MAY_PRINT,
         "White paper",
         {MAY_PRINT: label},
@@ -257,6 +286,10 @@ def _permission(idea: ShortFormAnswers, licence: str) -> InputBlock:
         descriptions={MAY_PRINT: _DECLARATION},
         hint=_NOTE,
     )
+    element: Any = block.element
+    element.action_id = CONSENT
+    report_changes(block)
+    return block
 
 
 def _details(content: PracticeContent) -> Block | None:

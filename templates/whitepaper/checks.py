@@ -30,6 +30,7 @@ _NAME_LIMIT = 80
 _ENDING_LIMIT = 40
 _SENTENCE_LIMIT = 300
 _MAX_REFS = 10
+_MAX_EVIDENCE = 30
 _EDIT_PURPOSE = "/sig setup"
 # The message for each problem, and the label of the button that fixes it.
 _TEXTS: Mapping[PaperProblem, tuple[str, str]] = {
@@ -87,6 +88,14 @@ _TEXTS: Mapping[PaperProblem, tuple[str, str]] = {
         "Open",
     ),
     PaperProblem.NO_THEME: ("No theme has been set for {records}.", "Set themes"),
+    PaperProblem.NO_DIFFICULTY_KIND: (
+        "No kind of difficulty has been set for {records}.",
+        "Set kinds",
+    ),
+    PaperProblem.UNANSWERED_OBSTACLE: (
+        "{records} report difficulties with {detail}. Should a recommendation follow?",
+        "Propose a recommendation",
+    ),
     PaperProblem.WRONG_COUNT: ("{name} says {detail}.", "Edit"),
     PaperProblem.OUTDATED_LINE: (
         "{name} says “{sentence}”, but {sources} has since been reworded: “{original}”",
@@ -165,8 +174,10 @@ _FIELDS = {name: f"text under “{label}”" for name, label in LABELS.items()} 
 # The command that fixes each paper-wide problem.
 _COMMANDS = {
     PaperProblem.NO_RECOMMENDATION: "/whitepaper recommend",
+    PaperProblem.UNANSWERED_OBSTACLE: "/whitepaper recommend {refs}",
     PaperProblem.INTERNAL_SECTIONS: "/whitepaper outline",
     PaperProblem.NO_THEME: "/practice themes",
+    PaperProblem.NO_DIFFICULTY_KIND: "/practice difficulties",
 }
 # The commands that not every editor may run.
 _PERMISSIONS = {
@@ -332,7 +343,8 @@ def _command(finding: EditorFinding) -> str:
         case GroupPurpose():
             return _EDIT_PURPOSE
         case _:
-            return _COMMANDS.get(finding.problem, "/whitepaper title")
+            command = _COMMANDS.get(finding.problem, "/whitepaper title")
+            return command.format(refs=" ".join(finding.refs[:_MAX_EVIDENCE]))
 
 
 def title_form(state: RecordModalState, paper: Document) -> View:

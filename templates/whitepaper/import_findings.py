@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from bot.domain.common import country_names
 from bot.domain.group.themes import LABEL_LIMIT
-from bot.domain.whitepaper.models import SUMMARY, TITLE_PAGE, SectionMode
+from bot.domain.whitepaper.models import ANALYSIS, SUMMARY, TITLE_PAGE, SectionMode
 from bot.domain.whitepaper.record_fields import PRACTICE, RecordKey
 from bot.domain.whitepaper.reimport import GeneratedEdit
 from templates.practices.labels import ACCEPTED_AS
@@ -120,8 +120,9 @@ def _automatic(edit: GeneratedEdit) -> Advice:
             "This list repeats the recommendations' titles. To reword one, change its "
             "heading in the chapter on recommendations."
         )
-    if edit.anchor.startswith("theme-") or edit.section == SUMMARY:
-        key = SUMMARY if edit.section == SUMMARY else edit.anchor
+    has_default_text = edit.section in {SUMMARY, ANALYSIS}
+    if edit.anchor.startswith("theme-") or has_default_text:
+        key = edit.section if has_default_text else edit.anchor
         reason = "This text is automatic until you replace it with your own."
         return Advice(reason, Fix("Edit section", f"/whitepaper edit {key}"))
     # Text typed into the section would be printed as well, not instead.

@@ -15,7 +15,7 @@ from slack_sdk.models.views import View
 
 from bot.domain.common.diff import DiffKind, DiffSegment
 from bot.domain.whitepaper.markers import with_section_markers
-from bot.domain.whitepaper.models import SUMMARY
+from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
 from bot.domain.whitepaper.sections import (
     FORM_LIMIT,
     REASON_LIMIT,
@@ -82,6 +82,16 @@ _LIVE_NOTICE = (
     "I keep the totals, key messages and results up to date, unless you reword them. "
     "To go back to my version, clear the text and save."
 )
+_ANALYSIS_NOTICE = (
+    "Once you save this, I'll add nothing to it, but I'll keep its counts and "
+    "quotations up to date unless you reword them. To go back to my version, clear the "
+    "text and save."
+)
+_NOTICES = {SUMMARY: _LIVE_NOTICE, ANALYSIS: _ANALYSIS_NOTICE}
+_TOO_LONG_NOTICE = (
+    "The automatic text is too long for this form, so please edit it in the Word "
+    "draft. Anything that you save here will replace it."
+)
 _DISCARD = Confirm(
     "Discard your text?", "This can't be undone.", "Discard", "Keep it", is_danger=True
 )
@@ -118,6 +128,10 @@ def edit_modal(
     ``default_text`` is what is printed, if all or part of that is automatic.
     """
     readable = _NEEDLESS_ESCAPE.sub(lambda sign: unescape(sign[0]), default_text)
+    notice = _NOTICES.get(stored_section.section.key, _DEFAULT_TEXT_NOTICE)
+    if utf16_length(readable) > FORM_LIMIT:
+        readable = ""
+        notice = _TOO_LONG_NOTICE
     body = unsaved.body if unsaved else readable or stored_section.body
     reason = unsaved.reason if unsaved else ""
     title = truncate(mrkdwn(stored_section.section.title), TITLE_LIMIT)
@@ -132,8 +146,7 @@ def edit_modal(
                 "The section has been edited since. Current version:",
             )
     elif default_text:
-        is_summary = stored_section.section.key == SUMMARY
-        blocks.append(forms.note(_LIVE_NOTICE if is_summary else _DEFAULT_TEXT_NOTICE))
+        blocks.append(forms.note(notice))
     hint = "Shown in the section's history."
     blocks += [
         forms.text("body", "Text", body, limit=FORM_LIMIT, lines=True, hint=_HINT),

@@ -404,6 +404,7 @@ PRACTICE = {
     "looking_for": "A second hospital.",
     "interest_disclosure": "We sell it.",
     "unknown": ["resources"],
+    "difficulty_kinds": ["funding", "staff"],
 }
 CONSENT = {"withdrawn_on": "2021-06-01", "names_no_patient": True}
 EDITION = {

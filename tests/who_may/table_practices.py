@@ -317,6 +317,12 @@ RULES: Table = {
             arguments=lambda scene, _: {"chosen": {scene.ids.accepted: ()}},
         ),
     ),
+    "practices.themes.assign_difficulty_kinds": (
+        requires(
+            Permission.MANAGE_THEMES,
+            arguments=lambda scene, _: {"chosen": {scene.ids.accepted: ["staff"]}},
+        ),
+    ),
     "practices.images.get_image": image_cases(),
     "practices.images.save": image_cases(alt="A ward", content=b"picture"),
     "practices.images.remove": image_cases(),

@@ -1,5 +1,6 @@
 """Adapters for drafting, rendering and announcing the white paper."""
 
+from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from datetime import timedelta
@@ -9,7 +10,9 @@ from bot.domain.common.clock import Clock
 from bot.domain.common.errors import NotSavedError
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.group.models import Sig
+from bot.domain.practices.difficulties import suggested_kinds
 from bot.domain.whitepaper import Edition
+from bot.domain.whitepaper.document import CaseBox
 from storage.common import outbox
 from storage.common.database import Database
 from templates.common.messages import Post, paragraph
@@ -74,3 +77,11 @@ def published(edition: Edition) -> Post:
         f"published*, as of {long_date(edition.as_of)}. {mrkdwn(edition.summary)}\n"
         "To cite it, see *CITATION.cff*."
     )
+
+
+def recurring_difficulties(boxes: Sequence[CaseBox]) -> list[tuple[str, int]]:
+    """Return the kinds that several practices' wording suggests, with counts."""
+    counts = Counter[str]()
+    for box in boxes:
+        counts.update(map(str.lower, suggested_kinds(box.content.difficulties)))
+    return [(topic, number) for topic, number in counts.most_common() if number > 1]

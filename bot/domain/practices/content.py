@@ -28,6 +28,7 @@ from bot.domain.common.records import (
     declared_fields,
     form_options,
 )
+from bot.domain.practices.difficulties import DIFFICULTY_KINDS
 
 FORMATTABLE = ("problem", "description", "evidence", "transfer")
 MAX_TRL = 9
@@ -385,6 +386,11 @@ class PracticeContent:
         FieldLabel("Sources"),
     ] = ()
     formatted: Annotated[tuple[str, ...], MultiChoiceField(FORMATTABLE)] = ()
+    difficulty_kinds: Annotated[
+        tuple[str, ...],
+        MultiChoiceField(tuple(DIFFICULTY_KINDS)),
+        FieldLabel("Kind of difficulty"),
+    ] = ()
 
 
 FIELDS = {spec.attribute: spec for spec in declared_fields(PracticeContent)}
@@ -398,7 +404,7 @@ STEP_1_FIELDS = (
 )
 _STEP_2 = (
     *("evidence", "evidence_level", "valid_as_of", "transfer", "transfer_readiness"),
-    *("difficulties", "resources", "links"),
+    *("difficulties", "difficulty_kinds", "resources", "links"),
 )
 _DETAILS = (
     *("title_original", "language", "type", "scope", "nuts", "stakeholders"),
@@ -422,16 +428,19 @@ DETAIL_FIELDS = (
     *_DETAILS,
     *(name for name in _EXTRA_FIELDS if not _EXTRA_FIELDS[name]),
 )
+# These are asked for together.
+LESSON_FIELDS = ("difficulties", "difficulty_kinds", "transfer")
 # The follow-up questions about a short practice, the most useful first.
 FOLLOW_UP_FIELDS = (
-    *("evidence", "resources", "transfer", "problem", "summary", "themes"),
+    *("evidence", *LESSON_FIELDS, "problem", "summary", "themes"),
     *("country", "organisation", "description", "title"),
     *(name for name in _EXTRA_FIELDS if FIELDS[name].label.needed),
+    "resources",
 )
 # The sections shown below the summary, and the rating fields that qualify two of them.
 SECTION_FIELDS = (
     *("problem", "description", "stakeholders", "target_groups", "resources"),
-    *("funding", "evidence", "difficulties", "transfer", "trl", "twinning_role"),
+    *("funding", "evidence", *LESSON_FIELDS, "trl", "twinning_role"),
     *("looking_for", "interest_disclosure", *_EXTRA_FIELDS),
 )
 LEVELS = {"evidence": "evidence_level", "transfer": "transfer_readiness"}

@@ -4,7 +4,11 @@ from dataclasses import dataclass
 from datetime import datetime, time, timedelta
 from zoneinfo import ZoneInfo
 
-from bot.domain.practices.content import FOLLOW_UP_FIELDS, PracticeContent
+from bot.domain.practices.content import (
+    FOLLOW_UP_FIELDS,
+    LESSON_FIELDS,
+    PracticeContent,
+)
 from bot.domain.practices.extraction import extract_practice
 from bot.domain.practices.models import Practice
 from bot.domain.practices.texts import readable_text
@@ -36,16 +40,21 @@ def is_short(content: PracticeContent) -> bool:
     return not (content.problem and content.transfer and content.summary)
 
 
+def open_lessons(practice: Practice) -> tuple[str, ...]:
+    """Return which of the difficulty, its kind and the advice are yet to be asked."""
+    return tuple(
+        name
+        for name in LESSON_FIELDS
+        if name not in practice.unknown and not getattr(practice.content, name)
+    )
+
+
 def open_questions(practice: Practice, *, has_themes: bool) -> tuple[str, ...]:
     """Return the empty fields that neither the text nor the author has covered."""
     content = practice.content
     extracted = extract_practice(readable_text(content, "description"))
     skipped = {*practice.unknown, *(() if has_themes else ("themes",))}
-    skipped |= {
-        name
-        for name in ("resources", "transfer", "problem")
-        if getattr(extracted, name)
-    }
+    skipped |= {name for name in ("resources", "problem") if getattr(extracted, name)}
     if content.funding or extracted.funding:
         skipped.add("resources")
     if content.nuts_name:

@@ -2,8 +2,8 @@
 
 import re
 
+from bot.domain.common.sentences import split
 from bot.domain.practices.content import PracticeContent
-from bot.domain.practices.extraction.sentences import split
 from bot.domain.practices.texts import readable_text
 
 _WORD = re.compile(r"\w+")

@@ -1,13 +1,16 @@
 """The short practice form: title, description, place, result and consent."""
 
-import re
+from contextlib import suppress
 from dataclasses import dataclass, replace
 
 from bot.domain.common import country_names
 from bot.domain.common.countries import COUNTRIES
+from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.rich_text import RichDocument, to_plain_text
+from bot.domain.common.sentences import sentence_spans
 from bot.domain.common.text import normalise, normalise_line, shorten
 from bot.domain.practices.content import FIELDS, PracticeContent
+from bot.domain.practices.excerpts import with_chosen
 from bot.domain.practices.texts import (
     document_of,
     plain_document,
@@ -29,9 +32,8 @@ _NO_DESCRIPTION = "Please describe what you do in a few words."
 _NEEDED_TO_PRINT = {
     "title": "Please add a title. It will be the heading in the white paper.",
     "where": "Please enter a country or a place.",
-    "result": "Please add a sentence about the result, or what you expect it to be.",
+    "result": "Please type or choose a sentence about the actual or expected result.",
 }
-_SENTENCES = re.compile(r".*[.!?](?=\s)", re.DOTALL)
 # A first line with more words than this is a sentence rather than a heading.
 _HEADING_WORDS = 8
 
@@ -41,6 +43,7 @@ class ShortFormAnswers:
     """The answers in the short form. Only ``what`` is needed to share an idea.
 
     ``document`` is ``what`` with its formatting; ``may_print`` is the ticked box.
+    ``chosen`` are the ids of the sentences in ``what`` that state the result.
     """
 
     title: str = ""
@@ -49,6 +52,7 @@ class ShortFormAnswers:
     result: str = ""
     may_print: bool = False
     document: RichDocument | None = None
+    chosen: tuple[str, ...] = ()
 
     @classmethod
     def of(cls, content: PracticeContent) -> "ShortFormAnswers":
@@ -81,6 +85,8 @@ class ShortFormAnswers:
             if evidence != result:
                 description = (*description, *plain_document(result))
         content = with_document(content, "description", description)
+        with suppress(InvalidInputError):  # ``check`` reports it
+            content = with_chosen(content, "evidence", self.chosen)
         title = normalise_line(self.title) or _provisional_title(self.what)
         return replace(with_place(content, normalise_line(self.where)), title=title)
 
@@ -102,6 +108,10 @@ class ShortFormAnswers:
                 for name in empty
                 if name in _NEEDED_TO_PRINT
             }
+        try:
+            with_chosen(content, "evidence", self.chosen)
+        except InvalidInputError as error:
+            problems["result"] = error.fields["evidence"]
         return problems
 
 
@@ -168,8 +178,8 @@ def _first_sentences(text: str, limit: int) -> str:
     """Return as many whole sentences as fit, or else as many words."""
     if len(text) <= limit:
         return text
-    sentences = _SENTENCES.match(text[: limit + 1])
-    return sentences[0] if sentences else shorten(text, limit)
+    ends = [end for _, end in sentence_spans(text) if end <= limit]
+    return text[: ends[-1]] if ends else shorten(text, limit)
 
 
 def with_place(content: PracticeContent, where: str) -> PracticeContent:

@@ -17,6 +17,7 @@ from bot.domain.meetings import Decision, MeetingStatus
 from bot.domain.meetings.decisions import IN_FORCE
 from bot.domain.meetings.models import CancellationReason
 from bot.domain.practices import Practice, Provenance, is_slack_message
+from bot.domain.practices.excerpts import without_excerpts
 from bot.domain.recommendations import ADDRESSEES, Recommendation
 from bot.domain.recommendations.rounds import OPEN
 from bot.domain.whitepaper import outline as outlines
@@ -316,7 +317,7 @@ def theme_groups(
         return CaseBox(
             number=number,
             content=replace(
-                content,
+                without_excerpts(content),
                 submitter_role="",
                 provenance=(),
                 funding=printed_funding(content),

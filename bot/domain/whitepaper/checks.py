@@ -11,10 +11,12 @@ from bot.domain.common.privacy import REDACTED
 from bot.domain.common.rich_text import from_markdown
 from bot.domain.practices.content import FIELDS, FORMATTABLE
 from bot.domain.practices.images import image_name
+from bot.domain.recommendations.rounds import OPEN
 from bot.domain.whitepaper import (
     claims,
     edited_lines,
     former_records,
+    obstacles,
     printed_texts,
     prose,
 )
@@ -24,7 +26,13 @@ from bot.domain.whitepaper.document import (
     GapKind,
     PrintedRecommendation,
 )
-from bot.domain.whitepaper.models import SUMMARY, Section, Snapshot, opening_key
+from bot.domain.whitepaper.models import (
+    ANALYSIS,
+    SUMMARY,
+    Section,
+    Snapshot,
+    opening_key,
+)
 from bot.domain.whitepaper.numbering import CONSECUTIVE_NUMBER, references_in
 from bot.domain.whitepaper.origins import wrong_origins
 from bot.domain.whitepaper.outdated_prose import RecordHistory
@@ -77,9 +85,11 @@ class PaperProblem(Enum):
     WRONG_COUNTRIES = auto()
     OUTDATED_PLAN = auto()
     NOT_FIRST_EDITION = auto()
+    UNANSWERED_OBSTACLE = auto()
     NO_SUPPORT = auto()
     NO_EVIDENCE = auto()
     NO_THEME = auto()
+    NO_DIFFICULTY_KIND = auto()
     NO_SUMMARY = auto()
     NO_RECOMMENDATION = auto()
     NO_CONTACT = auto()
@@ -131,6 +141,7 @@ def check(
         *_check_outdated_text(paper),
         *_check_titles(paper, history),
         *_check_countries(paper),
+        *_check_obstacles(paper, snapshot),
     ]
     for box in paper.register:
         texts = printed_texts.of_practice(box)
@@ -201,6 +212,25 @@ def _check_paper(paper: Document) -> Iterator[EditorFinding]:
     unthemed = tuple(box.ref for box in paper.register if not box.themes)
     if unthemed and counts.themes:
         yield EditorFinding(PaperProblem.NO_THEME, refs=unthemed)
+
+
+def _check_obstacles(
+    paper: Document, snapshot: Snapshot | None
+) -> Iterator[EditorFinding]:
+    """Report what keeps the paper from leading from difficulties to recommendations."""
+    difficult = [box for box in paper.register if box.content.difficulties]
+    unsorted = tuple(box.ref for box in difficult if not box.content.difficulty_kinds)
+    if unsorted and len(difficult) > 1:
+        yield EditorFinding(PaperProblem.NO_DIFFICULTY_KIND, refs=unsorted)
+    evidence = [item.evidence for item in paper.recommendations]
+    proposals = snapshot.recommendations if snapshot else ()
+    evidence += [item.evidence for item in proposals if item.status in OPEN]
+    for obstacle in obstacles.unanswered(obstacles.shared(paper.register), evidence):
+        yield EditorFinding(
+            PaperProblem.UNANSWERED_OBSTACLE,
+            detail=obstacle.label.lower(),
+            refs=tuple(box.ref for box in obstacle.boxes),
+        )
 
 
 def _check_outdated_text(paper: Document) -> Iterator[EditorFinding]:
@@ -401,7 +431,7 @@ def _check_section(
     if section.is_unwritten and section.key == SUMMARY:
         if paper.refs:  # otherwise there is nothing to summarise yet
             yield EditorFinding(PaperProblem.NO_SUMMARY, section)
-    elif section.is_wanted:
+    elif section.is_wanted and not _is_automatic_analysis(section, paper):
         yield EditorFinding(PaperProblem.UNWRITTEN, section)
     is_prose = not section.key.startswith("annex_")
     if is_prose and any(
@@ -420,3 +450,7 @@ def _check_section(
             scope = "theme" if gap.names else "paper"
             detail = f"“{gap.detail}”, but the {scope} has {gap.count}"
             yield EditorFinding(PaperProblem.WRONG_COUNT, section, detail)
+
+
+def _is_automatic_analysis(section: Section, paper: Document) -> bool:
+    return section.key == ANALYSIS and bool(obstacles.shared(paper.register))

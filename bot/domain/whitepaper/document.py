@@ -20,10 +20,17 @@ from bot.domain.practices import PracticeContent, PracticeLabel, PracticeStage
 from bot.domain.practices.images import Picture
 from bot.domain.practices.repeats import is_result_repeated
 from bot.domain.recommendations import Recommendation
+from bot.domain.whitepaper import live_analysis
 from bot.domain.whitepaper.arrangement import RecordOrder
 from bot.domain.whitepaper.credit import CreditRole
 from bot.domain.whitepaper.live_text import SummaryEdits, refresh, written_part
-from bot.domain.whitepaper.models import SUMMARY, Section, SectionMode, opening_key
+from bot.domain.whitepaper.models import (
+    ANALYSIS,
+    SUMMARY,
+    Section,
+    SectionMode,
+    opening_key,
+)
 from bot.domain.whitepaper.numbering import Numbering
 from bot.domain.whitepaper.whats_new import WhatsNew
 
@@ -445,9 +452,11 @@ class Document:
     def written_text(self, section: Section) -> str:
         """Return a section's text without the lines that are kept up to date."""
         body = section.body or ""
+        known = self.automatic_text
+        if section.key == ANALYSIS:
+            return live_analysis.refresh(body, known, today={}, printed=self.refs)
         if section.key != SUMMARY:
             return body
-        known = self.automatic_text
         kept = refresh(
             body,
             known,

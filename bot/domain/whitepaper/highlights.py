@@ -1,4 +1,4 @@
-"""Extracts quotable results and recurring difficulties for all publications.
+"""Extracts quotable results for all publications.
 
 A result is quoted whole or not at all, because any sentence may qualify the others.
 Other texts may be shortened, with a mark, but never in the middle of a result.
@@ -10,8 +10,9 @@ from itertools import islice, takewhile
 from typing import NamedTuple
 
 from bot.domain.common.documents import table_of
+from bot.domain.common.sentences import split
 from bot.domain.practices import EvidenceLevel
-from bot.domain.practices.extraction.sentences import split
+from bot.domain.practices.excerpts import overflow
 from bot.domain.practices.texts import readable_text
 from bot.domain.practices.validation import LIMITS
 from bot.domain.whitepaper import prose
@@ -45,28 +46,10 @@ _NOT_A_RESULT = re.compile(
     re.IGNORECASE,
 )
 _FOOTNOTE_MARK = re.compile(r"\[\d+\]")
-_AFTER_SENTENCE = re.compile(r"(?<=[.!?])\s")
 # Opening paragraphs without closing punctuation, such as "A project of X, 2024-2026".
 _PREAMBLE = re.compile(r"\A(?:.*\w\n\n(?=[A-Z]))+")
 _LIST_ITEM = re.compile(r"(?m)^ *(?:[-*•]|1[.)]) ")
 _LEVELS = {level: rank for rank, level in enumerate(EvidenceLevel)}
-_TOPICS = {
-    topic: re.compile(pattern)
-    for topic, pattern in {
-        "funding": r"funding|financing|budget|\bgrants?\b",
-        "reimbursement": r"reimburs|tariff",
-        "procurement": r"procurement|tender",
-        "data protection": r"data protection|gdpr|privacy",
-        "legal and regulatory questions": r"legal\b|regulat|certification|\bliability"
-        r"|state.aid|\bmdr\b|\bivdr\b",
-        "interoperability": r"interoperab",
-        "staffing": r"staff|workforce|personnel",
-        "training": r"\btraining|skills?\b",
-        "recruitment": r"recruit",
-        "language": r"language",
-    }.items()
-}
-_MIN_MENTIONS = 2
 
 
 class QuotedResult(NamedTuple):
@@ -114,8 +97,8 @@ def _result_passages(box: CaseBox) -> list[str]:
     """Return the passages of the description that the result was taken from."""
     result = readable_text(box.content, "evidence")
     description = readable_text(box.content, "description")
-    if overflow := _overflow(result, description):
-        return [overflow]
+    if rest := overflow(result, description):
+        return [rest]
     sentences = split(result)
     if not sentences or not all(sentence in description for sentence in sentences):
         return []
@@ -123,16 +106,6 @@ def _result_passages(box: CaseBox) -> list[str]:
     passages = re.findall(rf"(?m)(?:^|(?<=[.!?] ))(?:{starts}).*", description)
     is_complete = all(sentence in "".join(passages) for sentence in sentences)
     return [*dict.fromkeys(passages)] if is_complete else []
-
-
-def _overflow(result: str, description: str) -> str:
-    """Return a result that ends the description because its field was too short."""
-    _, start, rest = description.rpartition("\n" + result.removesuffix("…"))
-    if not start.strip():
-        return ""
-    next_sentence = _AFTER_SENTENCE.split(rest, maxsplit=1)[0]
-    is_cut = len(result + next_sentence) > LIMITS["evidence"]
-    return (start + rest).strip() if is_cut else ""
 
 
 def short_result(box: CaseBox) -> str:
@@ -173,17 +146,6 @@ def _strength(result: QuotedResult) -> tuple[bool, int, int, int]:
         len(box.carries),
         -box.number,
     )
-
-
-def recurring_difficulties(boxes: Sequence[CaseBox]) -> list[tuple[str, int]]:
-    """Return the topics that several practices list as difficulties, with counts."""
-    texts = [text.lower() for box in boxes if (text := box.content.difficulties)]
-    counts = [
-        (topic, sum(bool(pattern.search(text)) for text in texts))
-        for topic, pattern in _TOPICS.items()
-    ]
-    recurring = (pair for pair in counts if pair[1] >= _MIN_MENTIONS)
-    return sorted(recurring, key=lambda pair: -pair[1])
 
 
 def lead_sentence(box: CaseBox) -> str:

@@ -40,7 +40,9 @@ _TOPICS = {
     "introduction": re.compile(r"\bThis paper (?:describes|makes) "),
     "examples": re.compile(r"^The practices? (?:are|include|is) "),
     _MORE: re.compile(r"^The group makes \S+ further "),
-    "difficulties": re.compile(r"^\w+ difficult(?:y|ies) recurs?: "),
+    "difficulties": re.compile(
+        r"^\w+ difficult(?:y|ies) recurs?: |^The most common obstacles? "
+    ),
 }
 _LIST_UNDER = {"messages heading": "message", "results heading": "result"}
 _PREFIXES = {"message": "R-", "result": "P-"}

@@ -64,6 +64,7 @@ DRAFTING = "drafting"
 PUBLISHED = "published"
 TITLE_PAGE = "title_page"
 SUMMARY = "executive_summary"
+ANALYSIS = "analysis"
 UNPLACED = "unplaced"
 # The key prefix of a theme's introduction; no other key has a hyphen there.
 THEME_PREFIX = "theme-"

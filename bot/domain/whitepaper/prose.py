@@ -4,6 +4,8 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 
+from bot.domain.common.sentences import split
+
 # What people type to get past a field, in lower case and without punctuation.
 _NON_ANSWERS = re.compile(
     r"|n a|na|no|none|nil|null|nothing|not|x+|tb[dac]|to ?do|later|idk|unknown|unsure"
@@ -22,14 +24,6 @@ _MAX_NON_ANSWER_LENGTH = 40
 _WORD = re.compile(r"[^\W\d_]+")
 _PUNCTUATION = re.compile(r"[\W_]+")
 _APOSTROPHES = str.maketrans("", "", "'\u2019")
-_SENTENCE_END = re.compile(r"[.!?][\u201c\u201d\u2019»\")]? (?=[\w\u201c\u201e«\"(])")
-_ABBREVIATION = re.compile(
-    r"(?:\b(?:approx|appr|ca|cf|dr|prof|mr|mrs|ms|st|no|nr|vs|incl|excl|fig|art|etc|"
-    r"mio|bn|inc|ltd|co|jan|feb|aug|sept?|oct|nov|dec|al|[^\W\d]))\Z",
-    re.IGNORECASE,
-)
-# "3. Oktober" and "1. Plan" continue, but "rose to 65. The" does not.
-_ORDINAL = re.compile(r"(?<!\b(?:to|of))(?<!\bover)(?:^| )\d{1,2}\Z")
 _DANGLING = re.compile(
     "a|an|the|and|or|but|of|to|for|with|by|from|than|that|which|because"
     "|into|between|their|our|its|is|are|was|were|has|have"
@@ -186,19 +180,8 @@ def is_covered(text: str, *others: str) -> bool:
 
 
 def sentences(text: str) -> list[str]:
-    """Split a text into sentences, keeping doubtful cases together."""
-    text = " ".join(text.split())
-    result = []
-    start = 0
-    for end in _SENTENCE_END.finditer(text):
-        before = text[max(start, end.start() - 12) : end.start()]
-        is_short_form = end[0][0] == "." and (
-            _ABBREVIATION.search(before) or _ORDINAL.search(before)
-        )
-        if not is_short_form and not text[end.end()].islower():
-            result.append(text[start : end.end() - 1])
-            start = end.end()
-    return [*result, text[start:]] if text else []
+    """Split running text into sentences, ignoring its line breaks."""
+    return split(" ".join(text.split()))
 
 
 def subheadings(lines: Sequence[str]) -> set[str]:

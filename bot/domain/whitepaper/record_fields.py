@@ -19,6 +19,8 @@ from bot.domain.practices import PracticeContent
 from bot.domain.practices.content import FIELDS as PRACTICE_FIELDS
 from bot.domain.practices.content import FORMATTABLE, PLACE_LABEL
 from bot.domain.practices.corrections import TEXT_FIELDS
+from bot.domain.practices.excerpts import EXCERPT_FIELDS, without_excerpts
+from bot.domain.practices.repeats import is_result_repeated
 from bot.domain.practices.texts import (
     document_of,
     plain_document,
@@ -30,7 +32,6 @@ from bot.domain.recommendations import FIELDS as RECOMMENDATION_FIELDS
 from bot.domain.recommendations.rounds import RecommendationRecord
 from bot.domain.recommendations.rules import title_from
 from bot.domain.whitepaper import prose
-from bot.domain.whitepaper.document import CaseBox
 
 RECORD_ANCHOR = re.compile(r"(?P<kind>[pr])-(?P<number>[0-9]{1,9})")
 # The anchor that stands for the group's purpose, which has no heading of its own.
@@ -239,23 +240,24 @@ def corrected_content(
         else:
             value: Any = text or PRACTICE_FIELDS[name].default
             corrected = replace(corrected, **{name: value})
-    if "evidence" not in texts and _hides_result(content):
+    if "evidence" not in texts and is_result_repeated(content):
         corrected = _with_repeated_result(content, corrected)
     if "summary" not in texts:
         corrected = _with_repeated_summary(content, corrected)
     return tidy(corrected)
 
 
-def _hides_result(content: PracticeContent) -> bool:
-    box = CaseBox(
-        number=0,
-        content=content,
-        themes=(),
-        networks=(),
-        submitted_by=(),
-        references=(),
-    )
-    return box.repeats_result
+def corrected_as_printed(
+    content: PracticeContent, texts: Mapping[str, str]
+) -> PracticeContent:
+    """Correct a practice whose description the editor saw without its excerpts."""
+    if texts.keys().isdisjoint({"description", *EXCERPT_FIELDS}):
+        return corrected_content(content, texts)
+    corrected = corrected_content(without_excerpts(content), texts)
+    if corrected.description:
+        return corrected
+    # It consisted only of excerpts, and must not be empty.
+    return with_document(corrected, "description", document_of(corrected, "evidence"))
 
 
 def _sentences(content: PracticeContent) -> list[str]:
@@ -269,7 +271,7 @@ def _with_repeated_result(
     """Replace each sentence of the result with what it has become."""
     old = [sentence.rstrip(".") for sentence in _sentences(before)]
     new = _sentences(after)
-    if _hides_result(after) or not new:
+    if is_result_repeated(after) or not new:
         return after
     result = []
     for sentence in prose.sentences(readable_text(before, "evidence")):

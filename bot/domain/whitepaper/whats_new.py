@@ -8,6 +8,7 @@ from datetime import date
 from html import unescape
 
 from bot.domain.practices import Practice
+from bot.domain.practices.excerpts import split_at_excerpts
 from bot.domain.practices.texts import readable_text
 from bot.domain.whitepaper.changes import PartKind, parts
 from bot.domain.whitepaper.models import Edition, Snapshot
@@ -105,6 +106,8 @@ def _texts(snapshot: Snapshot, practices: Iterable[Practice]) -> _Texts:
         texts[practice.ref] = {
             name: readable_text(practice.content, name) for name in _PRACTICE_FIELDS
         }
+        # Earlier releases printed the excerpts in place.
+        texts[practice.ref]["description"] = split_at_excerpts(practice.content)
     for item in snapshot.printed_recommendations:
         texts[item.ref] = {"title": item.title, "statement": item.statement}
     return texts

@@ -24,6 +24,8 @@ from bot.domain.whitepaper.record_fields import (
     RecordKey,
     StoredRecord,
     Texts,
+    corrected_content,
+    practice_documents,
 )
 from bot.domain.whitepaper.reimport import (
     BodyEdit,
@@ -196,7 +198,7 @@ def _is_moved_down(heading: Line, after: Sequence[Line]) -> bool:
 def _record_edit(
     record: StoredRecord, changes: FieldChanges, facts: Sequence[FactEdit]
 ) -> RecordEdit:
-    fields = [_field_edit(record, name, changes) for name in changes.fields]
+    fields = _text_edits(record, changes)
     if record.has_derived_title and STATEMENT not in changes.fields:
         fields = [_heading_as_statement(record, edit) for edit in fields]
     fields += [_fact_edit(record, fact) for fact in facts]
@@ -216,6 +218,37 @@ def _record_edit(
     if not needs_kind(record.recommendation, edited):
         return edit
     return replace(edit, suggested_kind=suggested_kind(current, edited))
+
+
+def _text_edits(record: StoredRecord, changes: FieldChanges) -> list[BodyEdit]:
+    """Return the edits of a record's texts.
+
+    Drafts of earlier releases have a copied result only in the description, so the
+    result follows what the editor did there.
+    """
+    content = record.content
+    stored = practice_documents(content) if content else {}
+    name = "description"
+    is_former_layout = (
+        name in changes.fields
+        and stored[name] != record.versions[0][name]
+        and _keys(changes.printed[name]) == _keys(lines_of(stored[name]))
+    )
+    if not (content and is_former_layout):
+        return [_field_edit(record, each, changes) for each in changes.fields]
+    record = replace(record, versions=[stored])
+    edits = {each: _field_edit(record, each, changes) for each in changes.fields}
+    if "evidence" not in edits:
+        corrected = corrected_content(content, {name: edits[name].result})
+        follows = FieldChanges()
+        follows.printed["evidence"] = lines_of(stored["evidence"])
+        follows.edited["evidence"] = lines_of(practice_documents(corrected)["evidence"])
+        edits["evidence"] = _field_edit(record, "evidence", follows)
+    return [*edits.values()]
+
+
+def _keys(lines: Sequence[Line]) -> list[str]:
+    return [line.key for line in lines]
 
 
 def clean_texts(edit: RecordEdit) -> dict[str, str]:

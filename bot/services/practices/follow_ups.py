@@ -1,6 +1,6 @@
 """Follow-up questions about short practices, and requests to publish ideas."""
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from datetime import datetime, timedelta
 from functools import partial
@@ -17,7 +17,7 @@ from bot.domain.common.errors import (
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission, may
 from bot.domain.practices import validation
-from bot.domain.practices.content import FOLLOW_UP_FIELDS
+from bot.domain.practices.content import FOLLOW_UP_FIELDS, LESSON_FIELDS
 from bot.domain.practices.follow_ups import (
     EARLIEST,
     LATEST,
@@ -26,10 +26,11 @@ from bot.domain.practices.follow_ups import (
     is_question_age,
     is_short,
     next_question_time,
+    open_lessons,
     open_questions,
     question_key,
 )
-from bot.domain.practices.models import Practice, PracticeStatus
+from bot.domain.practices.models import DECIDED, IN_REVIEW, Practice, PracticeStatus
 from bot.domain.practices.reviews import DEFAULT_REVIEWS
 from bot.domain.practices.short_form import full_consent, needs_title
 from bot.services.group.unit_of_work import (
@@ -142,9 +143,12 @@ def load_completed_idea(
 def get_next_question(
     work: UserUnitOfWork, *, practice_id: int
 ) -> FollowUpQuestion | None:
-    """Return the next question that the caller's idea needs for publication."""
+    """Return what the caller's idea needs for publication, and then the lessons."""
     practice = practice_rows.by_id(work.session, practice_id)
     require_own(work.caller, practice)
+    if practice.status in IN_REVIEW | DECIDED and (names := open_lessons(practice)):
+        licence = work.sig.licence
+        return FollowUpQuestion(practice=practice, licence=licence, name=names[0])
     return next_required_question(work, practice)
 
 
@@ -155,10 +159,12 @@ def answer(
     practice_id: int,
     change: ContentChange,
     needed: int = DEFAULT_REVIEWS,
+    is_about_lessons: bool = False,
 ) -> FollowUpQuestion | None:
     """Save an answer in the caller's practice, and return the next question.
 
-    The answer is also applied to their working copy, if they have one.
+    The answer is also applied to their working copy, if they have one. The lessons that
+    they leave empty are not asked for again.
     """
     practice = _own_practice(work, practice_id)
     content = validation.tidy(change(practice.content))
@@ -175,6 +181,8 @@ def answer(
         edit = replace(working_copy, content=text, revision=revision)
         practice_rows.save_working_copy(work.session, edit)
     practice = save_version(work, practice, content, needed=needed)
+    if is_about_lessons:
+        practice = _skip(work, practice, open_lessons(practice))
     return next_question(work, practice)
 
 
@@ -186,11 +194,17 @@ def skip_question(
     practice = _own_practice(work, practice_id)
     if field not in FOLLOW_UP_FIELDS:
         raise InvalidInputError({"field": "There is no such question."})
-    if field not in practice.unknown:
-        after = replace(practice, unknown=(*practice.unknown, field))
-        practice = practice_rows.change_status(work.session, practice, after)
-        work.audit("skipped", "practice", practice.id)
-    return next_question(work, practice)
+    names = open_lessons(practice) if field in LESSON_FIELDS else [field]
+    return next_question(work, _skip(work, practice, names))
+
+
+def _skip(work: UserUnitOfWork, practice: Practice, names: Iterable[str]) -> Practice:
+    new = [name for name in names if name not in practice.unknown]
+    if not new:
+        return practice
+    work.audit("skipped", "practice", practice.id)
+    after = replace(practice, unknown=(*practice.unknown, *new))
+    return practice_rows.change_status(work.session, practice, after)
 
 
 @command(Permission.SUBMIT_PRACTICE)

@@ -1,7 +1,7 @@
-"""Use cases for setting the themes of accepted practices.
+"""Use cases for setting the themes and kinds of difficulty of accepted practices.
 
-Themes only decide where a practice is printed, so setting them needs no review and does
-not notify the author.
+They only decide where a practice is printed or quoted, so setting them needs no review
+and does not notify the author.
 """
 
 from collections.abc import Mapping, Sequence
@@ -10,6 +10,7 @@ from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.permissions import Permission
 from bot.domain.group.clusters import Theme
 from bot.domain.practices import Practice
+from bot.domain.practices.difficulties import DIFFICULTY_KINDS
 from bot.domain.practices.models import DECIDED
 from bot.domain.practices.theme_suggestions import closest_themes
 from bot.domain.practices.validation import MAX_THEMES
@@ -68,6 +69,18 @@ def assign(work: UserUnitOfWork, *, chosen: Mapping[int, Sequence[str]]) -> int:
     for practice_id, slugs in sorted(chosen.items()):
         _set(work, lock_editable(work, practice_id), slugs)
     return sum(not practice.content.themes for practice in _accepted(work))
+
+
+@command(Permission.MANAGE_THEMES)
+def assign_difficulty_kinds(
+    work: UserUnitOfWork, *, chosen: Mapping[int, Sequence[str]]
+) -> None:
+    """Set the kinds of difficulty by practice id."""
+    for practice_id, selected in sorted(chosen.items()):
+        practice = lock_editable(work, practice_id)
+        kinds = [kind for kind in DIFFICULTY_KINDS if kind in selected]
+        practice_themes.assign_difficulty_kinds(work.session, practice, kinds)
+        work.audit("set difficulties of", "practice", practice.id)
 
 
 def _set(work: UserUnitOfWork, practice: Practice, slugs: Sequence[str]) -> None:

@@ -4,7 +4,7 @@ Every change goes through the record's own way of editing, with its permissions.
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 
 from sqlmodel import Session
@@ -12,6 +12,7 @@ from sqlmodel import Session
 from bot.domain.common.errors import InvalidInputError, StaleVersionError
 from bot.domain.common.permissions import Permission
 from bot.domain.practices import Practice, PracticeContent
+from bot.domain.practices.excerpts import without_excerpts
 from bot.domain.practices.models import EDITABLE
 from bot.domain.practices.texts import plain_document
 from bot.domain.recommendations import RecommendationStatus
@@ -31,7 +32,7 @@ from bot.domain.whitepaper.record_fields import (
     RecordKey,
     StoredRecord,
     Texts,
-    corrected_content,
+    corrected_as_printed,
     practice_documents,
 )
 from bot.domain.whitepaper.reimport import BodyEdit, PaperImportPlan, RecordEdit
@@ -87,9 +88,17 @@ def _practices(
                 key=RecordKey(PRACTICE, number),
                 title=newest.content.title,
                 revision=newest.revision,
-                versions=[_practice_texts(p.content) for p in revisions],
+                versions=[*map(_practice_texts, _printed_versions(revisions))],
                 content=newest.content,
             )
+
+
+def _printed_versions(revisions: Iterable[Practice]) -> Iterator[PracticeContent]:
+    for revision in revisions:
+        printed = without_excerpts(revision.content)
+        yield printed
+        if printed != revision.content:
+            yield revision.content  # as earlier releases printed it
 
 
 def _practice_texts(content: PracticeContent) -> Texts:
@@ -201,7 +210,7 @@ def save_records(
             practice = practice_rows.lock(work.session, stored.id)
             _require_unchanged(edit, practice.revision)
             words = {name: texts[name] for name in texts if name not in FACTS}
-            content = corrected_content(
+            content = corrected_as_printed(
                 facts.with_facts(practice.content, texts), words
             )
             practices.append((practice, content))

@@ -1,4 +1,4 @@
-"""Default text built from the records: the summary and each theme's introduction.
+"""Default text built from the records: summary, analysis and themes' introductions.
 
 Editors start from it, so it is plain Markdown without links. Every statement is a
 count, a name or a quotation. ``live_text.py`` recognises the summary's lines by their
@@ -12,20 +12,17 @@ from bot.domain.whitepaper import edited_lines, highlights, live_text, prose
 from bot.domain.whitepaper.document import CaseBox, Document, ThemeGroup
 from bot.domain.whitepaper.highlights import MAX_QUOTE_LENGTH, QuotedResult
 from bot.domain.whitepaper.live_text import SummaryEdits
-from bot.domain.whitepaper.models import SUMMARY, Section, opening_key
+from bot.domain.whitepaper.models import ANALYSIS, SUMMARY, Section, opening_key
 from bot.domain.whitepaper.sections import FORM_LIMIT
 from templates.common import words as wording
 from templates.common.text import Markdown, markdown_inline, utf16_length
-from templates.whitepaper.documents import words
+from templates.whitepaper.documents import analysis, words
 
 _MAX_MESSAGES = 6
 _MAX_RESULTS = 3
-_MAX_TOPICS = 3
 _MAX_NAMES = 5
 _MAX_COUNTRIES = 8
 _MAX_NEWS_TITLES = 3
-# Readers take in fewer practices at a glance, so an overview would only repeat them.
-_MIN_FOR_OVERVIEW = 4
 
 
 def default_texts(paper: Document) -> dict[str, str]:
@@ -36,11 +33,15 @@ def default_texts(paper: Document) -> dict[str, str]:
         for group in paper.themes
         if group.theme and group.boxes
     }
-    return {SUMMARY: _summary(paper, ranked)} | openings
+    chapters = {
+        SUMMARY: _summary(paper, ranked),
+        ANALYSIS: analysis.default_text(paper),
+    }
+    return chapters | openings
 
 
 def new_checksums(paper: Document) -> set[str]:
-    """Return the checksums of the summary's automatic parts that are not stored yet."""
+    """Return the checksums of the automatic texts' parts that are not stored yet."""
     ranked = highlights.ranked_results(paper.register)
     checksums = live_text.checksums(_summary(paper, ranked))
     printed = printed_summary(paper)
@@ -49,12 +50,15 @@ def new_checksums(paper: Document) -> set[str]:
     checksums |= live_text.line_checksums(lines[ref] for ref in listed & lines.keys())
     checksums |= live_text.checksums(_further_messages(paper, printed))
     checksums |= edited_lines.new_baselines(paper)
+    checksums |= analysis.checksums(paper)
     return checksums - paper.automatic_text
 
 
 def printed_text(paper: Document, section: Section) -> str:
-    """Return a section's written text, with the summary's unedited parts updated."""
+    """Return a section's written text, with its unedited automatic parts updated."""
     body = section.body or ""
+    if section.key == ANALYSIS:
+        return analysis.refreshed(paper, body)
     if section.key != SUMMARY:
         return body
     return refreshed(paper, body, paper.summary_edits)
@@ -108,10 +112,10 @@ def _summary(paper: Document, ranked: Sequence[QuotedResult]) -> str:
         parts = [
             introduction(paper),
             "" if results else _examples(paper.register),
+            analysis.main_obstacles(paper),
             _whats_new(paper),
             *_key_messages(paper),
             *_results(results[:count]),
-            markdown_inline(_difficulties(paper.register)),
         ]
         text = "\n\n".join(filter(None, parts))
         if utf16_length(text) <= FORM_LIMIT:
@@ -284,9 +288,7 @@ def _results(results: Sequence[QuotedResult]) -> Iterator[str]:
 
 
 def _result_line(result: QuotedResult) -> str:
-    title = markdown_inline(result.box.content.title)
-    quote = markdown_inline(f"“{words.full_stop(result.quote)}”")
-    return f"- *{title}* {markdown_inline(_label(result.box))}: {quote}"
+    return analysis.attributed_quotation(result.box, result.quote)
 
 
 def _examples(boxes: Sequence[CaseBox]) -> str:
@@ -299,32 +301,12 @@ def _examples(boxes: Sequence[CaseBox]) -> str:
     return markdown_inline(f"{subject} {names}.")
 
 
-def _label(box: CaseBox) -> str:
-    where = wording.country(box.content.country) or box.content.nuts_name
-    return f"({where}, {box.ref})" if where else f"({box.ref})"
-
-
-def _difficulties(boxes: Sequence[CaseBox]) -> str:
-    topics = highlights.recurring_difficulties(boxes)[:_MAX_TOPICS]
-    if not topics:
-        return ""
-    (first, first_count), *others = topics
-    rest = [f"{topic} in {wording.number(number)}" for topic, number in others]
-    mentions = wording.series(
-        [f"{first} in {wording.spelled(first_count, 'practice')}", *rest]
-    )
-    opening = "Several difficulties recur" if others else "One difficulty recurs"
-    return f"{opening}: contributors mention {mentions}."
-
-
 def _theme_introduction(group: ThemeGroup) -> str:
-    """Return only what the theme's practices do not say themselves."""
-    boxes = group.boxes
-    parts = [_difficulties(boxes)] if len(boxes) >= _MIN_FOR_OVERVIEW else []
-    if group.elsewhere:
-        others = wording.first_of([*map(_title_and_ref, group.elsewhere)], 2)
-        parts.append(f"See also {others}.")
-    return markdown_inline(" ".join(filter(None, parts)))
+    """Refer to the theme's practices that are printed under another."""
+    if not group.elsewhere:
+        return ""
+    others = wording.first_of([*map(_title_and_ref, group.elsewhere)], 2)
+    return markdown_inline(f"See also {others}.")
 
 
 def _title_and_ref(box: CaseBox) -> str:

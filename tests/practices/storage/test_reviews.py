@@ -43,6 +43,7 @@ FULL = make_content(
     end="2021",
     stakeholders="Patients",
     target_groups=("smes", "payers"),
+    difficulty_kinds=("funding", "staff"),
     resources="Two people",
     funding=Funding(
         total=3_000_000_000, eu=1, currency="EUR", programme="ERDF", grant="825003"

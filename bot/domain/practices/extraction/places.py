@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from bot.domain.common import country_names, names
 from bot.domain.common.folding import fold
+from bot.domain.common.sentences import split
 from bot.domain.practices.content import FIELDS
 from bot.domain.practices.extraction import sentences
 from bot.domain.practices.extraction.facts import labelled_values
@@ -69,7 +70,7 @@ def find(title: str, sections: Sequence[TextSection]) -> tuple[str | None, str |
     stated = {code for line in labelled for code in countries_in(line)}
     if len(stated) > 1:
         return None, None
-    parts = sentences.split(as_text(sections)[:_SEARCH_LIMIT])
+    parts = split(as_text(sections)[:_SEARCH_LIMIT])
     own_text = "\n".join(part for part in parts if not sentences.cites(part))
     mentions = [*_mentions(title, 2), *_mentions(own_text, 1, is_prose=True)]
     country = min(

@@ -8,6 +8,7 @@ empty, and the text stays in the description.
 from collections.abc import Sequence
 from dataclasses import replace
 
+from bot.domain.common.sentences import split
 from bot.domain.practices.content import FORMATTABLE, PracticeContent
 from bot.domain.practices.extraction import facts, places, sentences
 from bot.domain.practices.extraction.formatting import as_document, has_structure
@@ -92,7 +93,7 @@ def _with_text(
 
 def _is_outlook(section: TextSection) -> bool:
     """Whether a section on results has only expected ones."""
-    parts = sentences.split(section.body[:_SEARCH_LIMIT])
+    parts = split(section.body[:_SEARCH_LIMIT])
     return section.topic == "evidence" and sentences.is_outlook(parts)
 
 
@@ -105,7 +106,7 @@ def _result(sections: Sequence[TextSection]) -> str:
             continue
         if section.topic == "evidence" and not _is_outlook(section):
             body = section.body[:_SEARCH_LIMIT]
-            parts = sentences.split(body)
+            parts = split(body)
             text = body if len(body) <= limit else sentences.leading(parts, limit)
             if text != body and not sentences.has_figure(text):
                 text = sentences.results(parts, limit) or text

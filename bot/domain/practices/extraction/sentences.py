@@ -1,17 +1,12 @@
-"""Splits text into sentences, and picks those that report a result."""
+"""Picks the sentences that report a result."""
 
 import re
 from collections.abc import Iterable, Sequence
 from itertools import pairwise
 
 from bot.domain.common.folding import fold
+from bot.domain.common.sentences import split
 
-_END = re.compile(r"[.!?][\"”»)]?(?:\[\d+\])*(?= +[\"“„«¿(]?(\w))")
-_ABBREVIATED = re.compile(
-    r"(?:\b(?:[^\W\d]|dr|prof|mr|mrs|ms|st|no|nr|ca|approx|vs|bzw|inkl|mio|mrd|mln|fig"
-    r"|tys|env|rd|incl)|(?<![\w,.])\d\d?)$",
-    re.IGNORECASE,
-)
 # The patterns below are matched against text in lower case without accents.
 _FIGURE = re.compile(
     r"(?<![\w.,-])(?!(?:19|20)\d\d\b)\d|\b(?:half|halved|doubled|tripled|a third"
@@ -89,20 +84,6 @@ _FUTURE = re.compile(
     r"|espera\w*|permitira|obiettiv\w|mira|previst\w+|sara|saranno|zal|zullen|doel"
     r"|verwacht\w*|celem|bedzie|skal|ska|forvent\w+)\b"
 )
-
-
-def split(text: str) -> list[str]:
-    """Return the sentences of a text. Each line or list item ends one too."""
-    sentences = []
-    for line in text.split("\n"):
-        start = 0
-        for end in _END.finditer(line):
-            before = line[max(0, end.start() - 10) : end.start()]
-            if not end[1].islower() and not _ABBREVIATED.search(before):
-                sentences.append(line[start : end.end()].strip())
-                start = end.end()
-        sentences.append(line[start:].strip())
-    return [sentence for sentence in sentences if sentence]
 
 
 def leading(sentences: Sequence[str], limit: int) -> str:

@@ -6,8 +6,8 @@ from dataclasses import replace
 
 from bot.domain.common import country_names
 from bot.domain.common.folding import fold
+from bot.domain.common.sentences import split
 from bot.domain.common.text import normalise_line
-from bot.domain.practices.extraction import sentences
 from bot.domain.practices.extraction.covers import is_byline, is_name
 from bot.domain.practices.extraction.facts import read_date
 from bot.domain.practices.extraction.outline import TextSection
@@ -160,7 +160,7 @@ def _is_sentence(line: str) -> bool:
     return (
         line.endswith((".", ":", "!"))
         or line.startswith("- ")
-        or len(sentences.split(line)) > 1
+        or len(split(line)) > 1
         or not 0 < len(words) <= _MAX_WORDS
         or words[0].islower()
         or bool(_SENTENCE.match(fold(line)))

@@ -1,0 +1,40 @@
+"""The kinds of difficulty that a practice can report."""
+
+import re
+
+# Slack allows ten checkboxes in a group.
+DIFFICULTY_KINDS = {
+    "funding": "Funding",
+    "reimbursement": "Reimbursement",
+    "staff": "Staffing",
+    "training": "Skills and training",
+    "regulation": "Regulation",
+    "data_protection": "Data protection",
+    "procurement": "Procurement",
+    "interoperability": "Technology and interoperability",
+    "uptake": "User uptake",
+    "language": "Language",
+}
+_KEYWORDS = {
+    "funding": r"funding|financing|budget|\bgrants?\b",
+    "reimbursement": r"reimburs|tariff",
+    "staff": r"staff|workforce|personnel|recruit",
+    "training": r"\btraining|skills?\b",
+    "regulation": r"legal\b|regulat|certification|\bliability|state.aid|\b(?:m|iv)dr\b",
+    "data_protection": r"data protection|gdpr|privacy",
+    "procurement": r"procurement|tender",
+    "interoperability": r"interoperab",
+    "language": r"language",
+}
+
+
+def suggested_kinds(difficulty: str) -> list[str]:
+    """Return the labels of the kinds whose keywords are in a text.
+
+    "Funding was no problem" matches too, so only a person may select a kind.
+    """
+    return [
+        DIFFICULTY_KINDS[kind]
+        for kind, pattern in _KEYWORDS.items()
+        if re.search(pattern, difficulty, re.IGNORECASE)
+    ]

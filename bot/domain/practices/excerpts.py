@@ -1,0 +1,203 @@
+"""Sentences of a description that its author chose, or copied, as another field.
+
+They stay in the stored description, so that a wrong choice loses nothing. Readers see
+them once, in their field.
+"""
+
+import re
+from collections.abc import Collection, Iterator
+from dataclasses import replace
+from functools import lru_cache
+
+from bot.domain.common.diff import similarity
+from bot.domain.common.documents import table_of
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.rich_text import (
+    BlockKind,
+    RichBlock,
+    RichDocument,
+    TextSpan,
+    tidy,
+    to_plain_text,
+)
+from bot.domain.common.sentences import sentence_spans, split
+from bot.domain.common.text import digest
+from bot.domain.practices.content import FORMATTABLE, PracticeContent
+from bot.domain.practices.extraction.outline import sections_of
+from bot.domain.practices.extraction.vocabulary import has_extra_words
+from bot.domain.practices.texts import (
+    document_of,
+    plain_document,
+    readable_text,
+    with_document,
+)
+from bot.domain.practices.validation import LIMITS
+
+EXCERPT_FIELDS = ("evidence", "difficulties", "transfer")
+_ID_DIGITS = 10
+_MIN_SIMILARITY = 70  # per cent
+_LIST_MARKER = re.compile(r"^(?:[-*•]|\d{1,2}\)) +")
+_CHANGED = "A sentence that you chose has been edited since. Please choose it again."
+
+
+def sentence_choices(content: PracticeContent, name: str) -> dict[str, str]:
+    """Return the description's sentences that a field can take, by id."""
+    sentences = _sentences(document_of(without_excerpts(content), "description"))
+    return {
+        _id(sentence): sentence
+        for sentence in sentences
+        if " " in sentence and len(sentence) <= LIMITS[name]
+    }
+
+
+def with_chosen(
+    content: PracticeContent, name: str, ids: Collection[str]
+) -> PracticeContent:
+    """Add chosen sentences to a field, in the order of the description.
+
+    Raises:
+        InvalidInputError: One of them is no longer in the description.
+    """
+    if not ids:
+        return content
+    sentences = _sentences(document_of(content, "description"))
+    by_id = {_id(sentence): sentence for sentence in sentences}
+    if not by_id.keys() >= set(ids):
+        raise InvalidInputError({name: _CHANGED})
+    present = _keys(content, name)
+    text = ""
+    for sentence_id, sentence in by_id.items():
+        if sentence_id in ids and _key(sentence) not in present:
+            joined = f"{text} {sentence}"
+            text = joined if split(joined)[-1] == sentence else f"{text}\n{sentence}"
+    if name in FORMATTABLE:
+        document = (*plain_document(text), *document_of(content, name))
+        return with_document(content, name, document)
+    return replace(content, difficulties=f"{text}\n{content.difficulties}".strip())
+
+
+def without_excerpts(content: PracticeContent) -> PracticeContent:
+    """Return the content as readers see it, with each sentence in only one field."""
+    keys = _excerpt_keys(content)
+    return _without(content, keys) if keys else content
+
+
+def split_at_excerpts(content: PracticeContent) -> str:
+    """Return the description with a line break in place of each excerpt."""
+    text = readable_text(content, "description")
+    keys = _excerpt_keys(content)
+    for sentence in split(text) if keys else ():
+        if _key(sentence) in keys:
+            text = text.replace(sentence, "\n")
+    return text
+
+
+def without_corrected_excerpts(
+    before: PracticeContent, after: PracticeContent
+) -> PracticeContent:
+    """Delete the original of a corrected excerpt, or both wordings would be printed."""
+    described = _keys(after, "description")
+    outdated = set()
+    for name in EXCERPT_FIELDS:
+        old = _keys(before, name)
+        new = _keys(after, name)
+        corrections = new - old - described
+        for key in (old - new) & _excerpt_keys(before):
+            if any(similarity(key, other) >= _MIN_SIMILARITY for other in corrections):
+                outdated.add(key)
+    corrected = _without(after, outdated) if outdated else after
+    return corrected if corrected.description else after
+
+
+def overflow(result: str, description: str) -> str:
+    """Return a result that ends the description because its field was too short."""
+    _, start, rest = description.rpartition("\n" + result.removesuffix("…"))
+    if not start.strip():
+        return ""
+    _, next_end = next(sentence_spans(rest), (0, 0))
+    is_cut = len(result) + next_end > LIMITS["evidence"]
+    return (start + rest).strip() if is_cut else ""
+
+
+# A draft asks for each practice several times.
+@lru_cache(maxsize=32)
+def _excerpt_keys(content: PracticeContent) -> frozenset[str]:
+    """Return the keys of the excerpts, and of the headings that they leave empty."""
+    text = readable_text(content, "description")
+    whole = _key(text)
+    keys = {
+        key for name in EXCERPT_FIELDS for key in _keys(content, name) if key in whole
+    }
+    if not keys:
+        return frozenset()
+    # A result that is only a part of a longer one must be read in its context.
+    result = _keys(content, "evidence")
+    if overflow(readable_text(content, "evidence"), text):
+        keys -= result
+    for section in sections_of(text):
+        own = set(map(_key, split(section.body)))
+        is_label = not has_extra_words(section.heading)
+        fits = is_label and len(section.body) <= LIMITS["evidence"]
+        if section.topic == "evidence" and not fits and own & result:
+            keys -= result
+        elif section.topic and is_label and own and own <= keys:
+            keys |= set(map(_key, split(section.text)))
+    return frozenset(keys)
+
+
+def _key(sentence: str) -> str:
+    """Return a sentence without what people change when they copy it."""
+    return "".join(_LIST_MARKER.sub("", sentence).casefold().split()).rstrip(".!;")
+
+
+def _id(sentence: str) -> str:
+    return digest(_key(sentence))[:_ID_DIGITS]
+
+
+def _keys(content: PracticeContent, name: str) -> set[str]:
+    if name in content.formatted:
+        return set(map(_key, _sentences(document_of(content, name))))
+    return set(map(_key, split(getattr(content, name))))
+
+
+def _is_prose(block: RichBlock) -> bool:
+    return block.kind is not BlockKind.CODE and not table_of(block.text)
+
+
+def _sentences(document: RichDocument) -> Iterator[str]:
+    for block in filter(_is_prose, document):
+        for start, end in sentence_spans(block.text):
+            yield _LIST_MARKER.sub("", _sentence_at(block, start, end))
+
+
+def _sentence_at(block: RichBlock, start: int, end: int) -> str:
+    """Return a part of a block as plain text, with the addresses of its links."""
+    return to_plain_text((RichBlock(spans=tuple(_spans_between(block, start, end))),))
+
+
+def _spans_between(block: RichBlock, start: int, end: int) -> Iterator[TextSpan]:
+    at = 0
+    for span in block.spans:
+        if text := span.text[max(start - at, 0) : max(end - at, 0)]:
+            yield span.with_text(text)
+        at += len(span.text)
+
+
+def _without(content: PracticeContent, keys: Collection[str]) -> PracticeContent:
+    blocks = (
+        _block_without(block, keys) if _is_prose(block) else block
+        for block in document_of(content, "description")
+    )
+    return with_document(content, "description", tidy(blocks))
+
+
+def _block_without(block: RichBlock, keys: Collection[str]) -> RichBlock:
+    text = block.text
+    spans: list[TextSpan] = []
+    at = 0
+    for start, end in sentence_spans(text):
+        if _key(_sentence_at(block, start, end)) in keys:
+            spans += _spans_between(block, at, start)
+            starts_line = not spans or spans[-1].text.endswith("\n")
+            at = end + 1 if starts_line or text[end : end + 1] == " " else end
+    return replace(block, spans=(*spans, *_spans_between(block, at, len(text))))

@@ -1,0 +1,62 @@
+"""Menus of a description's own sentences, so that nobody has to retype one."""
+
+from collections.abc import Collection, Mapping
+from itertools import islice
+from textwrap import wrap
+from typing import Any
+
+from slack_sdk.models.blocks import (
+    InputBlock,
+    Option,
+    OptionGroup,
+    StaticMultiSelectElement,
+)
+
+from bot.domain.practices.content import PracticeContent
+from bot.domain.practices.excerpts import EXCERPT_FIELDS, sentence_choices
+from templates.common import forms
+from templates.common.options import group_options, option
+
+LABEL = "Or choose from your text"
+# Two such menus must fit in a modal's 250 kB.
+_MAX_SENTENCES = 300
+_LINE_LENGTH = 70
+
+
+def menu_name(field: str) -> str:
+    """Return the name of the input that offers sentences for a field."""
+    return f"{field}_sentences"
+
+
+def menu(
+    field: str, content: PracticeContent, chosen: Collection[str] = ()
+) -> list[InputBlock]:
+    """Return the menu for a field, or nothing if there is no sentence to offer."""
+    choices = dict(islice(sentence_choices(content, field).items(), _MAX_SENTENCES))
+    if not choices:
+        return []
+    options = {key: sentence_option(key, text) for key, text in choices.items()}
+    groups = [
+        OptionGroup(label=name, options=[options[key] for key in keys])
+        for name, keys in group_options(choices).items()
+        if name
+    ]
+    element = StaticMultiSelectElement(
+        action_id=forms.VALUE,
+        placeholder="Select one or more sentences",
+        options=None if groups else [*options.values()],
+        option_groups=groups or None,
+        initial_options=[options[key] for key in options if key in chosen] or None,
+    )
+    return [forms.field(menu_name(field), LABEL, element)]
+
+
+def sentence_option(value: str, sentence: str) -> Option:
+    """Return an option whose description continues a sentence that is too long."""
+    first, *rest = wrap(sentence, _LINE_LENGTH, break_on_hyphens=False)
+    return option(value, first, {value: " ".join(rest)})
+
+
+def read(values: Mapping[str, Any]) -> dict[str, tuple[str, ...]]:
+    """Return the ids of the chosen sentences by field."""
+    return {name: tuple(values.get(menu_name(name)) or ()) for name in EXCERPT_FIELDS}

@@ -1,0 +1,52 @@
+"""An author without Slack chooses the result and the lessons from their own text."""
+
+import re
+from html import unescape
+
+from bot.services import practices
+
+from support.email_group import *  # noqa: F403
+from support.scenarios_reviews import load_practice
+from support.web_client import visit
+
+TEXT = "We call patients. Visits fell by 38 %. The grant ends. Start with one ward."
+
+
+def ticks(page, **labels):
+    patterns = (rf'name="({name}\w*:\w+)"> {label}' for name, label in labels.items())
+    return {re.search(pattern, page.html)[1]: "on" for pattern in patterns}
+
+
+def submit_practice(group):
+    group.ask("home care", kind="practices")
+    shared = visit(
+        group.link("call"), do="send", title="Calls", what=TEXT, where="Malta"
+    )
+    link = unescape(re.search(r'<a href="([^"]+)">Next', shared.html)[1])
+    page = visit(link)
+    page = visit(link, do="send", **page.hidden, **ticks(page, evidence="Visits"))
+    return link, visit(link, do="send", **page.hidden)
+
+
+def test_confirmation_page_asks_for_the_lessons(subscribed, convenor):
+    link, page = submit_practice(subscribed)
+    chosen = ticks(
+        page, difficulties="The grant", difficulty_kinds="Funding", transfer="Start"
+    )
+
+    visit(link, do="send", **page.hidden, **chosen)
+
+    content = load_practice(convenor).content
+    assert content.evidence == "Visits fell by 38 %."
+    assert content.difficulties == "The grant ends."
+    assert content.difficulty_kinds == ("funding",)
+    assert content.transfer == "Start with one ward."
+    assert "no more questions" in visit(link).text
+
+
+def test_acceptance_email_links_to_the_unanswered_question(subscribed, convenor):
+    submit_practice(subscribed)
+
+    subscribed.do(practices.accept, practice_id=load_practice(convenor).id)
+
+    assert "main difficulty" in visit(subscribed.link("practice")).text

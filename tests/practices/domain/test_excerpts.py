@@ -1,0 +1,91 @@
+"""Choosing sentences of a description, and showing each of them once."""
+
+from dataclasses import replace
+
+import pytest
+
+from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.sentences import split
+from bot.domain.practices import PracticeContent
+from bot.domain.practices.excerpts import (
+    sentence_choices,
+    with_chosen,
+    without_corrected_excerpts,
+    without_excerpts,
+)
+
+RESULT = "Visits fell by 38 %."
+CONTENT = PracticeContent(description=f"We call patients. {RESULT} Nurses are few.")
+
+
+@pytest.mark.parametrize(
+    "sentences",
+    [
+        ["Admissions fell from 40 to 12.", "Costs rose."],
+        ["It took approx. 12 weeks.", "Dr. Kask led it."],
+        ["we call them.", "visits fell."],
+        ["We call patients.", "visits fell."],
+        ["The dept. of surgery began on 3. Oktober."],
+        ["It works.[1]", "€5 was saved."],
+    ],
+)
+def test_sentences_end_where_a_reader_would_stop(sentences):
+    assert split(" ".join(sentences)) == sentences
+
+
+@pytest.mark.parametrize(
+    ("description", "rest"),
+    [
+        ("We call. {} It ran.", "We call. It ran."),
+        ("We call. {}\nIt ran.", "We call.\nIt ran."),
+        ("We call.\n{}\nIt ran.", "We call.\nIt ran."),
+        ("We call.\n- {}\n- It ran", "We call.\n- It ran"),
+        ("We call.\n\nResults\n{}", "We call."),
+        ("We call. visits fell by 38%", "We call. visits fell by 38%"),
+        ("We call.\nvisits fell by 38%", "We call."),
+        ("We doubt that {}", f"We doubt that {RESULT}"),
+    ],
+)
+def test_only_a_whole_copied_sentence_leaves_the_description(description, rest):
+    content = PracticeContent(description=description.format(RESULT), evidence=RESULT)
+
+    assert without_excerpts(content) == replace(content, description=rest)
+
+
+def test_chosen_sentence_keeps_its_link_and_the_rest_its_formatting():
+    text = "We **call**. Visits [fell](https://a.example/r) a lot.\n\n- at *home* too"
+    content = PracticeContent(description=text, formatted=("description",))
+    _, result, _ = sentence_choices(content, "evidence")
+
+    printed = without_excerpts(with_chosen(content, "evidence", [result]))
+
+    assert printed.evidence == "Visits fell (https://a.example/r) a lot."
+    assert printed.description == "We **call**.\n\n- at *home* too"
+
+
+def test_choice_keeps_typed_text_and_can_be_repeated():
+    *_, last = sentence_choices(CONTENT, "difficulties")
+
+    once = with_chosen(replace(CONTENT, difficulties="Money."), "difficulties", [last])
+
+    assert once.difficulties == "Nurses are few.\nMoney."
+    assert once.description == CONTENT.description
+    assert with_chosen(once, "difficulties", [last]) == once
+    assert last not in sentence_choices(once, "transfer")
+
+
+def test_sentence_that_was_edited_since_is_refused():
+    with pytest.raises(InvalidInputError, match="choose it again"):
+        with_chosen(CONTENT, "evidence", ["0123456789"])
+
+
+@pytest.mark.parametrize(
+    ("result", "is_kept"),
+    [("Visits fell by 35 %.", False), ("Nurses are few.", True), ("It is new.", True)],
+)
+def test_only_a_correction_replaces_the_original_sentence(result, is_kept):
+    before = replace(CONTENT, evidence=RESULT)
+
+    after = without_corrected_excerpts(before, replace(before, evidence=result))
+
+    assert (RESULT in after.description) is is_kept

@@ -1,0 +1,115 @@
+"""Choosing the result, the difficulty and the advice from one's own text."""
+
+import pytest
+
+from support.forms import (
+    input_names,
+    messages_with,
+    open_short_form,
+    required_inputs,
+)
+from support.groups import assign_role
+from support.scenarios_reviews import load_practice
+
+CHANNEL = "CSIG"
+TEXT = (
+    "We call every patient at home. Visits fell by 38 %. The grant ends in May. "
+    "Start with one ward."
+)
+
+
+@pytest.fixture
+def member(slack, convenor):
+    assign_role(convenor.deps.db, CHANNEL, "UMEMBER", "member", "EE")
+    return slack.person("UMEMBER")
+
+
+def element_of(person, name):
+    blocks = person.view["blocks"]
+    return next(block["element"] for block in blocks if block["block_id"] == name)
+
+
+def value_of(menu, start):
+    options = menu["options"]
+    return next(o["value"] for o in options if o["text"]["text"].startswith(start))
+
+
+def choose(person, field, start):
+    name = f"{field}_sentences"
+    person.fill({name: [value_of(element_of(person, name), start)]})
+
+
+def fill_in(slack, person):
+    open_short_form(slack, person, channel=CHANNEL)
+    assert "evidence_sentences" not in input_names(person.view)
+    person.fill({"title": "Calls", "what": TEXT, "publish": ["publish"]})
+    slack.wait_until(lambda: "evidence_sentences" in input_names(person.view))
+    assert "initial_options" not in element_of(person, "evidence_sentences")
+    choose(person, "evidence", "Visits")
+    slack.wait_until(lambda: "result" not in required_inputs(person))
+
+
+def share(slack, person):
+    fill_in(slack, person)
+    assert person.submit().errors == {}
+    slack.wait_until(lambda: messages_with(person, CHANNEL, "has been sent"))
+    return messages_with(person, CHANNEL, "has been sent")[-1]
+
+
+def test_lessons_take_four_presses_and_no_typing(slack, convenor, member):
+    confirmation = share(slack, member)
+    (menu,) = [b["accessory"] for b in confirmation.blocks if "accessory" in b]
+
+    member.choose(confirmation, menu["action_id"], value_of(menu, "The grant"))
+    slack.wait_until(lambda: member.view is not None)
+    assert "Suggested: Funding" in str(member.view)
+    assert "initial_options" not in element_of(member, "difficulty_kinds")
+    member.fill({"difficulty_kinds": ["funding"]})
+    choose(member, "transfer", "Start")
+    assert member.submit().errors == {}
+
+    content = load_practice(convenor).content
+    assert content.evidence == "Visits fell by 38 %."
+    assert content.difficulties == "The grant ends in May."
+    assert content.difficulty_kinds == ("funding",)
+    assert content.transfer == "Start with one ward."
+    assert slack.complaints == []
+
+
+def test_lessons_that_are_left_empty_are_not_asked_again(slack, convenor, member):
+    member.press(share(slack, member), "Add difficulty and advice")
+    slack.wait_until(lambda: member.view is not None)
+    choose(member, "difficulties", "The grant")
+
+    assert member.submit().errors == {}
+
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "The challenge"))
+    assert load_practice(convenor).unknown == ("difficulty_kinds", "transfer")
+
+
+def test_sentence_edited_after_choosing_is_offered_again(slack, convenor, member):
+    fill_in(slack, member)
+    member.fill({"what": TEXT.replace("38", "35")})
+
+    member.submit()
+
+    assert "choose it again" in str(member.view)
+    choose(member, "evidence", "Visits")
+    slack.wait_until(lambda: "result" not in required_inputs(member))
+    assert member.submit().errors == {}
+    assert load_practice(convenor).content.evidence == "Visits fell by 35 %."
+
+
+def test_editor_sets_kinds_without_a_new_revision(slack, convenor, member):
+    share(slack, member)
+    assign_role(convenor.deps.db, CHANNEL, "UOTHER", "editor", "LV")
+    editor = slack.person("UOTHER")
+    editor.command("/practice", "difficulties P-1", channel=CHANNEL)
+    slack.wait_until(lambda: editor.view is not None)
+    editor.fill({str(load_practice(convenor).id): ["staff", "funding"]})
+
+    assert editor.submit().errors == {}
+
+    practice = load_practice(convenor)
+    assert practice.content.difficulty_kinds == ("funding", "staff")
+    assert practice.revision == 1

@@ -1,0 +1,181 @@
+"""The automatic analysis and chosen sentences, in drafts and after editing in Word."""
+
+from dataclasses import replace
+
+import pytest
+
+from bot.domain.whitepaper.checks import PaperProblem, check
+from bot.services import practices
+from bot.services.practices import themes
+from bot.services.whitepaper import automatic_text, editions
+from templates.whitepaper.documents import drafts, summaries
+
+from support.corrected_paper import NIGHT_LINE, seed_records
+from support.edited_group import part_of
+
+RESULT = "Visits fell by 38 %."
+REPORTS = (
+    ("Home calls", "EE", "The grant ends in May.", ("funding",)),
+    ("Sensors", "EE", "No money & no nurses", ("funding", "staff")),
+    ("Video", "BR", "Nurses leave, but funding was fine.", ("staff",)),
+    ("Kiosk", "LV", "Nobody pays after 2025.", ("funding", "language")),
+)
+
+
+@pytest.fixture
+def paper(sqlite_database):
+    paper = seed_records(sqlite_database)
+    for title, country, difficulty, kinds in REPORTS:
+        result = RESULT if title == "Home calls" else f"{title} works."
+        content = replace(
+            NIGHT_LINE,
+            title=title,
+            summary="",
+            country=country,
+            description=f"We run {title}. {result} People like {title}. {difficulty}",
+            evidence=result,
+            difficulties=difficulty,
+            difficulty_kinds=kinds,
+        )
+        paper.add(content)
+    return paper
+
+
+def analysis(paper):
+    return part_of(paper.draft(), "sec-analysis")
+
+
+def set_kinds(paper, number, *kinds):
+    chosen = {paper.practice(number).id: kinds}
+    paper.do(themes.assign_difficulty_kinds, chosen=chosen)
+
+
+def withdraw(paper, number):
+    paper.do(practices.withdraw, paper.author, practice_id=paper.practice(number).id)
+
+
+def open_word(paper):
+    checksums = summaries.new_checksums(paper.do(editions.current_document))
+    paper.do(automatic_text.remember, checksums=checksums)
+    return paper.word()
+
+
+def send(paper, word):
+    plan = paper.import_version(paper.read(word).plain, paper.chair)
+    assert not any([plan.conflicts, plan.unplaced])
+    return plan
+
+
+def findings(paper):
+    return check(paper.do(editions.current_document))
+
+
+def test_shared_obstacles_are_counted_and_quoted(paper):
+    text = analysis(paper)
+
+    assert text.index("### Funding") < text.index("### Staffing")
+    assert "Language" not in text
+    assert "Three practices from two countries report difficulties with funding" in text
+    assert "- *Home calls* (Estonia, P-3): “The grant ends in May.”" in text
+    assert (
+        "are funding (three practices) and staffing (two practices)." in paper.draft()
+    )
+
+
+def test_obstacle_needs_a_recommendation_until_one_cites_its_practices(paper):
+    set_kinds(paper, 1, "staff")
+
+    (finding,) = (
+        each
+        for each in findings(paper)
+        if each.problem is PaperProblem.UNANSWERED_OBSTACLE
+    )
+
+    assert finding.refs == ("P-3", "P-4", "P-6")
+    assert analysis(paper).count("“No pilot without payer” (R-1)") == 1
+
+
+def test_chosen_sentences_are_printed_once_in_their_own_parts(paper):
+    draft = paper.draft()
+
+    box = part_of(draft, "p-3")
+    assert "We run Home calls. People like Home calls.\n" in box
+    assert f"**Results.** {RESULT}\n" in box
+    assert box.count(RESULT) == box.count("The grant") == 1
+    assert f"P-3): “{RESULT}”" in draft
+
+
+def test_corrections_in_word_do_not_bring_the_originals_back(paper):
+    word = open_word(paper)
+    word.replace("Results. Visits", "Results. Hardly anyone came.")
+    word.append("Difficulties. The grant", " We applied again.")
+    word.append("We run Sensors", " They are small.")
+
+    plan = send(paper, word)
+
+    assert not any([plan.generated, plan.bodies])
+    assert RESULT not in paper.draft()
+    assert "People like Sensors. They are small.\n" in paper.draft()
+    assert "“The grant ends in May. We applied again.”" in analysis(paper)
+
+
+def test_result_is_corrected_in_a_draft_that_printed_it_in_the_text(paper):
+    paper.edit_in_slack(3, difficulties="")
+    snapshot, as_of = paper.do(editions.load_snapshot)
+    edition = drafts.build_draft(snapshot, as_of=as_of).edition
+    text = edition.markdown.replace(f"**Results.** {RESULT}\n\n", "")
+    text = text.replace("We run Home calls.", f"We run Home calls. {RESULT}")
+    paper.do(editions.save_edition, edition=replace(edition, markdown=text))
+
+    edited = text.replace("38 %. People", "35 %. People")
+    plan = paper.import_draft(edited, paper.chair).plan
+
+    assert not any([plan.conflicts, plan.generated])
+    assert paper.practice(3).content.evidence == "Visits fell by 35 %."
+
+
+def test_edited_analysis_stays_true(paper):
+    word = open_word(paper)
+    word.append("Three practices from", " This worries us.")
+    word.append("(Latvia, P-6): “Nobody", " (our translation)")
+    assert not send(paper, word).generated
+
+    withdraw(paper, 6)
+    set_kinds(paper, 4, "funding")
+    paper.edit_in_slack(3, difficulties="The grant ends in June.")
+
+    text = analysis(paper)
+    assert "Two practices from one country report" in text
+    assert "with funding (P-3, P-4). This worries us." in text
+    assert "One practice from one country reports difficulties with staffing" in text
+    assert "Nobody pays" not in text
+    assert text.count("no nurses") == 1
+    assert "in May" not in paper.draft()
+    assert not [
+        f for f in findings(paper) if getattr(f.subject, "key", "") == "analysis"
+    ]
+
+
+def test_written_analysis_is_not_added_to_and_loses_empty_headings(paper):
+    word = open_word(paper)
+    word.append("This section groups", " We discussed them.")
+    send(paper, word)
+
+    set_kinds(paper, 4, "funding")
+    set_kinds(paper, 5, "language")
+
+    assert "Language" not in analysis(paper)
+    assert "Staffing" not in analysis(paper)
+
+
+def test_older_file_does_not_bring_a_withdrawn_quotation_back(paper):
+    word = open_word(paper)
+    word.append("Three practices from", " This worries us.")
+    withdraw(paper, 6)
+
+    send(paper, word)
+
+    assert "Nobody pays" not in paper.draft()
+    assert "(P-3, P-4). This worries us." in analysis(paper)
+    withdraw(paper, 3)
+    assert "funding (P-4). This worries us." in analysis(paper)
