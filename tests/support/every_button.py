@@ -188,6 +188,7 @@ def _unseen_buttons(sig_id):
             buttons.INTENT_ACTIONS, f'{{"g": {sig_id}, "a": "/meeting next"}}'
         ),
         "mail_stop": f"{sig_id}:1",
+        "practice_choose_difficulty": f"1:{sig_id}:0123456789",
         "help_all": "/sig",
         **dict.fromkeys(("privacy_read", "privacy_mine", "privacy_send"), str(sig_id)),
         "privacy_erase": f'{{"g": {sig_id}, "p": 1, "n": []}}',

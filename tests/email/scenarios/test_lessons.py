@@ -14,7 +14,7 @@ TEXT = "We call patients. Visits fell by 38 %. The grant ends. Start with one wa
 
 def ticks(page, **labels):
     patterns = (rf'name="({name}\w*:\w+)"> {label}' for name, label in labels.items())
-    return {re.search(pattern, page.html)[1]: "on" for pattern in patterns}
+    return {re.search(pattern, page.source)[1]: "on" for pattern in patterns}
 
 
 def submit_practice(group):
@@ -22,7 +22,7 @@ def submit_practice(group):
     shared = visit(
         group.link("call"), do="send", title="Calls", what=TEXT, where="Malta"
     )
-    link = unescape(re.search(r'<a href="([^"]+)">Next', shared.html)[1])
+    link = unescape(re.search(r'<a href="([^"]+)">Next', shared.source)[1])
     page = visit(link)
     page = visit(link, do="send", **page.hidden, **ticks(page, evidence="Visits"))
     return link, visit(link, do="send", **page.hidden)

@@ -111,6 +111,7 @@ def test_word_counts_in_most_significant_zone():
 # `/practice list` filters the choice fields; the author is not the subject.
 NOT_SEARCHED = {
     *("language", "nuts", "nuts_version", "scope", "type", "stage", "start", "end"),
+    "difficulty_kinds",
     *("target_groups", "evidence_level", "transfer_readiness", "trl", "twinning_role"),
     *("attribution", "visibility", "valid_as_of", "submitter_role", "provenance"),
     *("interest_disclosure", "formatted"),

@@ -27,11 +27,13 @@ def test_follow_ups_cover_all_required_fields():
 
 def test_questions_are_ordered_and_skip_filled_or_unknown_fields():
     empty = make_practice(content=PracticeContent(), unknown=("evidence", "transfer"))
-    full = make_practice(content=make_content(resources="Two people"))
+    lessons = {"difficulties": "Money", "difficulty_kinds": ("funding",)}
+    full = make_practice(content=make_content(resources="Two people", **lessons))
 
     questions = open_questions(empty, has_themes=True)
 
-    assert questions[:3] == ("resources", "problem", "summary")
+    assert questions[:3] == ("difficulties", "difficulty_kinds", "problem")
+    assert questions[-1] == "resources"
     assert open_questions(full, has_themes=True) == ()
 
 

@@ -25,6 +25,8 @@ from support.review_group import DECLARED, ReviewGroup
 
 WEEK = timedelta(days=7)
 REST = {
+    "difficulties": "The grant ends.",
+    "difficulty_kinds": ("funding",),
     "transfer": "The list of questions.",
     "problem": "People are alone at home.",
     "summary": "A call on the first day at home.",
@@ -78,7 +80,7 @@ def test_author_gets_one_question_per_week(group, idea):
         assert later.due_at - earlier.due_at >= WEEK - timedelta(hours=1)
     # The first week belongs to the request for permission.
     assert practices.load_question(group.database, sent[0]) is None
-    assert practices.load_question(group.database, sent[1]).name == "resources"
+    assert practices.load_question(group.database, sent[1]).name == "difficulties"
 
 
 def pass_weeks(group, weeks):
@@ -123,7 +125,7 @@ def test_permission_is_requested_once_for_old_idea(group, idea):
 def test_answer_keeps_accepted_revision(group):
     values = {"title": "Calls", "what": "We call.", "result": "Good", "may_print": True}
     practice = group.run(practices.accept, "chair", group.share(**values))
-    assert pass_weeks(group, 2)[0] == "resources"
+    assert pass_weeks(group, 2)[0] == "difficulties"
 
     after = answer(group, practice, resources="Two people").practice
 
@@ -173,7 +175,7 @@ def test_skipped_question_is_never_repeated(group, idea):
         names.append(question.name)
         question = run(group, practices.skip_question, idea, field=question.name)
 
-    assert names == list(REST)
+    assert names == ["difficulties", "problem", "summary", "themes", "organisation"]
     assert pass_weeks(group, 3) == []
     with pytest.raises(InvalidInputError):
         run(group, practices.skip_question, idea, field="anything")

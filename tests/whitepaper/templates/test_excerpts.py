@@ -82,8 +82,10 @@ def test_result_is_quoted_whole_or_not_at_all(result, sentences):
         assert ("45%" in text) == (CAVEAT in text)
 
 
-def test_result_taken_from_the_description_keeps_the_rest_of_its_paragraph():
-    draft = draft_with(description=f"{CLAIM} {CAVEAT}\n\n{FILLER * 80}", evidence=CLAIM)
+def test_result_cut_from_a_long_section_keeps_the_rest_of_its_paragraph():
+    draft = draft_with(
+        description=f"Results\n{CLAIM} {CAVEAT}\n\n{FILLER * 80}", evidence=CLAIM
+    )
 
     texts = excerpts(draft)
 

@@ -138,15 +138,14 @@ def test_position_paper_has_the_live_summary():
     assert "31%" not in text
 
 
-@pytest.mark.parametrize(("practices", "sentences"), [(3, 0), (4, 1)])
-def test_theme_introduction_does_not_repeat_its_practices(practices, sentences):
+def test_theme_introduction_does_not_repeat_its_practices():
     themed = tuple(
         short_practice(n + 1, themes=("t1",), difficulties="Funding ran out.")
-        for n in range(practices)
+        for n in range(4)
     )
     paper = assemble(replace(young_group(), practices=themed), as_of=AS_OF)
 
-    assert summaries.default_texts(paper)["theme-t1"].count(".") == sentences
+    assert not summaries.default_texts(paper)["theme-t1"]
 
 
 @pytest.mark.parametrize(

@@ -136,7 +136,7 @@ def test_summary_quotes_spelled_figures_or_lists_practices():
     )
 
 
-def test_recurring_difficulty_needs_two_practices():
+def test_keywords_alone_make_no_shared_obstacle():
     difficulties = ("Funding ended early.", "No budget, and GDPR.", "The weather.")
     practices = (
         short_practice(number, difficulties=text)
@@ -145,7 +145,7 @@ def test_recurring_difficulty_needs_two_practices():
 
     summary = summary_of(with_practices(*practices).document)
 
-    assert summary.endswith("recurs: contributors mention funding in two practices.")
+    assert "obstacle" not in summary
 
 
 def test_longest_summary_fits_edit_modal():
