@@ -271,7 +271,9 @@ class Settings(DatabaseSettings):
     def mail_server(self) -> MailServer | None:
         """The SMTP server; None if email is off."""
         address = self.convenor_smtp_url
-        return parse_server_url(address.get_secret_value()) if address else None
+        if not address:
+            return None
+        return parse_server_url(address.get_secret_value(), self.convenor_mail_from)
 
     @property
     def keys(self) -> list[str]:

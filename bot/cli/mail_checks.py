@@ -13,7 +13,10 @@ _TIMEOUT_SECONDS = 10
 # Servers accept their own domains from anyone, so only an outside address tests
 # relaying. This one belongs to nobody (RFC 2606).
 _OUTSIDE_ADDRESS = "test@example.invalid"
-_CHECK_URL = "Check CONVENOR_SMTP_URL: host, port, user and password."
+_CHECK_URL = (
+    "Check CONVENOR_SMTP_URL: host, port, user and password. In the password, write "
+    "% as %25 and $ as %24."
+)
 _CHECK_SENDER = "Check that this account may send as CONVENOR_MAIL_FROM."
 _CHECK_RELAY = (
     "The server must let this machine or account send to other organisations as "

@@ -17,6 +17,7 @@ import re
 import smtplib
 import ssl
 import uuid
+from base64 import b64encode
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, nullcontext, suppress
 from dataclasses import dataclass, field
@@ -72,6 +73,8 @@ _REJECTED = "the mail server rejected this email ({})"
 _SENDER_REJECTED = "mail_sender_rejected"  # explained in templates.common.notices
 _NOT_CONFIGURED = "mail_not_configured"
 _MAX_REPLY_LENGTH = 500
+_CHALLENGE = 334
+_LOGGED_IN = 235
 
 
 class PasswordsDisabledError(NotSentError):
@@ -219,10 +222,16 @@ def _open(server: MailServer, context: ssl.SSLContext, seconds: float) -> smtpli
     smtp: smtplib.SMTP
     if server.implicit_tls:
         smtp = smtplib.SMTP_SSL(
-            server.host, server.port, timeout=seconds, context=context
+            server.host,
+            server.port,
+            server.client_name,
+            timeout=seconds,
+            context=context,
         )
     else:
-        smtp = smtplib.SMTP(server.host, server.port, timeout=seconds)
+        smtp = smtplib.SMTP(
+            server.host, server.port, server.client_name, timeout=seconds
+        )
     try:
         smtp.ehlo_or_helo_if_needed()
         if not server.implicit_tls and not server.is_local:
@@ -230,11 +239,28 @@ def _open(server: MailServer, context: ssl.SSLContext, seconds: float) -> smtpli
             # Anything negotiated before TLS must be discarded (RFC 3207, section 4.2).
             smtp.ehlo_or_helo_if_needed()
         if server.user:
-            smtp.login(server.user, server.password)
+            _log_in(smtp, server.user, server.password)
     except BaseException:
         smtp.close()
         raise
     return smtp
+
+
+def _log_in(smtp: smtplib.SMTP, user: str, password: str) -> None:
+    """Log in; credentials are UTF-8 (RFC 4616), but smtplib only sends ASCII."""
+    if (user + password).isascii():
+        smtp.login(user, password)
+        return
+    mechanism = "LOGIN"
+    answers = [user, password]
+    if "PLAIN" in smtp.esmtp_features.get("auth", "").upper().split():
+        mechanism = "PLAIN"
+        answers = [f"\0{user}\0{password}"]
+    code, text = smtp.docmd("AUTH", mechanism)
+    while answers and code == _CHALLENGE:
+        code, text = smtp.docmd(b64encode(answers.pop(0).encode()).decode())
+    if code != _LOGGED_IN:
+        raise smtplib.SMTPAuthenticationError(code, text)
 
 
 def _set_timeout(smtp: smtplib.SMTP, seconds: float) -> None:

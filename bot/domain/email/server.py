@@ -13,7 +13,7 @@ class MailServer:
     """An SMTP submission server (RFC 6409).
 
     ``implicit_tls`` selects implicit TLS (RFC 8314, section 3.3). Otherwise STARTTLS is
-    required, except on localhost.
+    required, except on localhost. ``client_name`` is the domain that we greet it with.
     """
 
     host: str
@@ -21,6 +21,7 @@ class MailServer:
     implicit_tls: bool
     user: str = ""
     password: str = field(default="", repr=False)
+    client_name: str | None = None
 
     @property
     def is_local(self) -> bool:
@@ -28,7 +29,7 @@ class MailServer:
         return self.host in _LOCAL_HOSTS
 
 
-def parse_server_url(url: str) -> MailServer:
+def parse_server_url(url: str, mail_from: str | None = None) -> MailServer:
     """Parse a URL such as ``smtps://user:password@mail.example.eu``.
 
     Raises:
@@ -53,4 +54,6 @@ def parse_server_url(url: str) -> MailServer:
         implicit_tls=parts.scheme == "smtps",
         user=unquote(user),
         password=unquote(password),
+        # Many machines have no public name, and relays refuse "[127.0.1.1]".
+        client_name=mail_from and mail_from.rpartition("@")[2],
     )

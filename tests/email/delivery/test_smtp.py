@@ -9,6 +9,7 @@ from itertools import pairwise
 import pytest
 from aiosmtpd.controller import Controller
 from aiosmtpd.smtp import AuthResult
+from pydantic import SecretStr
 from sqlmodel import select
 
 from bot.delivery import NotSentError
@@ -20,6 +21,7 @@ from bot.domain.common.outbox import (
     OutboxMessage,
 )
 from bot.domain.email.server import MailServer, parse_server_url
+from bot.settings import Settings
 from storage.tables import OutboxRow
 from templates.common.notices import delivery_failed
 
@@ -380,3 +382,35 @@ def test_unconfirmed_email_is_not_called_undelivered():
     )
 
     assert "may not have arrived" in delivery_failed(message, reason=UNCONFIRMED).text
+
+
+@pytest.mark.parametrize("excluded", ["PLAIN", "LOGIN"])
+def test_greeting_names_our_domain_and_login_is_utf8(smtp, excluded):
+    greetings = set()
+
+    def check(server, session, envelope, mechanism, data):
+        greetings.add(session.host_name)
+        is_right = data == ("jörg".encode(), "grün$€$".encode())
+        return AuthResult(success=is_right, handled=False)
+
+    def server_with(password):
+        url = SecretStr(f"smtp://jörg:{password}@127.0.0.1:{controller.port}")
+        values = {"convenor_smtp_url": url, "convenor_mail_from": "a@harbour.example"}
+        return Settings.model_construct(**values).mail_server
+
+    controller = Controller(
+        smtp,
+        hostname="127.0.0.1",
+        port=free_port(),
+        authenticator=check,
+        auth_require_tls=False,
+        auth_exclude_mechanism=[excluded],
+    )
+    controller.start()
+    try:
+        with connect(server_with("grün$€%24")):
+            assert greetings == {"harbour.example"}
+        with pytest.raises(NotSentError, match="refused"), connect(server_with("ü")):
+            pass
+    finally:
+        controller.stop()
