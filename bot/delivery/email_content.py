@@ -20,6 +20,7 @@ from templates.email.messages import (
     build_email,
     invitation_email,
     request_email,
+    series_email,
 )
 from templates.email.notifications import subject_and_body
 from templates.email.plain_text import mentioned_users
@@ -42,6 +43,8 @@ class EmailComposer:
         links = EmailLinks(url, mailbox) if url and mailbox else None
         if self.message.kind is MessageKind.MEETING_MAIL:
             return self._invitation(links)
+        if self.message.kind is MessageKind.SERIES_MAIL:
+            return self._series(links)
         if links is None:
             return None
         if self.message.kind is MessageKind.LETTER:
@@ -61,6 +64,14 @@ class EmailComposer:
         return invitation_email(
             invitation, links=links, introduction=self._introduction(), **headers
         )
+
+    def _series(self, links: EmailLinks | None) -> EmailMessage | None:
+        loaded = calendars.load_series_email(self.db, self.message, now=self._now)
+        if loaded is None:
+            return None
+        dates, address = loaded
+        headers = self.headers | {"to": address}
+        return series_email(dates, links, self._introduction(), **headers)
 
     def _request(self, links: EmailLinks) -> EmailMessage | None:
         content = email_notifications.load_message(self.db, self.message, now=self._now)

@@ -68,6 +68,7 @@ CARRIER_KINDS = frozenset(
     {
         MessageKind.MEETING_FILE,
         MessageKind.MEETING_MAIL,
+        MessageKind.SERIES_MAIL,
         MessageKind.CALL_FILES,
         MessageKind.MINUTES_FILE,
         MessageKind.MINUTES_FILE_REMOVAL,

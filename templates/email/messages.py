@@ -18,12 +18,13 @@ from bot.domain.email.upcoming import EmailContent, Upcoming
 from bot.domain.group.mailboxes import EmailRequest, LinkPurpose, Mailbox
 from bot.domain.group.models import Sig
 from bot.domain.meetings import Meeting, MeetingStatus
-from bot.domain.meetings.calendars import CalendarMethod, Invitation
+from bot.domain.meetings.calendars import CalendarMethod, Invitation, SeriesDates
 from bot.domain.waiting.models import ItemKind
 from templates.common.text import safe_url, truncate
 from templates.common.words import count, deadline, long_date
 from templates.email import upcoming as upcoming_views
-from templates.meetings.invitations import ics_file
+from templates.meetings import formatting as meeting_formatting
+from templates.meetings.invitations import CALENDAR_REPLY, agenda_lines, ics_file
 
 _MAX_SUBJECT = 150
 _MAX_NAME = 60
@@ -80,14 +81,9 @@ def invitation_email(
     **head: Unpack[EmailHeaders],
 ) -> EmailMessage:
     """Return an invitation email; use one ``message_id`` per meeting revision."""
-    body = introduction + _invitation_body(invitation, links)
-    if introduction and links and not links.mailbox.agreed_at:
-        opt_in_url = links.lasting(LinkPurpose.AGREE, 0, head["date"])
-        body += f"\n{_PAPER_OFFER}\n{opt_in_url}\n"
+    body = _invitation_body(invitation, links)
     subject = _subject(invitation)
-    if introduction:
-        subject = _with_group(subject, invitation.sig)
-    message = build_email(invitation.sig, subject, body, links, **head)
+    message = _meeting_email(invitation.sig, subject, body, links, introduction, **head)
     message.add_alternative(
         ics_file(invitation, mail_from=head["mail_from"]),
         maintype="text",
@@ -99,6 +95,71 @@ def invitation_email(
         },
     )
     return message
+
+
+def series_email(
+    dates: SeriesDates,
+    links: EmailLinks | None,
+    introduction: str,
+    **head: Unpack[EmailHeaders],
+) -> EmailMessage:
+    """Return the email about a series that is new, rescheduled or ending."""
+    prefix = "Meeting dates"
+    lines = [normalise_line(f"{dates.title} ({dates.sig.name})")]
+    if dates.cancelled:
+        prefix = "Series ending"
+        lines += ["", "The series is ending. These meetings have been cancelled:"]
+        lines += map(_date_line, dates.cancelled)
+        lines += ["", normalise(dates.cancelled[0].cancelled_reason)]
+    elif dates.is_rescheduled:
+        prefix = "New dates"
+        first = dates.meetings[0]
+        change = f"The series has been rescheduled from {first.ref} onwards."
+        lines += ["", normalise(f"{change} {first.note}")]
+    body = "\n".join([*lines, *_series_lines(dates)]) + "\n"
+    subject = f"{prefix}: {dates.title}"
+    return _meeting_email(dates.sig, subject, body, links, introduction, **head)
+
+
+def _series_lines(dates: SeriesDates | None) -> list[str]:
+    if dates is None or not dates.meetings:
+        return []
+    lines = [""]
+    if dates.rule:
+        lines.append(f"We meet {meeting_formatting.recurrence(dates.rule)}.")
+    return [
+        *lines,
+        "Next dates:",
+        *map(_date_line, dates.meetings),
+        "Calendar invitations are sent four weeks before each meeting.",
+    ]
+
+
+def _date_line(meeting: Meeting) -> str:
+    return f"- {meeting.ref}: {_when(meeting)}"
+
+
+def _meeting_email(
+    sig: Sig,
+    subject: str,
+    body: str,
+    links: EmailLinks | None,
+    introduction: str,
+    **head: Unpack[EmailHeaders],
+) -> EmailMessage:
+    """Return an email that may be a guest's first, or have no links."""
+    if links is None:
+        body += (
+            f"\nYou're receiving this because {normalise_line(sig.name)} invited you "
+            "as a guest. To stop these emails, ask the person who invited you to end "
+            "your invitation.\n"
+        )
+    elif introduction and not links.mailbox.agreed_at:
+        opt_in_url = links.lasting(LinkPurpose.AGREE, 0, head["date"])
+        body += f"\n{_PAPER_OFFER}\n{opt_in_url}\n"
+    if introduction:
+        subject = _with_group(subject, sig)
+    return build_email(sig, subject, introduction + body, links, **head)
 
 
 def request_email(
@@ -220,7 +281,7 @@ def _subject(invitation: Invitation) -> str:
     prefix = "Invitation"
     if invitation.method is CalendarMethod.CANCEL:
         prefix = "Cancelled"
-    elif meeting.sequence:
+    elif meeting.sequence and not invitation.is_first:
         prefix = "Updated"
     return normalise_line(f"{prefix}: {meeting.title}, {_local_time(meeting)}")
 
@@ -238,18 +299,15 @@ def _invitation_body(invitation: Invitation, links: EmailLinks | None) -> str:
             lines.append(f"Where: {normalise_line(meeting.place)}")
         if address := safe_url(meeting.join_url):
             lines.append(f"Join: {address}")
+        how = "Please tell the person who invited you."
         if links:
             request = EmailRequest(LinkPurpose.MEETING, meeting.starts_at, meeting.id)
-            lines += [
-                "",
-                _SUBJECTS[request.purpose],
-                links.url_for(links.mailbox.link(request)),
-            ]
-    footer = (
-        f"You're receiving this because {group} invited you as a guest. To stop these "
-        "emails, ask the person who invited you to end your invitation."
-    )
-    lines += [] if links else ["", footer]
+            url = links.url_for(links.mailbox.link(request))
+            how = f"Please reply with this link:\n{url}"
+        lines += ["", f"{_SUBJECTS[LinkPurpose.MEETING]} {how}", CALENDAR_REPLY]
+        # Exchange shows this text in place of the calendar's description.
+        lines += agenda_lines(meeting)
+        lines += _series_lines(invitation.series)
     return "\n".join(lines) + "\n"
 
 

@@ -24,6 +24,8 @@ _EMPTY = {"UTC": [2026]}
 _SHOWN = {AgendaState.ACCEPTED, AgendaState.DONE}
 _STATUS = {MeetingStatus.PLANNED: "TENTATIVE", MeetingStatus.CANCELLED: "CANCELLED"}
 _INVITED = {"role": "REQ-PARTICIPANT", "partstat": "NEEDS-ACTION", "rsvp": "FALSE"}
+# Outlook offers Accept even when no reply is requested.
+CALENDAR_REPLY = "Accepting or declining in your calendar doesn't tell the group."
 
 
 def ics_file(invitation: Invitation, *, mail_from: str | None = None) -> bytes:
@@ -54,7 +56,7 @@ def _serialise(
 
 
 def _event(invitation: Invitation, mail_from: str | None) -> dict[str, Any]:
-    """Return an event's properties. No RSVP is requested, as people reply in Slack.
+    """Return an event's properties. No RSVP is requested, as we read no email.
 
     A published event has no attendee (RFC 5546, 3.2.1), nor does its cancellation
     (4.1.3). A request has one (3.2.2), and so does its cancellation (3.2.5).
@@ -121,9 +123,14 @@ def _description(invitation: Invitation) -> str:
         parts.append(f"Cancelled. {normalise(meeting.cancelled_reason)}".strip())
     elif address := _safe_url(meeting.join_url):
         parts.append(f"Join: {address}")
+    if invitation.method is CalendarMethod.REQUEST:
+        # Not the link itself, since colleagues can often read a calendar.
+        parts.append(f"{CALENDAR_REPLY} The invitation email says how to reply.")
+    return "\n".join(["\n\n".join(parts), *agenda_lines(meeting)])
+
+
+def agenda_lines(meeting: Meeting) -> list[str]:
+    """Return the agenda as plain text after an empty line, if there is one."""
     items = enumerate((item for item in meeting.agenda if item.state in _SHOWN), 1)
-    if agenda := [
-        f"{n}. {normalise_line(item.title)} ({item.minutes} min)" for n, item in items
-    ]:
-        parts.append("\n".join(("Agenda", *agenda)))
-    return "\n\n".join(parts)
+    lines = [f"{n}. {normalise_line(i.title)} ({i.minutes} min)" for n, i in items]
+    return ["", "Agenda", *lines] if lines else []

@@ -44,6 +44,7 @@ SUBSCRIBED = frozenset(
     {
         MessageKind.LETTER,
         MessageKind.MEETING_MAIL,
+        MessageKind.SERIES_MAIL,
         MessageKind.MEETING_FILE,
         MessageKind.MEETING_FILE_NOTE,
         MessageKind.PRACTICE_QUESTION,

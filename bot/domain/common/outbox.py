@@ -101,6 +101,7 @@ class MessageKind(StrEnum):
     MEETING_FILE = "meeting_file"
     MEETING_FILE_NOTE = "meeting_file_note"
     MEETING_MAIL = "meeting_mail"
+    SERIES_MAIL = "series_mail"
     LETTER = "letter"
     MEETING_STARTED = "meeting_started"
     MEETING_CLOSED = "meeting_closed"

@@ -13,6 +13,7 @@ from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.text import normalise_line
 from bot.domain.group.models import Sig
 from bot.domain.meetings.models import AgendaState, Meeting
+from bot.domain.meetings.recurrence import Series
 
 # For meetings without a UID, from an import or an older release.
 _NAMESPACE = uuid.UUID("5b0e1b0a-4a7d-4c36-9f0e-6a0c2d5b7c11")
@@ -41,13 +42,30 @@ class CalendarMethod(StrEnum):
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
+class SeriesDates:
+    """The future meetings of a series that one person may see.
+
+    ``rule`` is None for a guest of single meetings. ``cancelled`` (by the end of the
+    series) and ``is_rescheduled`` are only set for someone who had the earlier dates.
+    """
+
+    sig: Sig
+    title: str
+    rule: Series | None
+    meetings: tuple[Meeting, ...]
+    cancelled: tuple[Meeting, ...]
+    is_rescheduled: bool
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
 class Invitation:
     """A meeting as a calendar event.
 
     ``uid`` never changes. ``created_at`` is the file's creation time for an invitation
     and the last change for a feed. ``changed_at`` is the last change to any of its
     content. ``attendee`` is the recipient of an email invitation; without one, the
-    event is published and requests no reply.
+    event is published and requests no reply. ``is_first`` means that the attendee has
+    had no invitation to this meeting before.
     """
 
     meeting: Meeting
@@ -56,6 +74,8 @@ class Invitation:
     created_at: datetime
     changed_at: datetime
     attendee: str = ""
+    is_first: bool = False
+    series: SeriesDates | None = None
 
     @property
     def method(self) -> CalendarMethod:

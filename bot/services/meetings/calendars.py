@@ -5,7 +5,7 @@ and a superseded file is never sent.
 """
 
 from dataclasses import replace
-from datetime import datetime, timedelta
+from datetime import date, datetime, timedelta
 
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.outbox import (
@@ -17,15 +17,22 @@ from bot.domain.common.outbox import (
     person_of,
 )
 from bot.domain.common.permissions import Permission, may
+from bot.domain.common.text import digest
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.calendars import (
     CalendarFileRequest,
     Invitation,
+    SeriesDates,
     needs_calendar_update,
     uid_of,
 )
 from bot.domain.meetings.keys import CalendarKey
-from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command
+from bot.services.group.unit_of_work import (
+    UnitOfWork,
+    UserUnitOfWork,
+    command,
+    message_loader,
+)
 from bot.services.meetings.lookup import get_by_id, meeting_loader, resolve_meeting
 from storage.common import outbox
 from storage.common.database import Database
@@ -33,6 +40,7 @@ from storage.group import mailboxes as mailbox_rows
 from storage.group import members as member_rows
 from storage.meetings import calendars as calendar_rows
 from storage.meetings import records as meeting_rows
+from storage.meetings import series as series_rows
 from storage.meetings.calendars import EmailRecipient
 
 # A meeting in a series is announced and emailed this long in advance.
@@ -42,6 +50,7 @@ _ANNOUNCED_BEFORE = timedelta(days=28)
 _CLOCK_CHANGE = timedelta(hours=1)
 _NOTE = MessageKind.MEETING_FILE_NOTE
 _MAIL = MessageKind.MEETING_MAIL
+_SERIES_MAIL = MessageKind.SERIES_MAIL
 _ACTIVE_STATES = (MessageState.PENDING, MessageState.CLAIMED, MessageState.SENT)
 
 
@@ -108,10 +117,95 @@ def _mail(
 
 
 def catch_up(work: UnitOfWork, guest: EmailRecipient) -> None:
-    """Email a new guest the meetings already announced, and schedule the rest."""
+    """Email a new guest the meetings and series announced, and schedule the rest."""
+    person_id = guest.member.person.id
+    first_due: dict[int, datetime] = {}
     for meeting in meeting_rows.all_meetings(work.session, work.sig.id):
-        if needs_calendar_update(meeting, now=work.now):
-            _mail(work, meeting, guest, due=announced_at(meeting, now=work.now))
+        if not needs_calendar_update(meeting, now=work.now):
+            continue
+        due = announced_at(meeting, now=work.now)
+        if meeting.is_upcoming or _was_sent(work, _MAIL, [meeting.id], person_id):
+            _mail(work, meeting, guest, due=due)
+        series_id = meeting.series_id
+        if series_id and meeting.is_upcoming and _may_see(work, meeting, person_id):
+            first_due[series_id] = min(due, first_due.get(series_id, due))
+    for series_id, due in first_due.items():
+        if due > work.now:  # or else an invitation lists the dates
+            mail_series(work, series_id, guest)
+
+
+def mail_series(work: UnitOfWork, series_id: int, guest: EmailRecipient) -> None:
+    """Email someone a series' dates; again only if its end or their access changes."""
+    person_id = guest.member.person.id
+    series = series_rows.find(work.session, work.sig.id, id=series_id)
+    state = digest(f"{series and series.ends_on}:{guest.member.membership.meetings}")
+    key = f"series:{series_id}:mail:{state[:8]}:{person_id}"
+    mailbox_rows.ensure(work.session, work.sig.id, person_id)
+    calendar_rows.revive(work.session, key, due=work.now)
+    work.enqueue(_SERIES_MAIL, series_id, to=mailbox(person_id), key=key)
+
+
+@message_loader
+def load_series_email(
+    work: UnitOfWork, message: OutboxMessage
+) -> tuple[SeriesDates, str] | None:
+    """Load a series' dates and the address to email them to, if there are any."""
+    person_id = person_of(message.recipient)
+    guest = _email_recipient(work, person_id)
+    dates = _series_dates(work, message.object_id, guest) if guest else None
+    if guest and dates and (dates.meetings or dates.cancelled):
+        return dates, guest.email
+    return None
+
+
+def _email_recipient(work: UnitOfWork, person_id: int) -> EmailRecipient | None:
+    guests = calendar_rows.email_recipients(work.session, work.sig.id)
+    return next((g for g in guests if g.member.person.id == person_id), None)
+
+
+def _series_dates(
+    work: UnitOfWork, series_id: int | None, guest: EmailRecipient
+) -> SeriesDates | None:
+    series = series_rows.find(work.session, work.sig.id, id=series_id or 0)
+    if series is None:
+        return None
+    person_id = guest.member.person.id
+    meetings = meeting_rows.all_meetings(work.session, work.sig.id, series_id=series.id)
+    ahead = [
+        meeting
+        for meeting in sorted(meetings, key=lambda m: m.starts_at)
+        if meeting.starts_at > work.now and _may_see(work, meeting, person_id)
+    ]
+    last = series.ends_on or date.max
+    ended = [m for m in ahead if m.is_cancelled and (m.occurs_on or last) > last]
+    is_known = _knows_series(work, series.id, person_id)
+    # Rescheduled meetings move to the new series, and take their invitations along.
+    had_dates = is_known or _knows_series(work, series.replaces_id, person_id)
+    return SeriesDates(
+        sig=work.sig,
+        title=series.title,
+        rule=series if guest.member.membership.meetings is None else None,
+        meetings=tuple(m for m in ahead if m.is_upcoming),
+        cancelled=tuple(ended) if is_known else (),
+        is_rescheduled=had_dates and series.replaces_id is not None,
+    )
+
+
+def _knows_series(work: UnitOfWork, series_id: int | None, person_id: int) -> bool:
+    """Whether someone was emailed a series' dates, alone or in an invitation."""
+    if series_id is None:
+        return False
+    if _was_sent(work, _SERIES_MAIL, [series_id], person_id):
+        return True
+    meetings = meeting_rows.all_meetings(work.session, work.sig.id, series_id=series_id)
+    return _was_sent(work, _MAIL, [meeting.id for meeting in meetings], person_id)
+
+
+def _was_sent(
+    work: UnitOfWork, kind: MessageKind, record_ids: list[int], person_id: int
+) -> bool:
+    where = {"kind": kind, "object_id": record_ids, "recipient": mailbox(person_id)}
+    return bool(outbox.MESSAGES.first(work.session, state=MessageState.SENT, **where))
 
 
 @meeting_loader
@@ -144,23 +238,25 @@ def load_email(
 ) -> tuple[Invitation, str] | None:
     """Load an invitation and its email address, or return None if it is obsolete.
 
-    A cancellation is only sent to people who received the invitation.
+    A cancellation is only sent to people who received the invitation or its date.
     """
     if not _is_current(work, meeting, message):
         return None
-    session = work.session
     person_id = person_of(message.recipient)
-    emails = {
-        guest.member.person.id: guest.email
-        for guest in calendar_rows.email_recipients(session, work.sig.id)
-    }
-    invited = calendar_rows.recipients(session, meeting.id, _MAIL, [MessageState.SENT])
-    if meeting.is_cancelled and message.recipient not in invited:
+    guest = _email_recipient(work, person_id)
+    if guest is None or not _may_see(work, meeting, person_id):
         return None
-    if person_id not in emails or not _may_see(work, meeting, person_id):
+    is_invited = _was_sent(work, _MAIL, [meeting.id], person_id)
+    is_known = is_invited or _knows_series(work, meeting.series_id, person_id)
+    if meeting.is_cancelled and not is_known:
         return None
-    email = emails[person_id]
-    return replace(invitation_of(work, meeting), attendee=email), email
+    invitation = replace(
+        invitation_of(work, meeting),
+        attendee=guest.email,
+        is_first=not is_invited,
+        series=None if is_invited else _series_dates(work, meeting.series_id, guest),
+    )
+    return invitation, guest.email
 
 
 def invitation_of(work: UnitOfWork, meeting: Meeting) -> Invitation:

@@ -24,6 +24,7 @@ from bot.services.meetings.lookup import meeting_loader, series_of
 from storage.common import outbox
 from storage.common.conditions import Not
 from storage.group import sigs as sig_rows
+from storage.meetings import calendars as calendar_rows
 from storage.meetings import records as meeting_rows
 from storage.meetings import rsvps as rsvp_rows
 from storage.meetings import series as series_rows
@@ -68,7 +69,9 @@ def announce_with_series(
 def announce_series(
     work: UnitOfWork, series: Series, kind: MessageKind
 ) -> OutboxMessage:
-    """Announce a new rule or the end of a series."""
+    """Announce a new rule or the end of a series, in the channel and by email."""
+    for guest in calendar_rows.email_recipients(work.session, work.sig.id):
+        calendars.mail_series(work, series.id, guest)
     channel = sig_rows.get(work.session, work.sig.id).channel_id
     key = f"series:{series.id}:{kind.value}:channel"
     return work.enqueue(kind, series.id, to=channel, key=key, until=_EXPIRES_AFTER)

@@ -144,3 +144,31 @@ def test_user_input_cannot_inject_headers(group, worker, smtp, hostile):
     ]
     assert smtp.mails[0].rcpt_tos == ["guest@example.eu"]
     assert instants(calendar_of(mail).get_payload(decode=True))
+
+
+def test_text_has_the_agenda_and_says_how_to_reply(group, worker, smtp):
+    group.guest()
+    meeting = group.schedule()
+    group.put_on_agenda(meeting, "Vouchers")
+    group.put_on_agenda(meeting, "Only proposed", by="UMEMBER")
+
+    worker.deliver_due()
+
+    body, calendar = (part.get_content() for part in smtp.read()[0].iter_parts())
+    calendar = calendar.replace("\r\n ", "")
+    for text in (body, calendar):
+        assert "1. Vouchers (10 min)" in text
+        assert "Only proposed" not in text
+        assert "doesn't tell the group" in text
+    assert "tell the person who invited you" in body
+    assert "RSVP=FALSE" in calendar
+
+
+def test_first_email_about_a_changed_meeting_is_an_invitation(group, worker, smtp):
+    group.guest()
+    group.move(group.schedule(), in_days(12))
+
+    worker.deliver_due()
+
+    (mail,) = smtp.read()
+    assert "Invitation: " in mail["Subject"]
