@@ -2,6 +2,7 @@
 
 import base64
 from io import BytesIO
+from typing import TYPE_CHECKING
 
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.practices.images import (
@@ -15,16 +16,21 @@ from bot.domain.practices.images import (
 )
 from bot.sandbox import isolated
 
+if TYPE_CHECKING:
+    from PIL.Image import Image as Bitmap
+
 EXTENSIONS = ("jpg", "jpeg", "png", "webp", "gif")
 _MAX_SIDE = 1200
 _PIXELS_PER_MM = 4
+_SCREEN_PIXEL_MM = 25.4 / 96
+_TEXT_WIDTH_MM = 161.11111
 _NOT_AN_IMAGE = "I can't open this image. Please save it as JPEG or PNG."
 _TOO_LARGE = "This image is larger than 25 megapixels. Please resize it."
 
 
 @isolated
 def shrink_image(data: bytes) -> bytes:
-    """Return an image as a small, upright JPEG without location or camera metadata.
+    """Return an image as a small, upright sRGB JPEG without location or camera data.
 
     Raises:
         InvalidInputError: The data is not an image, or is too large.
@@ -41,30 +47,69 @@ def shrink_image(data: bytes) -> bytes:
                 raise ImageTooLargeError({"file": _TOO_LARGE})
             # In place and shrunk first: each copy of a large image takes 100 MB.
             ImageOps.exif_transpose(image, in_place=True)
-            upright = image if image.mode in {"RGB", "RGBA"} else image.convert("RGBA")
+            upright = _in_eight_bits(image)
             upright.thumbnail(max_size)
-            upright = upright.convert("RGBA")
+            colours = _in_srgb(upright, image.info.get("icc_profile") or b"")
     except Image.DecompressionBombError:
         raise ImageTooLargeError({"file": _TOO_LARGE}) from None
     except (OSError, ValueError, SyntaxError):
         raise InvalidInputError({"file": _NOT_AN_IMAGE}) from None
     background = Image.new("RGB", upright.size, "white")
-    background.paste(upright, mask=upright)
+    background.paste(colours, mask=upright.convert("RGBA"))
     background.save(output, "JPEG", quality=82, optimize=True)
     return output.getvalue()
 
 
+def _in_eight_bits(image: "Bitmap") -> "Bitmap":
+    """Return the image in a mode that can be resized smoothly."""
+    if image.mode in {"1", "L", "LA"}:
+        return image.convert("LA")
+    if not image.mode.startswith("I"):
+        return image if image.mode in {"RGB", "RGBA", "CMYK"} else image.convert("RGBA")
+    # Pillow's own conversion turns every level above 255 white.
+    levels = range(2**16)
+    deep = image.convert("I")
+    clear = deep.info.pop("transparency", None)
+    grey = deep.point([level // 256 for level in levels], "L")
+    if clear is not None:
+        grey.putalpha(deep.point([0 if n == clear else 255 for n in levels], "L"))
+    return grey
+
+
+def _in_srgb(image: "Bitmap", profile: bytes) -> "Bitmap":
+    """Apply a colour profile; like browsers, ignore one that is damaged or unsuited."""
+    from PIL import ImageCms  # noqa: PLC0415 - the same
+
+    try:
+        source = ImageCms.ImageCmsProfile(BytesIO(profile))
+        converted = ImageCms.profileToProfile(
+            image.convert(image.mode.removesuffix("A")),
+            source,
+            ImageCms.createProfile("sRGB"),
+            outputMode="RGB",
+            flags=ImageCms.Flags.BLACKPOINTCOMPENSATION,
+        )
+    except (OSError, ImageCms.PyCMSError):
+        return image
+    return converted or image
+
+
 def size_of(picture: Picture) -> tuple[int, int]:
-    """Return the width and height in pixels."""
+    """Return the width and height in pixels; raise ``OSError`` if it is no image."""
     from PIL import Image  # noqa: PLC0415 - the same
 
-    with Image.open(BytesIO(picture.content)) as image:
-        return image.size
+    try:
+        with Image.open(BytesIO(picture.content), formats=FORMATS) as image:
+            return image.size
+    except (ValueError, Image.DecompressionBombError) as error:
+        raise OSError(_NOT_AN_IMAGE) from error
 
 
 def printed_width(picture: Picture) -> float:
-    """Return the printed width of an uploaded image in millimetres."""
+    """Return the printed width of an image in millimetres; for a chart, in Word."""
     width, height = size_of(picture)
+    if not picture.is_uploaded:
+        return min(_TEXT_WIDTH_MM, width * _SCREEN_PIXEL_MM)
     if picture.name == LOGO:
         max_height = 20
     elif PASTED.match(picture.name):
