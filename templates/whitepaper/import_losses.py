@@ -26,6 +26,14 @@ LOSS_LABELS = {
     LossKind.SHAPE: "Drawn shapes are left out",
     LossKind.OBJECT: "The content of embedded files is left out",
     LossKind.CROPPED: "Cropped pictures are shown whole",
+    LossKind.TURNED: (
+        "Pictures lose any rotation or flip set in Word (rotate the image file and "
+        "insert it again)"
+    ),
+    LossKind.RESIZED: "Pictures are printed at the standard size, not as set in Word",
+    LossKind.PAGE_REFERENCE: (
+        "Page references become fixed text and may be wrong (name the section instead)"
+    ),
     LossKind.STRUCK: "Struck-out text loses its line",
     LossKind.DIAGRAM: "SmartArt becomes plain text",
     LossKind.EQUATION: "Equations become plain text",

@@ -3,6 +3,7 @@
 Paragraphs, headings and tables are the root's children. A footnote is a link to an item
 of the ``ol`` at the end, a bookmark is ``<a id>``, and a comment is ``<a href=
 "#comment-ID">``. A paragraph has its font in the attributes ``size`` and ``bold``.
+An image has a ``label`` for messages, and its ``width`` and ``height`` in millimetres.
 """
 
 import re
@@ -20,6 +21,7 @@ from bot.documents.word.package import (
     text_of,
     value,
 )
+from bot.documents.word.pictures import is_turned, shown_size
 from bot.documents.word.runs import Font, RunStyles
 from bot.domain.common.html_tree import HtmlElement
 from bot.domain.whitepaper.reimport import Loss, LossKind
@@ -279,18 +281,21 @@ class BodyReader:
         frame = drawing.find("*/{*}docPr")
         names = {} if frame is None else frame.attrib
         alt = names.get("descr", "").strip() or names.get("title", "")
+        label = alt or names.get("name", "")
         click = drawing.find(f"*/{{*}}docPr/{A}hlinkClick")
         for node in drawing.iter(f"{A}blip", "{*}imagedata"):
             entry = self._targets.get(node.get(f"{R}embed") or node.get(f"{R}id"))
             if entry and self._package.archive.is_too_large(entry.target):
-                label = alt or names.get("name", "")
                 self._losses.append(Loss(LossKind.LARGE_PICTURE, label))
                 continue
             if not entry or not self._package.archive.image(entry.target):
                 self._losses.append(Loss(LossKind.PICTURE, "a linked or missing image"))
                 continue
             title = node.get("{urn:schemas-microsoft-com:office:office}title", "")
-            image = HtmlElement("img", {"alt": alt or title})
+            image = HtmlElement("img", {"alt": alt or title, "label": label or title})
+            image.attributes.update(shown_size(drawing, node))
+            if is_turned(node):
+                self._losses.append(Loss(LossKind.TURNED, label or title))
             self._images.append((image, self._package.archive.kept_image(entry.target)))
             self._image_parts.append(entry.target)
             link = "" if click is None else self._address(click)

@@ -1,5 +1,6 @@
 """Reads a Word file: its text, tracked changes and comments, and what is left out."""
 
+import re
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
@@ -10,6 +11,7 @@ from bot.documents.word.body import PARAGRAPHS, BodyReader, WordBody, replace_re
 from bot.documents.word.cleanup import DELETED, INSERTED, simplify
 from bot.documents.word.comments import Remark, all_comments, open_threads
 from bot.documents.word.contents import remove_contents
+from bot.documents.word.fields import TEXT_TAGS, find_fields
 from bot.documents.word.notes import resolve_note_references
 from bot.documents.word.numbering import write_labels
 from bot.documents.word.package import WordPackage, text_of
@@ -23,6 +25,8 @@ from bot.sandbox import isolated
 _MAX_PARAGRAPHS = 60_000
 _MAX_CHARACTERS = 4_000_000
 _MAX_PROSE_LENGTH = 250
+_PAGE_FIELD = re.compile(r"\s*(?:PAGEREF|PAGE|NUMPAGES)\b", re.IGNORECASE)
+_CONTEXT_WORDS = 6
 # The losses that concern plain text; the others only change how the paper looks.
 _LEFT_OUT = {
     LossKind.UNREAD: "what I couldn't read",
@@ -123,6 +127,7 @@ def _body(
     losses = simplify(package, accept=accept, authors=authors)
     losses += remove_contents(package)
     losses += _margins(package)
+    losses += _page_references(package)
     resolve_note_references(package.document)
     replace_reserved(package)
     losses += write_labels(package)
@@ -134,6 +139,21 @@ def _margins(package: WordPackage) -> Iterator[Loss]:
     """Report any headers and footers."""
     for part in (*package.parts("header"), *package.parts("footer")):
         yield Loss(LossKind.MARGIN, text_of(part))
+
+
+def _page_references(package: WordPackage) -> Iterator[Loss]:
+    """Report each page number in the text, with the words that lead up to it."""
+    for story in package.stories:
+        fields = find_fields(story, _PAGE_FIELD)
+        ends = {field.nodes[-1] for field in fields if field.nodes}
+        text = ""
+        for node in story.iter(f"{W}p", *TEXT_TAGS) if ends else ():
+            text = text[-_MAX_PROSE_LENGTH:] + (node.text or " ")
+            if node.tag == f"{W}p":
+                text = ""
+            elif node in ends:
+                words = text.split()[-_CONTEXT_WORDS:]
+                yield Loss(LossKind.PAGE_REFERENCE, " ".join(words))
 
 
 def _has_hidden_text(body: WordBody) -> bool:

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field, replace
 from functools import cache
 from hashlib import sha256
 from itertools import islice
+from math import isclose
 
 from bot.documents import read_document
 from bot.documents.archive import OfficeArchive
@@ -34,7 +35,7 @@ from bot.paper_import.word.blocks import (
     WordText,
     letters,
 )
-from templates.practices.image_files import shrink_image
+from templates.practices.image_files import printed_width, shrink_image, size_of
 
 _NOT_WORD = (
     "This isn't a Word (.docx) file. Open it, save it as .docx and upload it again."
@@ -46,6 +47,8 @@ _PLACEHOLDER_PNG = bytes.fromhex(
     "789c6360606060000000050001a5f645400000000049454e44ae426082"
 )
 _MAX_NEW_IMAGES = 30
+# Word's own size for a pasted picture is within this much of ours.
+_SIZE_TOLERANCE = 0.12
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -221,12 +224,32 @@ def _text(
         body = deepcopy(body) if any(body.root.find("s")) else body
         _delete_struck(body.root, struck)
     archive = cache(lambda: OfficeArchive(data))
+    resized = []
     for (image, kept), part in zip(body.images, body.image_parts, strict=True):
         content = kept or archive().image(part)
-        image.attributes["src"] = images.name_of(content, image.attributes["alt"])
+        name = images.name_of(content, image.attributes["alt"])
+        image.attributes["src"] = name
+        picture = images.new.get(name) or Picture(name=name, alt="", content=content)
+        if name and _is_resized(image, picture):
+            resized.append(Loss(LossKind.RESIZED, image.attributes["label"]))
     text = WordHtmlReader(body.root, comments).text()
     missing = islice(_missing_text(body.root, text), _MAX_MISSING_TEXTS)
-    return replace(text, losses=(*body.losses, *text.losses, *images.losses, *missing))
+    losses = (*body.losses, *text.losses, *images.losses, *resized, *missing)
+    return replace(text, losses=losses)
+
+
+def _is_resized(image: HtmlElement, picture: Picture) -> bool:
+    """Whether Word shows a picture at another size than the paper does."""
+    try:
+        columns, rows = size_of(picture)
+    except OSError:  # a chart is known by its alt text, whatever its content
+        return False
+    width = printed_width(picture)
+    printed = {"width": width, "height": width * rows / columns}
+    return not all(
+        isclose(float(image.attributes.get(side, size)), size, rel_tol=_SIZE_TOLERANCE)
+        for side, size in printed.items()
+    )
 
 
 def _missing_text(root: HtmlElement, text: WordText) -> Iterator[Loss]:

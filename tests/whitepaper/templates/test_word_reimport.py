@@ -175,7 +175,7 @@ def test_picture_is_added_kept_and_removed(word, markdown):
     pictures = [replace(SQUARE, name=COVERAGE), new]
     reopened = WordEditor(render_docx(result.markdown, pictures=pictures).content)
     assert apply_word_edits(reopened.save(), result.markdown) == replace(
-        result, pictures=()
+        result, pictures=(), losses=()
     )
 
     drawing = reopened.document.inline_shapes[-1]._inline
