@@ -131,6 +131,7 @@ class WordDocumentBuilder:
         self._add_header_and_footer()
         self._set_properties()
         _set_compatibility_mode(self.document)
+        _drop_template_styles(self.document.part)
 
     def to_bytes(self) -> bytes:
         """Return the file's bytes, without timestamps so that they are reproducible."""
@@ -165,9 +166,7 @@ class WordDocumentBuilder:
         """Return the markup for an image, no wider than the text."""
         image = self.pictures[name]
         width, height = size_of(image)
-        display_width = min(_WIDTH, width * 9525)
-        if image.is_uploaded:
-            display_width = round(printed_width(image) * 36_000)
+        display_width = round(printed_width(image) * 36_000)
         if name.startswith(MAP_PREFIX):
             display_width = Mm(MAP_WIDTH_MM)
         elif image.is_uploaded and self.front_matter.layout == PublicationKind.BOOKLET:
@@ -276,6 +275,13 @@ def _apply_layout(document: Any, language: str, accent: str) -> None:
         section.top_margin = section.bottom_margin = Mm(25)
         section.header_distance = section.footer_distance = Mm(12.7)
         section.gutter = 0
+
+
+def _drop_template_styles(part: Any) -> None:
+    """Remove python-docx's copy of the styles for Word 2010, which lacks ours."""
+    for key, relationship in [*part.rels.items()]:
+        if relationship.reltype.endswith("/stylesWithEffects"):
+            del part.rels[key]
 
 
 def _set_compatibility_mode(document: Any) -> None:

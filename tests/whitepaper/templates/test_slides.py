@@ -15,6 +15,7 @@ from templates.practices.image_files import shrink_image
 from templates.whitepaper.documents import publications
 from templates.whitepaper.documents.drafts import build_draft
 from templates.whitepaper.documents.slides import fitting, key_messages, layouts
+from templates.whitepaper.documents.slides.master import empty_deck
 
 from support.factories_paper import (
     AS_OF,
@@ -327,3 +328,13 @@ def test_lead_in_is_left_to_the_slide_with_its_messages():
     summary = "We met. We agree on this.\n\n**Pay.** It helps."
 
     assert key_messages.opening(summary, summary) == ["We met."]
+
+
+def test_deck_has_the_parts_that_powerpoint_writes():
+    deck = empty_deck("123F73", "")
+    parts = deck.part.package.iter_parts()
+
+    kinds = {part.content_type.rpartition(".")[2] for part in parts}
+    assert kinds >= {"presProps+xml", "viewProps+xml", "tableStyles+xml"}
+    (notes,) = deck.element.xpath("//p:notesMasterId/@r:id")
+    assert deck.part.related_part(notes) is deck.notes_master.part

@@ -219,3 +219,9 @@ def test_missing_extra_is_reported_with_hint(monkeypatch):
 
     with pytest.raises(UnavailableError, match="convenor doctor shows how"):
         render_docx(paper())
+
+
+def test_file_has_no_second_set_of_styles(document):
+    names = [part.partname for part in document.part.package.iter_parts()]
+
+    assert [name for name in names if "styles" in name] == ["/word/styles.xml"]

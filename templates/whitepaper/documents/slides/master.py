@@ -35,7 +35,11 @@ def empty_deck(accent: str, footer: str) -> Any:
         }
     )
     main = _Part("officeDocument", "ppt/presentation.xml", xml.presentation())
-    properties = _Part("presProps", "ppt/presProps.xml", xml.properties())
+    properties = [
+        _Part("presProps", "ppt/presProps.xml", xml.properties()),
+        _Part("viewProps", "ppt/viewProps.xml", xml.view_properties()),
+        _Part("tableStyles", "ppt/tableStyles.xml", xml.table_styles()),
+    ]
     theme = _Part("theme", "ppt/theme/theme1.xml", xml.theme(_colours(accent)))
     master = _Part(
         "slideMaster", "ppt/slideMasters/slideMaster1.xml", xml.slide_master()
@@ -49,11 +53,11 @@ def empty_deck(accent: str, footer: str) -> Any:
         for number, layout in enumerate(layouts.ALL, start=1)
     ]
     links = {
-        main: [master, theme, properties],
+        main: [master, theme, *properties],  # master.xml relies on these positions
         master: [*pages, theme],
         theme: [],
-        properties: [],
     }
+    links |= {part: [] for part in properties}
     links |= {page: [master] for page in pages}
     file = BytesIO()
     with ZipFile(file, "w") as archive:

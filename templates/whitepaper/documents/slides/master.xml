@@ -133,7 +133,7 @@
 <p:presentation{{ NAMESPACES }}>
   <p:sldMasterIdLst><p:sldMasterId id="{{ MASTER_ID }}" r:id="rId1"/></p:sldMasterIdLst>
   {# The notes master is added later, as the fourth relationship. #}
-  <p:notesMasterIdLst><p:notesMasterId r:id="rId4"/></p:notesMasterIdLst>
+  <p:notesMasterIdLst><p:notesMasterId r:id="rId6"/></p:notesMasterIdLst>
   <p:sldSz cx="{{ emu(layouts.WIDTH) }}" cy="{{ emu(layouts.HEIGHT) }}"/>
   <p:notesSz cx="6858000" cy="9144000"/>
   <p:defaultTextStyle/>
@@ -141,6 +141,10 @@
 {% endmacro %}
 
 {% macro properties() %}<p:presentationPr{{ NAMESPACES }}/>{% endmacro %}
+
+{% macro view_properties() %}<p:viewPr{{ NAMESPACES }}/>{% endmacro %}
+
+{% macro table_styles() %}<a:tblStyleLst{{ NAMESPACES }} def="{5C22544A-7EE6-4342-B048-85BDC9FD1C3A}"/>{% endmacro %}
 
 {% macro relationships(parts) %}
 <Relationships xmlns="http://schemas.openxmlformats.org/package/2006/relationships">
