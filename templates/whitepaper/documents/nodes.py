@@ -100,7 +100,7 @@ class NodeBuilder:
                 if words and words[-1] == ["break"]:
                     text = text.lstrip(" ")  # or the new line would be indented
                 if text:
-                    words.append(_breakable(text) if self.breaks else text)
+                    words.append(breakable(text) if self.breaks else text)
         return words
 
     def _plain(self, text: str) -> str:
@@ -227,6 +227,8 @@ class NodeBuilder:
             row.extend([HtmlElement("td")] * missing)
         # The header repeats on every page, so it has no footnotes or formatting.
         header = [[self._plain(cell.text()).strip()] for cell in head]
+        if self.breaks:
+            header = [[breakable(title)] for (title,) in header]
         cells = [self.inline(cell.children) for row in body for cell in row]
         size = next(size for limit, size in _SIZES if count <= limit)
         return [
@@ -281,7 +283,8 @@ def _trimmed(words: list[Node]) -> list[Node]:
     return words
 
 
-def _breakable(text: str) -> str:
+def breakable(text: str) -> str:
+    """Add break opportunities to long words."""
     return _LONG_WORD.sub(lambda match: _BREAK.join(_LONG_PART.findall(match[0])), text)
 
 

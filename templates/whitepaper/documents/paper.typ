@@ -183,7 +183,7 @@
 }
 
 #let key-numbers(node, walk) = {
-  let (.., numbers, captions) = node
+  let (.., numbers, captions, _) = node
   block(breakable: false, above: 14pt, below: 12pt, grid(
     columns: (1fr,) * numbers.len(), column-gutter: 6pt,
     fill: tint, inset: (x: 4pt, y: 10pt), align: center,
@@ -284,20 +284,25 @@
       else if kind == "box" { boxed(..rest, walk) }
       else if kind == "landscape" { page(flipped: true, walk(rest.at(0))) }
       else if kind == "table" {
-        let (columns, align, size, head, rows) = rest
+        let (columns, align, size, head, rows, heights) = rest
         let cell(nodes) = [#walk(nodes)]
         set text(size: calc.min(size, 8.5) * 1pt, hyphenate: true)
         set par(leading: 0.5em)
         set text(hyphenate: columns.len() > 3) if not is-first-design
         show long-month: set text(hyphenate: false) if not is-first-design
+        show image: it => layout(room => {
+          if it.width == auto or it.width.length <= room.width { it }
+          else { image(it.source, alt: it.alt, width: 100%) }
+        })
         // A row stays in one piece, unless it might be taller than a page.
-        let row(cells) = {
-          let is-low = cells.all(nodes => fits(nodes, 2400 / columns.len()))
+        let row((cells, height)) = {
+          let is-low = height < 1 and cells.all(nodes => fits(nodes, 2400 / columns.len()))
           let breakable = if is-low and not is-first-design { false } else { auto }
           cells.map(nodes => table.cell(breakable: breakable, cell(nodes)))
         }
         let is-small = rows.len() <= 8 * columns.len() and fits(rows, 2000)
-        block(above: 1.2em, below: 1.6em, breakable: not is-small, table(
+        let is-whole = is-small and heights.sum(default: 0) < 1
+        block(above: 1.2em, below: 1.6em, breakable: not is-whole, table(
           fill: (x, y) => if y == 0 { tint },
           columns: columns.map(width => if width <= 0 { auto } else { width * 1fr }),
           align: align.map(side => (
@@ -311,7 +316,7 @@
             fill: accent, weight: 600, cell(nodes),
             hyphenate: is-first-design or columns.len() > 6,
           ))),
-          ..rows.chunks(columns.len()).map(row).flatten(),
+          ..rows.chunks(columns.len()).zip(heights).map(row).flatten(),
         ))
       }
     }

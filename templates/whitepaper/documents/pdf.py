@@ -18,6 +18,7 @@ from bot import sandbox
 from bot.domain.common.errors import NotInstalledError, UnavailableError
 from bot.domain.practices.images import Picture, pasted_name
 from bot.domain.whitepaper import colours
+from bot.domain.whitepaper.editions import PublicationKind
 from bot.memory import budget
 from templates.common.text import truncate
 from templates.common.typesetter import GlyphReplacer, typeset
@@ -123,6 +124,9 @@ def _typst_data(
     title, lines = builder.cover(content.header)
     plain_title = replacer(front_matter.title) or UNTITLED
     body = builder.body()
+    if front_matter.accent:
+        is_booklet = front_matter.layout == PublicationKind.BOOKLET
+        body = fit_tables(body, is_booklet=is_booklet)
     return {
         "title": plain_title,
         "short_title": truncate(plain_title, _SHORT_TITLE),
@@ -139,7 +143,7 @@ def _typst_data(
         "accent": front_matter.accent,
         "design": front_matter.design,
         "tint": colours.tint(front_matter.accent),
-        "body": fit_tables(body) if front_matter.accent else body,
+        "body": body,
     }
 
 

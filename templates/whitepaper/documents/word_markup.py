@@ -260,7 +260,7 @@ class WordWriter:
         return _paragraph_xml(_LINE_BREAK.join(lines), ParagraphContext("Listing"))
 
     def _table(self, context: ParagraphContext, *rest: Any) -> str:
-        widths, alignments, size, head, cells = rest
+        widths, alignments, size, head, cells, *_ = rest
         is_small = self.accent and size < _SMALL_TABLE_SIZE
         style = "TableSmall" if is_small else "TableText"
         if context.style == _NUMBERS:

@@ -5,27 +5,19 @@ which is wider, so it also fits where a viewer substitutes a font such as Arial.
 """
 
 from collections.abc import Sequence
-from functools import cache, lru_cache
 from math import ceil
-from pathlib import Path
 
-from PIL import ImageFont
-
-from templates.common.typesetter import FONTS
 from templates.whitepaper.documents.slides.layouts import (
     BULLET_INDENT,
     Frame,
     Paragraph,
     Style,
 )
+from templates.whitepaper.documents.text_widths import count_lines
 
 _MIN_SIZE = 12
 _COMFORTABLE_SCALE = 0.9
 _LINE_HEIGHT = 1.22
-_UNITS = 1000
-# Open Sans lacks the symbols, emoji and Asian scripts from here on, which are wide.
-_FIRST_WIDE = "\u2190"
-_WIDE = 1.3
 
 
 def font_size(frame: Frame, style: Style, scale: float = 1) -> int:
@@ -88,34 +80,5 @@ def _height(frame: Frame, paragraph: Paragraph, scale: float) -> float:
     width = frame.width - 2 * frame.padding[0]
     if paragraph.style is Style.BULLET:
         width -= BULLET_INDENT
-    lines = _count_lines(paragraph.text, width / size)
+    lines = count_lines(paragraph.text, width / size)
     return lines * size * _LINE_HEIGHT + paragraph.style.space_above
-
-
-def _count_lines(text: str, ems: float) -> int:
-    lines = 1
-    used = 0.0
-    for word in text.split(" "):
-        widths = [*map(_width, word)]
-        if used and used + sum(widths) > ems:
-            lines += 1
-            used = 0
-        for width in widths:
-            if used + width > ems:  # a word that is longer than a line
-                lines += 1
-                used = 0
-            used += width
-        used += _width(" ")
-    return lines
-
-
-@lru_cache(maxsize=1024)
-def _width(character: str) -> float:
-    if character >= _FIRST_WIDE:
-        return _WIDE
-    return _font().getlength(character) / _UNITS
-
-
-@cache
-def _font() -> ImageFont.FreeTypeFont:
-    return ImageFont.truetype(Path(FONTS, "OpenSans-Regular.ttf"), _UNITS)
