@@ -17,6 +17,7 @@ from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.text import shorten
 from bot.domain.practices import Practice, PracticeContent
 from bot.domain.practices.corrections import TEXT_FIELDS
+from bot.domain.practices.excerpts import for_editing
 from templates.common import forms, pagination
 from templates.common.forms import note
 from templates.common.messages import Content, info_modal, row
@@ -64,8 +65,8 @@ def compare_view(
         note(DIFF_LEGEND),
     ]
     for name in page:
-        old = formatting.value(before, name, themes)
-        new = formatting.value(practice.content, name, themes)
+        old = formatting.value(for_editing(before), name, themes)
+        new = formatting.value(for_editing(practice.content), name, themes)
         blocks.append(diff_block(formatting.field(name), old, new))
     versions = {FIRST: replace(practice, revision=first), SECOND: practice}
     actions = [

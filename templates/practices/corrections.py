@@ -14,6 +14,7 @@ from bot.domain.practices.corrections import (
     CorrectionState,
     CorrectionView,
 )
+from bot.domain.practices.excerpts import for_editing
 from bot.domain.practices.texts import readable_text
 from templates.common import forms
 from templates.common.button_values import read_number, split
@@ -110,8 +111,8 @@ def differences(view: CorrectionView) -> list[Block]:
     return [
         diff_block(
             formatting.field(name),
-            _readable(view.before, name),
-            _readable(view.after, name),
+            _readable(for_editing(view.before), name),
+            _readable(for_editing(view.after), name),
         )
         for name in names or view.fields
     ]

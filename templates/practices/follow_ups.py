@@ -5,7 +5,7 @@ from slack_sdk.models.views import View
 
 from bot.domain.practices import Practice, PracticeContent, PracticeStatus
 from bot.domain.practices.content import FIELDS, LESSON_FIELDS
-from bot.domain.practices.excerpts import EXCERPT_FIELDS, sentence_choices
+from bot.domain.practices.excerpts import EXCERPT_FIELDS, sentence_choices, split_chosen
 from bot.domain.practices.follow_ups import FollowUpQuestion, open_lessons
 from templates.common import requirements
 from templates.common.button_values import ButtonValue
@@ -53,10 +53,16 @@ def with_lessons_question(post: Post, practice: Practice) -> Post:
     """Follow a confirmation with the question about the lessons, if that is open."""
     if not open_lessons(practice):
         return post
-    text = f"*{LESSONS_QUESTION}* {LESSONS_PURPOSE}"
+    text = f"*{_lessons_question(practice)}* {LESSONS_PURPOSE}"
     question = section(text, _difficulty_menu(practice))
     blocks = blocks_of(post.blocks, question, lessons_button(practice))
     return Post(text=post.text, blocks=blocks)
+
+
+def _lessons_question(practice: Practice) -> str:
+    if open_lessons(practice) == ("difficulty_kinds",):
+        return "What kind of difficulty did you have?"
+    return LESSONS_QUESTION
 
 
 def lessons_button(practice: Practice) -> ButtonElement:
@@ -147,15 +153,17 @@ def question_modal(
 def _inputs(
     name: str, content: PracticeContent, context: PracticeFormContext
 ) -> list[Block]:
-    menu = sentence_menus.menu(name, content) if name in EXCERPT_FIELDS else []
-    return [*fields.inputs_for([name], content, context), *menu]
+    if name not in EXCERPT_FIELDS:
+        return fields.inputs_for([name], content, context)
+    typed, chosen = split_chosen(content, name)
+    return [fields.input_of(name, typed), *sentence_menus.menu(name, content, chosen)]
 
 
 def _question(question: FollowUpQuestion, head: str) -> Post:
     label = FIELDS[question.name or ""].label
     text = f"{head}\n*{label.text}*\n{label.hint or ''}".strip()
     if question.name in LESSON_FIELDS:
-        text = f"{head}\n*{LESSONS_TITLE}*\n{LESSONS_QUESTION}"
+        text = f"{head}\n*{LESSONS_TITLE}*\n{_lessons_question(question.practice)}"
     return paragraph(
         text,
         _button("Answer", ANSWER, question, style="primary"),

@@ -26,7 +26,7 @@ from bot.domain.practices.content import (
     STEP_2_FIELDS,
     Attribution,
 )
-from bot.domain.practices.excerpts import with_chosen
+from bot.domain.practices.excerpts import for_editing, with_chosen
 from bot.domain.practices.reviews import WHOLE_PRACTICE
 from bot.domain.practices.texts import with_document
 from bot.domain.practices.validation import with_region, without_other_region
@@ -128,7 +128,7 @@ class PracticeFormValues:
     ``declared`` is set if the step asked for consent, and ``idea`` holds all answers of
     the short form. ``documents`` are the rich text values. ``region`` is the region as
     entered, or None if the step does not ask for it. ``chosen`` are the ids of
-    the description's sentences that were selected, by field.
+    the description's sentences that were selected, by field, in a follow-up question.
     """
 
     content: Mapping[str, Any] = field(default_factory=dict)
@@ -143,6 +143,8 @@ class PracticeFormValues:
         """Return ``content`` with the fields of this step replaced."""
         if self.idea is not None:
             return self.idea.apply_to(content)
+        if not self.chosen:
+            content = for_editing(content)
         for name, document in self.documents.items():
             content = with_document(content, name, document)
         content = replace(content, **self.content)
@@ -163,7 +165,7 @@ def step_1(
         *_notices(state, context),
         note(first),
         *([] if context.is_saved else draft_picker(context.drafts)),
-        *fields.inputs_for(STEP_1_FIELDS, content, context),
+        *fields.inputs_for(STEP_1_FIELDS, for_editing(content), context),
         *row(
             button(_SAVE, SAVE_FOR_LATER),
             button("Upload the approach", UPLOAD),
@@ -277,7 +279,7 @@ def read_answers(
         region=values.get("nuts") or "" if "nuts" in field_names else None,
         cluster_id=int(values.get("cluster") or fields.NO_CLUSTER) or None,
         declared=declared,
-        chosen=sentence_menus.read(values),
+        chosen=sentence_menus.read(values) if callback_id == QUESTION else {},
     )
 
 

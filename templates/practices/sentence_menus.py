@@ -1,7 +1,6 @@
 """Menus of a description's own sentences, so that nobody has to retype one."""
 
 from collections.abc import Collection, Mapping
-from itertools import islice
 from textwrap import wrap
 from typing import Any
 
@@ -18,8 +17,6 @@ from templates.common import forms
 from templates.common.options import group_options, option
 
 LABEL = "Or choose from your text"
-# Two such menus must fit in a modal's 250 kB.
-_MAX_SENTENCES = 300
 _LINE_LENGTH = 70
 
 
@@ -32,7 +29,7 @@ def menu(
     field: str, content: PracticeContent, chosen: Collection[str] = ()
 ) -> list[InputBlock]:
     """Return the menu for a field, or nothing if there is no sentence to offer."""
-    choices = dict(islice(sentence_choices(content, field).items(), _MAX_SENTENCES))
+    choices = sentence_choices(content, field)
     if not choices:
         return []
     options = {key: sentence_option(key, text) for key, text in choices.items()}

@@ -6,6 +6,7 @@ from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
 from bot.domain.whitepaper import Section, SectionMode, SectionState
+from bot.domain.whitepaper.models import ANALYSIS
 from bot.domain.whitepaper.outline import (
     NewSectionOptions,
     OutlineTemplate,
@@ -130,6 +131,8 @@ def _line(card: SectionCard, position: int | None = None) -> str:
     if due and card.is_overdue:
         due = f":hourglass: {due}, overdue"
     mode = "theme introduction" if part.is_opening else _MODE_LABELS[part.mode]
+    if part.key == ANALYSIS and part.is_unwritten:
+        mode = "lists any shared obstacles until someone writes it"
     facts = filter(None, [state_of(part), mode, _owner(card), due])
     return f"*{number}{mrkdwn(part.title)}*{lock_icon}\n{' · '.join(facts)}"
 

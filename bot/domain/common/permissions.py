@@ -70,7 +70,7 @@ class Permission(StrEnum):
     MANAGE_NETWORKS = "add and edit networks", EDITORS
     MANAGE_SCHEMES = "add, edit and remove funding schemes", EDITORS
     RECORD_CONTACT = "log a contact with a network", _CONTRIBUTORS
-    MANAGE_THEMES = "add, merge and rename themes", EDITORS
+    MANAGE_THEMES = "manage themes and kinds of difficulty", EDITORS
     STATE_OFFER = "post offers and requests for their cluster", _CONTRIBUTORS
     MATCH_OFFERS = "see matching offers and requests", _CONTRIBUTORS
     READ_MEETINGS = "see this group's meetings", _INVITED

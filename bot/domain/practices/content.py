@@ -298,7 +298,7 @@ class PracticeContent:
     ] = None
     difficulties: Annotated[
         str,
-        LongText(300),
+        LongText(500),
         FieldLabel(
             "Difficulties",
             "Others can learn from what went wrong, too.",

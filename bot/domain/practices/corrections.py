@@ -7,6 +7,7 @@ from typing import Any
 
 from bot.domain.common.merging import merge_texts
 from bot.domain.practices.content import FORMATTABLE, PracticeContent
+from bot.domain.practices.excerpts import for_editing
 from bot.domain.practices.models import Practice
 from bot.domain.practices.validation import LIMITS, changed_fields
 
@@ -55,13 +56,15 @@ class CorrectionView:
 
     @property
     def fields(self) -> tuple[str, ...]:
-        """The fields that were corrected."""
-        return corrected_fields(self.before, self.after)
+        """The fields that were corrected, as the editor saw them."""
+        return corrected_fields(for_editing(self.before), for_editing(self.after))
 
     @property
     def is_reversed(self) -> bool:
         """Whether all corrected fields read as they did before."""
-        different = corrected_fields(self.before, self.practice.content)
+        different = corrected_fields(
+            for_editing(self.before), for_editing(self.practice.content)
+        )
         return bool(self.fields) and set(self.fields).isdisjoint(different)
 
 
@@ -108,5 +111,6 @@ def without_correction(
 def corrected_fields(
     before: PracticeContent, after: PracticeContent
 ) -> tuple[str, ...]:
-    """Return the fields that a correction changed; themes are set without one."""
-    return tuple(name for name in changed_fields(before, after) if name != "themes")
+    """Return the fields that a correction changed; editors classify without one."""
+    names = changed_fields(before, after)
+    return tuple(name for name in names if name not in {"themes", "difficulty_kinds"})

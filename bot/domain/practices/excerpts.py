@@ -1,15 +1,15 @@
 """Sentences of a description that its author chose, or copied, as another field.
 
-They stay in the stored description, so that a wrong choice loses nothing. Readers see
-them once, in their field.
+Readers and editors see each once, in its field. It stays in the stored description
+until someone edits the texts, so that deselecting it puts it back.
 """
 
 import re
 from collections.abc import Collection, Iterator
 from dataclasses import replace
 from functools import lru_cache
+from itertools import islice
 
-from bot.domain.common.diff import similarity
 from bot.domain.common.documents import table_of
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.rich_text import (
@@ -22,7 +22,7 @@ from bot.domain.common.rich_text import (
 )
 from bot.domain.common.sentences import sentence_spans, split
 from bot.domain.common.text import digest
-from bot.domain.practices.content import FORMATTABLE, PracticeContent
+from bot.domain.practices.content import FORMATTABLE, LABELS, PracticeContent
 from bot.domain.practices.extraction.outline import sections_of
 from bot.domain.practices.extraction.vocabulary import has_extra_words
 from bot.domain.practices.texts import (
@@ -35,19 +35,27 @@ from bot.domain.practices.validation import LIMITS
 
 EXCERPT_FIELDS = ("evidence", "difficulties", "transfer")
 _ID_DIGITS = 10
-_MIN_SIMILARITY = 70  # per cent
+# Two menus of this many must fit in a modal's 250 kB.
+_MAX_CHOICES = 300
 _LIST_MARKER = re.compile(r"^(?:[-*•]|\d{1,2}\)) +")
 _CHANGED = "A sentence that you chose has been edited since. Please choose it again."
 
 
 def sentence_choices(content: PracticeContent, name: str) -> dict[str, str]:
     """Return the description's sentences that a field can take, by id."""
-    sentences = _sentences(document_of(without_excerpts(content), "description"))
-    return {
-        _id(sentence): sentence
-        for sentence in sentences
-        if " " in sentence and len(sentence) <= LIMITS[name]
-    }
+    others = with_document(content, name, ())
+    sentences = _sentences(document_of(without_excerpts(others), "description"))
+    fitting = (each for each in sentences if " " in each and len(each) <= LIMITS[name])
+    return {_id(sentence): sentence for sentence in islice(fitting, _MAX_CHOICES)}
+
+
+def split_chosen(
+    content: PracticeContent, name: str
+) -> tuple[PracticeContent, list[str]]:
+    """Return the content with only a field's typed text, and the ids of the rest."""
+    offered = set(map(_key, sentence_choices(content, name).values()))
+    chosen = offered & _keys(content, name)
+    return _without(content, chosen, name), sorted(map(_id, chosen))
 
 
 def with_chosen(
@@ -56,7 +64,7 @@ def with_chosen(
     """Add chosen sentences to a field, in the order of the description.
 
     Raises:
-        InvalidInputError: One of them is no longer in the description.
+        InvalidInputError: One of them is no longer in the description, or is taken.
     """
     if not ids:
         return content
@@ -64,10 +72,16 @@ def with_chosen(
     by_id = {_id(sentence): sentence for sentence in sentences}
     if not by_id.keys() >= set(ids):
         raise InvalidInputError({name: _CHANGED})
+    for other in EXCERPT_FIELDS:
+        if other != name and set(ids) & set(map(_id, _keys(content, other))):
+            message = f"This sentence is already under “{LABELS[other]}”."
+            raise InvalidInputError({name: message})
     present = _keys(content, name)
     text = ""
     for sentence_id, sentence in by_id.items():
         if sentence_id in ids and _key(sentence) not in present:
+            if text[-1:].isalnum():  # list items would run together in a quotation
+                text += "."
             joined = f"{text} {sentence}"
             text = joined if split(joined)[-1] == sentence else f"{text}\n{sentence}"
     if name in FORMATTABLE:
@@ -92,21 +106,10 @@ def split_at_excerpts(content: PracticeContent) -> str:
     return text
 
 
-def without_corrected_excerpts(
-    before: PracticeContent, after: PracticeContent
-) -> PracticeContent:
-    """Delete the original of a corrected excerpt, or both wordings would be printed."""
-    described = _keys(after, "description")
-    outdated = set()
-    for name in EXCERPT_FIELDS:
-        old = _keys(before, name)
-        new = _keys(after, name)
-        corrections = new - old - described
-        for key in (old - new) & _excerpt_keys(before):
-            if any(similarity(key, other) >= _MIN_SIMILARITY for other in corrections):
-                outdated.add(key)
-    corrected = _without(after, outdated) if outdated else after
-    return corrected if corrected.description else after
+def for_editing(content: PracticeContent) -> PracticeContent:
+    """Return the content that forms show and change, so that no copy goes stale."""
+    printed = without_excerpts(content)
+    return printed if printed.description else content
 
 
 def overflow(result: str, description: str) -> str:
@@ -183,12 +186,14 @@ def _spans_between(block: RichBlock, start: int, end: int) -> Iterator[TextSpan]
         at += len(span.text)
 
 
-def _without(content: PracticeContent, keys: Collection[str]) -> PracticeContent:
+def _without(
+    content: PracticeContent, keys: Collection[str], name: str = "description"
+) -> PracticeContent:
     blocks = (
         _block_without(block, keys) if _is_prose(block) else block
-        for block in document_of(content, "description")
+        for block in document_of(content, name)
     )
-    return with_document(content, "description", tidy(blocks))
+    return with_document(content, name, tidy(blocks))
 
 
 def _block_without(block: RichBlock, keys: Collection[str]) -> RichBlock:

@@ -8,6 +8,7 @@ from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.file_positions import FilePosition, RawAnswer
 from bot.domain.common.text import normalise, normalise_line
 from bot.domain.practices.content import PLACE_LABEL, PracticeContent
+from bot.domain.practices.excerpts import for_editing
 from bot.domain.practices.offline_form.answers import (
     AnswerKind,
     FormQuestion,
@@ -32,7 +33,7 @@ def answer_to(question: FormQuestion, content: PracticeContent) -> str:
     """Return a field as the page shows it; Markdown stays, to keep its formatting."""
     if question is _PLACE:
         return place_of(content)
-    value = getattr(content, question.name)
+    value = getattr(for_editing(content), question.name)
     if isinstance(value, tuple):
         return "\n".join(question.options.get(item, item) for item in value)
     return str(value or "")
@@ -49,8 +50,10 @@ def with_answers(
     Raises:
         InvalidInputError: An answer cannot be read.
     """
+    shown = for_editing(content)
+    content = shown
     for question in questions:
-        before = answer_to(question, content)
+        before = answer_to(question, shown)
         text = answers.get(question.name, before)
         if normalise(text) == normalise(before):
             continue

@@ -10,7 +10,7 @@ from bot.domain.common.rich_text import RichDocument, to_plain_text
 from bot.domain.common.sentences import sentence_spans
 from bot.domain.common.text import normalise, normalise_line, shorten
 from bot.domain.practices.content import FIELDS, PracticeContent
-from bot.domain.practices.excerpts import with_chosen
+from bot.domain.practices.excerpts import for_editing, with_chosen
 from bot.domain.practices.texts import (
     document_of,
     plain_document,
@@ -57,7 +57,7 @@ class ShortFormAnswers:
     @classmethod
     def of(cls, content: PracticeContent) -> "ShortFormAnswers":
         """Return the answers that prefill the form for this content."""
-        document = document_of(content, "description")
+        document = document_of(for_editing(content), "description")
         return cls(
             title="" if needs_title(content) else content.title,
             what=to_plain_text(document),

@@ -447,7 +447,8 @@ def _check_section(
         yield EditorFinding(PaperProblem.NOTE_TO_SELF, section, note[0])
     for gap in paper.missing:
         if gap.kind is GapKind.CONTRADICTION and gap.subject == section.title:
-            scope = "theme" if gap.names else "paper"
+            part = "obstacle" if section.key == ANALYSIS else "theme"
+            scope = part if gap.names else "paper"
             detail = f"“{gap.detail}”, but the {scope} has {gap.count}"
             yield EditorFinding(PaperProblem.WRONG_COUNT, section, detail)
 

@@ -12,6 +12,7 @@ from bot.domain.common.dates import first_day
 from bot.domain.common.permissions import Permission
 from bot.domain.practices.images import PASTED
 from bot.domain.recommendations import Recommendation
+from bot.domain.whitepaper import obstacles
 from bot.domain.whitepaper.checks import EditorFinding, PaperProblem
 from bot.domain.whitepaper.document import (
     CaseBox,
@@ -22,7 +23,13 @@ from bot.domain.whitepaper.document import (
     ThemeGroup,
 )
 from bot.domain.whitepaper.editions import CHART_FILES
-from bot.domain.whitepaper.models import Edition, Section, SectionState, opening_key
+from bot.domain.whitepaper.models import (
+    ANALYSIS,
+    Edition,
+    Section,
+    SectionState,
+    opening_key,
+)
 from bot.domain.whitepaper.prose import (
     NUMBER_WORDS,
     SPELLED_NUMBER,
@@ -300,7 +307,7 @@ def _is_about_the_paper(opening: str) -> bool:
 
 
 def _contradictions(section: Section, paper: Document) -> Iterator[Gap]:
-    """Yield the wrong counts; ``names`` holds the theme if one was counted."""
+    """Yield the wrong counts; ``names`` is set for a theme's or an obstacle's."""
     body = paper.written_text(section)
     themes = {opening_key(group.theme): group for group in paper.themes if group.theme}
     for match in re.finditer(_CLAIMED_COUNT, body, re.IGNORECASE):
@@ -312,14 +319,27 @@ def _contradictions(section: Section, paper: Document) -> Iterator[Gap]:
         group = None if _is_about_the_paper(opening) else themes.get(section.key)
         if group and allowed:
             allowed = _theme_counts(noun, group, allowed)
+        of_obstacle = []
+        if section.key == ANALYSIS and allowed:
+            of_obstacle = _obstacle_counts(noun, body[: match.start()], paper)
+            allowed = [*of_obstacle, *allowed]
         if allowed and number >= _MIN_CLAIMED_COUNT and number not in allowed:
             yield Gap(
                 kind=GapKind.CONTRADICTION,
                 subject=section.title,
-                names=(section.title,) if group else (),
+                names=(section.title,) if group or of_obstacle else (),
                 detail=re.sub(r"\W+", " ", match[0]),
                 count=allowed[0],
             )
+
+
+def _obstacle_counts(noun: str, above: str, paper: Document) -> list[int]:
+    """Return the count for the obstacle that the last heading ``above`` names."""
+    heading = above.rpartition("### ")[2].partition("\n")[0].lower()
+    for obstacle in obstacles.reported(paper.register):
+        if obstacle.label.lower() in heading and noun in {"practices", "countries"}:
+            return [len(obstacle.boxes if noun == "practices" else obstacle.countries)]
+    return []
 
 
 def _theme_counts(noun: str, group: ThemeGroup, in_paper: list[int]) -> list[int]:

@@ -18,7 +18,7 @@ from bot.domain.practices import (
     ReviewState,
     Verdict,
 )
-from bot.domain.practices.excerpts import without_corrected_excerpts
+from bot.domain.practices.excerpts import for_editing
 from bot.domain.practices.keys import RevisionNoticeKey
 from bot.domain.practices.models import DECIDED, REMOVED, PracticeEvent, edit_event
 from bot.domain.practices.reopening import REOPENING_EVENTS
@@ -418,7 +418,8 @@ def save_version(
     Otherwise the same reviewers are asked again, or new ones for an accepted text.
     Ideas are not reviewed.
     """
-    content = without_corrected_excerpts(before.content, content)
+    if content == for_editing(before.content):
+        content = before.content
     is_accepted = before.accepted_revision is not None and may_accept(work, before)
     return store_version(work, before, content, needed=needed, is_accepted=is_accepted)
 

@@ -10,6 +10,7 @@ from bot.domain.common.errors import InvalidInputError, NotAllowedError, NotFoun
 from bot.domain.common.permissions import Permission
 from bot.domain.practices.content import PracticeContent, Visibility
 from bot.domain.practices.duplicates import fold_gist, gist_of, most_similar
+from bot.domain.practices.excerpts import for_editing
 from bot.domain.practices.models import (
     BEING_REVISED,
     DECIDED,
@@ -51,7 +52,7 @@ class Comparison:
     @property
     def fields(self) -> tuple[str, ...]:
         """The fields in which they differ, in the form's order."""
-        return changed_fields(self.before, self.after)
+        return changed_fields(for_editing(self.before), for_editing(self.after))
 
 
 EVERY_STATE = frozenset(product(PracticeStatus, Visibility))

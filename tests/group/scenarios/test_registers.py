@@ -436,9 +436,11 @@ def test_denied_user_is_told_who_has_permission(slack, group, role):
     run_command(slack, other, "clusters add", "can add and edit clusters")
     run_command(slack, other, "clusters edit cl-ee", "can add and edit clusters")
     run_command(slack, other, "networks add", "can add and edit networks")
-    run_command(slack, other, "themes add", "can add, merge and rename themes")
+    run_command(slack, other, "themes add", "can manage themes and kinds of difficulty")
     run_command(slack, other, "funding add", "can add, edit and remove funding schemes")
-    run_command(slack, other, "themes merge ai", "can add, merge and rename themes")
+    run_command(
+        slack, other, "themes merge ai", "can manage themes and kinds of difficulty"
+    )
     if role is Role.OBSERVER:
         run_command(slack, other, "networks contact sb", "can log a contact")
 

@@ -169,13 +169,16 @@ def opened(harness, reset, finished):
         reset()
 
     chair = harness.slack.person(harness.scene.account("chair"))
+    author = harness.slack.person(harness.scene.account("author"))
     for action_id, (pressed, *_) in every_button.presses(harness).items():
-        if OPENERS.search(action_id):
+        if action_id == "practice_question_answer":
+            question = f"{harness.scene.ids.accepted}:{harness.scene.sig.id}:transfer"
+            press(author, action_id, ButtonPress(question))
+        elif OPENERS.search(action_id):
             press(chair, action_id, pressed)
     for action_id, value in _record_buttons(harness.scene):
         press(chair, action_id, ButtonPress(str(value)))
     correction = f"{harness.scene.ids.correction}:{harness.scene.sig.id}"
-    author = harness.slack.person(harness.scene.account("author"))
     press(author, "practice_correction_object", ButtonPress(correction))
     planned = f"M-{harness.scene.ids.planned}"
     lines = [f"/meeting move {planned}", f"/meeting cancel {planned}"]

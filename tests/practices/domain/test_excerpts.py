@@ -10,7 +10,6 @@ from bot.domain.practices import PracticeContent
 from bot.domain.practices.excerpts import (
     sentence_choices,
     with_chosen,
-    without_corrected_excerpts,
     without_excerpts,
 )
 
@@ -79,13 +78,8 @@ def test_sentence_that_was_edited_since_is_refused():
         with_chosen(CONTENT, "evidence", ["0123456789"])
 
 
-@pytest.mark.parametrize(
-    ("result", "is_kept"),
-    [("Visits fell by 35 %.", False), ("Nurses are few.", True), ("It is new.", True)],
-)
-def test_only_a_correction_replaces_the_original_sentence(result, is_kept):
-    before = replace(CONTENT, evidence=RESULT)
+def test_sentence_can_be_chosen_for_only_one_field():
+    _, result, _ = sentence_choices(CONTENT, "transfer")
 
-    after = without_corrected_excerpts(before, replace(before, evidence=result))
-
-    assert (RESULT in after.description) is is_kept
+    with pytest.raises(InvalidInputError, match="already under “Results”"):
+        with_chosen(replace(CONTENT, evidence=RESULT), "transfer", [result])

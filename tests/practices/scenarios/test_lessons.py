@@ -113,3 +113,30 @@ def test_editor_sets_kinds_without_a_new_revision(slack, convenor, member):
     practice = load_practice(convenor)
     assert practice.content.difficulty_kinds == ("funding", "staff")
     assert practice.revision == 1
+
+
+def test_wrong_choice_returns_to_the_text_when_deselected(slack, convenor, member):
+    confirmation = share(slack, member)
+    for start in ("We call", "The grant"):
+        member.press(confirmation, "Add difficulty and advice")
+        slack.wait_until(lambda: member.view is not None)
+        choose(member, "difficulties", start)
+        assert member.submit().errors == {}
+
+    content = load_practice(convenor).content
+    assert (content.description, content.difficulties) == (
+        TEXT,
+        "The grant ends in May.",
+    )
+
+
+def test_edit_form_has_a_chosen_sentence_only_in_its_field(slack, convenor, member):
+    member.press(share(slack, member), "Edit")
+    slack.wait_until(lambda: member.view is not None)
+    assert "38 %" not in str(member.view)
+    assert member.submit().errors == {}
+    member.fill({"evidence": "Hardly anyone came."})
+
+    assert member.submit().errors == {}
+
+    assert "38 %" not in str(load_practice(convenor).content)

@@ -101,9 +101,9 @@ def pass_weeks(group, weeks):
 
 @pytest.mark.slow
 def test_questions_stop_after_two_unanswered_and_resume(group, idea):
-    assert pass_weeks(group, 6) == ["resources", "resources"]
+    assert pass_weeks(group, 6) == ["difficulties", "difficulties"]
 
-    answer(group, idea, resources="Two people")
+    answer(group, idea, difficulties="Money", difficulty_kinds=("funding",))
 
     assert pass_weeks(group, 4) == ["transfer", "transfer"]
 

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from bot.domain.practices.corrections import CorrectionView
 from bot.domain.whitepaper.checks import PaperProblem, check
 from bot.services import practices
 from bot.services.practices import themes
@@ -150,7 +151,7 @@ def test_edited_analysis_stays_true(paper):
     assert "One practice from one country reports difficulties with staffing" in text
     assert "Nobody pays" not in text
     assert text.count("no nurses") == 1
-    assert "in May" not in paper.draft()
+    assert "in June" in text
     assert not [
         f for f in findings(paper) if getattr(f.subject, "key", "") == "analysis"
     ]
@@ -179,3 +180,28 @@ def test_older_file_does_not_bring_a_withdrawn_quotation_back(paper):
     assert "(P-3, P-4). This worries us." in analysis(paper)
     withdraw(paper, 3)
     assert "funding (P-4). This worries us." in analysis(paper)
+
+
+def test_author_is_not_told_that_chosen_sentences_were_deleted(paper):
+    before = paper.practice(3).content
+    word = open_word(paper)
+    word.append("Difficulties. The grant", " We applied again.")
+    send(paper, word)
+
+    practice = paper.practice(3)
+    view = CorrectionView(
+        correction=None, practice=practice, before=before, after=practice.content
+    )
+
+    assert view.fields == ("difficulties",)
+
+
+def test_reworded_count_is_checked_against_its_obstacle(paper):
+    word = open_word(paper)
+    word.replace("Three practices from", "Money is short in three practices.")
+    send(paper, word)
+
+    withdraw(paper, 6)
+
+    details = [finding.detail for finding in findings(paper)]
+    assert "“three practices”, but the obstacle has 2" in details

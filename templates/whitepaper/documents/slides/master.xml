@@ -132,7 +132,7 @@
 {% macro presentation() %}
 <p:presentation{{ NAMESPACES }}>
   <p:sldMasterIdLst><p:sldMasterId id="{{ MASTER_ID }}" r:id="rId1"/></p:sldMasterIdLst>
-  {# The notes master is added later, as the fourth relationship. #}
+  {# The notes master is added later, as the sixth relationship. #}
   <p:notesMasterIdLst><p:notesMasterId r:id="rId6"/></p:notesMasterIdLst>
   <p:sldSz cx="{{ emu(layouts.WIDTH) }}" cy="{{ emu(layouts.HEIGHT) }}"/>
   <p:notesSz cx="6858000" cy="9144000"/>
