@@ -10,6 +10,7 @@ from itertools import pairwise
 from bot.domain.common.documents import TextBlock
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.text import shorten
+from bot.domain.common.wrapped_links import unwrap_links
 from bot.domain.practices.extraction.covers import ends_title, is_name, runs_on
 from bot.domain.whitepaper.markers import MAX_BYTES
 
@@ -47,6 +48,8 @@ def _with_names_apart(block: TextBlock) -> str:
 
 def link_note(label: str, address: str) -> str:
     """Return a web address to put after a link's label, unless the label shows it."""
+    address = unwrap_links(address)
+    label = unwrap_links(label)
     bare = address.partition("://")[2].removeprefix("www.").rstrip("/")
     is_web = address.startswith(("http://", "https://"))
     return f" ({address})" if is_web and label.strip() and bare not in label else ""

@@ -11,6 +11,7 @@ from bot.domain.common.encodings import decode_unambiguous
 from bot.domain.common.errors import InvalidInputError, NotFoundError
 from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, is_reference, parse
+from bot.domain.common.wrapped_links import unwrap_links
 from bot.domain.meetings import MinutesStatus
 from bot.domain.minutes import MinutesSource, MinutesVersion
 from bot.domain.minutes.text import fits_form, normalise_spacing
@@ -233,7 +234,8 @@ def _save_upload(request: Request, file_id: str) -> None:
     """Download and save the file, outside Slack's time limit for a modal submission."""
     file = slack_files.fetch(request.args.client, file_id)
     reason = request.text("reason") or f"Uploaded from {file.name}"
-    result = _save_text(request, run(decode_unambiguous, file.data, _SAVE_AS), reason)
+    text = run(decode_unambiguous, file.data, _SAVE_AS)
+    result = _save_text(request, unwrap_links(text), reason)
     if isinstance(result, Post):
         _confirm_edit(request, result)
     else:

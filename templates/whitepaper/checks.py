@@ -37,6 +37,13 @@ _TEXTS: Mapping[PaperProblem, tuple[str, str]] = {
         "{name} contains contact details that would be published: {detail}",
         "Edit",
     ),
+    PaperProblem.WRAPPED_LINK: (
+        (
+            "{name} has a link from an email scanner, which may identify the email's "
+            "recipient. Please replace it with the original link: {detail}"
+        ),
+        "Edit",
+    ),
     PaperProblem.WRONG_FIGURE: (
         "{name} says “{detail}”, but I can't find that figure in {sources}.",
         "Edit",

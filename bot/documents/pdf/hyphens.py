@@ -4,6 +4,8 @@ import re
 from collections.abc import Sequence
 from itertools import pairwise
 
+from bot.domain.common.wrapped_links import unwrap_links
+
 _SOFT_HYPHEN = "\xad"
 _BROKEN = re.compile(r"(?<![^\W\d_])([^\W\d_]{1,60})[-\u2010]$")
 _START = re.compile(r"[^\W\d_]+")
@@ -49,6 +51,7 @@ class LineJoiner:
 
     def join(self, lines: Sequence[str]) -> str:
         """Return lines as one text."""
+        lines = unwrap_links("\n".join(lines)).split("\n")
         parts = [self._with_ending(line, after) for line, after in pairwise(lines)]
         return "".join([*parts, *lines[-1:]]).replace(_SOFT_HYPHEN, "")
 

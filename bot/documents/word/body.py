@@ -22,6 +22,7 @@ from bot.documents.word.package import (
 )
 from bot.documents.word.runs import Font, RunStyles
 from bot.domain.common.html_tree import HtmlElement
+from bot.domain.common.wrapped_links import unwrap_links
 from bot.domain.whitepaper.reimport import Loss, LossKind
 
 PARAGRAPHS = ("p", "pre", "h1", "h2", "h3", "h4", "h5", "h6")
@@ -71,6 +72,15 @@ def replace_reserved(package: WordPackage) -> None:
                 node.text = RESERVED.sub("\ufffd", node.text)
 
 
+def _restore_links(root: HtmlElement) -> None:
+    for element in root.walk():
+        if "href" in element.attributes:
+            element.attributes["href"] = unwrap_links(element.attributes["href"])
+        for at, node in enumerate(element.children):
+            if isinstance(node, str):
+                element.children[at] = unwrap_links(node)
+
+
 class BodyReader:
     """Reads a package whose XML has been simplified and labelled."""
 
@@ -93,6 +103,7 @@ class BodyReader:
         for body in self._package.document.iterchildren(f"{W}body"):
             self._read_children(body, root)
         root.children.append(HtmlElement("ol", children=[*self._notes()]))
+        _restore_links(root)
         return WordBody(
             root=root,
             images=self._images,

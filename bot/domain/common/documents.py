@@ -6,6 +6,7 @@ from dataclasses import dataclass
 from itertools import pairwise
 
 from bot.domain.common.text import clean_with_tabs
+from bot.domain.common.wrapped_links import unwrap_links
 
 # Markdown has six levels of heading; "#######" would be printed as text.
 _MAX_DEPTH = 6
@@ -55,7 +56,7 @@ class Document:
         input for our own rules and must not be rendered as is.
         """
         text = self.source or as_text(self.blocks)
-        return clean_with_tabs(text).strip("\n").rstrip()
+        return unwrap_links(clean_with_tabs(text)).strip("\n").rstrip()
 
 
 def row(cells: Iterable[str]) -> TextBlock:

@@ -14,6 +14,7 @@ from itertools import zip_longest
 from typing import Any
 
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.wrapped_links import unwrap_links
 
 _SEPARATORS = ";,\t|"
 # Labels are searched for only in the first rows and columns.
@@ -84,7 +85,7 @@ def _split(text: str, separator: str) -> tuple[list[Sequence[str]], int | None]:
     rows: list[Sequence[str]] = []
     reader = csv.reader(io.StringIO(text, newline=""), delimiter=separator, strict=True)
     try:
-        rows += (row or _EMPTY for row in reader)
+        rows += ([*map(unwrap_links, row)] or _EMPTY for row in reader)
     except csv.Error:
         return rows, len(rows)
     return rows, None

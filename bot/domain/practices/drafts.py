@@ -19,6 +19,7 @@ from bot.domain.common.rich_text import (
 )
 from bot.domain.common.rich_text.blocks import NameLookup
 from bot.domain.common.text import MENTION, decode_slack, digest
+from bot.domain.common.wrapped_links import unwrap_links
 from bot.domain.group.clusters import Cluster
 from bot.domain.practices.content import FORMATTABLE, GeographicScope, PracticeContent
 from bot.domain.practices.extraction import extract_practice
@@ -224,7 +225,7 @@ def read_text_file(name: str, data: bytes) -> RichDocument:
         InvalidInputError: It is binary, empty or too long.
     """
     require_text_file(name, len(data))
-    text = decode_unambiguous(data, _SAVE_AS)
+    text = unwrap_links(decode_unambiguous(data, _SAVE_AS))
     is_markdown = _extension(name) in _MARKDOWN
     document = from_markdown(text) if is_markdown else plain_document(text)
     length = len(to_plain_text(document))

@@ -9,6 +9,7 @@ from bot.domain.common.contact_details import contact_details
 from bot.domain.common.countries import COUNTRIES
 from bot.domain.common.privacy import REDACTED
 from bot.domain.common.rich_text import from_markdown
+from bot.domain.common.wrapped_links import first_wrapper
 from bot.domain.practices.content import FIELDS, FORMATTABLE
 from bot.domain.practices.images import image_name
 from bot.domain.whitepaper import (
@@ -56,6 +57,7 @@ class PaperProblem(Enum):
     """The kinds of problem, most important first."""
 
     CONTACT_DETAILS = auto()
+    WRAPPED_LINK = auto()
     OUTDATED_LINE = auto()
     OUTDATED_TITLE = auto()
     DROPPED_RECORD = auto()
@@ -137,6 +139,7 @@ def check(
         findings += _check_practice(box, texts, paper.language)
         picture = paper.pictures.get(image_name(box.number))
         printed = [*texts.values(), picture.alt if picture else ""]
+        printed += filter(first_wrapper, box.content.links)
         findings += _check_printed(box, printed, paper, sources)
     for item in paper.recommendations:
         texts = printed_texts.of_recommendation(item)
@@ -271,6 +274,8 @@ def _check_printed(
     text = "\n;\n".join(texts)
     if details := _private_details(text, paper.contact):
         yield EditorFinding(PaperProblem.CONTACT_DETAILS, subject, ", ".join(details))
+    if wrapper := first_wrapper(text):
+        yield EditorFinding(PaperProblem.WRAPPED_LINK, subject, wrapper)
     if REDACTED in _QUOTED.sub("", text):  # in a quotation, it is an omission
         yield EditorFinding(PaperProblem.DELETED_NAME, subject)
     if unprinted := sorted({ref for ref in references_in(text) if ref not in sources}):

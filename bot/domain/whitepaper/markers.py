@@ -20,6 +20,7 @@ from typing import NamedTuple
 from bot.domain.common.encodings import decode_unambiguous
 from bot.domain.common.errors import ImportRejectedError, InvalidInputError
 from bot.domain.common.text import digest
+from bot.domain.common.wrapped_links import unwrap_links
 from bot.domain.whitepaper.models import Section
 
 _SHA_DIGITS = 8
@@ -171,7 +172,7 @@ def decode_draft(data: bytes) -> str:
         raise import_error(
             "It isn't a text file. Please upload a Word (.docx) or Markdown (.md) file."
         )
-    return text
+    return unwrap_links(text)
 
 
 def require_size(size: int) -> None:

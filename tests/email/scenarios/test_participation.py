@@ -27,6 +27,7 @@ from support.mail_server import calendar_of
 from support.processes import wait_for
 from support.reminder_group import add_action
 from support.web_client import links_in, visit
+from support.wrapped_links import REPORT, safe_link
 from who_may.checker import dump
 
 
@@ -93,6 +94,19 @@ def test_full_year_of_participation_by_email(subscribed, clock, slack, caplog):
     assert {mail["To"] for mail in group.mails()} == {ADDRESS}
     assert ADDRESS not in caplog.text
     assert slack.complaints == []
+
+
+def test_wrapped_link_in_an_answer_is_restored(subscribed):
+    subscribed.ask("remote care", "practices")
+
+    visit(
+        subscribed.link("call"),
+        do="send",
+        what=f"Nurses call, see {safe_link()}",
+        result="Fewer visits.",
+    )
+
+    assert REPORT in str(subscribed.do(practices.find, number=1))
 
 
 @pytest.mark.slow

@@ -14,6 +14,7 @@ from support.factories_paper import (
     make_recommendation,
     make_section,
 )
+from support.wrapped_links import safe_link
 from support.young_group import short_practice, young_group
 
 
@@ -77,6 +78,11 @@ def test_finished_paper_has_no_findings():
         ({"description": "A long text. " * 500}, PaperProblem.TOO_LONG),
         ({"transfer": "Ask ann@example.org."}, PaperProblem.CONTACT_DETAILS),
         ({"resources": "Call +45 12 34 56 78."}, PaperProblem.CONTACT_DETAILS),
+        ({"links": (safe_link(),)}, PaperProblem.WRAPPED_LINK),
+        (
+            {"transfer": "See https://protect-eu.mimecast.com/s/A."},
+            PaperProblem.WRAPPED_LINK,
+        ),
         ({"transfer": "It builds on P-9."}, PaperProblem.NOT_PRINTED),
         ({"themes": ()}, PaperProblem.NO_THEME),
         (
@@ -96,6 +102,7 @@ def test_practice_problems_are_found(changes, problem):
     ("body", "problem"),
     [
         ("We met and", PaperProblem.UNFINISHED),
+        (f"See [the report]({safe_link()}).", PaperProblem.WRAPPED_LINK),
         ("TODO: ask the chair.", PaperProblem.NOTE_TO_SELF),
         ("Ask […] for the timetable.", PaperProblem.DELETED_NAME),
         ("See P-1 and P-9.", PaperProblem.NOT_PRINTED),

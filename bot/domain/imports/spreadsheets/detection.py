@@ -14,6 +14,7 @@ from bot.domain.common.dates import cells
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.tables import remove_formula_guard
 from bot.domain.common.text import normalise, shorten
+from bot.domain.common.wrapped_links import unwrap_links
 from bot.domain.imports.spreadsheets.columns import (
     FIELDS,
     ColumnMapping,
@@ -165,7 +166,7 @@ def detect_tables(
 
 def _normalise_cell(cell: str) -> str:
     """Normalise a cell, expanding exponents and compact timestamps."""
-    text = normalise(remove_formula_guard(cell))
+    text = unwrap_links(normalise(remove_formula_guard(cell)))
     if _EXPONENT.fullmatch(text):
         return f"{float(text.replace(',', '.')):.15g}"
     return _COMPACT.sub(r"\1-\2-\3T\4:\5:", text)

@@ -7,6 +7,7 @@ from itertools import chain
 from bot.domain.common.encodings import CODE_PAGES, decode
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.file_positions import FilePosition, FileProblem
+from bot.domain.common.wrapped_links import unwrap_links
 from bot.domain.practices.offline_form import markdown, table
 from bot.domain.practices.offline_form.answers import (
     FormQuestion,
@@ -98,7 +99,7 @@ def _split_answers(
 ) -> SplitForm:
     if name.lower().endswith(_TABLES):
         return table.split(text, questions)
-    parsed = markdown.split(text, questions)
+    parsed = markdown.split(unwrap_links(text), questions)
     # Excel's "Unicode text" format is a table with the extension .txt.
     other = parsed if parsed.practices else table.split(text, questions)
     return other if other.practices else parsed

@@ -1,0 +1,112 @@
+"""Restores links that a mail scanner has rewritten, without making any request.
+
+A wrapper often identifies the email's reader: Safe Links include their address.
+"""
+
+import re
+import string
+from base64 import urlsafe_b64decode
+from urllib.parse import quote, unquote
+
+_SCANNER = (
+    r"(?:[\w-]{1,63}\.){0,4}(?:"
+    r"(?:safelinks\.protection\.(?:outlook\.(?:com|cn)|office365\.us)"
+    r"|urldefense(?:\.proofpoint)?\.(?:com|us)|linkprotect\.cudasvc\.com"
+    r"|protection\.sophos\.com|secure-web\.cisco\.com|protect\.checkpoint\.com"
+    r"|url\.avanan\.click|protect\d?\.fireeye\.com|clicktime\.symantec\.com"
+    r"|(?:atpscan\.global|securelinks)\.(?:hornetsecurity\.com|cloud-security\.net))"
+    r"(?=[/?])|mimecast(?:protect)?\.com/s/|google\.com/url(?=\?)"
+    r"|trendmicro\.com(?::443)?/wis/clicktime/"
+    r"|(?:office\.net|static\.microsoft)/evergreen-assets/safelinks/)"
+)
+_START = re.compile(rf"(?:https?://)?{_SCANNER}", re.IGNORECASE)
+# Brackets, commas and semicolons may also end a link, in prose or in a table.
+_WRAPPER = re.compile(
+    rf"https?://{_SCANNER}(?:/v3/__\S{{1,2000}}?__;)?"
+    r"(?:&amp;|\\[&_]|[\w%&=+/.~:?#!$*@…-]|\([^\s()]*+\)|[',](?=[^\s&:]{0,500}&))*"
+    r"(?<![.:!?*_~])",
+    re.IGNORECASE,
+)
+# PDF files and plain emails break long links. Only these two have a known ending.
+_LINES = re.compile(r"https:\n?//\S{0,2000}+(?:\n(?:(?!https?:)\S)++){1,40}")
+_ENDING = re.compile("\n?".join("reserved=0") + r"|!![\w!\n-]{1,300}\$")
+_PARAMETER = re.compile(r"[?&](?:url|[uaq])=([^&]+)|cisco\.com/[^/]+/(.+)")
+_PROOFPOINT = re.compile(r"(?>[^?]+?/v3/__)(.+)__;([\w-]*)!")
+_CHECK_POINT = re.compile(r"(?>[^?]+?/___)([^*]+)___\.")
+_RUN_LENGTHS = f"{string.ascii_uppercase}{string.ascii_lowercase}{string.digits}-_"
+_ORIGINAL = re.compile(r"(https?)(?::|%3A)//?([^/…][^…]*)", re.IGNORECASE)
+_MARKUP = re.compile(r'[\s\x00-\x1f<>|"`\\\[\]]')
+# Each organisation that forwards an email may add a wrapper.
+_MAX_LAYERS = 5
+
+
+def unwrap_links(text: str) -> str:
+    """Replace each wrapped link with its original, if the wrapper contains that."""
+    if ":" not in text:
+        return text
+    text = _LINES.sub(_rejoined, text)
+    for _ in range(_MAX_LAYERS):
+        text, count = _WRAPPER.subn(_unwrapped, text)
+        if not count:
+            break
+    return text
+
+
+def first_wrapper(text: str) -> str:
+    """Return the first wrapped link in a text, or an empty string."""
+    match = _WRAPPER.search(text)
+    return match[0] if match else ""
+
+
+def is_wrapper(label: str) -> bool:
+    """Whether a link's label shows a wrapper, even shortened or without its scheme."""
+    return " " not in label and bool(_START.match(label))
+
+
+def _rejoined(match: re.Match[str]) -> str:
+    lines = match[0]
+    ending = _ENDING.search(lines)
+    end = ending.end() if ending else 0
+    link = lines[:end].replace("\n", "")
+    return link + lines[end:] if _WRAPPER.fullmatch(link) else lines
+
+
+def _unwrapped(match: re.Match[str]) -> str:
+    wrapper = match[0].replace("&amp;", "&").replace("\\", "")
+    try:
+        original = _ORIGINAL.fullmatch(_decode(wrapper))
+    except (ValueError, IndexError):
+        original = None
+    if original is None:
+        return match[0]
+    url = _MARKUP.sub(lambda sign: quote(sign[0]), original.expand(r"\1://\2"))
+    return url.replace("&", "&amp;") if "&amp;" in match[0] else url
+
+
+def _decode(wrapper: str) -> str:
+    if match := _PROOFPOINT.match(wrapper):
+        return _fill_asterisks(match[1], [*_from_base64(match[2])])
+    if match := _CHECK_POINT.match(wrapper):
+        return match[1]
+    match = _PARAMETER.search(wrapper)
+    if match is None:
+        return ""
+    value = match[1] or match[2]
+    if re.match("https?-3A", value):  # Proofpoint's second version
+        value = value.replace("-", "%").replace("_", "/")
+    value = unquote(value, errors="strict")
+    return value if ":" in value else _from_base64(value)
+
+
+def _fill_asterisks(url: str, signs: list[str]) -> str:
+    """Restore what Proofpoint took out: "*" is one sign, "**A" two, "**B" three."""
+
+    def fill(gap: re.Match[str]) -> str:
+        length = _RUN_LENGTHS.index(gap[1]) + 2 if gap[1] else 1
+        return "".join(signs.pop(0) for _ in range(length))
+
+    return re.sub(r"\*(?:\*(.))?", fill, url)
+
+
+def _from_base64(text: str) -> str:
+    return urlsafe_b64decode(f"{text}==").decode()

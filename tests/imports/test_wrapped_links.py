@@ -1,0 +1,131 @@
+"""Links that a mail scanner has wrapped, in every kind of file."""
+
+import html
+import textwrap
+
+import pytest
+import typst
+
+from bot.documents import read_text
+from bot.domain.common import tables
+from bot.domain.group.themes import DEFAULT_THEMES
+from bot.domain.imports.spreadsheets.detection import detect_tables
+from bot.domain.practices import offline_form
+from bot.domain.whitepaper.markers import decode_draft
+from bot.paper_import.word.reader import read_word
+from bot.uploads import workbooks
+from templates.practices.offline_form import questions
+
+from support.sample_tables import to_file
+from support.word_builder import WordBuilder, field, para, run
+from support.wrapped_links import REPORT, safe_link
+
+LINK = safe_link()
+ENCODED = "https%3A%2F%2Fharbour.example%2Freport"
+
+
+@pytest.mark.parametrize(
+    "link",
+    [
+        LINK,
+        safe_link(LINK),
+        html.escape(LINK),
+        LINK.replace("&", r"\&"),
+        LINK.replace("/?", "/ap/t-59584e83/?"),
+        textwrap.fill(LINK, 30),
+        "https://urldefense.proofpoint.com/v2/url?u=https-3A__harbour.example_report&e=",
+        "https://urldefense.com/v3/__https:/harbour.example/report__;!!Ab!c-d_e$",
+        f"https://linkprotect.cudasvc.com/url?a={ENCODED}&c=E,1,abc,,&typo=1",
+        f"https://secure-web.cisco.com/1a-b_c/{ENCODED}",
+        f"https://protect.checkpoint.com/v2/r01/___{REPORT}___.YzJ1",
+        f"https://ddec1.trendmicro.com:443/wis/clicktime/v1/query?url={ENCODED}&umid=1",
+        f"https://www.google.com/url?q={REPORT}&sa=D",
+        "https://eu.protection.sophos.com?u=aHR0cHM6Ly9oYXJib3VyLmV4YW1wbGUvcmVwb3J0",
+    ],
+    ids=lambda link: link[8:30],
+)
+def test_wrapper_is_removed_and_text_around_it_stays(link):
+    text = "See {0}. Or [this]({0}), <{0}>, **{0}**; {0},{0};x {0}\n{0}\nNext"
+
+    assert decode_draft(text.format(link).encode()) == text.format(REPORT)
+
+
+@pytest.mark.parametrize(
+    ("link", "ending"),
+    [
+        (safe_link(f"{REPORT}?a=1+2&b=%7b#c"), "?a=1+2&b=%7b#c"),
+        (safe_link(f"{REPORT}_(2026)"), "_(2026)"),
+        (safe_link(f"{REPORT} <a|b>"), "%20%3Ca%7Cb%3E"),
+        (f"https://urldefense.com/v3/__{REPORT}*a,**Ab__;Iysr!!Ab!c$", "#a,++b"),
+    ],
+    ids=["query", "brackets", "markup", "proofpoint"],
+)
+def test_signs_in_the_original_link_survive(link, ending):
+    assert read_text("a.txt", link.encode()) == REPORT + ending
+
+
+@pytest.mark.parametrize(
+    "link",
+    [
+        f"https://archive.example/?url={ENCODED}",
+        LINK.replace(".com/", ".com.example/"),
+        safe_link("javascript:alert(1)"),
+        f"{LINK[:80]}…",
+        "https://protect-eu.mimecast.com/s/AbCd?domain=harbour.example",
+        "https://eu.protection.sophos.com?u=a",
+        f"https://urldefense.com/v3/__{REPORT}*a__;!!Ab!c$",
+    ],
+    ids=lambda link: link[8:30],
+)
+def test_other_and_incomplete_links_stay(link):
+    assert read_text("a.txt", link.encode()) == link
+
+
+def test_word_links_are_unwrapped_whether_visible_or_not():
+    hidden = field(f'HYPERLINK "{html.escape(LINK)}"', "the report")
+    data = WordBuilder().save(para(hidden), para(run(LINK[:40]), run(LINK[40:])))
+
+    assert read_text("a.docx", data) == f"the report ({REPORT})\n\n{REPORT}"
+    assert "safelinks" not in str(read_word(data))
+
+
+def test_email_link_is_not_repeated_after_its_label():
+    mail = (
+        f'From: a@b.example\nContent-Type: text/html\n\n<a href="{LINK}">{REPORT}</a>'
+    )
+
+    assert read_text("a.eml", mail.encode()) == REPORT
+
+
+def test_link_on_several_lines_of_a_pdf():
+    source = f'#text("The evaluation is at {LINK.replace("3f9c" * 55, "")} for all.")'
+    data = typst.compile(source.encode(), ignore_system_fonts=True)
+
+    assert read_text("a.pdf", data) == f"The evaluation is at {REPORT} for all."
+
+
+@pytest.mark.parametrize("kind", ["xlsx", "csv;cp1252"])
+def test_spreadsheet_cell(kind):
+    rows = [["Project", "Link"], ["Ward", safe_link(f"{REPORT};a")]]
+    (sheet,) = workbooks.sheets(to_file(rows, kind))
+
+    assert detect_tables(sheet, {})[0].column("links") == [f"{REPORT};a"]
+
+
+def test_cell_of_an_edited_export():
+    assert tables.read(f"Link,{LINK}", "Link".__eq__).rows == [["Link", REPORT]]
+
+
+def test_offline_form():
+    data = f"## Title\nWard\n\n## Description\nSee {LINK}".encode()
+
+    (practice,) = offline_form.read("a.md", data, questions(DEFAULT_THEMES)).practices
+
+    assert practice.content.description == f"See {REPORT}"
+
+
+@pytest.mark.parametrize("part", ["/___", "/v3/__"])
+def test_endless_wrapper_is_read_without_backtracking(part):
+    text = "https://urldefense.com" + part * 50_000
+
+    assert decode_draft(text.encode()) == text
