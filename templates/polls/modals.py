@@ -18,6 +18,7 @@ from bot.domain.polls.drafts import (
     TITLE_LIMIT,
     PollDraft,
 )
+from bot.domain.scheduling.planning import PLACE_LIMIT
 from templates.common import forms
 from templates.common.expandable import ExpandableModal
 from templates.common.forms import ModalState, StateKey
@@ -244,7 +245,7 @@ def _details(draft: PollDraft) -> list[Block]:
             limit=URL_LIMIT,
             hint=link,
         ),
-        forms.text("place", "Location", value_of("place"), limit=URL_LIMIT),
+        forms.text("place", "Location", value_of("place"), limit=PLACE_LIMIT),
         group_modals.zone(value_of("zone"), hint=zone_hint),
         *_deadline(value_of("deadline_day"), value_of("deadline_time")),
     ]

@@ -29,7 +29,9 @@ from bot.domain.common.text import length_error, normalise, normalise_line
 
 R = TypeVar("R")
 FormValues = Mapping[str, str | Sequence[str] | None]
-URL_LIMIT = 300
+# Enough for a wrapped Teams link; with a meeting's other fields, it must fit in the
+# 3,000 characters of a modal's metadata.
+URL_LIMIT = 1800
 ENDS_BEFORE_START = "The end date can't be before the start date."
 _MAX_COUNT = 1_000_000
 _SCHEME = re.compile(r"[a-z][a-z0-9+.-]*:", re.IGNORECASE)

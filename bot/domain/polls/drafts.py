@@ -9,7 +9,7 @@ from datetime import datetime, timedelta
 from zoneinfo import ZoneInfo
 
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.common.form_input import URL_LIMIT, FormReader, FormValues
+from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.zones import place_of
 from bot.domain.group.settings import zones as known_zones
 from bot.domain.meetings import Meeting
@@ -17,6 +17,7 @@ from bot.domain.meetings.holidays import next_working_day
 from bot.domain.meetings.models import MeetingFormat
 from bot.domain.polls.models import Poll, Slot, to_utc
 from bot.domain.polls.suggestions import suggest_times
+from bot.domain.scheduling.planning import PLACE_LIMIT
 
 TITLE_LIMIT = 120
 # The value of the field "meeting" for a poll that moves none.
@@ -158,7 +159,7 @@ def read_poll(values: FormValues, *, now: datetime) -> Poll:
     )
     mode = form.choice("mode", [*MeetingFormat], missing=_CHOOSE)
     link = form.url("join_url", None)
-    place = form.line("place", URL_LIMIT)
+    place = form.line("place", PLACE_LIMIT)
     zone = _zone(form)
     slots = _slots(form, zone, now) if zone else ()
     deadline = _deadline(form, zone, now, slots=slots) if zone else None
