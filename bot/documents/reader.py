@@ -8,7 +8,7 @@ from bot.documents.blocks import SAVE_AS, require_size, unreadable_file
 from bot.documents.word.document import read_word_document
 from bot.domain.common.documents import Document
 from bot.domain.common.encodings import decode_unambiguous
-from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.errors import ErrorMessage, InvalidInputError
 from bot.sandbox import isolated
 
 # Office stores a password-protected file in its old container, under this stream name.
@@ -16,6 +16,12 @@ _ENCRYPTED = "EncryptedPackage".encode("utf-16-le")
 _OUTLOOK = "__substg1.0_".encode("utf-16-le")
 _PDF = re.compile(rb"%PDF-\d\.\d")
 _HTML = re.compile(r"\s*+<(?:!doctype html|html)\b", re.IGNORECASE)
+_CALENDAR = re.compile(r"\s*+BEGIN:VCALENDAR\b", re.IGNORECASE)
+_IS_CALENDAR = ErrorMessage(
+    "This is a calendar file (.ics), which I can't import. You can add its meetings "
+    "with /meeting schedule.",
+    next_step="/meeting schedule",
+)
 
 
 class OpenedFile(bytes):
@@ -50,6 +56,8 @@ def read_document(name: str, data: bytes) -> Document:
     file = open_file(name, data)
     if file.problem:
         raise unreadable_file(file.problem)
+    if _CALENDAR.match(file.document.source):
+        raise unreadable_file(_IS_CALENDAR)
     return file.document
 
 

@@ -16,6 +16,7 @@ from slack_sdk.web import SlackResponse
 from bot.domain.actions.keys import DigestKey
 from bot.domain.common.errors import (
     ConvenorError,
+    ErrorMessage,
     ImportRejectedError,
     InvalidInputError,
     UnavailableError,
@@ -87,7 +88,7 @@ def guarded(
 
     def report(args: Args, message: str, next_steps: Sequence[str] = ()) -> None:
         if failed:
-            failed(args, message)
+            failed(args, ErrorMessage(message, next_step=next(iter(next_steps), "")))
         else:
             _show_error(args, message, next_steps)
 
@@ -282,10 +283,10 @@ def _show_error(args: Args, message: str, next_steps: Sequence[str]) -> None:
     view = args.body.get("view") or {}
     is_modal = args.body.get("type") == "block_actions" and view.get("type") == "modal"
     if not (is_modal and update_view(args, messages.with_error(view, message))):
-        reply(args, _error_post(args, message, next_steps))
+        reply(args, error_post(args, message, next_steps))
 
 
-def _error_post(args: Args, message: str, next_steps: Sequence[str]) -> messages.Post:
+def error_post(args: Args, message: str, next_steps: Sequence[str]) -> messages.Post:
     """Return an error with buttons for its next steps.
 
     Home shows errors as a line of text at the top, so it gets no buttons.

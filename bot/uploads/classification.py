@@ -1,8 +1,7 @@
 """Classifies a file or pasted text, for Slack and for the command line."""
 
-from bot.documents import open_file, read_text
+from bot.documents import open_file, read_document, read_text
 from bot.documents.archive import is_office_file
-from bot.documents.blocks import unreadable_file
 from bot.domain.common import reimport
 from bot.domain.common.content import Classification, ContentKind
 from bot.domain.common.errors import InvalidInputError
@@ -34,8 +33,9 @@ def classify(name: str, data: bytes) -> Classification:
     file = open_file(name, data)
     if snapshot_of(file):
         return Classification(kind=ContentKind.PAPER)
-    if file.problem and (is_office_file(file) or len(file) > MAX_BYTES):
-        raise unreadable_file(file.problem)
+    # A table in an ambiguous encoding has a problem that its importer can solve.
+    if not file.problem or is_office_file(file) or len(file) > MAX_BYTES:
+        read_document(name, file)  # raises if it is unreadable or a calendar
     return _classify(name, file)
 
 

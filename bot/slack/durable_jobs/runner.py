@@ -10,14 +10,14 @@ from slack_bolt import Args, BoltRequest
 from slack_bolt.authorization import AuthorizeResult
 from slack_bolt.kwargs_injection import build_required_kwargs
 
-from bot.domain.common.errors import ConvenorError, UnavailableError
+from bot.domain.common.errors import ConvenorError, ErrorMessage, UnavailableError
 from bot.domain.common.jobs import JobRecord
 from bot.memory import budget, release_if_large
 from bot.slack import errors
 from bot.slack.deps import Deps
 from bot.slack.durable_jobs.job import Job
 from bot.slack.listeners import Listeners
-from bot.slack.replies import guarded, reply, report_queued
+from bot.slack.replies import error_post, guarded, reply, report_queued
 from bot.slack.workspaces import Workspace
 from templates.common.files import DeliveryMessages, FileBatch, OutgoingFile
 from templates.common.messages import paragraph, sentence
@@ -137,7 +137,8 @@ def _run(args: Args, job: Job, take_work: Callable[[], JobWork]) -> None:
 
 def _report(job: Job, args: Args, reason: str) -> None:
     if not job.report(sentence(reason)):
-        reply(args, sentence(reason))
+        step = reason.next_step if isinstance(reason, ErrorMessage) else ""
+        reply(args, error_post(args, reason, (step,) if step else ()))
 
 
 def _stored_request(
