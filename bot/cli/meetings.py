@@ -3,6 +3,7 @@
 import json
 from collections.abc import Iterable, Iterator
 from contextlib import ExitStack
+from dataclasses import replace
 from datetime import date
 from enum import StrEnum
 from itertools import groupby
@@ -213,6 +214,9 @@ def preview_json(preview: NotesPreview, meeting: Meeting | None = None) -> str:
     meeting = meeting or preview.meeting
     decisions = _items_of_kind(preview, NotesItemKind.DECISION)
     actions = _items_of_kind(preview, NotesItemKind.ACTION)
+    for item in _items_of_kind(preview, NotesItemKind.CLOSED):
+        if item.text and not (item.numbers or item.is_earlier):
+            actions.append(replace(item, selected=False))
     value = {
         "meeting": str(meeting.ref) if meeting else None,
         "present": [*_attendees(preview), *draft.strangers],

@@ -140,6 +140,11 @@ def _closure_notes(view: NotesPreview, item: NotesItem) -> Iterator[str]:
         yield f"_It has been {closure(item)}, and stays that way._"
     elif item.kind is NotesItemKind.CLOSED:
         yield "_It isn't on the action list, so nothing changes._"
+        if item.is_done and item.text and not item.remark:
+            yield (
+                f"_The notes mark it as {item.status}. If it's still open, change its "
+                "status with Edit an item._"
+            )
     elif item.closed_for and (item.ended or ALL_CLUSTERS in item.outcome.owners):
         clusters = truncate(names(view, item.closed_for), _MAX_OWNERS)
         yield f"_The notes close it only for {clusters}._"

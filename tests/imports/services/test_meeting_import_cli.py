@@ -95,6 +95,15 @@ def test_import_previews_confirms_and_saves_once(group, run):
     assert (meeting.attendance.present, len(meeting.decisions)) == (("ee",), 1)
 
 
+@pytest.mark.parametrize("has_group", [True, False])
+def test_json_lists_a_new_action_marked_as_done(group, run, sqlite_url, has_group):
+    url = sqlite_url if has_group else f"{sqlite_url}.none"
+    result = run("ACTION: Estonia to send the budget ✅", "--json", url=url)
+
+    (action,) = json.loads(result.stdout)["actions"]
+    assert (action["text"], action["selected"]) == ("Send the budget", False)
+
+
 def test_unscheduled_meeting_is_created(group, run):
     result = run(NOTES.replace("10 March", "10 February"), "--json", "--yes")
 

@@ -400,14 +400,15 @@ def preview_without_group(text: str, today: date) -> NotesPreview:
     ]
     actions = [
         NotesItem(
-            kind=NotesItemKind.ACTION,
+            kind=NotesItemKind.CLOSED if action.is_done else NotesItemKind.ACTION,
             text=action.text,
-            selected=action.selected and not action.is_suggestion,
+            selected=action.selected and not (action.is_suggestion or action.is_done),
+            is_review=action.is_review,
             written=", ".join(action.owners),
             due=action.due,
         )
         for action in notes.actions
-        if not action.is_done
+        if action.text or not action.is_done
     ]
     draft = NotesDraft(
         token="",
