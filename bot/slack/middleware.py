@@ -41,7 +41,7 @@ def _normalise_text(body: dict[str, Any]) -> None:
     elif body.get("type") == "message_action":
         slack_input.normalise_message(body["message"])
     elif "view" in body:
-        slack_input.remove_autolinks(body["view"].get("state"))
+        slack_input.normalise_elements(body["view"].get("state"))
 
 
 @dataclass(slots=True)

@@ -10,6 +10,7 @@ from slack_bolt import Respond
 from slack_sdk.errors import SlackApiError, SlackClientError
 
 from bot import documents
+from bot.domain.common import slack_input
 from bot.domain.common.content import ContentKind, require_size
 from bot.domain.common.documents import Document
 from bot.domain.common.errors import InvalidInputError
@@ -171,12 +172,13 @@ def _replies(request: Request, thread: MeetingThread) -> Iterator[ThreadReply]:
         if error.response.get("error") != "thread_not_found":  # it was deleted
             raise
         return
-    for message in messages:
+    for message in map(dict, messages):
         if (
             message["ts"] != thread.ts
             and message.get("user")
             and not message.get("bot_id")
         ):
+            slack_input.normalise_message(message)
             source = f"{thread.channel}:{message['ts']}"
             names = (
                 file.get("name") or "a file" for file in message.get("files") or ()

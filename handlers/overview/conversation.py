@@ -6,6 +6,7 @@ from datetime import date
 from functools import partial
 from typing import ParamSpec, TypeVar
 
+from bot.domain.common import slack_input
 from bot.domain.common.content import is_content
 from bot.domain.common.errors import (
     NotAllowedError,
@@ -38,6 +39,7 @@ from handlers.group.setup import explain_no_group
 from handlers.imports import uploads
 from handlers.overview import offers
 from templates.common import buttons
+from templates.common.messages import sentence
 from templates.overview import conversation, group_card
 from templates.overview.home import summary
 from templates.whitepaper.documents.export import reading_format
@@ -46,6 +48,10 @@ P = ParamSpec("P")
 T = TypeVar("T")
 _MAX_GROUPS = 20
 # Events with these fields are files, edits, deletions or joins, not requests.
+_FORWARDED_FILES = (
+    "I can't read the files in a forwarded message. Please download them and send them "
+    "to me in a direct message."
+)
 _IGNORED_FIELDS = ("subtype", "edited", "hidden")
 _SUBJECTS = {
     "/sig": summary.screen,  # for guests, who may not see who is in the group
@@ -104,9 +110,12 @@ def _on_message(request: Request) -> None:
         # Guarded too, because recording the message fails on a full disk.
         if not home.claim_message(*scoped.deps.db_and_clock, key=key):
             return
+        has_files = any(each.get("files") for each in slack_input.forwarded(event))
+        if has_files:
+            scoped.reply(sentence(_FORWARDED_FILES))
         if _is_content(text):
             uploads.receive(scoped, event)
-        else:
+        elif not has_files:
             answer(scoped, text)
 
     scoped.run_guarded(answer_once)

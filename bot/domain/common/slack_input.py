@@ -6,12 +6,15 @@ import re
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from bot.domain.common import emoji
 from bot.domain.common.text import clean_with_tabs, is_autolink
+from bot.domain.common.wrapped_links import is_wrapper, unwrap_links
 
 Json = dict[str, Any]
 _SPACES = re.compile("[\u00a0\u2000-\u200a\u202f\u205f\u3000]")
 # A reference copied from one of our messages keeps its formatting: *A-1*.
 _REFERENCE = re.compile(r"(?<!\S)([*_`]{0,3})([PMADR])[-\u2010-\u2013](\d+)\1(?!\S)")
+_LABEL = re.compile(r"\|([^\s<>|]++)(?=>)")
 _BREAK = re.compile(r"(?<=\S)(?=[\t\n])")
 
 
@@ -25,20 +28,27 @@ def command_text(text: str) -> str:
 
     Commands are split at spaces. Line breaks stay, as they matter in longer texts.
     """
-    return _BREAK.sub(" ", _REFERENCE.sub(r"\2-\3", message_text(text)))
+    text = _restore(message_text(text), {})
+    return _BREAK.sub(" ", _REFERENCE.sub(r"\2-\3", text))
 
 
 def normalise_message(message: Json) -> None:
-    """Normalise a message in place; pasted tables are appended as tab-separated text.
+    """Normalise a message in place, appending forwarded messages and pasted tables.
 
-    Slack turns pasted cells into a ``table`` block and leaves them out of ``text``.
+    Slack leaves both out of ``text``. A table becomes tab-separated text.
     """
-    remove_autolinks(message)
+    _append_forwarded(message)
+    normalise_elements(message)
     tables = [*_tables(message)]
     if not tables and "text" not in message:
         return
+    declared = {
+        str(element.get("name")): emoji.character_of(element)
+        for element in _objects(message)
+        if element.get("type") == "emoji"
+    }
     texts = [
-        str(message.get("text") or ""),
+        _restore(str(message.get("text") or ""), declared),
         *(_tsv(table, escaped=True) for table in tables),
     ]
     message["text"] = message_text("\n\n".join(filter(None, texts)))
@@ -54,6 +64,47 @@ def normalise_message(message: Json) -> None:
             if block.get("type") != "table"
         ]
         message["blocks"] = [*others, {"type": "rich_text", "elements": [section]}]
+
+
+def forwarded(message: Json) -> list[Json]:
+    """Return the attachments that are forwarded messages, and not link previews."""
+    return [each for each in message.get("attachments") or () if each.get("is_share")]
+
+
+def _append_forwarded(message: Json) -> None:
+    originals = forwarded(message)
+    if not originals:
+        return
+    for original in originals:
+        for entry in original.get("message_blocks") or ():
+            original["blocks"] = entry.get("message", {}).get("blocks")
+    parts = [message, *originals]
+    blocks = [block for part in parts for block in part.get("blocks") or ()]
+    # Readers prefer blocks to text, so incomplete ones would hide a part.
+    is_complete = all(part.get("blocks") for part in parts if part.get("text"))
+    message["blocks"] = blocks if is_complete else []
+    message["text"] = "\n\n".join(part["text"] for part in parts if part.get("text"))
+
+
+def _restore(text: str, declared: Mapping[str, str]) -> str:
+    """Return a text with its original links, and with emoji instead of their codes."""
+    text = _LABEL.sub(lambda label: "" if is_wrapper(label[1]) else label[0], text)
+    return emoji.replace_codes(unwrap_links(text), declared)
+
+
+def normalise_elements(value: Any) -> None:
+    """Restore the links and emoji in a form's inputs or a message's blocks."""
+    for element in _objects(value):
+        match element:
+            case {"type": "plain_text_input", "value": str(text)}:
+                element["value"] = _restore(text, {})
+            case {"type": "text" | "raw_text", "text": str(text)}:
+                element["text"] = unwrap_links(text)
+            case {"type": "link", "url": str(url)}:
+                element["url"] = unwrap_links(url)
+                if is_wrapper(element.get("text") or ""):
+                    del element["text"]
+    remove_autolinks(value)
 
 
 def remove_autolinks(value: Any) -> None:
@@ -111,7 +162,7 @@ def _cell(element: Any, *, escaped: bool) -> str:
     parts = (element.get(key) for key in ("text", "value", "fallback", "url"))
     text = str(next((part for part in parts if part not in (None, "")), ""))
     if kind == "emoji":
-        text = f":{element.get('name')}:"
+        text = emoji.character_of(element)
     url = str(element.get("url") or "").removeprefix("mailto:")
     if kind == "link" and url != text:
         text = f"{text} ({url})"

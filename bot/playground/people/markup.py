@@ -15,7 +15,8 @@ import re
 from collections.abc import Iterable, Iterator
 from itertools import takewhile
 
-from bot.playground.models import Json
+from bot.playground.models import Json, SlackMessage
+from bot.playground.page.text import EMOJI
 from bot.playground.workspace import SimulatedWorkspace
 
 # Slack also links email addresses, bare domains and international phone numbers.
@@ -27,6 +28,9 @@ _REFERENCE = (
     r"|@(?P<user>{names}[\w.-]*\w)|#(?P<channel>[\w-]+)"
 )
 _CELLS = re.compile(r"(?:^[^\t\n]*\t.*(?:\n|\Z)){2,}", re.MULTILINE)
+_EMOJI_NAMES = {character: name for name, character in EMOJI.items()}
+# Sequences with a joiner or skin tone have other names, so they are sent unchanged.
+_EMOJI = re.compile(f"(?<!\u200d)({'|'.join(_EMOJI_NAMES)})(?![\u200d\ufe0f🏻-🏿])")
 _BROADCASTS = {"here", "channel", "everyone"}
 
 
@@ -64,6 +68,19 @@ def extract_tables(workspace: SimulatedWorkspace, text: str) -> tuple[str, list[
     return (_CELLS.sub("", text).strip() if attachments else text), attachments
 
 
+def shared(message: SlackMessage) -> Json:
+    """Return the attachment that carries a forwarded message."""
+    place = f"{message.channel}/p{message.ts.replace('.', '')}"
+    return {
+        "is_share": True,
+        "is_msg_unfurl": True,
+        "from_url": f"https://example.slack.com/archives/{place}",
+        "text": message.text,
+        "message_blocks": [{"message": {"blocks": message.blocks}}],
+        "files": [file.to_json() for file in message.files],
+    }
+
+
 def _cell(workspace: SimulatedWorkspace, text: str) -> Json:
     is_plain = all(piece["type"] == "text" for piece in _tokenise(workspace, text))
     return (
@@ -91,7 +108,14 @@ def _tokenise(workspace: SimulatedWorkspace, text: str) -> list[Json]:
 
 
 def _text_pieces(text: str) -> list[Json]:
-    return [{"type": "text", "text": text}] if text else []
+    return [_text_piece(part) for part in _EMOJI.split(text) if part]
+
+
+def _text_piece(text: str) -> Json:
+    if text not in _EMOJI_NAMES:
+        return {"type": "text", "text": text}
+    points = "-".join(f"{ord(character):04x}" for character in text)
+    return {"type": "emoji", "name": _EMOJI_NAMES[text], "unicode": points}
 
 
 def _reference(workspace: SimulatedWorkspace, match: re.Match[str]) -> Json:
@@ -126,7 +150,7 @@ def _encode_piece(workspace: SimulatedWorkspace, piece: Json, *, labels: bool) -
             return f"<@{user}|{workspace.users[user].name}>" if labels else f"<@{user}>"
         case {"channel_id": channel}:
             return f"<#{channel}|{workspace.channels[channel].name}>"
-    return escape(piece["text"])
+    return f":{piece['name']}:" if piece["type"] == "emoji" else escape(piece["text"])
 
 
 _MARKERS = {"bold": "*", "italic": "_", "strike": "~", "code": "`"}
@@ -185,6 +209,7 @@ def _to_text(pieces: Iterable[Json]) -> str:
 
 def _piece_markup(piece: Json) -> str:
     text = str(piece.get("text") or piece.get("url") or "")
+    text = EMOJI.get(piece.get("name", ""), text)
     for style, marker in _MARKERS.items():
         if (piece.get("style") or {}).get(style):
             text = f"{marker}{text}{marker}"

@@ -10,7 +10,7 @@ from bot.playground.delivery.dispatcher import COMMAND, DeliveryAttempt
 from bot.playground.methods import SlackError
 from bot.playground.models import Channel, Json, SlackFile, SlackMessage
 from bot.playground.people.interactions import Interactor
-from bot.playground.people.markup import encode, extract_tables, rich_text
+from bot.playground.people.markup import encode, extract_tables, rich_text, shared
 from bot.playground.people.outcome import ActionOutcome, ClientRefusalError, outcome
 
 _RESPONSE_FIELDS = {"text", "blocks", "attachments", "delete_original"}
@@ -74,7 +74,12 @@ class SimulatedUser(Interactor):
         return self._open_app("messages")
 
     def say(
-        self, channel: str, text: str, *, thread_ts: str | None = None
+        self,
+        channel: str,
+        text: str,
+        *,
+        thread_ts: str | None = None,
+        forwarded: SlackMessage | None = None,
     ) -> SlackMessage:
         """Send a message; `@name`, `#channel` and links work as in Slack.
 
@@ -82,6 +87,8 @@ class SimulatedUser(Interactor):
         """
         conversation = self._writable(channel)
         text, attachments = extract_tables(self._workspace, text)
+        if forwarded:
+            attachments.append(shared(forwarded))
         message = self._workspace.post(
             conversation,
             user=self.id,

@@ -117,7 +117,7 @@ def test_unsupported_markdown_is_simplified(source, expected):
     assert to_markdown(from_markdown(source)) == expected
 
 
-def test_custom_emoji_and_unknown_mentions_have_fallback_text():
+def test_custom_emoji_is_dropped_and_unknown_mentions_have_fallback_text():
     message = {
         "elements": [
             make_section(
@@ -134,4 +134,4 @@ def test_custom_emoji_and_unknown_mentions_have_fallback_text():
 
     (block,) = from_slack(message)
 
-    assert block.text == ":our-logo:@member#channel@group@here1 January#F00"
+    assert block.text == "@member#channel@group@here1 January#F00"

@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from typing import Any
 
+from bot.domain.common import emoji
 from bot.domain.common.text import clean
 
 # Slack's editor allows up to eight levels of list indentation.
@@ -282,7 +283,7 @@ def _read_spans(elements: Any, names: NameLookup) -> Iterator[TextSpan]:
 def _text(element: Json, names: NameLookup) -> str:
     kind = element.get("type")
     if kind == "emoji":
-        return _emoji(element)
+        return emoji.character_of(element)
     if kind == "user":
         return f"@{names(str(element.get('user_id'))) or 'member'}"
     if kind == "channel":
@@ -294,16 +295,6 @@ def _text(element: Json, names: NameLookup) -> str:
         if text := element.get(key):
             return str(text)
     return "@group" if kind == "usergroup" else ""
-
-
-def _emoji(element: Json) -> str:
-    """Return an emoji's character, or its name if it is a custom emoji."""
-    try:
-        return "".join(
-            chr(int(code, 16)) for code in str(element["unicode"]).split("-")
-        )
-    except (KeyError, ValueError, OverflowError):
-        return f":{element.get('name') or 'emoji'}:"
 
 
 def _element(block: RichBlock) -> dict[str, Any]:
