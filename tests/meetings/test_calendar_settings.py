@@ -47,7 +47,7 @@ def test_smtp_url_requires_sender():
         settings(convenor_smtp_url="smtps://mail.example.eu")
 
 
-@pytest.mark.parametrize("value", ["group", "a@b.eu\r\nBcc: c@d.eu", "A <a@b.eu>"])
+@pytest.mark.parametrize("value", ["group", "a@b.eu\r\nBcc: c@d.eu", "a@b.eu, c@d.eu"])
 def test_sender_must_be_plain_address(value):
     with pytest.raises(
         SettingsError, match="CONVENOR_MAIL_FROM must be an email address"

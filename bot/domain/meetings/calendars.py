@@ -26,6 +26,12 @@ _ADDRESS = re.compile(
     r"(?:\.[A-Za-z0-9](?:[A-Za-z0-9-]{0,61}[A-Za-z0-9])?)+",
     re.ASCII,
 )
+# Mail programs put an address in brackets or quotation marks, beside its name.
+_COPIED = re.compile(
+    r"""(?:.*[<\[(] ?)?['"]?(?:mailto:|smtp:)?(?P<address>[^\s@]+@[\w.-]+)"""
+    r"""(?:\?\S*)?['" >\])]*(?:\([^()]*\))?[;,]?""",
+    re.IGNORECASE,
+)
 NAME_LIMIT = 100
 # The longest address that mail systems accept (RFC 5321, 4.5.3.1.3).
 EMAIL_LIMIT = 254
@@ -167,15 +173,24 @@ def organiser_of(sig: Sig, mail_from: str | None) -> str:
     return mail_from or f"group-{sig.id}@{_RESERVED_DOMAIN}"
 
 
+def _bare_address(text: str) -> str:
+    match = _COPIED.fullmatch(text) if len(text) <= EMAIL_LIMIT else None
+    if match is None:
+        return text
+    has_others = "@" in text.lower().replace(match["address"].lower(), "")
+    return text if has_others else match["address"]
+
+
 def parse_email_address(text: str) -> str:
     """Validate an email address and make it safe for use in a header.
 
     Only addresses that need no quoting or encoding are accepted (RFC 5321, 4.1.2).
+    A name that was copied with the address is ignored.
 
     Raises:
         InvalidInputError: The address is not valid.
     """
-    address = normalise_line(text)
+    address = _bare_address(normalise_line(text))
     local = address.partition("@")[0]
     is_dotted_badly = local.startswith(".") or local.endswith(".") or ".." in local
     if not _ADDRESS.fullmatch(address) or is_dotted_badly:

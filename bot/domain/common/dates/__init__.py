@@ -20,4 +20,4 @@ from bot.domain.common.dates.days import (
     explain_reading,
     today_in,
 )
-from bot.domain.common.dates.phrases import DueDateMatch, find, read
+from bot.domain.common.dates.phrases import DueDateMatch, find, mask_quotations, read

@@ -23,6 +23,7 @@ from bot.domain.common.dates.days import (
 )
 from bot.domain.common.dates.tokeniser import tokenise
 from bot.domain.common.dates.tokens import Token, TokenKind, encode, grammar, kind_set
+from bot.domain.common.emoji import PICTOGRAPHS
 
 _PHRASE = grammar("""
     (?P<lead>
@@ -278,7 +279,12 @@ def _before(meaning: DateMeaning, core: Sequence[Token]) -> DateMeaning:
     return first - days.DAY if isinstance(first, date) else meaning
 
 
-_PUNCTUATION = re.compile(r"[\s.,;:!?()\[\]\"'\u2013\u2014-]*")
+_PUNCTUATION = re.compile(rf"[\s.,;:!?()\[\]\"'\u2013\u2014{PICTOGRAPHS}-]*")
+# An apostrophe inside a word neither opens nor closes a quotation.
+_QUOTATION = re.compile(
+    r'(?<!\w)(?:["“”„](?! )[^"“”„]+["“”]|«[^«»]+»|»[^«»]+[«»]'
+    r"|['\u2018\u201a](?! |\d\d\b(?! [A-Z])).{1,200}?['\u2018\u2019](?!\w))"
+)
 _AROUND = " \t\n,;:([/\u2013\u2014-"
 _BREAKS = re.compile(r"\s*[:,;\u2013\u2014-]")
 _CLAUSE = re.compile(r"[^.,;:!?()\u2013\u2014]*")
@@ -359,7 +365,7 @@ def find(text: str, now: DateContext) -> DueDateMatch:
 
 def _due_phrase(text: str, now: DateContext) -> DatePhrase | None:
     """Return the due date of a line; several become alternatives."""
-    tokens = tokenise(text)
+    tokens = tokenise(mask_quotations(text))
     candidates = [
         phrase for phrase in phrases(tokens, now) if _is_due(phrase, text, now.day)
     ]
@@ -371,6 +377,12 @@ def _due_phrase(text: str, now: DateContext) -> DatePhrase | None:
     earlier = (token for token in tokens if token.end <= candidates[0].start)
     is_changed = _MODIFIED.search(encode(earlier, *candidates[0].lead))
     return replace(candidates[0], meaning=UNCLEAR) if is_changed else candidates[0]
+
+
+def mask_quotations(text: str) -> str:
+    """Replace each quotation with a word of its length, unless it is the whole text."""
+    masked = _QUOTATION.sub(lambda quotation: "x" * len(quotation[0]), text)
+    return masked if masked.strip("x") else text
 
 
 def _is_due(phrase: DatePhrase, text: str, today: date) -> bool:

@@ -290,7 +290,7 @@ def _score(field: str, by_heading: float, actual: str) -> float:
         # A date could mean anything, such as the last update.
         by_cells = 0 if field in {"start", "end"} else _CONTENT_ONLY_SCORE
         return by_heading + _TYPE_MATCH_SCORE if by_heading else by_cells
-    if not actual:
+    if not actual or (actual == "country" and field == "owner"):
         return by_heading if not expected or by_heading > _TYPE_MATCH_SCORE else 0
     is_number = actual in {"count", "time"} and expected in {"length", "time", "money"}
     # 44270 is either an unformatted date or an amount.

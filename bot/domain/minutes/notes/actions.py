@@ -174,7 +174,8 @@ class ActionReader:
     def _with_fields(self, action: ProposedAction) -> ProposedAction:
         """Take fields such as "Owner: Anna" and "Due: 3 March" out of the text."""
         text = action.text
-        for label in reversed(list(pattern(_FIELD).finditer(fold_aligned(text)))):
+        unquoted = fold_aligned(dates.mask_quotations(text))
+        for label in reversed(list(pattern(_FIELD).finditer(unquoted))):
             value = text[label.end() :].strip(EDGES + ".)]")
             if label[1]:
                 parsed = self._with_details(action, value, is_certain=True)
@@ -199,7 +200,7 @@ class ActionReader:
         if tail := TAIL.search(text):
             start = tail.start()
             details = tail[1]
-        elif dashes := list(_DASH.finditer(text)):
+        elif dashes := list(_DASH.finditer(dates.mask_quotations(text))):
             if dashes[-1][0] == " ":  # after a full stop or comma: known names only
                 dashes = [d for d in dashes if d[0] != " "] or dashes
             start = dashes[-1].start()
@@ -319,8 +320,8 @@ def as_sentence(text: str) -> str:
 
 def _without_status(text: str) -> tuple[str, str]:
     """Return the text without a status such as "- done", and that status."""
-    if text.endswith(("✓", " DONE")):
-        return text.removesuffix("✓").removesuffix(" DONE"), "done"
+    if text.startswith("✓") or text.endswith(("✓", " DONE")):
+        return text.strip("✓").lstrip().removesuffix(" DONE"), "done"
     match = pattern(_STATUS).search(fold_aligned(text))
     if match is None:
         return text, ""

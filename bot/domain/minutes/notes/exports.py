@@ -1,6 +1,7 @@
 """Extract names from Teams and Zoom attendance reports and transcripts."""
 
 import csv
+import html
 import re
 from collections.abc import Iterable, Iterator
 
@@ -11,8 +12,11 @@ from bot.domain.minutes.notes.attendance import (
     unique,
 )
 from bot.domain.minutes.notes.attendees import MAX_ENTRY_LENGTH, parse_attendee
+from bot.domain.minutes.notes.lines import normalise_spaces
 from bot.domain.minutes.notes.vocabulary import pattern
 
+# Angle brackets stay escaped, because they would end a speaker's tag.
+_REFERENCE = re.compile(r"&(?![lg]t;)#?\w{1,32};")
 _TIME = r"\d\d?:\d\d(?::\d\d)?"
 _SPEAKER = r"[^\W\d][^:<>\[\]\n]{1,60}?"
 _TURNS = (
@@ -37,13 +41,15 @@ def speakers(text: str, *, has_items: bool) -> Attendees | None:
     ``has_items`` means that the text marks actions or decisions, which transcripts do
     not.
     """
+    text = _REFERENCE.sub(lambda match: html.unescape(match[0]), text)
+    text = normalise_spaces(text)
     turns = max((pattern(form).findall(text) for form in _TURNS), key=len)
     lines = sum(1 for line in text.split("\n") if line.strip())
     is_dense = len(turns) >= max(_MIN_TURNS, lines / _LINES_PER_TURN)
     # People speak more than once; in an agenda with times every "speaker" is new.
     is_talk = is_dense and not has_items and len(set(turns)) <= len(turns) * 0.7
     return (
-        _parse_display_names(turns)
+        _parse_display_names(t.replace("&lt;", "<").replace("&gt;", ">") for t in turns)
         if is_talk or text.lstrip().startswith("WEBVTT")
         else None
     )

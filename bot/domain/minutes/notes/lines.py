@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
+from bot.domain.common.emoji import PICTOGRAPHS
 from bot.domain.common.text import clean_with_tabs
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.markup import strip_markup
@@ -32,7 +33,7 @@ _CHECKBOX = re.compile(
     rf"|(?P<done>\[[xX✓]\]|{_TICK}))\ufe0f?\s*"
 )
 _EMOJI = re.compile(
-    r"(?:[\u2190-\u21ff\u2300-\u2bff\U0001f300-\U0001faff]\ufe0f?|:[a-z_]{3,30}:)\s*"
+    rf"(?:[\u2190-\u21ff{PICTOGRAPHS}]+|\d\ufe0f?\u20e3|:[a-z_]{{3,30}}:)\s*"
 )
 _BREAK = re.compile(r"<br ?/?> ?")
 _BREAK_IN_LIST = re.compile(rf"(?<=[\w)]) ?{_BREAK.pattern}(?=[A-ZÀ-Þ])")
