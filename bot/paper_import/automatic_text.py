@@ -12,7 +12,7 @@ from bot.domain.whitepaper import Snapshot, edited_lines, live_text, summary_edi
 from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.conflicts import ConflictView
 from bot.domain.whitepaper.editions import editions_before
-from bot.domain.whitepaper.models import SUMMARY
+from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
 from bot.domain.whitepaper.reimport import GeneratedEdit
 from bot.domain.whitepaper.sections import FORM_LIMIT
 from bot.paper_import.sections import SectionText
@@ -148,7 +148,7 @@ def _updated(text: SectionText, today: str, in_records: _Replacements) -> Sectio
         own = _replacements(old, new)
         if own and own <= in_records:
             updated[new] = old
-        elif text.region.key != SUMMARY:
+        elif text.region.key not in {SUMMARY, ANALYSIS}:
             updated[new] = merge(old, current.get(old, old), new) or new
     lines = (updated.get(line, line) for line in text.edited.split("\n"))
     return replace(text, edited="\n".join(lines))

@@ -1,7 +1,6 @@
 """Follow-up questions about a practice: answer, postpone or skip."""
 
 from bot.domain.common.permissions import Permission
-from bot.domain.practices.excerpts import with_chosen
 from bot.services import practices
 from bot.slack.router import Request, Router
 from handlers.practices.long_form import base_context, read_submission, with_options
@@ -29,14 +28,17 @@ def _open_with_difficulty(request: Request) -> None:
     _open_question(request, choice.practice_id, "difficulties", choice.sentence)
 
 
-def _open_question(request: Request, practice_id: int, name: str, *chosen: str) -> None:
+def _open_question(
+    request: Request, practice_id: int, name: str, chosen: str = ""
+) -> None:
     practice = request.read(practices.read, practice_id=practice_id)
     state = PracticeModalState(
         sig_id=practice.sig_id, practice_id=practice.id, number=practice.number
     )
     context = with_options(request, base_context(request, practice, state))
-    content = with_chosen(practice.content, name, chosen)
-    request.open_modal(follow_ups.question_modal(state, name, content, context))
+    request.open_modal(
+        follow_ups.question_modal(state, name, practice.content, context, chosen)
+    )
 
 
 def _submit_answer(request: Request) -> Post:

@@ -11,7 +11,7 @@ from bot.domain.practices import Practice, PracticeStatus, offline_form
 from bot.domain.practices.content import LABELS, PLACE_LABEL
 from bot.domain.practices.corrections import TEXT_FIELDS
 from bot.domain.practices.difficulties import DIFFICULTY_KINDS
-from bot.domain.practices.excerpts import EXCERPT_FIELDS, sentence_choices, split_chosen
+from bot.domain.practices.excerpts import EXCERPT_FIELDS, sentence_choices
 from bot.domain.practices.follow_ups import FollowUpQuestion
 from bot.domain.surveys import SurveyView
 from templates.email.upcoming import format_time
@@ -261,10 +261,7 @@ def lessons(practice: Practice, *, confirmation: str = "") -> WebPage:
         *_sentences(practice, "transfer"),
     ]
     typed = {f"{kinds}:{kind}": "on" for kind in content.difficulty_kinds}
-    for name in ("difficulties", "transfer"):
-        rest, chosen = split_chosen(content, name)
-        typed[name] = getattr(rest, name)
-        typed |= {f"{sentence_menus.menu_name(name)}:{key}": "on" for key in chosen}
+    typed |= {"difficulties": content.difficulties, "transfer": content.transfer}
     return WebPage(
         content.title,
         [confirmation, f"{follow_ups.LESSONS_QUESTION} {follow_ups.LESSONS_PURPOSE}"],

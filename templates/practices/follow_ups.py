@@ -1,11 +1,13 @@
 """Follow-up questions about a practice, and the request for permission to publish."""
 
+from dataclasses import replace
+
 from slack_sdk.models.blocks import Block, ButtonElement, StaticSelectElement
 from slack_sdk.models.views import View
 
 from bot.domain.practices import Practice, PracticeContent, PracticeStatus
 from bot.domain.practices.content import FIELDS, LESSON_FIELDS
-from bot.domain.practices.excerpts import EXCERPT_FIELDS, sentence_choices, split_chosen
+from bot.domain.practices.excerpts import EXCERPT_FIELDS, sentence_choices
 from bot.domain.practices.follow_ups import FollowUpQuestion, open_lessons
 from templates.common import requirements
 from templates.common.button_values import ButtonValue
@@ -136,10 +138,11 @@ def question_modal(
     name: str,
     content: PracticeContent,
     context: PracticeFormContext,
+    difficulty: str = "",
 ) -> View:
-    """Return the prefilled modal for a single question."""
+    """Return a question's modal; ``difficulty`` is the id of a sentence to select."""
     if name in LESSON_FIELDS:
-        inputs = [_inputs(each, content, context) for each in LESSON_FIELDS]
+        inputs = [_inputs(each, content, context, difficulty) for each in LESSON_FIELDS]
         blocks = blocks_of(LESSONS_QUESTION, inputs)
         return modal(QUESTION, state, blocks, title=LESSONS_TITLE, submit="Save")
     single = _inputs(name, content, context)
@@ -151,12 +154,18 @@ def question_modal(
 
 
 def _inputs(
-    name: str, content: PracticeContent, context: PracticeFormContext
+    name: str,
+    content: PracticeContent,
+    context: PracticeFormContext,
+    difficulty: str = "",
 ) -> list[Block]:
     if name not in EXCERPT_FIELDS:
+        # The chosen difficulty is not saved yet, but can already suggest a kind.
+        text = sentence_choices(content, "difficulties").get(difficulty)
+        content = replace(content, difficulties=text or content.difficulties)
         return fields.inputs_for([name], content, context)
-    typed, chosen = split_chosen(content, name)
-    return [fields.input_of(name, typed), *sentence_menus.menu(name, content, chosen)]
+    chosen = [difficulty] if name == "difficulties" else []
+    return [fields.input_of(name, content), *sentence_menus.menu(name, content, chosen)]
 
 
 def _question(question: FollowUpQuestion, head: str) -> Post:

@@ -143,13 +143,14 @@ class PracticeFormValues:
         """Return ``content`` with the fields of this step replaced."""
         if self.idea is not None:
             return self.idea.apply_to(content)
-        if not self.chosen:
-            content = for_editing(content)
+        before = content
+        content = for_editing(content)
         for name, document in self.documents.items():
             content = with_document(content, name, document)
         content = replace(content, **self.content)
         for name, ids in self.chosen.items():
-            content = with_chosen(content, name, ids)
+            content = with_chosen(content, name, ids, before=before)
+        content = for_editing(content)
         if self.region is not None:
             return with_region(content, self.region)
         return without_other_region(content)
@@ -279,7 +280,7 @@ def read_answers(
         region=values.get("nuts") or "" if "nuts" in field_names else None,
         cluster_id=int(values.get("cluster") or fields.NO_CLUSTER) or None,
         declared=declared,
-        chosen=sentence_menus.read(values) if callback_id == QUESTION else {},
+        chosen=sentence_menus.read(values),
     )
 
 

@@ -16,7 +16,8 @@ from bot.domain.practices.excerpts import EXCERPT_FIELDS, sentence_choices
 from templates.common import forms
 from templates.common.options import group_options, option
 
-LABEL = "Or choose from your text"
+LABEL = "Or move a sentence here from your text"
+_HINT = "It's moved, not copied. To reword it, save first and then edit your practice."
 _LINE_LENGTH = 70
 
 
@@ -45,7 +46,7 @@ def menu(
         option_groups=groups or None,
         initial_options=[options[key] for key in options if key in chosen] or None,
     )
-    return [forms.field(menu_name(field), LABEL, element)]
+    return [forms.field(menu_name(field), LABEL, element, hint=_HINT)]
 
 
 def sentence_option(value: str, sentence: str) -> Option:

@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 _LINE = re.compile(r"\S(?:.*\S)?")
 _END = re.compile(
-    r"[.!?][\"“”\u2019»)]?(?:\[\d+\])*(?P<gap>\s+)(?=[\"“„«¿(€£$]?(?P<next>\w))"
+    r"[.!?][\"“”\u2019»)]?(?:\[\d+\])*(?P<gap>\s+)(?=[\"“„«¿(€£$]?(?P<next>\w|\[…))"
 )
 _ABBREVIATION = re.compile(
     r"\b(?:approx|appr|ca|cf|dr|prof|mr|mrs|ms|st|no|nr|vs|incl|excl|fig|art|etc|mio"

@@ -1,7 +1,7 @@
 """Sentences of a description that its author chose, or copied, as another field.
 
-Readers and editors see each once, in its field. It stays in the stored description
-until someone edits the texts, so that deselecting it puts it back.
+Saving a form moves them, so that no copy can go stale. Imported and older practices may
+still hold copies, which are left out wherever a practice is shown.
 """
 
 import re
@@ -43,39 +43,34 @@ _CHANGED = "A sentence that you chose has been edited since. Please choose it ag
 
 def sentence_choices(content: PracticeContent, name: str) -> dict[str, str]:
     """Return the description's sentences that a field can take, by id."""
-    others = with_document(content, name, ())
-    sentences = _sentences(document_of(without_excerpts(others), "description"))
+    sentences = _sentences(document_of(without_excerpts(content), "description"))
     fitting = (each for each in sentences if " " in each and len(each) <= LIMITS[name])
     return {_id(sentence): sentence for sentence in islice(fitting, _MAX_CHOICES)}
 
 
-def split_chosen(
-    content: PracticeContent, name: str
-) -> tuple[PracticeContent, list[str]]:
-    """Return the content with only a field's typed text, and the ids of the rest."""
-    offered = set(map(_key, sentence_choices(content, name).values()))
-    chosen = offered & _keys(content, name)
-    return _without(content, chosen, name), sorted(map(_id, chosen))
-
-
 def with_chosen(
-    content: PracticeContent, name: str, ids: Collection[str]
+    content: PracticeContent,
+    name: str,
+    ids: Collection[str],
+    *,
+    before: PracticeContent,
 ) -> PracticeContent:
-    """Add chosen sentences to a field, in the order of the description.
+    """Add sentences to a field, in the order in which they were ``before``.
 
     Raises:
-        InvalidInputError: One of them is no longer in the description, or is taken.
+        InvalidInputError: One of them has been edited, or is in another field.
     """
     if not ids:
         return content
-    sentences = _sentences(document_of(content, "description"))
-    by_id = {_id(sentence): sentence for sentence in sentences}
-    if not by_id.keys() >= set(ids):
-        raise InvalidInputError({name: _CHANGED})
     for other in EXCERPT_FIELDS:
         if other != name and set(ids) & set(map(_id, _keys(content, other))):
             message = f"This sentence is already under “{LABELS[other]}”."
             raise InvalidInputError({name: message})
+    # After a repeated submission, they have already moved.
+    sources = (*document_of(before, "description"), *document_of(before, name))
+    by_id = {_id(sentence): sentence for sentence in _sentences(sources)}
+    if not by_id.keys() >= set(ids):
+        raise InvalidInputError({name: _CHANGED})
     present = _keys(content, name)
     text = ""
     for sentence_id, sentence in by_id.items():
@@ -85,9 +80,11 @@ def with_chosen(
             joined = f"{text} {sentence}"
             text = joined if split(joined)[-1] == sentence else f"{text}\n{sentence}"
     if name in FORMATTABLE:
-        document = (*plain_document(text), *document_of(content, name))
+        document = (*document_of(content, name), *plain_document(text))
         return with_document(content, name, document)
-    return replace(content, difficulties=f"{text}\n{content.difficulties}".strip())
+    return replace(
+        content, difficulties=f"{content.difficulties}\n{text.strip()}".strip()
+    )
 
 
 def without_excerpts(content: PracticeContent) -> PracticeContent:
@@ -107,7 +104,7 @@ def split_at_excerpts(content: PracticeContent) -> str:
 
 
 def for_editing(content: PracticeContent) -> PracticeContent:
-    """Return the content that forms show and change, so that no copy goes stale."""
+    """Like ``without_excerpts``, but a stored description must not be empty."""
     printed = without_excerpts(content)
     return printed if printed.description else content
 
@@ -186,14 +183,12 @@ def _spans_between(block: RichBlock, start: int, end: int) -> Iterator[TextSpan]
         at += len(span.text)
 
 
-def _without(
-    content: PracticeContent, keys: Collection[str], name: str = "description"
-) -> PracticeContent:
+def _without(content: PracticeContent, keys: Collection[str]) -> PracticeContent:
     blocks = (
         _block_without(block, keys) if _is_prose(block) else block
-        for block in document_of(content, name)
+        for block in document_of(content, "description")
     )
-    return with_document(content, name, tidy(blocks))
+    return with_document(content, "description", tidy(blocks))
 
 
 def _block_without(block: RichBlock, keys: Collection[str]) -> RichBlock:

@@ -86,7 +86,8 @@ class ShortFormAnswers:
                 description = (*description, *plain_document(result))
         content = with_document(content, "description", description)
         with suppress(InvalidInputError):  # ``check`` reports it
-            content = with_chosen(content, "evidence", self.chosen)
+            content = with_chosen(content, "evidence", self.chosen, before=content)
+        content = for_editing(content)
         title = normalise_line(self.title) or _provisional_title(self.what)
         return replace(with_place(content, normalise_line(self.where)), title=title)
 
@@ -109,7 +110,7 @@ class ShortFormAnswers:
                 if name in _NEEDED_TO_PRINT
             }
         try:
-            with_chosen(content, "evidence", self.chosen)
+            with_chosen(content, "evidence", self.chosen, before=content)
         except InvalidInputError as error:
             problems["result"] = error.fields["evidence"]
         return problems

@@ -19,7 +19,7 @@ from bot.domain.practices import PracticeContent
 from bot.domain.practices.content import FIELDS as PRACTICE_FIELDS
 from bot.domain.practices.content import FORMATTABLE, PLACE_LABEL
 from bot.domain.practices.corrections import TEXT_FIELDS
-from bot.domain.practices.excerpts import EXCERPT_FIELDS, without_excerpts
+from bot.domain.practices.excerpts import EXCERPT_FIELDS, for_editing, without_excerpts
 from bot.domain.practices.repeats import is_result_repeated
 from bot.domain.practices.texts import (
     document_of,
@@ -255,7 +255,7 @@ def corrected_as_printed(
         return corrected_content(content, texts)
     corrected = corrected_content(without_excerpts(content), texts)
     if corrected.description:
-        return corrected
+        return for_editing(corrected)
     # It consisted only of excerpts, and must not be empty.
     return with_document(corrected, "description", document_of(corrected, "evidence"))
 

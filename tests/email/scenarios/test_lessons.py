@@ -34,7 +34,8 @@ def test_confirmation_page_asks_for_the_lessons(subscribed, convenor):
         page, difficulties="The grant", difficulty_kinds="Funding", transfer="Start"
     )
 
-    visit(link, do="send", **page.hidden, **chosen)
+    for _ in range(2):  # a double click
+        assert visit(link, do="send", **page.hidden, **chosen).status == 200
 
     content = load_practice(convenor).content
     assert content.evidence == "Visits fell by 38 %."

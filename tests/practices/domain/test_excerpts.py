@@ -25,6 +25,7 @@ CONTENT = PracticeContent(description=f"We call patients. {RESULT} Nurses are fe
         ["we call them.", "visits fell."],
         ["We call patients.", "visits fell."],
         ["The dept. of surgery began on 3. Oktober."],
+        ["We sort waste.", "[…] paid for it."],
         ["It works.[1]", "€5 was saved."],
     ],
 )
@@ -56,7 +57,9 @@ def test_chosen_sentence_keeps_its_link_and_the_rest_its_formatting():
     content = PracticeContent(description=text, formatted=("description",))
     _, result, _ = sentence_choices(content, "evidence")
 
-    printed = without_excerpts(with_chosen(content, "evidence", [result]))
+    printed = without_excerpts(
+        with_chosen(content, "evidence", [result], before=content)
+    )
 
     assert printed.evidence == "Visits fell (https://a.example/r) a lot."
     assert printed.description == "We **call**.\n\n- at *home* too"
@@ -65,21 +68,25 @@ def test_chosen_sentence_keeps_its_link_and_the_rest_its_formatting():
 def test_choice_keeps_typed_text_and_can_be_repeated():
     *_, last = sentence_choices(CONTENT, "difficulties")
 
-    once = with_chosen(replace(CONTENT, difficulties="Money."), "difficulties", [last])
+    once = with_chosen(
+        replace(CONTENT, difficulties="Money."), "difficulties", [last], before=CONTENT
+    )
 
-    assert once.difficulties == "Nurses are few.\nMoney."
+    assert once.difficulties == "Money.\nNurses are few."
     assert once.description == CONTENT.description
-    assert with_chosen(once, "difficulties", [last]) == once
+    assert with_chosen(once, "difficulties", [last], before=once) == once
     assert last not in sentence_choices(once, "transfer")
 
 
 def test_sentence_that_was_edited_since_is_refused():
     with pytest.raises(InvalidInputError, match="choose it again"):
-        with_chosen(CONTENT, "evidence", ["0123456789"])
+        with_chosen(CONTENT, "evidence", ["0123456789"], before=CONTENT)
 
 
 def test_sentence_can_be_chosen_for_only_one_field():
     _, result, _ = sentence_choices(CONTENT, "transfer")
 
     with pytest.raises(InvalidInputError, match="already under “Results”"):
-        with_chosen(replace(CONTENT, evidence=RESULT), "transfer", [result])
+        with_chosen(
+            replace(CONTENT, evidence=RESULT), "transfer", [result], before=CONTENT
+        )

@@ -115,19 +115,20 @@ def test_editor_sets_kinds_without_a_new_revision(slack, convenor, member):
     assert practice.revision == 1
 
 
-def test_wrong_choice_returns_to_the_text_when_deselected(slack, convenor, member):
+def test_corrected_choice_leaves_no_copy(slack, convenor, member):
     confirmation = share(slack, member)
-    for start in ("We call", "The grant"):
-        member.press(confirmation, "Add difficulty and advice")
-        slack.wait_until(lambda: member.view is not None)
-        choose(member, "difficulties", start)
-        assert member.submit().errors == {}
+    member.press(confirmation, "Add difficulty and advice")
+    slack.wait_until(lambda: member.view is not None)
+    choose(member, "difficulties", "The grant")
+    assert member.submit().errors == {}
+    member.press(confirmation, "Add difficulty and advice")
+    slack.wait_until(lambda: member.view is not None)
+    member.fill({"difficulties": "The grant ends in June."})
 
-    content = load_practice(convenor).content
-    assert (content.description, content.difficulties) == (
-        TEXT,
-        "The grant ends in May.",
-    )
+    assert member.submit().errors == {}
+
+    description = load_practice(convenor).content.description
+    assert description == "We call every patient at home. Start with one ward."
 
 
 def test_edit_form_has_a_chosen_sentence_only_in_its_field(slack, convenor, member):
