@@ -1,4 +1,4 @@
-"""Capture the README's image of the Home tab from the demo: `make picture`.
+"""Capture the manual's images of Slack from the demo: `make picture`.
 
 Requires a browser.
 """
@@ -8,14 +8,29 @@ import shutil
 import tempfile
 from pathlib import Path
 
-from playwright.sync_api import Page, sync_playwright
+from playwright.sync_api import Locator, Page, sync_playwright
 
+from bot.domain.common.clock import system_clock
+
+from browser.helpers import messages, send
 from support.paths import ROOT
 from support.processes import run_process
 
-HOME = ROOT / "docs" / "home.png"
+DOCS = ROOT / "docs"
 SIZE = {"width": 1100, "height": 1080}
 BROWSERS = ("chromium", "chromium-browser", "google-chrome")
+NOTES = """Meeting of {day:%d %B %Y}
+Present: Estonia, France
+Decision: We will present the paper in Brussels.
+Action: Estonia to send the slides
+Action: France to book the room
+"""
+PRACTICE = {
+    "Title": "Remote heart checks in villages",
+    "The approach": "A nurse records an ECG, and a cardiologist reads it that day.",
+    "Place": "Saaremaa, Estonia",
+    "Results": "412 checks in the first year.",
+}
 
 
 def read_url(demo) -> str:
@@ -37,6 +52,22 @@ def show_home(page: Page, address: str) -> None:
     page.get_by_text("You're attending").wait_for()
 
 
+def show_notes_preview(page: Page) -> Locator:
+    """Go from the Home tab to the messages, send notes and return their preview."""
+    page.get_by_text("Messages", exact=True).click()
+    send(page, NOTES.format(day=system_clock()))
+    return messages(page).filter(has_text="Save and post minutes")
+
+
+def show_practice_form(page: Page) -> Locator:
+    """Fill in the short practice form and return it."""
+    send(page, "/practice")
+    form = page.get_by_role("dialog")
+    for label, text in PRACTICE.items():
+        form.get_by_role("textbox", name=label).fill(text)
+    return form
+
+
 def main() -> None:
     browser = next(filter(None, map(shutil.which, BROWSERS)))
     with (
@@ -47,7 +78,9 @@ def main() -> None:
         window = playwright.chromium.launch(executable_path=browser)
         page = window.new_page(viewport=SIZE)
         show_home(page, read_url(demo))
-        page.screenshot(path=HOME)
+        page.screenshot(path=DOCS / "home.png")
+        show_notes_preview(page).screenshot(path=DOCS / "notes-preview.png")
+        show_practice_form(page).screenshot(path=DOCS / "practice-form.png")
         window.close()
 
 
