@@ -44,7 +44,7 @@ DEVELOPER_PAGES = (
     "testing",
 )
 SETTINGS = page("settings")
-PERMISSIONS = page("privacy")
+PERMISSIONS = page("data-protection")
 COMMANDS = page("running")
 EXAMPLE = (ROOT / ".env.example").read_text("utf-8")
 MANIFESTS = ("manifest.json", "manifest.http.json")
