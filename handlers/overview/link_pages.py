@@ -5,6 +5,7 @@ Opening a link never changes anything, because mail clients prefetch links.
 
 from collections.abc import Callable, Mapping
 from dataclasses import replace
+from functools import partial
 from http import HTTPStatus
 from typing import Any
 
@@ -18,7 +19,7 @@ from bot.domain.practices import FOLLOW_UP_FIELDS, ShortFormAnswers, offline_for
 from bot.domain.practices.content import LESSON_FIELDS
 from bot.domain.practices.difficulties import DIFFICULTY_KINDS
 from bot.domain.practices.excerpts import EXCERPT_FIELDS
-from bot.domain.practices.follow_ups import open_lessons
+from bot.domain.practices.follow_ups import FollowUpQuestion, open_lessons
 from bot.domain.practices.offline_form.answers import parse_answers
 from bot.services import practices, surveys
 from bot.services.email import subscriptions as subscription_service
@@ -62,21 +63,26 @@ def _render(request: LinkRequest) -> WebPage:
     try:
         return show(request)
     except InvalidInputError as error:
-        form = show(replace(request, values={}))
-        input_names = {item.name for item in form.inputs}
-        others = [
-            message for name, message in error.fields.items() if name not in input_names
-        ]
-        # The corrected answer must still refer to the version that they read.
-        seen = {"version": request["version"]} if request["version"] else {}
-        return replace(
-            form,
-            typed=request.values,
-            hidden={**form.hidden, **seen},
-            errors=error.fields,
-            problem=" ".join(others),
-            status=HTTPStatus.UNPROCESSABLE_ENTITY,
-        )
+        return _with_errors(show(replace(request, values={})), request, error)
+
+
+def _with_errors(
+    form: WebPage, request: LinkRequest, error: InvalidInputError
+) -> WebPage:
+    input_names = {item.name for item in form.inputs}
+    others = [
+        message for name, message in error.fields.items() if name not in input_names
+    ]
+    # The corrected answer must still refer to the version that they read.
+    seen = {"version": request["version"]} if request["version"] else {}
+    return replace(
+        form,
+        typed=request.values,
+        hidden={**form.hidden, **seen},
+        errors=error.fields,
+        problem=" ".join(others),
+        status=HTTPStatus.UNPROCESSABLE_ENTITY,
+    )
 
 
 def _meeting(request: LinkRequest) -> WebPage:
@@ -150,15 +156,23 @@ def _share(request: LinkRequest, form: WebPage) -> WebPage:
 
 def _practice(request: LinkRequest) -> WebPage:
     """Complete a practice idea one question at a time, submit it and add lessons."""
-    practice_id = request.link.record_id
     if request["revision"].isdecimal():
         return _submit_practice(request)
-    if request["name"] == link_pages.LESSONS:
-        return _save_lessons(request)
     themes = request.run(practices.form_options).themes
     by_name = {q.name: q for q in offline_form_views.questions(themes)}
+    if saved := _unseen_answer(request, by_name["evidence"]):
+        return link_pages.answered_before(saved, request.values)
+    if request["name"] == link_pages.LESSONS:
+        return _save_lessons(request)
     if request["name"] in FOLLOW_UP_FIELDS:
         _answer(request, by_name[request["name"]])
+    return _next_question(request, by_name)
+
+
+def _next_question(
+    request: LinkRequest, by_name: Mapping[str, offline_form.FormQuestion]
+) -> WebPage:
+    practice_id = request.link.record_id
     pending = request.run(follow_ups.get_next_question, practice_id=practice_id)
     if pending is None:
         return link_pages.thanks("There are no more questions about this practice.")
@@ -167,6 +181,24 @@ def _practice(request: LinkRequest) -> WebPage:
     if pending.name in LESSON_FIELDS:
         return link_pages.lessons(pending.practice)
     return link_pages.question(pending, by_name[pending.name])
+
+
+def _unseen_answer(
+    request: LinkRequest, result: offline_form.FormQuestion
+) -> WebPage | None:
+    """Return a question's current page, if an outdated one would overwrite text."""
+    practice = request.run(practices.read, practice_id=request.link.record_id)
+    content = practice.content
+    if request["version"] in {"", str(practice.revision)}:
+        return None
+    has_lessons = content.difficulties or content.transfer
+    if request["name"] == link_pages.LESSONS and has_lessons:
+        return link_pages.lessons(practice)
+    if request["name"] == result.name and content.evidence:
+        asked = FollowUpQuestion(practice=practice, licence=request.caller.sig.licence)
+        form = link_pages.question(asked, result)
+        return replace(form, typed={"text": content.evidence})
+    return None
 
 
 def _submit_practice(request: LinkRequest) -> WebPage:
@@ -188,9 +220,14 @@ def _save_lessons(request: LinkRequest) -> WebPage:
         "difficulty_kinds": tuple(kind for kind in DIFFICULTY_KINDS if kind in ticked),
         "transfer": request["transfer"],
     }
-    _save_answer(request, changes)
-    practice = request.run(practices.read, practice_id=request.link.record_id)
-    return task_pages.confirmation(edited_for_author(practice))
+    read = partial(request.run, practices.read, practice_id=request.link.record_id)
+    try:
+        _save_answer(request, changes)
+    except InvalidInputError as error:
+        return _with_errors(link_pages.lessons(read()), request, error)
+    edit_url = request.url_of(LinkPurpose.EDIT, request.link.record_id)
+    saved = task_pages.confirmation(edited_for_author(read()))
+    return replace(saved, links={edit_url: "Read or edit your practice"})
 
 
 def _answer(request: LinkRequest, question: offline_form.FormQuestion) -> None:

@@ -16,7 +16,7 @@ from templates.common import forms, prefill
 CHOICE = "form_choice"
 # Conditions other than one particular value.
 ANY_VALUE = "*"
-NO_VALUE = ""
+NOT_SHOWN = "*absent"
 SEVERAL_OPTION_GROUPS = "*groups"
 # Metadata keys: the conditions by input, and such inputs under *More options*.
 _CONDITIONS = "required_if"
@@ -103,12 +103,10 @@ def _is_met(condition: Mapping[str, str], view: _Json) -> bool:
 def _has_value(view: _Json, name: str, expected: str) -> bool:
     blocks = {block.get("block_id"): block for block in view["blocks"]}
     if name not in blocks:
-        return expected == NO_VALUE
+        return expected == NOT_SHOWN
     value = forms.read_values(view).get(name, prefill.initial_value(blocks[name]))
     if expected == ANY_VALUE:
         return bool(value)
-    if expected == NO_VALUE:
-        return not value
     if expected == SEVERAL_OPTION_GROUPS:
         return _count_groups(blocks[name]["element"], value or []) > 1
     return bool(value == expected)

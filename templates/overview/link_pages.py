@@ -1,7 +1,7 @@
 """The short web pages that email links open; all content is plain text."""
 
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
 from bot.domain.common.privacy import PrivacyChoices
@@ -245,7 +245,7 @@ def question(
             ),
             *_sentences(follow_up.practice, form_question.name),
         ],
-        hidden={"name": form_question.name},
+        hidden={"name": form_question.name, "version": follow_up.practice.revision},
     )
 
 
@@ -268,8 +268,19 @@ def lessons(practice: Practice, *, confirmation: str = "") -> WebPage:
         {SEND: "Save"},
         inputs,
         typed=typed,
-        hidden={"name": LESSONS},
+        hidden={"name": LESSONS, "version": practice.revision},
     )
+
+
+def answered_before(page: WebPage, values: Mapping[str, str]) -> WebPage:
+    """Show what is saved to someone who has sent an outdated page."""
+    texts = [values.get(name, "") for name in _TEXT_INPUTS]
+    wrote = ["You wrote:", *texts] if any(texts) else []
+    problem = (
+        "This has already been answered, so I haven't changed anything. The saved "
+        f"answer is below. {sentence_menus.SWAP_HINT}"
+    )
+    return replace(page, problem=problem, lines=wrote)
 
 
 def _sentences(practice: Practice, field: str) -> list[WebInput]:

@@ -2,14 +2,13 @@
 
 from dataclasses import replace
 
-from slack_sdk.models.blocks import Block, ButtonElement, StaticSelectElement
+from slack_sdk.models.blocks import ButtonElement, StaticSelectElement
 from slack_sdk.models.views import View
 
 from bot.domain.practices import Practice, PracticeContent, PracticeStatus
 from bot.domain.practices.content import FIELDS, LESSON_FIELDS
-from bot.domain.practices.excerpts import EXCERPT_FIELDS, sentence_choices
+from bot.domain.practices.excerpts import sentence_choices
 from bot.domain.practices.follow_ups import FollowUpQuestion, open_lessons
-from templates.common import requirements
 from templates.common.button_values import ButtonValue
 from templates.common.messages import Post, blocks_of, button, paragraph, section
 from templates.practices import buttons as practice_buttons
@@ -141,31 +140,20 @@ def question_modal(
     difficulty: str = "",
 ) -> View:
     """Return a question's modal; ``difficulty`` is the id of a sentence to select."""
-    if name in LESSON_FIELDS:
-        inputs = [_inputs(each, content, context, difficulty) for each in LESSON_FIELDS]
-        blocks = blocks_of(LESSONS_QUESTION, inputs)
-        return modal(QUESTION, state, blocks, title=LESSONS_TITLE, submit="Save")
-    single = _inputs(name, content, context)
-    view = modal(QUESTION, state, single, title="One question", submit="Save")
-    if name == "evidence":
-        unchosen = {sentence_menus.menu_name(name): requirements.NO_VALUE}
-        return requirements.require_if(view, evidence=unchosen)
-    return view
-
-
-def _inputs(
-    name: str,
-    content: PracticeContent,
-    context: PracticeFormContext,
-    difficulty: str = "",
-) -> list[Block]:
-    if name not in EXCERPT_FIELDS:
-        # The chosen difficulty is not saved yet, but can already suggest a kind.
-        text = sentence_choices(content, "difficulties").get(difficulty)
-        content = replace(content, difficulties=text or content.difficulties)
-        return fields.inputs_for([name], content, context)
-    chosen = [difficulty] if name == "difficulties" else []
-    return [fields.input_of(name, content), *sentence_menus.menu(name, content, chosen)]
+    if name not in LESSON_FIELDS:
+        single = fields.inputs_for([name], content, context)
+        blocks = blocks_of(sentence_menus.with_menus(single, content))
+        return modal(QUESTION, state, blocks, title="One question", submit="Save")
+    # The selected difficulty is not saved yet, but can already suggest a kind.
+    selected = sentence_choices(content, "difficulties").get(difficulty)
+    suggesting = replace(content, difficulties=selected or content.difficulties)
+    inputs = [
+        fields.input_of("difficulties", content),
+        *fields.inputs_for(["difficulty_kinds", "transfer"], suggesting, context),
+    ]
+    with_menus = sentence_menus.with_menus(inputs, content, difficulty)
+    blocks = blocks_of(LESSONS_QUESTION, with_menus)
+    return modal(QUESTION, state, blocks, title=LESSONS_TITLE, submit="Save")
 
 
 def _question(question: FollowUpQuestion, head: str) -> Post:

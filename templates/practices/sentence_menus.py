@@ -1,10 +1,11 @@
 """Menus of a description's own sentences, so that nobody has to retype one."""
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from textwrap import wrap
 from typing import Any
 
 from slack_sdk.models.blocks import (
+    Block,
     InputBlock,
     Option,
     OptionGroup,
@@ -17,6 +18,10 @@ from templates.common import forms
 from templates.common.options import group_options, option
 
 LABEL = "Or move a sentence here from your text"
+SWAP_HINT = (
+    "To swap, clear the box and select another sentence. The text that you clear goes "
+    "back to the end of The approach."
+)
 _HINT = "It's moved, not copied. To reword it, save first and then edit your practice."
 _LINE_LENGTH = 70
 
@@ -46,7 +51,21 @@ def menu(
         option_groups=groups or None,
         initial_options=[options[key] for key in options if key in chosen] or None,
     )
-    return [forms.field(menu_name(field), LABEL, element, hint=_HINT)]
+    hint = SWAP_HINT if getattr(content, field) else _HINT
+    return [forms.field(menu_name(field), LABEL, element, hint=hint)]
+
+
+def with_menus(
+    blocks: Iterable[Block], content: PracticeContent, difficulty: str = ""
+) -> Iterator[Block]:
+    """Follow each input that can take a sentence with its menu; either will do."""
+    for block in blocks:
+        yield block
+        name = block.block_id or ""
+        if name in EXCERPT_FIELDS and isinstance(block, InputBlock):
+            menus = menu(name, content, [difficulty] if name == "difficulties" else [])
+            block.optional = block.optional or bool(menus)
+            yield from menus
 
 
 def sentence_option(value: str, sentence: str) -> Option:

@@ -126,8 +126,8 @@ def newcomer_view(
 def _modal(callback_id: str, state: PracticeModalState, blocks: Content) -> View:
     form = modal(callback_id, state, blocks, title="Share a practice", submit="Share")
     consent = {MAY_PRINT: requirements.ANY_VALUE}
-    unchosen = consent | {_RESULT_MENU: requirements.NO_VALUE}
-    return requirements.require_if(form, title=consent, where=consent, result=unchosen)
+    no_menu = consent | {_RESULT_MENU: requirements.NOT_SHOWN}
+    return requirements.require_if(form, title=consent, where=consent, result=no_menu)
 
 
 def with_current_sentences(

@@ -35,15 +35,17 @@ from bot.domain.practices.validation import LIMITS
 
 EXCERPT_FIELDS = ("evidence", "difficulties", "transfer")
 _ID_DIGITS = 10
-# Two menus of this many must fit in a modal's 250 kB.
-_MAX_CHOICES = 300
+# Three menus of this many must fit in a modal's 250 kB.
+_MAX_CHOICES = 200
 _LIST_MARKER = re.compile(r"^(?:[-*•]|\d{1,2}\)) +")
 _CHANGED = "A sentence that you chose has been edited since. Please choose it again."
 
 
 def sentence_choices(content: PracticeContent, name: str) -> dict[str, str]:
     """Return the description's sentences that a field can take, by id."""
-    sentences = _sentences(document_of(without_excerpts(content), "description"))
+    sentences = [*_sentences(document_of(without_excerpts(content), "description"))]
+    if len(sentences) == 1:  # the description must not be left empty
+        return {}
     fitting = (each for each in sentences if " " in each and len(each) <= LIMITS[name])
     return {_id(sentence): sentence for sentence in islice(fitting, _MAX_CHOICES)}
 
@@ -56,6 +58,8 @@ def with_chosen(
     before: PracticeContent,
 ) -> PracticeContent:
     """Add sentences to a field, in the order in which they were ``before``.
+
+    If the field has been cleared for them, its former text goes to the description.
 
     Raises:
         InvalidInputError: One of them has been edited, or is in another field.
@@ -72,6 +76,8 @@ def with_chosen(
     if not by_id.keys() >= set(ids):
         raise InvalidInputError({name: _CHANGED})
     present = _keys(content, name)
+    if not present:
+        content = _with_returned(content, document_of(before, name))
     text = ""
     for sentence_id, sentence in by_id.items():
         if sentence_id in ids and _key(sentence) not in present:
@@ -85,6 +91,13 @@ def with_chosen(
     return replace(
         content, difficulties=f"{content.difficulties}\n{text.strip()}".strip()
     )
+
+
+def _with_returned(content: PracticeContent, text: RichDocument) -> PracticeContent:
+    described = _keys(content, "description")
+    returned = [_block_without(block, described) for block in text]
+    document = tidy([*document_of(content, "description"), *returned])
+    return with_document(content, "description", document)
 
 
 def without_excerpts(content: PracticeContent) -> PracticeContent:

@@ -8,6 +8,7 @@ from itertools import pairwise
 from bot.domain.common.diff import similarity
 from bot.domain.common.merging import merge_texts
 from bot.domain.practices import former_wording
+from bot.domain.practices.excerpts import for_editing, without_excerpts
 from bot.domain.recommendations.amendments import Wording, needs_kind, with_wording
 from bot.domain.whitepaper.prose import is_answer, subheadings
 from bot.domain.whitepaper.record_fields import (
@@ -235,7 +236,8 @@ def _text_edits(record: StoredRecord, changes: FieldChanges) -> list[BodyEdit]:
         and _keys(changes.printed[name]) == _keys(lines_of(stored[name]))
     )
     if not (content and is_former_layout):
-        return [_field_edit(record, each, changes) for each in changes.fields]
+        typed = [_field_edit(record, each, changes) for each in changes.fields]
+        return _without_copies(record, typed)
     record = replace(record, versions=[stored])
     edits = {each: _field_edit(record, each, changes) for each in changes.fields}
     if "evidence" not in edits:
@@ -245,6 +247,20 @@ def _text_edits(record: StoredRecord, changes: FieldChanges) -> list[BodyEdit]:
         follows.edited["evidence"] = lines_of(practice_documents(corrected)["evidence"])
         edits["evidence"] = _field_edit(record, "evidence", follows)
     return [*edits.values()]
+
+
+def _without_copies(record: StoredRecord, edits: list[BodyEdit]) -> list[BodyEdit]:
+    """Plan the description as it is saved: without the sentences of other fields."""
+    texts = clean_texts(RecordEdit(anchor="", title="", fields=tuple(edits)))
+    if record.content is None or "description" not in texts:
+        return edits
+    as_typed = corrected_content(without_excerpts(record.content), texts)
+    moved = for_editing(as_typed)
+    if moved == as_typed:
+        return edits
+    key = FieldKey(record.key, "description")
+    text = key.field.text_of(practice_documents(moved)[key.name])
+    return [replace(e, result=text) if e.key == str(key) else e for e in edits]
 
 
 def _keys(lines: Sequence[Line]) -> list[str]:

@@ -168,9 +168,10 @@ def answer(
     """
     practice = _own_practice(work, practice_id)
     content = validation.tidy(change(practice.content))
-    validation.require_valid(
-        validation.check_limits(content) | validation.check_details(content)
-    )
+    problems = validation.check_limits(content) | validation.check_details(content)
+    if practice.content.evidence and not content.evidence:
+        problems["evidence"] = validation.check_submission(content)["evidence"]
+    validation.require_valid(problems)
     if working_copy := practice_rows.working_copy(
         work.session, practice.id, work.caller.person.id
     ):

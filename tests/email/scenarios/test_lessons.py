@@ -51,3 +51,15 @@ def test_acceptance_email_links_to_the_unanswered_question(subscribed, convenor)
     subscribed.do(practices.accept, practice_id=load_practice(convenor).id)
 
     assert "main difficulty" in visit(subscribed.link("practice")).text
+
+
+def test_outdated_page_shows_the_saved_answer_instead_of_replacing_it(
+    subscribed, convenor
+):
+    link, page = submit_practice(subscribed)
+    visit(link, do="send", **page.hidden, **ticks(page, difficulties="The grant"))
+
+    again = visit(link, do="send", **page.hidden, difficulties="Nurses left.")
+
+    assert "Nurses left." in again.text
+    assert load_practice(convenor).content.difficulties == "The grant ends."

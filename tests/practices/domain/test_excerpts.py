@@ -40,6 +40,7 @@ def test_sentences_end_where_a_reader_would_stop(sentences):
         ("We call. {}\nIt ran.", "We call.\nIt ran."),
         ("We call.\n{}\nIt ran.", "We call.\nIt ran."),
         ("We call.\n- {}\n- It ran", "We call.\n- It ran"),
+        ("We call.\n\nAdvice\n{}", "We call."),
         ("We call.\n\nResults\n{}", "We call."),
         ("We call. visits fell by 38%", "We call. visits fell by 38%"),
         ("We call.\nvisits fell by 38%", "We call."),

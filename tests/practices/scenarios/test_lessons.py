@@ -141,3 +141,17 @@ def test_edit_form_has_a_chosen_sentence_only_in_its_field(slack, convenor, memb
     assert member.submit().errors == {}
 
     assert "38 %" not in str(load_practice(convenor).content)
+
+
+def test_swapped_result_returns_to_the_description(slack, convenor, member):
+    member.press(share(slack, member), "Edit")
+    slack.wait_until(lambda: member.view is not None)
+    assert member.submit().errors == {}
+    member.fill({"evidence": ""})
+    choose(member, "evidence", "The grant")
+
+    assert member.submit().errors == {}
+
+    content = load_practice(convenor).content
+    assert content.evidence == "The grant ends in May."
+    assert content.description.endswith("one ward.\n\nVisits fell by 38 %.")

@@ -205,3 +205,13 @@ def test_reworded_count_is_checked_against_its_obstacle(paper):
 
     details = [finding.detail for finding in findings(paper)]
     assert "“three practices”, but the obstacle has 2" in details
+
+
+def test_second_copy_of_a_result_is_listed_as_not_imported(paper):
+    word = open_word(paper)
+    word.append("We run Home calls", f" {RESULT}")
+
+    plan = send(paper, word)
+
+    assert not plan.records
+    assert [edit.anchor for edit in plan.generated] == ["p-3"]

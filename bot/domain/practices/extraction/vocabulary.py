@@ -170,6 +170,7 @@ _PHRASES = {
         r"what (?:we would|would we|we d) (?:do different(?:ly)?|change)(?: next time)?"
         r"|what (?:we have|did we|others can|you can) (?:learn(?:ed|t)?|copy|adopt)"
         r"|(?:our )?(?:tips|advice|lessons) for other\w*(?: \w+)?|(?:key )?takeaways"
+        r"|(?:our )?advice"
         r"|was wir (?:gelernt haben|anders machen wurden)"
         r"|ce que nous (?:avons appris|ferions autrement)"
     ),
