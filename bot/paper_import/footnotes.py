@@ -4,16 +4,17 @@ import re
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
+from bot.domain.whitepaper.syntax import (
+    FOOTNOTE_DEFINITION,
+    FOOTNOTE_REFERENCE,
+    cited_labels,
+)
 from bot.paper_import.outline import Block, Outline, Part
-
-_FOOTNOTE = re.compile(r"\[\^(?P<label>[^\]\s]+)\](?!:)")
 
 
 def _definitions(text: str) -> Iterator[re.Match[str]]:
     if "[^" not in text:
         return
-    from templates.whitepaper.documents.handwritten import FOOTNOTE_DEFINITION  # noqa: PLC0415 - not at the start
-
     yield from (m for m in FOOTNOTE_DEFINITION.finditer(text) if m["label"])
 
 
@@ -22,7 +23,7 @@ def footnotes_where_cited(
 ) -> list[str]:
     """Give each text the footnotes that it cites, unless its index is ``unchanged``."""
     definitions = [{m["label"]: m[0] for m in _definitions(text)} for text in texts]
-    cited = [dict.fromkeys(_FOOTNOTE.findall(text)) for text in texts]
+    cited = [dict.fromkeys(cited_labels(text)) for text in texts]
     # Sections may use the same label, so those that no longer cite theirs come last.
     everywhere = {label: note for notes in definitions for label, note in notes.items()}
     for notes, labels in zip(definitions, cited, strict=True):
@@ -47,7 +48,7 @@ def footnotes_where_cited(
 
 def without_orphaned_notes(text: str, *, before: str) -> str:
     """Delete the footnotes whose marks a text had ``before``, and has lost."""
-    orphans = set(_FOOTNOTE.findall(before)).difference(_FOOTNOTE.findall(text))
+    orphans = set(cited_labels(before)).difference(cited_labels(text))
     for match in [*_definitions(text)]:
         if match["label"] in orphans:
             text = text.replace(match[0], "").rstrip()
@@ -59,7 +60,7 @@ def with_notes_in_brackets(file: Outline) -> Outline:
 
     def cited(*, by_records: bool) -> set[str]:
         parts = (part for part in file.parts if part.is_record == by_records)
-        return {label for part in parts for label in _FOOTNOTE.findall(part.markdown)}
+        return {label for part in parts for label in cited_labels(part.markdown)}
 
     wanted = cited(by_records=True)
     if not wanted:
@@ -82,7 +83,8 @@ def with_notes_in_brackets(file: Outline) -> Outline:
             if match["label"] in unused:
                 text = text.replace(match[0], "").strip()
         return replace(
-            block, text=_FOOTNOTE.sub(bracket, text) if part.is_record else text
+            block,
+            text=FOOTNOTE_REFERENCE.sub(bracket, text) if part.is_record else text,
         )
 
     parts = []

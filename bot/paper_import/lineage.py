@@ -5,11 +5,12 @@ from collections import Counter
 from collections.abc import Sequence
 from itertools import pairwise
 
+from bot.domain.whitepaper import syntax
 from bot.domain.whitepaper.conflicts import PaperImport
 from bot.domain.whitepaper.word_authors import TRACKED_BY
 
 _TOKEN = re.compile(r"\S+|\n\n")
-_MARKUP = re.compile(r"<!--.*?-->|\{#[\w-]+\}|\[\^[^\]\s]+\]:?")
+_MARKUP = re.compile(rf"<!--.*?-->|{syntax.ID}|{syntax.NOTE}:?")
 _WORD = re.compile(r"\w+")
 # Two editors may well fix the same typos, but do not write the same five new words.
 _DISTINCTIVE_WORDS = 5

@@ -14,6 +14,7 @@ from markdown_it.token import Token
 from bot.domain.common import names
 from bot.domain.common.text import normalise_line, shorten
 from bot.domain.practices.images import PASTED, Picture
+from bot.domain.whitepaper import syntax
 from bot.domain.whitepaper.manuscripts import Chapter, Manuscript
 from bot.domain.whitepaper.markers import FRONT_MATTER, import_error
 from bot.domain.whitepaper.reimport import GeneratedEdit, Loss, LossKind
@@ -24,7 +25,6 @@ from bot.paper_import.word.reader import ImageCollector, read_word
 from bot.paper_import.word.rewriting import label_footnotes
 from templates.common.text import markdown_inline
 from templates.whitepaper.documents.handwritten import (
-    FOOTNOTE_DEFINITION,
     markdown_parser,
 )
 from templates.whitepaper.documents.pages import read_front_matter
@@ -35,7 +35,6 @@ _TOO_MANY_CHAPTERS = (
     "into subheadings and upload it again."
 )
 _NO_TEXT = "It has no text to import."
-_FOOTNOTE_REFERENCE = re.compile(r"\[\^([^\[\]\s]+)\]")
 _BRACKETS = re.compile(r"\[([^\[\]]+)\]")
 _IMAGE = re.compile(
     r"(?<!\\)!\[(?P<alt>(?:\\.|[^\[\]\\])*)\]"
@@ -46,7 +45,6 @@ _ADDRESS = re.compile(r"[/.#:@]")
 _NUMBERED = re.compile(
     r"(?:\d{1,2}(?:\.0)?[.)]|[IVX]{1,4}[.)]|\d(?= [^\Wa-z\d]))\s+(?=\S)"
 )
-_ATTRIBUTES = re.compile(r"\{[#.][^{}]*\}$")
 _BOLD_LINE = re.compile(r"\*\*([^*\n]{1,99}[^*\n.:,;])\*\*")
 _KNOWN_TAG = re.compile(r"</?(?:br|sub|sup)\s*/?>|<!--", re.IGNORECASE)
 _CONTENTS = (
@@ -263,7 +261,9 @@ class _SourceLines:
     def __init__(self, markdown: str) -> None:
         self.notes = dict[str, str]()
         self.cited = set[str]()
-        self.lines = FOOTNOTE_DEFINITION.sub(self._set_aside, markdown).split("\n")
+        self.lines = syntax.FOOTNOTE_DEFINITION.sub(self._set_aside, markdown).split(
+            "\n"
+        )
         self.links = dict[str, str]()
         for label, link in _link_targets("\n".join(self.lines)).items():
             start, end = link["map"]
@@ -309,11 +309,10 @@ class _SourceLines:
 
     def with_definitions(self, body: str) -> str:
         """Return part of the text with the footnote and link definitions it uses."""
-        labels = [*dict.fromkeys(_FOOTNOTE_REFERENCE.findall(body))]
+        labels = [*dict.fromkeys(syntax.FOOTNOTE_MARK.findall(body))]
         for label in labels:  # a note may cite another
-            labels += {*_FOOTNOTE_REFERENCE.findall(self.notes.get(label, ""))} - {
-                *labels
-            }
+            cited = syntax.FOOTNOTE_MARK.findall(self.notes.get(label, ""))
+            labels += set(cited).difference(labels)
         self.cited.update(labels)
         parts = [
             body.strip("\n"),
@@ -377,7 +376,8 @@ def _inline(markdown: str) -> Sequence[Token]:
 
 def _plain(markdown: str) -> str:
     """Return a heading's plain text, without footnotes and images."""
-    text = _ATTRIBUTES.sub("", _FOOTNOTE_REFERENCE.sub("", markdown).rstrip())
+    text = syntax.FOOTNOTE_MARK.sub("", markdown).rstrip()
+    text = syntax.TRAILING_ATTRIBUTES.sub("", text)
     parts = []
     for token in _inline(text):
         if token.type in {"text", "code_inline"}:
@@ -394,4 +394,4 @@ def _heading_extras(heading: _Heading) -> Iterator[str]:
         str(token.attrGet("href") or "") for token in _inline(heading.markdown)
     )
     yield from (f"<{address}>" for address in addresses if ":" in address)
-    yield from (match[0] for match in _FOOTNOTE_REFERENCE.finditer(heading.markdown))
+    yield from (match[0] for match in syntax.FOOTNOTE_MARK.finditer(heading.markdown))

@@ -5,6 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import asdict, dataclass, replace
 
 from bot.domain.common.diff import equal_ranges
+from bot.domain.whitepaper import syntax
 from bot.domain.whitepaper.markers import EditedDraft, Region, import_error
 from bot.domain.whitepaper.reimport import UNPLACED_MARK, Loss, LossKind
 from bot.paper_import.outline import Block, Outline, edited_blocks
@@ -18,7 +19,7 @@ _CODE_OR_STRUCK = re.compile(
     r"(?P<after> ?)",
     re.DOTALL,
 )
-_EMPTY_LINE = re.compile(r"^[ \t]*(?:[-*+]|\d+[.)]|#+|>)?[ \t]*(?:\{#[\w-]+\})?$")
+_EMPTY_LINE = re.compile(rf"^[ \t]*(?:[-*+]|\d+[.)]|#+|>)?[ \t]*(?:{syntax.ID})?$")
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -12,6 +12,7 @@ from functools import cached_property
 from itertools import pairwise
 
 from bot.domain.common.diff import similarity
+from bot.domain.whitepaper import syntax
 from bot.domain.whitepaper.reimport import Loss, LossKind
 from bot.paper_import.outline import (
     CHAPTER_LEVEL,
@@ -24,7 +25,9 @@ from bot.paper_import.outline import (
 )
 
 _REFERENCE = re.compile(r"\b(?:[PR][-\u2010\u2011]|Practice |Recommendation )[0-9]+\b")
-_OWN_NUMBER = re.compile(r"\((?P<kind>[PR])-(?P<number>[0-9]{1,9})\)(?: \{#.*\})?\s*\Z")
+_OWN_NUMBER = re.compile(
+    rf"\((?P<kind>[PR])-(?P<number>[0-9]{{1,9}})\)(?: {syntax.ANY_ID})?\s*\Z"
+)
 _WORD = re.compile(r"\w+")
 # Unrelated chapters share under a tenth of their word pairs. One that has lost half of
 # its text to a split still has 0.5.

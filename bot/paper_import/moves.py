@@ -4,15 +4,14 @@ A paragraph that one side moved and the other changed is merged on its own, and 
 its new place; if both moved it, the file decides. The rest is merged by section.
 """
 
-import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from bot.domain.common.merging import MIN_UNIQUE_LENGTH, Merged, merge_texts
+from bot.domain.whitepaper import syntax
 from bot.paper_import.footnotes import footnotes_where_cited
 from bot.paper_import.paragraphs import Paragraph, Trace, paragraphs_of, rewritten
 
-_FOOTNOTE_LABEL = re.compile(r"\[\^[^\]\s]+\]")
 _DELETED = Merged("", "")
 
 
@@ -183,14 +182,16 @@ def _text_of(pieces: Sequence[Paragraph]) -> str:
 
 def _merged(original: str, moved: str, changed: str) -> Merged:
     """Merge a paragraph, whose footnotes get new labels when it is moved in Word."""
-    labels = _FOOTNOTE_LABEL.findall(moved)
-    old = _FOOTNOTE_LABEL.findall(original)
+    labels = syntax.FOOTNOTE_MARK.findall(moved)
+    old = syntax.FOOTNOTE_MARK.findall(original)
     renamed = dict[str, str]()
-    for own in (_FOOTNOTE_LABEL.findall(changed), old):
+    for own in (syntax.FOOTNOTE_MARK.findall(changed), old):
         if len(own) == len(labels) == len(old):
             renamed |= dict(zip(own, labels, strict=True))
 
     def relabelled(text: str) -> str:
-        return _FOOTNOTE_LABEL.sub(lambda label: renamed.get(label[0], label[0]), text)
+        return syntax.FOOTNOTE_MARK.sub(
+            lambda mark: f"[^{renamed.get(mark[1], mark[1])}]", text
+        )
 
     return merge_texts(relabelled(original), moved, relabelled(changed))

@@ -8,6 +8,7 @@ from enum import Enum, auto
 from functools import cached_property
 from itertools import pairwise
 
+from bot.domain.whitepaper import syntax
 from bot.domain.whitepaper.markers import (
     FRONT_MATTER,
     EditedDraft,
@@ -24,10 +25,10 @@ CHAPTER_PREFIX = "sec-"
 NO_THEME = "other-none"
 CHAPTER_LEVEL = 2
 _HEADING = re.compile(r"(?P<marks>#{1,6}) +(?P<words>\S.*)")
-_ANCHOR = re.compile(r" *\{#(?P<id>[\w-]+)\} *")
+_ANCHOR = re.compile(rf" *{syntax.ID} *")
 _FENCE = re.compile(r" {0,3}(?P<marks>`{3,}(?!.*`)|~{3,})")
 # Markup that differs between programs for the same text.
-_MARKUP = re.compile(r"\]\([^()\n]*\)|\{#[^{}\n]*\}|\[\^[^\[\]\s]*\]")
+_MARKUP = re.compile(rf"\]\([^()\n]*\)|{syntax.ANY_ID}|{syntax.NOTE}")
 _NO_LETTER = re.compile(r"[\W_]")
 
 

@@ -8,6 +8,7 @@ from itertools import pairwise
 
 from bot.domain.common.diff import pair_paragraphs
 from bot.domain.common.text import digest
+from bot.domain.whitepaper import syntax
 from bot.domain.whitepaper.editions import SNAPSHOT_DIGITS
 from bot.domain.whitepaper.markers import FRONT_MATTER, Region, short_sha, split_regions
 from bot.paper_import.matching import match_parts
@@ -22,7 +23,7 @@ from bot.paper_import.outline import (
 _BLANK = re.compile(r"\n(?:[ \t]*\n)+|\n(?=#{1,6} )")
 _WORD = re.compile(r"[^\W_]+")
 _SNAPSHOT_LINE = re.compile(r'^snapshot: "\w*"$', re.MULTILINE)
-_RECORD_HEADING = re.compile(r"#+ .*\{#[pr]-[0-9]+\}")
+_RECORD_HEADING = re.compile(rf"#+ .*{syntax.RECORD_ID}")
 # One chapter cut from a draft counts, but not a report that quotes a single practice.
 _MIN_PIECE_SHARE = 0.25
 _MIN_SENTENCE_LENGTH = 20  # letters

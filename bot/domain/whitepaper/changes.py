@@ -11,6 +11,7 @@ from enum import StrEnum
 from html import unescape
 
 from bot.domain.common.text import shorten
+from bot.domain.whitepaper import syntax
 from bot.domain.whitepaper.former_layout import (
     has_former_layout,
     without_layout_changes,
@@ -20,7 +21,7 @@ from bot.domain.whitepaper.markers import FRONT_MATTER, Region, short_sha, split
 from bot.domain.whitepaper.models import THEME_PREFIX, Snapshot
 from bot.domain.whitepaper.numbering import with_group_numbers
 
-_HEADING = re.compile(r"^#{1,6} (?P<title>.*?) ?\{#(?P<id>[A-Za-z0-9_-]+)\}$")
+_HEADING = re.compile(rf"^#{{1,6}} (?P<title>.*?) ?{syntax.ID}$", re.ASCII)
 # These contain the edition number and date, so they always differ.
 _STAMPED = {"title-page", "sec-colophon"}
 # Adding or removing a reference renumbers all later ones.

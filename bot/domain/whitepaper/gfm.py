@@ -7,20 +7,22 @@ an editor moves it. Line numbers stay the same.
 
 import re
 
+from bot.domain.whitepaper import syntax
+
 _FENCE = (
     r"^[ \t>]*(?P<fence>`{3,}(?!.*`)|~{3,})"
     r"(?s:.*?)(?:^[ \t>]*(?P=fence)[`~]*[ \t]*$|\Z)"
 )
 _CODE = rf"{_FENCE}|\\.|(?<!`)(?P<ticks>`++).+?(?<!`)(?P=ticks)(?!`)"
-_ID = re.compile(rf"{_CODE}|\{{#(?P<id>[\w-]+)\}}", re.MULTILINE)
-_HEADING_ID = re.compile(rf"{_FENCE}|^#{{1,6}} .*\{{#(?P<id>[\w-]+)\}}$", re.MULTILINE)
-_NOTE = re.compile(rf"{_CODE}|\[\^(?P<label>[^\[\]\s]+)\]", re.MULTILINE)
-_DEFINITION = re.compile(r"^ {0,3}\[\^([^\[\]\s]+)\]:", re.MULTILINE)
+_ID = re.compile(rf"{_CODE}|{syntax.ID}", re.MULTILINE)
+_HEADING_ID = re.compile(rf"{_FENCE}|^#{{1,6}} .*{syntax.ID}$", re.MULTILINE)
+_NOTE = re.compile(rf"{_CODE}|{syntax.NOTE}", re.MULTILINE)
+_DEFINITION = re.compile(rf"^ {{0,3}}{syntax.NOTE}:", re.MULTILINE)
 _REGION = re.compile(r"(?ms)(^<!-- sig:begin .*?^<!-- sig:end )")
 _FRONT_MATTER = re.compile(r"(?s)\A---\n(.*?)\n---\n")
 
 _ANCHOR = re.compile(r'<a\s+id="([\w-]+)"\s+data-sig(?:="")?>\s*</a>')
-_RENAMED_NOTE = re.compile(r"(\[\^[^\[\]\s]+)-sig\d+\]")
+_RENAMED_NOTE = re.compile(rf"\[\^{syntax.NOTE_LABEL}-sig\d+\]")
 _METADATA = re.compile(r"(?s)\A(\n*)<!-- sig metadata\n(.*?)\n-->\n")
 # In YAML this means "-->", but it does not end the comment.
 _ESCAPED_ARROW = r"--\x3e"
@@ -48,7 +50,7 @@ def from_gfm(text: str) -> str:
     if front := _METADATA.match(text):
         metadata = front[2].replace(_ESCAPED_ARROW, "-->")
         text = f"{front[1]}---\n{metadata}\n---\n{text[front.end() :]}"
-    return _RENAMED_NOTE.sub(r"\1]", _ANCHOR.sub(r"{#\1}", text))
+    return _RENAMED_NOTE.sub(r"[^\1]", _ANCHOR.sub(r"{#\1}", text))
 
 
 def _with_anchor(match: re.Match[str]) -> str:

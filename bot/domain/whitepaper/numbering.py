@@ -10,6 +10,7 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Self
 
+from bot.domain.whitepaper import syntax
 from bot.domain.whitepaper.markers import FRONT_MATTER
 
 _NOUNS = {"P": "Practice", "R": "Recommendation"}
@@ -20,7 +21,7 @@ CONSECUTIVE_NUMBER = re.compile(
     r"\b(?P<noun>Practice|Recommendation)[ \u00a0](?P<number>\d{1,4})\b(?![./]\d)"
 )
 # Addresses, ids and markers must stay as they are.
-_VERBATIM = r"https?://[^\s)>]+|\{#[^}\n]*\}|<!-- sig:[^\n]*"
+_VERBATIM = rf"https?://[^\s)>]+|{syntax.ANY_ID}|<!-- sig:[^\n]*"
 # "Practice 4" replaces all of "the practice P-5".
 _LEADING_NOUN = r"(?:\b(?:[Tt]he )?(?:[Pp]ractice|[Rr]ecommendation)s? )?"
 _TO_REPLACE = re.compile(f"{_VERBATIM}|{_LEADING_NOUN}{_REFERENCE}")

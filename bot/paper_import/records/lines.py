@@ -13,8 +13,9 @@ from bot.domain.common.rich_text import (
     from_markdown,
     tidy,
 )
+from bot.domain.whitepaper import syntax
 
-_HEADING_ID = re.compile(r" *\{#[\w-]+\}$", re.MULTILINE)
+_HEADING_ID = re.compile(rf" *{syntax.ID}$", re.MULTILINE)
 _INTERNAL_LINK = re.compile(r"\[([^\[\]\n]*)\]\(#[\w-]*\)")
 # The line under a table's header, or an empty header.
 _TABLE_RULE = re.compile(r"^\|[ :|-]+\|\n", re.MULTILINE)

@@ -9,6 +9,7 @@ from bot.domain.common.diff import similarity
 from bot.domain.common.merging import merge_texts
 from bot.domain.practices import former_wording
 from bot.domain.recommendations.amendments import Wording, needs_kind, with_wording
+from bot.domain.whitepaper import syntax
 from bot.domain.whitepaper.prose import is_answer, subheadings
 from bot.domain.whitepaper.record_fields import (
     ADDRESSED_TO,
@@ -57,7 +58,7 @@ from bot.paper_import.records.substance import suggested_kind
 from templates.whitepaper.documents.plain_text import is_caption
 
 _PASSAGE = re.compile(
-    r"^#+ [^\n]*\{#(?P<anchor>[pr]-[0-9]+)\}\n.*?(?=^#+ [^\n]*\{#|^<!--|\Z)",
+    rf"^#+ [^\n]*{syntax.RECORD_ID}\n.*?(?=^#+ [^\n]*{syntax.ANY_ID}|^<!--|\Z)",
     re.MULTILINE | re.DOTALL,
 )
 _LABEL = re.compile(r"^\*\*[^*\n]{1,60}[.:]\*\*", re.MULTILINE)

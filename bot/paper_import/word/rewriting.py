@@ -9,6 +9,7 @@ from markdown_it.token import Token
 
 from bot.domain.common.diff import DiffRange
 from bot.domain.common.text import digest
+from bot.domain.whitepaper import syntax
 from bot.domain.whitepaper.pasted_text import as_markdown
 from bot.paper_import.word.blocks import (
     INLINE_FOOTNOTE,
@@ -16,12 +17,10 @@ from bot.paper_import.word.blocks import (
     letters,
 )
 from templates.whitepaper.documents.handwritten import (
-    FOOTNOTE_DEFINITION,
     markdown_parser,
 )
 
-_FOOTNOTE_REFERENCE = re.compile(r"\[\^(?P<label>[^\]\s]+)\](?!:)")
-_NON_TEXT = re.compile(r"\[\^[^\]\s]+\](?::.*)?|<!--.*?-->|\{[^{}]*\}", re.DOTALL)
+_NON_TEXT = re.compile(syntax.NOTE + r"(?::.*)?|<!--.*?-->|\{[^{}]*\}", re.DOTALL)
 _ALIGNMENT_ROW = re.compile(r"\|[ :|-]+\|")
 # Padding and escapes, which differ between a table from Word and one that was typed.
 _CELL_MARKUP = re.compile(r" *(\|) *|\\(?=[.)+-])")
@@ -169,7 +168,8 @@ def _locate_blocks(body: str, blocks: Sequence[WordBlock]) -> list[DiffRange] | 
             spans.append(DiffRange(start, start + filled, first, at))
     # Uncited footnotes come last.
     notes = {
-        letters(match["text"] or "") for match in FOOTNOTE_DEFINITION.finditer(body)
+        letters(match["text"] or "")
+        for match in syntax.FOOTNOTE_DEFINITION.finditer(body)
     }
     return (
         spans if all(block.letters in {"", *notes} for block in blocks[at:]) else None
@@ -214,7 +214,7 @@ def label_footnotes(
     from it and their words, so that two sections or two editors never choose the same.
     """
     definitions = {
-        match["label"]: match for match in FOOTNOTE_DEFINITION.finditer(body)
+        match["label"]: match for match in syntax.FOOTNOTE_DEFINITION.finditer(body)
     }
     by_words = {
         _note_words(match["text"]): label
@@ -244,9 +244,9 @@ def label_footnotes(
         return f"[^{labels[match[1]]}]"
 
     text = INLINE_FOOTNOTE.sub(to_reference, text)
-    before = {match["label"] for match in _FOOTNOTE_REFERENCE.finditer(body)}
-    uncited = before - {match["label"] for match in _FOOTNOTE_REFERENCE.finditer(text)}
-    text = FOOTNOTE_DEFINITION.sub(
+    before = set(syntax.cited_labels(body))
+    uncited = before - set(syntax.cited_labels(text))
+    text = syntax.FOOTNOTE_DEFINITION.sub(
         lambda match: "" if match["label"] in uncited else match[0], text
     )
     notes = "\n".join(f"[^{label}]: {words}" for label, words in new.items())

@@ -16,24 +16,15 @@ from markdown_it.rules_inline import StateInline
 from markdown_it.token import Token
 
 from bot.domain.common.rich_text.signs import keep_signs_in_words
+from bot.domain.whitepaper import syntax
 from bot.domain.whitepaper.pasted_text import as_markdown
 from templates.common.text import slug
 
 # Deeper nesting can only come from a faulty tool.
 _MAX_DEPTH = 60
 _SECTION_LEVEL = 2
-_FENCE = (
-    r"^[ \t]*(?P<fence>`{3,}(?![^\n]*`)|~{3,}).*?(?:^[ \t]*(?P=fence)[`~]*[ \t]*$|\Z)"
-)
 _CODE_OR_COMMENT = re.compile(
-    rf"(?P<code>{_FENCE}|(?P<ticks>`+)(?!`).+?(?<!`)(?P=ticks)(?!`))|<!--",
-    re.DOTALL | re.MULTILINE,
-)
-_NOTE = re.compile(r"\[\^(?P<label>[^\]\s]+)\]")
-FOOTNOTE_DEFINITION = re.compile(
-    rf"(?P<code>{_FENCE})|^ {{0,3}}\[\^(?P<label>[^\]\s]+)\]:[ \t]*"
-    r"(?P<text>[^\n]*"
-    r"(?:\n(?!\s*$| {0,3}\[\^)[^\n]+|(?:\n[ \t]*)+\n(?: {4}|\t)[^\n]+)*)",
+    rf"(?P<code>{syntax.FENCED_CODE}|(?P<ticks>`+)(?!`).+?(?<!`)(?P=ticks)(?!`))|<!--",
     re.DOTALL | re.MULTILINE,
 )
 _TARGET = re.compile(r"\[[^^\]][^\]]*\]:\s*\S*[/.#:@]")
@@ -84,7 +75,7 @@ def render(
     section = _SectionRenderer(prefix, pictures, notes, level)
     try:
         return section.render(
-            FOOTNOTE_DEFINITION.sub(extract_note, _without_comments(text))
+            syntax.FOOTNOTE_DEFINITION.sub(extract_note, _without_comments(text))
         )
     except _TooDeepError:
         return None
@@ -240,7 +231,7 @@ class _SectionRenderer:
     # --- Footnotes ---
 
     def _note(self, state: StateInline, silent: bool) -> bool:  # noqa: FBT001 - a rule
-        match = _NOTE.match(state.src, state.pos)
+        match = syntax.FOOTNOTE_MARK.match(state.src, state.pos)
         if match is None or match["label"] not in self.notes:
             return False
         if not silent:

@@ -5,13 +5,13 @@ from collections.abc import Iterator, Sequence
 from functools import cache
 from typing import TYPE_CHECKING
 
+from bot.domain.whitepaper import syntax
+
 if TYPE_CHECKING:
     from markdown_it import MarkdownIt
     from markdown_it.token import Token
 
 PICTURE = "[Picture"
-_HEADING_ID = re.compile(r" *\{#[\w-]+\} *$", re.MULTILINE)
-_NOTE = re.compile(r"\[\^(?P<label>[^\]\s]+)\]")
 _TAG = re.compile(r"</?su[bp]>")
 _BREAK = re.compile(r"<br\s*/?>")
 _CITATIONS = re.compile(r"References?: [0-9, ]+")
@@ -41,8 +41,6 @@ def plain_lines(markdown: str) -> list[str]:
     Nothing that would be printed is hidden: a link shows its address, and a footnote
     stands where it is cited.
     """
-    from templates.whitepaper.documents.handwritten import FOOTNOTE_DEFINITION  # noqa: PLC0415 - not at the start
-
     notes = dict[str, str]()
 
     def set_aside(match: re.Match[str]) -> str:
@@ -51,7 +49,8 @@ def plain_lines(markdown: str) -> list[str]:
         notes[match["label"]] = " ".join(_lines(" ".join(match["text"].split())))
         return ""
 
-    text = FOOTNOTE_DEFINITION.sub(set_aside, _HEADING_ID.sub("", markdown))
+    text = syntax.TRAILING_ID.sub("", markdown)
+    text = syntax.FOOTNOTE_DEFINITION.sub(set_aside, text)
     uncited = dict(notes)
 
     def cite(match: re.Match[str]) -> str:
@@ -59,7 +58,7 @@ def plain_lines(markdown: str) -> list[str]:
         note = notes.get(match["label"])
         return match[0] if note is None else f" [Footnote: {note}]"
 
-    lines = [_NOTE.sub(cite, line) for line in _lines(text)]
+    lines = [syntax.FOOTNOTE_MARK.sub(cite, line) for line in _lines(text)]
     return [*lines, *(f"[Footnote: {note}]" for note in uncited.values())]
 
 

@@ -19,6 +19,7 @@ from markdown.treeprocessors import InlineProcessor, Treeprocessor
 from markdown.util import AtomicString
 
 from bot.domain.common.text import clean_with_tabs
+from bot.domain.whitepaper import syntax
 from bot.domain.whitepaper.markers import Region, split_regions
 from bot.domain.whitepaper.models import THEME_PREFIX
 from templates.common.text import markdown_block, slug
@@ -33,7 +34,7 @@ _HEADINGS = ("h1", "h2", "h3", "h4", "h5", "h6")
 _BOXES = {"p": "case", "r": "advice"}
 _BOX = re.compile(r"(?P<kind>[pr])-\d+", re.ASCII)
 PRACTICES_PER_BATCH = 250
-_PRACTICE_START = re.compile(r"(?<=\n\n)(?=#{3,4} [^\n]*\{#p-\d+\}\n)")
+_PRACTICE_START = re.compile(rf"(?<=\n\n)(?=#{{3,4}} [^\n]*{syntax.PRACTICE_ID}\n)")
 # Custom templates may have link definitions or headings without ids, which rule out
 # rendering in pieces.
 _UNSPLITTABLE = re.compile(r"^ *\[[^]\n]+\]:|^#.*[^}\n]$", re.MULTILINE)
