@@ -30,26 +30,30 @@ def test_import_contracts_hold():
     assert run.returncode == 0, run.stdout
 
 
-@pytest.mark.parametrize("path", MODULES, ids=lambda p: str(p.relative_to(ROOT)))
-def test_functions_are_short(path):
-    for node in ast.walk(tree(path)):
+def test_functions_are_short():
+    too_long = [
+        f"{path.relative_to(ROOT)}:{node.name}"
+        for path in MODULES
         # A migration's table is one call, however many columns it has.
-        if isinstance(node, ast.FunctionDef) and "migrations" not in path.parts:
-            length = node.end_lineno - node.lineno + 1
-            assert length <= LONGEST_FUNCTION, node.name
+        if "migrations" not in path.parts
+        for node in ast.walk(tree(path))
+        if isinstance(node, ast.FunctionDef)
+        and node.end_lineno - node.lineno + 1 > LONGEST_FUNCTION
+    ]
+
+    assert not too_long, "\n".join(too_long)
 
 
-@pytest.mark.parametrize(
-    "path",
-    [path for path in MODULES if path.name == "__init__.py"],
-    ids=lambda path: str(path.parent.relative_to(ROOT)),
-)
-def test_packages_define_no_functions_or_classes(path):
-    definitions = ast.FunctionDef | ast.ClassDef
+def test_packages_define_no_functions_or_classes():
+    defined = [
+        f"{path.relative_to(ROOT)}:{node.name}"
+        for path in MODULES
+        if path.name == "__init__.py"
+        for node in tree(path).body
+        if isinstance(node, ast.FunctionDef | ast.ClassDef)
+    ]
 
-    assert [
-        node.name for node in tree(path).body if isinstance(node, definitions)
-    ] == []
+    assert not defined, "\n".join(defined)
 
 
 @pytest.mark.slow
@@ -100,15 +104,15 @@ def test_system_clock_is_read_in_one_place():
     assert exempt == {"bot/domain/common/clock.py", "bot/playground/server.py"}
 
 
-@pytest.mark.parametrize(
-    "path", sorted((ROOT / "handlers").rglob("*.py")), ids=lambda path: path.name
-)
-def test_handlers_contain_no_sql_or_block_kit(path):
-    text = path.read_text("utf-8")
+def test_handlers_contain_no_sql_or_block_kit():
+    found = [
+        f"{path.relative_to(ROOT)}: {code}"
+        for path in sorted((ROOT / "handlers").rglob("*.py"))
+        for code in ("select(", '"type":', "begin(")
+        if code in path.read_text("utf-8")
+    ]
 
-    assert "select(" not in text
-    assert '"type":' not in text
-    assert "begin(" not in text
+    assert not found, "\n".join(found)
 
 
 @pytest.mark.slow

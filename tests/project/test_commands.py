@@ -18,11 +18,10 @@ SOURCES = [
 ]
 
 
-@pytest.mark.parametrize(
-    "command", DECLARED_COMMANDS, ids=lambda command: command.help_line.example
-)
-def test_help_names_no_roles_of_its_own(command):
-    assert not re.search(r"\((?:chair|secretariat|editors|reviewers)", command.help)
+def test_help_names_no_roles_of_its_own():
+    roles = re.compile(r"\((?:chair|secretariat|editors|reviewers)")
+
+    assert [c.words for c in DECLARED_COMMANDS if roles.search(c.help)] == []
 
 
 def test_help_names_every_role_that_may_use_a_command():
