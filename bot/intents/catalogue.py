@@ -73,7 +73,6 @@ class Catalogue(NamedTuple):
 GREETING = "greeting"
 THANKS = "thanks"
 GOODBYE = "goodbye"
-ABOUT = "about"
 OFF_TOPIC = "off topic"
 UNCLEAR = "unclear"
 OTHER_LANGUAGE = "other language"

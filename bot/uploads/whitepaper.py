@@ -38,9 +38,6 @@ from templates.whitepaper.documents.template_sources import (
     CustomTemplates,
 )
 
-# The text to import, and the file's suggestions and losses.
-ParsedUpload = tuple[bytes, Sequence[GeneratedEdit]]
-
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class FileVersion:
@@ -62,22 +59,6 @@ class PaperUpload:
     plain: FileVersion
     tracked: FileVersion | None = None
     suggested: tuple[FileVersion, ...] = ()
-
-
-def parse_upload(
-    db: Database,
-    sig_id: int,
-    data: bytes,
-    custom: CustomTemplates = NO_CUSTOM_TEMPLATES,
-    *,
-    name: str = "",
-    sidecar_files: Mapping[str, bytes] | None = None,
-) -> ParsedUpload:
-    """Like ``read_upload``, but all tracked changes are only listed as suggestions."""
-    plain = read_upload(
-        db, sig_id, data, custom, name=name, sidecar_files=sidecar_files, names=everyone
-    ).plain
-    return plain.data, plain.notes
 
 
 def everyone() -> KnownNames:

@@ -74,15 +74,6 @@ def find(session: Session, sig_id: int, number: int) -> Meeting | None:
     return next(iter(all_meetings(session, sig_id, number=number)), None)
 
 
-def between(
-    session: Session, sig_id: int, after: datetime, until: datetime
-) -> tuple[Meeting, ...]:
-    """Return the meetings that start between two moments."""
-    later = {"sig_id": sig_id, "starts_at": After(after)}
-    starts = pairs(session, MeetingRow.id, MeetingRow.starts_at, **later)
-    return all_meetings(session, sig_id, id=[n for n in starts if starts[n] <= until])
-
-
 def recent_and_future(session: Session, sig_id: int, now: datetime) -> list[Meeting]:
     """Return the meetings that can still need something, by date, without agendas."""
     since = After(now - MINUTES_FLAGGED_FOR)

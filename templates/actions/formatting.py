@@ -198,14 +198,6 @@ def overdue_buttons(view: ActionView) -> list[ButtonElement]:
     ]
 
 
-def distinct(actions: Iterable[ActionItem]) -> list[tuple[ActionItem, str]]:
-    """Return each distinct task once, with a suffix that counts its owners."""
-    return [
-        (first, f" ({len(rest) + 1} owners)" if rest else "")
-        for first, *rest in by_task(actions)
-    ]
-
-
 def by_task(actions: Iterable[ActionItem]) -> list[list[ActionItem]]:
     """Group the actions that have the same title and meeting."""
     groups: dict[object, list[ActionItem]] = {}

@@ -44,7 +44,6 @@ KEPT = paragraph("The decisions and actions stay as they are.")
 IN_MESSAGES = paragraph(
     "I've sent you a preview. You'll find it in the *Messages* tab."
 )
-READING = paragraph("Reading the notes…")
 THREAD_UNREAD = paragraph(
     ":warning: Slack didn't let me read the meeting's thread, so replies there may be "
     "missing from the minutes. Please try again in a minute."

@@ -151,20 +151,6 @@ def _rows(report: YearReport) -> Iterator[tuple[str, str, Figures]]:
     yield _ALL, "", report.total
 
 
-def chart(report: YearReport) -> bytes:
-    """Return a PNG chart of the group's activity by quarter.
-
-    Raises:
-        UnavailableError: The typesetter is not installed.
-    """
-    return report_charts.by_quarter(report).content
-
-
-def alternative_text(report: YearReport) -> str:
-    """Return the chart's alt text."""
-    return report_charts.describe_quarters(report)
-
-
 def files(report: YearReport) -> FileBatch:
     """Return the PDF, Word file, table and chart, as far as they can be rendered."""
     description = f"The figures for {report.year} by cluster."

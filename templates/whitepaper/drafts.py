@@ -1,7 +1,5 @@
 """Progress and result messages for drafting, publishing and exporting the paper."""
 
-from collections.abc import Sequence
-
 from bot.domain.whitepaper import Edition, EditionState, Snapshot
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
 from templates.common.files import OutgoingFile, UploadOutcome
@@ -100,11 +98,6 @@ def _contents(draft: PaperDraft) -> str:
         f"{count(counts.practices, 'practice')}{origin if counts.countries else ''}, "
         f"{count(counts.recommendations, 'recommendation')}"
     )
-
-
-def bullets(lines: Sequence[str]) -> list[str]:
-    """Return the first mrkdwn lines as bullets, with a count of the rest."""
-    return [f"• {line}" for line in truncate_list(lines, _MAX_ITEMS)]
 
 
 def draft_failed(sentence: str) -> Post:

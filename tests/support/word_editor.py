@@ -6,6 +6,10 @@ import docx
 from docx.oxml import parse_xml
 from docx.oxml.ns import nsdecls, qn
 
+from bot.domain.whitepaper.tracking import KnownNames
+from bot.paper_import.word.drafts import parse_original
+from bot.paper_import.word.tracking import read_versions
+
 _TRACKED = (
     '<w:ins {} w:id="900" w:author="{}" w:date="2026-12-01T00:00:00Z">'
     '<w:r><w:t xml:space="preserve">{}</w:t></w:r></w:ins>'
@@ -100,3 +104,9 @@ class WordEditor:
         output = BytesIO()
         self.document.save(output)
         return output.getvalue()
+
+
+def reimport_word(data, markdown):
+    """Read an edited Word file as an upload does, without its tracked changes."""
+    original = parse_original(markdown)
+    return read_versions(data, markdown, original, (), KnownNames()).untracked

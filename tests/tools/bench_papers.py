@@ -13,6 +13,8 @@ from bot.domain.whitepaper.editions import BLANK, ExportFormat
 from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import pages
 from templates.whitepaper.documents.export import export
+from templates.whitepaper.documents.paper_markdown import markdown_writer
+from templates.whitepaper.documents.template_sources import NO_CUSTOM_TEMPLATES
 
 from support.factories_paper import AS_OF, corpus_snapshot
 from tools.timing import median, print_header, print_row
@@ -85,7 +87,8 @@ def _cost(size, rounds):
 
 
 def _markdown(snapshot):
-    documents.render_markdown(assemble(snapshot, as_of=AS_OF), BLANK)
+    write = markdown_writer(assemble(snapshot, as_of=AS_OF), NO_CUSTOM_TEMPLATES)
+    write(BLANK)
 
 
 def _run_uncached(function, *args):

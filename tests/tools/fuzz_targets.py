@@ -32,11 +32,12 @@ from bot.domain.minutes.notes.parts import split_meetings
 from bot.domain.practices import offline_form
 from bot.domain.practices.extraction import extract_practice
 from bot.domain.whitepaper import markers
+from bot.domain.whitepaper.tracking import KnownNames
 from bot.paper_import import manuscript
 from bot.paper_import.word.drafts import (
-    apply_word_edits,
     parse_original,
 )
+from bot.paper_import.word.tracking import read_versions
 from bot.uploads import workbooks
 from bot.uploads.classification import classify
 from templates.actions import files as action_files
@@ -246,7 +247,11 @@ def read_notes(data):
 def word_import_target():
     markdown = paper("One *paragraph*.\n\n- An item\n\n| a | b |\n|---|---|\n| 1 | 2 |")
     read = partial(
-        apply_word_edits, markdown=markdown, original=parse_original(markdown)
+        read_versions,
+        markdown=markdown,
+        original=parse_original(markdown),
+        purposes=(),
+        names=KnownNames(),
     )
     return zipped_target(render_docx(markdown).content, MAIN, read)
 

@@ -42,6 +42,7 @@ from bot.services.practices import follow_ups
 from bot.services.scheduling import creation as creation_service
 from bot.settings import load
 from storage import migrate
+from storage.common.conditions import After
 from storage.common.database import open_database
 from storage.group import sigs
 from storage.meetings import records as meetings
@@ -148,9 +149,11 @@ class Process:
             )
 
     def write_minutes(self, chair):
-        last_week = self.clock() - timedelta(weeks=1), self.clock()
+        now = self.clock()
+        since = After(now - timedelta(weeks=1))
         with self.db.read() as session:
-            past_meetings = meetings.between(session, chair.sig.id, *last_week)
+            recent = meetings.all_meetings(session, chair.sig.id, starts_at=since)
+        past_meetings = [meeting for meeting in recent if meeting.starts_at <= now]
         for meeting in past_meetings:
             live.start(*self.given, chair, text=meeting.ref)
             live.end(*self.given, chair, text=meeting.ref)

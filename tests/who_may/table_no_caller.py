@@ -112,7 +112,6 @@ NO_CALLER = {
     "whitepaper.import_bases.recent_drafts": CHECKED,
     "whitepaper.import_bases.save_base": CHECKED,
     "whitepaper.import_bases.rebuild_data": CHECKED,
-    "whitepaper.import_bases.exported_draft": CHECKED,
     "whitepaper.import_bases.exported_drafts": CHECKED,
     "whitepaper.import_bases.erased_fingerprints": CHECKED,
     "whitepaper.import_bases.redacted_base": CHECKED,

@@ -1,6 +1,6 @@
 """The former steps of reading a returned draft, on top of ``bot.paper_import``."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from sqlmodel import Session
@@ -19,11 +19,23 @@ from bot.paper_import.outline import Block, markdown_blocks, split_at_anchors
 from bot.paper_import.planning import plan_draft
 from bot.paper_import.records.lines import Line, document_from, lines_of
 from bot.paper_import.word.blocks import WordBlock, WordText
-from bot.paper_import.word.drafts import WordReimport, read_edits
+from bot.paper_import.word.drafts import (
+    OriginalEdition,
+    WordReimport,
+    parse_original,
+    read_edits,
+)
 from bot.paper_import.word.parts import WordDraft
 from bot.paper_import.word.reader import ImageCollector, WordFile
-from bot.services.whitepaper.import_bases import sections_with_openings
+from bot.paper_import.word.tracking import read_versions
+from bot.services.whitepaper.import_bases import exported_drafts, sections_with_openings
+from bot.uploads.whitepaper import everyone, read_upload
+from storage.common.database import Database
 from templates.whitepaper.documents.plain_text import plain_lines
+from templates.whitepaper.documents.template_sources import (
+    NO_CUSTOM_TEMPLATES,
+    CustomTemplates,
+)
 
 
 def plan_import(
@@ -171,3 +183,42 @@ class Returned:
     markdown: str
     notes: tuple[GeneratedEdit, ...]
     pictures: tuple[Picture, ...]
+
+
+def apply_word_edits(
+    data: bytes, markdown: str, original: OriginalEdition | None = None
+) -> WordReimport:
+    """Apply a Word file's edits to the edition it was exported from."""
+    original = original or parse_original(markdown)
+    return read_versions(data, markdown, original, (), everyone()).untracked
+
+
+def parse_upload(
+    db: Database,
+    sig_id: int,
+    data: bytes,
+    custom: CustomTemplates = NO_CUSTOM_TEMPLATES,
+    *,
+    name: str = "",
+    sidecar_files: Mapping[str, bytes] | None = None,
+) -> tuple[bytes, Sequence[GeneratedEdit]]:
+    """Like ``read_upload``, but all tracked changes are only listed as suggestions."""
+    plain = read_upload(
+        db, sig_id, data, custom, name=name, sidecar_files=sidecar_files, names=everyone
+    ).plain
+    return plain.data, plain.notes
+
+
+def exported_draft(db: Database, sig_id: int, snapshot: str) -> str:
+    """Return the draft that a Word file was exported from."""
+    return exported_drafts(db, sig_id, [snapshot])[0]
+
+
+def past_headings(self: GeneratedEdit, anchors: Iterable[str]) -> GeneratedEdit:
+    """Return a location advanced past the headings with these ids."""
+    anchor = self.anchor
+    section = self.section
+    for anchor in anchors:
+        if anchor.startswith("sec-"):
+            section = anchor.removeprefix("sec-")
+    return replace(self, anchor=anchor, section=section)

@@ -1,13 +1,17 @@
 """Former reminders: of open actions before a meeting, and daily of its minutes."""
 
 from calendar import SATURDAY
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from datetime import date, datetime, time, timedelta
 from itertools import count, pairwise
 
+from sqlmodel import Session
+
+from bot.domain.actions import ActionItem
 from bot.domain.actions.lists import OpenActions
 from bot.domain.common.outbox import OutboxMessage
 from bot.domain.group.models import Sig
+from bot.domain.meetings import Meeting
 from bot.domain.meetings.reminders import (
     MINUTES_DUE,
     MINUTES_FLAGGED_FOR,
@@ -17,6 +21,8 @@ from bot.domain.meetings.reminders import (
 )
 from bot.services.group.unit_of_work import UnitOfWork, message_loader
 from storage.actions import records as action_rows
+from storage.common.conditions import After
+from storage.meetings import records as meeting_rows
 from templates.actions import formatting as action_formatting
 from templates.common.messages import (
     SECTION_LIMIT,
@@ -48,7 +54,7 @@ def with_open_actions(post: Post, summary: OpenActions) -> Post:
         return post
     titles = [
         f"• *{item.ref}* {truncate(mrkdwn(item.title), _TITLE)}{more}"
-        for item, more in action_formatting.distinct(summary.actions)
+        for item, more in distinct(summary.actions)
     ]
     lines = truncate_list(titles, _TITLES, "… and {} more: `/action list`")
     text = fallback_text(
@@ -100,3 +106,19 @@ def _working_mornings(
         due = sig.after_quiet_hours(datetime.combine(day, time(9), local), zone)
         if day.weekday() < SATURDAY and due >= since:
             yield day, due
+
+
+def distinct(actions: Iterable[ActionItem]) -> list[tuple[ActionItem, str]]:
+    """Return each distinct task once, with a suffix that counts its owners."""
+    return [
+        (first, f" ({len(rest) + 1} owners)" if rest else "")
+        for first, *rest in action_formatting.by_task(actions)
+    ]
+
+
+def meetings_between(
+    session: Session, sig_id: int, after: datetime, until: datetime
+) -> tuple[Meeting, ...]:
+    """Return the meetings that start between two moments."""
+    later = meeting_rows.all_meetings(session, sig_id, starts_at=After(after))
+    return tuple(meeting for meeting in later if meeting.starts_at <= until)

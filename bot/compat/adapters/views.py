@@ -11,6 +11,7 @@ from bot.domain.group.clusters import Cluster, Theme
 from bot.domain.group.models import DEFAULT_LICENCE, Sig
 from bot.domain.group.settings import STEPS, SettingsValues
 from bot.domain.matching import Offer
+from bot.domain.overview.reports import YearReport
 from bot.domain.practices.models import Practice, PracticeEvent
 from bot.domain.practices.short_form import ShortFormAnswers
 from bot.domain.recommendations import Recommendation, RecommendationOptions
@@ -24,7 +25,7 @@ from templates.common.text import mrkdwn
 from templates.group import modals as group_modals
 from templates.matching import offers
 from templates.matching.messages import practice_offers
-from templates.overview import conversation
+from templates.overview import conversation, report_charts
 from templates.practices import cards, short_form
 from templates.practices.form import PracticeModalState
 from templates.recommendations import messages as recommendation_messages
@@ -145,3 +146,8 @@ def founded(sig: Sig) -> Post:
 
 
 is_last = property(lambda form: form.step == len(STEPS))
+
+
+def report_chart(report: YearReport) -> bytes:
+    """Return a PNG chart of the group's activity by quarter."""
+    return report_charts.by_quarter(report).content

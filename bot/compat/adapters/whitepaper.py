@@ -12,17 +12,20 @@ from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.group.models import Sig
 from bot.domain.practices.difficulties import suggested_kinds
 from bot.domain.whitepaper import Edition
-from bot.domain.whitepaper.document import CaseBox
+from bot.domain.whitepaper.document import CaseBox, Document
+from bot.domain.whitepaper.editions import Stamp
 from storage.common import outbox
 from storage.common.database import Database
-from templates.common.messages import Post, paragraph
+from templates.common.messages import Post, paragraph, truncate_list
 from templates.common.text import mrkdwn
 from templates.common.words import long_date
 from templates.whitepaper.documents import sanitised_html
 from templates.whitepaper.documents.pages import FrontMatter
-from templates.whitepaper.drafts import bullets
+from templates.whitepaper.documents.paper_markdown import markdown_writer
+from templates.whitepaper.documents.template_sources import NO_CUSTOM_TEMPLATES
 
 _LONGEST_DRAFT = timedelta(minutes=15)
+_MAX_ITEMS = 8
 
 
 class Content(NamedTuple):
@@ -85,3 +88,13 @@ def recurring_difficulties(boxes: Sequence[CaseBox]) -> list[tuple[str, int]]:
     for box in boxes:
         counts.update(map(str.lower, suggested_kinds(box.content.difficulties)))
     return [(topic, number) for topic, number in counts.most_common() if number > 1]
+
+
+def bullets(lines: Sequence[str]) -> list[str]:
+    """Return the first mrkdwn lines as bullets, with a count of the rest."""
+    return [f"• {line}" for line in truncate_list(lines, _MAX_ITEMS)]
+
+
+def render_markdown(document: Document, edition_stamp: Stamp) -> str:
+    """Return only the paper's Markdown, without building a draft."""
+    return markdown_writer(document, NO_CUSTOM_TEMPLATES)(edition_stamp)

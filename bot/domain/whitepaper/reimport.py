@@ -1,9 +1,8 @@
 """The plan of an import: what an edited draft changes, and what it cannot."""
 
-from collections.abc import Iterable
-from dataclasses import dataclass, replace
+from dataclasses import dataclass
 from enum import StrEnum
-from typing import Annotated, NamedTuple, Self
+from typing import Annotated, NamedTuple
 
 from bot.domain.common.records import EnumField
 from bot.domain.recommendations.amendments import ChangeKind
@@ -15,7 +14,6 @@ from bot.domain.whitepaper.states import MergeOutcome
 UNPLACED = models.UNPLACED
 # Earlier releases put this before the unplaced text at the end of a stored upload.
 UNPLACED_MARK = "<!-- unplaced -->"
-_SECTION = "sec-"
 
 
 class ChangeAuthor(NamedTuple):
@@ -132,15 +130,6 @@ class GeneratedEdit:
         if self.by:
             return self.is_thread
         return self.before != self.after
-
-    def past_headings(self, anchors: Iterable[str]) -> Self:
-        """Return this location advanced past the headings with these ids."""
-        anchor = self.anchor
-        section = self.section
-        for anchor in anchors:
-            if anchor.startswith(_SECTION):
-                section = anchor.removeprefix(_SECTION)
-        return replace(self, anchor=anchor, section=section)
 
 
 class LossKind(StrEnum):

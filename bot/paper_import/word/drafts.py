@@ -43,22 +43,6 @@ class WordReimport:
     tracked: tuple[GeneratedEdit, ...] = ()
 
 
-def apply_word_edits(
-    data: bytes, markdown: str, original: OriginalEdition | None = None
-) -> WordReimport:
-    """Apply a Word file's edits to the edition it was exported from.
-
-    ``original`` is the parsed original edition, if the caller already has it.
-
-    Raises:
-        ImportRejectedError: The file cannot be read.
-    """
-    base, charts = original or parse_original(markdown)
-    images = ImageCollector(markdown, dict(charts))
-    file = read_word(data, images, struck=struck_words(base))
-    return read_edits(file, WordDraft(markdown, base), base, images)
-
-
 def read_edits(
     file: WordFile, draft: WordDraft, base: WordText, images: ImageCollector
 ) -> WordReimport:

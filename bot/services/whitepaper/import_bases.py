@@ -104,15 +104,6 @@ def exported_drafts(db: Database, sig_id: int, snapshots: Sequence[str]) -> list
     raise import_error(_UNKNOWN_BASE)
 
 
-def exported_draft(db: Database, sig_id: int, snapshot: str) -> str:
-    """Return the draft that a Word file was exported from.
-
-    Raises:
-        ImportRejectedError: The group has no draft with this snapshot id.
-    """
-    return exported_drafts(db, sig_id, [snapshot])[0]
-
-
 def redacted_base(db: Database, sig_id: int, file: str) -> RedactedBase | None:
     """Return the base of a Markdown draft, if someone may have been erased since."""
     snapshot = metadata_of(file).get("snapshot")

@@ -175,11 +175,6 @@ def stored_draft(
     )
 
 
-def render_markdown(document: Document, edition_stamp: Stamp) -> str:
-    """Return only the paper's Markdown, without building a draft."""
-    return _writer(document, NO_CUSTOM_TEMPLATES)(edition_stamp)
-
-
 def _writer(document: Document, custom: CustomTemplates) -> Callable[[Stamp], str]:
     from templates.whitepaper.documents import paper_markdown  # noqa: PLC0415 - not at the start
 

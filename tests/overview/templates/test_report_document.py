@@ -183,7 +183,7 @@ def test_chart_starts_with_the_first_active_quarter():
     meetings = (make_meeting(4), make_meeting(10))
     report = report_of(make_snapshot(meetings=meetings, practices=(make_practice(),)))
 
-    assert report_views.alternative_text(report).endswith(
+    assert report_charts.describe_quarters(report).endswith(
         "starting with April to June. Meetings held: 1, 0, 1."
     )
 

@@ -143,8 +143,12 @@ def test_csv_survives_any_name(names):
     assert len(rows) == len(names or ["Cluster"]) + 3
 
 
+def chart(report):
+    return report_charts.by_quarter(report).content
+
+
 def test_chart_is_deterministic(sample):
-    assert report_views.chart(sample) == report_views.chart(sample)
+    assert chart(sample) == chart(sample)
 
 
 @pytest.mark.parametrize(
@@ -168,9 +172,7 @@ def test_chart_renders_any_names(names):
 def test_chart_renders_all_zeros():
     row = make_row(figures=Figures())
 
-    assert size_of(
-        report_views.chart(make_report(row, held=0, total=Figures(submitted=1)))
-    )
+    assert size_of(chart(make_report(row, held=0, total=Figures(submitted=1))))
 
 
 def test_no_chart_without_activity():
@@ -180,12 +182,12 @@ def test_no_chart_without_activity():
 
 
 def test_alt_text_describes_chart_within_limit(sample):
-    text = report_views.alternative_text(sample)
+    text = report_charts.describe_quarters(sample)
 
     assert "Meetings held: 3, 3, 2, 2." in text
     assert "Actions completed: 10, 7, 2, 1." in text
     long = make_report(group="x" * 3000)
-    assert len(report_views.alternative_text(long)) <= 1000
+    assert len(report_charts.describe_quarters(long)) <= 1000
 
 
 def test_missing_typesetter_gives_csv_and_advice(monkeypatch, sample):

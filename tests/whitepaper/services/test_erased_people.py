@@ -18,7 +18,7 @@ from bot.services.whitepaper import (
     imports,
     publishing,
 )
-from bot.uploads.whitepaper import everyone, parse_upload, read_upload
+from bot.uploads.whitepaper import everyone, read_upload
 from storage.common.queries import column
 from storage.group import fingerprints
 from storage.tables import SigRow, UnsentFormRow
@@ -287,7 +287,9 @@ def test_list_of_tracked_changes_omits_only_theirs(paper):
     word.track("Our method", " In short.", author="Lena Holm")
     erase(paper)
 
-    _, notes = parse_upload(paper.group.database, paper.group.sig.id, word.save())
+    group = paper.group
+    upload = read_upload(group.database, group.sig.id, word.save(), names=everyone)
+    notes = upload.plain.notes
 
     assert [note.by for note in notes if "In short." in note.after] == ["Lena Holm"]
     assert "bolder" not in str(notes)

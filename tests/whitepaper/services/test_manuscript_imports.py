@@ -75,9 +75,12 @@ def paper(sqlite_database):
 def preview_upload(paper, content, name="ours.docx"):
     data = content.encode() if isinstance(content, str) else content
     group = paper.group
-    data, notes = uploads.parse_upload(group.database, group.sig.id, data, name=name)
+    file = uploads.read_upload(group.database, group.sig.id, data, name=name).plain
     return paper.do(
-        whitepaper_imports.preview_import, file_name=name, data=data, notes=notes
+        whitepaper_imports.preview_import,
+        file_name=name,
+        data=file.data,
+        notes=file.notes,
     )
 
 

@@ -16,7 +16,7 @@ from bot.domain.whitepaper.changes import compare_editions
 from bot.domain.whitepaper.former_layout import without_new_facts
 from bot.services import practices
 from bot.services.whitepaper import editions as whitepaper
-from bot.uploads.whitepaper import parse_upload
+from bot.uploads.whitepaper import read_upload
 from storage.common.statements import update_rows
 from storage.tables import OrganisationRow
 from templates.whitepaper.documents import drafts as documents
@@ -159,10 +159,10 @@ def test_member_named_after_its_country_is_no_edit(paper):
 
     text = "\n".join(line for line in lines if "<!--" not in line)
 
-    data, notes = parse_upload(paper.group.database, paper.group.sig.id, text.encode())
-    plan = paper.preview_import(data.decode()).plan
+    file = read_upload(paper.group.database, paper.group.sig.id, text.encode()).plain
+    plan = paper.preview_import(file.data.decode()).plan
 
-    assert not notes
+    assert not file.notes
     assert "- Care Estonia" in lines
     assert plan.generated == ()
 

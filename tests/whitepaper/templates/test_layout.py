@@ -10,7 +10,6 @@ import pytest
 
 from bot.domain.practices.images import LOGO, Picture
 from bot.domain.whitepaper import colours
-from bot.paper_import.word.drafts import apply_word_edits
 from bot.services.practices import images
 from bot.services.whitepaper import editions as whitepaper
 from bot.services.whitepaper import publishing
@@ -24,7 +23,7 @@ from templates.whitepaper.documents.word import render_docx
 from support.corrected_paper import NIGHT_LINE, seed_records
 from support.factories_paper import AS_OF, make_practice, make_snapshot
 from support.printed_paper import paper, photo
-from support.word_editor import WordEditor
+from support.word_editor import WordEditor, reimport_word
 
 FIGURES = [f"{123_456_789 + column:,}.00" for column in range(11)]
 WIDE_TABLE = (
@@ -136,7 +135,7 @@ def test_wide_table_survives_word():
     sections = docx.Document(BytesIO(exported)).sections
     is_landscape = [section.page_width > section.page_height for section in sections]
     assert is_landscape == [False, True, False]
-    assert apply_word_edits(exported, markdown).markdown == markdown
+    assert reimport_word(exported, markdown).markdown == markdown
 
 
 @pytest.mark.slow

@@ -11,7 +11,6 @@ import pytest
 
 from bot.domain.whitepaper.markers import Region, split_regions
 from bot.paper_import.manuscript import from_word, split_chapters
-from bot.paper_import.word.drafts import apply_word_edits
 from templates.whitepaper.documents.pages import parse_html
 from templates.whitepaper.documents.sanitised_html import render_handwritten
 from templates.whitepaper.documents.word import render_docx
@@ -19,6 +18,7 @@ from templates.whitepaper.documents.word import render_docx
 from support import word_builder as w
 from support.printed_paper import paper
 from support.word_builder import WordBuilder, cell, item, para, row, run, table
+from support.word_editor import reimport_word
 
 _WORD = re.compile(r"w\d+x")
 _SUFFIXES = [
@@ -185,7 +185,7 @@ def markdown():
 def test_reimported_draft_loses_nothing_silently(markdown, seed):
     author = RandomAuthor(seed, WordBuilder(render_docx(markdown).content))
 
-    result = apply_word_edits(
+    result = reimport_word(
         author.word.save(*author.blocks(), after="The start."), markdown
     )
 

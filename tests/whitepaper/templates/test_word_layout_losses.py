@@ -9,12 +9,12 @@ from docx.shared import Mm
 from bot.domain.practices.images import Picture, pasted_name
 from bot.domain.whitepaper.reimport import LossKind
 from bot.paper_import.manuscript import from_word
-from bot.paper_import.word.drafts import apply_word_edits
 from templates.practices.image_files import shrink_image
 from templates.whitepaper.documents.word import render_docx
 
 from support import word_builder as w
 from support.printed_paper import SQUARE, paper, photo
+from support.word_editor import reimport_word
 
 PHOTO = photo((400, 400))  # printed 100 mm wide
 
@@ -71,10 +71,10 @@ def test_picture_of_the_draft_is_listed_only_once_resized():
     picture = Picture(name=pasted_name(content), alt="Ward", content=content)
     markdown = paper(f"![Ward]({picture.name})")
     document = docx.Document(BytesIO(render_docx(markdown, pictures=[picture]).content))
-    assert not apply_word_edits(saved(document), markdown).losses
+    assert not reimport_word(saved(document), markdown).losses
     document.inline_shapes[0].width //= 2
 
-    result = apply_word_edits(saved(document), markdown)
+    result = reimport_word(saved(document), markdown)
 
     assert result.losses == ((LossKind.RESIZED, "Ward"),)
     assert result.markdown == markdown
@@ -100,4 +100,4 @@ def test_chart_saved_in_another_format_is_not_measured():
     (name,) = [name for name in word.files if "media" in name]
     word.files[name] = b"a metafile"
 
-    assert not apply_word_edits(word.save(), markdown).losses
+    assert not reimport_word(word.save(), markdown).losses

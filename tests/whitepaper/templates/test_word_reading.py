@@ -13,7 +13,6 @@ from bot.domain.practices.images import MAX_BYTES, MAX_PIXELS
 from bot.domain.whitepaper.markers import Region, split_regions
 from bot.domain.whitepaper.reimport import LossKind
 from bot.paper_import.manuscript import from_word
-from bot.paper_import.word.drafts import apply_word_edits
 from templates.whitepaper.documents.word import render_docx
 from templates.whitepaper.import_losses import LOSS_LABELS
 
@@ -21,7 +20,7 @@ from support import word_builder as w
 from support.paths import DATA
 from support.printed_paper import SQUARE, paper
 from support.word_builder import WordBuilder, cell, item, para, row, run, table
-from support.word_editor import WordEditor
+from support.word_editor import WordEditor, reimport_word
 
 _DATA = DATA
 _BOLD = "<w:b/>"
@@ -204,7 +203,7 @@ def body(result, key="analysis"):
 
 @pytest.mark.parametrize(("blocks", "expected"), SUPPORTED.values(), ids=SUPPORTED)
 def test_supported_feature_is_converted(word, markdown, blocks, expected):
-    result = apply_word_edits(word.save(*blocks, after="The start."), markdown)
+    result = reimport_word(word.save(*blocks, after="The start."), markdown)
 
     assert body(result).startswith(f"The start.\n\n{expected}\n\nThe end.")
     assert (result.losses, result.notes) == ((), ())
@@ -214,7 +213,7 @@ def test_supported_feature_is_converted(word, markdown, blocks, expected):
 def test_unsupported_feature_is_reported_as_loss(
     word, markdown, blocks, expected, loss
 ):
-    result = apply_word_edits(word.save(*blocks, after="The start."), markdown)
+    result = reimport_word(word.save(*blocks, after="The start."), markdown)
 
     assert body(result).startswith(f"The start.\n\n{expected}\n\nThe end.")
     assert loss in result.losses
@@ -223,7 +222,7 @@ def test_unsupported_feature_is_reported_as_loss(
 def test_heading_in_a_style_of_ones_own_starts_a_chapter(word, markdown):
     data = word.save(para("Aims", style="Kapitel"), after="The start.")
 
-    result = apply_word_edits(data, markdown)
+    result = reimport_word(data, markdown)
 
     assert body(result).strip() == "The start."
     assert "\n## Aims\n\nThe end." in result.markdown
@@ -264,7 +263,7 @@ def test_new_note_has_text_and_reference(word, markdown, kind):
 
     data = word.save(para(run("Costs fell", _BOLD), mark), after="The start.")
 
-    result = apply_word_edits(data, markdown)
+    result = reimport_word(data, markdown)
     label = body(result).partition("**Costs fell**")[2].partition("\n")[0]
     assert label.startswith("[^note-")
     assert body(result).endswith(f"\n{label}: Page 12.\n")
@@ -275,7 +274,7 @@ def test_punctuation_edit_in_note_is_detected(word, markdown):
     notes = word.files["word/footnotes.xml"]
     word.files["word/footnotes.xml"] = notes.replace(b"1.5", b"15")
 
-    result = body(apply_word_edits(word.save(), markdown))
+    result = body(reimport_word(word.save(), markdown))
 
     assert "About 15 million." in result
     assert "1.5" not in result
@@ -284,7 +283,7 @@ def test_punctuation_edit_in_note_is_detected(word, markdown):
 def test_tracked_change_in_note_is_suggestion(word, markdown):
     mark = word.note("Page ", w.tracked("del", "12"), w.tracked("ins", "14"))
 
-    result = apply_word_edits(
+    result = reimport_word(
         word.save(para("Costs.", mark), after="The start."), markdown
     )
 
@@ -306,7 +305,7 @@ def test_tracked_move_is_one_suggestion(word, markdown):
         tracked_move("moveFrom"),
     )
 
-    result = apply_word_edits(word.save(*blocks, after="The start."), markdown)
+    result = reimport_word(word.save(*blocks, after="The start."), markdown)
 
     assert "Middle.\n\nMore.\n\nMoved." in body(result)
     (note,) = result.notes
@@ -318,7 +317,7 @@ def test_comment_on_empty_paragraph_is_kept(exported, markdown):
     empty = word.find("The start.").insert_paragraph_before()
     word.document.add_comment(empty.add_run(), text="Add a story.", author="An editor")
 
-    (note,) = apply_word_edits(word.save(), markdown).notes
+    (note,) = reimport_word(word.save(), markdown).notes
 
     assert (note.by, note.said) == ("An editor", "Add a story.")
 
@@ -327,7 +326,7 @@ def test_header_edit_is_reported_as_loss(exported, markdown):
     word = WordEditor(exported)
     word.document.sections[0].header.paragraphs[0].text = "Confidential"
 
-    assert apply_word_edits(word.save(), markdown).losses == (
+    assert reimport_word(word.save(), markdown).losses == (
         (LossKind.MARGIN, "Confidential"),
     )
 
@@ -354,7 +353,7 @@ def first_release():
 
 
 def test_first_release_draft_round_trips(first_release):
-    result = apply_word_edits(*first_release)
+    result = reimport_word(*first_release)
 
     assert (result.markdown, result.notes, result.losses) == (first_release[1], (), ())
 
@@ -363,7 +362,7 @@ def test_first_release_draft_imports_edits(first_release):
     word = WordEditor(first_release[0])
     word.append("Our method.", " In short.")
 
-    result = apply_word_edits(word.save(), first_release[1])
+    result = reimport_word(word.save(), first_release[1])
 
     assert result.markdown == first_release[1].replace(
         "Our method.", "Our method. In short."

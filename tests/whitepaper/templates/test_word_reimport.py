@@ -14,13 +14,12 @@ from bot.domain.common.errors import ImportRejectedError
 from bot.domain.whitepaper.editions import COVERAGE
 from bot.domain.whitepaper.markers import parse_draft
 from bot.paper_import.word.bookmarks import snapshot_of
-from bot.paper_import.word.drafts import apply_word_edits
 from bot.paper_import.word.reader import read_word
 from templates.whitepaper.documents.word import render_docx
 
 from support.paths import DATA
 from support.printed_paper import ANALYSIS, SQUARE, paper, photo
-from support.word_editor import WordEditor
+from support.word_editor import WordEditor, reimport_word
 
 _ADDRESS = "<https://example.org/a?b=1&c=2>"
 _WORDS = ("zebras and nurses", "one region", "Ärzte in Łódź", "money, at last")
@@ -49,7 +48,7 @@ def changed_lines(before, after):
 
 
 def test_unedited_file_changes_nothing(exported, markdown):
-    result = apply_word_edits(exported, markdown)
+    result = reimport_word(exported, markdown)
 
     assert result.markdown == markdown
     assert result.notes == ()
@@ -92,7 +91,7 @@ def test_unedited_file_changes_nothing(exported, markdown):
 def test_edit_keeps_surrounding_markup(word, markdown, words, expected):
     word.append(words, " More.")
 
-    result = apply_word_edits(word.save(), markdown)
+    result = reimport_word(word.save(), markdown)
 
     assert changed_lines(markdown, result.markdown) == expected
     assert result.notes == ()
@@ -102,7 +101,7 @@ def test_table_keeps_columns(word, markdown):
     cell = word.document.tables[0].cell(1, 1)
     cell.paragraphs[0].runs[0].text = "a | b"
 
-    result = apply_word_edits(word.save(), markdown)
+    result = reimport_word(word.save(), markdown)
 
     assert changed_lines(markdown, result.markdown) == [
         "- | Late dialogue | contracting authority | 3 |",
@@ -114,7 +113,7 @@ def test_paragraphs_are_added_and_deleted(word, markdown):
     word.add_before("What helps", "Somebody added *this*.")
     word.delete("The end.")
 
-    result = apply_word_edits(word.save(), markdown)
+    result = reimport_word(word.save(), markdown)
 
     assert changed_lines(markdown, result.markdown) == [
         "+ Somebody added \\*this\\*.",
@@ -125,7 +124,7 @@ def test_paragraphs_are_added_and_deleted(word, markdown):
 def test_edited_practice_keeps_its_id(word, markdown):
     word.replace("Doctors on screens (P-2)", "Doctors on television (P-2)")
 
-    result = apply_word_edits(word.save(), markdown)
+    result = reimport_word(word.save(), markdown)
 
     assert changed_lines(markdown, result.markdown) == [
         "- #### Doctors on screens (P-2) {#p-2}",
@@ -137,7 +136,7 @@ def test_tracked_changes_and_comments_keep_authors(word, markdown):
     word.track("The end.", " Or not.", author="A reviewer")
     word.comment("A quotation", "Whose?", author="An editor")
 
-    result = apply_word_edits(word.save(), markdown)
+    result = reimport_word(word.save(), markdown)
 
     assert result.markdown == markdown
     assert [
@@ -152,7 +151,7 @@ def test_tracked_paragraphs_become_suggestions(word, markdown):
     word.track_deletion("The end.", author="A reviewer")
     word.track_paragraph("A quotation", "A new beginning.", author="An editor")
 
-    result = apply_word_edits(word.save(), markdown)
+    result = reimport_word(word.save(), markdown)
 
     assert result.markdown == markdown
     assert [(note.by, note.before, note.after) for note in result.notes] == [
@@ -168,19 +167,19 @@ def test_picture_is_added_kept_and_removed(word, markdown):
         if paragraph.text == "The end."
     )
     end.insert_paragraph_before().add_run().add_picture(BytesIO(photo()))
-    result = apply_word_edits(word.save(), markdown)
+    result = reimport_word(word.save(), markdown)
     (new,) = result.pictures
     assert f"+ ![Picture]({new.name})" in changed_lines(markdown, result.markdown)
 
     pictures = [replace(SQUARE, name=COVERAGE), new]
     reopened = WordEditor(render_docx(result.markdown, pictures=pictures).content)
-    assert apply_word_edits(reopened.save(), result.markdown) == replace(
+    assert reimport_word(reopened.save(), result.markdown) == replace(
         result, pictures=(), losses=()
     )
 
     drawing = reopened.document.inline_shapes[-1]._inline
     drawing.getparent().remove(drawing)
-    without_picture = apply_word_edits(reopened.save(), result.markdown).markdown
+    without_picture = reimport_word(reopened.save(), result.markdown).markdown
     assert changed_lines(result.markdown, without_picture) == [
         f"- ![Picture]({new.name})"
     ]
@@ -191,7 +190,7 @@ def test_macros_are_ignored(exported, markdown):
     with zipfile.ZipFile(output, "a") as file:
         file.writestr("word/vbaProject.bin", b"a macro")
 
-    assert apply_word_edits(output.getvalue(), markdown).markdown == markdown
+    assert reimport_word(output.getvalue(), markdown).markdown == markdown
 
 
 def test_deleted_heading_and_moved_paragraph_lose_no_text(word, markdown):
@@ -210,7 +209,7 @@ def test_deleted_heading_and_moved_paragraph_lose_no_text(word, markdown):
     )
     last._p.getparent().remove(last._p)
 
-    result = apply_word_edits(word.save(), markdown)
+    result = reimport_word(word.save(), markdown)
 
     assert "The end. Moved." in result.markdown
     assert f"## {last.text}" not in result.markdown
@@ -221,7 +220,7 @@ def test_libreoffice_file_is_imported():
     markdown = (_DATA / "edited_paper.md").read_text("utf-8")
     data = (_DATA / "edited_in_libreoffice.docx").read_bytes()
 
-    result = apply_word_edits(data, markdown)
+    result = reimport_word(data, markdown)
 
     assert snapshot_of(data)
     assert changed_lines(markdown, result.markdown) == [
@@ -246,7 +245,7 @@ def test_random_edits_lose_no_sentence(word, markdown, seed):
         sentences = [text for text in sentences if text not in removed]
         sentences += [sentence] if sentence not in removed else []
 
-    result = apply_word_edits(word.save(), markdown)
+    result = reimport_word(word.save(), markdown)
 
     output = "\n".join([result.markdown, *(note.after for note in result.notes)])
     assert [text for text in sentences if text not in output] == []
