@@ -18,6 +18,7 @@ from typing import Annotated
 
 from dateutil.relativedelta import relativedelta
 
+from bot.domain.common.diff import word_set_similarity
 from bot.domain.common.errors import InvalidTransitionError
 from bot.domain.common.folding import fold
 from bot.domain.common.records import (
@@ -422,14 +423,8 @@ def find_counterparts(
 
 
 def text_similarity(first: str, second: str) -> int:
-    """Return the similarity of two texts, from 0 to 100.
-
-    token_set_ratio ignores order and repetition and tolerates endings (robot, robots);
-    https://rapidfuzz.github.io/RapidFuzz/Usage/fuzz.html.
-    """
-    from rapidfuzz import fuzz  # noqa: PLC0415 - only now: the start stays quick
-
-    return round(fuzz.token_set_ratio(_keywords(first), _keywords(second)))
+    """Return the similarity of two texts, from 0 to 100."""
+    return round(word_set_similarity(_keywords(first), _keywords(second)))
 
 
 @lru_cache(maxsize=2000)

@@ -2,9 +2,9 @@
 
 import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
-from difflib import get_close_matches
 from typing import NamedTuple
 
+from bot.domain.common.diff import suggestions
 from bot.domain.common.permissions import TABLE, Permission, Role
 from templates.common.messages import Post, blocks_of, button, pack_lines, paragraph
 from templates.common.text import mrkdwn
@@ -114,7 +114,7 @@ class Help:
     def nearest(self, command: str, word: str) -> str | None:
         """Return the subcommand that is closest to a mistyped word."""
         words = self.subcommands(command)
-        return next(iter(get_close_matches(word.lower(), words, n=1, cutoff=0.6)), None)
+        return next(iter(suggestions(word.lower(), words, min_share=0.6)), None)
 
     def unknown(self, command: str, word: str) -> Post:
         """Reply to an unknown subcommand with the closest one and how to get help."""

@@ -1,15 +1,18 @@
-"""Fast diff of long texts.
+"""Diffs of texts, and measures of similarity. Each feature has its own thresholds.
 
 `difflib` is quadratic: a draft with thousands of edited practices took minutes. Long
 lists are therefore first split at items that occur exactly once in both (patience
 diff), and only the short runs in between go to `difflib`.
 """
 
+# rapidfuzz is slow to import, so it is loaded on first use.
+# ruff: noqa: PLC0415
+
 import re
 from bisect import bisect_left
 from collections import Counter
-from collections.abc import Hashable, Iterator, Sequence
-from difflib import SequenceMatcher
+from collections.abc import Hashable, Iterable, Iterator, Sequence
+from difflib import SequenceMatcher, get_close_matches
 from enum import StrEnum
 from typing import NamedTuple
 
@@ -46,13 +49,6 @@ def changed_ranges(old: Items, new: Items) -> Iterator[DiffRange]:
             yield DiffRange(at, same.start, new_at, same.new_start)
         at = same.end
         new_at = same.new_end
-
-
-def similarity(one: str, other: str) -> float:
-    """Return how alike two texts are, in per cent."""
-    from rapidfuzz.fuzz import ratio  # noqa: PLC0415 - not at the start
-
-    return ratio(one, other)
 
 
 def pair_paragraphs(
@@ -235,3 +231,50 @@ def diff_tokens(old: Sequence[str], new: Sequence[str]) -> tuple[DiffSegment, ..
     return tuple(
         DiffSegment(change, "".join(words)) for change, words in segments if any(words)
     )
+
+
+def similarity(one: Sequence[str], other: Sequence[str], cutoff: float = 0) -> float:
+    """Rate two texts or word lists in per cent; below ``cutoff``, stop early with 0."""
+    from rapidfuzz.fuzz import ratio
+
+    return ratio(one, other, score_cutoff=cutoff)
+
+
+def similarities(
+    text: str, others: Sequence[str], cutoff: float, *, is_partial: bool = False
+) -> dict[int, float]:
+    """Return the similarities of at least ``cutoff`` by index, faster than a loop.
+
+    With ``is_partial``, only the closest part of the longer text counts.
+    """
+    from rapidfuzz import fuzz, process
+
+    scorer = fuzz.partial_ratio if is_partial else fuzz.ratio
+    matches = process.extract_iter(text, others, scorer=scorer, score_cutoff=cutoff)
+    return {index: score for _, score, index in matches}
+
+
+def word_set_similarity(one: str, other: str) -> float:
+    """Like ``similarity``, but ignore the order and repetition of words."""
+    from rapidfuzz.fuzz import token_set_ratio
+
+    return token_set_ratio(one, other)
+
+
+def edit_distance(one: Sequence[str], other: Sequence[str]) -> int:
+    """Count the items to insert, delete or replace to get from one to the other."""
+    from rapidfuzz.distance import Levenshtein
+
+    return Levenshtein.distance(one, other)
+
+
+def count_typos(one: str, other: str) -> int:
+    """Like ``edit_distance``, but swapping two adjacent letters counts once."""
+    from rapidfuzz.distance import OSA
+
+    return OSA.distance(one, other)
+
+
+def suggestions(text: str, names: Iterable[str], min_share: float) -> list[str]:
+    """Return up to three names for "Did you mean", best first."""
+    return get_close_matches(text, names, n=3, cutoff=min_share)

@@ -6,7 +6,12 @@ from collections.abc import Callable, Hashable, Iterator, Sequence
 from itertools import product
 from typing import NamedTuple, TypeVar
 
-from bot.domain.common.diff import changed_ranges, equal_ranges, similarity
+from bot.domain.common.diff import (
+    changed_ranges,
+    edit_distance,
+    equal_ranges,
+    similarity,
+)
 from bot.domain.common.sentence_moves import reworded, trace_sentences, unique_sentences
 
 T = TypeVar("T", bound=Hashable)
@@ -160,12 +165,11 @@ def _choose(base: str, ours: str, theirs: str) -> Merged:
 
 def _includes(base: str, larger: str, smaller: str) -> bool:
     """Whether a shortest way from the base to ``larger`` leads through ``smaller``."""
-    from rapidfuzz.distance.Levenshtein import distance  # noqa: PLC0415 - not at the start
-
     start = base.split()
     middle = smaller.split()
     end = larger.split()
-    return distance(start, middle) + distance(middle, end) == distance(start, end)
+    detour = edit_distance(start, middle) + edit_distance(middle, end)
+    return detour == edit_distance(start, end)
 
 
 def _merge(

@@ -8,10 +8,10 @@ or lookalike letters (a Cyrillic ``a`` in a Latin word; see Unicode Technical St
 import re
 import unicodedata
 from collections.abc import Collection, Hashable, Iterable, Mapping
-from difflib import get_close_matches
 from functools import lru_cache
 from typing import TypeVar
 
+from bot.domain.common.diff import suggestions
 from bot.domain.common.folding import fold
 from bot.domain.common.text import normalise_line
 
@@ -160,9 +160,7 @@ def similar(text: str, candidates: Iterable[str]) -> list[str]:
     """Return up to three similar names, best first."""
     names = {min(keys(name), default=""): name for name in candidates}
     target = min(keys(text), default="")
-    return [
-        names[key] for key in get_close_matches(target, names, n=3, cutoff=_SIMILARITY)
-    ]
+    return [names[key] for key in suggestions(target, names, _SIMILARITY)]
 
 
 def slug(text: str, limit: int, separator: str = "-") -> str:

@@ -4,11 +4,10 @@ import re
 from collections.abc import Collection
 from dataclasses import dataclass, replace
 from datetime import date
-from difflib import get_close_matches
 from functools import cache
 from typing import Any
 
-from bot.domain.common import nuts
+from bot.domain.common import diff, nuts
 from bot.domain.common.countries import COUNTRIES, to_nuts_prefix
 from bot.domain.common.dates import first_day
 from bot.domain.common.form_input import FormReader, read_form
@@ -82,9 +81,7 @@ def check_zone(name: str) -> str | None:
     """Return the error message for an invalid IANA time zone, or None."""
     if name in _zones():
         return None
-    similar = get_close_matches(
-        _zone_key(name), _zones_by_key(), n=1, cutoff=_SIMILARITY_CUTOFF
-    )
+    similar = diff.suggestions(_zone_key(name), _zones_by_key(), _SIMILARITY_CUTOFF)
     example = "Please enter one such as Europe/Brussels."
     hint = f"Did you mean {_zones_by_key()[similar[0]]}?" if similar else example
     return f"I don't recognise this time zone. {hint}"

@@ -11,6 +11,7 @@ from dataclasses import replace
 from itertools import product
 
 from bot.domain.actions import ALL_CLUSTERS, ActionItem
+from bot.domain.common import diff
 from bot.domain.meetings import Meeting, MinutesStatus
 from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.minutes.drafts import (
@@ -138,10 +139,8 @@ def _pair_with_earlier(
 
 def _is_reworded(new: str, old: str) -> bool:
     """Whether only a small part of a longer text is replaced: "Porto" by "Lisbon"."""
-    from rapidfuzz.distance import Indel  # noqa: PLC0415 - keeps the start quick
-
     words = old.split()
-    kept = Indel.normalized_similarity(new.split(), words)
+    kept = diff.similarity(new.split(), words) / 100
     return len(words) >= _MIN_REWORDED and kept >= _MIN_SHARE_KEPT
 
 

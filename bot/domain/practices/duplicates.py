@@ -7,6 +7,7 @@ triggers a question; the author decides.
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
+from bot.domain.common import diff
 from bot.domain.common.words import joined_words_of
 from bot.domain.practices.content import PracticeContent
 
@@ -117,18 +118,7 @@ def _title_scores(target: Gist, columns: Iterable[Sequence[str]]) -> dict[int, f
 
 
 def _scores(text: str, column: Sequence[str], cutoff: float) -> dict[int, float]:
-    """Return the scores of at least ``cutoff``, by index.
-
-    The loop over thousands of texts runs inside rapidfuzz.
-    """
-    from rapidfuzz import fuzz, process  # noqa: PLC0415 - only now: the start stays quick
-
-    if not text:
-        return {}
-    matches = process.extract(
-        text, column, scorer=fuzz.ratio, score_cutoff=cutoff, limit=None
-    )
-    return {index: ratio for _, ratio, index in matches}
+    return diff.similarities(text, column, cutoff) if text else {}
 
 
 def _sorted_words(text: str) -> str:
@@ -169,8 +159,6 @@ def _ratio(first: str, second: str, cutoff: float = 0.0) -> float:
 
     Scores below ``cutoff`` are returned as 0, which is faster.
     """
-    from rapidfuzz import fuzz  # noqa: PLC0415 - only now: the start stays quick
-
     if not first or not second:
         return 0.0
-    return fuzz.ratio(first, second, score_cutoff=max(cutoff, 0.0))
+    return diff.similarity(first, second, max(cutoff, 0.0))

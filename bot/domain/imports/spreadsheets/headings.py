@@ -10,6 +10,7 @@ from collections.abc import Mapping
 from functools import cache, lru_cache
 
 from bot.domain.actions import ActionStatus
+from bot.domain.common.diff import similarities
 from bot.domain.common.folding import fold
 
 _VOCABULARY = """
@@ -170,8 +171,6 @@ def normalise_heading(text: str) -> str:
 @lru_cache(maxsize=2048)
 def meanings(heading: str) -> Mapping[str, float]:
     """Return a heading's possible meanings with scores; its first word weighs most."""
-    from rapidfuzz import fuzz, process  # noqa: PLC0415 - lazy, for a fast start
-
     words = normalise_heading(heading[:200])
     scores = dict[str, float]()
     for meaning, weight, pattern in _patterns():
@@ -184,10 +183,9 @@ def meanings(heading: str) -> Mapping[str, float]:
             scores[meaning] = max(score, scores.get(meaning, 0))
     if scores:
         return scores
-    closest = process.extractOne(
-        words, _FUZZY_HEADINGS, scorer=fuzz.ratio, score_cutoff=85
-    )
-    return meanings(closest[0]) if closest else {}
+    close = similarities(words, _FUZZY_HEADINGS, cutoff=85)
+    best = max(close, key=close.__getitem__, default=None)
+    return {} if best is None else meanings(_FUZZY_HEADINGS[best])
 
 
 @cache

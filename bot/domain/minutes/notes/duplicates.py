@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import TypeVar
 
+from bot.domain.common.diff import count_typos
 from bot.domain.common.folding import fold_aligned
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.models import (
@@ -199,7 +200,5 @@ def similarity(first: Keywords, second: Keywords) -> float:
 
 
 def _is_typo(word: str, others: Keywords) -> bool:
-    from rapidfuzz.distance import OSA  # noqa: PLC0415 - keeps the start quick
-
     is_long = word.isalpha() and word[3:]
-    return bool(is_long) and any(OSA.distance(word, other) == 1 for other in others)
+    return bool(is_long) and any(count_typos(word, other) == 1 for other in others)

@@ -12,6 +12,7 @@ from itertools import takewhile
 from math import log
 from typing import NamedTuple
 
+from bot.domain.common.diff import count_typos, similarities
 from bot.domain.common.words import SearchQuery
 from bot.domain.overview.search.glossary import related_words
 
@@ -127,8 +128,6 @@ def _forms(word: str) -> Iterator[str]:
 
 def similarity(needle: str, word: str) -> float:
     """Rate from 0 to 1 how likely it is that the two words mean the same."""
-    from rapidfuzz.distance import OSA  # noqa: PLC0415 - slow to import
-
     if needle == word:
         return 1
     if not (needle.isalpha() and word.isalpha()):
@@ -142,7 +141,7 @@ def similarity(needle: str, word: str) -> float:
     ratings = [0.0]
     if _has_same_stem(first, second):
         ratings.append(_STEM_SIMILARITY)
-    close = max(map(OSA.normalized_similarity, (needle, first), (word, second)))
+    close = max(_correct_share(needle, word), _correct_share(first, second))
     if close >= _MIN_TYPO_SIMILARITY:
         # People rarely mistype the first letter.
         ratings.append(close * (0.95 if first[0] == second[0] else 0.7))
@@ -153,6 +152,10 @@ def similarity(needle: str, word: str) -> float:
     return max(ratings)
 
 
+def _correct_share(one: str, other: str) -> float:
+    return 1 - count_typos(one, other) / max(len(one), len(other))
+
+
 def variants(
     query: SearchQuery, vocabulary: Mapping[str, int], documents: int
 ) -> list[Variant]:
@@ -161,19 +164,14 @@ def variants(
     ``vocabulary`` says how many of the group's ``documents`` use each candidate word.
     A compound with several known parts gives one term per part.
     """
-    from rapidfuzz import fuzz, process  # noqa: PLC0415 - slow to import
-
     words = sorted(vocabulary)
     skeletons = list(map(_skeleton, words))
     terms: list[dict[str, float]] = []
     for needle in query.words:
-        close = process.extract_iter(
-            _skeleton(needle),
-            skeletons,
-            scorer=fuzz.partial_ratio,
-            score_cutoff=_MIN_OVERLAP,
+        close = similarities(
+            _skeleton(needle), skeletons, _MIN_OVERLAP, is_partial=True
         )
-        ratings = {words[at]: similarity(needle, words[at]) for _, _, at in close}
+        ratings = {words[at]: similarity(needle, words[at]) for at in close}
         for group in related_words(needle) or [()]:
             for form in (form for word in group for form in _forms(word)):
                 if form in vocabulary:
