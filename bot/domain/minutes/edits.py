@@ -5,7 +5,8 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from bot.domain.common.diff import DiffRange, changed_ranges
+from bot.domain.common.diff import changed_ranges
+from bot.domain.common.merging import merge_texts
 from bot.domain.minutes.models import LATER_ADDITIONS, MinutesVersion
 from bot.domain.minutes.text import normalise_spacing
 
@@ -18,6 +19,8 @@ _GENERATED_END = re.compile(
 )
 _ATTENDANCE = re.compile(r"(?s)\n## Present\n.*?(?=\n## |\Z)")
 _LATER_SECTION = re.compile(rf"(?s)\n\n{LATER_ADDITIONS}\n.*?(?=\n\n## |\Z)")
+_ENTRY = re.compile(r"(?m)^[-*| ]+([AD]-\d+).*")
+_TAG = re.compile(r"\0(?:[AD]-\d+)?\0")
 
 
 class MergedText(NamedTuple):
@@ -52,19 +55,22 @@ def keep_edits(composed: str, versions: Sequence[MinutesVersion]) -> MergedText:
     texts = edited_text(versions)
     if texts is None:
         return MergedText(composed)
-    original, edited, new = (text.split("\n") for text in (*texts, composed))
-    changes = _replacements(original, new)
-    merged = dict(changes)
-    replaced = 0
-    for span, lines in _replacements(original, edited).items():
-        overlapping = [other for other in changes if _overlap(span, other)]
-        if not overlapping:
-            merged[span] = lines
-        elif not set(lines) <= set(new):
-            replaced += 1
-    for (start, end), lines in sorted(merged.items(), reverse=True):
-        original[start:end] = lines
-    return MergedText(normalise_spacing("\n".join(original)), replaced)
+    refs = set(_ENTRY.findall(texts[0]))
+    merged = merge_texts(*(_tagged(text, refs) for text in (*texts, composed)))
+    conflicts = changed_ranges(merged.ours.split("\n"), merged.theirs.split("\n"))
+    body = normalise_spacing(_TAG.sub("", merged.theirs))
+    return MergedText(body, len([*conflicts]))
+
+
+def _tagged(text: str, refs: set[str]) -> str:
+    """Tag words with their entry's number, so that no edit passes to another entry."""
+
+    def tag(entry: re.Match[str]) -> str:
+        line = entry[0]
+        return line.replace(" ", f" \0{entry[1]}\0") if entry[1] in refs else line
+
+    # Otherwise, deleting a list's first item would pass its blank line to the second.
+    return _ENTRY.sub(tag, text).replace("\n\n- ", "\n\0\0\n- ")
 
 
 def from_notes(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
@@ -106,29 +112,6 @@ def is_from_notes(version: MinutesVersion) -> bool:
     if version.notes_import:
         return version.notes_import.has_text
     return version.reason.startswith(FROM_NOTES)  # saved by an earlier release
-
-
-def _replacements(
-    old: Sequence[str], new: Sequence[str]
-) -> dict[tuple[int, int], Sequence[str]]:
-    """Map ranges of old lines to their new lines, one line at a time if possible."""
-    spans: list[DiffRange] = []
-    for span in changed_ranges(old, new):
-        size = span.end - span.start
-        if size != span.new_end - span.new_start:
-            spans.append(span)
-            continue
-        for offset in range(size):
-            start = span.start + offset
-            new_start = span.new_start + offset
-            spans.append(DiffRange(start, start + 1, new_start, new_start + 1))
-    return {
-        (span.start, span.end): new[span.new_start : span.new_end] for span in spans
-    }
-
-
-def _overlap(one: tuple[int, int], other: tuple[int, int]) -> bool:
-    return one == other or (one[0] < other[1] and other[0] < one[1])
 
 
 def last_step(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:

@@ -114,6 +114,33 @@ def test_edits_are_kept_unless_notes_change_the_same_line(
     assert keep_edits(composed, versions) == (expected, replaced)
 
 
+FIRST = "\n- **A-1** Book the room (Piet, 5 May)"
+SECOND = "\n- **A-2** Send the slides (Anna, 9 May)"
+
+
+@pytest.mark.parametrize(
+    ("edit", "correction", "is_kept"),
+    [
+        (("well", "badly"), ("Jo", "Anna"), True),
+        (("5 May", "5 June"), ("Book", "Find"), True),
+        ((FIRST, ""), ("slides", "photos"), True),
+        ((FIRST, ""), (SECOND, ""), True),
+        ((FIRST, ""), ("Book", "Find"), False),
+        (("5 May", "5 June"), ("A-1** Book the room", "A-3** Call the mayor"), False),
+    ],
+)
+def test_edits_merge_by_words_but_stay_with_their_entry(edit, correction, is_kept):
+    body = f"## Actions\n{FIRST}{SECOND}\n\n## Notes\n\nJo reported. It went well."
+    composed = body.replace(*correction)
+    versions = [
+        MinutesVersion(revision=1, body=body, sha256="", reason="From notes"),
+        MinutesVersion(revision=2, body=body.replace(*edit), sha256=""),
+    ]
+
+    expected = (composed.replace(*edit), 0) if is_kept else (composed, 1)
+    assert keep_edits(composed, versions) == expected
+
+
 FIRST, SECOND, THIRD = (date(2027, 2, day) for day in (1, 2, 3))
 
 
