@@ -19,6 +19,7 @@ T = TypeVar("T", bound=Hashable)
 _WORD = re.compile(r"[^\S\n]*\S+|[^\S\n]+|\n")
 # Likewise a line. If line breaks matched on their own, they would pair the wrong lines.
 _LINE = re.compile(r"\n*[^\n]+")
+# Cuts at every stop, unlike `sentences.py`, so a piece is the same wherever it moves.
 _SENTENCE = re.compile(r"[^\n.!?]+")
 # A word that ends a sentence, a line break or a whole line.
 _SENTENCE_END = re.compile(r"[.!?][\"'”\u2019)*_]*\Z|\A\n")

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 
 from bot.domain.common.diff import similarity
 
+# Unlike `sentences.py`, this ignores the next word, which changes with every move.
 _SENTENCE = re.compile(r"\S.*?(?:(?<=[.!?])(?= )|$)", re.MULTILINE)
 # "They rarely have an engineer" and "They seldom employ an engineer" score 68 per cent.
 _MIN_SIMILARITY = 60

@@ -8,6 +8,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
 
 from bot.domain.common.errors import NotFoundError
+from bot.domain.common.sentences import sentence_spans
 from bot.domain.common.text import normalise_line, shorten
 from bot.domain.practices import is_slack_message
 from bot.domain.practices.content import FIELDS, FORMATTABLE, LABELS
@@ -67,7 +68,6 @@ _PAGE_CHARS_WITH_PICTURE = 1300
 _LINE_END_CHARS = 50  # most of a line may stay empty
 _SHEET_FIELDS = ("problem", "description", "evidence", "difficulties", "transfer")
 _BOX_FRAME = re.compile(r"(?s)\A<article.*?</h\d>|</article>\Z")
-_SENTENCE_END = re.compile(r"\w{4}[.!?](?= [A-Z]|\n)")
 _MAX_RESULT_SHARE = 0.75
 _SEE_PAPER = "See the white paper for the full results."
 _NO_CONTENT = (
@@ -258,9 +258,9 @@ def _truncate(text: str, limit: int) -> str:
     """Return the whole sentences that fit, or cut mid-sentence if they are too few."""
     if _size(text) <= limit:
         return text
-    for end in reversed([*_SENTENCE_END.finditer(text[:limit])]):
-        excerpt = f"{text[: end.end()]} {OMISSION}"
-        if limit / 2 < _size(excerpt) <= limit:
+    for _, end in reversed([*sentence_spans(text)]):
+        excerpt = f"{text[:end]} {OMISSION}"
+        if text[end - 1] in ".!?" and limit / 2 < _size(excerpt) <= limit:
             return excerpt
     return shorten(normalise_line(text), limit)
 

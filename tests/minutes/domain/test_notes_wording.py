@@ -255,3 +255,10 @@ def test_headers_and_signature_addresses_are_removed():
 def test_times_of_a_meeting_are_not_email_headers():
     notes = "From: 14:00\nTo: 15:30\nDate: 12 January 2027"
     assert without_headers(notes) == notes
+
+
+@pytest.mark.parametrize("news", ["Costs rose by 38 %.", "Members fell from 9 to 7."])
+def test_sentence_after_a_figure_stands_alone(news):
+    decision = "It was decided to raise the fee."
+
+    assert ticked_decisions(f"{news} {decision}") == [decision]

@@ -104,6 +104,12 @@ def test_shortened_description_is_marked():
     assert "on board. (…)" in slide_texts(draft)[-2]
 
 
+def test_booklet_is_not_cut_at_an_abbreviation():
+    draft = draft_with(description="Each visit costs approx. EUR 50. " * 100)
+
+    assert "50. (…)" in booklet(draft)
+
+
 def test_lessons_learnt_are_not_presented_as_a_success():
     draft = draft_with(label=PracticeLabel.LESSONS_LEARNT)
 

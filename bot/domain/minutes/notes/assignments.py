@@ -8,7 +8,7 @@ from bot.domain.minutes.notes.actions import ActionReader
 from bot.domain.minutes.notes.attendees import is_office
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, ProposedAction
 from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
-from bot.domain.minutes.notes.prose import SENTENCE_END
+from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.vocabulary import mentions
 
 _OWNER = r"(?:[A-Z]{2,3}|Clerk|All)"
@@ -52,7 +52,7 @@ def assigned_actions(
     paragraph: str, owners: tuple[str, ...], reader: ActionReader
 ) -> list[ProposedAction]:
     """Return an action for each owner who has a sentence, or else one for them all."""
-    sentences = SENTENCE_END.split(paragraph)[-_MAX_SENTENCES:]
+    sentences = split_statements(paragraph)[-_MAX_SENTENCES:]
     tasks = [at for at, sentence in enumerate(sentences) if _has_task(sentence)]
     shares: dict[tuple[int, ...], tuple[str, ...]] = {}
     for owner in owners:
@@ -75,7 +75,7 @@ def gives_task(paragraph: str, margin: str) -> bool:
     owners = set(re.findall(_OWNER, margin))
     return any(
         owners.intersection(re.findall(_OWNER, sentence)) and _has_task(sentence)
-        for sentence in SENTENCE_END.split(paragraph[:MAX_ITEM_LENGTH])
+        for sentence in split_statements(paragraph[:MAX_ITEM_LENGTH])
     )
 
 

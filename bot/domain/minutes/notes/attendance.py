@@ -17,7 +17,7 @@ from bot.domain.minutes.notes.attendees import (
 )
 from bot.domain.minutes.notes.lines import NotesLine
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, Attendee
-from bot.domain.minutes.notes.prose import SENTENCE_END
+from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.sections import (
     ATTENDANCE,
     NotesSection,
@@ -178,7 +178,7 @@ def _parse_text(
 ) -> Iterator[tuple[NotesSection, Attendee]]:
     stated = list(_parse_sentences(line.text[:MAX_LIST_LENGTH]))
     if stated and line.label:  # "Present: Anna, Piet. Jo sent apologies."
-        line = replace(line, text=SENTENCE_END.split(line.text)[0])
+        line = replace(line, text=split_statements(line.text)[0])
     is_list = section in ATTENDANCE and not line.text.endswith(":")
     is_group = " " not in line.text or mentions(f"{vocabulary.ROLL}$", line.text)
     is_word = line.is_title and not line.is_bullet and is_group
@@ -265,7 +265,7 @@ def _with_author(people: Iterable[Attendee], author: str) -> Iterator[Attendee]:
 
 def _parse_sentences(text: str) -> Iterator[tuple[NotesSection, Attendee]]:
     """Read "Present were Anna and Piet." and "Jo sent apologies."."""
-    for sentence in SENTENCE_END.split(text):
+    for sentence in split_statements(text):
         folded = fold_aligned(sentence[:MAX_ITEM_LENGTH])
         for section, source in _SENTENCES:
             if match := pattern(source).fullmatch(folded):

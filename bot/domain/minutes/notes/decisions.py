@@ -135,7 +135,7 @@ class DecisionCollector:
         if is_put_off or mentions(vote_words.OPENS_WITH_SETBACK, decision.text):
             self._untick_last()
         # In a table's cell, the outcome runs on after the wording.
-        _, *remarks = prose.SENTENCE_END.split(decision.text)
+        _, *remarks = prose.split_statements(decision.text)
         if is_resolution and any(map(_is_setback, remarks)):
             self._untick_last()
         for text in _BEFORE_RESULT.split(decision.text):
@@ -189,7 +189,7 @@ class DecisionCollector:
     def add_prose(self, paragraph: str, *, is_review: bool) -> None:
         """Add what the sentences of a paragraph decide."""
         self._is_new_paragraph = True
-        for sentence in prose.SENTENCE_END.split(paragraph):
+        for sentence in prose.split_statements(paragraph):
             text = sentence[:MAX_ITEM_LENGTH]
             is_question = text.endswith("?") and not motions.is_motion(text)
             has_words = any(map(str.isalpha, text)) and not mentions(_EMPTY_ITEM, text)
@@ -372,7 +372,7 @@ class DecisionCollector:
 
     def _tally(self) -> str:
         """Return the counts of the current vote, without its movers."""
-        sentences = prose.SENTENCE_END.split(self._formalities)
+        sentences = prose.split_statements(self._formalities)
         return " ".join(text for text in sentences if any(map(str.isdigit, text)))
 
     def _apply(self, result: str, *, is_carried: bool) -> None:

@@ -182,7 +182,7 @@ class ItemCollector:
         """Whether a line in a list is a recital, a motion or a vote, not an entry."""
         text = line.text[:MAX_ITEM_LENGTH]
         if self._section is NotesSection.REVIEW:
-            return any(map(self._is_business, prose.SENTENCE_END.split(text)))
+            return any(map(self._is_business, prose.split_statements(text)))
         if self._section is NotesSection.DECISIONS and (
             motions.is_formality(text) or vocabulary.mentions(_PUT_TO_VOTE, text)
         ):
@@ -436,7 +436,7 @@ class ItemCollector:
         # "Anna agreed to ask" is no decision, unless the meeting voted on it.
         has_vote = vocabulary.mentions(_VOTED, line.text)
         others = []
-        for sentence in prose.SENTENCE_END.split(line.text):
+        for sentence in prose.split_statements(line.text):
             is_statement = not (sentence[MAX_ITEM_LENGTH:] or sentence.endswith("?"))
             is_task = is_statement and self._is_commitment(sentence)
             if not is_task or has_vote or self._assembly.agrees(sentence):

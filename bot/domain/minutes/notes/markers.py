@@ -18,7 +18,7 @@ from bot.domain.minutes.notes.models import (
 )
 from bot.domain.minutes.notes.motions import is_put_off, result_of
 from bot.domain.minutes.notes.people import starts_with_verb
-from bot.domain.minutes.notes.prose import SENTENCE_END
+from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.vocabulary import pattern
 
 _MARKER = (
@@ -64,7 +64,7 @@ def marked_items(
             inside, _, after = body.partition(closing)
             is_prefix = not before and reader.people.names(inside)
             body = f"{inside}: {after.lstrip(' :-')}" if is_prefix and after else inside
-        sentence = SENTENCE_END.split(before or previous)[-1]
+        sentence = split_statements(before or previous)[-1]
         if marker.match["decision"]:
             decision = _decision(body, before, marker, text)
             is_draft = vocabulary.mentions(_ANNOUNCES_DRAFT, previous)
@@ -92,7 +92,7 @@ def split_after_markers(
 ) -> tuple[str, str]:
     """Split a marked text at the first other sentence after its last marker."""
     start = _markers(text, reader)[-1].item_start
-    sentences = SENTENCE_END.split(text[start:])
+    sentences = split_statements(text[start:])
     for at, sentence in enumerate(sentences[:MAX_ITEMS]):
         if at and is_other(sentence[:MAX_ITEM_LENGTH]):
             return text[:start] + " ".join(sentences[:at]), " ".join(sentences[at:])
@@ -106,7 +106,7 @@ def _markers(text: str, reader: ActionReader) -> list[_Marker]:
 
 def _decision(body: str, before: str, marker: _Marker, text: str) -> ProposedDecision:
     """Read a decision; in "The fee was AGREED as proposed" it is the whole sentence."""
-    lead = SENTENCE_END.split(before)[-1]
+    lead = split_statements(before)[-1]
     word = text[marker.match.start() : marker.item_start].strip()
     is_verb = word.isalpha() and lead[-1:].isalpha() and body[:1].islower()
     is_result = vocabulary.mentions(
@@ -137,7 +137,7 @@ def _bare_owners(body: str, marker: _Marker, reader: ActionReader) -> tuple[str,
     """Return the owners after a marker that has no task of its own: "Action: Anna"."""
     if marker.owners:
         return ()
-    first = SENTENCE_END.split(body)[0]
+    first = split_statements(body)[0]
     if marker.match.start() and (reader.people.is_person(first) or is_office(first)):
         body = first  # "... Action: Anna. The next sentence"
     names, _, day = body.rstrip(".").removesuffix(" to action").partition(" by ")

@@ -24,7 +24,7 @@ from bot.domain.minutes.notes.margins import with_margin_restored
 from bot.domain.minutes.notes.models import ParsedNotes, TextKind
 from bot.domain.minutes.notes.people import NameRecogniser
 from bot.domain.minutes.notes.places import Place
-from bot.domain.minutes.notes.prose import SENTENCE_END
+from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.sections import with_sections
 from bot.domain.minutes.notes.vocabulary import pattern
 
@@ -113,7 +113,7 @@ def sentences_of(text: str) -> list[str]:
     text = written_text(text) if places.is_template(text) else text
     lines = (line for line in read_lines(normalise_spaces(text)) if not line.level)
     passages = (cell for line in lines for cell in line.cells or [line.text])
-    found = (each for passage in passages for each in SENTENCE_END.split(passage))
+    found = (each for passage in passages for each in split_statements(passage))
     return list(dict.fromkeys(each for each in found if " " in each))
 
 

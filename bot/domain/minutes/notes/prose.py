@@ -1,29 +1,15 @@
 """Recognise decisions and commitments in ordinary sentences."""
 
 import re
+from itertools import pairwise
 
 from bot.domain.common.folding import fold_aligned
+from bot.domain.common.sentences import sentence_spans
 from bot.domain.group.owners import means_everyone
 from bot.domain.minutes.notes import motions, vocabulary, vote_words
 from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
-from bot.domain.minutes.notes.phrases import set_of
 from bot.domain.minutes.notes.vocabulary import pattern
 
-# A capital often follows these within a sentence: "approx. EUR 50", "inkl. Steuer".
-_ABBREVIATIONS = set_of("""Dr Ds Mr Ms Sr Mrs Mme Dhr Mw Mevr Sra Dña Rev Cllr Cllrs
-    Prof Hon St Nr approx incl excl max inkl exkl zzgl bzw ca ggf gem vgl Mio aprox""")
-# German writes ordinals with a full stop: "am 20. April", "die 12. Tagung".
-_BEFORE_ORDINAL = set_of("ab am bis das dem den der des die im und vom zum zur")
-_NO_END = "".join(
-    [
-        *(rf"(?<!\b{word}\.)" for word in _ABBREVIATIONS),
-        *(rf"(?<!\b(?i:{word}) \d\d\.)" for word in _BEFORE_ORDINAL),
-    ]
-)
-SENTENCE_END = re.compile(
-    r"(?:(?<=[\w)\"”%€]{2}[.!?])|(?<=\w[.!?][\"”])|(?<=\w-\d\.))"
-    rf"{_NO_END} (?=[A-ZÀ-Ý])"
-)
 _MAX_SUBJECT = 60
 _COMMITS = rf" (?:{vocabulary.WILL}|{vocabulary.WILL_IN_SENTENCE}) "
 _TENTATIVE = frozenset({"can", "could", "would", "should"})
@@ -47,6 +33,20 @@ _IMPERSONAL = (
 )
 _AGREED_OPINION = rf" (?:that )?(?:this|it) (?:(?:is|would be) )?{vocabulary.OPINION}\b"
 _MODAL = r"\b(?:will|would|shall|should|must)\b"
+
+
+def split_statements(text: str) -> list[str]:
+    """Split a text, even an empty one, before each sentence with a capital first.
+
+    "(Action Anna)" and "3 for, 2 against" stay with the sentence that they follow.
+    """
+    statements = []
+    done = 0
+    for (_, end), (start, _) in pairwise(sentence_spans(text)):
+        if text[end:start] == " " and text[start].isupper():
+            statements.append(text[done:end])
+            done = start
+    return [*statements, text[done:]]
 
 
 def mentions_decision(sentence: str) -> bool:

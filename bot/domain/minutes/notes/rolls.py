@@ -5,7 +5,7 @@ from collections.abc import Sequence
 
 from bot.domain.minutes.notes import attendees, vocabulary
 from bot.domain.minutes.notes.lines import NotesLine
-from bot.domain.minutes.notes.prose import SENTENCE_END
+from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.vocabulary import mentions
 
 _MAX_LABEL_WORDS = 7
@@ -32,7 +32,7 @@ def with_plain_label(text: str, below: NotesLine) -> str:
     Return nothing unless names follow, in the text or ``below`` it.
     """
     label, *rest = _LABEL_END.split(text[: attendees.MAX_LIST_LENGTH], maxsplit=1)
-    label = _BRACKETED.sub("", SENTENCE_END.split(label)[-1])
+    label = _BRACKETED.sub("", split_statements(label)[-1])
     names = "".join(rest).strip()
     # Without a colon, "Anna Berg - absent" is an entry and "Jo was present." is news.
     is_heading = label.count(" ") < _MAX_LABEL_WORDS and not re.search(

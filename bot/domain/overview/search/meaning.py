@@ -16,6 +16,7 @@ _PASSAGE_LENGTH = 300
 _OVERVIEW_LENGTH = 600
 # Each passage costs a run of the model and a stored vector, even in a very long record.
 _MAX_PASSAGES = 200
+# Stored vectors refer to passages by position, so this cannot follow `sentences.py`.
 _SENTENCE_END = re.compile(r"(?<=[.!?])\s+|\n+")
 # Lists of names have no meaning to compare, and are found by their words.
 _NAME_FIELDS = frozenset(
