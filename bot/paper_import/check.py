@@ -11,6 +11,7 @@ from datetime import date
 from functools import cached_property
 
 from bot.domain.common.diff import pair_paragraphs, similarity
+from bot.domain.common.folding import letters_only
 from bot.domain.common.merging import merge_order, merge_texts, moved_items
 from bot.domain.whitepaper import DRAFTING, Edition, Snapshot
 from bot.domain.whitepaper.assembly import assemble
@@ -493,12 +494,8 @@ def _saved_lines(record: RecordEdit) -> set[str]:
         key = FieldKey.parse(edit.key)
         if edit.is_saved and key and key.name not in FACTS:
             new = set(plain_lines(edit.result)) - set(plain_lines(edit.current))
-            lines.update(map(_letters, new))
+            lines.update(map(letters_only, new))
     return lines - {""}
-
-
-def _letters(text: str) -> str:
-    return "".join(filter(str.isalnum, text))
 
 
 def _is_relabelled(finding: GeneratedEdit, saved: Mapping[str, set[str]]) -> bool:
@@ -514,7 +511,7 @@ def _is_relabelled(finding: GeneratedEdit, saved: Mapping[str, set[str]]) -> boo
         return False
     is_bare_label = finding.after and finding.before.startswith(f"{finding.after} ")
     text = finding.before if is_bare_label else finding.after
-    return all(is_saved(_letters(line)) for line in text.split("\n"))
+    return all(is_saved(letters_only(line)) for line in text.split("\n"))
 
 
 def _is_place_implied(finding: GeneratedEdit, fields: Sequence[BodyEdit]) -> bool:

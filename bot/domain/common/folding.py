@@ -7,6 +7,7 @@ from functools import lru_cache
 from anyascii import anyascii
 
 _NOT_ASCII = re.compile(r"[^\x00-\x7f]+")
+_NO_LETTER = re.compile(r"[\W_]+")
 _ACCENTED = map(chr, range(0xC0, 0x250))
 _BASE_CHARACTERS = str.maketrans("\u2019\u2013\u2014", "'--") | str.maketrans(
     {letter: unicodedata.normalize("NFD", letter)[0] for letter in _ACCENTED}
@@ -33,6 +34,12 @@ def fold_for_search(text: str) -> str:
         decomposed = unicodedata.normalize("NFKD", text)
         text = _NOT_ASCII.sub(lambda match: _transliterate(match[0]), decomposed)
     return text.lower()
+
+
+def letters_only(text: str) -> str:
+    """Return the letters and digits of a text, which survive a word processor."""
+    # Most matches would be spaces, which ``replace`` removes several times faster.
+    return _NO_LETTER.sub("", text.replace(" ", ""))
 
 
 @lru_cache(maxsize=4096)

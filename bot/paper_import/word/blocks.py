@@ -11,6 +11,7 @@ from itertools import chain
 from typing import Any, NamedTuple
 
 from bot.documents.word.numbering import ITEM
+from bot.domain.common.folding import letters_only
 from bot.domain.common.html_tree import HtmlElement
 from bot.domain.common.rich_text import (
     BlockKind,
@@ -27,7 +28,6 @@ _REGION_BOOKMARK = re.compile(
     rf"(?P<kind>{REGION_START}|{REGION_END})_(?P<snapshot>[0-9a-f]*)_\d+"
 )
 _NOTE_MARK = re.compile(r"\d+|\[.*\]")
-_NO_LETTER = re.compile(r"[\W_]+")
 _SLASH = re.compile(r"/(?=>\))")
 _NOTE_LINK = re.compile(r"#((?:foot|end)note-\d+)")
 _NUMBER = re.compile(r"([1-9][0-9]{0,5})[.)]?")
@@ -93,7 +93,7 @@ class WordText:
 
 def letters(text: str) -> str:
     """Reduce a text to case-folded letters and digits, which editors do not alter."""
-    return _NO_LETTER.sub("", text.replace(" ", "")).casefold()
+    return letters_only(text).casefold()
 
 
 class _ListItem(NamedTuple):

@@ -5,6 +5,8 @@ import re
 from collections.abc import Iterable
 from typing import NamedTuple
 
+from bot.domain.common.folding import letters_only
+
 _TABLE = re.compile(r"(?m)(?:^(?:\||[^\t\n]*\t).*\n?){2,}")
 _Row = tuple[str, ...]
 
@@ -48,5 +50,5 @@ def _tables(text: str) -> list[_Table]:
 
 
 def _cells(line: str) -> _Row:
-    cells = (re.sub(r"[\W_]", "", cell) for cell in re.split(r"[|\t]", line))
+    cells = map(letters_only, re.split(r"[|\t]", line))
     return tuple(filter(None, cells))

@@ -15,6 +15,7 @@ from bot.domain.actions.statements import (
     in_force,
     repeats,
 )
+from bot.domain.common.folding import letters_only
 from bot.domain.minutes import MinutedAction, minuted_actions
 from bot.domain.minutes.drafts import ITEM_FIELDS, NotesItem
 from bot.domain.minutes.history import History
@@ -161,5 +162,4 @@ def _prefilled(
 
 
 def _letters(text: str) -> str:
-    """Reduce a text to what survives a word processor."""
-    return "".join(filter(str.isalnum, text)).casefold()
+    return letters_only(text).casefold()
