@@ -1,6 +1,7 @@
 """Holds what newcomers type into the practice form.
 
 Nothing is written to the database before someone joins, so it is kept in memory only.
+`form_drafts` cannot hold it, as its rows belong to a stored person.
 """
 
 import threading

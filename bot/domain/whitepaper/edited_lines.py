@@ -4,6 +4,8 @@ Such a line keeps the editor's wording, so it may come to contradict its record.
 the paper's checksums, a baseline pairs the line with what the record said at the time.
 The words that both had are marked too, so that a later copy edit does not hide that the
 line still has one that the record has lost.
+
+`outdated_prose.py` has no such baseline, and must infer a sentence's record.
 """
 
 import re

@@ -185,7 +185,10 @@ def sentences(text: str) -> list[str]:
 
 
 def subheadings(lines: Sequence[str]) -> set[str]:
-    """Return the lines such as "Why we started"; several in a row are a list."""
+    """Return the lines such as "Why we started"; several in a row are a list.
+
+    Stricter than `practices/extraction/outline.py`, whose guesses an author reviews.
+    """
     filled = [line.strip() for line in lines if line.strip()]
     return {
         line

@@ -15,6 +15,7 @@ from bot.domain.minutes.notes.phrases import set_of
 from bot.domain.minutes.notes.vocabulary import mentions, pattern
 
 _HEDGE = r"tb[acd]|maybe|perhaps|probably|possibly|might|i think|unclear|not sure"
+# One word is enough for a doubt; `vote_words.py` needs a phrase to overrule a vote.
 PUT_OFF = r"deferred|postponed|skipped|pending|still open"
 # An outcome has a subject. These words are only about the meeting and its timing.
 _PROCEDURE = set_of("""a an the this that it its we they there is are was were be been

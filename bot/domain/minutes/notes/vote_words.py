@@ -156,26 +156,25 @@ _PUT_OFF = _any(r"""adjourn\w*, (?:close|end) the (?:\w+ ){0,2}meeting, be defer
     to postpone (?:the |a |this )?(?:item|decision|motion|vote|debate|discussion),
     vertagen, de reporter (?:le|ce|la) (?:vote|point|decision), aplazar""")
 PUT_OFF = f"(?:{_PUT_OFF}|{TO_SET_ASIDE}|anderungsantrag w\\w+ angenommen)"
+_IS = "(?:was|is|has|est|a|wird|wurde|wordt|werd|se|fue)"
+_DEFERRED = _any(r"""deferred, postponed, reportee?, ajournee?, vertagt, verschoben,
+    uitgesteld, aplaz\w+""")
 # "The vote was postponed", unlike "The vote on the logo was postponed".
 VOTE_PUT_OFF = (
     r"^(?:\w+,? ){1,2}(?:vote|decision|item|matter|point|abstimmung|entscheidung"
-    r"|stemming|besluit|votacion) (?:was|is|has|est|a|wird|wurde|wordt|werd|se|fue)"
-    r"(?: (?!not|nicht|niet)\w+){0,5}"
-    r" (?:deferred|postponed|reportee?"
-    r"|ajournee?|vertagt|verschoben|uitgesteld|aplaz\w+)"
+    rf"|stemming|besluit|votacion) {_IS}(?: (?!not|nicht|niet)\w+){{0,5}} {_DEFERRED}"
 )
 # "This item was held over", unlike "The question of the logo was held over".
 _MATTER = _any("""item, matter, consideration, decision, question, debate, discussion,
     proposal, vote, this, it, point, examen, proposition, punkt, thema, entscheidung,
     beratung, beschlussfassung, (?:agenda)?punt, voorstel, besluit(?:vorming)?, punto,
     asunto, propuesta""")
-_SET_ASIDE = _any(r"""deferred, postponed, adjourned, withdrawn, dropped, shelved,
+_SET_ASIDE = _any(f"""{_DEFERRED}, adjourned, withdrawn, dropped, shelved,
     rescinded, defeated, (?:held|stood) over, referred back, on the table,
-    not (?:pursued|proceeded), (?:reporte|ajourne|renvoye)e?, vertagt, verschoben,
-    zuruckgestellt, aangehouden, uitgesteld, doorgeschoven, aplaz\w+, sobre la mesa""")
+    not (?:pursued|proceeded), renvoyee?, zuruckgestellt, aangehouden, doorgeschoven,
+    sobre la mesa""")
 MATTER_SET_ASIDE = (
-    rf"{_MATTER} (?:was|is|has|est|a|wird|wurde|wordt|werd|se|fue|queda)"
-    rf"(?: (?!not|nicht|niet|that)\w+){{0,5}} {_SET_ASIDE}"
+    rf"{_MATTER} (?:{_IS}|queda)(?: (?!not|nicht|niet|that)\w+){{0,5}} {_SET_ASIDE}"
 )
 # "Decision: deferred until May", unlike "Decision: Deferred income is released".
 OPENS_WITH_SETBACK = (
