@@ -5,7 +5,7 @@ from collections.abc import Iterator
 
 _LINE = re.compile(r"\S(?:.*\S)?")
 _END = re.compile(
-    r"[.!?][\"“”\u2019»)]?(?:\[\d+\])*(?P<gap>\s+)(?=[\"“„«¿(€£$]?(?P<next>\w))"
+    r"[.!?][\"“”\u2019»)]?(?:\[\d+\])*(?P<gap>\s+)(?=[\"“„«¿(€£$]?(?P<next>\w|\[…))"
 )
 # A capital often follows these within a sentence: "approx. EUR 50", "Dr. Kask".
 _ABBREVIATION = re.compile(
