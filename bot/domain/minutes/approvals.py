@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass
 
 _MINUTES = r"(?<!\d )\b(?:minutes|protokoll|proc[eè]s-verbal|notulen|acta)\b"
-# Wider than `states_adoption`: a match only offers an approval or unticks a decision.
+# Wider than `states_adoption`, because a match approves nothing by itself.
 _APPROVE = (
     r"approv|adopt|accept|confirm|agreed|\bok\b|genehmig|approuv|goedgekeurd|aprob"
 )
