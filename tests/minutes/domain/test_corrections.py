@@ -114,8 +114,8 @@ def test_edits_are_kept_unless_notes_change_the_same_line(
     assert keep_edits(composed, versions) == (expected, replaced)
 
 
-FIRST = "\n- **A-1** Book the room (Piet, 5 May)"
-SECOND = "\n- **A-2** Send the slides (Anna, 9 May)"
+ROOM_ENTRY = "\n- **A-1** Book the room (Piet, 5 May)"
+SLIDES_ENTRY = "\n- **A-2** Send the slides (Anna, 9 May)"
 
 
 @pytest.mark.parametrize(
@@ -123,14 +123,14 @@ SECOND = "\n- **A-2** Send the slides (Anna, 9 May)"
     [
         (("well", "badly"), ("Jo", "Anna"), True),
         (("5 May", "5 June"), ("Book", "Find"), True),
-        ((FIRST, ""), ("slides", "photos"), True),
-        ((FIRST, ""), (SECOND, ""), True),
-        ((FIRST, ""), ("Book", "Find"), False),
+        ((ROOM_ENTRY, ""), ("slides", "photos"), True),
+        ((ROOM_ENTRY, ""), (SLIDES_ENTRY, ""), True),
+        ((ROOM_ENTRY, ""), ("Book", "Find"), False),
         (("5 May", "5 June"), ("A-1** Book the room", "A-3** Call the mayor"), False),
     ],
 )
 def test_edits_merge_by_words_but_stay_with_their_entry(edit, correction, is_kept):
-    body = f"## Actions\n{FIRST}{SECOND}\n\n## Notes\n\nJo reported. It went well."
+    body = f"## Actions\n{ROOM_ENTRY}{SLIDES_ENTRY}\n- Jo reported. It went well."
     composed = body.replace(*correction)
     versions = [
         MinutesVersion(revision=1, body=body, sha256="", reason="From notes"),

@@ -259,6 +259,6 @@ def test_times_of_a_meeting_are_not_email_headers():
 
 @pytest.mark.parametrize("news", ["Costs rose by 38 %.", "Members fell from 9 to 7."])
 def test_sentence_after_a_figure_stands_alone(news):
-    decision = "It was decided to raise the fee."
+    decision = "It was decided to raise the fee"
 
-    assert ticked_decisions(f"{news} {decision}") == [decision]
+    assert ticked_decisions(f"{news} {decision}.") == [decision]
