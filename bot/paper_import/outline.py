@@ -8,6 +8,7 @@ from enum import Enum, auto
 from functools import cached_property
 from itertools import pairwise
 
+from bot.domain.common.folding import letters_only
 from bot.domain.whitepaper import syntax
 from bot.domain.whitepaper.markers import (
     FRONT_MATTER,
@@ -29,7 +30,6 @@ _ANCHOR = re.compile(rf" *{syntax.ID} *")
 _FENCE = re.compile(r" {0,3}(?P<marks>`{3,}(?!.*`)|~{3,})")
 # Markup that differs between programs for the same text.
 _MARKUP = re.compile(rf"\]\([^()\n]*\)|{syntax.ANY_ID}|{syntax.NOTE}")
-_NO_LETTER = re.compile(r"[\W_]")
 
 
 class PartKind(Enum):
@@ -159,8 +159,7 @@ class Outline:
 def letters_of(markdown: str) -> str:
     """Return a text without markup, spaces and punctuation, in lower case."""
     text = _MARKUP.sub("", html.unescape(markdown))
-    # Most matches would be spaces, which ``replace`` removes several times faster.
-    return _NO_LETTER.sub("", text.replace(" ", "")).casefold()
+    return letters_only(text).casefold()
 
 
 def is_prompt(block: str) -> bool:

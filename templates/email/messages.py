@@ -115,7 +115,7 @@ def series_email(
         prefix = "New dates"
         first = dates.meetings[0]
         change = f"The series has been rescheduled from {first.ref} onwards."
-        lines += ["", normalise(f"{change} {first.note}")]
+        lines += ["", normalise(f"{change} {first.note or ''}")]
     body = "\n".join([*lines, *_series_lines(dates)]) + "\n"
     subject = f"{prefix}: {dates.title}"
     return _meeting_email(dates.sig, subject, body, links, introduction, **head)

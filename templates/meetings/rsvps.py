@@ -228,4 +228,8 @@ def reminded(number: int, *, in_channel: bool = False) -> Post:
         return paragraph(
             f"{start}Every other cluster that I can contact has already replied."
         )
-    return paragraph(f"{start}I'll remind {count(number, 'cluster')} privately.")
+    return paragraph(
+        f"{start}I'll remind {count(number, 'cluster')} privately. Anyone who has "
+        "already had a message from me this week will be asked in their weekly digest "
+        "instead."
+    )

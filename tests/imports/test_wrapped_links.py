@@ -8,6 +8,7 @@ import typst
 
 from bot.documents import read_text
 from bot.domain.common import tables
+from bot.domain.common.wrapped_links import first_wrapper, unwrap_links
 from bot.domain.group.themes import DEFAULT_THEMES
 from bot.domain.imports.spreadsheets.detection import detect_tables
 from bot.domain.practices import offline_form
@@ -129,3 +130,22 @@ def test_endless_wrapper_is_read_without_backtracking(part):
     text = "https://urldefense.com" + part * 50_000
 
     assert decode_draft(text.encode()) == text
+
+
+@pytest.mark.parametrize(
+    ("text", "expected"),
+    [
+        (LINK.replace("%7C", "|").replace("%40", "@"), REPORT),
+        (LINK.replace("%7C", "\\|"), REPORT),
+        (f"|{LINK}|{LINK}|", f"|{REPORT}|{REPORT}|"),
+        (f"See {LINK.removeprefix('https://')}", f"See {REPORT}"),
+        (safe_link("www.harbour.example/w"), "https://www.harbour.example/w"),
+        (f"{LINK}.We agree", f"{REPORT}. We agree"),
+        (f"{LINK}and more", f"{REPORT} and more"),
+        (f"https://www.google.com/url?q={ENCODED}&sa=D.It is", f"{REPORT}. It is"),
+        (f"https://www.google.com/url?q={ENCODED}.Pdf", f"{REPORT}.Pdf"),
+    ],
+)
+def test_whole_wrapper_is_replaced_and_nothing_else(text, expected):
+    assert first_wrapper(text)
+    assert unwrap_links(text) == expected

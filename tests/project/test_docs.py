@@ -104,11 +104,11 @@ def test_generated_pages_are_up_to_date(generate):
     assert path.read_text("utf-8") == generate()
 
 
-@pytest.mark.parametrize(
-    "example", [line.example for lines in HELP.commands.values() for line in lines]
-)
-def test_every_slash_command_is_documented(example):
-    assert f"`{example}`" in page("commands")
+def test_every_slash_command_is_documented():
+    examples = [line.example for lines in HELP.commands.values() for line in lines]
+    documented = page("commands")
+
+    assert [each for each in examples if f"`{each}`" not in documented] == []
 
 
 @pytest.mark.parametrize("name", sorted(get_command(app).commands))

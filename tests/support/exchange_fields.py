@@ -47,6 +47,7 @@ _REFUSED = {PracticeStatus: PracticeStatus.DRAFT, PersonState: PersonState.ERASE
 _NUMBERED = {
     RecordKind.PRACTICE: "practice",
     RecordKind.MEETING: "meeting",
+    RecordKind.ACTION: "recorded action",
     RecordKind.DECISION: "decision",
     RecordKind.RECOMMENDATION: "recommendation",
     "party": "person or cluster",

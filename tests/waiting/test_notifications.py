@@ -198,11 +198,10 @@ def test_request_does_not_wait_until_it_expires(group):
     assert limit(group, add(group, SURVEY, MONDAY - SECOND, not_after=MONDAY)) is None
 
 
-@pytest.mark.parametrize("kind", [MessageKind.CALL_ASKED, MessageKind.MEETING_NUDGE])
-def test_request_from_the_chair_is_a_new_message(group, kind):
+def test_request_from_the_chair_is_a_new_message(group):
     add_digest(group, state="sent")
 
-    assert limit(group, add(group, kind, MONDAY + DAY)) is None
+    assert limit(group, add(group, MessageKind.CALL_ASKED, MONDAY + DAY)) is None
 
 
 def test_request_from_the_chair_does_not_displace_the_digest(group):

@@ -1,8 +1,8 @@
 """The direct message limit: one unsolicited message per person, group and week.
 
 Replies, updates on someone's own contributions, and anything assigned to them (actions,
-reviews, minutes, a chair's decisions) do not count. Nor do the surveys, requests and
-reminders that a chair sends. A new automatic reminder belongs in one of the sets below.
+reviews, minutes, a chair's decisions) do not count. Nor do the surveys and requests for
+practices that a chair sends. A new kind of reminder belongs in one of the sets below.
 """
 
 from datetime import UTC, datetime, time, timedelta
@@ -11,7 +11,9 @@ from zoneinfo import ZoneInfo
 from bot.domain.common.outbox import MessageKind
 
 # The weekly digest includes these for as long as they are unanswered.
-SUMMARISED = frozenset({MessageKind.POLL_REMINDER, MessageKind.CALL_REMINDER})
+SUMMARISED = frozenset(
+    {MessageKind.MEETING_NUDGE, MessageKind.POLL_REMINDER, MessageKind.CALL_REMINDER}
+)
 # These are deferred to the next week, then sent in its digest or on their own.
 DEFERRED = frozenset({MessageKind.PRACTICE_QUESTION, MessageKind.PRACTICE_PERMISSION})
 UNSOLICITED = frozenset({MessageKind.ACTION_DIGEST, *SUMMARISED, *DEFERRED})

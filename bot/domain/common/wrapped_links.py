@@ -23,10 +23,17 @@ _START = re.compile(rf"(?:https?://)?{_SCANNER}", re.IGNORECASE)
 # Brackets, commas and semicolons may also end a link, in prose or in a table.
 _WRAPPER = re.compile(
     rf"https?://{_SCANNER}(?:/v3/__\S{{1,2000}}?__;)?"
-    r"(?:&amp;|\\[&_]|[\w%&=+/.~:?#!$*@…-]|\([^\s()]*+\)|[',](?=[^\s&:]{0,500}&))*"
+    r"(?:&amp;|\\[&_]|[\w%&=+/.~:?#!$*@…-]|\([^\s()]*+\)|[',](?=[^\s&:]{0,500}&)"
+    # Some browsers show the bars in Safe Links' data unescaped.
+    r"|(?:\\?\|[\w%@.=+\\-]*+){1,30}+(?=&(?:amp;)?(?:sdata|reserved)=))*"
     r"(?<![.:!?*_~])",
     re.IGNORECASE,
 )
+_NO_SCHEME = re.compile(
+    r"(?<![\w./%-])(?<!//\n)(?=\w{1,20}\.safelinks\.[\w.]{1,40}/[\w/-]{0,40}\?)"
+)
+# Words that follow a link without a space.
+_RUN_ON = re.compile(r"(?:(?<=reserved=0)|(?=[.!?][A-Z][a-z]*\Z))([.!?:]*)([\w-]+)\Z")
 # PDF files and plain emails break long links. Only these two have a known ending.
 _LINES = re.compile(r"https:\n?//\S{0,2000}+(?:\n(?:(?!https?:)\S)++){1,40}")
 _ENDING = re.compile("\n?".join("reserved=0") + r"|!![\w!\n-]{1,300}\$")
@@ -42,6 +49,7 @@ _MAX_LAYERS = 5
 
 def unwrap_links(text: str) -> str:
     """Replace each wrapped link with its original, if the wrapper contains that."""
+    text = _with_schemes(text)
     if ":" not in text:
         return text
     text = _LINES.sub(_rejoined, text)
@@ -54,13 +62,17 @@ def unwrap_links(text: str) -> str:
 
 def first_wrapper(text: str) -> str:
     """Return the first wrapped link in a text, or an empty string."""
-    match = _WRAPPER.search(text)
+    match = _WRAPPER.search(_with_schemes(text))
     return match[0] if match else ""
 
 
 def is_wrapper(label: str) -> bool:
     """Whether a link's label shows a wrapper, even shortened or without its scheme."""
     return " " not in label and bool(_START.match(label))
+
+
+def _with_schemes(text: str) -> str:
+    return _NO_SCHEME.sub("https://", text) if ".safelinks." in text else text
 
 
 def _rejoined(match: re.Match[str]) -> str:
@@ -80,6 +92,9 @@ def _unwrapped(match: re.Match[str]) -> str:
     if original is None:
         return match[0]
     url = _MARKUP.sub(lambda sign: quote(sign[0]), original.expand(r"\1://\2"))
+    run_on = _RUN_ON.search(wrapper)
+    if run_on and not url.endswith(run_on[0]):
+        url += run_on.expand(r"\1 \2")
     return url.replace("&", "&amp;") if "&amp;" in match[0] else url
 
 
@@ -95,6 +110,8 @@ def _decode(wrapper: str) -> str:
     if re.match("https?-3A", value):  # Proofpoint's second version
         value = value.replace("-", "%").replace("_", "/")
     value = unquote(value, errors="strict")
+    if value.startswith("www."):
+        return f"https://{value}"
     return value if ":" in value else _from_base64(value)
 
 

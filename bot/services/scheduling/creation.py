@@ -17,7 +17,7 @@ from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.form_input import FormReader
 from bot.domain.common.form_input import FormValues as Values
 from bot.domain.common.outbox import MessageKind
-from bot.domain.common.permissions import Permission
+from bot.domain.common.permissions import Permission, may
 from bot.domain.common.records import reusable_values
 from bot.domain.meetings import UPCOMING, Meeting, MeetingStatus
 from bot.domain.meetings.models import MeetingFormat
@@ -135,7 +135,11 @@ def next_occurrences(work: UnitOfWork, series: Series) -> tuple[Occurrence, ...]
 
 def people_by_zone(work: UnitOfWork) -> Mapping[str, int]:
     """Count a group's members by time zone, defaulting to the group's own."""
-    return Counter(member.person.zone or work.sig.zone for member in work.roster())
+    return Counter(
+        member.person.zone or work.sig.zone
+        for member in work.roster()
+        if may(member.actor, Permission.READ_MEETINGS, today=work.today)
+    )
 
 
 def _sync_time_zones(work: UnitOfWork) -> None:

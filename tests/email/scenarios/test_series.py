@@ -135,6 +135,7 @@ def test_rescheduled_series_is_one_email(group):
     _, mail = group.mails()
     assert mail["Subject"] == "New dates: Monthly call"
     assert "from M-2" in text_of(mail)
+    assert "None" not in text_of(mail)
 
 
 def test_end_of_a_series_is_one_email(group):

@@ -13,11 +13,9 @@ import pytest
 from support.months import received
 
 MAX_PER_MONTH = 8
-# Outbox keys that the weekly limit exempts: the invitation, the chair's reminders and
-# assigned work (actions, and a chair's decisions, minutes and overdue actions).
-EXEMPT = re.compile(
-    r"welcome:|action:|proposal:|meeting:\d+:(nudge|notes|template|carried):"
-)
+# Outbox keys that the weekly limit exempts: the invitation and assigned work (actions,
+# and a chair's decisions, minutes and overdue actions).
+EXEMPT = re.compile(r"welcome:|action:|proposal:|meeting:\d+:(notes|template|carried):")
 JANUARY = """Monthly call, 12 January 2027
 Present: Anna, Bruno, Clara
 Apologies: David

@@ -313,6 +313,9 @@ def add_group(database, channel="CSIG"):
 
 def test_preview_saves_nothing_and_counts_people_by_zone(sqlite_database):
     sig = add_group(sqlite_database)
+    add_caller(
+        sqlite_database, sig, Role.EXTERNAL, "UGONE", expires_on=date(2020, 1, 1)
+    )
     chair = add_caller(sqlite_database, sig, Role.CHAIR)
 
     preview = creation.preview(
