@@ -47,7 +47,7 @@ from storage import migrate
 from storage.common.database import Database, open_database
 from templates.meetings.invitations import feed
 from templates.overview.link_pages import WebPage
-from templates.whitepaper.documents import custom_templates
+from templates.whitepaper.documents.customising import custom_templates
 
 logger = logging.getLogger(__name__)
 

@@ -10,7 +10,7 @@ from pydantic import Field, SecretStr, ValidationError, field_validator, model_v
 from pydantic_settings import BaseSettings, NoDecode, SettingsConfigDict
 
 from bot.domain.common.errors import ConvenorError, InvalidInputError
-from bot.domain.common.privacy import RetentionCategory, RetentionPeriods
+from bot.domain.common.personal_data.privacy import RetentionCategory, RetentionPeriods
 from bot.domain.email.server import MailServer, parse_server_url
 from bot.domain.group.models import DEFAULT_NAME, DEFAULT_ZONE
 from bot.domain.meetings.calendars import parse_email_address

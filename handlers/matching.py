@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from slack_sdk.models.views import View
 
-from bot.domain.common.contact_details import fingerprint
+from bot.domain.common.personal_data.contact_details import fingerprint
 from bot.domain.matching import OfferInput, OfferKind
 from bot.services import matching
 from bot.slack.router import Request, Router, SelectOptions

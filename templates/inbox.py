@@ -6,7 +6,7 @@ from typing import NamedTuple
 
 from slack_sdk.models.blocks import Block, ButtonElement, SectionBlock
 
-from bot.domain.common.countries import COUNTRIES
+from bot.domain.common.places.countries import COUNTRIES
 from bot.domain.inbox import Inbox, PaperRequest, PaperRequestKind
 from bot.domain.practices import Practice, PracticeStatus
 from bot.domain.recommendations import RecommendationStatus

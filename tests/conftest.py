@@ -20,8 +20,10 @@ from storage.common.database import Database, open_database
 from storage.migrate import upgrade
 from storage.tables import metadata, search
 
-from support import exchange_files, postgres, simulated_time
-from support.engines import Engines
+from support import simulated_time
+from support.databases import postgres
+from support.databases.engines import Engines
+from support.exchange import exchange_files
 from support.factories import NOW
 
 pytest_plugins = ["support.selection"]

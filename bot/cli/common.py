@@ -7,7 +7,7 @@ from pathlib import Path
 import typer
 
 from bot.domain.common.errors import ConvenorError, NotFoundError
-from bot.domain.common.streams import read_at_most
+from bot.domain.common.files.streams import read_at_most
 from bot.domain.group.models import Sig
 from bot.memory import budget
 from bot.services.group import setup

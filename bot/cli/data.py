@@ -10,10 +10,10 @@ from bot.cli import forms
 from bot.cli.backups import row_summary
 from bot.cli.common import current_database, echo, read_up_to
 from bot.cli.options import DatabaseUrl, GroupOption
-from bot.domain.common import encodings
 from bot.domain.common.clock import system_clock
 from bot.domain.common.errors import ConvenorError, UnavailableError
-from bot.domain.common.json_files import MAX_BYTES
+from bot.domain.common.files import encodings
+from bot.domain.common.files.json_files import MAX_BYTES
 from bot.domain.exchange import tables as exchange_tables
 from bot.domain.imports.spreadsheets.columns import TableKind
 from bot.sandbox import limited

@@ -22,7 +22,7 @@ from bot.cli.environment import ignore_proxy
 from bot.cli.story import DemoStage, SimulatedClock
 from bot.domain.common.clock import Clock, system_clock
 from bot.domain.common.errors import ConvenorError
-from bot.domain.common.zones import resolve, zone_of
+from bot.domain.common.places.zones import resolve, zone_of
 from bot.features.registry import HELP
 from bot.playground import manifest
 from bot.playground.mailbox import LocalMailbox

@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import NotFoundError
 from bot.domain.common.form_input import FormValues
-from bot.domain.common.zones import resolve
+from bot.domain.common.places.zones import resolve
 from bot.domain.meetings import Meeting, Rsvp
 from bot.domain.meetings.holidays import next_working_day
 from bot.domain.polls import Poll, PollAnswer
@@ -34,8 +34,8 @@ from bot.services.whitepaper import editions as edition_service
 from storage.common.database import Database
 from storage.group import sigs as sig_rows
 from templates.whitepaper.documents import drafts as paper_drafts
-from templates.whitepaper.documents import figures
 from templates.whitepaper.documents.export import export, file_name, word_file
+from templates.whitepaper.documents.graphics import figures
 
 # The date that the sample file represents.
 AS_OF = date(2021, 11, 15)

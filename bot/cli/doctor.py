@@ -26,7 +26,7 @@ from bot.domain.common.errors import ConvenorError
 from bot.domain.meetings.calendars import parse_email_address
 from bot.settings import Settings, SettingsError
 from bot.slack import workspaces
-from templates.whitepaper.documents import custom_templates
+from templates.whitepaper.documents.customising import custom_templates
 
 _PUBLIC_URL_SECONDS = 10
 _ZONES = ("Europe/Brussels", "Europe/Tallinn", "Europe/Lisbon")

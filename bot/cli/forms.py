@@ -12,11 +12,11 @@ from bot.cli.common import current_database, echo, read_up_to
 from bot.cli.options import DatabaseUrl, GroupOption, YesOption
 from bot.documents import open_file, read_document
 from bot.documents.blocks import require_size
-from bot.domain.common import reimport
 from bot.domain.common.clock import system_clock
-from bot.domain.common.content import MAX_BYTES, Classification, ContentKind
 from bot.domain.common.errors import ConvenorError, InvalidInputError, NotFoundError
-from bot.domain.common.reimport import TableReimport
+from bot.domain.common.files import reimport
+from bot.domain.common.files.content import MAX_BYTES, Classification, ContentKind
+from bot.domain.common.files.reimport import TableReimport
 from bot.domain.common.text import digest
 from bot.domain.group.models import Sig
 from bot.domain.group.themes import DEFAULT_THEMES

@@ -17,8 +17,8 @@ from bot.cli.common import echo, open_group, read_up_to, write_all
 from bot.cli.options import DatabaseUrl, GroupOption, YesOption
 from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.common.clock import system_clock
-from bot.domain.common.content import MAX_BYTES, require_size
 from bot.domain.common.errors import ConvenorError, NotFoundError
+from bot.domain.common.files.content import MAX_BYTES, require_size
 from bot.domain.common.references import RecordKind, parse
 from bot.domain.meetings import Meeting, MinutesStatus
 from bot.domain.minutes.drafts import (

@@ -6,15 +6,15 @@ from bot.domain.common.clock import system_clock
 from bot.domain.common.errors import ConvenorError
 from bot.domain.group.models import Sig
 from bot.domain.recommendations.amendments import ChangeKind
-from bot.domain.whitepaper.reimport import PaperImportPlan
-from bot.services.whitepaper import imports as paper_imports
+from bot.domain.whitepaper.paper_import.reimport import PaperImportPlan
+from bot.services.whitepaper.paper_import import commands as paper_imports
 from bot.uploads.whitepaper import FileVersion, PaperUpload
 from storage.common.database import Database
-from templates.whitepaper import import_previews
-from templates.whitepaper.documents.template_sources import (
+from templates.whitepaper.documents.customising.template_sources import (
     NO_CUSTOM_TEMPLATES,
     CustomTemplates,
 )
+from templates.whitepaper.paper_import import previews as import_previews
 
 _NOT_STORED = (
     "This command doesn't save suggestions. To save them, send the file to "

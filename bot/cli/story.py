@@ -22,7 +22,7 @@ from bot.playground.server import Playground
 from bot.slack.scopes import SAVE_ACTION_SHORTCUT
 from templates.actions.formatting import DONE
 from templates.meetings.rsvps import YES
-from templates.whitepaper.imports import APPLY
+from templates.whitepaper.paper_import.messages import APPLY
 
 # Longer messages are truncated to keep the walkthrough short.
 _MAX_LINES = 6

@@ -14,32 +14,31 @@ from bot.cli.options import DatabaseUrl, GroupOption, YesOption
 from bot.cli.paper_import import import_upload
 from bot.documents.archive import is_office_file
 from bot.domain.common.clock import system_clock
-from bot.domain.common.content import MAX_BYTES, require_size
 from bot.domain.common.errors import ConvenorError, NotFoundError
+from bot.domain.common.files.content import MAX_BYTES, require_size
 from bot.domain.common.form_input import FormReader
 from bot.domain.common.references import RecordKind, parse
 from bot.domain.group.models import Sig
 from bot.domain.practices.images import ALT_LIMIT, Picture, image_name
 from bot.domain.practices.images import MAX_BYTES as PICTURE_BYTES
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
-from bot.domain.whitepaper.markers import decode_draft
+from bot.domain.whitepaper.markup.markers import decode_draft
 from bot.sandbox import run
 from bot.services.group.members import today
 from bot.services.practices import images as image_service
-from bot.services.whitepaper import automatic_text, import_undo, publishing
+from bot.services.whitepaper import automatic_text, publishing
 from bot.services.whitepaper import editions as edition_service
+from bot.services.whitepaper.paper_import import undo as import_undo
 from bot.settings import load_templates_folder
 from bot.uploads import whitepaper as paper_uploads
 from storage.common.database import Database
 from templates.practices.image_files import shrink_image
-from templates.whitepaper import checks, import_previews
-from templates.whitepaper.documents import (
-    custom_templates,
-    figures,
-    publications,
-    summaries,
-)
+from templates.whitepaper import checks
 from templates.whitepaper.documents import drafts as paper_drafts
+from templates.whitepaper.documents import publications, summaries
+from templates.whitepaper.documents.customising import custom_templates
+from templates.whitepaper.documents.graphics import figures
+from templates.whitepaper.paper_import import previews as import_previews
 
 commands = typer.Typer(
     help="Draft and check the white paper, and import edits.", no_args_is_help=True

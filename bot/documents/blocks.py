@@ -7,12 +7,12 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
-from bot.domain.common.documents import TextBlock
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.files.documents import TextBlock
+from bot.domain.common.pasting.wrapped_links import unwrap_links
 from bot.domain.common.text import shorten
-from bot.domain.common.wrapped_links import unwrap_links
 from bot.domain.practices.extraction.covers import ends_title, is_name, runs_on
-from bot.domain.whitepaper.markers import MAX_BYTES
+from bot.domain.whitepaper.markup.markers import MAX_BYTES
 
 SAVE_AS = "Please save it as a Word (.docx) or PDF file, or paste the text."
 IMAGES_LEFT_OUT = "I left out the images, and any text in them."

@@ -6,8 +6,8 @@ from email.errors import MessageError
 from html.parser import HTMLParser
 
 from bot.documents.blocks import as_cell, left_out, link_note, unreadable_file
-from bot.domain.common.documents import Document, TextBlock, as_text, row
-from bot.domain.common.encodings import decode
+from bot.domain.common.files.documents import Document, TextBlock, as_text, row
+from bot.domain.common.files.encodings import decode
 
 _HEADER = re.compile(rb"^([\w-]+):", re.MULTILINE)
 _END_OF_HEADERS = re.compile(rb"\n\r?\n")

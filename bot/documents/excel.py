@@ -10,7 +10,7 @@ from typing import Any
 
 from bot.documents.archive import OfficeArchive
 from bot.documents.blocks import require_size, unreadable_file
-from bot.domain.common.documents import Document
+from bot.domain.common.files.documents import Document
 from bot.domain.imports.spreadsheets import markup
 from bot.domain.imports.spreadsheets.detection import (
     MAX_COLUMNS,

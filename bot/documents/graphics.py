@@ -5,7 +5,7 @@ from collections.abc import Iterator
 from decimal import Decimal
 
 from bot.documents.archive import A, M, Xml
-from bot.domain.common.documents import TextBlock, row
+from bot.domain.common.files.documents import TextBlock, row
 
 _NUMBER = re.compile(r"-?\d{1,15}(?:\.\d{1,20})?(?:[eE][-+]?\d{1,2})?")
 _DATE_FORMAT = re.compile(r"yy|mmm|[dm][/.-][dm]", re.IGNORECASE)

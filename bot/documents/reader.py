@@ -6,9 +6,9 @@ from bot.documents import eml, excel
 from bot.documents.archive import MALFORMED_FILE_ERRORS, OLE_SIGNATURE, OfficeArchive
 from bot.documents.blocks import SAVE_AS, require_size, unreadable_file
 from bot.documents.word.document import read_word_document
-from bot.domain.common.documents import Document
-from bot.domain.common.encodings import decode_unambiguous
 from bot.domain.common.errors import ErrorMessage, InvalidInputError
+from bot.domain.common.files.documents import Document
+from bot.domain.common.files.encodings import decode_unambiguous
 from bot.sandbox import isolated
 
 # Office stores a password-protected file in its old container, under this stream name.

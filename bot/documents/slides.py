@@ -12,7 +12,7 @@ from bot.documents.blocks import (
     with_visual_headings,
 )
 from bot.documents.layout import Box, reading_order
-from bot.domain.common.documents import Document, TextBlock, row
+from bot.domain.common.files.documents import Document, TextBlock, row
 
 _OFF = {"0", "false"}
 _TITLES = {"title", "ctrTitle"}

@@ -18,7 +18,7 @@ from typing import Annotated
 
 from dateutil.relativedelta import relativedelta
 
-from bot.domain.common.diff import word_set_similarity
+from bot.domain.common.comparing.diff import word_set_similarity
 from bot.domain.common.errors import InvalidTransitionError
 from bot.domain.common.folding import fold
 from bot.domain.common.records import (

@@ -5,9 +5,9 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import TypeVar
 
-from bot.domain.common.countries import COUNTRIES
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.names import are_same, keys, same_as
+from bot.domain.common.places.countries import COUNTRIES
 from bot.domain.common.references import RecordKind, label
 from bot.domain.common.text import digest, length_error, normalise, normalise_line
 from bot.domain.group.clusters import Cluster, Hub, OrganisationStatus

@@ -9,17 +9,17 @@ from bot.services.practices import images as image_service
 from bot.services.whitepaper import comments as comment_service
 from bot.services.whitepaper import (
     credit,
-    import_decisions,
-    import_suggestions,
-    import_undo,
     publication_notices,
     publishing,
     selection_notices,
 )
 from bot.services.whitepaper import editions as edition_service
-from bot.services.whitepaper import imports as paper_imports
 from bot.services.whitepaper import outline as outline_service
 from bot.services.whitepaper import sections as section_service
+from bot.services.whitepaper.paper_import import commands as paper_imports
+from bot.services.whitepaper.paper_import import decisions as import_decisions
+from bot.services.whitepaper.paper_import import suggestions as import_suggestions
+from bot.services.whitepaper.paper_import import undo as import_undo
 from handlers.practices import images as images_handlers
 from handlers.whitepaper import contents as contents_handlers
 from handlers.whitepaper import editions as edition_handlers
@@ -28,8 +28,8 @@ from handlers.whitepaper import publishing as publishing_handlers
 from handlers.whitepaper import sections as section_handlers
 from handlers.whitepaper.imports import suggestions_message
 from templates.whitepaper import comments, editions
-from templates.whitepaper.import_conflicts import purpose_suggested
-from templates.whitepaper.imports import decision_message
+from templates.whitepaper.paper_import.conflicts import purpose_suggested
+from templates.whitepaper.paper_import.messages import decision_message
 from templates.whitepaper.publication_notices import edition_published
 from templates.whitepaper.selection_notices import selection_changed
 

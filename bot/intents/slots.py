@@ -14,9 +14,9 @@ from functools import lru_cache
 from dateutil.relativedelta import relativedelta
 
 from bot.domain.common import dates
-from bot.domain.common.countries import CONTINENTS, COUNTRIES
 from bot.domain.common.folding import fold
 from bot.domain.common.lazy_patterns import LazyPattern, lazy_pattern
+from bot.domain.common.places.countries import CONTINENTS, COUNTRIES
 from bot.intents.spelling import corrected
 
 REFERENCE = re.compile(r"(?<![\w-])[PMADR]-[1-9]\d{0,8}\b", re.IGNORECASE)

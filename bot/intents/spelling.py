@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable
 
-from bot.domain.common.diff import count_typos
+from bot.domain.common.comparing.diff import count_typos
 
 # Shorter words are too often one letter away from another word.
 _MIN_LENGTH = 6

@@ -11,7 +11,7 @@ from typing import Any
 from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
 
-from bot.domain.common.privacy import Erasure, PersonIdentifiers
+from bot.domain.common.personal_data.privacy import Erasure, PersonIdentifiers
 from bot.slack import errors
 from bot.slack.deps import Deps
 from bot.slack.errors import RetryPolicy

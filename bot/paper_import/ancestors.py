@@ -9,12 +9,16 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import takewhile
 
-from bot.domain.common.merging import merge_order, moved_items
+from bot.domain.common.comparing.merging import merge_order, moved_items
 from bot.domain.whitepaper import Snapshot
-from bot.domain.whitepaper.conflicts import Conflict
-from bot.domain.whitepaper.markers import EditedDraft, short_sha
+from bot.domain.whitepaper.markup.markers import EditedDraft, short_sha
 from bot.domain.whitepaper.outline import STANDARD_SECTIONS
-from bot.domain.whitepaper.outline_changes import YES, Aspect, OutlineChange
+from bot.domain.whitepaper.paper_import.conflicts import Conflict
+from bot.domain.whitepaper.paper_import.outline_changes import (
+    YES,
+    Aspect,
+    OutlineChange,
+)
 from bot.domain.whitepaper.states import ConflictState
 from bot.paper_import.outline import (
     COVER,

@@ -8,14 +8,18 @@ from html import unescape
 from itertools import groupby
 
 from bot.domain.common import names
-from bot.domain.common.merging import merge_order, moved_items
+from bot.domain.common.comparing.merging import merge_order, moved_items
 from bot.domain.common.references import RecordKind
 from bot.domain.group.clusters import Theme
 from bot.domain.group.themes import LABEL_LIMIT, new_slug
 from bot.domain.practices.images import PASTED
 from bot.domain.whitepaper.arrangement import has_kind
 from bot.domain.whitepaper.assembly import assemble
-from bot.domain.whitepaper.outline_changes import YES, Aspect, OutlineChange
+from bot.domain.whitepaper.paper_import.outline_changes import (
+    YES,
+    Aspect,
+    OutlineChange,
+)
 from bot.paper_import.outline import NO_THEME, Outline, Part, PartKind
 from bot.paper_import.structure import Versions, anchor_of, new_places
 

@@ -6,14 +6,16 @@ from dataclasses import replace
 from datetime import date
 from html import unescape
 
-from bot.domain.common.diff import changed_ranges, pair_paragraphs
-from bot.domain.common.merging import merge
-from bot.domain.whitepaper import Snapshot, edited_lines, live_text, summary_edits
+from bot.domain.common.comparing.diff import changed_ranges, pair_paragraphs
+from bot.domain.common.comparing.merging import merge
+from bot.domain.whitepaper import Snapshot
 from bot.domain.whitepaper.assembly import assemble
-from bot.domain.whitepaper.conflicts import ConflictView
+from bot.domain.whitepaper.automatic_text import live_text, summary_edits
 from bot.domain.whitepaper.editions import editions_before
+from bot.domain.whitepaper.editors_check import edited_lines
 from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
-from bot.domain.whitepaper.reimport import GeneratedEdit
+from bot.domain.whitepaper.paper_import.conflicts import ConflictView
+from bot.domain.whitepaper.paper_import.reimport import GeneratedEdit
 from bot.domain.whitepaper.sections import FORM_LIMIT
 from bot.paper_import.sections import SectionText
 from templates.common.text import utf16_length

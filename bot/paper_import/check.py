@@ -10,9 +10,9 @@ from dataclasses import dataclass, replace
 from datetime import date
 from functools import cached_property
 
-from bot.domain.common.diff import pair_paragraphs, similarity
+from bot.domain.common.comparing.diff import pair_paragraphs, similarity
+from bot.domain.common.comparing.merging import merge_order, merge_texts, moved_items
 from bot.domain.common.folding import letters_only
-from bot.domain.common.merging import merge_order, merge_texts, moved_items
 from bot.domain.whitepaper import DRAFTING, Edition, Snapshot
 from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.editions import Stamp, editions_before
@@ -21,8 +21,8 @@ from bot.domain.whitepaper.former_layout import (
     without_new_facts,
 )
 from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
-from bot.domain.whitepaper.record_fields import FACTS, FieldKey, RecordKey
-from bot.domain.whitepaper.reimport import (
+from bot.domain.whitepaper.paper_import.record_fields import FACTS, FieldKey, RecordKey
+from bot.domain.whitepaper.paper_import.reimport import (
     UNPLACED,
     BodyEdit,
     Finding,
@@ -46,15 +46,15 @@ from bot.paper_import.paragraphs import MIN_SIMILARITY
 from bot.paper_import.records.facts import ORGANISATION
 from bot.paper_import.sections import without_prompt
 from bot.paper_import.structure import Versions
+from templates.whitepaper.documents.customising.template_sources import (
+    NO_CUSTOM_TEMPLATES,
+    CustomTemplates,
+)
 from templates.whitepaper.documents.pages import read_front_matter
 from templates.whitepaper.documents.plain_text import (
     PICTURE,
     is_citation_line,
     plain_lines,
-)
-from templates.whitepaper.documents.template_sources import (
-    NO_CUSTOM_TEMPLATES,
-    CustomTemplates,
 )
 from templates.whitepaper.documents.words import ends_with_place
 

@@ -4,10 +4,10 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from itertools import pairwise
 
-from bot.domain.common.privacy import full_names
-from bot.domain.whitepaper.reimport import GeneratedEdit
-from bot.domain.whitepaper.tracking import KnownNames
-from bot.domain.whitepaper.word_authors import entries_of, without_author
+from bot.domain.common.personal_data.privacy import full_names
+from bot.domain.whitepaper.paper_import.reimport import GeneratedEdit
+from bot.domain.whitepaper.paper_import.tracking import KnownNames
+from bot.domain.whitepaper.paper_import.word_authors import entries_of, without_author
 
 
 def find(notes: Iterable[GeneratedEdit], names: KnownNames) -> list[str]:

@@ -13,11 +13,11 @@ from functools import cached_property
 from itertools import combinations, groupby
 from typing import NamedTuple
 
-from bot.domain.common.diff import changed_ranges, equal_ranges
-from bot.domain.common.name_fingerprints import NameFingerprints
-from bot.domain.common.name_search import decode_address
-from bot.domain.common.person_names import PARTICLES
-from bot.domain.common.privacy import (
+from bot.domain.common.comparing.diff import changed_ranges, equal_ranges
+from bot.domain.common.personal_data.name_fingerprints import NameFingerprints
+from bot.domain.common.personal_data.name_search import decode_address
+from bot.domain.common.personal_data.person_names import PARTICLES
+from bot.domain.common.personal_data.privacy import (
     ERASED_IN_KEY,
     REDACTED,
     PersonIdentifiers,

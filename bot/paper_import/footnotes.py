@@ -4,7 +4,7 @@ import re
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
-from bot.domain.whitepaper.syntax import (
+from bot.domain.whitepaper.markup.syntax import (
     FOOTNOTE_DEFINITION,
     FOOTNOTE_REFERENCE,
     cited_labels,

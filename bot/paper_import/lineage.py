@@ -5,9 +5,9 @@ from collections import Counter
 from collections.abc import Sequence
 from itertools import pairwise
 
-from bot.domain.whitepaper import syntax
-from bot.domain.whitepaper.conflicts import PaperImport
-from bot.domain.whitepaper.word_authors import TRACKED_BY
+from bot.domain.whitepaper.markup import syntax
+from bot.domain.whitepaper.paper_import.conflicts import PaperImport
+from bot.domain.whitepaper.paper_import.word_authors import TRACKED_BY
 
 _TOKEN = re.compile(r"\S+|\n\n")
 _MARKUP = re.compile(rf"<!--.*?-->|{syntax.ID}|{syntax.NOTE}:?")

@@ -14,10 +14,10 @@ from markdown_it.token import Token
 from bot.domain.common import names
 from bot.domain.common.text import normalise_line, shorten
 from bot.domain.practices.images import PASTED, Picture
-from bot.domain.whitepaper import syntax
-from bot.domain.whitepaper.manuscripts import Chapter, Manuscript
-from bot.domain.whitepaper.markers import FRONT_MATTER, import_error
-from bot.domain.whitepaper.reimport import GeneratedEdit, Loss, LossKind
+from bot.domain.whitepaper.markup import syntax
+from bot.domain.whitepaper.markup.markers import FRONT_MATTER, import_error
+from bot.domain.whitepaper.paper_import.manuscripts import Chapter, Manuscript
+from bot.domain.whitepaper.paper_import.reimport import GeneratedEdit, Loss, LossKind
 from bot.domain.whitepaper.sections import TITLE_LIMIT
 from bot.paper_import.word.blocks import INLINE_FOOTNOTE, WordBlock
 from bot.paper_import.word.drafts import suggestions

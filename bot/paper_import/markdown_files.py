@@ -4,10 +4,10 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import asdict, dataclass, replace
 
-from bot.domain.common.diff import equal_ranges
-from bot.domain.whitepaper import syntax
-from bot.domain.whitepaper.markers import EditedDraft, Region, import_error
-from bot.domain.whitepaper.reimport import UNPLACED_MARK, Loss, LossKind
+from bot.domain.common.comparing.diff import equal_ranges
+from bot.domain.whitepaper.markup import syntax
+from bot.domain.whitepaper.markup.markers import EditedDraft, Region, import_error
+from bot.domain.whitepaper.paper_import.reimport import UNPLACED_MARK, Loss, LossKind
 from bot.paper_import.outline import Block, Outline, edited_blocks
 from templates.whitepaper.documents.pages import FrontMatter, read_front_matter
 

@@ -11,9 +11,9 @@ from dataclasses import replace
 from functools import cached_property
 from itertools import pairwise
 
-from bot.domain.common.diff import similarity
-from bot.domain.whitepaper import syntax
-from bot.domain.whitepaper.reimport import Loss, LossKind
+from bot.domain.common.comparing.diff import similarity
+from bot.domain.whitepaper.markup import syntax
+from bot.domain.whitepaper.paper_import.reimport import Loss, LossKind
 from bot.paper_import.outline import (
     CHAPTER_LEVEL,
     COVER,

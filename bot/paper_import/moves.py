@@ -7,8 +7,8 @@ its new place; if both moved it, the file decides. The rest is merged by section
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from bot.domain.common.merging import MIN_UNIQUE_LENGTH, Merged, merge_texts
-from bot.domain.whitepaper import syntax
+from bot.domain.common.comparing.merging import MIN_UNIQUE_LENGTH, Merged, merge_texts
+from bot.domain.whitepaper.markup import syntax
 from bot.paper_import.footnotes import footnotes_where_cited
 from bot.paper_import.paragraphs import Paragraph, Trace, paragraphs_of, rewritten
 

@@ -9,15 +9,15 @@ from functools import cached_property
 from itertools import pairwise
 
 from bot.domain.common.folding import letters_only
-from bot.domain.whitepaper import syntax
-from bot.domain.whitepaper.markers import (
+from bot.domain.whitepaper.markup import syntax
+from bot.domain.whitepaper.markup.markers import (
     FRONT_MATTER,
     EditedDraft,
     Region,
     split_regions,
 )
 from bot.domain.whitepaper.models import TITLE_PAGE
-from bot.domain.whitepaper.record_fields import RECORD_ANCHOR
+from bot.domain.whitepaper.paper_import.record_fields import RECORD_ANCHOR
 from templates.whitepaper.documents.plain_text import plain_line
 
 COVER = "title-page"

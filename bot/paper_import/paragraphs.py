@@ -5,8 +5,8 @@ from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from itertools import groupby, pairwise
 from typing import NamedTuple
 
-from bot.domain.common.diff import similarity
-from bot.domain.common.merging import MIN_UNIQUE_LENGTH, moved_items
+from bot.domain.common.comparing.diff import similarity
+from bot.domain.common.comparing.merging import MIN_UNIQUE_LENGTH, moved_items
 from bot.paper_import.outline import letters_of, markdown_blocks
 
 # Unrelated sentences score about 40 per cent, and those on one subject up to 60.

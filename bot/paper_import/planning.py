@@ -9,8 +9,8 @@ from dataclasses import dataclass, replace
 
 from bot.domain.group.clusters import Theme
 from bot.domain.whitepaper import Edition, Section, Snapshot
-from bot.domain.whitepaper.markers import EditedDraft
-from bot.domain.whitepaper.reimport import (
+from bot.domain.whitepaper.markup.markers import EditedDraft
+from bot.domain.whitepaper.paper_import.reimport import (
     PaperImportPlan,
 )
 from bot.paper_import import arrangement, structure

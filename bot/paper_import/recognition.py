@@ -6,11 +6,16 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
-from bot.domain.common.diff import pair_paragraphs
+from bot.domain.common.comparing.diff import pair_paragraphs
 from bot.domain.common.text import digest
-from bot.domain.whitepaper import syntax
 from bot.domain.whitepaper.editions import SNAPSHOT_DIGITS
-from bot.domain.whitepaper.markers import FRONT_MATTER, Region, short_sha, split_regions
+from bot.domain.whitepaper.markup import syntax
+from bot.domain.whitepaper.markup.markers import (
+    FRONT_MATTER,
+    Region,
+    short_sha,
+    split_regions,
+)
 from bot.paper_import.matching import match_parts
 from bot.paper_import.outline import (
     Block,

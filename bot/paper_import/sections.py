@@ -5,12 +5,12 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
-from bot.domain.common.diff import pair_paragraphs
-from bot.domain.common.merging import Merged
+from bot.domain.common.comparing.diff import pair_paragraphs
+from bot.domain.common.comparing.merging import Merged
 from bot.domain.whitepaper import Section
-from bot.domain.whitepaper.markers import Region, short_sha
+from bot.domain.whitepaper.markup.markers import Region, short_sha
 from bot.domain.whitepaper.numbering import restore_omitted
-from bot.domain.whitepaper.reimport import BodyEdit
+from bot.domain.whitepaper.paper_import.reimport import BodyEdit
 from bot.domain.whitepaper.states import MergeOutcome
 from bot.paper_import.footnotes import footnotes_where_cited, without_orphaned_notes
 from bot.paper_import.moves import SectionVersions, merge_sections

@@ -11,13 +11,17 @@ from datetime import date
 from functools import cached_property
 
 from bot.domain.common import names
-from bot.domain.common.diff import similarity
-from bot.domain.common.merging import merge_order, moved_items
+from bot.domain.common.comparing.diff import similarity
+from bot.domain.common.comparing.merging import merge_order, moved_items
 from bot.domain.whitepaper import Section, SectionMode, Snapshot
 from bot.domain.whitepaper import outline as outlines
 from bot.domain.whitepaper.assembly import assemble
-from bot.domain.whitepaper.outline_changes import YES, Aspect, OutlineChange
-from bot.domain.whitepaper.reimport import UNPLACED
+from bot.domain.whitepaper.paper_import.outline_changes import (
+    YES,
+    Aspect,
+    OutlineChange,
+)
+from bot.domain.whitepaper.paper_import.reimport import UNPLACED
 from bot.domain.whitepaper.sections import TITLE_LIMIT
 from bot.paper_import.outline import COVER, Outline, Part, PartKind
 from templates.whitepaper.documents import layout, words

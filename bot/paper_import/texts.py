@@ -6,10 +6,10 @@ from dataclasses import dataclass, field, replace
 
 from bot.domain.group.clusters import Theme
 from bot.domain.whitepaper import Section, SectionMode
-from bot.domain.whitepaper.markers import Region
+from bot.domain.whitepaper.markup.markers import Region
 from bot.domain.whitepaper.models import TITLE_PAGE, opening_key
-from bot.domain.whitepaper.record_fields import PURPOSE
-from bot.domain.whitepaper.reimport import (
+from bot.domain.whitepaper.paper_import.record_fields import PURPOSE
+from bot.domain.whitepaper.paper_import.reimport import (
     UNPLACED,
     GeneratedEdit,
     Loss,

@@ -19,12 +19,12 @@ from bot.domain.common.errors import (
     InvalidInputError,
     NotFoundError,
 )
-from bot.domain.common.json_files import MAX_BYTES, decode
+from bot.domain.common.files.json_files import MAX_BYTES, decode
+from bot.domain.common.files.reimport import RecordChange
+from bot.domain.common.files.schema import REFERS_TO, Json, serialise
+from bot.domain.common.files.streams import read_at_most
 from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, label
-from bot.domain.common.reimport import RecordChange
-from bot.domain.common.schema import REFERS_TO, Json, serialise
-from bot.domain.common.streams import read_at_most
 from bot.domain.exchange import tables as exchange_tables
 from bot.domain.exchange.activities import ActionRecord
 from bot.domain.exchange.departures import Departures, without_departed

@@ -6,7 +6,7 @@ from dataclasses import dataclass, field
 
 from bot.domain.common.clock import Clock
 from bot.domain.common.lineage import Lineage
-from bot.domain.common.privacy import RetentionPeriods
+from bot.domain.common.personal_data.privacy import RetentionPeriods
 from bot.domain.practices import DEFAULT_REVIEWS
 from bot.metrics import Metrics
 from bot.slack.durable_jobs.leases import JobLeases
@@ -14,7 +14,7 @@ from bot.slack.names import NameCache
 from bot.slack.newcomer_drafts import NewcomerDrafts
 from bot.slack.workspaces import Workspaces
 from storage.common.database import Database
-from templates.whitepaper.documents.template_sources import (
+from templates.whitepaper.documents.customising.template_sources import (
     NO_CUSTOM_TEMPLATES,
     CustomTemplates,
 )

@@ -16,8 +16,8 @@ from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError, SlackClientError
 
 from bot.domain.common.clock import system_clock
-from bot.domain.common.content import MAX_BYTES
 from bot.domain.common.errors import ConvenorError, NotFoundError, UnavailableError
+from bot.domain.common.files.content import MAX_BYTES
 from bot.domain.practices.offline_form import require_form_size
 from bot.slack import canvas_export, errors, file_sharing
 from bot.slack.names import NameCache

@@ -10,8 +10,8 @@ from typing import Any
 
 from slack_bolt import App, Args, BoltResponse
 
-from bot.domain.common.content import ContentKind, is_content
 from bot.domain.common.errors import ConvenorError
+from bot.domain.common.files.content import ContentKind, is_content
 from bot.domain.common.permissions import Permission
 from bot.domain.common.text import decode_slack
 from bot.intents.catalogue import Intent

@@ -11,9 +11,9 @@ from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError, SlackClientError
 from slack_sdk.web import SlackResponse
 
-from bot.domain.common import slack_input
-from bot.domain.common.content import ContentSource
 from bot.domain.common.errors import NotFoundError, UnavailableError
+from bot.domain.common.files.content import ContentSource
+from bot.domain.common.pasting import slack_input
 from bot.domain.group.presence import ChannelRoster
 from bot.slack import errors
 from bot.slack.retries import with_retries

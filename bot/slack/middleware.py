@@ -8,7 +8,7 @@ from typing import Any
 from slack_bolt import App, BoltRequest
 from slack_sdk import WebClient
 
-from bot.domain.common import slack_input
+from bot.domain.common.pasting import slack_input
 from bot.slack import lookups
 from bot.slack.callers import workspace_of
 

@@ -11,8 +11,8 @@ from typing import Any, ParamSpec, TypeVar
 from slack_bolt import Args
 from slack_sdk.models.views import View
 
-from bot.domain.common.content import ContentKind
 from bot.domain.common.errors import ConvenorError, InvalidInputError, UnconfirmedError
+from bot.domain.common.files.content import ContentKind
 from bot.domain.common.permissions import Permission
 from bot.domain.common.text import clean, decode_slack, digest
 from bot.memory import release_if_large

@@ -2,17 +2,17 @@
 
 from bot.documents import open_file, read_document, read_text
 from bot.documents.archive import is_office_file
-from bot.domain.common import reimport
-from bot.domain.common.content import Classification, ContentKind
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.files import reimport
+from bot.domain.common.files.content import Classification, ContentKind
 from bot.domain.group.themes import DEFAULT_THEMES
 from bot.domain.imports.agendas import classify_agenda
 from bot.domain.imports.classification import NOTES_THRESHOLD, classify_prose
 from bot.domain.imports.spreadsheets.evidence import is_clearly_a_table
 from bot.domain.minutes.notes import looks_like_notes
 from bot.domain.practices import offline_form
-from bot.domain.whitepaper.manuscripts import looks_like_a_paper
-from bot.domain.whitepaper.markers import MAX_BYTES, looks_like_a_draft
+from bot.domain.whitepaper.markup.markers import MAX_BYTES, looks_like_a_draft
+from bot.domain.whitepaper.paper_import.manuscripts import looks_like_a_paper
 from bot.paper_import.word.bookmarks import snapshot_of
 from bot.sandbox import isolated
 from bot.uploads import workbooks

@@ -3,7 +3,7 @@
 from bot import sandbox
 from bot.documents.archive import is_office_file
 from bot.domain.common.errors import ImportRejectedError
-from bot.domain.whitepaper.markers import (
+from bot.domain.whitepaper.markup.markers import (
     decode_draft,
     looks_like_a_draft,
     metadata_of,
@@ -11,7 +11,7 @@ from bot.domain.whitepaper.markers import (
 )
 from bot.paper_import import recognition
 from bot.paper_import.word.bookmarks import snapshots_of
-from bot.services.whitepaper import import_bases
+from bot.services.whitepaper.paper_import import bases as import_bases
 from storage.common.database import Database
 
 _SUFFIXES = (".docx", ".md", ".markdown")

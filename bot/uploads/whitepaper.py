@@ -10,10 +10,9 @@ from bot import sandbox
 from bot.documents import open_file, read_document
 from bot.documents.archive import is_office_file
 from bot.domain.common.errors import NotSavedError
-from bot.domain.common.privacy import REDACTED
+from bot.domain.common.personal_data.privacy import REDACTED
 from bot.domain.practices.images import Picture
-from bot.domain.whitepaper.conflicts import as_note
-from bot.domain.whitepaper.markers import (
+from bot.domain.whitepaper.markup.markers import (
     Region,
     decode_draft,
     looks_like_a_draft,
@@ -21,22 +20,23 @@ from bot.domain.whitepaper.markers import (
     split_regions,
     with_bodies,
 )
-from bot.domain.whitepaper.reimport import GeneratedEdit, Loss, LossKind
-from bot.domain.whitepaper.tracking import KnownNames
-from bot.domain.whitepaper.word_authors import TRACKED_BY
+from bot.domain.whitepaper.paper_import.conflicts import as_note
+from bot.domain.whitepaper.paper_import.reimport import GeneratedEdit, Loss, LossKind
+from bot.domain.whitepaper.paper_import.tracking import KnownNames
+from bot.domain.whitepaper.paper_import.word_authors import TRACKED_BY
 from bot.paper_import import erased_authors, recognition
 from bot.paper_import.erased_names import ErasedNames, find_erased
 from bot.paper_import.word.bookmarks import snapshots_of
 from bot.services.practices import images as image_service
 from bot.services.whitepaper import editions as edition_service
-from bot.services.whitepaper import import_bases
+from bot.services.whitepaper.paper_import import bases as import_bases
 from storage.common.database import Database
 from templates.whitepaper.documents import drafts as paper_drafts
-from templates.whitepaper.documents.pages import read_front_matter
-from templates.whitepaper.documents.template_sources import (
+from templates.whitepaper.documents.customising.template_sources import (
     NO_CUSTOM_TEMPLATES,
     CustomTemplates,
 )
+from templates.whitepaper.documents.pages import read_front_matter
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -8,14 +8,14 @@ from bot.documents.archive import is_office_file
 from bot.documents.blocks import require_size
 from bot.documents.excel import Workbook
 from bot.documents.word.document import WordDocument
-from bot.domain.common import reimport
-from bot.domain.common.encodings import CODE_PAGES, decode
 from bot.domain.common.errors import ConvenorError, InvalidInputError
+from bot.domain.common.files import reimport
+from bot.domain.common.files.encodings import CODE_PAGES, decode
 from bot.domain.imports.spreadsheets import detection
 from bot.domain.imports.spreadsheets.detection import MAX_COLUMNS, SheetGrid
 from bot.domain.practices.offline_form import markdown
 from bot.domain.practices.offline_form.answers import find_question, index_questions
-from bot.domain.whitepaper.markers import MAX_BYTES
+from bot.domain.whitepaper.markup.markers import MAX_BYTES
 from bot.paper_import.word.bookmarks import snapshot_of
 from bot.sandbox import isolated
 from templates.actions import files as action_files

@@ -19,7 +19,7 @@ from starlette.routing import Route
 
 from bot import metrics
 from bot.domain.common.errors import NotSavedError
-from bot.domain.common.wrapped_links import unwrap_links
+from bot.domain.common.pasting.wrapped_links import unwrap_links
 from bot.services.overview import backups
 from bot.slack.deps import Deps
 from bot.web.middleware import SecurityMiddleware

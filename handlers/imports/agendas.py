@@ -1,6 +1,6 @@
 """A whole agenda as a file or message, which is fetched again when it is confirmed."""
 
-from bot.domain.common.content import ContentKind
+from bot.domain.common.files.content import ContentKind
 from bot.domain.common.text import digest
 from bot.domain.imports.agendas import read_agenda
 from bot.services.imports import agendas

@@ -2,7 +2,7 @@
 
 from bot import sandbox
 from bot.documents import read_document
-from bot.domain.common.content import ContentKind
+from bot.domain.common.files.content import ContentKind
 from bot.domain.practices.drafts import document_of_message, practice_from_document
 from bot.domain.practices.extraction import extract_practice
 from bot.services import practices

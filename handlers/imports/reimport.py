@@ -4,10 +4,10 @@ from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
 
-from bot.domain.common.content import ContentKind, require_size
 from bot.domain.common.errors import ConvenorError, NotAllowedError
-from bot.domain.common.file_positions import FilePosition, FileProblem
-from bot.domain.common.reimport import RecordChange, TableReimport
+from bot.domain.common.files.content import ContentKind, require_size
+from bot.domain.common.files.file_positions import FilePosition, FileProblem
+from bot.domain.common.files.reimport import RecordChange, TableReimport
 from bot.domain.practices import PracticeContent
 from bot.domain.practices.offline_form import ParsedForm, ParsedPractice
 from bot.sandbox import run

@@ -9,8 +9,8 @@ from functools import partial
 from typing import Any
 
 from bot.documents.blocks import require_size
-from bot.domain.common.content import ContentKind
 from bot.domain.common.errors import NotAllowedError, NotFoundError
+from bot.domain.common.files.content import ContentKind
 from bot.domain.common.text import digest
 from bot.domain.imports.spreadsheets.columns import ColumnMapping, TableKind
 from bot.domain.imports.spreadsheets.plans import ImportPlan

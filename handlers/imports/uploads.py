@@ -11,8 +11,8 @@ from functools import partial
 from typing import Any
 
 from bot.documents import open_file
-from bot.domain.common.content import ContentKind, ContentSource, require_size
 from bot.domain.common.errors import NotAllowedError
+from bot.domain.common.files.content import ContentKind, ContentSource, require_size
 from bot.domain.common.permissions import Permission
 from bot.memory import when_queued
 from bot.services import practices

@@ -7,11 +7,11 @@ from typing import Any
 
 from slack_sdk.models.views import View
 
-from bot.domain.common.encodings import decode_unambiguous
 from bot.domain.common.errors import InvalidInputError, NotFoundError
+from bot.domain.common.files.encodings import decode_unambiguous
+from bot.domain.common.pasting.wrapped_links import unwrap_links
 from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, is_reference, parse
-from bot.domain.common.wrapped_links import unwrap_links
 from bot.domain.meetings import MinutesStatus
 from bot.domain.minutes import MinutesSource, MinutesVersion
 from bot.domain.minutes.text import fits_form, normalise_spacing

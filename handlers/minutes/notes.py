@@ -10,10 +10,10 @@ from slack_bolt import Respond
 from slack_sdk.errors import SlackApiError, SlackClientError
 
 from bot import documents
-from bot.domain.common import slack_input
-from bot.domain.common.content import ContentKind, require_size
-from bot.domain.common.documents import Document
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.files.content import ContentKind, require_size
+from bot.domain.common.files.documents import Document
+from bot.domain.common.pasting import slack_input
 from bot.domain.common.permissions import Permission
 from bot.domain.common.rich_text.blocks import from_slack, to_plain_text
 from bot.domain.common.text import MENTION

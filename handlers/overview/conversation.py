@@ -6,13 +6,13 @@ from datetime import date
 from functools import partial
 from typing import ParamSpec, TypeVar
 
-from bot.domain.common import slack_input
-from bot.domain.common.content import is_content
 from bot.domain.common.errors import (
     NotAllowedError,
     NotFoundError,
     UnavailableError,
 )
+from bot.domain.common.files.content import is_content
+from bot.domain.common.pasting import slack_input
 from bot.domain.common.text import MENTION, decode_slack
 from bot.domain.group.models import Sig
 from bot.domain.meetings import Meeting

@@ -5,44 +5,31 @@ Opening a link never changes anything, because mail clients prefetch links.
 
 from collections.abc import Callable, Mapping
 from dataclasses import replace
-from functools import partial
 from http import HTTPStatus
-from typing import Any
 
 from bot.domain.common.errors import ConvenorError, InvalidInputError, NotSavedError
-from bot.domain.common.file_positions import FilePosition, RawAnswer
 from bot.domain.common.permissions import Role
 from bot.domain.common.text import digest
 from bot.domain.group.mailboxes import LinkPurpose
 from bot.domain.meetings import Rsvp
-from bot.domain.practices import FOLLOW_UP_FIELDS, ShortFormAnswers, offline_form
-from bot.domain.practices.content import LESSON_FIELDS
-from bot.domain.practices.difficulties import DIFFICULTY_KINDS
-from bot.domain.practices.excerpts import EXCERPT_FIELDS
-from bot.domain.practices.follow_ups import FollowUpQuestion, open_lessons
-from bot.domain.practices.offline_form.answers import parse_answers
+from bot.domain.practices import (
+    ShortFormAnswers,
+)
 from bot.services import practices, surveys
 from bot.services.email import subscriptions as subscription_service
 from bot.services.meetings import rsvps
 from bot.services.overview import privacy
 from bot.services.polls import commands as poll_commands
-from bot.services.practices import follow_ups
 from bot.slack.deps import Deps
-from handlers.overview import link_tasks
-from handlers.overview.link_requests import LinkRequest
-from templates.overview import link_pages, privacy_texts, task_pages
+from handlers.overview import link_questions, link_tasks
+from handlers.overview.link_requests import LinkRequest, required_text, with_errors
+from templates.overview import link_pages, privacy_texts
 from templates.overview.link_pages import NOTHING, SEND, WebPage
-from templates.practices import offline_form as offline_form_views
-from templates.practices import sentence_menus
-from templates.practices.form import PracticeFormValues
-from templates.practices.notifications import edited_for_author
 
 _ZONE_CHANGED = (
     "The time zone has changed since you opened this page. Please check the times and "
     "save again."
 )
-_SUBMITTED = "Your practice has been submitted for approval."
-_EMPTY = "Please give an answer, or use the other button to skip this."
 
 
 def page(deps: Deps, token: str, values: Mapping[str, str]) -> WebPage:
@@ -63,26 +50,7 @@ def _render(request: LinkRequest) -> WebPage:
     try:
         return show(request)
     except InvalidInputError as error:
-        return _with_errors(show(replace(request, values={})), request, error)
-
-
-def _with_errors(
-    form: WebPage, request: LinkRequest, error: InvalidInputError
-) -> WebPage:
-    input_names = {item.name for item in form.inputs}
-    others = [
-        message for name, message in error.fields.items() if name not in input_names
-    ]
-    # The corrected answer must still refer to the version that they read.
-    seen = {"version": request["version"]} if request["version"] else {}
-    return replace(
-        form,
-        typed=request.values,
-        hidden={**form.hidden, **seen},
-        errors=error.fields,
-        problem=" ".join(others),
-        status=HTTPStatus.UNPROCESSABLE_ENTITY,
-    )
+        return with_errors(show(replace(request, values={})), request, error)
 
 
 def _meeting(request: LinkRequest) -> WebPage:
@@ -124,7 +92,7 @@ def _survey(request: LinkRequest) -> WebPage:
         return link_pages.survey(survey)
     if request["do"] != NOTHING and survey.survey.is_for_practices:
         return _share(request, link_pages.survey(survey))
-    text = "" if request["do"] == NOTHING else _text(request)
+    text = "" if request["do"] == NOTHING else required_text(request)
     request.run(surveys.answer, survey_id=survey.survey.id, values={"text": text})
     return link_pages.thanks()
 
@@ -152,118 +120,6 @@ def _share(request: LinkRequest, form: WebPage) -> WebPage:
         consent_url=request.url_of(LinkPurpose.PRACTICE, practice.id),
         edit_url=request.url_of(LinkPurpose.EDIT, practice.id),
     )
-
-
-def _practice(request: LinkRequest) -> WebPage:
-    """Complete a practice idea one question at a time, submit it and add lessons."""
-    if request["revision"].isdecimal():
-        return _submit_practice(request)
-    themes = request.run(practices.form_options).themes
-    by_name = {q.name: q for q in offline_form_views.questions(themes)}
-    if saved := _unseen_answer(request, by_name["evidence"]):
-        return link_pages.answered_before(saved, request.values)
-    if request["name"] == link_pages.LESSONS:
-        return _save_lessons(request)
-    if request["name"] in FOLLOW_UP_FIELDS:
-        _answer(request, by_name[request["name"]])
-    return _next_question(request, by_name)
-
-
-def _next_question(
-    request: LinkRequest, by_name: Mapping[str, offline_form.FormQuestion]
-) -> WebPage:
-    practice_id = request.link.record_id
-    pending = request.run(follow_ups.get_next_question, practice_id=practice_id)
-    if pending is None:
-        return link_pages.thanks("There are no more questions about this practice.")
-    if pending.name is None:
-        return link_pages.complete(pending)
-    if pending.name in LESSON_FIELDS:
-        return link_pages.lessons(pending.practice)
-    return link_pages.question(pending, by_name[pending.name])
-
-
-def _unseen_answer(
-    request: LinkRequest, result: offline_form.FormQuestion
-) -> WebPage | None:
-    """Return a question's current page, if an outdated one would overwrite text."""
-    practice = request.run(practices.read, practice_id=request.link.record_id)
-    content = practice.content
-    if request["version"] in {"", str(practice.revision)}:
-        return None
-    has_lessons = content.difficulties or content.transfer
-    if request["name"] == link_pages.LESSONS and has_lessons:
-        return link_pages.lessons(practice)
-    if request["name"] == result.name and content.evidence:
-        asked = FollowUpQuestion(practice=practice, licence=request.caller.sig.licence)
-        form = link_pages.question(asked, result)
-        return replace(form, typed={"text": content.evidence})
-    return None
-
-
-def _submit_practice(request: LinkRequest) -> WebPage:
-    practice = request.run(
-        follow_ups.confirm,
-        practice_id=request.link.record_id,
-        revision=int(request["revision"][:9]),
-        needed=request.deps.reviews,
-    )
-    if open_lessons(practice):
-        return link_pages.lessons(practice, confirmation=_SUBMITTED)
-    return link_pages.thanks(_SUBMITTED)
-
-
-def _save_lessons(request: LinkRequest) -> WebPage:
-    ticked = request.ticked("difficulty_kinds")
-    changes = {
-        "difficulties": request["difficulties"],
-        "difficulty_kinds": tuple(kind for kind in DIFFICULTY_KINDS if kind in ticked),
-        "transfer": request["transfer"],
-    }
-    read = partial(request.run, practices.read, practice_id=request.link.record_id)
-    try:
-        _save_answer(request, changes)
-    except InvalidInputError as error:
-        return _with_errors(link_pages.lessons(read()), request, error)
-    edit_url = request.url_of(LinkPurpose.EDIT, request.link.record_id)
-    saved = task_pages.confirmation(edited_for_author(read()))
-    return replace(saved, links={edit_url: "Read or edit your practice"})
-
-
-def _answer(request: LinkRequest, question: offline_form.FormQuestion) -> None:
-    practice_id = request.link.record_id
-    name = question.name
-    if request["do"] == NOTHING:
-        request.run(follow_ups.skip_question, practice_id=practice_id, field=name)
-        return
-    if name in EXCERPT_FIELDS and request.ticked(sentence_menus.menu_name(name)):
-        _save_answer(request, {name: request["text"]})
-        return
-    parsed, problems = parse_answers(
-        {name: RawAnswer(FilePosition(), _text(request))}, [question]
-    )
-    if problems:
-        raise InvalidInputError({"text": problems[0].message})
-    _save_answer(request, {name: getattr(parsed.content, name)})
-
-
-def _save_answer(request: LinkRequest, changes: Mapping[str, Any]) -> None:
-    chosen = {
-        name: request.ticked(sentence_menus.menu_name(name)) for name in EXCERPT_FIELDS
-    }
-    request.run(
-        follow_ups.answer,
-        practice_id=request.link.record_id,
-        change=PracticeFormValues(content=changes, chosen=chosen).apply_to,
-        needed=request.deps.reviews,
-        is_about_lessons="difficulties" in changes,
-    )
-
-
-def _text(request: LinkRequest) -> str:
-    if not request["text"].strip():
-        raise InvalidInputError({"text": _EMPTY})
-    return request["text"]
 
 
 def _settings(request: LinkRequest) -> WebPage:
@@ -337,7 +193,7 @@ _PAGES: Mapping[LinkPurpose, Callable[[LinkRequest], WebPage]] = {
     LinkPurpose.MEETING: _meeting,
     LinkPurpose.POLL: _poll,
     LinkPurpose.CALL: _survey,
-    LinkPurpose.PRACTICE: _practice,
+    LinkPurpose.PRACTICE: link_questions.page,
     LinkPurpose.EDIT: link_tasks.edit,
     LinkPurpose.OBJECTION: link_tasks.objection,
     LinkPurpose.POSITION: link_tasks.position,

@@ -1,19 +1,22 @@
 """A request to the page behind an email link."""
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
+from http import HTTPStatus
 from typing import ParamSpec, TypeVar
 
-from bot.domain.common.errors import NotFoundError
+from bot.domain.common.errors import InvalidInputError, NotFoundError
 from bot.domain.group.mailboxes import LinkPurpose, SignedLink
 from bot.services.email import subscriptions as subscription_service
 from bot.services.group.callers import Caller
 from bot.services.group.unit_of_work import UseCase
 from bot.slack.deps import Deps
 from templates.email.messages import EmailLinks
+from templates.overview.link_pages import WebPage
 
 P = ParamSpec("P")
 T = TypeVar("T")
+_EMPTY = "Please give an answer, or use the other button to skip this."
 
 
 @dataclass(frozen=True, slots=True)
@@ -47,3 +50,28 @@ class LinkRequest:
             raise NotFoundError("You no longer take part by email.")
         links = EmailLinks(self.deps.public_url or "", mailbox)
         return links.lasting(purpose, record_id, self.deps.clock())
+
+
+def with_errors(
+    form: WebPage, request: LinkRequest, error: InvalidInputError
+) -> WebPage:
+    input_names = {item.name for item in form.inputs}
+    others = [
+        message for name, message in error.fields.items() if name not in input_names
+    ]
+    # The corrected answer must still refer to the version that they read.
+    seen = {"version": request["version"]} if request["version"] else {}
+    return replace(
+        form,
+        typed=request.values,
+        hidden={**form.hidden, **seen},
+        errors=error.fields,
+        problem=" ".join(others),
+        status=HTTPStatus.UNPROCESSABLE_ENTITY,
+    )
+
+
+def required_text(request: LinkRequest) -> str:
+    if not request["text"].strip():
+        raise InvalidInputError({"text": _EMPTY})
+    return request["text"]

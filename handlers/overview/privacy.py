@@ -6,7 +6,7 @@ from functools import partial
 
 from bot.domain.common.errors import InvalidInputError, NotAllowedError
 from bot.domain.common.permissions import Permission
-from bot.domain.common.privacy import PersonalData
+from bot.domain.common.personal_data.privacy import PersonalData
 from bot.domain.group.models import Person
 from bot.services.group import members
 from bot.services.group.callers import Caller

@@ -8,8 +8,8 @@ from typing import Any
 from slack_sdk.models.views import View
 
 from bot import sandbox
-from bot.domain.common.content import ContentKind, require_size
 from bot.domain.common.errors import InvalidInputError, NotAllowedError
+from bot.domain.common.files.content import ContentKind, require_size
 from bot.domain.common.permissions import Permission
 from bot.domain.common.rich_text import RichDocument, to_plain_text
 from bot.domain.common.rich_text.blocks import NameLookup

@@ -8,8 +8,8 @@ from typing import Any
 from slack_sdk.models.views import View
 
 from bot import sandbox
-from bot.domain.common.content import is_description
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.files.content import is_description
 from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, is_reference
 from bot.domain.group.members import can_represent_cluster

@@ -18,9 +18,10 @@ from templates.common.files import OutgoingFile, UploadOutcome
 from templates.common.messages import Post
 from templates.whitepaper import drafts as draft_views
 from templates.whitepaper.documents import drafts as paper_drafts
-from templates.whitepaper.documents import figures, summaries
+from templates.whitepaper.documents import summaries
 from templates.whitepaper.documents.drafts import PaperDraft
 from templates.whitepaper.documents.export import split_for_thread
+from templates.whitepaper.documents.graphics import figures
 
 
 def build(request: Request, snapshot: Snapshot, as_of: date) -> PaperDraft:

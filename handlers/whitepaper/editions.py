@@ -36,13 +36,13 @@ from templates.common.files import UploadOutcome
 from templates.common.messages import Post, paragraph
 from templates.whitepaper import checks, coverage, editions
 from templates.whitepaper import drafts as draft_views
-from templates.whitepaper.documents import figures
 from templates.whitepaper.documents.canvas import canvas_text
 from templates.whitepaper.documents.drafts import PaperDraft
 from templates.whitepaper.documents.export import (
     export,
     pdf_and_word,
 )
+from templates.whitepaper.documents.graphics import figures
 
 
 def bind(on: Router) -> None:

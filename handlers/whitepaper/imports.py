@@ -4,14 +4,15 @@ from functools import partial
 
 from slack_sdk.models.views import View
 
-from bot.domain.common.content import ContentKind, require_size
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.files.content import ContentKind, require_size
 from bot.domain.common.permissions import Permission
-from bot.domain.whitepaper.conflicts import ConflictView
-from bot.domain.whitepaper.tracking import KnownNames
-from bot.services.whitepaper import import_suggestions, import_undo
-from bot.services.whitepaper import imports as paper_imports
-from bot.services.whitepaper.imports import PaperImportPreview
+from bot.domain.whitepaper.paper_import.conflicts import ConflictView
+from bot.domain.whitepaper.paper_import.tracking import KnownNames
+from bot.services.whitepaper.paper_import import commands as paper_imports
+from bot.services.whitepaper.paper_import import suggestions as import_suggestions
+from bot.services.whitepaper.paper_import import undo as import_undo
+from bot.services.whitepaper.paper_import.commands import PaperImportPreview
 from bot.slack import files as slack_files
 from bot.slack.durable_jobs.job import Job
 from bot.slack.files import SharedFile
@@ -22,9 +23,13 @@ from handlers.group.names import slack_names
 from templates import inbox as inbox_views
 from templates.common import forms
 from templates.common.messages import Post
-from templates.whitepaper import import_conflicts
-from templates.whitepaper import imports as paper_import_views
-from templates.whitepaper.import_buttons import ImportTarget, PreviewKind, read_target
+from templates.whitepaper.paper_import import conflicts as import_conflicts
+from templates.whitepaper.paper_import import messages as paper_import_views
+from templates.whitepaper.paper_import.buttons import (
+    ImportTarget,
+    PreviewKind,
+    read_target,
+)
 
 
 def bind(on: Router) -> None:

@@ -24,7 +24,7 @@ import sqlalchemy as sa
 from sqlmodel import Session
 
 from bot.domain.common.errors import ConvenorError, NotSavedError
-from bot.domain.common.tables import cell
+from bot.domain.common.files.tables import cell
 from storage import migrate
 from storage.common import integrity, personal_data
 from storage.common.database import DAMAGED_FILE, is_damage

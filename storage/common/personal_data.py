@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 
 import sqlalchemy as sa
 
-from bot.domain.common.privacy import DataPurpose
+from bot.domain.common.personal_data.privacy import DataPurpose
 from storage.tables import Table, metadata
 from storage.tables.declarations import require_declared
 from storage.tables.personal import AuthoredBy, DataClass, RetentionPolicy

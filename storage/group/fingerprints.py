@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from sqlmodel import Session
 
-from bot.domain.common.name_fingerprints import NameFingerprints
+from bot.domain.common.personal_data.name_fingerprints import NameFingerprints
 from bot.domain.common.text import digest
 from storage.common import audit
 from storage.common.queries import column

@@ -16,7 +16,7 @@ from bot.domain.overview.reports import (
 from bot.domain.recommendations import Recommendation
 from bot.domain.recommendations.amendments import as_printed
 from bot.domain.whitepaper import EditionState
-from bot.domain.whitepaper.markers import metadata_of
+from bot.domain.whitepaper.markup.markers import metadata_of
 from storage import recommendations as recommendation_rows
 from storage.common.conditions import Not
 from storage.common.queries import TableQuery, columns

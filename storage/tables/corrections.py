@@ -4,7 +4,7 @@ from typing import Annotated
 
 import sqlalchemy as sa
 
-from bot.domain.common.privacy import DataPurpose
+from bot.domain.common.personal_data.privacy import DataPurpose
 from bot.domain.practices.corrections import CorrectionState
 from storage.tables.columns import Table, WithId, choice, optional_fk, parent_fk
 from storage.tables.personal import (

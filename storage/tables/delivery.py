@@ -6,7 +6,7 @@ import sqlalchemy as sa
 from sqlmodel import Field
 
 from bot.domain.common.outbox import MessageState
-from bot.domain.common.privacy import DataPurpose, RetentionCategory
+from bot.domain.common.personal_data.privacy import DataPurpose, RetentionCategory
 from storage.tables.columns import (
     Json,
     Table,

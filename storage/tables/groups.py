@@ -7,7 +7,7 @@ import sqlalchemy as sa
 from sqlmodel import Field
 
 from bot.domain.common.permissions import Role
-from bot.domain.common.privacy import DataPurpose
+from bot.domain.common.personal_data.privacy import DataPurpose
 from bot.domain.group.models import (
     QUIET_FROM,
     QUIET_UNTIL,

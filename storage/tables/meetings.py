@@ -6,7 +6,7 @@ import sqlalchemy as sa
 from pydantic import NaiveDatetime
 from sqlmodel import Field
 
-from bot.domain.common.privacy import DataPurpose, RetentionCategory
+from bot.domain.common.personal_data.privacy import DataPurpose, RetentionCategory
 from bot.domain.meetings import (
     AgendaState,
     DecisionStatus,

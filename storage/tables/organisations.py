@@ -4,7 +4,7 @@ from datetime import date, datetime
 
 import sqlalchemy as sa
 
-from bot.domain.common.privacy import DataPurpose
+from bot.domain.common.personal_data.privacy import DataPurpose
 from bot.domain.funding import FundingScheme
 from bot.domain.group.clusters import OrganisationStatus
 from bot.domain.group.successions import SuccessionKind

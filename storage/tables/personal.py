@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from enum import Enum, auto
 from typing import Annotated, Any, TypeVar
 
-from bot.domain.common.privacy import DataPurpose, RetentionCategory
+from bot.domain.common.personal_data.privacy import DataPurpose, RetentionCategory
 
 T = TypeVar("T")
 

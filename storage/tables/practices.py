@@ -7,7 +7,7 @@ import sqlalchemy as sa
 from sqlalchemy.dialects.postgresql import TSVECTOR
 from sqlmodel import Field
 
-from bot.domain.common.privacy import DataPurpose, RetentionCategory
+from bot.domain.common.personal_data.privacy import DataPurpose, RetentionCategory
 from bot.domain.practices import (
     Attribution,
     PracticeContent,

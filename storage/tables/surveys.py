@@ -4,7 +4,7 @@ from datetime import datetime
 
 import sqlalchemy as sa
 
-from bot.domain.common.privacy import DataPurpose
+from bot.domain.common.personal_data.privacy import DataPurpose
 from storage.tables.columns import (
     Json,
     OfGroup,

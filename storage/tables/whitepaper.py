@@ -9,7 +9,7 @@ from typing import Annotated, Any
 import sqlalchemy as sa
 from sqlmodel import Field
 
-from bot.domain.common.privacy import DataPurpose, RetentionCategory
+from bot.domain.common.personal_data.privacy import DataPurpose, RetentionCategory
 from bot.domain.whitepaper import EditionState, SectionMode, SectionState
 from bot.domain.whitepaper.states import (
     CommentKind,

@@ -8,7 +8,7 @@ from sqlmodel import Field
 
 from bot.domain.actions import ActionStatus
 from bot.domain.actions.statements import StatementKind
-from bot.domain.common.privacy import DataPurpose
+from bot.domain.common.personal_data.privacy import DataPurpose
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.rounds import Stance
 from storage.tables.columns import (

@@ -11,14 +11,18 @@ from sqlmodel import Session, col, select
 from bot.domain.common.errors import ErrorMessage, StaleVersionError
 from bot.domain.common.text import digest
 from bot.domain.whitepaper import Edition, Picture
-from bot.domain.whitepaper.conflicts import Conflict, ImportJournal, PaperImport
-from bot.domain.whitepaper.markers import EditedDraft
-from bot.domain.whitepaper.outline_changes import (
+from bot.domain.whitepaper.markup.markers import EditedDraft
+from bot.domain.whitepaper.paper_import.conflicts import (
+    Conflict,
+    ImportJournal,
+    PaperImport,
+)
+from bot.domain.whitepaper.paper_import.outline_changes import (
     OutlineChange,
     from_journal,
     to_journal,
 )
-from bot.domain.whitepaper.reimport import BodyEdit
+from bot.domain.whitepaper.paper_import.reimport import BodyEdit
 from bot.domain.whitepaper.states import ConflictState, ImportState
 from storage.common.conditions import After, Before, Not
 from storage.common.mapping import record_of, values_of

@@ -9,9 +9,9 @@ from dataclasses import replace
 
 from sqlmodel import Session, select
 
-from bot.domain.common.privacy import PersonIdentifiers
+from bot.domain.common.personal_data.privacy import PersonIdentifiers
 from bot.domain.whitepaper import Edition, EditionState
-from bot.domain.whitepaper.conflicts import PaperImport
+from bot.domain.whitepaper.paper_import.conflicts import PaperImport
 from storage.common.queries import column
 from storage.tables import PaperImportRow
 from storage.whitepaper import editions as edition_rows

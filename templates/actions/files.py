@@ -11,13 +11,19 @@ from typing import Any
 from bot.domain.actions import ALL_CLUSTERS, ActionItem, ActionView
 from bot.domain.actions.drafts import parse_day
 from bot.domain.actions.lists import ActionList
-from bot.domain.common import dates, reimport
+from bot.domain.common import dates
 from bot.domain.common.errors import ConvenorError, InvalidInputError, NotFoundError
-from bot.domain.common.file_positions import FileProblem
+from bot.domain.common.files import reimport
+from bot.domain.common.files.file_positions import FileProblem
+from bot.domain.common.files.json_files import decode
+from bot.domain.common.files.reimport import (
+    VERSION,
+    EditedRow,
+    RecordChange,
+    TableReimport,
+)
+from bot.domain.common.files.tables import cell
 from bot.domain.common.form_input import FormReader, read_form
-from bot.domain.common.json_files import decode
-from bot.domain.common.reimport import VERSION, EditedRow, RecordChange, TableReimport
-from bot.domain.common.tables import cell
 from bot.domain.group.owners import OwnerKeys, means_everyone
 from bot.domain.group.registers import find
 from templates.actions import formatting as action_formatting

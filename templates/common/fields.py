@@ -4,9 +4,9 @@ from typing import Any, Unpack
 
 from slack_sdk.models.blocks import InputBlock
 
-from bot.domain.common.countries import COUNTRIES
 from bot.domain.common.form_input import URL_LIMIT
-from bot.domain.common.languages import LANGUAGES
+from bot.domain.common.places.countries import COUNTRIES
+from bot.domain.common.places.languages import LANGUAGES
 from bot.domain.common.records import (
     LANGUAGE,
     Amount,

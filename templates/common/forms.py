@@ -31,7 +31,7 @@ from slack_sdk.models.blocks import (
 from slack_sdk.models.blocks.block_elements import FileInputElement
 from slack_sdk.models.views import View
 
-from bot.domain.common.countries import COUNTRIES
+from bot.domain.common.places.countries import COUNTRIES
 from templates.common.long_menus import LONG_MENUS
 from templates.common.messages import Content, blocks_of
 from templates.common.options import (

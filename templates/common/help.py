@@ -4,7 +4,7 @@ import re
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from typing import NamedTuple
 
-from bot.domain.common.diff import suggestions
+from bot.domain.common.comparing.diff import suggestions
 from bot.domain.common.permissions import TABLE, Permission, Role
 from templates.common.messages import Post, blocks_of, button, pack_lines, paragraph
 from templates.common.text import mrkdwn

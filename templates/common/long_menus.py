@@ -6,8 +6,9 @@ from functools import cached_property
 
 from slack_sdk.models.blocks import Option
 
-from bot.domain.common import country_names, languages, money
+from bot.domain.common import money
 from bot.domain.common.folding import fold_for_search
+from bot.domain.common.places import country_names, languages
 from templates.common.options import (
     COUNTRIES_BY_CONTINENT,
     LANGUAGES_BY_REGION,

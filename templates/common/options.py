@@ -6,8 +6,8 @@ from typing import Any
 
 from slack_sdk.models.blocks import Option, OptionGroup
 
-from bot.domain.common.countries import CONTINENTS, COUNTRIES
-from bot.domain.common.languages import EUROPEAN, LANGUAGES
+from bot.domain.common.places.countries import CONTINENTS, COUNTRIES
+from bot.domain.common.places.languages import EUROPEAN, LANGUAGES
 from templates.common.text import plain
 
 OptionLabels = Mapping[str, str]

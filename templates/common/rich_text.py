@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator
 from dataclasses import replace
 
-from bot.domain.common.documents import table_of
+from bot.domain.common.files.documents import table_of
 from bot.domain.common.rich_text import (
     BlockKind,
     RichBlock,

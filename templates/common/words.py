@@ -3,9 +3,9 @@
 from collections.abc import Mapping, Sequence
 from datetime import date, datetime
 
-from bot.domain.common.countries import COUNTRIES
 from bot.domain.common.deadlines import local_deadline
-from bot.domain.common.zones import zone_label
+from bot.domain.common.places.countries import COUNTRIES
+from bot.domain.common.places.zones import zone_label
 
 MONTHS = (
     *("January", "February", "March", "April", "May", "June", "July"),

@@ -4,7 +4,7 @@ from collections.abc import Callable, Mapping, Sequence
 from datetime import datetime
 
 from bot.domain.actions import ActionView
-from bot.domain.common import zones
+from bot.domain.common.places import zones
 from bot.domain.email.upcoming import Upcoming
 from templates.common.messages import Post, paragraph, truncate_list
 from templates.common.text import markdown_inline

@@ -5,9 +5,9 @@ from collections.abc import Iterable, Sequence
 from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
-from bot.domain.common import nuts
-from bot.domain.common.countries import COUNTRIES
-from bot.domain.common.languages import LANGUAGES
+from bot.domain.common.places import nuts
+from bot.domain.common.places.countries import COUNTRIES
+from bot.domain.common.places.languages import LANGUAGES
 from bot.domain.common.records import form_fields
 from bot.domain.group import cluster_profiles
 from bot.domain.group.cluster_profiles import ClusterCard, ClusterList, is_former

@@ -13,8 +13,8 @@ from slack_sdk.models.blocks import (
 )
 from slack_sdk.models.views import View
 
-from bot.domain.common.countries import COUNTRIES
-from bot.domain.common.languages import LANGUAGES
+from bot.domain.common.places.countries import COUNTRIES
+from bot.domain.common.places.languages import LANGUAGES
 from bot.domain.common.records import FieldSpec, IntegerField, LongText, TimeOfDay, Zone
 from bot.domain.group.models import USUAL_CLUSTERS
 from bot.domain.group.settings import (

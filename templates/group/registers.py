@@ -12,7 +12,7 @@ from slack_sdk.models.blocks import (
 )
 from slack_sdk.models.views import View
 
-from bot.domain.common.countries import COUNTRIES
+from bot.domain.common.places.countries import COUNTRIES
 from bot.domain.common.records import (
     Country,
     Day,

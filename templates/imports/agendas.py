@@ -2,7 +2,7 @@
 
 from collections.abc import Sequence
 
-from bot.domain.common.content import ContentSource
+from bot.domain.common.files.content import ContentSource
 from bot.domain.imports.agendas import WrittenAgenda
 from bot.domain.meetings import Meeting
 from templates.common.button_values import read_number, split

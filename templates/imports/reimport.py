@@ -4,7 +4,7 @@ import json
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple, Self
 
-from bot.domain.common.reimport import RecordChange, TableReimport
+from bot.domain.common.files.reimport import RecordChange, TableReimport
 from templates.common.button_values import read_number, read_text
 from templates.common.messages import Post, button, paragraph, read_value, truncate_list
 from templates.common.text import mrkdwn, truncate

@@ -5,7 +5,7 @@ from dataclasses import astuple
 
 from slack_sdk.models.blocks import ButtonElement
 
-from bot.domain.common.content import ContentKind, ContentSource
+from bot.domain.common.files.content import ContentKind, ContentSource
 from bot.domain.group.models import Sig
 from templates.common.button_values import read_number, split
 from templates.common.messages import Post, button, paragraph

@@ -4,7 +4,7 @@ from collections.abc import Iterable
 
 from slack_sdk.models.blocks import ButtonElement
 
-from bot.domain.common.zones import is_known
+from bot.domain.common.places.zones import is_known
 from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.meetings.agendas import accepted_items
 from bot.domain.meetings.reminders import lacks_link, lacks_minutes

@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 from datetime import date, datetime
 
-from bot.domain.common.countries import COUNTRIES
-from bot.domain.common.zones import same_day, zone_label
+from bot.domain.common.places.countries import COUNTRIES
+from bot.domain.common.places.zones import same_day, zone_label
 from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.meetings.holidays import Holiday
 from bot.domain.meetings.models import MeetingFormat

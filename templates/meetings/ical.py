@@ -15,7 +15,7 @@ from zoneinfo import ZoneInfo
 import icalendar
 from icalendar import Component, Timezone, TimezoneDaylight, TimezoneStandard
 
-from bot.domain.common.zones import first_second
+from bot.domain.common.places.zones import first_second
 
 C = TypeVar("C", bound=Component)
 _WEEKDAYS = ("MO", "TU", "WE", "TH", "FR", "SA", "SU")

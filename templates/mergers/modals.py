@@ -8,7 +8,7 @@ from typing import Annotated, Any
 from slack_sdk.models.blocks import Block, InputBlock
 from slack_sdk.models.views import View
 
-from bot.domain.common.countries import COUNTRIES
+from bot.domain.common.places.countries import COUNTRIES
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.successions import SuccessionKind, SuccessionPlan
 from bot.domain.mergers import (

@@ -20,7 +20,7 @@ from templates.common.words import long_date
 from templates.meetings.cards import template_button
 from templates.meetings.formatting import bold_title
 from templates.minutes.printing import in_design
-from templates.whitepaper.documents import word
+from templates.whitepaper.documents.word_export import word
 
 _EMPTY_ROWS = 4
 # Columns follow the average length of their cells, so the headers of those that start

@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator, Sequence
 
 from bot.domain.actions import ActionStatus
 from bot.domain.actions.statements import ActionCancelReason
-from bot.domain.common.zones import zone_label
+from bot.domain.common.places.zones import zone_label
 from bot.domain.meetings import AgendaItem, AgendaState, DecisionStatus, Meeting
 from bot.domain.meetings.agendas import has_vote
 from bot.domain.meetings.decisions import RecordedDecision

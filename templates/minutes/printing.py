@@ -23,8 +23,9 @@ from templates.common.files import OutgoingFile
 from templates.common.text import markdown_inline
 from templates.common.words import long_date
 from templates.minutes import document
-from templates.whitepaper.documents import pdf, word
+from templates.whitepaper.documents import pdf
 from templates.whitepaper.documents.pages import DESIGN
+from templates.whitepaper.documents.word_export import word
 
 _EMPTY_SECTION = re.compile(r"(?m)^## (?:Agenda|Decisions|Actions|Comp.+)\n+(?=## |\Z)")
 _EMPTY_ITEM = re.compile(r"(?m)^## Item \d.*$(?=\n+## |\Z)")

@@ -8,14 +8,14 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import Any
 
-from bot.domain.common.privacy import PersonIdentifiers
-from bot.domain.whitepaper.word_authors import without_author
+from bot.domain.common.personal_data.privacy import PersonIdentifiers
+from bot.domain.whitepaper.paper_import.word_authors import without_author
 from templates.common import combined
 from templates.common.messages import section
 from templates.practices import buttons as practice_buttons
 from templates.practices import corrections as correction_views
 from templates.practices.comparison import DIFF_LEGEND
-from templates.whitepaper import imports as paper_import_views
+from templates.whitepaper.paper_import import messages as paper_import_views
 
 _REMOVED = "I've removed some text here because its author's data has been deleted."
 _OBJECTION = (

@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
-from bot.domain.common.privacy import PrivacyChoices
+from bot.domain.common.personal_data.privacy import PrivacyChoices
 from bot.domain.meetings.rsvps import RsvpView
 from bot.domain.polls import VoterAnswers
 from bot.domain.practices import Practice, PracticeStatus, offline_form

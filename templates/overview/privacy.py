@@ -7,7 +7,12 @@ from typing import Any, NamedTuple, Self
 from slack_sdk.models.blocks import ButtonElement
 from slack_sdk.models.views import View
 
-from bot.domain.common.privacy import NAME_LIMIT, Consent, PersonalData, PrivacyChoices
+from bot.domain.common.personal_data.privacy import (
+    NAME_LIMIT,
+    Consent,
+    PersonalData,
+    PrivacyChoices,
+)
 from bot.domain.group.models import Person
 from templates.common import forms
 from templates.common.button_values import read_number, read_texts

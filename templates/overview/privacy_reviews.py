@@ -4,7 +4,7 @@ import html
 from collections.abc import Iterator
 from itertools import islice
 
-from bot.domain.common.privacy import DoubtfulPlace, ErasureReview
+from bot.domain.common.personal_data.privacy import DoubtfulPlace, ErasureReview
 from templates.common.button_values import ButtonValue
 from templates.common.messages import Confirm, Content, Post, button, paragraph, section
 from templates.common.text import mrkdwn, truncate

@@ -9,7 +9,7 @@ from collections.abc import Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any
 
-from bot.domain.common.privacy import (
+from bot.domain.common.personal_data.privacy import (
     DataPurpose,
     ErasurePreview,
     PersonalData,

@@ -10,9 +10,9 @@ from bot.domain.overview.report_contents import ReportContents
 from bot.domain.overview.reports import YearReport
 from bot.domain.practices.images import Picture
 from bot.domain.surveys import SurveyView
+from bot.domain.whitepaper.automatic_text.highlights import ranked_results, top_results
 from bot.domain.whitepaper.editions import PublicationKind, Stamp
-from bot.domain.whitepaper.highlights import ranked_results, top_results
-from bot.domain.whitepaper.titled_references import with_titles
+from bot.domain.whitepaper.markup.titled_references import with_titles
 from templates.common.text import markdown_inline
 from templates.common.words import sentence_case, spelled
 from templates.surveys.files import choice_totals

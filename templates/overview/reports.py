@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterator
 from typing import NamedTuple
 
 from bot.domain.common.errors import UnavailableError
-from bot.domain.common.tables import cell
+from bot.domain.common.files.tables import cell
 from bot.domain.overview.report_contents import ReportContents
 from bot.domain.overview.reports import ClusterYear, Figures, YearReport
 from bot.domain.practices.images import Picture

@@ -12,7 +12,7 @@ from slack_sdk.models.blocks import (
     StaticSelectElement,
 )
 
-from bot.domain.common.zones import place_of, zone_of
+from bot.domain.common.places.zones import place_of, zone_of
 from bot.domain.meetings import Meeting
 from bot.domain.polls import Poll, PollAnswer, PollState, PollView, Slot, SlotCount
 from bot.domain.polls.drafts import NEW_MEETING

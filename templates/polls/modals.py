@@ -9,7 +9,7 @@ from slack_sdk.models.blocks import Block, CheckboxesElement, MarkdownTextObject
 from slack_sdk.models.views import View
 
 from bot.domain.common.form_input import URL_LIMIT, FormReader, FormValues
-from bot.domain.common.zones import place_of
+from bot.domain.common.places.zones import place_of
 from bot.domain.polls import Poll, PollAnswer, Slot, VoterAnswers
 from bot.domain.polls.drafts import (
     DURATIONS,

@@ -12,7 +12,7 @@ from slack_sdk.models.blocks import (
 )
 from slack_sdk.models.views import View
 
-from bot.domain.common.diff import DiffKind, DiffSegment, diff_texts
+from bot.domain.common.comparing.diff import DiffKind, DiffSegment, diff_texts
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.text import shorten
 from bot.domain.practices import Practice, PracticeContent

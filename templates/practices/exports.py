@@ -5,13 +5,14 @@ import re
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
-from bot.domain.common import money, reimport
-from bot.domain.common.file_positions import RawAnswer
+from bot.domain.common import money
+from bot.domain.common.files import reimport
+from bot.domain.common.files.file_positions import RawAnswer
+from bot.domain.common.files.reimport import VERSION, RecordChange, TableReimport
+from bot.domain.common.files.schema import REFERS_TO, SCHEMA_VERSION, Json, serialise
+from bot.domain.common.files.tables import cell
 from bot.domain.common.records import LabelledEnum
 from bot.domain.common.references import RecordKind
-from bot.domain.common.reimport import VERSION, RecordChange, TableReimport
-from bot.domain.common.schema import REFERS_TO, SCHEMA_VERSION, Json, serialise
-from bot.domain.common.tables import cell
 from bot.domain.group.clusters import Theme
 from bot.domain.practices import Practice, PracticeContent, former_wording
 from bot.domain.practices.content import LEVELS, SECTION_FIELDS

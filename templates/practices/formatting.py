@@ -5,8 +5,8 @@ from typing import Any, NamedTuple
 
 from slack_sdk.models.blocks import Block
 
-from bot.domain.common.countries import COUNTRIES
-from bot.domain.common.languages import LANGUAGES
+from bot.domain.common.places.countries import COUNTRIES
+from bot.domain.common.places.languages import LANGUAGES
 from bot.domain.common.records import LabelledEnum
 from bot.domain.practices.content import (
     FIELDS,

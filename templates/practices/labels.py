@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-from bot.domain.common.countries import COUNTRIES
+from bot.domain.common.places.countries import COUNTRIES
 from bot.domain.practices.content import (
     EvidenceLevel,
     GeographicScope,

@@ -7,8 +7,8 @@ from typing import Any
 from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
-from bot.domain.common.countries import CONTINENTS, COUNTRIES
 from bot.domain.common.form_input import URL_LIMIT, FormReader, FormValues
+from bot.domain.common.places.countries import CONTINENTS, COUNTRIES
 from bot.domain.common.records import LabelledEnum
 from bot.domain.meetings import Meeting
 from bot.domain.meetings import holidays as holiday_rules

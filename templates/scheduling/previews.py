@@ -6,7 +6,7 @@ from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.common.form_input import FormReader
-from bot.domain.common.zones import ClockShift, ZonedTime, local_times, place_of
+from bot.domain.common.places.zones import ClockShift, ZonedTime, local_times, place_of
 from bot.domain.meetings import MeetingStatus
 from bot.domain.meetings.recurrence import Series
 from bot.domain.meetings.reminders import lacks_link

@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from bot.domain.common.errors import UnavailableError
-from bot.domain.common.tables import cell
+from bot.domain.common.files.tables import cell
 from bot.domain.surveys import SurveyView
 from templates.common import charts
 from templates.common.charts import ChartPanel, ChartSeries

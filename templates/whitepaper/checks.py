@@ -11,9 +11,13 @@ from slack_sdk.models.views import View
 from bot.domain.common.permissions import Permission
 from bot.domain.practices.content import LABELS
 from bot.domain.whitepaper import Section, colours
-from bot.domain.whitepaper.checks import EditorFinding, GroupPurpose, PaperProblem
 from bot.domain.whitepaper.coverage import Readiness
 from bot.domain.whitepaper.document import CaseBox, Document, PrintedRecommendation
+from bot.domain.whitepaper.editors_check.checks import (
+    EditorFinding,
+    GroupPurpose,
+    PaperProblem,
+)
 from bot.domain.whitepaper.outline import PAPER_TITLE_LIMIT
 from templates.common import buttons, forms
 from templates.common import words as wording

@@ -22,7 +22,7 @@ from templates.common.messages import (
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, series
 from templates.whitepaper.documents.drafts import describe_gaps
-from templates.whitepaper.documents.figures import alt_texts_by_name
+from templates.whitepaper.documents.graphics.figures import alt_texts_by_name
 
 _MAX_ROWS = 40
 _NAME_LIMIT = 150

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
-from bot.domain.common import diff
+from bot.domain.common.comparing import diff
 from bot.domain.common.permissions import Permission, who_may
 from bot.domain.whitepaper import Edition, EditionState
 from bot.domain.whitepaper.changes import EditionDiff, PartChange

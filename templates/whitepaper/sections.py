@@ -13,8 +13,8 @@ from slack_sdk.models.blocks import (
 )
 from slack_sdk.models.views import View
 
-from bot.domain.common.diff import DiffKind, DiffSegment
-from bot.domain.whitepaper.markers import with_section_markers
+from bot.domain.common.comparing.diff import DiffKind, DiffSegment
+from bot.domain.whitepaper.markup.markers import with_section_markers
 from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
 from bot.domain.whitepaper.sections import (
     FORM_LIMIT,

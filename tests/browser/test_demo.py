@@ -7,8 +7,8 @@ from axe_playwright_python.sync_playwright import Axe
 from playwright.sync_api import expect
 
 from browser.helpers import send
+from support.paper.word_editor import WordEditor
 from support.processes import run_process
-from support.word_editor import WordEditor
 
 TITLE = "Remote heart check in villages"
 

@@ -6,8 +6,8 @@ from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents.pages import render_html
 
 from browser.helpers import assert_accessible
-from support.factories_paper import AS_OF, corpus_snapshot
-from support.printed_paper import SQUARE, paper
+from support.paper.factories_paper import AS_OF, corpus_snapshot
+from support.paper.printed_paper import SQUARE, paper
 
 WIDE = {"width": 1366, "height": 900}
 NARROW = {"width": 360, "height": 740}

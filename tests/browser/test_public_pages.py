@@ -6,13 +6,13 @@ import pytest
 from playwright.sync_api import expect
 
 from bot.cli.common import write_all
-from bot.domain.common.privacy import Consent, PrivacyChoices
+from bot.domain.common.personal_data.privacy import Consent, PrivacyChoices
 from templates.overview import link_pages
 from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.site import builder as site
 
 from browser.helpers import assert_accessible
-from support.factories_paper import AS_OF, corpus_snapshot
+from support.paper.factories_paper import AS_OF, corpus_snapshot
 
 OVERFLOWS = "document.documentElement.scrollWidth > innerWidth"
 

@@ -9,10 +9,10 @@ from bot.domain.common.outbox import ErrorCode, SkipReason
 from bot.domain.meetings.models import CancellationReason
 from bot.domain.minutes.drafts import OWNER_NOTE
 from bot.domain.minutes.edits import FROM_NOTES
-from bot.domain.whitepaper.conflicts import split_notes
-from bot.domain.whitepaper.reimport import GeneratedEdit, LossKind
-from bot.domain.whitepaper.word_authors import TRACKED_BY
-from templates.whitepaper.import_losses import LOSS_LABELS
+from bot.domain.whitepaper.paper_import.conflicts import split_notes
+from bot.domain.whitepaper.paper_import.reimport import GeneratedEdit, LossKind
+from bot.domain.whitepaper.paper_import.word_authors import TRACKED_BY
+from templates.whitepaper.paper_import.losses import LOSS_LABELS
 
 from support.paths import ROOT
 

@@ -8,8 +8,8 @@ import pytest
 from storage import migrate
 
 from crash.forked_bots import start_fork_server
-from support import postgres
-from support.fault_injection import start_deployment
+from support.databases import postgres
+from support.slack.fault_injection import start_deployment
 
 
 @pytest.fixture(scope="session")

@@ -14,8 +14,8 @@ from bot.playground.server import Playground
 from storage.group import sigs
 
 from support.groups import TEAM
+from support.meetings.reminder_group import add_action, add_member, outbox_rows
 from support.processes import environment_of, wait_for
-from support.reminder_group import add_action, add_member, outbox_rows
 
 PEOPLE = [f"U{number:04}" for number in range(12)]
 CHANNEL = "CSIG"

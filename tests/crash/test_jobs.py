@@ -14,9 +14,9 @@ from storage.common.statements import insert_all_new
 from storage.tables import InboundRow
 from templates.imports.spreadsheets import SAVE
 
-from support.fault_injection import CHANNEL, WRITERS
 from support.groups import TEAM, onboard
 from support.processes import environment_of, wait_for
+from support.slack.fault_injection import CHANNEL, WRITERS
 
 pytestmark = [
     pytest.mark.timeout(900),

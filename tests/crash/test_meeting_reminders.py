@@ -21,8 +21,8 @@ from storage.meetings import records as meetings
 from storage.meetings import series
 from storage.tables import OutboxRow
 
-from support.factories_meetings import make_meeting
 from support.groups import TEAM
+from support.meetings.factories_meetings import make_meeting
 from support.processes import environment_of, wait_for
 
 CHANNELS = [f"C{number:04}" for number in range(7)]

@@ -9,9 +9,9 @@ from bot.domain.common.clock import system_clock
 from bot.services.group import members
 from bot.services.scheduling import creation
 
-from support.fault_injection import CHANNEL, is_ready
 from support.groups import TEAM
 from support.processes import wait_for
+from support.slack.fault_injection import CHANNEL, is_ready
 from who_may.scene import Scene
 from who_may.seed_meetings import meeting_values
 

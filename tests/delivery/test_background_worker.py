@@ -15,8 +15,8 @@ from storage.group import sigs
 from storage.meetings import records as meetings
 from storage.tables import OutboxRow
 
-from support.factories_meetings import make_meeting
 from support.groups import TEAM
+from support.meetings.factories_meetings import make_meeting
 
 START = make_meeting().starts_at
 

@@ -8,7 +8,7 @@ from bot.services.overview import heartbeat
 
 from support.groups import enqueue
 from support.outbox_worker import CHANNEL
-from support.setup_forms import direct_messages_with
+from support.slack.setup_forms import direct_messages_with
 
 SORRY = "I was unavailable"
 

@@ -4,7 +4,7 @@ import pytest
 from hypothesis import Phase, given, settings
 from hypothesis import strategies as st
 
-from support.fault_scenarios import SCENARIOS, run_scenario, upload
+from support.slack.fault_scenarios import SCENARIOS, run_scenario, upload
 from tools.slack_failures import (
     build_group,
     run_failing_days,

@@ -5,9 +5,9 @@ import re
 
 from bot.services import exchange
 
-from support.exchange_fields import render_reference
-from support.exchange_files import clock, export_json, import_json
-from support.exchange_full import full_group
+from support.exchange.exchange_fields import render_reference
+from support.exchange.exchange_files import clock, export_json, import_json
+from support.exchange.exchange_full import full_group
 from support.paths import ROOT
 
 DOCUMENT = ROOT / "docs" / "exchange-format.md"

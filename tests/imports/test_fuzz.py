@@ -4,7 +4,7 @@ from contextlib import closing
 
 import pytest
 
-from bot.domain.common.content import ContentKind
+from bot.domain.common.files.content import ContentKind
 from bot.sandbox import Sandbox, run
 from bot.uploads.classification import classify
 

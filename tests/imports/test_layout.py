@@ -13,16 +13,16 @@ from pptx.util import Cm, Pt
 from bot import sandbox
 from bot.documents import open_file, read_document, read_text
 from bot.documents.pdf.hyphens import LineJoiner
-from bot.domain.common.content import ContentKind
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.files.content import ContentKind
 from bot.domain.practices.extraction import extract_practice
 from bot.paper_import.word.reader import read_word
 from bot.uploads import workbooks
 from bot.uploads.classification import classify
 
-from support import word_builder
 from support.costly_files import word_with
-from support.word_builder import WordBuilder, para
+from support.paper import word_builder
+from support.paper.word_builder import WordBuilder, para
 from tools.fuzz_targets import pdf_with, to_bytes
 
 TITLE = "Night nurses"

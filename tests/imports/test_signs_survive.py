@@ -23,7 +23,7 @@ from templates.minutes.document import to_mrkdwn
 from templates.minutes.markdown import notes_to_markdown
 from templates.whitepaper.documents.handwritten import markdown_parser
 
-from support.sample_tables import bytes_of, to_file
+from support.exchange.sample_tables import bytes_of, to_file
 
 PART = st.text("0123456789xyzäß", min_size=1, max_size=3)
 SIGN = st.sampled_from([*"*_~`+-/\\:.,;%&#@<>=^'$€×", "**", "__"])

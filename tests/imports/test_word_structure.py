@@ -9,14 +9,14 @@ import pytest
 from bot.documents import read_document
 from bot.documents.word.body import NOTE_MARK
 from bot.documents.word.document import Remark
-from bot.domain.whitepaper.reimport import Loss, LossKind
+from bot.domain.whitepaper.paper_import.reimport import Loss, LossKind
 from bot.paper_import.word.reader import read_word
-from templates.whitepaper.documents.word import render_docx
+from templates.whitepaper.documents.word_export.word import render_docx
 
-from support import word_builder as w
-from support.google_docs import through_google_docs
-from support.printed_paper import paper, photo
-from support.word_builder import WordBuilder, bookmark, control, para, run
+from support.paper import word_builder as w
+from support.paper.google_docs import through_google_docs
+from support.paper.printed_paper import paper, photo
+from support.paper.word_builder import WordBuilder, bookmark, control, para, run
 
 _GALLERY = '<w:docPartObj><w:docPartGallery w:val="Table of Contents"/></w:docPartObj>'
 _MARK = '<w:fldChar w:fldCharType="{}"/>'.format

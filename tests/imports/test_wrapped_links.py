@@ -7,19 +7,19 @@ import pytest
 import typst
 
 from bot.documents import read_text
-from bot.domain.common import tables
-from bot.domain.common.wrapped_links import first_wrapper, unwrap_links
+from bot.domain.common.files import tables
+from bot.domain.common.pasting.wrapped_links import first_wrapper, unwrap_links
 from bot.domain.group.themes import DEFAULT_THEMES
 from bot.domain.imports.spreadsheets.detection import detect_tables
 from bot.domain.practices import offline_form
-from bot.domain.whitepaper.markers import decode_draft
+from bot.domain.whitepaper.markup.markers import decode_draft
 from bot.paper_import.word.reader import read_word
 from bot.uploads import workbooks
 from templates.practices.offline_form import questions
 
-from support.sample_tables import to_file
-from support.word_builder import WordBuilder, field, para, run
-from support.wrapped_links import REPORT, safe_link
+from support.exchange.sample_tables import to_file
+from support.mail.wrapped_links import REPORT, safe_link
+from support.paper.word_builder import WordBuilder, field, para, run
 
 LINK = safe_link()
 ENCODED = "https%3A%2F%2Fharbour.example%2Freport"

@@ -18,7 +18,7 @@ from bot.playground.server import Playground
 from bot.settings import load
 from bot.slack import scopes
 
-from support.mail_server import FROM
+from support.mail.mail_server import FROM
 
 _BOT_POOLS = {"listener", "slow", "worker"}
 _DUE = "SELECT id FROM outbox WHERE state = 'pending' AND due_at <= :now"

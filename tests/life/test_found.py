@@ -11,8 +11,8 @@ from templates.common.messages import button, paragraph
 from life.checks import copies, erasure
 from life.group import CHANNEL
 from life.rules import everyday, meetings, membership, practices
-from support import filled_forms
-from support.scenarios_reviews import load_practice
+from support.practices import filled_forms
+from support.practices.scenarios_reviews import load_practice
 
 
 @pytest.fixture

@@ -16,15 +16,15 @@ from storage.group import members
 from storage.tables import OutboxRow
 
 from playground.helpers import client_of
-from support.calendar_client import CalendarClient
-from support.calendar_group import (
+from support.groups import add_caller, remove_membership
+from support.meetings.calendar_client import CalendarClient
+from support.meetings.calendar_group import (
     CHANNEL,
     Clock,
     in_days,
     make_calendar_group,
     make_worker,
 )
-from support.groups import add_caller, remove_membership
 
 COMPLETE = "files.completeUploadExternal"
 

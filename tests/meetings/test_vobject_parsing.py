@@ -11,8 +11,8 @@ from bot.domain.meetings import MeetingStatus
 from bot.domain.meetings.calendars import Calendar, Invitation
 from templates.meetings.invitations import feed, ics_file
 
-from support.calendar_client import instants
-from support.calendar_group import make_meeting
+from support.meetings.calendar_client import instants
+from support.meetings.calendar_group import make_meeting
 
 NOW = datetime(2026, 1, 5, 9, 30, 15, tzinfo=UTC)
 SIG = Sig(id=7, team_id="T1", name="Υγεία; здоровье, 🎉")

@@ -14,8 +14,8 @@ from bot.memory import MemoryBudget, budget, when_queued
 from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents.export import pdf_and_word
 
-from support.factories_paper import AS_OF
-from support.young_group import young_group
+from support.paper.factories_paper import AS_OF
+from support.paper.young_group import young_group
 
 
 def test_second_job_is_told_that_it_is_queued_and_runs_afterwards():

@@ -4,7 +4,7 @@ import zlib
 from io import BytesIO
 from zipfile import ZIP_DEFLATED, ZipFile
 
-from support import filled_forms
+from support.practices import filled_forms
 from tools import fuzz_targets
 
 

@@ -20,8 +20,8 @@ from storage.group import clusters, sigs
 from storage.group import members as member_rows
 from templates.whitepaper.documents.drafts import build_draft
 
-from support import database_cache
-from support.exchange_files import export_json, import_json, load_corpus
+from support.databases import database_cache
+from support.exchange.exchange_files import export_json, import_json, load_corpus
 
 TEAM = "T0PLAYGROUND"
 CHANNEL = "CSIG"

@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Role
-from bot.domain.common.privacy import NOTICE_VERSION
+from bot.domain.common.personal_data.privacy import NOTICE_VERSION
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.models import Membership, Person, Sig
 from bot.services import exchange
@@ -15,8 +15,8 @@ from storage.group import clusters, members, sigs
 from storage.practices import records as practices
 from storage.tables import MembershipRow
 
-from support import database_cache
-from support.exchange_files import CORPUS
+from support.databases import database_cache
+from support.exchange.exchange_files import CORPUS
 from support.factories import NOW, make_content, make_practice
 
 TEAM = "T0PLAYGROUND"

@@ -5,7 +5,7 @@ from dataclasses import replace
 
 from bot.domain.actions import ActionStatus
 from bot.domain.common.permissions import Role
-from bot.domain.common.privacy import NOTICE_VERSION
+from bot.domain.common.personal_data.privacy import NOTICE_VERSION
 from bot.domain.polls import PollState
 from bot.domain.practices import (
     Attribution,

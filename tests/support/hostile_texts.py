@@ -7,9 +7,9 @@ from collections import Counter
 from bot.domain.common.text import normalise, normalise_line
 from bot.playground import validation as playground_validation
 from templates.whitepaper.documents import drafts as documents
-from templates.whitepaper.documents.figures import alt_texts_by_name
+from templates.whitepaper.documents.graphics.figures import alt_texts_by_name
 
-from support.paper_readers import READERS, collapse_spaces
+from support.paper.paper_readers import READERS, collapse_spaces
 from support.paths import DATA
 
 ADVERSARIAL = DATA / "adversarial.json"

@@ -6,8 +6,8 @@ from storage.group import members, sigs
 from storage.tables import SigRow
 
 from support.factories_matching import add_two_clusters
-from support.forms import messages_with
 from support.groups import TEAM
+from support.slack.forms import messages_with
 
 CHANNEL = "CSIG"
 TEXT = "A hospital that tries our remote ECG service for six months"

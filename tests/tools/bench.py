@@ -29,7 +29,7 @@ from storage.common.database import open_database
 from storage.common.mapping import record_of
 from storage.exchange import documents as exchange_rows
 
-from support import postgres
+from support.databases import postgres
 from support.paths import DATA
 from tools import (
     bench_backups,

@@ -11,8 +11,8 @@ from bot.services.practices import images
 from bot.services.whitepaper import editions
 from storage.common.database import open_database
 
+from support.paper.photos import practice_photos
 from support.paths import ROOT
-from support.photos import practice_photos
 from tools.bench_uploads import (
     running_group,
 )

@@ -19,10 +19,10 @@ from storage.common.database import open_database
 from storage.group import sigs
 from templates.overview.home import page
 
+from support.databases.queries import record_statements
 from support.factories import NOW
 from support.groups import TEAM
 from support.home_group import add_member, add_workload, clock, screen
-from support.queries import record_statements
 from tools.timing import median, print_header, print_row
 
 # The user and the day of each case.

@@ -13,8 +13,8 @@ from bot.services.overview.search import refresh_index, refresh_vectors, search
 from storage import migrate
 from storage.common.database import open_database
 
-from support import search_sets
 from support.groups import add_caller
+from support.practices import search_sets
 from tools.timing import percentiles, timed
 
 

@@ -22,8 +22,8 @@ from templates.minutes import document
 
 from support.factories import NOW
 from support.groups import TEAM
-from support.live_meeting import make_meeting_group
-from support.saved_notes import NAMES
+from support.meetings.live_meeting import make_meeting_group
+from support.meetings.saved_notes import NAMES
 from tools.bench_preview import CHECKOUT, run_in, url_of
 from tools.timing import print_header, print_row, timed
 

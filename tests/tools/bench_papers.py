@@ -12,11 +12,13 @@ from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.editions import BLANK, ExportFormat
 from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import pages
+from templates.whitepaper.documents.customising.template_sources import (
+    NO_CUSTOM_TEMPLATES,
+)
 from templates.whitepaper.documents.export import export
 from templates.whitepaper.documents.paper_markdown import markdown_writer
-from templates.whitepaper.documents.template_sources import NO_CUSTOM_TEMPLATES
 
-from support.factories_paper import AS_OF, corpus_snapshot
+from support.paper.factories_paper import AS_OF, corpus_snapshot
 from tools.timing import median, print_header, print_row
 
 UNLIMITED_MEGABYTES = 100_000  # to measure what a long PDF needs

@@ -11,7 +11,7 @@ from bot.services.whitepaper import editions
 from storage.common.database import open_database
 from templates.whitepaper.editions import PUBLISH
 
-from support.photos import practice_photos
+from support.paper.photos import practice_photos
 from tools.bench_uploads import (
     running_group,
     sampling,

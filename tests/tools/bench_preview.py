@@ -21,12 +21,13 @@ from bot.cli.demo_group import CHAIR, CHANNEL, seed
 from bot.domain.common.clock import system_clock
 from bot.services import exchange
 from bot.services.group import members
-from bot.services.whitepaper import editions, imports
+from bot.services.whitepaper import editions
+from bot.services.whitepaper.paper_import import commands as imports
 from bot.uploads.whitepaper import everyone, read_upload
 from storage import migrate
 from storage.common.database import open_database
 from templates.whitepaper.documents.drafts import build_draft
-from templates.whitepaper.documents.word import render_docx
+from templates.whitepaper.documents.word_export.word import render_docx
 
 from support.groups import TEAM
 from tools.bench_uploads import sample_of

@@ -17,7 +17,7 @@ from storage.whitepaper import sections
 from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import publications
 
-from support.factories_paper import AS_OF
+from support.paper.factories_paper import AS_OF
 from tools.bench_papers import UNLIMITED_MEGABYTES, with_practices
 from who_may.scene import Scene, clock
 from who_may.seed import seed_scene

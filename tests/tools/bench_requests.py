@@ -14,9 +14,9 @@ from bot.playground.server import Playground
 from storage import migrate
 
 from support.costly_files import FILES
-from support.forms import STEP_1, STEP_2, open_more_questions, submit_welcome
 from support.paths import ROOT
 from support.processes import environment_of, resident_megabytes, run_process
+from support.slack.forms import STEP_1, STEP_2, open_more_questions, submit_welcome
 from tools.timing import median, percentile, print_header, print_row
 
 CHANNEL = "CSIG"

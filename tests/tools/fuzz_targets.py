@@ -23,7 +23,8 @@ from pypdf.generic import ContentStream, DictionaryObject, NameObject
 
 from bot.documents import read_text
 from bot.documents.word.package import MAIN
-from bot.domain.common import dates, json_files, money, rich_text
+from bot.domain.common import dates, money, rich_text
+from bot.domain.common.files import json_files
 from bot.domain.exchange import parsing as exchange_parsing
 from bot.domain.exchange.documents import ExchangeDocument
 from bot.domain.imports.spreadsheets import detection
@@ -31,8 +32,8 @@ from bot.domain.minutes.notes import parse_notes
 from bot.domain.minutes.notes.parts import split_meetings
 from bot.domain.practices import offline_form
 from bot.domain.practices.extraction import extract_practice
-from bot.domain.whitepaper import markers
-from bot.domain.whitepaper.tracking import KnownNames
+from bot.domain.whitepaper.markup import markers
+from bot.domain.whitepaper.paper_import.tracking import KnownNames
 from bot.paper_import import manuscript
 from bot.paper_import.word.drafts import (
     parse_original,
@@ -41,11 +42,11 @@ from bot.paper_import.word.tracking import read_versions
 from bot.uploads import workbooks
 from bot.uploads.classification import classify
 from templates.actions import files as action_files
-from templates.whitepaper.documents.word import render_docx
+from templates.whitepaper.documents.word_export.word import render_docx
 
-from support import filled_forms
-from support import word_builder as w
-from support.printed_paper import paper
+from support.paper import word_builder as w
+from support.paper.printed_paper import paper
+from support.practices import filled_forms
 
 TODAY = date(2027, 3, 10)
 PRACTICE = """\
@@ -230,7 +231,7 @@ def read_exchange(data):
 def exchange_target():
     # Imported late because it loads the storage layer. The sandbox replaces a child
     # whose job took seconds, so with slow imports every case would need a new one.
-    from support.exchange_small import small_group  # noqa: PLC0415
+    from support.exchange.exchange_small import small_group  # noqa: PLC0415
 
     return Target(json.dumps(small_group(), indent=1), read_exchange)
 

@@ -14,13 +14,13 @@ from bot.cli import demo_group
 from bot.cli.common import open_group
 from bot.domain.whitepaper import PUBLISHED
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
-from bot.domain.whitepaper.gfm import to_gfm
+from bot.domain.whitepaper.markup.gfm import to_gfm
 from bot.services.whitepaper.editions import snapshot_for_operator
 from storage import migrate
 from storage.common.database import open_database
 from templates.whitepaper.documents import publications
 from templates.whitepaper.documents.drafts import PaperDraft, build_draft
-from templates.whitepaper.documents.figures import render_for_readers
+from templates.whitepaper.documents.graphics.figures import render_for_readers
 
 from support.paths import ROOT
 

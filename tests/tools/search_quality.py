@@ -16,9 +16,9 @@ from bot.services.practices import themes
 from storage import migrate
 from storage.common.database import open_database
 
-from support import search_sets
 from support.factories import NOW
 from support.groups import add_caller
+from support.practices import search_sets
 
 AIMS = {
     "meaning": "in other words, among the first three",

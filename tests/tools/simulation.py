@@ -48,8 +48,8 @@ from storage.group import sigs
 from storage.meetings import records as meetings
 from storage.tables import OutboxRow
 
-from support import postgres
 from support.clocks import Clock
+from support.databases import postgres
 from support.groups import TEAM, add_caller, ensure_cluster
 from who_may.scene import Scene
 from who_may.seed_meetings import meeting_values

@@ -35,8 +35,8 @@ from storage.migrate import upgrade
 from storage.tables import OutboxRow, PersonRow
 
 from support.clocks import Clock
-from support.fault_scenarios import InProcessTransport, run_scenario
 from support.groups import TEAM
+from support.slack.fault_scenarios import InProcessTransport, run_scenario
 from who_may.scene import Scene
 from who_may.scene import clock as frozen_clock
 from who_may.seed import seed_scene

@@ -16,10 +16,10 @@ from pathlib import Path
 
 from PIL import Image, ImageDraw
 
-from support import postgres
-from support.fault_injection import CHANNEL, READERS, start_deployment
+from support.databases import postgres
 from support.paths import ROOT
 from support.processes import http_get
+from support.slack.fault_injection import CHANNEL, READERS, start_deployment
 from tools.slack_failures import COMMANDS
 from tools.timing import percentiles
 

@@ -21,13 +21,13 @@ from bot.services.overview import message_limits
 from bot.services.waiting import notifications, queries, settings
 from storage.common import outbox
 
-from support import stored
-from support.action_group import TODAY, days, make_action_fixture
+from support.databases import stored
 from support.factories import NOW
 from support.groups import onboard
 from support.home_group import screen
-from support.meeting_group import add_meeting
-from support.reminder_group import LEASE, MONDAY, WORKER, add_group
+from support.meetings.action_group import TODAY, days, make_action_fixture
+from support.meetings.meeting_group import add_meeting
+from support.meetings.reminder_group import LEASE, MONDAY, WORKER, add_group
 
 DAY = timedelta(days=1)
 SECOND = timedelta(seconds=1)

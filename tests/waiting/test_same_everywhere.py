@@ -38,11 +38,11 @@ from templates.email.messages import EmailLinks, request_email
 from templates.overview import digests as digest_views
 from templates.overview.home import page
 
-from support import stored
+from support.databases import stored
 from support.factories import NOW
-from support.factories_meetings import make_meeting
-from support.reminder_group import add_action
-from support.review_group import ReviewGroup
+from support.meetings.factories_meetings import make_meeting
+from support.meetings.reminder_group import add_action
+from support.practices.review_group import ReviewGroup
 from who_may.seed_meetings import POLL_VALUES
 
 CAST = {

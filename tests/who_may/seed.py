@@ -4,7 +4,7 @@ from dataclasses import replace
 from datetime import timedelta
 
 from bot.domain.common.permissions import Role
-from bot.domain.common.privacy import NOTICE_VERSION
+from bot.domain.common.personal_data.privacy import NOTICE_VERSION
 from bot.domain.common.references import RecordKind
 from bot.domain.funding import FundingScheme
 from bot.domain.group.clusters import Cluster, Hub, Network, Theme
@@ -30,9 +30,9 @@ from storage.group import themes as theme_rows
 from storage.practices import records as practice_rows
 from storage.practices import reviews as review_rows
 
-from support.exchange_files import CORPUS
+from support.exchange.exchange_files import CORPUS
 from support.factories import NOW
-from support.review_group import ACCEPT, CHANGES, DECLARED
+from support.practices.review_group import ACCEPT, CHANGES, DECLARED
 from who_may import seed_meetings, seed_whitepaper
 from who_may.scene import EXPIRED, NO_SUBMIT, TODAY, Scene, clock, make_content
 

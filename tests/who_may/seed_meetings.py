@@ -5,7 +5,7 @@ from datetime import timedelta
 
 from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.actions.drafts import ActionDraft
-from bot.domain.common.privacy import DoubtfulPlace, ErasureReview
+from bot.domain.common.personal_data.privacy import DoubtfulPlace, ErasureReview
 from bot.domain.decisions import DecisionProposal
 from bot.domain.meetings import (
     AgendaItem,

@@ -5,15 +5,15 @@ from datetime import timedelta
 
 from bot.domain.practices.corrections import Correction
 from bot.domain.whitepaper import PUBLISHED, EditionState, Section, SectionMode
-from bot.domain.whitepaper.conflicts import PaperImport
-from bot.domain.whitepaper.reimport import GeneratedEdit
+from bot.domain.whitepaper.paper_import.conflicts import PaperImport
+from bot.domain.whitepaper.paper_import.reimport import GeneratedEdit
 from bot.domain.whitepaper.sections import UnsavedText
 from bot.services.practices import corrections
 from bot.services.recommendations import commands as recommendations
 from bot.services.recommendations import rounds
 from bot.services.whitepaper import comments, outline
 from bot.services.whitepaper import editions as whitepaper
-from bot.services.whitepaper import imports as whitepaper_imports
+from bot.services.whitepaper.paper_import import commands as whitepaper_imports
 from bot.services.whitepaper.sections import ensure_paper
 from storage.practices import corrections as correction_rows
 from storage.tables import PaperImportRow

@@ -1,13 +1,13 @@
 """Access rules for importing spreadsheets."""
 
+from bot.domain.common.files.reimport import RecordChange
 from bot.domain.common.permissions import Permission
-from bot.domain.common.reimport import RecordChange
 from bot.domain.imports.spreadsheets.columns import TableKind
 from bot.domain.imports.spreadsheets.plans import ImportPlan, PlannedRow, PlannedTable
 from bot.domain.practices import PracticeContent
 from storage.actions import records as actions
 
-from support.sample_tables import tables_of
+from support.exchange.sample_tables import tables_of
 from who_may.rules import Case, OwnData, Table, given, requires
 
 

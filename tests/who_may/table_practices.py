@@ -9,7 +9,7 @@ from bot.domain.practices.offline_form import ParsedForm
 from bot.domain.practices.offline_form.answers import ParsedPractice
 from storage.practices import records as practice_rows
 
-from support.review_group import CHANGES, DECLARED
+from support.practices.review_group import CHANGES, DECLARED
 from who_may.rules import (
     Case,
     Filtered,

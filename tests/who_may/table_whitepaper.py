@@ -2,9 +2,12 @@
 
 from bot.domain.common.permissions import Permission
 from bot.domain.whitepaper import Edition, SectionState
-from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
 from bot.domain.whitepaper.contents import RecordMove
 from bot.domain.whitepaper.outline import OutlineTemplate
+from bot.domain.whitepaper.paper_import.conflicts import (
+    ConflictResolution,
+    ConflictSide,
+)
 from bot.services.whitepaper.publishing import PublishRequest
 
 from who_may.rules import Case, OwnData, Table, by_id, given, requires
@@ -306,33 +309,45 @@ RULES: Table = {
             arguments=by_id("practice_id", "edited", revision=1),
         ),
     ),
-    "whitepaper.imports.preview_import": (requires(IMPORT, arguments=edited_draft),),
-    "whitepaper.imports.apply_import": (requires(IMPORT, arguments=previewed_import),),
-    "whitepaper.imports.compare_with": (requires(IMPORT, arguments=previewed_import),),
-    "whitepaper.imports.get_preview": (requires(IMPORT, arguments=previewed_import),),
-    "whitepaper.import_suggestions.known_names": (
-        requires(IMPORT, arguments=given(names={})),
+    "whitepaper.paper_import.commands.preview_import": (
+        requires(IMPORT, arguments=edited_draft),
     ),
-    "whitepaper.import_suggestions.preview_suggestions": (
-        requires(COMMENT, arguments=edited_draft),
-    ),
-    "whitepaper.import_suggestions.own_suggestions": (
-        Case(OwnData((COMMENT,), reason=OWN_UPLOAD), own_upload),
-    ),
-    "whitepaper.import_suggestions.send_suggestions": (
-        Case(OwnData((COMMENT,), reason=OWN_UPLOAD), own_upload),
-    ),
-    "whitepaper.imports.discard": (requires(IMPORT, arguments=previewed_import),),
-    "whitepaper.imports.save_as_comments": (
+    "whitepaper.paper_import.commands.apply_import": (
         requires(IMPORT, arguments=previewed_import),
     ),
-    "whitepaper.import_undo.recent_imports": (requires(IMPORT),),
-    "whitepaper.import_undo.undo_import": (
+    "whitepaper.paper_import.commands.compare_with": (
+        requires(IMPORT, arguments=previewed_import),
+    ),
+    "whitepaper.paper_import.commands.get_preview": (
+        requires(IMPORT, arguments=previewed_import),
+    ),
+    "whitepaper.paper_import.suggestions.known_names": (
+        requires(IMPORT, arguments=given(names={})),
+    ),
+    "whitepaper.paper_import.suggestions.preview_suggestions": (
+        requires(COMMENT, arguments=edited_draft),
+    ),
+    "whitepaper.paper_import.suggestions.own_suggestions": (
+        Case(OwnData((COMMENT,), reason=OWN_UPLOAD), own_upload),
+    ),
+    "whitepaper.paper_import.suggestions.send_suggestions": (
+        Case(OwnData((COMMENT,), reason=OWN_UPLOAD), own_upload),
+    ),
+    "whitepaper.paper_import.commands.discard": (
+        requires(IMPORT, arguments=previewed_import),
+    ),
+    "whitepaper.paper_import.commands.save_as_comments": (
+        requires(IMPORT, arguments=previewed_import),
+    ),
+    "whitepaper.paper_import.undo.recent_imports": (requires(IMPORT),),
+    "whitepaper.paper_import.undo.undo_import": (
         requires(Permission.OUTLINE_WHITEPAPER, arguments=chairs_import),
     ),
-    "whitepaper.imports.list_conflicts": (requires(IMPORT),),
-    "whitepaper.imports.get_conflict": (requires(IMPORT, arguments=conflict_args),),
-    "whitepaper.imports.resolve_conflict": (
+    "whitepaper.paper_import.commands.list_conflicts": (requires(IMPORT),),
+    "whitepaper.paper_import.commands.get_conflict": (
+        requires(IMPORT, arguments=conflict_args),
+    ),
+    "whitepaper.paper_import.commands.resolve_conflict": (
         requires(IMPORT, arguments=resolution_args),
     ),
 }

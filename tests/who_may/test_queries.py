@@ -6,7 +6,7 @@ from pathlib import Path
 
 import pytest
 
-from support import queries
+from support.databases import queries
 from who_may import checker
 from who_may.rules import InnerStep, PureHelper
 from who_may.table import TABLE

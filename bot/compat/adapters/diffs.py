@@ -1,9 +1,9 @@
-"""The word diffs that ``bot.domain.common.diff.diff_texts`` replaces."""
+"""The word diffs that ``bot.domain.common.comparing.diff.diff_texts`` replaces."""
 
 import re
 from dataclasses import dataclass
 
-from bot.domain.common.diff import DiffKind, diff_texts
+from bot.domain.common.comparing.diff import DiffKind, diff_texts
 
 WORD = re.compile(r"\s+|\w+|[^\w\s]")
 

@@ -12,7 +12,7 @@ from bot.documents.pdf.document import read_pdf
 from bot.documents.pdf.grids import Grid
 from bot.documents.word.cleanup import simplify
 from bot.documents.word.package import VAL, WordPackage
-from bot.domain.whitepaper.markers import import_error
+from bot.domain.whitepaper.markup.markers import import_error
 
 _MAX_UNCOMPRESSED_BYTES = 30_000_000
 

@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterable
 from sqlmodel import Session
 
 from bot.domain.common.form_input import FormReader, FormValues
-from bot.domain.common.privacy import PersonIdentifiers
+from bot.domain.common.personal_data.privacy import PersonIdentifiers
 from bot.domain.group import members as member_rules
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.members import ProposedCluster

@@ -5,13 +5,17 @@ from dataclasses import dataclass, replace
 
 from sqlmodel import Session
 
-from bot.domain.common.diff import DiffRange
-from bot.domain.common.merging import merge
+from bot.domain.common.comparing.diff import DiffRange
+from bot.domain.common.comparing.merging import merge
 from bot.domain.common.rich_text import from_markdown, to_markdown
 from bot.domain.whitepaper import Edition, Paper, Picture, Section, Snapshot
-from bot.domain.whitepaper.markers import EditedDraft
-from bot.domain.whitepaper.record_fields import PURPOSE, FieldKey
-from bot.domain.whitepaper.reimport import BodyEdit, GeneratedEdit, PaperImportPlan
+from bot.domain.whitepaper.markup.markers import EditedDraft
+from bot.domain.whitepaper.paper_import.record_fields import PURPOSE, FieldKey
+from bot.domain.whitepaper.paper_import.reimport import (
+    BodyEdit,
+    GeneratedEdit,
+    PaperImportPlan,
+)
 from bot.paper_import import check
 from bot.paper_import import sections as section_texts
 from bot.paper_import.matching import match_parts
@@ -28,14 +32,17 @@ from bot.paper_import.word.drafts import (
 from bot.paper_import.word.parts import WordDraft
 from bot.paper_import.word.reader import ImageCollector, WordFile
 from bot.paper_import.word.tracking import read_versions
-from bot.services.whitepaper.import_bases import exported_drafts, sections_with_openings
+from bot.services.whitepaper.paper_import.bases import (
+    exported_drafts,
+    sections_with_openings,
+)
 from bot.uploads.whitepaper import everyone, read_upload
 from storage.common.database import Database
-from templates.whitepaper.documents.plain_text import plain_lines
-from templates.whitepaper.documents.template_sources import (
+from templates.whitepaper.documents.customising.template_sources import (
     NO_CUSTOM_TEMPLATES,
     CustomTemplates,
 )
+from templates.whitepaper.documents.plain_text import plain_lines
 
 
 def plan_import(

@@ -6,8 +6,8 @@ from typing import NamedTuple
 
 from sqlmodel import Session, col, select
 
-from bot.domain.common.countries import COUNTRIES
 from bot.domain.common.permissions import Permission
+from bot.domain.common.places.countries import COUNTRIES
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.models import PersonState
 from bot.domain.practices import Practice, PracticeContent, PracticeStatus, follow_ups

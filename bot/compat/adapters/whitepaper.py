@@ -20,9 +20,11 @@ from templates.common.messages import Post, paragraph, truncate_list
 from templates.common.text import mrkdwn
 from templates.common.words import long_date
 from templates.whitepaper.documents import sanitised_html
+from templates.whitepaper.documents.customising.template_sources import (
+    NO_CUSTOM_TEMPLATES,
+)
 from templates.whitepaper.documents.pages import FrontMatter
 from templates.whitepaper.documents.paper_markdown import markdown_writer
-from templates.whitepaper.documents.template_sources import NO_CUSTOM_TEMPLATES
 
 _LONGEST_DRAFT = timedelta(minutes=15)
 _MAX_ITEMS = 8

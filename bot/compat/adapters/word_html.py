@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 
 from bot.documents.word.numbering import _DELIMITER
-from bot.domain.common.html_tree import HtmlElement
+from bot.domain.common.files.html_tree import HtmlElement
 from bot.paper_import.word.blocks import (
     WordComment,
     WordHtmlReader,

@@ -21,7 +21,7 @@ from bot.documents.pdf.margins import split_margins
 from bot.documents.pdf.pages import PASTE_HINT, UNREADABLE, Page, read_pages
 from bot.documents.pdf.paragraphs import paragraphs
 from bot.documents.pdf.tables import split_tables
-from bot.domain.common.documents import Document, TextBlock
+from bot.domain.common.files.documents import Document, TextBlock
 
 # A scan may carry a little real text, such as a stamp or a page number.
 _LETTERS_PER_PAGE = 10

@@ -4,7 +4,7 @@ import re
 from collections.abc import Sequence
 from itertools import pairwise
 
-from bot.domain.common.wrapped_links import unwrap_links
+from bot.domain.common.pasting.wrapped_links import unwrap_links
 
 _SOFT_HYPHEN = "\xad"
 _BROKEN = re.compile(r"(?<![^\W\d_])([^\W\d_]{1,60})[-\u2010]$")

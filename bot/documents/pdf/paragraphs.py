@@ -7,7 +7,7 @@ from statistics import median
 
 from bot.documents.pdf.hyphens import LineJoiner
 from bot.documents.pdf.lines import BULLET, Line, are_names
-from bot.domain.common.documents import TextBlock, row
+from bot.domain.common.files.documents import TextBlock, row
 from bot.domain.practices.extraction.covers import ends_title
 
 _NUMBERED = re.compile(r"\d{1,2}[.)][\d.]*+\s")

@@ -23,9 +23,9 @@ from bot.documents.word.package import (
 )
 from bot.documents.word.pictures import is_turned, shown_size
 from bot.documents.word.runs import Font, RunStyles
-from bot.domain.common.html_tree import HtmlElement
-from bot.domain.common.wrapped_links import unwrap_links
-from bot.domain.whitepaper.reimport import Loss, LossKind
+from bot.domain.common.files.html_tree import HtmlElement
+from bot.domain.common.pasting.wrapped_links import unwrap_links
+from bot.domain.whitepaper.paper_import.reimport import Loss, LossKind
 
 PARAGRAPHS = ("p", "pre", "h1", "h2", "h3", "h4", "h5", "h6")
 NOTE_MARK = "note"  # the class of a footnote's number

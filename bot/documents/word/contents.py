@@ -10,7 +10,7 @@ from collections.abc import Iterator
 from bot.documents.archive import W, Xml
 from bot.documents.word.fields import TEXT_TAGS, find_fields, is_in_run
 from bot.documents.word.package import WordPackage, child, text_of, value
-from bot.domain.whitepaper.reimport import Loss, LossKind
+from bot.domain.whitepaper.paper_import.reimport import Loss, LossKind
 
 _STYLE = re.compile(r"toc|contents (?:\d|heading)|table of figures")
 _FIELD = re.compile(r"\s*TOC\b", re.IGNORECASE)

@@ -15,10 +15,10 @@ from bot.documents.word.fields import TEXT_TAGS, find_fields
 from bot.documents.word.notes import resolve_note_references
 from bot.documents.word.numbering import write_labels
 from bot.documents.word.package import WordPackage, text_of
-from bot.domain.common.documents import Document, TextBlock
+from bot.domain.common.files.documents import Document, TextBlock
 from bot.domain.common.text import shorten
 from bot.domain.imports.spreadsheets.detection import SheetGrid
-from bot.domain.whitepaper.reimport import Loss, LossKind
+from bot.domain.whitepaper.paper_import.reimport import Loss, LossKind
 from bot.sandbox import isolated
 
 # A paper with 1,000 practices has 20,000 paragraphs and 2 million characters.

@@ -18,7 +18,7 @@ from bot.documents.word.package import (
     text_of,
     value,
 )
-from bot.domain.whitepaper.reimport import Loss, LossKind
+from bot.domain.whitepaper.paper_import.reimport import Loss, LossKind
 
 _DELIMITER = "\U000f0009"
 ITEM = re.compile(

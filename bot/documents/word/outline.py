@@ -5,8 +5,8 @@ from collections.abc import Iterator, Sequence
 from bot.documents.blocks import as_cell, link_note, with_visual_headings
 from bot.documents.word.body import NOTE_MARK, PARAGRAPHS
 from bot.documents.word.numbering import ITEM
-from bot.domain.common.documents import TextBlock, row
-from bot.domain.common.html_tree import HtmlElement
+from bot.domain.common.files.documents import TextBlock, row
+from bot.domain.common.files.html_tree import HtmlElement
 
 _LEVELS = {f"h{level}": level for level in range(1, 7)}
 _PLAIN_HYPHENS = str.maketrans({"\u2011": "-", "\xad": None})

@@ -2,7 +2,7 @@
 
 from bot.documents.word.body import PARAGRAPHS
 from bot.documents.word.outline import plain_text
-from bot.domain.common.html_tree import HtmlElement
+from bot.domain.common.files.html_tree import HtmlElement
 from bot.domain.imports.spreadsheets import markup
 from bot.domain.imports.spreadsheets.detection import MAX_COLUMNS, SheetGrid
 

@@ -15,7 +15,7 @@ from typing import Annotated
 
 from bot.domain.actions.drafts import MAX_DETAIL, MAX_TITLE
 from bot.domain.actions.models import ALL_CLUSTERS, FINISHED, ActionItem, ActionStatus
-from bot.domain.common.privacy import REDACTED
+from bot.domain.common.personal_data.privacy import REDACTED
 from bot.domain.common.records import (
     PARTIES,
     PARTY,

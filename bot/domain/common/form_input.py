@@ -9,10 +9,10 @@ from typing import Any, TypeVar
 from urllib.parse import urlsplit
 
 from bot.domain.common import names
-from bot.domain.common.countries import COUNTRIES
 from bot.domain.common.dates import first_day, parse_partial
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.common.languages import LANGUAGES
+from bot.domain.common.places.countries import COUNTRIES
+from bot.domain.common.places.languages import LANGUAGES
 from bot.domain.common.records import (
     LANGUAGE,
     Amount,

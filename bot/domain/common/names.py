@@ -11,7 +11,7 @@ from collections.abc import Collection, Hashable, Iterable, Mapping
 from functools import lru_cache
 from typing import TypeVar
 
-from bot.domain.common.diff import suggestions
+from bot.domain.common.comparing.diff import suggestions
 from bot.domain.common.folding import fold
 from bot.domain.common.text import normalise_line
 

@@ -7,7 +7,13 @@ from typing import Annotated, TypeVar
 
 from bot.domain.actions import FINISHED, ActionItem, ActionStatus
 from bot.domain.actions.statements import is_behind
-from bot.domain.common.json_fields import ObjectReader
+from bot.domain.common.files.json_fields import ObjectReader
+from bot.domain.common.files.schema import (
+    field_order,
+    reject_unknown,
+    require_date_order,
+    validate_record,
+)
 from bot.domain.common.records import (
     CLUSTER,
     KEY,
@@ -23,12 +29,6 @@ from bot.domain.common.records import (
     Timestamp,
 )
 from bot.domain.common.references import RecordKind
-from bot.domain.common.schema import (
-    field_order,
-    reject_unknown,
-    require_date_order,
-    validate_record,
-)
 from bot.domain.exchange.meetings import (
     AGENDA_POSITION,
     Statements,

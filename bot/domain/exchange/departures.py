@@ -8,8 +8,13 @@ from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any
 
-from bot.domain.common.name_fingerprints import NameFingerprints
-from bot.domain.common.privacy import REDACTED, PersonIdentifiers, full_names
+from bot.domain.common.files.schema import Json
+from bot.domain.common.personal_data.name_fingerprints import NameFingerprints
+from bot.domain.common.personal_data.privacy import (
+    REDACTED,
+    PersonIdentifiers,
+    full_names,
+)
 from bot.domain.common.records import (
     PARTIES,
     PARTY,
@@ -19,7 +24,6 @@ from bot.domain.common.records import (
     NestedRecords,
     declared_fields,
 )
-from bot.domain.common.schema import Json
 from bot.domain.exchange.documents import (
     LISTS,
     PARTS,

@@ -4,14 +4,14 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Generic, TypeVar
 
-from bot.domain.common.records import KEY, Numbered, declared_fields
-from bot.domain.common.references import RecordKind, label
-from bot.domain.common.schema import (
+from bot.domain.common.files.schema import (
     SCHEMA_VERSION,
     Json,
     RecordIds,
     serialise,
 )
+from bot.domain.common.records import KEY, Numbered, declared_fields
+from bot.domain.common.references import RecordKind, label
 from bot.domain.exchange.activities import (
     ActionRecord,
     RecommendationRecord,

@@ -6,7 +6,14 @@ from datetime import date
 from typing import Annotated
 
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.common.json_fields import ObjectReader, short_id
+from bot.domain.common.files.json_fields import ObjectReader, short_id
+from bot.domain.common.files.schema import (
+    Json,
+    customise_export,
+    field_order,
+    validate_record,
+    warn_unknown,
+)
 from bot.domain.common.permissions import Role
 from bot.domain.common.records import (
     CLUSTER,
@@ -26,13 +33,6 @@ from bot.domain.common.records import (
     NestedRecords,
     ShortText,
     Zone,
-)
-from bot.domain.common.schema import (
-    Json,
-    customise_export,
-    field_order,
-    validate_record,
-    warn_unknown,
 )
 from bot.domain.exchange.rules import (
     SuccessorLookup,

@@ -8,7 +8,13 @@ from typing import Annotated, Any
 from zoneinfo import ZoneInfo
 
 from bot.domain.actions.statements import Statement, is_behind
-from bot.domain.common.json_fields import ObjectReader
+from bot.domain.common.files.json_fields import ObjectReader
+from bot.domain.common.files.schema import (
+    MISSING_TIME,
+    Json,
+    field_order,
+    validate_record,
+)
 from bot.domain.common.records import (
     CLUSTER,
     PERSON,
@@ -28,7 +34,6 @@ from bot.domain.common.records import (
     Verbatim,
 )
 from bot.domain.common.references import RecordKind
-from bot.domain.common.schema import MISSING_TIME, Json, field_order, validate_record
 from bot.domain.common.text import normalise_line
 from bot.domain.exchange.rules import (
     SuccessorLookup,

@@ -5,7 +5,15 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Annotated
 
-from bot.domain.common.json_fields import ObjectReader
+from bot.domain.common.files.json_fields import ObjectReader
+from bot.domain.common.files.schema import (
+    Json,
+    customise_export,
+    field_order,
+    require_date_order,
+    validate_record,
+    warn_unknown,
+)
 from bot.domain.common.records import (
     CLUSTER,
     KEY,
@@ -25,14 +33,6 @@ from bot.domain.common.records import (
     Verbatim,
 )
 from bot.domain.common.references import RecordKind, is_reference, label, parse
-from bot.domain.common.schema import (
-    Json,
-    customise_export,
-    field_order,
-    require_date_order,
-    validate_record,
-    warn_unknown,
-)
 from bot.domain.exchange.rules import (
     SuccessorLookup,
     conflict_warning,

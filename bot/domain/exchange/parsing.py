@@ -8,23 +8,23 @@ from collections.abc import Collection, Iterable, Mapping
 from datetime import date
 from typing import Any
 
-from bot.domain.common import schema
-from bot.domain.common.json_fields import (
+from bot.domain.common.files import schema
+from bot.domain.common.files.json_fields import (
     ObjectReader,
     ParseContext,
     duplicates,
     number_in,
     short_id,
 )
-from bot.domain.common.records import IntegerField
-from bot.domain.common.references import RecordKind
-from bot.domain.common.schema import (
+from bot.domain.common.files.schema import (
     REFERS_TO,
     SCHEMA_VERSION,
     Json,
     json_keys,
     serialise,
 )
+from bot.domain.common.records import IntegerField
+from bot.domain.common.references import RecordKind
 from bot.domain.exchange.documents import (
     LISTS,
     NUMBERED,

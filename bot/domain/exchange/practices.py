@@ -5,9 +5,8 @@ from dataclasses import dataclass, replace
 from datetime import date
 from typing import Annotated
 
-from bot.domain.common.json_fields import ObjectReader, short_id
-from bot.domain.common.records import PERSON, JsonKey, NestedRecord, ShortText
-from bot.domain.common.schema import (
+from bot.domain.common.files.json_fields import ObjectReader, short_id
+from bot.domain.common.files.schema import (
     Json,
     customise_export,
     field_order,
@@ -16,6 +15,7 @@ from bot.domain.common.schema import (
     validate_record,
     warn_unknown,
 )
+from bot.domain.common.records import PERSON, JsonKey, NestedRecord, ShortText
 from bot.domain.exchange.rules import (
     fill_empty,
     merge_record,

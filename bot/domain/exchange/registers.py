@@ -8,15 +8,15 @@ from dataclasses import dataclass, replace
 from datetime import UTC, datetime, time
 from typing import Annotated, Any
 
-from bot.domain.common.form_input import FormReader, read_form
-from bot.domain.common.json_fields import ObjectReader, short_id
-from bot.domain.common.records import PERSON, DbColumn, ReferenceField
-from bot.domain.common.schema import (
+from bot.domain.common.files.json_fields import ObjectReader, short_id
+from bot.domain.common.files.schema import (
     MISSING_TIME,
     field_order,
     require_date_order,
     validate_record,
 )
+from bot.domain.common.form_input import FormReader, read_form
+from bot.domain.common.records import PERSON, DbColumn, ReferenceField
 from bot.domain.exchange.rules import (
     SuccessorLookup,
     copy_fields,

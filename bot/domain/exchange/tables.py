@@ -9,8 +9,8 @@ from itertools import zip_longest
 from typing import Any
 
 from bot.domain.common.errors import ImportRejectedError
-from bot.domain.common.schema import Json
-from bot.domain.common.tables import cell, remove_formula_guard
+from bot.domain.common.files.schema import Json
+from bot.domain.common.files.tables import cell, remove_formula_guard
 from bot.domain.common.text import normalise_line
 from bot.domain.exchange.documents import LISTS, PAPER, as_part, records_in
 

@@ -7,10 +7,11 @@ from datetime import date
 from functools import cache
 from typing import Any
 
-from bot.domain.common import diff, nuts
-from bot.domain.common.countries import COUNTRIES, to_nuts_prefix
+from bot.domain.common.comparing import diff
 from bot.domain.common.dates import first_day
 from bot.domain.common.form_input import FormReader, read_form
+from bot.domain.common.places import nuts
+from bot.domain.common.places.countries import COUNTRIES, to_nuts_prefix
 from bot.domain.group.clusters import (
     MAX_HUBS,
     MAX_PRIORITIES,

@@ -5,10 +5,10 @@ from dataclasses import dataclass, replace
 from datetime import datetime
 
 from bot.domain.common import names
-from bot.domain.common.countries import COUNTRIES
 from bot.domain.common.errors import InvalidInputError, NotAllowedError
 from bot.domain.common.form_input import FormReader
 from bot.domain.common.permissions import REPRESENTATIVE_ROLES, Permission, Role
+from bot.domain.common.places.countries import COUNTRIES
 from bot.domain.common.text import MENTION
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.models import Membership, Person, PersonState, ProposalState, Sig

@@ -9,6 +9,7 @@ from zoneinfo import ZoneInfo
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.outbox import mailbox
 from bot.domain.common.permissions import Role
+from bot.domain.common.places.zones import zone_of
 from bot.domain.common.records import (
     LANGUAGE,
     FieldLabel,
@@ -21,7 +22,6 @@ from bot.domain.common.records import (
     TimeOfDay,
     Zone,
 )
-from bot.domain.common.zones import zone_of
 
 DEFAULT_LICENCE = "CC-BY-4.0"
 DEFAULT_ZONE = "Europe/Brussels"

@@ -8,16 +8,17 @@ import re
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 
-from bot.domain.common import country_names, names
+from bot.domain.common import names
 from bot.domain.common.errors import NotFoundError
 from bot.domain.common.permissions import Role
-from bot.domain.common.person_names import (
+from bot.domain.common.personal_data.person_names import (
     MAX_NAME,
     NameForm,
     form_of,
     initials,
     name_words,
 )
+from bot.domain.common.places import country_names
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.members import Member
 from bot.domain.group.models import Person

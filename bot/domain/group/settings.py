@@ -10,10 +10,10 @@ from zoneinfo import available_timezones
 
 from anyascii import anyascii
 
-from bot.domain.common.countries import COUNTRIES, from_nuts_prefix
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.form_input import FormReader
-from bot.domain.common.languages import LANGUAGES
+from bot.domain.common.places.countries import COUNTRIES, from_nuts_prefix
+from bot.domain.common.places.languages import LANGUAGES
 from bot.domain.common.records import (
     IntegerField,
     LongText,

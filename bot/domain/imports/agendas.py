@@ -5,8 +5,8 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
-from bot.domain.common.content import Classification, ContentKind
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.files.content import Classification, ContentKind
 from bot.domain.common.text import shorten
 from bot.domain.meetings import AgendaItem, AgendaState, Meeting
 from bot.domain.meetings.agendas import AgendaKind, in_state

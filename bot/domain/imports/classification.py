@@ -2,7 +2,7 @@
 
 import re
 
-from bot.domain.common.content import LINK, ContentKind
+from bot.domain.common.files.content import LINK, ContentKind
 from bot.domain.practices.extraction.practice import extract_practice, mentions_result
 from bot.domain.practices.validation import LIMITS
 

@@ -9,7 +9,7 @@ from datetime import date, timedelta
 from functools import cache, lru_cache
 from types import ModuleType
 
-from bot.domain.common.countries import COUNTRIES, from_nuts_prefix
+from bot.domain.common.places.countries import COUNTRIES, from_nuts_prefix
 
 _SATURDAY = 5
 # The library's subdivision codes by NUTS prefix. The Italian and Portuguese ones left

@@ -11,7 +11,7 @@ from enum import StrEnum
 from itertools import pairwise
 
 from bot.domain.common.outbox import MessageKind, OutboxMessage
-from bot.domain.common.zones import zone_of
+from bot.domain.common.places.zones import zone_of
 from bot.domain.group.models import Sig
 from bot.domain.meetings.holidays import is_working_day
 from bot.domain.meetings.keys import ReminderKey

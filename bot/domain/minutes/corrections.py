@@ -11,7 +11,7 @@ from dataclasses import replace
 from itertools import product
 
 from bot.domain.actions import ALL_CLUSTERS, ActionItem
-from bot.domain.common import diff
+from bot.domain.common.comparing import diff
 from bot.domain.meetings import Meeting, MinutesStatus
 from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.minutes.drafts import (

@@ -5,8 +5,8 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from bot.domain.common.diff import changed_ranges
-from bot.domain.common.merging import merge_texts
+from bot.domain.common.comparing.diff import changed_ranges
+from bot.domain.common.comparing.merging import merge_texts
 from bot.domain.minutes.models import LATER_ADDITIONS, MinutesVersion
 from bot.domain.minutes.text import normalise_spacing
 

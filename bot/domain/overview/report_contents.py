@@ -9,8 +9,8 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import dataclass, replace
 from datetime import date
 
-from bot.domain.common.name_search import NameSearch
-from bot.domain.common.person_names import NameForm
+from bot.domain.common.personal_data.name_search import NameSearch
+from bot.domain.common.personal_data.person_names import NameForm
 from bot.domain.meetings import Decision
 from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.minutes.approvals import only_approves_minutes
@@ -18,8 +18,8 @@ from bot.domain.recommendations import Recommendation
 from bot.domain.recommendations.log_entries import ReopeningEntry
 from bot.domain.surveys import SurveyView
 from bot.domain.whitepaper.document import CaseBox, Document
+from bot.domain.whitepaper.markup.titled_references import with_titles
 from bot.domain.whitepaper.numbering import references_in
-from bot.domain.whitepaper.titled_references import with_titles
 
 # A record's number or a Slack mention, neither of which an outsider can look up.
 _INTERNAL = re.compile(r"(?<![\w/-])[PRMAD][-\u2010\u2011]\d+\b|<[@#!]")

@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.form_input import FormReader, FormValues
-from bot.domain.common.zones import place_of
+from bot.domain.common.places.zones import place_of
 from bot.domain.group.settings import zones as known_zones
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.holidays import next_working_day

@@ -21,8 +21,8 @@ from datetime import datetime
 from typing import Annotated
 
 from bot.domain.common.errors import ErrorMessage
+from bot.domain.common.places.zones import ClockShift, resolve
 from bot.domain.common.records import FormOptions, LabelledEnum
-from bot.domain.common.zones import ClockShift, resolve
 from bot.domain.group.successions import Lineage
 from bot.domain.meetings import Meeting
 

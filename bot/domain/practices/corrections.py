@@ -5,7 +5,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from typing import Any
 
-from bot.domain.common.merging import merge_texts
+from bot.domain.common.comparing.merging import merge_texts
 from bot.domain.practices.content import FORMATTABLE, PracticeContent
 from bot.domain.practices.excerpts import for_editing
 from bot.domain.practices.models import Practice

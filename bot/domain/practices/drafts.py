@@ -5,8 +5,9 @@ from collections.abc import Iterator, Mapping
 from dataclasses import fields, replace
 from typing import Any
 
-from bot.domain.common.encodings import decode_unambiguous
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.files.encodings import decode_unambiguous
+from bot.domain.common.pasting.wrapped_links import unwrap_links
 from bot.domain.common.rich_text import (
     BlockKind,
     RichBlock,
@@ -19,7 +20,6 @@ from bot.domain.common.rich_text import (
 )
 from bot.domain.common.rich_text.blocks import NameLookup
 from bot.domain.common.text import MENTION, decode_slack, digest
-from bot.domain.common.wrapped_links import unwrap_links
 from bot.domain.group.clusters import Cluster
 from bot.domain.practices.content import FORMATTABLE, GeographicScope, PracticeContent
 from bot.domain.practices.extraction import extract_practice

@@ -7,7 +7,7 @@ triggers a question; the author decides.
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple
 
-from bot.domain.common import diff
+from bot.domain.common.comparing import diff
 from bot.domain.common.words import joined_words_of
 from bot.domain.practices.content import PracticeContent
 

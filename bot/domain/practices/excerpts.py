@@ -10,8 +10,8 @@ from dataclasses import replace
 from functools import lru_cache
 from itertools import islice
 
-from bot.domain.common.documents import table_of
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.files.documents import table_of
 from bot.domain.common.rich_text import (
     BlockKind,
     RichBlock,

@@ -11,8 +11,8 @@ from dataclasses import dataclass, field
 from datetime import UTC, datetime
 
 from bot.domain.common import names
-from bot.domain.common.countries import COUNTRIES, from_nuts_prefix
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.places.countries import COUNTRIES, from_nuts_prefix
 from bot.domain.common.text import normalise_line
 from bot.domain.group.clusters import Cluster, Theme
 from bot.domain.group.registers import ask_for_full_name

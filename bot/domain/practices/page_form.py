@@ -5,7 +5,7 @@ from dataclasses import replace
 from typing import Any
 
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.common.file_positions import FilePosition, RawAnswer
+from bot.domain.common.files.file_positions import FilePosition, RawAnswer
 from bot.domain.common.text import normalise, normalise_line
 from bot.domain.practices.content import PLACE_LABEL, PracticeContent
 from bot.domain.practices.excerpts import for_editing

@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from bot.domain.common.countries import COUNTRIES
+from bot.domain.common.places.countries import COUNTRIES
 from bot.domain.practices.content import Visibility
 from bot.domain.practices.models import REMOVED, Practice, PracticeStatus
 from bot.domain.practices.texts import readable_text

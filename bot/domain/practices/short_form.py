@@ -3,9 +3,9 @@
 from contextlib import suppress
 from dataclasses import dataclass, replace
 
-from bot.domain.common import country_names
-from bot.domain.common.countries import COUNTRIES
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.places import country_names
+from bot.domain.common.places.countries import COUNTRIES
 from bot.domain.common.rich_text import RichDocument, to_plain_text
 from bot.domain.common.sentences import sentence_spans
 from bot.domain.common.text import normalise, normalise_line, shorten

@@ -7,7 +7,7 @@ text is stored as entered, so characters such as ``*`` stay literal.
 from dataclasses import replace
 from functools import lru_cache
 
-from bot.domain.common.documents import table_of
+from bot.domain.common.files.documents import table_of
 from bot.domain.common.rich_text import (
     BlockKind,
     RichBlock,

@@ -7,12 +7,13 @@ from dataclasses import dataclass, fields, replace
 from datetime import date
 from urllib.parse import urlsplit
 
-from bot.domain.common import money, nuts
-from bot.domain.common.contact_details import contact_details
-from bot.domain.common.countries import COUNTRIES, to_nuts_prefix
+from bot.domain.common import money
 from bot.domain.common.dates import first_day, parse_partial
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.money import CURRENCIES
+from bot.domain.common.personal_data.contact_details import contact_details
+from bot.domain.common.places import nuts
+from bot.domain.common.places.countries import COUNTRIES, to_nuts_prefix
 from bot.domain.common.records import LongText, ShortText, declared_fields
 from bot.domain.common.text import length_error, normalise, normalise_line
 from bot.domain.group.cluster_profiles import check_nuts

@@ -6,12 +6,12 @@ from dataclasses import dataclass, field, replace
 from datetime import date, datetime, time, timedelta
 from typing import Any, Protocol, TypeVar
 
-from bot.domain.common import zones
-from bot.domain.common.countries import COUNTRIES
 from bot.domain.common.dates.times import day_and_time
 from bot.domain.common.form_input import FormReader
+from bot.domain.common.places import zones
+from bot.domain.common.places.countries import COUNTRIES
+from bot.domain.common.places.zones import ZonedTime
 from bot.domain.common.records import LabelledEnum
-from bot.domain.common.zones import ZonedTime
 from bot.domain.meetings import holidays as holiday_rules
 from bot.domain.meetings.models import (
     Meeting,

@@ -8,7 +8,7 @@ from itertools import count, islice, takewhile
 
 from dateutil.relativedelta import relativedelta, weekday
 
-from bot.domain.common.zones import ZonedTime, resolve
+from bot.domain.common.places.zones import ZonedTime, resolve
 from bot.domain.meetings import holidays as holiday_rules
 from bot.domain.meetings.holidays import Holiday
 from bot.domain.meetings.recurrence import Cadence, OnHoliday, Series

@@ -4,7 +4,7 @@ The tables import this package, so it leaves out ``document``, which is slow to 
 """
 
 from bot.domain.practices.images import Picture
-from bot.domain.whitepaper.markers import contains_marker, is_section_key
+from bot.domain.whitepaper.markup.markers import contains_marker, is_section_key
 from bot.domain.whitepaper.models import (
     DRAFTING,
     PUBLISHED,

@@ -22,6 +22,9 @@ from bot.domain.recommendations import ADDRESSEES, Recommendation
 from bot.domain.recommendations.rounds import OPEN
 from bot.domain.whitepaper import outline as outlines
 from bot.domain.whitepaper.arrangement import RecordOrder, has_kind
+from bot.domain.whitepaper.automatic_text.live_text import known_checksums
+from bot.domain.whitepaper.automatic_text.summary_edits import stored_edits
+from bot.domain.whitepaper.automatic_text.whats_new import whats_new
 from bot.domain.whitepaper.coverage import find_gaps
 from bot.domain.whitepaper.credit import PRACTICE_AUTHOR_ROLES, CreditRole, sort_roles
 from bot.domain.whitepaper.document import (
@@ -43,7 +46,6 @@ from bot.domain.whitepaper.document import (
     Reference,
     ThemeGroup,
 )
-from bot.domain.whitepaper.live_text import known_checksums
 from bot.domain.whitepaper.models import Section, SectionMode, Snapshot
 from bot.domain.whitepaper.prose import is_answer
 from bot.domain.whitepaper.recurring_amounts import printed_funding
@@ -58,8 +60,6 @@ from bot.domain.whitepaper.selection import (
     printable,
     submitted_by,
 )
-from bot.domain.whitepaper.summary_edits import stored_edits
-from bot.domain.whitepaper.whats_new import whats_new
 
 _ROLES = {"chair": "the chair", "secretariat": "the secretariat"}
 _ANNEX_LETTER = re.compile(r"Annex ([A-Y])\b", re.IGNORECASE)

@@ -11,13 +11,18 @@ from enum import StrEnum
 from html import unescape
 
 from bot.domain.common.text import shorten
-from bot.domain.whitepaper import syntax
 from bot.domain.whitepaper.former_layout import (
     has_former_layout,
     without_layout_changes,
     without_new_facts,
 )
-from bot.domain.whitepaper.markers import FRONT_MATTER, Region, short_sha, split_regions
+from bot.domain.whitepaper.markup import syntax
+from bot.domain.whitepaper.markup.markers import (
+    FRONT_MATTER,
+    Region,
+    short_sha,
+    split_regions,
+)
 from bot.domain.whitepaper.models import THEME_PREFIX, Snapshot
 from bot.domain.whitepaper.numbering import with_group_numbers
 

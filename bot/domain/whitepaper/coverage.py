@@ -12,8 +12,7 @@ from bot.domain.common.dates import first_day
 from bot.domain.common.permissions import Permission
 from bot.domain.practices.images import PASTED
 from bot.domain.recommendations import Recommendation
-from bot.domain.whitepaper import obstacles
-from bot.domain.whitepaper.checks import EditorFinding, PaperProblem
+from bot.domain.whitepaper.automatic_text import obstacles
 from bot.domain.whitepaper.document import (
     CaseBox,
     Document,
@@ -23,6 +22,7 @@ from bot.domain.whitepaper.document import (
     ThemeGroup,
 )
 from bot.domain.whitepaper.editions import CHART_FILES
+from bot.domain.whitepaper.editors_check.checks import EditorFinding, PaperProblem
 from bot.domain.whitepaper.models import (
     ANALYSIS,
     Edition,
@@ -30,12 +30,12 @@ from bot.domain.whitepaper.models import (
     SectionState,
     opening_key,
 )
+from bot.domain.whitepaper.paper_import.reimport import UNPLACED
 from bot.domain.whitepaper.prose import (
     NUMBER_WORDS,
     SPELLED_NUMBER,
     is_about_earlier_edition,
 )
-from bot.domain.whitepaper.reimport import UNPLACED
 from bot.domain.whitepaper.sections import StoredSection
 from bot.domain.whitepaper.selection import distinct
 

@@ -20,10 +20,15 @@ from bot.domain.practices import PracticeContent, PracticeLabel, PracticeStage
 from bot.domain.practices.images import Picture
 from bot.domain.practices.repeats import is_result_repeated
 from bot.domain.recommendations import Recommendation
-from bot.domain.whitepaper import live_analysis
 from bot.domain.whitepaper.arrangement import RecordOrder
+from bot.domain.whitepaper.automatic_text import live_analysis
+from bot.domain.whitepaper.automatic_text.live_text import (
+    SummaryEdits,
+    refresh,
+    written_part,
+)
+from bot.domain.whitepaper.automatic_text.whats_new import WhatsNew
 from bot.domain.whitepaper.credit import CreditRole
-from bot.domain.whitepaper.live_text import SummaryEdits, refresh, written_part
 from bot.domain.whitepaper.models import (
     ANALYSIS,
     SUMMARY,
@@ -32,7 +37,6 @@ from bot.domain.whitepaper.models import (
     opening_key,
 )
 from bot.domain.whitepaper.numbering import Numbering
-from bot.domain.whitepaper.whats_new import WhatsNew
 
 # A handful of recommendations reads best as one list.
 _MAX_UNGROUPED = 4

@@ -10,8 +10,8 @@ from dataclasses import dataclass
 from functools import cached_property
 from typing import Self
 
-from bot.domain.whitepaper import syntax
-from bot.domain.whitepaper.markers import FRONT_MATTER
+from bot.domain.whitepaper.markup import syntax
+from bot.domain.whitepaper.markup.markers import FRONT_MATTER
 
 _NOUNS = {"P": "Practice", "R": "Recommendation"}
 # Word may replace the hyphen. A further digit would make it a code, as in P-1.2.

@@ -9,7 +9,7 @@ from bot.domain.common import names
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.models import Sig
 from bot.domain.whitepaper.models import Paper, Section, SectionMode
-from bot.domain.whitepaper.reimport import UNPLACED
+from bot.domain.whitepaper.paper_import.reimport import UNPLACED
 from bot.domain.whitepaper.sections import StoredSection
 
 _CHAIR = "chair"

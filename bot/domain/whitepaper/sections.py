@@ -19,7 +19,7 @@ from datetime import datetime
 from typing import Annotated
 
 from bot.domain.common import names
-from bot.domain.common.diff import DiffSegment
+from bot.domain.common.comparing.diff import DiffSegment
 from bot.domain.common.errors import (
     ErrorMessage,
     InvalidInputError,
@@ -30,7 +30,7 @@ from bot.domain.common.errors import (
 from bot.domain.common.permissions import EDITORS, Actor
 from bot.domain.common.records import DbColumn
 from bot.domain.whitepaper.document import Gap
-from bot.domain.whitepaper.markers import contains_marker
+from bot.domain.whitepaper.markup.markers import contains_marker
 from bot.domain.whitepaper.models import Section, SectionMode, SectionState
 
 # Slack's limit for an input field; longer texts are edited as a file.

@@ -7,14 +7,14 @@ from dataclasses import dataclass, field
 from functools import cache
 from typing import NamedTuple
 
-from bot.domain.common.diff import (
+from bot.domain.common.comparing.diff import (
     DiffRange,
     changed_ranges,
     equal_ranges,
     pair_paragraphs,
     similarity,
 )
-from bot.domain.whitepaper.record_fields import TITLE
+from bot.domain.whitepaper.paper_import.record_fields import TITLE
 from bot.paper_import.records.lines import Line, as_first
 from bot.paper_import.records.placement import Slot
 

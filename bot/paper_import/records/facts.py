@@ -5,9 +5,9 @@ from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from bot.domain.common import country_names
-from bot.domain.common.diff import pair_paragraphs, similarity
+from bot.domain.common.comparing.diff import pair_paragraphs, similarity
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.places import country_names
 from bot.domain.practices import Funding, PracticeContent
 from bot.domain.practices.validation import (
     check_details,
@@ -16,7 +16,7 @@ from bot.domain.practices.validation import (
     without_other_region,
 )
 from bot.domain.recommendations import ADDRESSEES
-from bot.domain.whitepaper.record_fields import (
+from bot.domain.whitepaper.paper_import.record_fields import (
     ADDRESSED_TO,
     FUNDING,
     PLACE,

@@ -13,7 +13,7 @@ from bot.domain.common.rich_text import (
     from_markdown,
     tidy,
 )
-from bot.domain.whitepaper import syntax
+from bot.domain.whitepaper.markup import syntax
 
 _HEADING_ID = re.compile(rf" *{syntax.ID}$", re.MULTILINE)
 _INTERNAL_LINK = re.compile(r"\[([^\[\]\n]*)\]\(#[\w-]*\)")

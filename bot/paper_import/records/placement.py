@@ -5,8 +5,8 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
-from bot.domain.common.diff import similarity
-from bot.domain.whitepaper.record_fields import TITLE
+from bot.domain.common.comparing.diff import similarity
+from bot.domain.whitepaper.paper_import.record_fields import TITLE
 from bot.paper_import.records.lines import Line
 
 # A shorter text may be part of a name, so it must stand between punctuation marks.

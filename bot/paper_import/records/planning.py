@@ -5,14 +5,13 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
-from bot.domain.common.diff import similarity
-from bot.domain.common.merging import merge_texts
+from bot.domain.common.comparing.diff import similarity
+from bot.domain.common.comparing.merging import merge_texts
 from bot.domain.practices import former_wording
 from bot.domain.practices.excerpts import for_editing, without_excerpts
 from bot.domain.recommendations.amendments import Wording, needs_kind, with_wording
-from bot.domain.whitepaper import syntax
-from bot.domain.whitepaper.prose import is_answer, subheadings
-from bot.domain.whitepaper.record_fields import (
+from bot.domain.whitepaper.markup import syntax
+from bot.domain.whitepaper.paper_import.record_fields import (
     ADDRESSED_TO,
     FACTS,
     FIELDS,
@@ -29,12 +28,13 @@ from bot.domain.whitepaper.record_fields import (
     corrected_content,
     practice_documents,
 )
-from bot.domain.whitepaper.reimport import (
+from bot.domain.whitepaper.paper_import.reimport import (
     BodyEdit,
     GeneratedEdit,
     PaperImportPlan,
     RecordEdit,
 )
+from bot.domain.whitepaper.prose import is_answer, subheadings
 from bot.domain.whitepaper.states import MergeOutcome
 from bot.paper_import.records import placement
 from bot.paper_import.records.attribution import (

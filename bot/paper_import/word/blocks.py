@@ -11,8 +11,8 @@ from itertools import chain
 from typing import Any, NamedTuple
 
 from bot.documents.word.numbering import ITEM
+from bot.domain.common.files.html_tree import HtmlElement
 from bot.domain.common.folding import letters_only
-from bot.domain.common.html_tree import HtmlElement
 from bot.domain.common.rich_text import (
     BlockKind,
     RichBlock,
@@ -20,9 +20,9 @@ from bot.domain.common.rich_text import (
     tidy,
     to_markdown,
 )
-from bot.domain.whitepaper.reimport import Loss, LossKind
+from bot.domain.whitepaper.paper_import.reimport import Loss, LossKind
 from templates.common.text import markdown_inline
-from templates.whitepaper.documents.nodes import REGION_END, REGION_START
+from templates.whitepaper.documents.typesetting.nodes import REGION_END, REGION_START
 
 _REGION_BOOKMARK = re.compile(
     rf"(?P<kind>{REGION_START}|{REGION_END})_(?P<snapshot>[0-9a-f]*)_\d+"

@@ -6,7 +6,7 @@ from bot.documents import read_document
 from bot.documents.archive import is_office_file
 from bot.documents.word.document import WordDocument
 from bot.domain.common.errors import ConvenorError
-from templates.whitepaper.documents.nodes import REGION_END, REGION_START
+from templates.whitepaper.documents.typesetting.nodes import REGION_END, REGION_START
 
 _SNAPSHOT = re.compile(rf"(?:{REGION_START}|{REGION_END})_(?P<snapshot>[0-9a-f]+)_\d+")
 # More drafts than this in one file can only be an accident.

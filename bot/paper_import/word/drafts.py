@@ -11,14 +11,14 @@ from functools import lru_cache
 
 from bot.domain.common.text import shorten
 from bot.domain.practices.images import Picture
-from bot.domain.whitepaper.reimport import GeneratedEdit, Loss, LossKind
+from bot.domain.whitepaper.paper_import.reimport import GeneratedEdit, Loss, LossKind
 from bot.paper_import.matching import changed_levels
 from bot.paper_import.outline import Outline
 from bot.paper_import.word.blocks import WordBlock, WordText, letters
 from bot.paper_import.word.parts import WordDraft, block_spans, with_bracketed_notes
 from bot.paper_import.word.reader import ImageCollector, WordFile, read_word
 from templates.whitepaper.documents.plain_text import plain_line, plain_lines
-from templates.whitepaper.documents.word import render_docx
+from templates.whitepaper.documents.word_export.word import render_docx
 
 _STRUCK = re.compile(r"~~(.+?)~~")
 _EMPHASIS = re.compile(r"[*`]+")

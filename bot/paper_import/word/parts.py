@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from bot.domain.common.diff import DiffRange, pair_paragraphs
-from bot.domain.whitepaper.markers import Region, split_regions
+from bot.domain.common.comparing.diff import DiffRange, pair_paragraphs
+from bot.domain.whitepaper.markup.markers import Region, split_regions
 from bot.paper_import.matching import match_parts
 from bot.paper_import.outline import (
     COVER,

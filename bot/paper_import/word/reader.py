@@ -15,7 +15,7 @@ from bot.documents.word.comments import Remark
 from bot.documents.word.document import WordDocument, with_changes_by
 from bot.documents.word.numbering import ITEM
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.common.html_tree import HtmlElement
+from bot.domain.common.files.html_tree import HtmlElement
 from bot.domain.common.text import clean
 from bot.domain.practices.image_looks import looks_like, removed_image
 from bot.domain.practices.images import (
@@ -27,8 +27,8 @@ from bot.domain.practices.images import (
     pasted_name,
 )
 from bot.domain.whitepaper.editions import CHART_FILES
-from bot.domain.whitepaper.markers import import_error
-from bot.domain.whitepaper.reimport import Loss, LossKind
+from bot.domain.whitepaper.markup.markers import import_error
+from bot.domain.whitepaper.paper_import.reimport import Loss, LossKind
 from bot.paper_import.word.blocks import (
     WordComment,
     WordHtmlReader,

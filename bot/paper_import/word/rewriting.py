@@ -7,10 +7,10 @@ from itertools import count
 
 from markdown_it.token import Token
 
-from bot.domain.common.diff import DiffRange
+from bot.domain.common.comparing.diff import DiffRange
 from bot.domain.common.text import digest
-from bot.domain.whitepaper import syntax
-from bot.domain.whitepaper.pasted_text import as_markdown
+from bot.domain.whitepaper.markup import syntax
+from bot.domain.whitepaper.markup.pasted_text import as_markdown
 from bot.paper_import.word.blocks import (
     INLINE_FOOTNOTE,
     WordBlock,

@@ -3,10 +3,10 @@
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 
-from bot.domain.common.merging import merge_order
+from bot.domain.common.comparing.merging import merge_order
 from bot.domain.common.text import normalise_line, shorten
-from bot.domain.whitepaper.reimport import GeneratedEdit
-from bot.domain.whitepaper.tracking import KnownNames
+from bot.domain.whitepaper.paper_import.reimport import GeneratedEdit
+from bot.domain.whitepaper.paper_import.tracking import KnownNames
 from bot.paper_import.word.blocks import WordBlock
 from bot.paper_import.word.drafts import (
     UNKNOWN_AUTHOR,

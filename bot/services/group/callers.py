@@ -7,10 +7,10 @@ from zoneinfo import ZoneInfo
 
 from sqlmodel import Session
 
-from bot.domain.common import privacy
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import NotAllowedError, SetupNeededError
 from bot.domain.common.permissions import Actor, Permission, Role, may, require
+from bot.domain.common.personal_data import privacy
 from bot.domain.group.members import Member
 from bot.domain.group.models import Person, Sig
 from storage.common.database import Database

@@ -8,8 +8,8 @@ from bot.domain.actions import ALL_CLUSTERS, ActionItem
 from bot.domain.actions.drafts import ActionDraft
 from bot.domain.actions.rules import apply_changes, verb_of
 from bot.domain.common.clock import Clock
+from bot.domain.common.files.reimport import RecordChange
 from bot.domain.common.permissions import Permission
-from bot.domain.common.reimport import RecordChange
 from bot.domain.group.owners import OwnerKeys
 from bot.services.actions import commands as action_commands
 from bot.services.actions import common as action_common

@@ -9,11 +9,12 @@ from typing import Any
 
 from bot.domain.actions import ALL_CLUSTERS, ActionStatus
 from bot.domain.actions.drafts import MAX_DETAIL, MAX_TITLE
-from bot.domain.common import names, zones
+from bot.domain.common import names
 from bot.domain.common.errors import ConvenorError, InvalidInputError
+from bot.domain.common.files.reimport import RecordChange
 from bot.domain.common.form_input import FormReader
 from bot.domain.common.permissions import Permission
-from bot.domain.common.reimport import RecordChange
+from bot.domain.common.places import zones
 from bot.domain.common.text import digest, shorten
 from bot.domain.group import cluster_profiles
 from bot.domain.group.clusters import Cluster

@@ -3,9 +3,9 @@
 from dataclasses import dataclass, replace
 from datetime import date
 
-from bot.domain.common.contact_details import contact_details, fingerprint
 from bot.domain.common.errors import InvalidInputError, NotAllowedError
 from bot.domain.common.permissions import Permission
+from bot.domain.common.personal_data.contact_details import contact_details, fingerprint
 from bot.domain.common.text import normalise_line
 from bot.domain.group.clusters import Theme
 from bot.domain.group.members import how_to_set_cluster

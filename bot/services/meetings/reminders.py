@@ -13,7 +13,7 @@ from itertools import product
 from bot.domain.common.clock import Clock
 from bot.domain.common.outbox import FILE, MessageKind, OutboxMessage
 from bot.domain.common.permissions import Role
-from bot.domain.common.zones import clock_change_note
+from bot.domain.common.places.zones import clock_change_note
 from bot.domain.group.members import Member, first_by_role
 from bot.domain.group.models import Person, Sig
 from bot.domain.meetings import UPCOMING, Meeting

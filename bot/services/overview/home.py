@@ -7,11 +7,11 @@ from typing import Any
 
 from sqlmodel import Session
 
-from bot.domain.common import privacy
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import NotAllowedError
 from bot.domain.common.outbox import MessageState
 from bot.domain.common.permissions import Permission
+from bot.domain.common.personal_data import privacy
 from bot.domain.group.members import needs_cluster
 from bot.domain.group.settings import FirstSteps
 from bot.domain.meetings.rsvps import is_open

@@ -9,7 +9,7 @@ from bot.domain.common.errors import NotFoundError
 from bot.domain.common.form_input import FormReader
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import LEADERS, Actor, Permission, Role
-from bot.domain.common.privacy import (
+from bot.domain.common.personal_data.privacy import (
     NAME_LIMIT,
     Consent,
     DataPurpose,

@@ -7,7 +7,7 @@ from datetime import timedelta
 from bot.domain.common.errors import NotFoundError
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission, Role
-from bot.domain.common.privacy import (
+from bot.domain.common.personal_data.privacy import (
     DoubtfulPlace,
     ErasureReview,
     PersonIdentifiers,

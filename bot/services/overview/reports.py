@@ -4,7 +4,7 @@ from dataclasses import replace
 
 from bot.domain.common.clock import Clock
 from bot.domain.common.permissions import Permission
-from bot.domain.common.privacy import full_names
+from bot.domain.common.personal_data.privacy import full_names
 from bot.domain.group.models import Sig
 from bot.domain.overview.reports import YearReport, build_report, parse_year
 from bot.domain.practices.images import LOGO

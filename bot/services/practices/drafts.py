@@ -3,10 +3,10 @@
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 
-from bot.domain.common.contact_details import fingerprints, unconfirmed
 from bot.domain.common.errors import InvalidInputError, NotAllowedError
 from bot.domain.common.permissions import REPRESENTATIVE_ROLES, Permission, Role
-from bot.domain.common.privacy import NOTICE_VERSION
+from bot.domain.common.personal_data.contact_details import fingerprints, unconfirmed
+from bot.domain.common.personal_data.privacy import NOTICE_VERSION
 from bot.domain.common.references import RecordKind
 from bot.domain.common.text import normalise_line
 from bot.domain.group.clusters import Cluster, Theme

@@ -4,8 +4,8 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from bot.domain.common.errors import NotFoundError
+from bot.domain.common.files.schema import Json
 from bot.domain.common.permissions import Permission
-from bot.domain.common.schema import Json
 from bot.domain.practices import Practice
 from bot.domain.practices.filters import (
     FilterOptions,

@@ -4,7 +4,6 @@ from dataclasses import replace
 from datetime import datetime
 from zoneinfo import ZoneInfo
 
-from bot.domain.common import zones
 from bot.domain.common.errors import (
     ErrorMessage,
     InvalidInputError,
@@ -13,6 +12,7 @@ from bot.domain.common.errors import (
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
+from bot.domain.common.places import zones
 from bot.domain.meetings import Meeting, MeetingStatus
 from bot.domain.meetings import holidays as holiday_rules
 from bot.domain.meetings.models import CancellationReason

@@ -12,13 +12,14 @@ from datetime import datetime
 
 from sqlmodel import Session
 
-from bot.domain.common import zones
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.form_input import FormReader
 from bot.domain.common.form_input import FormValues as Values
 from bot.domain.common.outbox import MessageKind
-from bot.domain.common.permissions import Permission, may
+from bot.domain.common.permissions import Permission
+from bot.domain.common.places import zones
 from bot.domain.common.records import reusable_values
+from bot.domain.group.guests import has_expired
 from bot.domain.meetings import UPCOMING, Meeting, MeetingStatus
 from bot.domain.meetings.models import MeetingFormat
 from bot.domain.meetings.recurrence import OnHoliday, Series
@@ -138,7 +139,7 @@ def people_by_zone(work: UnitOfWork) -> Mapping[str, int]:
     return Counter(
         member.person.zone or work.sig.zone
         for member in work.roster()
-        if may(member.actor, Permission.READ_MEETINGS, today=work.today)
+        if member.is_active and not has_expired(member.membership, work.today)
     )
 
 

@@ -11,7 +11,7 @@ from bot.domain.whitepaper import Edition, Picture, Snapshot
 from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.changes import EditionDiff, compare_editions
 from bot.domain.whitepaper.document import Document
-from bot.domain.whitepaper.markers import Region, metadata_of, split_regions
+from bot.domain.whitepaper.markup.markers import Region, metadata_of, split_regions
 from bot.domain.whitepaper.models import THEME_PREFIX
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from bot.services.whitepaper.sections import ensure_paper

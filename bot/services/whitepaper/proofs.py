@@ -3,7 +3,7 @@
 from bot.domain.common.permissions import Permission
 from bot.domain.whitepaper import Edition
 from bot.domain.whitepaper.editions import SNAPSHOT_DIGITS
-from bot.domain.whitepaper.markers import EditedDraft
+from bot.domain.whitepaper.markup.markers import EditedDraft
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from storage.whitepaper import editions as edition_rows
 

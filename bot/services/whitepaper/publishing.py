@@ -25,9 +25,9 @@ from bot.domain.whitepaper import (
 )
 from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.changes import parts
-from bot.domain.whitepaper.checks import check, special_characters
 from bot.domain.whitepaper.coverage import Readiness, has_unplaced
 from bot.domain.whitepaper.editions import next_publication, require_withdrawable
+from bot.domain.whitepaper.editors_check.checks import check, special_characters
 from bot.domain.whitepaper.outline import initial_paper
 from bot.domain.whitepaper.selection import printable
 from bot.services import practices

@@ -7,14 +7,14 @@ from typing import Any
 from sqlmodel import Session
 
 from bot.domain.common.clock import Clock
-from bot.domain.common.diff import diff_texts
+from bot.domain.common.comparing.diff import diff_texts
+from bot.domain.common.comparing.merging import merge_order
 from bot.domain.common.errors import (
     InvalidInputError,
     InvalidTransitionError,
     NotAllowedError,
     NotFoundError,
 )
-from bot.domain.common.merging import merge_order
 from bot.domain.common.permissions import Permission, require_confirmed
 from bot.domain.common.text import normalise_line
 from bot.domain.group.models import Sig

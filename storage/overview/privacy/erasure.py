@@ -8,7 +8,11 @@ import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
 from bot.domain.common.permissions import Role
-from bot.domain.common.privacy import Erasure, PersonIdentifiers, RetentionCategory
+from bot.domain.common.personal_data.privacy import (
+    Erasure,
+    PersonIdentifiers,
+    RetentionCategory,
+)
 from bot.domain.group.models import Person, PersonState
 from storage.actions import statements as statement_rows
 from storage.common import personal_data

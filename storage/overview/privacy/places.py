@@ -9,7 +9,7 @@ import sqlalchemy as sa
 from pydantic import TypeAdapter
 from sqlmodel import Session
 
-from bot.domain.common.privacy import (
+from bot.domain.common.personal_data.privacy import (
     DoubtfulPlace,
     ErasureReview,
     PersonIdentifiers,

@@ -10,7 +10,7 @@ from typing import Any
 import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
-from bot.domain.common.privacy import Consent, PersonalData
+from bot.domain.common.personal_data.privacy import Consent, PersonalData
 from bot.domain.group.models import Person, PersonState
 from bot.domain.practices import Attribution, Practice, PracticeStatus
 from bot.domain.practices.images import image_name

@@ -10,7 +10,11 @@ from typing import Any, NamedTuple
 import sqlalchemy as sa
 from sqlmodel import Session
 
-from bot.domain.common.privacy import ERASED_IN_KEY, PersonIdentifiers, map_texts
+from bot.domain.common.personal_data.privacy import (
+    ERASED_IN_KEY,
+    PersonIdentifiers,
+    map_texts,
+)
 from bot.domain.common.text import digest
 from bot.domain.whitepaper import EditionState
 from storage.common import personal_data

@@ -9,11 +9,15 @@ from typing import Any
 import sqlalchemy as sa
 from sqlmodel import Session
 
-from bot.domain.common.diff import DiffKind, diff_tokens
-from bot.domain.common.privacy import PersonalData, PersonIdentifiers
-from bot.domain.whitepaper.markers import metadata_of
+from bot.domain.common.comparing.diff import DiffKind, diff_tokens
+from bot.domain.common.personal_data.privacy import PersonalData, PersonIdentifiers
+from bot.domain.whitepaper.markup.markers import metadata_of
+from bot.domain.whitepaper.paper_import.word_authors import (
+    TRACKED_BY,
+    entries_of,
+    without_author,
+)
 from bot.domain.whitepaper.states import ImportState
-from bot.domain.whitepaper.word_authors import TRACKED_BY, entries_of, without_author
 from storage.common.personal_data import retention_policy
 from storage.overview.privacy.redaction import update_keeping_timestamp
 from storage.tables import metadata

@@ -5,11 +5,11 @@
 
 from collections import Counter
 
-from bot.domain.whitepaper import live_analysis, obstacles
+from bot.domain.whitepaper.automatic_text import live_analysis, obstacles
+from bot.domain.whitepaper.automatic_text.live_analysis import ObstacleText
+from bot.domain.whitepaper.automatic_text.obstacles import Obstacle
 from bot.domain.whitepaper.document import CaseBox, Document
-from bot.domain.whitepaper.live_analysis import ObstacleText
 from bot.domain.whitepaper.models import ANALYSIS
-from bot.domain.whitepaper.obstacles import Obstacle
 from templates.common import words as wording
 from templates.common.text import markdown_inline
 from templates.whitepaper.documents import words

@@ -11,8 +11,8 @@ from typing import Any
 
 from bot.domain.practices.images import Picture
 from templates.common.text import markdown_inline
-from templates.whitepaper.documents.nodes import Node, NodeBuilder
 from templates.whitepaper.documents.pages import parse_html, render_content
+from templates.whitepaper.documents.typesetting.nodes import Node, NodeBuilder
 
 _MAX_HEADING_LEVEL = 3
 _MAX_CELLS = 300

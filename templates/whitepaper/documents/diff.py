@@ -4,7 +4,7 @@ from dataclasses import replace
 from html import escape
 from string import Template
 
-from bot.domain.common.diff import diff_texts
+from bot.domain.common.comparing.diff import diff_texts
 from bot.domain.common.text import normalise_line
 from bot.domain.whitepaper.changes import EditionDiff, PartChange
 from templates.whitepaper.documents.plain_text import plain_lines

@@ -26,15 +26,15 @@ from bot.domain.whitepaper.editions import (
     stamp,
 )
 from templates.common.words import count, first_of, long_date
+from templates.whitepaper.documents.customising.template_sources import (
+    NO_CUSTOM_TEMPLATES,
+    CustomTemplates,
+)
 from templates.whitepaper.documents.export import export, file_name
 from templates.whitepaper.documents.pages import (
     embed_pictures,
     read_front_matter,
     render_page,
-)
-from templates.whitepaper.documents.template_sources import (
-    NO_CUSTOM_TEMPLATES,
-    CustomTemplates,
 )
 
 

@@ -10,17 +10,17 @@ from bot.domain.practices.images import Picture
 from bot.domain.whitepaper import PUBLISHED, Edition
 from bot.domain.whitepaper.document import Document
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
-from bot.domain.whitepaper.gfm import to_gfm
-from bot.domain.whitepaper.markers import metadata_of
+from bot.domain.whitepaper.markup.gfm import to_gfm
+from bot.domain.whitepaper.markup.markers import metadata_of
 from bot.memory import budget
 from templates.common.text import yaml_string
-from templates.whitepaper.documents import reduced_pictures, word
 from templates.whitepaper.documents.pages import (
     ExportedFile,
     embed_pictures,
     read_front_matter,
     render_page,
 )
+from templates.whitepaper.documents.word_export import reduced_pictures, word
 
 _FILE_PREFIX = "white-paper-"
 _MAX_UNZIPPED_PICTURES = 3

@@ -23,7 +23,7 @@ def maps(paper: Document) -> dict[str, Picture]:
 
 @lru_cache(maxsize=64)
 def _map(code: str, accent: str) -> Picture | None:
-    from templates.whitepaper.documents.locator_map import locator  # noqa: PLC0415 - not at the start
+    from templates.whitepaper.documents.graphics.locator_map import locator  # noqa: PLC0415 - not at the start
 
     picture = locator([code], accent, scale=1)
     return replace(picture, name=f"{MAP_PREFIX}{code.lower()}.png") if picture else None

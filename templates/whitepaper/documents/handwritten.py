@@ -16,8 +16,8 @@ from markdown_it.rules_inline import StateInline
 from markdown_it.token import Token
 
 from bot.domain.common.rich_text.signs import keep_signs_in_words
-from bot.domain.whitepaper import syntax
-from bot.domain.whitepaper.pasted_text import as_markdown
+from bot.domain.whitepaper.markup import syntax
+from bot.domain.whitepaper.markup.pasted_text import as_markdown
 from templates.common.text import slug
 
 # Deeper nesting can only come from a faulty tool.

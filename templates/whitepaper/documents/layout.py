@@ -12,7 +12,7 @@ from string import ascii_uppercase
 from bot.domain.group.clusters import Theme
 from bot.domain.whitepaper import PUBLISHED, TITLE_PAGE, Section, SectionMode
 from bot.domain.whitepaper.document import Document
-from bot.domain.whitepaper.markers import with_bodies, with_section_markers
+from bot.domain.whitepaper.markup.markers import with_bodies, with_section_markers
 from bot.domain.whitepaper.models import SUMMARY, opening_key
 from templates.common import words as wording
 from templates.common.text import Markdown, markdown_inline

@@ -33,9 +33,9 @@ from bot.domain.common.references import RecordKind, label
 from bot.domain.practices import PracticeContent
 from bot.domain.recommendations import Recommendation
 from bot.domain.whitepaper import TITLE_PAGE, Section, SectionMode, colours, prose
+from bot.domain.whitepaper.automatic_text.highlights import short_result
 from bot.domain.whitepaper.document import CaseBox, Document, PrintedRecommendation
 from bot.domain.whitepaper.editions import CHART_FILES, PublicationKind, Stamp
-from bot.domain.whitepaper.highlights import short_result
 from bot.domain.whitepaper.models import SUMMARY
 from bot.domain.whitepaper.numbering import Numbering
 from templates.common import words as wording
@@ -49,12 +49,13 @@ from templates.common.text import (
     yaml_string,
 )
 from templates.funding.facts import scheme_facts
-from templates.whitepaper.documents import figures, labels, layout, summaries, words
-from templates.whitepaper.documents.pages import DESIGN
-from templates.whitepaper.documents.template_sources import (
+from templates.whitepaper.documents import labels, layout, summaries, words
+from templates.whitepaper.documents.customising.template_sources import (
     NO_CUSTOM_TEMPLATES,
     CustomTemplates,
 )
+from templates.whitepaper.documents.graphics import figures
+from templates.whitepaper.documents.pages import DESIGN
 
 FOLDER = Path(__file__).parent / "sections"
 # Only these templates receive the edition number and date, so the others are rendered

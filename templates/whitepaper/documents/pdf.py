@@ -24,7 +24,6 @@ from templates.common.text import truncate
 from templates.common.typesetter import GlyphReplacer, typeset
 from templates.practices.image_files import printed_width, size_of
 from templates.whitepaper.documents.fact_sheets import MAP_PREFIX, MAP_WIDTH_MM
-from templates.whitepaper.documents.nodes import NodeBuilder
 from templates.whitepaper.documents.pages import (
     UNTITLED,
     ExportedFile,
@@ -32,7 +31,8 @@ from templates.whitepaper.documents.pages import (
     parse_html,
     render_content,
 )
-from templates.whitepaper.documents.wide_tables import fit_tables
+from templates.whitepaper.documents.typesetting.nodes import NodeBuilder
+from templates.whitepaper.documents.typesetting.wide_tables import fit_tables
 
 logger = logging.getLogger(__name__)
 _PROGRAM = Path(__file__).with_name("paper.typ")

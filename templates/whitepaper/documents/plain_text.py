@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from functools import cache
 from typing import TYPE_CHECKING
 
-from bot.domain.whitepaper import syntax
+from bot.domain.whitepaper.markup import syntax
 
 if TYPE_CHECKING:
     from markdown_it import MarkdownIt

@@ -14,6 +14,15 @@ from bot.domain.practices import is_slack_message
 from bot.domain.practices.content import FIELDS, FORMATTABLE, LABELS
 from bot.domain.practices.images import Picture, image_name
 from bot.domain.practices.texts import readable_text
+from bot.domain.whitepaper.automatic_text.highlights import (
+    OMISSION,
+    description_without_result,
+    lead_sentence,
+    ranked_results,
+    short_result,
+    top_results,
+    whole_result,
+)
 from bot.domain.whitepaper.document import CaseBox, Document
 from bot.domain.whitepaper.editions import (
     MAP,
@@ -25,16 +34,7 @@ from bot.domain.whitepaper.editions import (
     position_paper_practices,
     sorted_recommendations,
 )
-from bot.domain.whitepaper.highlights import (
-    OMISSION,
-    description_without_result,
-    lead_sentence,
-    ranked_results,
-    short_result,
-    top_results,
-    whole_result,
-)
-from bot.domain.whitepaper.markers import with_section_markers
+from bot.domain.whitepaper.markup.markers import with_section_markers
 from bot.domain.whitepaper.outline import default_title
 from bot.domain.whitepaper.prose import is_covered
 from templates.common import words as wording
@@ -45,7 +45,7 @@ from templates.common.text import (
     safe_url,
     slug,
 )
-from templates.whitepaper.documents import fact_sheets, pdf, summaries, word, words
+from templates.whitepaper.documents import fact_sheets, pdf, summaries, words
 from templates.whitepaper.documents.drafts import PaperDraft
 from templates.whitepaper.documents.export import export, file_name
 from templates.whitepaper.documents.paper_markdown import (
@@ -59,6 +59,7 @@ from templates.whitepaper.documents.sanitised_html import (
     sanitise,
 )
 from templates.whitepaper.documents.slides import deck
+from templates.whitepaper.documents.word_export import word
 
 # Up to _MAX_WITH_RESULTS practices are listed with their results. A booklet page holds
 # _PAGE_CHARS characters, or _PAGE_CHARS_WITH_PICTURE with an image.

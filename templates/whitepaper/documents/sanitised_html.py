@@ -19,8 +19,8 @@ from markdown.treeprocessors import InlineProcessor, Treeprocessor
 from markdown.util import AtomicString
 
 from bot.domain.common.text import clean_with_tabs
-from bot.domain.whitepaper import syntax
-from bot.domain.whitepaper.markers import Region, split_regions
+from bot.domain.whitepaper.markup import syntax
+from bot.domain.whitepaper.markup.markers import Region, split_regions
 from bot.domain.whitepaper.models import THEME_PREFIX
 from templates.common.text import markdown_block, slug
 from templates.whitepaper.documents import handwritten

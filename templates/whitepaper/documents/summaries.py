@@ -8,10 +8,15 @@ wording.
 from collections.abc import Iterator, Mapping, Sequence
 
 from bot.domain.recommendations import Recommendation
-from bot.domain.whitepaper import edited_lines, highlights, live_text, prose
+from bot.domain.whitepaper import prose
+from bot.domain.whitepaper.automatic_text import highlights, live_text
+from bot.domain.whitepaper.automatic_text.highlights import (
+    MAX_QUOTE_LENGTH,
+    QuotedResult,
+)
+from bot.domain.whitepaper.automatic_text.live_text import SummaryEdits
 from bot.domain.whitepaper.document import CaseBox, Document, ThemeGroup
-from bot.domain.whitepaper.highlights import MAX_QUOTE_LENGTH, QuotedResult
-from bot.domain.whitepaper.live_text import SummaryEdits
+from bot.domain.whitepaper.editors_check import edited_lines
 from bot.domain.whitepaper.models import ANALYSIS, SUMMARY, Section, opening_key
 from bot.domain.whitepaper.sections import FORM_LIMIT
 from templates.common import words as wording

@@ -6,7 +6,7 @@ Groups' own templates see this module as ``words``, so its public names are fixe
 import re
 from collections.abc import Iterable, Mapping
 
-from bot.domain.common import country_names
+from bot.domain.common.places import country_names
 from bot.domain.common.references import RecordKind, label
 from bot.domain.group.clusters import Cluster
 from bot.domain.matching import OfferKind

@@ -15,16 +15,17 @@ from typing import TYPE_CHECKING, Any
 
 from bot.domain.practices.images import LOGO, Picture, image_name
 from bot.domain.whitepaper import Edition, colours
+from bot.domain.whitepaper.automatic_text.highlights import lead_sentence, whole_result
 from bot.domain.whitepaper.document import CaseBox, Document
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind, by_country
-from bot.domain.whitepaper.highlights import lead_sentence, whole_result
-from bot.domain.whitepaper.titled_references import with_titles
+from bot.domain.whitepaper.markup.titled_references import with_titles
 from templates.common import words as wording
 from templates.common.text import safe_url
-from templates.whitepaper.documents import europe_map, words
+from templates.whitepaper.documents import words
 from templates.whitepaper.documents.amounts import keep_amounts_together, unbreakable
 from templates.whitepaper.documents.drafts import PaperDraft
 from templates.whitepaper.documents.export import file_name
+from templates.whitepaper.documents.graphics import europe_map
 from templates.whitepaper.documents.pages import (
     language_tag,
     parse_html,

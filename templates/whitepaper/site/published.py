@@ -7,7 +7,7 @@ import re
 from collections import defaultdict
 from typing import NamedTuple
 
-from bot.domain.common.html_tree import HtmlElement
+from bot.domain.common.files.html_tree import HtmlElement
 from bot.domain.whitepaper import Edition
 from bot.domain.whitepaper.document import Document
 from bot.domain.whitepaper.numbering import CONSECUTIVE_NUMBER, Numbering

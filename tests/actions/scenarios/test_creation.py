@@ -5,14 +5,14 @@ from sqlmodel import select
 
 from storage.tables import ActionItemRow
 
-from support.forms import field_text, fill, messages_with
-from support.scenarios_meetings import (
+from support.meetings.scenarios_meetings import (
     CHANNEL,
     in_channel,
     posted,
     run_command,
     seed_meeting,
 )
+from support.slack.forms import field_text, fill, messages_with
 
 PROMPT = "Is this right?"
 # The dates typed in these tests must be in the future.

@@ -8,11 +8,10 @@ from sqlmodel import select
 from storage.group import sigs
 from storage.tables import ActionItemRow
 
-from support.action_group import add_many_actions
 from support.clocks import Clock
-from support.forms import messages_with
 from support.groups import TEAM
-from support.scenarios_meetings import (
+from support.meetings.action_group import add_many_actions
+from support.meetings.scenarios_meetings import (
     CHANNEL,
     add_meeting_now,
     mark_present,
@@ -20,6 +19,7 @@ from support.scenarios_meetings import (
     run_command,
     seed_meeting,
 )
+from support.slack.forms import messages_with
 
 START = datetime(2026, 11, 18, 12, tzinfo=UTC)
 DUE = date(2026, 11, 24)

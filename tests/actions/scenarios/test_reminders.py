@@ -10,9 +10,9 @@ from storage.group import members, sigs
 from storage.group.directory import directory
 
 from support.clocks import Clock, tick
-from support.factories_meetings import make_meeting
 from support.groups import TEAM
-from support.reminder_group import add_action as act
+from support.meetings.factories_meetings import make_meeting
+from support.meetings.reminder_group import add_action as act
 
 CHANNEL = "CSIG"
 # A Wednesday, 13:00 in the group's time zone.

@@ -9,9 +9,9 @@ from storage.actions import records as action_rows
 from storage.group import clusters, sigs
 
 from support.clocks import Clock
-from support.forms import messages_with
 from support.groups import TEAM
-from support.scenarios_meetings import CHANNEL, run_command, seed_meeting
+from support.meetings.scenarios_meetings import CHANNEL, run_command, seed_meeting
+from support.slack.forms import messages_with
 
 OVERDUE = date(2026, 9, 1)
 MARCH = date(2027, 3, 5)

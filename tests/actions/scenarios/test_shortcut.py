@@ -10,9 +10,9 @@ from bot.domain.group.models import Sig
 from storage.group import sigs
 from storage.tables import ActionItemRow
 
-from support.forms import field_text, fill
 from support.groups import TEAM, assign_role
-from support.scenarios_meetings import CHANNEL, run_command, seed_meeting
+from support.meetings.scenarios_meetings import CHANNEL, run_command, seed_meeting
+from support.slack.forms import field_text, fill
 
 TEXT = "@other send the figures to Riga\nThe ministry waits for them."
 

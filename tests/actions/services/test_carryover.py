@@ -19,10 +19,10 @@ from bot.services.scheduling import agendas
 from storage.group import clusters as cluster_rows
 from templates.minutes.document import generate
 
-from support.action_group import ActionFixture, days
 from support.factories import NOW
 from support.groups import TEAM
-from support.scenarios_meetings import add_meeting_now
+from support.meetings.action_group import ActionFixture, days
+from support.meetings.scenarios_meetings import add_meeting_now
 
 CARRIED = "actions_carried"
 TO_ASSIGN = "actions_to_assign"

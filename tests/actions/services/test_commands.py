@@ -27,9 +27,9 @@ from storage.group import sigs
 from storage.group.directory import directory
 from templates.actions.formatting import line
 
-from support.action_group import ActionFixture, days
-from support.exchange_files import CORPUS
+from support.exchange.exchange_files import CORPUS
 from support.groups import add_caller, import_sample_group
+from support.meetings.action_group import ActionFixture, days
 
 
 @pytest.fixture

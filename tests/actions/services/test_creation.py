@@ -18,7 +18,7 @@ from storage.group import members
 from storage.meetings import records as meetings
 
 from support.factories import NOW
-from support.live_meeting import make_meeting_group
+from support.meetings.live_meeting import make_meeting_group
 
 TOMORROW = NOW.date() + timedelta(days=1)
 

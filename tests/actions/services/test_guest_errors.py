@@ -7,7 +7,7 @@ from bot.domain.common.errors import ConvenorError
 from bot.services.actions import commands, queries
 from bot.services.imports import actions as imported_actions
 
-from support.action_group import make_action_fixture
+from support.meetings.action_group import make_action_fixture
 
 NAMELESS = r"\AI can't tell which \w+ you mean\. Please enter the full name\.\Z"
 

@@ -15,8 +15,8 @@ from bot.services.actions import commands as action_commands
 from storage.group import members
 from storage.tables import AuditEventRow, OutboxRow
 
-from support.action_group import ActionFixture, days
 from support.groups import add_caller
+from support.meetings.action_group import ActionFixture, days
 
 NAMES = ("chair", "editor", "member", "colleague", "other", "observer", "guest")
 ALLOWED = {"chair", "editor", "member"}

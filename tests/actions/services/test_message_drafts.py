@@ -9,8 +9,8 @@ from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.actions.drafts import SourceMessage
 from bot.services.actions import creation
 
-from support.action_group import TODAY, make_action_fixture
 from support.factories import NOW
+from support.meetings.action_group import TODAY, make_action_fixture
 
 
 @pytest.fixture

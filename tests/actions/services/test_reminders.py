@@ -16,9 +16,9 @@ from storage.actions import records as actions
 from storage.actions import reminders as reminder_rows
 from storage.group import members, sigs
 
-from support import stored
+from support.databases import stored
 from support.groups import add_caller, remove_membership
-from support.reminder_group import (
+from support.meetings.reminder_group import (
     MONDAY,
     START,
     add_action,

@@ -26,7 +26,7 @@ from templates.actions import cards, confirmations, edit_modals, files, reminder
 from templates.common.messages import Post
 from templates.common.text import utf16_length
 
-from support.meeting_group import make_meeting
+from support.meetings.meeting_group import make_meeting
 
 TODAY = date(2026, 11, 21)
 HOSTILE = "=HYPERLINK(1) <!channel> <@U1> *bold* & <https://bank.example|here>"

@@ -18,8 +18,8 @@ from templates.common.messages import Post
 from templates.overview import briefings, digests
 
 from support.factories import make_practice
-from support.factories_meetings import make_meeting
 from support.hostile_texts import MORE_TEXTS, TEXTS, assert_slack_shows_text
+from support.meetings.factories_meetings import make_meeting
 
 TODAY = date(2026, 11, 23)
 LATE = date(2026, 11, 1)

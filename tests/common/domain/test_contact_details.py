@@ -4,7 +4,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.common.contact_details import (
+from bot.domain.common.personal_data.contact_details import (
     contact_details,
     fingerprint,
     fingerprints,

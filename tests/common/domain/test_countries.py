@@ -4,7 +4,7 @@ from importlib.resources import files
 
 import pytest
 
-from bot.domain.common.countries import CONTINENTS, COUNTRIES, from_nuts_prefix
+from bot.domain.common.places.countries import CONTINENTS, COUNTRIES, from_nuts_prefix
 
 
 def test_codes_match_tzdata():

@@ -18,7 +18,7 @@ from bot.domain.common.dates.days import UNCLEAR
 from templates.common.words import long_date
 from templates.meetings import formatting as meetings
 
-from support.due_dates import (
+from support.meetings.due_dates import (
     ALL,
     APIA,
     BRUSSELS,

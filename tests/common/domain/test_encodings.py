@@ -2,11 +2,11 @@
 
 import pytest
 
-from bot.domain.common.encodings import decode, decode_unambiguous
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.files.encodings import decode, decode_unambiguous
 from bot.domain.practices.offline_form import read
 
-from support.filled_forms import QUESTIONS, as_markdown, as_table
+from support.practices.filled_forms import QUESTIONS, as_markdown, as_table
 
 # By country: the code pages of Windows, Mac and older programs, and sample texts.
 SAMPLES = {

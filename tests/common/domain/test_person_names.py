@@ -2,7 +2,11 @@
 
 import pytest
 
-from bot.domain.common.privacy import PersonIdentifiers, full_names, redact_words
+from bot.domain.common.personal_data.privacy import (
+    PersonIdentifiers,
+    full_names,
+    redact_words,
+)
 from bot.domain.group.owners import OwnerIndex
 from templates.common.text import markdown_inline, mrkdwn
 

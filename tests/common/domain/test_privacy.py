@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from bot.domain.common.privacy import (
+from bot.domain.common.personal_data.privacy import (
     NOTICE_VERSION,
     DoubtfulPlace,
     ErasureReview,

@@ -4,7 +4,7 @@ from unicodedata import normalize
 
 import pytest
 
-from bot.domain.common.privacy import PersonIdentifiers, full_names
+from bot.domain.common.personal_data.privacy import PersonIdentifiers, full_names
 from templates.common.text import markdown_inline, mrkdwn
 
 NAME = "Harbour Quartermaster"

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.domain.common import reimport
+from bot.domain.common.files import reimport
 
 
 @pytest.mark.parametrize(

@@ -12,7 +12,7 @@ from bot.domain.common.rich_text import (
     to_slack,
 )
 
-from support.rich_text_strategies import BLOCKS
+from support.slack.rich_text_strategies import BLOCKS
 
 
 def plain(document):

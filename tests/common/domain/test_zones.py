@@ -5,7 +5,7 @@ from datetime import UTC, datetime
 import pytest
 
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.common.zones import (
+from bot.domain.common.places.zones import (
     LocalTime,
     clock_change_note,
     is_known,

@@ -1,6 +1,6 @@
 """An error that recommends a command has a button that runs it."""
 
-from support.forms import messages_with
+from support.slack.forms import messages_with
 
 CHANNEL = "CSIG"
 

@@ -11,9 +11,9 @@ from storage.group import sigs
 from storage.meetings import records as meetings
 from storage.tables import UnsentFormRow
 
-from support.forms import expand_form, input_names, required_inputs
 from support.groups import TEAM
-from support.scenarios_meetings import add_meeting_now, posted
+from support.meetings.scenarios_meetings import add_meeting_now, posted
+from support.slack.forms import expand_form, input_names, required_inputs
 
 pytestmark = pytest.mark.time_machine("2026-11-24T09:00+00:00")
 CHANNEL = "CSIG"

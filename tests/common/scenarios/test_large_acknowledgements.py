@@ -13,8 +13,8 @@ from bot.slack.router import Router
 from templates.common import forms
 from templates.common.options import option
 
-from support.forms import field_text
-from support.scenario_fixtures import CHAIR, CHANNEL
+from support.slack.forms import field_text
+from support.slack.scenario_fixtures import CHAIR, CHANNEL
 
 GREEK = "ω" * 3000
 NAMES = [f"field_{number}" for number in range(40)]

@@ -8,17 +8,17 @@ from slack_bolt import BoltRequest
 from slack_sdk import WebClient
 from slack_sdk.signature import SignatureVerifier
 
-from bot.domain.common import slack_input
+from bot.domain.common.pasting import slack_input
 from bot.domain.common.text import decode_slack
 from bot.playground.delivery import payloads
 from bot.playground.models import ENTERPRISE
 from templates.common.forms import read_values
 from templates.common.messages import info_modal
 
-from support.forms import messages_with, submit_welcome
 from support.groups import TEAM
-from support.meeting_group import add_meeting, load_group
+from support.meetings.meeting_group import add_meeting, load_group
 from support.processes import wait_for
+from support.slack.forms import messages_with, submit_welcome
 from who_may.checker import dump
 
 CHANNEL = "CSIG"

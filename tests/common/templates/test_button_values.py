@@ -9,7 +9,7 @@ from bot.domain.matching import OfferFilter
 from bot.domain.meetings import Rsvp
 from bot.domain.meetings.views import MeetingFilter
 from bot.domain.overview.home import HomeList
-from bot.domain.whitepaper.conflicts import ConflictSide
+from bot.domain.whitepaper.paper_import.conflicts import ConflictSide
 from templates.actions.formatting import ActionButton
 from templates.common.button_values import ButtonValue, MalformedValueError, read_number
 from templates.common.messages import read_value
@@ -51,8 +51,8 @@ from templates.practices.themes import SuggestionButton
 from templates.scheduling.agendas import AgendaButton, AgendaItemButton
 from templates.surveys.messages import SurveyButton
 from templates.whitepaper.contents import ContentsButton, ContentsPageButton
-from templates.whitepaper.import_conflicts import SideButton
 from templates.whitepaper.outline import MoveButton, RevisionButton
+from templates.whitepaper.paper_import.conflicts import SideButton
 from templates.whitepaper.sections import RestoreButton
 
 from support.paths import ROOT

@@ -4,7 +4,7 @@ import pytest
 
 from templates.common.messages import PROBLEM, Post, with_error
 
-from support.interactions import bare_view
+from support.slack.interactions import bare_view
 
 
 def test_error_notice_keeps_field_named_problem():

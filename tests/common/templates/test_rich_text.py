@@ -6,8 +6,8 @@ from hypothesis import given
 from bot.domain.common.rich_text import from_markdown, tidy, to_markdown, to_plain_text
 from templates.common.rich_text import markdown_rich
 
-from support.paper_readers import READERS
-from support.rich_text_strategies import BLOCKS
+from support.paper.paper_readers import READERS
+from support.slack.rich_text_strategies import BLOCKS
 
 ALLOWED = {"p", "br", "ul", "ol", "li", "em", "strong", "a", "blockquote"}
 

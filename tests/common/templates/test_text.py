@@ -30,7 +30,7 @@ from templates.common.text import (
     yaml_string,
 )
 
-from support.factories_paper import load
+from support.paper.factories_paper import load
 
 SPECIALS = "\\`*_{}[]|~^$<>&#+-=:%!@().1 \nabé\u00a0"
 awkward = st.text(st.sampled_from(SPECIALS)) | st.text()

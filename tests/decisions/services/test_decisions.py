@@ -19,8 +19,8 @@ from bot.services.minutes import commands as minutes
 from storage.common import outbox
 from templates import decisions as decision_views
 
-from support.live_meeting import make_meeting_group
-from support.scenarios_meetings import set_attendance
+from support.meetings.live_meeting import make_meeting_group
+from support.meetings.scenarios_meetings import set_attendance
 
 CONSENSUS = DecisionKind.CONSENSUS
 RULING = DecisionKind.RULING

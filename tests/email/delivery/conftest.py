@@ -10,9 +10,9 @@ from bot.domain.email.server import MailServer
 from bot.playground.server import Playground
 from bot.services.meetings import calendars
 
-from support.calendar_group import CHANNEL, Clock, make_calendar_group
-from support.calendar_group import make_worker as a_worker
-from support.mail_server import FROM, SmtpHandler, free_port
+from support.mail.mail_server import FROM, SmtpHandler, free_port
+from support.meetings.calendar_group import CHANNEL, Clock, make_calendar_group
+from support.meetings.calendar_group import make_worker as a_worker
 
 
 @pytest.fixture

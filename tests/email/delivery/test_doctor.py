@@ -5,7 +5,7 @@ from typer.testing import CliRunner
 
 from bot.cli.application import app
 
-from support.mail_server import FROM
+from support.mail.mail_server import FROM
 from support.processes import environment_of
 
 NO_CONNECTOR = "550 5.7.64 TenantAttribution; Relay Access Denied"

@@ -4,10 +4,10 @@ import pytest
 
 from bot.domain.common.outbox import MessageState
 
-from support.calendar_client import CalendarClient, instants
-from support.calendar_group import Clock, in_days
 from support.groups import remove_membership
-from support.mail_server import FROM, calendar_of, outbox_states
+from support.mail.mail_server import FROM, calendar_of, outbox_states
+from support.meetings.calendar_client import CalendarClient, instants
+from support.meetings.calendar_group import Clock, in_days
 
 
 def test_invitation_has_text_and_calendar_parts(group, worker, smtp):

@@ -25,9 +25,9 @@ from bot.settings import Settings
 from storage.tables import OutboxRow
 from templates.common.notices import delivery_failed
 
-from support.calendar_group import in_days
 from support.factories import NOW
-from support.mail_server import UNREACHABLE, free_port, hang_up, outbox_states
+from support.mail.mail_server import UNREACHABLE, free_port, hang_up, outbox_states
+from support.meetings.calendar_group import in_days
 from support.paths import DATA
 
 # A test-only certificate for localhost.

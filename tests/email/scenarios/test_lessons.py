@@ -5,9 +5,9 @@ from html import unescape
 
 from bot.services import practices
 
-from support.email_group import *  # noqa: F403
-from support.scenarios_reviews import load_practice
-from support.web_client import visit
+from support.mail.email_group import *  # noqa: F403
+from support.mail.web_client import visit
+from support.practices.scenarios_reviews import load_practice
 
 TEXT = "We call patients. Visits fell by 38 %. The grant ends. Start with one ward."
 

@@ -2,8 +2,8 @@
 
 from bot.services.scheduling import creation
 
-from support.email_group import *  # noqa: F403
-from support.web_client import links_in, visit
+from support.mail.email_group import *  # noqa: F403
+from support.mail.web_client import links_in, visit
 
 LINK = "https://meet.example.org/sig"
 

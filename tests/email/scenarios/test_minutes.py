@@ -4,9 +4,9 @@ from bot.services.minutes import withdrawals
 from bot.services.minutes.notes import commands, drafts
 from templates.minutes import document
 
-from support import stored
-from support.email_group import *  # noqa: F403
-from support.email_group import ADDRESS
+from support.databases import stored
+from support.mail.email_group import *  # noqa: F403
+from support.mail.email_group import ADDRESS
 
 
 def test_minutes_are_emailed_as_a_pdf(subscribed, clock):

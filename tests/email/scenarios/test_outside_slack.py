@@ -17,8 +17,11 @@ from bot.domain.practices import Attribution, ShortFormAnswers
 from bot.domain.practices.images import Picture, image_name
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.recommendations.rounds import ChairDecision
-from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
-from bot.domain.whitepaper.reimport import GeneratedEdit
+from bot.domain.whitepaper.paper_import.conflicts import (
+    ConflictResolution,
+    ConflictSide,
+)
+from bot.domain.whitepaper.paper_import.reimport import GeneratedEdit
 from bot.jobs import erasures
 from bot.services import decisions, inbox, practices, surveys
 from bot.services.actions import commands as action_commands
@@ -35,7 +38,8 @@ from bot.services.practices.corrections import object_to, open_objections
 from bot.services.recommendations import commands as recommendations
 from bot.services.recommendations import rounds
 from bot.services.scheduling import creation
-from bot.services.whitepaper import editions, imports, publishing
+from bot.services.whitepaper import editions, publishing
+from bot.services.whitepaper.paper_import import commands as imports
 from storage.group import members as member_rows
 from storage.meetings import calendars as calendar_rows
 from storage.practices import images as image_rows
@@ -47,16 +51,16 @@ from templates.inbox import listing
 from templates.overview import privacy_texts
 from templates.overview.home import summary
 from templates.whitepaper.documents.drafts import build_draft
-from templates.whitepaper.import_previews import outcome
+from templates.whitepaper.paper_import.previews import outcome
 
-from support.email_group import *  # noqa: F403
-from support.email_group import ADDRESS, CHANNEL
-from support.forms import messages_with
 from support.groups import TEAM, onboard
-from support.printed_paper import photo
+from support.mail.email_group import *  # noqa: F403
+from support.mail.email_group import ADDRESS, CHANNEL
+from support.mail.web_client import links_in, visit
+from support.meetings.scenarios_meetings import run_command
+from support.paper.printed_paper import photo
 from support.processes import wait_for
-from support.scenarios_meetings import run_command
-from support.web_client import links_in, visit
+from support.slack.forms import messages_with
 
 HOSPITAL = "Harbour Hospital"
 ANSWERS = {"what": "Nurses call patients.", "where": "Malta", "result": "Fewer visits."}

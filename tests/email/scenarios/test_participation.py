@@ -19,15 +19,15 @@ from bot.web.middleware import PER_MINUTE
 from storage.group.directory import directory
 
 from support.clocks import tick
-from support.email_group import *  # noqa: F403
-from support.email_group import ADDRESS, CHANNEL
-from support.exchange_files import CORPUS
-from support.forms import messages_with
-from support.mail_server import calendar_of
+from support.exchange.exchange_files import CORPUS
+from support.mail.email_group import *  # noqa: F403
+from support.mail.email_group import ADDRESS, CHANNEL
+from support.mail.mail_server import calendar_of
+from support.mail.web_client import links_in, visit
+from support.mail.wrapped_links import REPORT, safe_link
+from support.meetings.reminder_group import add_action
 from support.processes import wait_for
-from support.reminder_group import add_action
-from support.web_client import links_in, visit
-from support.wrapped_links import REPORT, safe_link
+from support.slack.forms import messages_with
 from who_may.checker import dump
 
 

@@ -9,8 +9,8 @@ from bot.services.email import subscriptions
 from bot.services.meetings import guests
 from bot.services.scheduling import commands, creation, series
 
-from support.email_group import *  # noqa: F403 - fixtures
-from support.web_client import visit
+from support.mail.email_group import *  # noqa: F403 - fixtures
+from support.mail.web_client import visit
 
 REASON = {"reason": "No funding"}
 

@@ -14,8 +14,8 @@ from bot.services.meetings import calendars, guests
 from storage.common import outbox
 from storage.tables import MembershipRow, OutboxRow
 
-from support.calendar_group import Clock, in_days, make_calendar_group
 from support.groups import add_caller, ensure_cluster
+from support.meetings.calendar_group import Clock, in_days, make_calendar_group
 
 EMAIL = "pharmacy@hospital.example"
 

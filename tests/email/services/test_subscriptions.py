@@ -14,10 +14,10 @@ from bot.services.overview import privacy
 from bot.services.recommendations import commands as recommendations
 from bot.services.recommendations import rounds
 
-from support import stored
+from support.databases import stored
 from support.factories import NOW
-from support.live_meeting import make_meeting_group
-from support.meeting_group import add_meeting
+from support.meetings.live_meeting import make_meeting_group
+from support.meetings.meeting_group import add_meeting
 
 ADDRESS = "Quay@example.org"
 

@@ -1,6 +1,6 @@
 import pytest
 
-from support.exchange_files import load_corpus
+from support.exchange.exchange_files import load_corpus
 
 
 @pytest.fixture

@@ -10,7 +10,7 @@ from storage.actions import records as actions
 from storage.group import members
 from storage.meetings import records as meetings
 
-from support.exchange_files import (
+from support.exchange.exchange_files import (
     export_json,
     find_record,
     import_errors,

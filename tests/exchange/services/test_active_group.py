@@ -11,12 +11,12 @@ from bot.services import exchange
 from bot.services.recommendations import commands as recommendations
 from bot.services.recommendations import rounds
 from bot.services.whitepaper import comments as comment_service
-from bot.services.whitepaper import imports as whitepaper_imports
+from bot.services.whitepaper.paper_import import commands as whitepaper_imports
 from storage import recommendations as consensus
 from storage.whitepaper import comments, editions, sections
 
-from support.exchange_files import export_json, import_json
-from support.paper_group import seed_paper
+from support.exchange.exchange_files import export_json, import_json
+from support.paper.paper_group import seed_paper
 from support.people import Group, reload
 
 RECOMMENDATION = {

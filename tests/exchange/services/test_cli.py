@@ -9,7 +9,7 @@ from typer.testing import CliRunner
 from bot.cli.application import app
 from storage import migrate
 
-from support.exchange_files import CORPUS
+from support.exchange.exchange_files import CORPUS
 
 
 @pytest.fixture

@@ -21,14 +21,14 @@ from templates.actions import files as action_files
 from templates.imports import reimport
 from templates.practices import exports
 
-from support.exchange_files import (
+from support.exchange.exchange_files import (
     clock,
     export_json,
     find_record,
     import_json,
     seed_database,
 )
-from support.exchange_full import full_group
+from support.exchange.exchange_full import full_group
 
 
 @pytest.fixture

@@ -11,8 +11,13 @@ from bot.services.overview import privacy
 from storage.group import members
 from storage.group.directory import directory
 
-from support.exchange_files import clock, export_json, import_errors, import_json
-from support.exchange_full import full_group
+from support.exchange.exchange_files import (
+    clock,
+    export_json,
+    import_errors,
+    import_json,
+)
+from support.exchange.exchange_full import full_group
 
 ACCOUNT = {"slack_user_id": "U0ANNA", "slack_team_id": "T0HOME"}
 NAME = {"name": "Anna Berg"}

@@ -11,7 +11,7 @@ from bot.services import exchange, matching
 from bot.services.group import clusters, members, networks, registers, setup, themes
 from bot.services.group.members import SlackAccount
 
-from support.exchange_files import export_json, import_json
+from support.exchange.exchange_files import export_json, import_json
 from support.people import Group
 
 

@@ -15,14 +15,14 @@ from bot.services import exchange
 from storage import matching
 from storage.group import clusters, members, networks, sigs
 
-from support.exchange_files import (
+from support.exchange.exchange_files import (
     clock,
     export_json,
     find_record,
     import_json,
     seed_database,
 )
-from support.exchange_full import (
+from support.exchange.exchange_full import (
     GUEST,
     NEED,
     OFFER,

@@ -8,24 +8,29 @@ import re
 import markdown
 import pytest
 
-from bot.domain.common import json_files
 from bot.domain.common.errors import ImportRejectedError
+from bot.domain.common.files import json_files
 from bot.domain.common.text import decode_slack, normalise, normalise_line
 from bot.domain.exchange.tables import csv_files
 from bot.domain.group.models import Sig
 from bot.services import exchange
 from storage.group import sigs
 
-from support.exchange_errors import BROKEN, BROKEN_FORM_FIELDS, BROKEN_PARTS, part_case
-from support.exchange_files import (
+from support.exchange.exchange_errors import (
+    BROKEN,
+    BROKEN_FORM_FIELDS,
+    BROKEN_PARTS,
+    part_case,
+)
+from support.exchange.exchange_files import (
     clock,
     export_json,
     find_record,
     import_errors,
     import_json,
 )
-from support.exchange_full import full_group
-from support.exchange_small import (
+from support.exchange.exchange_full import full_group
+from support.exchange.exchange_small import (
     AT,
     make_position,
     small_group,

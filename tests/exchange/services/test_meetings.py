@@ -25,21 +25,21 @@ from storage.meetings import records as meetings
 from storage.minutes import records as minutes
 from storage.tables import ActionItemRow, AgendaItemRow, MeetingNoteRow, MinutesRow
 
-from support.exchange_files import (
+from support.exchange.exchange_files import (
     export_json,
     find_record,
     import_errors,
     import_json,
     seed_database,
 )
-from support.exchange_full import (
+from support.exchange.exchange_full import (
     COMMENTS,
     MEETING_FIELDS,
     SERIES,
     WRITTEN_DECISION,
     full_group,
 )
-from support.exchange_small import (
+from support.exchange.exchange_small import (
     export_to,
     paper_of,
     small_group,

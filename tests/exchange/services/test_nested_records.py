@@ -14,8 +14,8 @@ from storage.group import directory, sigs
 from storage.tables import MeetingNoteRow
 from storage.whitepaper import comments, credit, sections
 
-from support.exchange_files import clock, import_json
-from support.exchange_small import (
+from support.exchange.exchange_files import clock, import_json
+from support.exchange.exchange_small import (
     LATER,
     export_to,
     make_position,

@@ -17,7 +17,7 @@ from storage.group import members, sigs
 from storage.practices import records as practices
 from storage.tables import PracticeRow
 
-from support.exchange_files import (
+from support.exchange.exchange_files import (
     export_json,
     find_record,
     import_errors,
@@ -27,7 +27,7 @@ from support.exchange_files import (
 )
 from support.factories import NOW, make_consent, make_content, make_practice
 from support.groups import remove_membership
-from support.monthly_minutes import MonthlyGroup
+from support.meetings.monthly_minutes import MonthlyGroup
 from support.processes import wait_for
 
 

@@ -10,14 +10,14 @@ from bot.services import exchange
 from storage import matching
 from storage.group import members, networks, sigs, themes
 
-from support.exchange_files import (
+from support.exchange.exchange_files import (
     export_json,
     find_record,
     import_json,
     load_corpus,
     seed_database,
 )
-from support.exchange_full import PROFILE, RELATION, full_group
+from support.exchange.exchange_full import PROFILE, RELATION, full_group
 from support.groups import remove_membership
 
 LISTS = [

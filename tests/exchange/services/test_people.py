@@ -11,7 +11,7 @@ from storage.group import members, sigs
 from storage.group.directory import directory
 from storage.practices import records as practices
 
-from support.exchange_files import (
+from support.exchange.exchange_files import (
     export_json,
     find_record,
     import_errors,

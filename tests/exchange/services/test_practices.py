@@ -26,8 +26,14 @@ from bot.services.group.unit_of_work import UnitOfWork
 from storage.group import networks
 from storage.practices import records as practice_rows
 
-from support.exchange_files import clock, export_json, import_json
-from support.review_group import ACCEPT, CHANGES, DECLINE, MEMBERS, ReviewGroup
+from support.exchange.exchange_files import clock, export_json, import_json
+from support.practices.review_group import (
+    ACCEPT,
+    CHANGES,
+    DECLINE,
+    MEMBERS,
+    ReviewGroup,
+)
 
 FULL = {
     "title_original": "Digiretsept kõigis apteekides",

@@ -11,7 +11,7 @@ from bot.domain.group.clusters import Hub
 from bot.services import exchange
 from storage.group import clusters, networks, themes
 
-from support.exchange_files import CORPUS
+from support.exchange.exchange_files import CORPUS
 from support.factories import NOW
 
 

@@ -8,8 +8,8 @@ from bot.domain.common.permissions import Role
 from bot.services.recommendations import rounds
 from bot.services.scheduling import commands as scheduling
 
-from support import stored
-from support.exchange_files import clock, export_json, find_record, import_json
+from support.databases import stored
+from support.exchange.exchange_files import clock, export_json, find_record, import_json
 from support.groups import add_caller
 
 ADOPTION = {"id": "D-1", "text": "R-1 is adopted: Share data", "status": "adopted"}

@@ -15,7 +15,7 @@ from storage.group import sigs
 from storage.practices import records as practices
 from storage.whitepaper import papers as whitepaper
 
-from support.exchange_files import (
+from support.exchange.exchange_files import (
     CORPUS,
     clock,
     export_json,

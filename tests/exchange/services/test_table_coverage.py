@@ -7,9 +7,9 @@ import sqlalchemy as sa
 
 from storage.tables import metadata
 
-from support.exchange_files import export_json, import_json, seed_database
-from support.exchange_full import full_group
-from support.exported_tables import EXCLUDED, EXPORTED
+from support.exchange.exchange_files import export_json, import_json, seed_database
+from support.exchange.exchange_full import full_group
+from support.exchange.exported_tables import EXCLUDED, EXPORTED
 from support.paths import ROOT
 
 DOCUMENT = ROOT / "docs" / "exchange-format.md"

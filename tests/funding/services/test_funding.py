@@ -11,10 +11,10 @@ from bot.services import exchange
 from storage import funding
 from templates.whitepaper.documents import drafts as documents
 
-from support.exchange_files import CORPUS, load_corpus
+from support.exchange.exchange_files import CORPUS, load_corpus
 from support.factories import NOW
-from support.factories_paper import AS_OF, make_snapshot
-from support.paper_readers import Page
+from support.paper.factories_paper import AS_OF, make_snapshot
+from support.paper.paper_readers import Page
 
 SCHEME = {
     "id": "eic",

@@ -4,8 +4,12 @@ import json
 
 import pytest
 
-from bot.domain.common import nuts
-from bot.domain.common.countries import COUNTRIES, from_nuts_prefix, to_nuts_prefix
+from bot.domain.common.places import nuts
+from bot.domain.common.places.countries import (
+    COUNTRIES,
+    from_nuts_prefix,
+    to_nuts_prefix,
+)
 from bot.domain.group.cluster_profiles import (
     check_country,
     check_nuts,

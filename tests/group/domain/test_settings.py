@@ -7,9 +7,9 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.common.countries import COUNTRIES
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.common.languages import EUROPEAN, LANGUAGES
+from bot.domain.common.places.countries import COUNTRIES
+from bot.domain.common.places.languages import EUROPEAN, LANGUAGES
 from bot.domain.group import settings as group_settings
 from bot.domain.group.models import Sig
 from bot.domain.group.settings import (

@@ -15,8 +15,8 @@ from storage.group import sigs as sig_rows
 from storage.tables import OutboxRow
 
 from support.clocks import finish_starting
-from support.forms import messages_with
-from support.setup_forms import (
+from support.slack.forms import messages_with
+from support.slack.setup_forms import (
     add_admin,
     direct_messages_with,
     set_up,

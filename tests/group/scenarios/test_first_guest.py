@@ -1,7 +1,7 @@
 """Inviting a guest to a group that has no clusters yet."""
 
-from support.forms import messages_with
 from support.groups import onboard
+from support.slack.forms import messages_with
 
 
 def test_chair_is_offered_to_add_a_cluster(slack, convenor):

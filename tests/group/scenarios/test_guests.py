@@ -12,7 +12,7 @@ from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
 
 from support.clocks import Clock, tick
-from support.forms import (
+from support.slack.forms import (
     STEP_1,
     STEP_2,
     fill,

@@ -10,7 +10,7 @@ from templates.group import checklist
 
 from support.clocks import Clock, finish_starting, tick
 from support.groups import TEAM
-from support.scenario_fixtures import CHAIR, CHANNEL
+from support.slack.scenario_fixtures import CHAIR, CHANNEL
 
 
 @pytest.fixture

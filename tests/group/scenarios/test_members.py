@@ -9,7 +9,7 @@ from storage.group import clusters as cluster_rows
 from storage.group import members as member_rows
 from storage.group import sigs as sig_rows
 
-from support.forms import STEP_1, messages_with, open_form
+from support.slack.forms import STEP_1, messages_with, open_form
 
 CHANNEL = "CSIG"
 WELCOME = "members_welcome"

@@ -9,8 +9,8 @@ from bot.domain.group.clusters import Cluster, Network, Theme
 from bot.domain.group.models import Membership
 from storage.group import clusters, members, networks, sigs, themes
 
-from support.forms import fill, messages_with, open_more_questions
 from support.groups import TEAM
+from support.slack.forms import fill, messages_with, open_more_questions
 
 CHANNEL = "CSIG"
 

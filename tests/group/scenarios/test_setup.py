@@ -6,8 +6,8 @@ from bot.services.group.members import SlackAccount
 from bot.services.group.setup.commands import make_chair
 from storage.group import sigs as sig_rows
 
-from support.forms import messages_with
-from support.setup_forms import (
+from support.slack.forms import messages_with
+from support.slack.setup_forms import (
     GROUP,
     add_admin,
     fill,

@@ -14,7 +14,7 @@ from storage.group import sigs
 
 from support.clocks import Clock, finish_starting, tick
 from support.groups import TEAM, onboard
-from support.scenario_fixtures import CHAIR, CHANNEL
+from support.slack.scenario_fixtures import CHAIR, CHANNEL
 
 MARIA = "UMEMBER"
 

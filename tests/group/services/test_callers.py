@@ -9,7 +9,7 @@ from bot.domain.common.errors import NotAllowedError, SetupNeededError
 from bot.domain.common.permissions import Permission, Role
 from bot.services.group import callers
 
-from support import stored
+from support.databases import stored
 from support.factories import NOW
 from support.groups import TEAM, onboard
 from support.people import Group

@@ -26,7 +26,7 @@ from bot.services.whitepaper import comments
 from templates.group import members as member_views
 from templates.minutes import document
 
-from support import stored
+from support.databases import stored
 from support.people import Group
 
 NEW_CLUSTER = {"name": "Vendor", "country": "EE"}

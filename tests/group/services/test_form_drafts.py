@@ -2,7 +2,7 @@
 
 from bot.services.group import form_drafts
 
-from support.live_meeting import make_meeting_group
+from support.meetings.live_meeting import make_meeting_group
 
 
 def test_late_event_does_not_replace_newer_input(database):

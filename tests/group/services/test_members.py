@@ -15,7 +15,7 @@ from bot.domain.common.errors import (
     StaleVersionError,
 )
 from bot.domain.common.permissions import Role
-from bot.domain.common.privacy import NOTICE_VERSION
+from bot.domain.common.personal_data.privacy import NOTICE_VERSION
 from bot.domain.group.models import PersonState
 from bot.services.group import members
 from bot.services.group.members import AccountEvent, Origin, Profile

@@ -10,8 +10,8 @@ from bot.services.overview import privacy
 
 from support.factories import NOW
 from support.groups import TEAM
-from support.reminder_group import deliver
-from support.review_group import ReviewGroup
+from support.meetings.reminder_group import deliver
+from support.practices.review_group import ReviewGroup
 
 CAST = {
     "chair": (Role.CHAIR, "BE"),

@@ -26,7 +26,7 @@ from storage.practices import records as practice_rows
 from storage.tables import OfferRow, ThemeRow
 from storage.whitepaper import papers as whitepaper
 
-from support.exchange_files import CORPUS
+from support.exchange.exchange_files import CORPUS
 from support.factories import NOW, make_content, make_practice
 from support.groups import TEAM, add_caller
 

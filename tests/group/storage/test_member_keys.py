@@ -58,7 +58,7 @@ def test_upgrade_copies_person_keys_to_memberships(tmp_path):
 
 
 def test_upgrade_copies_person_keys_on_postgresql(postgresql_server):
-    from support import postgres  # noqa: PLC0415 - beside the tests
+    from support.databases import postgres  # noqa: PLC0415 - beside the tests
 
     with postgres.new_database(postgresql_server) as url:
         check_keys_after_upgrade(url)

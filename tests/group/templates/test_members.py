@@ -6,7 +6,7 @@ from datetime import date
 import pytest
 
 from bot.domain.common.permissions import Role
-from bot.domain.common.privacy import RetentionPeriods
+from bot.domain.common.personal_data.privacy import RetentionPeriods
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.guests import InvitationForm
 from bot.domain.group.members import (

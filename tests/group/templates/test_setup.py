@@ -5,8 +5,8 @@ from datetime import date
 
 import pytest
 
-from bot.domain.common.countries import COUNTRIES
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.places.countries import COUNTRIES
 from bot.domain.group.models import Sig
 from bot.domain.group.settings import STEPS, FirstSteps, apply_settings, form_values
 from bot.playground import validation as playground_validation

@@ -2,8 +2,8 @@
 
 import pytest
 
-from bot.domain.common.content import ContentKind
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.files.content import ContentKind
 from bot.domain.imports.agendas import classify_agenda, read_agenda
 
 ITEMS = "1. Welcome\n2. Approval of the minutes\n3. Fees\n"

@@ -14,7 +14,7 @@ from bot.domain.imports.spreadsheets.rows import RowReader
 from bot.uploads import spreadsheets, workbooks
 from templates.practices import offline_form
 
-from support.sample_tables import (
+from support.exchange.sample_tables import (
     bytes_of,
     detect,
     examples,

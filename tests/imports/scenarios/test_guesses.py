@@ -3,10 +3,10 @@
 import docx
 import pytest
 
-from bot.domain.common.content import ContentKind
+from bot.domain.common.files.content import ContentKind
 from bot.uploads.classification import classify
 
-from support.sample_tables import bytes_of
+from support.exchange.sample_tables import bytes_of
 
 PROSE = """\
 Hearing tests in libraries

@@ -12,8 +12,8 @@ from storage.group import members, sigs
 from storage.group.directory import directory
 from storage.practices import records as practices
 
-from support.forms import messages_with, share_practice
 from support.groups import TEAM, assign_role
+from support.slack.forms import messages_with, share_practice
 
 CHANNEL = "CSIG"
 

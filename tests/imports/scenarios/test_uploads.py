@@ -11,16 +11,16 @@ from bot.domain.common.permissions import Role
 from storage.common import form_drafts
 from storage.group import clusters
 from templates.practices import offline_form
-from templates.whitepaper import imports
+from templates.whitepaper.paper_import import messages as imports
 
 from support.clocks import Clock, tick
-from support.forms import messages_with, share_practice
+from support.exchange.sample_tables import bytes_of, to_file
 from support.groups import assign_role
-from support.meeting_group import add_meeting, load_group
-from support.printed_paper import photo
+from support.meetings.meeting_group import add_meeting, load_group
+from support.paper.printed_paper import photo
+from support.paper.scenarios_papers import files
 from support.processes import wait_for
-from support.sample_tables import bytes_of, to_file
-from support.scenarios_papers import files
+from support.slack.forms import messages_with, share_practice
 from who_may.checker import dump
 
 CHANNEL = "CSIG"

@@ -12,7 +12,7 @@ from bot.domain.meetings import MinutesStatus
 from storage.actions import records as actions
 from storage.meetings import records as meetings
 
-from support.factories_meetings import make_meeting
+from support.meetings.factories_meetings import make_meeting
 from support.people import Group
 
 NOTES = """Monthly call, 10 March 2026

@@ -14,8 +14,8 @@ from bot.services.imports.spreadsheets import apply_plan
 from bot.uploads import spreadsheets
 from templates.imports.spreadsheets import plain_text
 
-from support.meeting_group import add_meeting as plan_meeting
-from support.sample_tables import bytes_of, to_file, workbook
+from support.exchange.sample_tables import bytes_of, to_file, workbook
+from support.meetings.meeting_group import add_meeting as plan_meeting
 from who_may.checker import dump
 
 SEEDS = range(8)

@@ -11,13 +11,13 @@ from openpyxl.styles import Font
 from typer.testing import CliRunner
 
 from bot.cli import application as cli
-from bot.domain.common import tables
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.files import tables
 from bot.services.imports.spreadsheets import apply_plan
 from bot.uploads import spreadsheets, workbooks
 from templates.imports.spreadsheets import plain_text
 
-from support.sample_tables import bytes_of, to_file, workbook
+from support.exchange.sample_tables import bytes_of, to_file, workbook
 
 OUTLOOK = (
     "Subject,Start Date,Start Time,End Date,End Time,All day event,Reminder on/off,"

@@ -9,7 +9,7 @@ import pytest
 
 from bot.domain.actions import ActionItem, ActionStatus, ActionView
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.common.reimport import is_table
+from bot.domain.common.files.reimport import is_table
 from bot.domain.group.themes import DEFAULT_THEMES
 from bot.domain.practices import Funding
 from templates.actions import files as action_files

@@ -8,8 +8,8 @@ from bot.cli import demo
 from bot.cli.story import SimulatedClock
 
 from support import clocks
-from support.months import START, Months
-from support.scenario_fixtures import *  # noqa: F403
+from support.meetings.months import START, Months
+from support.slack.scenario_fixtures import *  # noqa: F403
 
 
 @pytest.fixture(scope="session")

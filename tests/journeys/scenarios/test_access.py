@@ -6,7 +6,7 @@ import pytest
 
 from bot import app as composition
 
-from support.forms import STEP_1, messages_with, open_form, share_practice
+from support.slack.forms import STEP_1, messages_with, open_form, share_practice
 
 CHANNEL = "CSIG"
 

@@ -16,10 +16,11 @@ from bot.domain.common.permissions import Role, may
 from bot.features.registry import DECLARED_COMMANDS
 from storage.common.database import open_database
 
-from support import every_button, every_message, filled_forms
-from support.any_modal import filled
-from support.interactions import CHANNEL
-from support.printed_paper import photo
+from support.paper.printed_paper import photo
+from support.practices import filled_forms
+from support.slack import every_button, every_message
+from support.slack.any_modal import filled
+from support.slack.interactions import CHANNEL
 from who_may.checker import SceneSnapshot
 from who_may.scene import Scene, clock
 from who_may.seed import seed_scene

@@ -12,7 +12,7 @@ from bot.cli import demo, first_day
 from bot.cli.story import SimulatedClock
 from bot.domain.common.clock import system_clock
 
-from support.forms import STEP_1, STEP_2, field_text, input_names
+from support.slack.forms import STEP_1, STEP_2, field_text, input_names
 
 CHANNEL = "CSIG"
 PUBLISH = {"publish": ["publish"]}

@@ -4,9 +4,9 @@ import pytest
 
 from bot.domain.common.permissions import Role
 
-from support.forms import messages_with, share_practice
 from support.groups import assign_role
-from support.scenarios_papers import CHANNEL, draft
+from support.paper.scenarios_papers import CHANNEL, draft
+from support.slack.forms import messages_with, share_practice
 
 SENTENCE = "Regions should let vouchers be spent abroad."
 

@@ -2,7 +2,7 @@
 
 import pytest
 
-from support.months import CHANNEL
+from support.meetings.months import CHANNEL
 
 pytestmark = pytest.mark.slow
 

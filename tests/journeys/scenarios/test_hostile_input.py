@@ -10,7 +10,8 @@ import sqlalchemy as sa
 
 from bot.playground.people import ClientRefusalError
 
-from support.forms import (
+from support.paths import DATA
+from support.slack.forms import (
     STEP_1,
     STEP_2,
     field_text,
@@ -18,7 +19,6 @@ from support.forms import (
     open_form,
     share_practice,
 )
-from support.paths import DATA
 
 CHANNEL = "CSIG"
 ADVERSARIAL = DATA / "adversarial.json"

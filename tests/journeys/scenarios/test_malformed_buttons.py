@@ -8,7 +8,7 @@ import pytest
 
 from storage.common.database import open_database
 
-from support import every_button, every_message
+from support.slack import every_button, every_message
 from who_may.scene import Scene, clock
 from who_may.seed import seed_scene
 

@@ -8,7 +8,7 @@ from bot.cli import demo, first_day
 from bot.cli.story import SimulatedClock
 from bot.domain.common.clock import system_clock
 
-from support.forms import submit_for_notes
+from support.slack.forms import submit_for_notes
 
 CHANNEL = "CSIG"
 STATEMENT = "Regions should let vouchers be spent across borders."

@@ -19,9 +19,9 @@ from templates.meetings.cards import MeetingButton
 from templates.mergers import modals as merger_modals
 from templates.practices import imports as practice_imports
 
-from support import every_button, every_message, slack_examples
-from support.any_modal import answers, filled, inputs
-from support.interactions import CHANNEL, ButtonPress
+from support.slack import every_button, every_message, slack_examples
+from support.slack.any_modal import answers, filled, inputs
+from support.slack.interactions import CHANNEL, ButtonPress
 from who_may.scene import Scene, clock
 from who_may.seed import seed_scene
 

@@ -16,9 +16,9 @@ from bot.features.registry import CARRIER_KINDS
 from storage.common.database import open_database
 from storage.group import sigs
 
-from support import every_button, every_message
-from support.every_button import STRANGER, VISITOR
-from support.interactions import bare_view
+from support.slack import every_button, every_message
+from support.slack.every_button import STRANGER, VISITOR
+from support.slack.interactions import bare_view
 from who_may import checker
 from who_may.scene import Scene, clock
 from who_may.seed import seed_scene

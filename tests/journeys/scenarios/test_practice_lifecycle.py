@@ -4,16 +4,8 @@ import pytest
 
 from bot.domain.practices import PracticeStatus
 
-from support import scenarios_reviews
-from support.forms import (
-    STEP_1,
-    STEP_2,
-    field_text,
-    messages_with,
-    open_form,
-    share_practice,
-)
-from support.scenarios_reviews import (
+from support.practices import scenarios_reviews
+from support.practices.scenarios_reviews import (
     ACCEPT,
     CHANNEL,
     direct_messages,
@@ -21,6 +13,14 @@ from support.scenarios_reviews import (
     paper_content,
     review,
     seed_reviewers,
+)
+from support.slack.forms import (
+    STEP_1,
+    STEP_2,
+    field_text,
+    messages_with,
+    open_form,
+    share_practice,
 )
 
 CHANGES = scenarios_reviews.CHANGES | {"names_no_patient": ["names_no_patient"]}

@@ -11,7 +11,7 @@ from datetime import date, timedelta
 
 import pytest
 
-from support.months import CHANNEL, received
+from support.meetings.months import CHANNEL, received
 
 MEETING_DAYS = ("01-12", "02-09", "03-09", "04-13", "05-11", "06-08")
 MEMBERS = ("Bruno", "Clara", "David")

@@ -11,10 +11,10 @@ from bot.domain.meetings.decisions import DecisionKind, VoteChoice
 from bot.services import decisions
 from bot.services.group import members
 
-from support import stored
 from support.clocks import Clock, tick
+from support.databases import stored
 from support.groups import TEAM, assign_role
-from support.scenarios_meetings import in_channel, run_command
+from support.meetings.scenarios_meetings import in_channel, run_command
 
 CHANNEL = "CSIG"
 

@@ -10,7 +10,7 @@ from collections import Counter
 
 import pytest
 
-from support.months import received
+from support.meetings.months import received
 
 MAX_PER_MONTH = 8
 # Outbox keys that the weekly limit exempts: the invitation and assigned work (actions,

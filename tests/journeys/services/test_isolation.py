@@ -30,7 +30,8 @@ from templates.overview import reports as report_views
 from templates.overview import status as status_views
 from templates.whitepaper.documents import drafts as documents
 
-from support import every_message, three_groups
+from support import three_groups
+from support.slack import every_message
 from who_may import checker
 from who_may.rules import Case, InnerStep, PureHelper, requires
 from who_may.scene import clock

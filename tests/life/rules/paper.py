@@ -6,7 +6,7 @@ from life.checks import editions
 from life.events import MARKER
 from life.rules.everyday import pass_days
 from life.weights import weight
-from support.word_editor import WordEditor
+from support.paper.word_editor import WordEditor
 
 _SECTIONS = ("introduction", "summary", "outlook")
 

@@ -6,7 +6,6 @@ import sqlalchemy as sa
 from storage.group import members
 from storage.tables import MembershipRow
 
-from support.forms import messages_with
 from support.groups import TEAM
 from support.scenarios_matching import (
     CHANNEL,
@@ -16,6 +15,7 @@ from support.scenarios_matching import (
     list_matches,
     seed_members,
 )
+from support.slack.forms import messages_with
 
 YES = "Yes, introduce us"
 NO = "No, thanks"

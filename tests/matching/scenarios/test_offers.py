@@ -8,7 +8,6 @@ import pytest
 from bot.domain.common.clock import system_clock
 from storage.group import members, sigs
 
-from support.forms import expand_form, fill, messages_with, share_practice
 from support.groups import TEAM
 from support.scenarios_matching import (
     CHANNEL,
@@ -18,6 +17,7 @@ from support.scenarios_matching import (
     open_offer,
     seed_members,
 )
+from support.slack.forms import expand_form, fill, messages_with, share_practice
 
 
 @pytest.fixture

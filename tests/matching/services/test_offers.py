@@ -5,9 +5,9 @@ from datetime import timedelta
 
 import pytest
 
-from bot.domain.common.contact_details import fingerprint
 from bot.domain.common.errors import InvalidInputError, NotAllowedError, NotFoundError
 from bot.domain.common.permissions import Role
+from bot.domain.common.personal_data.contact_details import fingerprint
 from bot.domain.matching import OfferFilter, OfferKind, OfferState, default_until
 from bot.domain.practices import Visibility
 from bot.services import matching

@@ -35,7 +35,7 @@ from templates.matching.offers import (
 
 from support.factories import make_practice
 from support.factories_matching import TODAY, make_offer, make_offer_input
-from support.slack_views import (
+from support.slack.slack_views import (
     assert_valid_post,
     assert_valid_view,
 )

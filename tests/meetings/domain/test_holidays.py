@@ -5,8 +5,8 @@ from datetime import date
 import holidays as library
 import pytest
 
-from bot.domain.common.countries import from_nuts_prefix
-from bot.domain.common.nuts import NEWEST, codes
+from bot.domain.common.places.countries import from_nuts_prefix
+from bot.domain.common.places.nuts import NEWEST, codes
 from bot.domain.meetings.holidays import next_working_day, on, places
 
 # These regions cover every EU country that has regional holidays.

@@ -10,7 +10,7 @@ import pytest
 from hypothesis import assume, given
 from hypothesis import strategies as st
 
-from bot.domain.common.zones import ClockShift
+from bot.domain.common.places.zones import ClockShift
 from bot.domain.meetings import holidays
 from bot.domain.meetings.recurrence import Cadence, OnHoliday, Series
 from bot.domain.scheduling.recurrence import (
@@ -21,7 +21,7 @@ from bot.domain.scheduling.recurrence import (
     starting_on,
 )
 
-from support.exchange_files import CORPUS
+from support.exchange.exchange_files import CORPUS
 
 ZONES = (
     "Europe/Brussels",

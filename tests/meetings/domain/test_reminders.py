@@ -16,7 +16,7 @@ from bot.domain.meetings.reminders import (
     ReminderStage,
 )
 
-from support import factories_meetings
+from support.meetings import factories_meetings
 
 ZONES = ("Europe/Brussels", "Europe/Lisbon", "America/New_York", "Asia/Kolkata")
 MOMENTS = st.datetimes(

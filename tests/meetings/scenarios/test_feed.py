@@ -11,11 +11,11 @@ from bot.playground.server import Playground
 from storage.common.database import open_database
 from storage.group import sigs
 
-from support.calendar_client import CalendarClient, instants
-from support.calendar_group import CalendarGroup, Clock, in_days
-from support.forms import messages_with
 from support.groups import TEAM, onboard
+from support.meetings.calendar_client import CalendarClient, instants
+from support.meetings.calendar_group import CalendarGroup, Clock, in_days
 from support.processes import environment_of, free_port, http_get, run_process, wait_for
+from support.slack.forms import messages_with
 
 CHANNEL = "CSIG"
 FEED_URL = re.compile(r"`(http://127\.0\.0\.1:\d+/calendar/([\w-]{43})\.ics)`")

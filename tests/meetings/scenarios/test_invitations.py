@@ -13,10 +13,10 @@ from bot.domain.common.clock import system_clock
 from bot.domain.common.permissions import Role
 from storage.group import sigs
 
-from support.calendar_client import CalendarClient
-from support.calendar_group import CalendarGroup, Clock, in_days
-from support.forms import messages_with
 from support.groups import TEAM, assign_role
+from support.meetings.calendar_client import CalendarClient
+from support.meetings.calendar_group import CalendarGroup, Clock, in_days
+from support.slack.forms import messages_with
 
 CHANNEL = "CSIG"
 

@@ -2,9 +2,9 @@
 
 from bot.domain.common.permissions import Role
 
-from support.forms import messages_with
 from support.groups import assign_role
-from support.scenarios_meetings import CHANNEL, run_command
+from support.meetings.scenarios_meetings import CHANNEL, run_command
+from support.slack.forms import messages_with
 
 FIRST_STEPS = [
     ("/meeting", "next", "No meeting is scheduled", "Schedule a meeting"),

@@ -12,9 +12,9 @@ from bot.services.scheduling import commands as scheduling_commands
 from storage.group import members, sigs
 
 from support.clocks import Clock, tick
-from support.factories_meetings import make_meeting
-from support.forms import messages_with
 from support.groups import TEAM, assign_role
+from support.meetings.factories_meetings import make_meeting
+from support.slack.forms import messages_with
 
 CHANNEL = "CSIG"
 FIRST = datetime(2026, 12, 8, 13, tzinfo=UTC)

@@ -13,9 +13,9 @@ from bot.services.meetings import feeds
 from storage.tables import AuditEventRow, CalendarFeedRow, MeetingRow
 from templates.meetings.invitations import feed
 
-from support.calendar_client import CalendarClient, instants
-from support.calendar_group import Clock, in_days, make_calendar_group
 from support.groups import add_caller, import_sample_group, remove_membership
+from support.meetings.calendar_client import CalendarClient, instants
+from support.meetings.calendar_group import Clock, in_days, make_calendar_group
 
 
 @pytest.fixture

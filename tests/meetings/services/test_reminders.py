@@ -18,10 +18,10 @@ from storage.meetings import records as meetings
 from storage.tables import MeetingRow, MeetingSeriesRow, OutboxRow
 from templates.scheduling import messages as meeting_views
 
-from support import stored
-from support.factories_meetings import make_meeting
+from support.databases import stored
 from support.groups import TEAM, add_caller, assign_role
-from support.planned_meetings import (
+from support.meetings.factories_meetings import make_meeting
+from support.meetings.planned_meetings import (
     CHANNEL,
     LEASE,
     LONG_BEFORE,
@@ -34,7 +34,7 @@ from support.planned_meetings import (
     planned,
     schedule,
 )
-from support.reminder_group import add_member, update_person
+from support.meetings.reminder_group import add_member, update_person
 
 
 @pytest.fixture

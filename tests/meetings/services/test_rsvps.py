@@ -29,7 +29,7 @@ from storage.tables import OutboxRow, RsvpRow
 
 from support.factories import NOW
 from support.groups import TEAM, add_caller, ensure_cluster, remove_membership
-from support.meeting_group import add_meeting, change, read
+from support.meetings.meeting_group import add_meeting, change, read
 
 
 def clock():

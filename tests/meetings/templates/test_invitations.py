@@ -21,7 +21,7 @@ from bot.domain.meetings.calendars import Calendar, Invitation, organiser_of, ui
 from templates.meetings.ical import vtimezone
 from templates.meetings.invitations import feed, ics_file
 
-from support.calendar_client import CalendarClient, instants, parse
+from support.meetings.calendar_client import CalendarClient, instants, parse
 
 NOW = datetime(2026, 1, 5, 9, 30, 15, tzinfo=UTC)
 SIG = Sig(id=7, team_id="T1", name="Digital health")

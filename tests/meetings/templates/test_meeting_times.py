@@ -15,7 +15,7 @@ from templates.scheduling import messages as meeting_messages
 from templates.scheduling import modals as scheduling_modals
 from templates.scheduling.modals import MeetingModalState
 
-from support.factories_meetings import make_meeting
+from support.meetings.factories_meetings import make_meeting
 
 # Europe is already on summer time, but not every other zone is.
 WALL = datetime(2026, 3, 30, 10)  # noqa: DTZ001 - wall time

@@ -11,7 +11,7 @@ from storage.group import members
 
 from support import danish_merger
 from support.danish_merger import CLUSTERS, SUCCESSOR
-from support.forms import fill, messages_with, required_inputs
+from support.slack.forms import fill, messages_with, required_inputs
 
 CHANNEL = "CSIG"
 SINCE = "(since 2021 part of Danish Life Science Cluster)"

@@ -18,7 +18,7 @@ from support.danish_merger import (
     merge,
     undo,
 )
-from support.exchange_files import export_json, import_errors, import_json
+from support.exchange.exchange_files import export_json, import_errors, import_json
 
 
 @pytest.fixture

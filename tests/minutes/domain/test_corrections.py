@@ -23,7 +23,7 @@ from bot.domain.minutes.imports import (
     merge_attendance,
 )
 
-from support.factories_meetings import make_meeting
+from support.meetings.factories_meetings import make_meeting
 
 ACTION = NotesItemKind.ACTION
 SLIDES = NotesItem(kind=ACTION, text="Send the slides", owners=("anna",))

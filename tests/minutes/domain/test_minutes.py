@@ -10,7 +10,7 @@ from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes import text as minutes_text
 from bot.domain.minutes.text import MAX_PART, fits_form, join, split, tidy_body
 
-from support.factories_paper import make_meeting
+from support.paper.factories_paper import make_meeting
 
 ORDER = list(MinutesStatus)
 STEPS = {

@@ -1,2 +1,2 @@
-from support.notes_group import empty_group, group  # noqa: F401
-from support.scenario_fixtures import *  # noqa: F403
+from support.meetings.notes_group import empty_group, group  # noqa: F401
+from support.slack.scenario_fixtures import *  # noqa: F403

@@ -11,7 +11,7 @@ from storage.meetings import decisions
 
 from support.clocks import Clock, tick
 from support.groups import TEAM
-from support.notes_group import (
+from support.meetings.notes_group import (
     CHANNEL,
     FIRST,
     NOTES,

@@ -8,7 +8,7 @@ import sqlalchemy as sa
 from storage.tables import metadata
 
 from support.clocks import Clock, tick
-from support.notes_group import CHANNEL, FIRST, messages_with, text_of
+from support.meetings.notes_group import CHANNEL, FIRST, messages_with, text_of
 
 NOTES = """Present: Tamm, Anna <at17@example.org>; Piet Sousa
 

@@ -7,7 +7,7 @@ import pytest
 
 from bot.slack import canvas_export
 
-from support.scenario_fixtures import CHAIR
+from support.slack.scenario_fixtures import CHAIR
 
 
 def mention(user_id):

@@ -3,11 +3,11 @@
 import pytest
 from slack_bolt import BoltRequest
 
-from support import stored
 from support.clocks import tick
+from support.databases import stored
 from support.groups import TEAM
 from support.processes import wait_for
-from support.setup_forms import fill
+from support.slack.setup_forms import fill
 
 NOTES = "Present: Chair\nDecision: Buy a van"
 

@@ -10,9 +10,8 @@ from bot.domain.common.permissions import Role
 from storage.group import members, sigs
 from storage.tables import DecisionRow, OutboxRow
 
-from support.forms import fill, messages_with
 from support.groups import TEAM
-from support.scenarios_meetings import (
+from support.meetings.scenarios_meetings import (
     CHANNEL,
     in_channel,
     mark_present,
@@ -20,6 +19,7 @@ from support.scenarios_meetings import (
     run_command,
     seed_meeting,
 )
+from support.slack.forms import fill, messages_with
 
 START = "I've opened a thread in the channel"
 IN_FAVOUR = "In favour"

@@ -9,8 +9,8 @@ import pytest
 from bot.documents import read_document
 
 from support.clocks import Clock, tick
-from support.monthly_minutes import table
-from support.notes_group import FIRST, NOTES, SECOND, text_of
+from support.meetings.monthly_minutes import table
+from support.meetings.notes_group import FIRST, NOTES, SECOND, text_of
 
 pytestmark = pytest.mark.slow
 

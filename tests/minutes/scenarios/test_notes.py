@@ -13,7 +13,7 @@ from storage.meetings import records as meetings
 
 from support.clocks import Clock, tick
 from support.groups import TEAM
-from support.notes_group import (
+from support.meetings.notes_group import (
     CHANNEL,
     FIRST,
     NAMES,

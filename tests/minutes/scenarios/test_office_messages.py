@@ -2,14 +2,14 @@
 
 import pytest
 
-from bot.domain.common import slack_input
 from bot.domain.common.form_input import URL_LIMIT
+from bot.domain.common.pasting import slack_input
 from bot.domain.common.text import decode_slack
 from templates.minutes.preview import CORRECT
 
-from support.forms import expand_form
-from support.notes_group import CHANNEL, text_of
-from support.wrapped_links import REPORT, safe_link
+from support.mail.wrapped_links import REPORT, safe_link
+from support.meetings.notes_group import CHANNEL, text_of
+from support.slack.forms import expand_form
 
 NOTES = (
     "Meeting notes\nPresent: Anna Tamm\nDecision: The workshop is in Ghent 🎉\n"

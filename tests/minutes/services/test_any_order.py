@@ -7,8 +7,8 @@ import pytest
 
 from bot.services.actions import commands as actions
 
-from support.monthly_minutes import MonthlyGroup, owner_of, start_of, table
-from support.saved_notes import NAMES
+from support.meetings.monthly_minutes import MonthlyGroup, owner_of, start_of, table
+from support.meetings.saved_notes import NAMES
 
 MONTHS = 4
 STEPS = 14

@@ -12,7 +12,7 @@ from bot.services.minutes.notes import commands, drafts
 from bot.services.recommendations import commands as recommendations
 from templates.minutes import document, printing
 
-from support.monthly_minutes import MonthlyGroup, shown
+from support.meetings.monthly_minutes import MonthlyGroup, shown
 
 MARKED = "| Yes |"
 VOUCHERS = {

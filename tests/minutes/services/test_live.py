@@ -17,9 +17,9 @@ from storage.common import outbox
 from storage.meetings import records as meetings
 
 from support.factories import NOW
-from support.live_meeting import make_meeting_group
-from support.meeting_group import add_meeting
-from support.scenarios_meetings import add_meeting_now
+from support.meetings.live_meeting import make_meeting_group
+from support.meetings.meeting_group import add_meeting
+from support.meetings.scenarios_meetings import add_meeting_now
 
 
 @pytest.fixture

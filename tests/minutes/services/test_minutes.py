@@ -15,9 +15,9 @@ from storage.common import outbox
 from storage.minutes import records as minutes_rows
 
 from support.factories import NOW
-from support.live_meeting import make_meeting_group
-from support.meeting_group import add_meeting
-from support.scenarios_meetings import add_meeting_now
+from support.meetings.live_meeting import make_meeting_group
+from support.meetings.meeting_group import add_meeting
+from support.meetings.scenarios_meetings import add_meeting_now
 
 
 @pytest.fixture

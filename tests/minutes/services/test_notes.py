@@ -13,8 +13,8 @@ from storage.actions import records as action_rows
 from templates.minutes import document, preview
 from templates.whitepaper.documents import words
 
-from support import stored
-from support.live_meeting import make_meeting_group
+from support.databases import stored
+from support.meetings.live_meeting import make_meeting_group
 
 FAIR = "## Fair\nACTION: Get two written quotes from local firms\n"
 

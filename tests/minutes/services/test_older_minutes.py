@@ -9,8 +9,8 @@ from bot.services.actions import commands as actions
 from storage import migrate
 from storage.common.database import open_database
 
-from support import stored
-from support.monthly_minutes import MonthlyGroup, table
+from support.databases import stored
+from support.meetings.monthly_minutes import MonthlyGroup, table
 
 ROOM = "1 | Book a room | | 1 June 2027 | Open"
 OPEN = {

@@ -9,8 +9,8 @@ from bot.services.minutes import commands as minutes
 from bot.services.minutes.notes import drafts
 from templates.minutes import document
 
-from support import stored
-from support.monthly_minutes import MonthlyGroup, owner_of, shown, table
+from support.databases import stored
+from support.meetings.monthly_minutes import MonthlyGroup, owner_of, shown, table
 
 ROOM = "1 | Book a room | Anna Tamm | 1 June 2027 | Open"
 NOTES = "Present: Anna Tamm\n\nDecision: Buy a van\n\n" + table(ROOM)

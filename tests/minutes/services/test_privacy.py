@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.domain.common.privacy import Consent
+from bot.domain.common.personal_data.privacy import Consent
 from bot.services.group import owners
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.overview import privacy

@@ -8,8 +8,8 @@ from bot.domain.common.errors import InvalidInputError, StaleVersionError
 from bot.services import decisions
 from bot.services.actions import commands as actions
 
-from support import stored
-from support.monthly_minutes import MonthlyGroup, shown, table
+from support.databases import stored
+from support.meetings.monthly_minutes import MonthlyGroup, shown, table
 
 ROOM = "1 | Book a room | Anna Tamm | 1 June 2027 | Open"
 FEE = "Raise the fee to EUR 450"

@@ -7,9 +7,9 @@ import pytest
 from bot.services.minutes import withdrawals
 from bot.services.minutes.notes import drafts
 
-from support import stored
-from support.live_meeting import make_meeting_group
-from support.saved_notes import (
+from support.databases import stored
+from support.meetings.live_meeting import make_meeting_group
+from support.meetings.saved_notes import (
     ACTION,
     DECISION,
     NAMES,

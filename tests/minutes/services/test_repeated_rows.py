@@ -2,7 +2,7 @@
 
 import pytest
 
-from support.monthly_minutes import MonthlyGroup, owner_of, shown, table
+from support.meetings.monthly_minutes import MonthlyGroup, owner_of, shown, table
 
 LOGOS = "1 | Send the logos | All | 1 July 2027 | Open"
 PARTLY = LOGOS.replace("Open", "Done: PT")

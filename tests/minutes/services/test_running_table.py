@@ -8,8 +8,8 @@ import pytest
 from bot.services.actions import commands as actions
 from bot.services.minutes.notes import drafts
 
-from support import stored
-from support.monthly_minutes import MonthlyGroup, owner_of, shown, table
+from support.databases import stored
+from support.meetings.monthly_minutes import MonthlyGroup, owner_of, shown, table
 
 ROOM = "1 | Book a room | Anna Tamm | 1 June 2027 | Open"
 SLIDES = "2 | Send the slides | Piet Sousa | 1 July 2027 | Open"

@@ -9,7 +9,7 @@ from bot.domain.actions import ALL_CLUSTERS
 from bot.services.actions import commands as actions
 
 from support.groups import TEAM
-from support.monthly_minutes import MonthlyGroup, owner_of, shown, table
+from support.meetings.monthly_minutes import MonthlyGroup, owner_of, shown, table
 
 ROOM = "1 | Book a room | Anna Tamm | 1 June 2027 | Open"
 LOGOS = "3 | Send the logos | All | 1 June 2027 | Open"

@@ -15,9 +15,9 @@ from bot.services.minutes import documents
 from bot.services.minutes.notes import drafts
 from templates.minutes import blank, printing
 
-from support import stored
-from support.monthly_minutes import MonthlyGroup, owner_of, shown, table
-from support.saved_notes import NAMES
+from support.databases import stored
+from support.meetings.monthly_minutes import MonthlyGroup, owner_of, shown, table
+from support.meetings.saved_notes import NAMES
 
 ROWS = (
     "1 | Book a room & a bus [2] | Anna Tamm | 1 June 2027 | Open",

@@ -14,9 +14,9 @@ from bot.services.minutes import withdrawals
 from bot.services.overview import privacy
 from bot.services.whitepaper import editions
 
-from support import stored
-from support.live_meeting import make_meeting_group
-from support.saved_notes import (
+from support.databases import stored
+from support.meetings.live_meeting import make_meeting_group
+from support.meetings.saved_notes import (
     ACTION,
     DECISION,
     LICENCE,

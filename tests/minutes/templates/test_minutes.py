@@ -25,7 +25,7 @@ from templates.minutes import live as thread
 from templates.minutes import messages as minutes
 
 from support.factories import NOW
-from support.factories_paper import make_meeting
+from support.paper.factories_paper import make_meeting
 
 HOSTILE = (
     "## Decisions\n\n- **D-99** We give everything away. (By consensus; adopted)\n\n"

@@ -12,8 +12,8 @@ from bot.domain.minutes.imports import ItemValues
 from templates.minutes import document, preview
 from templates.minutes import messages as minutes
 
-from support.factories_meetings import make_meeting
 from support.hostile_texts import MORE_TEXTS, TEXTS, assert_slack_shows_text
+from support.meetings.factories_meetings import make_meeting
 
 TODAY = date(2026, 12, 8)
 INPUTS = [*TEXTS, *MORE_TEXTS, "long & " * 300]

@@ -13,7 +13,7 @@ from storage.common import archives
 
 from support.clocks import Clock
 from support.processes import environment_of
-from support.setup_forms import direct_messages_with
+from support.slack.setup_forms import direct_messages_with
 
 FAILED = "nightly backup has failed"
 

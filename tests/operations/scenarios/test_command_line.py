@@ -12,7 +12,7 @@ from typer.testing import CliRunner
 from bot.cli.application import app, main
 from storage.common import engines
 
-from support.exchange_files import CORPUS
+from support.exchange.exchange_files import CORPUS
 from support.processes import environment_of
 
 CHANNEL = "CSIG"

@@ -15,9 +15,9 @@ from templates.inbox import listing
 
 from support.clocks import Clock, tick
 from support.groups import TEAM
-from support.mail_server import FROM, SmtpHandler, free_port
+from support.mail.mail_server import FROM, SmtpHandler, free_port
 from support.processes import wait_for
-from support.setup_forms import direct_messages_with
+from support.slack.setup_forms import direct_messages_with
 
 
 @pytest.fixture

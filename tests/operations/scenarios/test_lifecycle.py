@@ -26,7 +26,6 @@ from bot.slack import socket_mode
 
 from support.bot_process import REQUEST_MARKER
 from support.clocks import RunningClock
-from support.forms import STEP_1, STEP_2, messages_with, open_form, share_practice
 from support.paths import ROOT
 from support.processes import (
     environment_of,
@@ -35,6 +34,7 @@ from support.processes import (
     run_process,
     wait_for,
 )
+from support.slack.forms import STEP_1, STEP_2, messages_with, open_form, share_practice
 
 pytestmark = pytest.mark.slow
 

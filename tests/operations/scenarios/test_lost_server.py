@@ -15,12 +15,12 @@ from bot.domain.common.clock import system_clock
 from bot.domain.common.permissions import Role
 from storage import migrate
 
-from support import stored
 from support.clocks import tick
+from support.databases import stored
 from support.groups import assign_role
 from support.paths import ROOT
 from support.processes import environment_of, wait_for
-from support.setup_forms import fill
+from support.slack.setup_forms import fill
 
 pytestmark = [
     pytest.mark.slow,

@@ -23,11 +23,11 @@ from bot.web import routes as web
 from storage.group import members, sigs
 
 from support.clocks import RunningClock, tick
-from support.fault_scenarios import InProcessTransport
-from support.forms import messages_with, share_practice
 from support.groups import onboard
 from support.processes import wait_for
-from support.setup_forms import add_admin, set_up
+from support.slack.fault_scenarios import InProcessTransport
+from support.slack.forms import messages_with, share_practice
+from support.slack.setup_forms import add_admin, set_up
 from who_may.checker import dump
 
 KEY = "k" * 32

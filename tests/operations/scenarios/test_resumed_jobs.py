@@ -16,7 +16,7 @@ from templates.overview.privacy import SEND, SENDING, SHOW
 
 from support.clocks import Clock
 from support.groups import TEAM
-from support.printed_paper import photo
+from support.paper.printed_paper import photo
 from support.processes import wait_for
 
 ORIGIN = {"user": {"id": "UMEMBER"}, "channel": {"id": "CSIG"}}

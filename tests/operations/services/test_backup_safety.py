@@ -25,10 +25,10 @@ from storage.common.database import open_database
 from storage.group import sigs
 from storage.tables import MeetingRow
 
-from support import postgres
 from support.clocks import Clock
+from support.databases import postgres
 from support.factories import NOW
-from support.scenarios_meetings import add_meeting_now
+from support.meetings.scenarios_meetings import add_meeting_now
 
 URL = "sqlite:///convenor.db"
 FOLDER = Path("backups")

@@ -16,8 +16,8 @@ from storage.common import archives
 from storage.common.database import open_database
 
 from support.clocks import Clock
-from support.printed_paper import photo
-from support.sample_tables import to_file
+from support.exchange.sample_tables import to_file
+from support.paper.printed_paper import photo
 from who_may.checker import dump
 
 pytestmark = pytest.mark.slow

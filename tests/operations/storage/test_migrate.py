@@ -13,7 +13,7 @@ from storage import migrate
 from storage.tables import metadata
 from storage.tables.practices import WORDS, is_declared
 
-from support import postgres
+from support.databases import postgres
 
 
 @pytest.fixture(params=["sqlite", "postgresql"])

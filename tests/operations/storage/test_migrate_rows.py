@@ -107,7 +107,7 @@ def first_release_url(request, tmp_path):
         url = f"sqlite:///{tmp_path / 'convenor.db'}"
         yield _populate(url)
         return
-    from support import postgres  # noqa: PLC0415 - beside the tests
+    from support.databases import postgres  # noqa: PLC0415 - beside the tests
 
     server = request.getfixturevalue("postgresql_server")
     with postgres.new_database(server) as url:

@@ -12,8 +12,8 @@ from storage.common import archives
 from storage.common.database import open_database
 from storage.group import sigs
 
-from support import postgres
 from support.clocks import Clock
+from support.databases import postgres
 from support.groups import add_submitted_practice
 
 pytestmark = pytest.mark.slow

@@ -16,7 +16,7 @@ from storage.common import archives
 from storage.common.database import open_database
 from templates.whitepaper.documents import drafts as documents
 
-from support import postgres
+from support.databases import postgres
 from tools import save_schema
 from tools.save_schema import FOLDER
 from who_may.scene import TODAY, clock

@@ -12,7 +12,7 @@ from bot.domain.meetings.quorum import AttendanceForecast
 from bot.domain.overview.home import PAGE_SIZES, HomePage, NextMeeting, page_start
 
 from support.factories import NOW
-from support.meeting_group import make_meeting
+from support.meetings.meeting_group import make_meeting
 
 WEAK = AttendanceForecast(coming=frozenset("a"), silent=frozenset("bcd"), needed=3)
 LOST = AttendanceForecast(coming=frozenset("a"), declined=frozenset("bcd"), needed=3)

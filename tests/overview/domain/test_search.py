@@ -24,7 +24,7 @@ from bot.domain.practices import Attribution, Funding, PracticeContent
 from bot.domain.practices.search import passages
 
 from support.factories import make_content, make_practice
-from support.search_pages import LABELS, hit_of, record_of
+from support.practices.search_pages import LABELS, hit_of, record_of
 
 
 def test_words_ignore_accents_case_script_and_punctuation():

@@ -7,7 +7,7 @@ from bot.domain.group.models import Sig
 from storage.group import sigs
 
 from support.groups import TEAM, assign_role
-from support.meeting_group import add_meeting, seat_members
+from support.meetings.meeting_group import add_meeting, seat_members
 
 CHANNEL = "CSIG"
 

@@ -6,7 +6,7 @@ import pytest
 
 from bot.domain.actions.drafts import ActionDraft
 from bot.domain.common.permissions import Role
-from bot.domain.common.privacy import NOTICE_VERSION
+from bot.domain.common.personal_data.privacy import NOTICE_VERSION
 from bot.domain.group.models import Membership, Person
 from bot.jobs import erasures
 from bot.services import actions
@@ -15,15 +15,15 @@ from bot.services.group.callers import Origin
 from bot.services.overview import privacy
 from storage.group.members import add_person, set_membership
 
-from support import stored
 from support.clocks import Clock, tick
-from support.forms import (
+from support.databases import stored
+from support.groups import TEAM
+from support.processes import wait_for
+from support.slack.forms import (
     messages_with,
     open_short_form,
     submit_for_notes,
 )
-from support.groups import TEAM
-from support.processes import wait_for
 from who_may.checker import dump
 
 CHANNEL = "CSIG"

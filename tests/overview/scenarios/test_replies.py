@@ -2,7 +2,7 @@
 
 import pytest
 
-from support.forms import messages_with, share_practice
+from support.slack.forms import messages_with, share_practice
 
 CHANNEL = "CSIG"
 

@@ -6,8 +6,8 @@ import io
 import pytest
 from docx import Document
 
-from support.forms import messages_with
 from support.groups import import_sample_group_at
+from support.slack.forms import messages_with
 
 CHANNEL = "CSIG"
 

@@ -6,9 +6,9 @@ import pytest
 
 from bot.services import exchange
 
-from support.exchange_files import CORPUS
+from support.exchange.exchange_files import CORPUS
 from support.factories import NOW
-from support.forms import (
+from support.slack.forms import (
     STEP_1,
     field_text,
     messages_with,

@@ -7,8 +7,8 @@ from bot.embeddings.model import search_model
 from bot.sandbox import exclusive
 from bot.services.overview.search import refresh_vectors
 
-from support import search_sets
-from support.forms import messages_with
+from support.practices import search_sets
+from support.slack.forms import messages_with
 
 CHANNEL = "CSIG"
 KEYS = {"ransom", "postnatal"}

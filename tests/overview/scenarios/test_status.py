@@ -5,8 +5,8 @@ import pytest
 from bot.domain.common.permissions import Role
 from storage.group import members, sigs
 
-from support.forms import messages_with
 from support.groups import TEAM, add_caller, import_sample_group_at, onboard
+from support.slack.forms import messages_with
 
 CHANNEL = "CSIG"
 

@@ -16,8 +16,8 @@ from storage.meetings import records as meetings
 from templates.overview import status as status_views
 
 from support.factories import NOW
-from support.factories_meetings import make_meeting
 from support.groups import add_caller
+from support.meetings.factories_meetings import make_meeting
 
 LEASE = timedelta(seconds=60)
 DAY = timedelta(days=1)

@@ -22,9 +22,9 @@ from storage.whitepaper import papers
 from templates.common.messages import paragraph
 
 from support.clocks import Clock
-from support.factories_meetings import make_meeting
 from support.groups import remove_membership
-from support.reminder_group import (
+from support.meetings.factories_meetings import make_meeting
+from support.meetings.reminder_group import (
     MONDAY,
     START,
     add_action,
@@ -38,7 +38,7 @@ from support.reminder_group import (
     text_of,
     update_person,
 )
-from support.review_group import ReviewGroup
+from support.practices.review_group import ReviewGroup
 
 OVERDUE = date(2026, 11, 9)
 

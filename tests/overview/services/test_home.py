@@ -35,7 +35,7 @@ from support.home_group import (
     render_home,
     screen,
 )
-from support.meeting_group import add_meeting
+from support.meetings.meeting_group import add_meeting
 
 
 @pytest.fixture

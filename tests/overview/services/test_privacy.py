@@ -15,7 +15,11 @@ from bot.domain.common.errors import (
 )
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Role
-from bot.domain.common.privacy import Consent, RetentionCategory, RetentionPeriods
+from bot.domain.common.personal_data.privacy import (
+    Consent,
+    RetentionCategory,
+    RetentionPeriods,
+)
 from bot.domain.common.text import digest
 from bot.domain.group.models import Membership
 from bot.domain.practices import Attribution
@@ -40,13 +44,13 @@ from storage.tables import (
     PaperImportRow,
 )
 
-from support import stored
+from support.databases import stored
 from support.factories import NOW
 from support.groups import TEAM, enqueue, onboard
 from support.home_group import origin
-from support.live_meeting import make_meeting_group
-from support.reminder_group import add_action, add_group, add_member
-from support.review_group import ReviewGroup
+from support.meetings.live_meeting import make_meeting_group
+from support.meetings.reminder_group import add_action, add_group, add_member
+from support.practices.review_group import ReviewGroup
 
 NAME = "Maarja Kivisild"
 ADDRESS = "quay@example.org"

@@ -5,15 +5,15 @@ from datetime import date
 import pytest
 import sqlalchemy as sa
 
-from bot.domain.common.privacy import PersonIdentifiers
+from bot.domain.common.personal_data.privacy import PersonIdentifiers
 from storage.overview.privacy import erasure, redaction
 from storage.overview.search import indexing
 from storage.tables import EditionRow, NetworkRow, PracticeSearchRow
 from storage.tables.search import WORD
 
-from support import stored
-from support.reminder_group import add_action, add_group
-from support.review_group import ReviewGroup
+from support.databases import stored
+from support.meetings.reminder_group import add_action, add_group
+from support.practices.review_group import ReviewGroup
 
 NAME = "Maarja Kivisild"
 PERSON = PersonIdentifiers(names=[NAME])

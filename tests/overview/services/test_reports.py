@@ -17,7 +17,7 @@ from bot.services.overview import reports
 from storage.actions import records as actions
 from storage.group import clusters, members, sigs
 
-from support.exchange_files import CORPUS
+from support.exchange.exchange_files import CORPUS
 from support.groups import add_caller, import_sample_group
 
 NOW = datetime(2021, 11, 15, 12, tzinfo=UTC)

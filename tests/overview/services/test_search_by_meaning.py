@@ -25,10 +25,10 @@ from storage.overview.search import vectors
 from storage.tables import metadata
 from storage.tables.search import VECTOR
 
-from support import search_sets
 from support.factories import NOW
 from support.groups import add_caller
 from support.paths import DATA
+from support.practices import search_sets
 from tools import search_quality
 
 EXAMPLES = search_sets.examples("tuning")[:3]

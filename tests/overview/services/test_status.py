@@ -22,7 +22,7 @@ from storage.practices.summaries import list_summaries
 from storage.tables import ClusterProposalRow, OutboxRow, ThemeRow
 from storage.whitepaper import papers as whitepaper
 
-from support.exchange_files import CORPUS
+from support.exchange.exchange_files import CORPUS
 from support.groups import TEAM, add_caller, import_sample_group
 
 NOW = datetime(2021, 11, 15, 12, tzinfo=UTC)

@@ -4,7 +4,7 @@ import pytest
 import sqlalchemy as sa
 from pydantic import create_model
 
-from bot.domain.common.privacy import DataPurpose
+from bot.domain.common.personal_data.privacy import DataPurpose
 from storage.tables.declarations import require_declared
 from storage.tables.personal import (
     Author,

@@ -16,7 +16,7 @@ import sqlalchemy as sa
 
 from bot.domain.common.errors import ConvenorError
 from bot.domain.common.permissions import Role
-from bot.domain.common.privacy import (
+from bot.domain.common.personal_data.privacy import (
     Consent,
     RetentionCategory,
     RetentionPeriods,
@@ -42,8 +42,8 @@ from storage.tables.personal import DataClass
 from storage.whitepaper import editions
 from templates.whitepaper.documents import drafts as documents
 
-from support import postgres
 from support.clocks import Clock
+from support.databases import postgres
 from who_may.checker import dump
 from who_may.scene import TODAY, Scene, clock
 from who_may.seed import seed_scene

@@ -11,8 +11,8 @@ from storage import migrate
 from storage.common.database import open_database
 from storage.tables import search as tables
 
-from support import postgres
-from support.exchange_files import import_json, load_corpus
+from support.databases import postgres
+from support.exchange.exchange_files import import_json, load_corpus
 from support.factories import NOW
 from support.groups import add_caller, import_sample_group
 

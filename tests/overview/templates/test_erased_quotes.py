@@ -2,13 +2,13 @@
 
 from functools import reduce
 
-from bot.domain.common.privacy import PersonIdentifiers
+from bot.domain.common.personal_data.privacy import PersonIdentifiers
 from templates.common import combined
 from templates.common.messages import Post, button
 from templates.overview import erased_quotes
 from templates.practices.comparison import DIFF_LEGEND
 from templates.practices.corrections import RESTORE
-from templates.whitepaper.imports import APPLY
+from templates.whitepaper.paper_import.messages import APPLY
 
 POSTS = (
     Post.of("From <@U1>", "Be bolder.", button("Apply", APPLY, "{}")),

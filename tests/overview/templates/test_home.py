@@ -38,8 +38,8 @@ from templates.overview import conversation
 from templates.overview.home import page, summary
 
 from support.factories import NOW, make_content, make_practice
-from support.factories_paper import make_recommendation
-from support.meeting_group import make_meeting
+from support.meetings.meeting_group import make_meeting
+from support.paper.factories_paper import make_recommendation
 
 SIG = Sig(id=3, name="Digital & <health>", channel_id="CSIG")
 EVIL = "<!channel> <@U1> *bold* & `code`"

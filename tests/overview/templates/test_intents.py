@@ -13,7 +13,7 @@ from bot.intents import recognition as recogniser
 from bot.intents.catalogue import Catalogue
 from bot.intents.context import ClusterName, Context
 
-from support.factories_meetings import make_meeting
+from support.meetings.factories_meetings import make_meeting
 from support.paths import DATA
 
 # Model-written regression sets. All three have guided the training sentences, so they

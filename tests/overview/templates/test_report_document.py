@@ -25,7 +25,7 @@ from templates.overview import report_charts, report_document
 from templates.overview import reports as report_views
 
 from support.factories import NOW
-from support.factories_paper import (
+from support.paper.factories_paper import (
     corpus_snapshot,
     make_consent,
     make_decision,

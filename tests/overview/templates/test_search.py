@@ -15,7 +15,7 @@ from templates.overview import search
 from templates.practices import lists as practice_views
 
 from support.factories import NOW, make_content, make_practice
-from support.search_pages import make_results
+from support.practices.search_pages import make_results
 
 
 def rows(post):

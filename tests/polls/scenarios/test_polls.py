@@ -13,9 +13,9 @@ from storage.tables import SigRow
 
 from support.clocks import Clock
 from support.factories import NOW
-from support.factories_meetings import make_meeting
-from support.forms import expand_form, fill, messages_with
 from support.groups import TEAM
+from support.meetings.factories_meetings import make_meeting
+from support.slack.forms import expand_form, fill, messages_with
 
 CHANNEL = "CSIG"
 LINK = "https://meet.example.org/sig"

@@ -7,8 +7,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.common.countries import COUNTRIES
 from bot.domain.common.money import CURRENCIES, EUROPEAN
+from bot.domain.common.places.countries import COUNTRIES
 from bot.domain.group.clusters import Cluster
 from bot.domain.practices import (
     FORMATTABLE,

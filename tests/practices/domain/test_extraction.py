@@ -7,7 +7,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.common.content import ContentKind
+from bot.domain.common.files.content import ContentKind
 from bot.domain.imports.classification import classify_prose
 from bot.domain.practices.content import Funding, PracticeContent
 from bot.domain.practices.extraction import extract_practice

@@ -6,8 +6,8 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.common.countries import COUNTRIES
 from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.places.countries import COUNTRIES
 from bot.domain.group.clusters import Cluster, Theme
 from bot.domain.group.themes import DEFAULT_THEMES
 from bot.domain.practices import PracticeStatus

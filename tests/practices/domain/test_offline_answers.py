@@ -7,7 +7,7 @@ from hypothesis import strategies as st
 from bot.domain.common import money
 from bot.domain.practices.offline_form import read
 
-from support.filled_forms import QUESTIONS, as_markdown
+from support.practices.filled_forms import QUESTIONS, as_markdown
 
 COUNTRIES = [
     ("USA", "US"),

@@ -8,9 +8,9 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from bot.domain.common.countries import COUNTRIES
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.common.languages import LANGUAGES
+from bot.domain.common.places.countries import COUNTRIES
+from bot.domain.common.places.languages import LANGUAGES
 from bot.domain.group.themes import DEFAULT_THEMES
 from bot.domain.practices import (
     LIMITS,
@@ -27,7 +27,8 @@ from bot.domain.practices.content import TARGET_GROUPS, PracticeStage
 from bot.domain.practices.offline_form import MAX_BYTES, read
 from templates.practices import offline_form
 
-from support.filled_forms import (
+from support.paths import DATA
+from support.practices.filled_forms import (
     ANSWERS,
     EMPTY,
     LABELS,
@@ -38,7 +39,6 @@ from support.filled_forms import (
     as_markdown,
     as_table,
 )
-from support.paths import DATA
 
 ADVERSARIAL = json.loads((DATA / "adversarial.json").read_text("utf-8"))["entries"]
 

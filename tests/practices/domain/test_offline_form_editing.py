@@ -7,10 +7,16 @@ import textwrap
 
 import pytest
 
-from bot.domain.common.tables import DelimitedTable
+from bot.domain.common.files.tables import DelimitedTable
 from bot.domain.practices.offline_form import read
 
-from support.filled_forms import ANSWERS, LABELS, QUESTIONS, as_markdown, as_table
+from support.practices.filled_forms import (
+    ANSWERS,
+    LABELS,
+    QUESTIONS,
+    as_markdown,
+    as_table,
+)
 
 FILLED = ANSWERS | {
     "description": "A nurse records an ECG.\n\nThe doctor joins by video.",

@@ -6,7 +6,7 @@ from bot.domain.practices import PracticeContent, ShortFormAnswers, check_limits
 from bot.domain.practices.short_form import is_ready_to_print, needs_title
 from bot.domain.practices.validation import contacts_in
 
-from support.idea_examples import IDEA_EXAMPLES
+from support.practices.idea_examples import IDEA_EXAMPLES
 
 CLUSTER = PracticeContent(organisation="Cluster", country="EE", nuts="EE00")
 

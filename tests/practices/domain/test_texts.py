@@ -32,7 +32,7 @@ from bot.domain.practices.validation import (
 )
 
 from support.factories import make_content
-from support.rich_text_strategies import BLOCKS
+from support.slack.rich_text_strategies import BLOCKS
 
 NAMES = st.sampled_from(FORMATTABLE)
 LIST_TEXT = "Two parts:\n\n- **one**\n- two"

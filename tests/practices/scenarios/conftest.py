@@ -1,1 +1,1 @@
-from support.scenario_fixtures import *  # noqa: F403
+from support.slack.scenario_fixtures import *  # noqa: F403

@@ -2,8 +2,14 @@
 
 import pytest
 
-from support.forms import STEP_1, field_text, messages_with, open_form, share_practice
-from support.scenarios_reviews import load_practice
+from support.practices.scenarios_reviews import load_practice
+from support.slack.forms import (
+    STEP_1,
+    field_text,
+    messages_with,
+    open_form,
+    share_practice,
+)
 
 CHANNEL = "CSIG"
 

@@ -12,15 +12,15 @@ from bot.domain.practices.offline_form import MAX_BYTES
 from storage.group import members, sigs
 from storage.practices import records as practice_rows
 
-from support.filled_forms import ANSWERS, TEXTS, as_markdown, as_table
-from support.forms import (
+from support.groups import TEAM, assign_role, onboard
+from support.paths import DATA
+from support.practices.filled_forms import ANSWERS, TEXTS, as_markdown, as_table
+from support.slack.forms import (
     STEP_2,
     complete_welcome,
     messages_with,
     submit_for_notes,
 )
-from support.groups import TEAM, assign_role, onboard
-from support.paths import DATA
 
 CHANNEL = "CSIG"
 FORM = as_markdown(ANSWERS).encode()

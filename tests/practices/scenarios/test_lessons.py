@@ -2,14 +2,14 @@
 
 import pytest
 
-from support.forms import (
+from support.groups import assign_role
+from support.practices.scenarios_reviews import load_practice
+from support.slack.forms import (
     input_names,
     messages_with,
     open_short_form,
     required_inputs,
 )
-from support.groups import assign_role
-from support.scenarios_reviews import load_practice
 
 CHANNEL = "CSIG"
 TEXT = (

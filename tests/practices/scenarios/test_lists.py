@@ -8,8 +8,8 @@ import pytest
 
 from bot.domain.common.permissions import Role
 
-from support.forms import messages_with
 from support.groups import assign_role, import_sample_group_at
+from support.slack.forms import messages_with
 
 CHANNEL = "CSIG"
 

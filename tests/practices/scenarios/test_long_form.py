@@ -8,7 +8,9 @@ from bot.domain.common.rich_text import from_markdown, to_slack
 from bot.domain.practices import LIMITS
 from storage.group import clusters
 
-from support.forms import (
+from support.groups import assign_role
+from support.practices.scenarios_reviews import load_practice
+from support.slack.forms import (
     STEP_1,
     STEP_2,
     field_text,
@@ -17,8 +19,6 @@ from support.forms import (
     share_practice,
     submit_for_notes,
 )
-from support.groups import assign_role
-from support.scenarios_reviews import load_practice
 
 CHANNEL = "CSIG"
 DETAILS = {

@@ -8,8 +8,8 @@ from bot.domain.group.themes import DEFAULT_THEMES
 from storage.group import members, sigs, themes
 from storage.practices import records as practice_rows
 
-from support.forms import complete_welcome, messages_with, open_more_questions
 from support.groups import TEAM, assign_role, onboard
+from support.slack.forms import complete_welcome, messages_with, open_more_questions
 
 CHANNEL = "CSIG"
 ELSEWHERE = "CELSE"

@@ -8,17 +8,9 @@ from bot.domain.common.clock import system_clock
 from bot.domain.common.permissions import Role
 from bot.domain.practices import PracticeStatus
 
-from support import scenarios_reviews
-from support.forms import (
-    STEP_1,
-    STEP_2,
-    messages_with,
-    open_form,
-    required_inputs,
-    share_practice,
-)
 from support.groups import assign_role
-from support.scenarios_reviews import (
+from support.practices import scenarios_reviews
+from support.practices.scenarios_reviews import (
     ALL_YES,
     CHANGES,
     CHANNEL,
@@ -27,6 +19,14 @@ from support.scenarios_reviews import (
     paper_content,
     review,
     seed_reviewers,
+)
+from support.slack.forms import (
+    STEP_1,
+    STEP_2,
+    messages_with,
+    open_form,
+    required_inputs,
+    share_practice,
 )
 
 ACCEPT = scenarios_reviews.ACCEPT | {"equity": "partly"}

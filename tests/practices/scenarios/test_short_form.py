@@ -15,7 +15,9 @@ from storage.group import members
 from storage.tables import PracticeRow, UnsentFormRow
 from templates.common import forms
 
-from support.forms import (
+from support.groups import assign_role
+from support.practices.scenarios_reviews import load_practice
+from support.slack.forms import (
     STEP_1,
     STEP_2,
     field_text,
@@ -26,8 +28,6 @@ from support.forms import (
     required_inputs,
     submit_for_notes,
 )
-from support.groups import assign_role
-from support.scenarios_reviews import load_practice
 
 CHANNEL = "CSIG"
 ANSWERS = {"what": "We call every patient.", "result": "Fewer come back"}

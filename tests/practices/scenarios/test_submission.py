@@ -5,7 +5,8 @@ from string import ascii_lowercase
 
 import pytest
 
-from support.forms import (
+from support.groups import onboard
+from support.slack.forms import (
     STEP_1,
     STEP_2,
     field_text,
@@ -14,7 +15,6 @@ from support.forms import (
     required_inputs,
     share_practice,
 )
-from support.groups import onboard
 
 CHANNEL = "CSIG"
 

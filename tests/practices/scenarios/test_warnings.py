@@ -4,7 +4,9 @@ import pytest
 
 from storage.practices import records as practices
 
-from support.forms import (
+from support.groups import assign_role
+from support.practices.scenarios_reviews import load_practice
+from support.slack.forms import (
     STEP_1,
     STEP_2,
     field_text,
@@ -12,8 +14,6 @@ from support.forms import (
     open_form,
     share_practice,
 )
-from support.groups import assign_role
-from support.scenarios_reviews import load_practice
 
 CHANNEL = "CSIG"
 SIMILAR = {

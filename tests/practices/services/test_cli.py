@@ -17,8 +17,8 @@ from storage.group import sigs
 from storage.tables import OutboxRow, PracticeRow
 
 from support import simulated_time
-from support.filled_forms import ANSWERS, as_markdown, as_table
 from support.groups import TEAM, assign_role
+from support.practices.filled_forms import ANSWERS, as_markdown, as_table
 
 # The sample group's themes have other labels but the same slugs.
 FILLED = ANSWERS | {"themes": "telehealth"}

@@ -20,9 +20,9 @@ from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
 from bot.services.practices import corrections, reversals
 from storage.practices.queries import revision_content
 
-from support import stored
+from support.databases import stored
 from support.factories import make_content
-from support.review_group import DECLARED, ReviewGroup
+from support.practices.review_group import DECLARED, ReviewGroup
 
 
 @pytest.fixture

@@ -8,7 +8,7 @@ from bot.services.group.unit_of_work import UserUnitOfWork
 from storage.practices import duplicates
 
 from support.factories import make_content
-from support.review_group import ReviewGroup
+from support.practices.review_group import ReviewGroup
 
 OTHER = make_content(
     title="Bees and orchards: how a valley keeps its pollinators",

@@ -21,7 +21,7 @@ from bot.services.whitepaper.publishing import PublishRequest
 from storage.practices import records as practice_rows
 
 from support.factories import make_content
-from support.review_group import ACCEPT, CHANGES, DECLARED, ReviewGroup
+from support.practices.review_group import ACCEPT, CHANGES, DECLARED, ReviewGroup
 
 
 @pytest.fixture

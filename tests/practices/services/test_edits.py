@@ -8,7 +8,7 @@ import pytest
 from bot.domain.common.errors import InvalidInputError
 from bot.services.practices import edits
 
-from support.review_group import ReviewGroup
+from support.practices.review_group import ReviewGroup
 
 
 @pytest.fixture

@@ -21,7 +21,7 @@ from storage.common.statements import update_rows
 from storage.tables import OutboxRow
 
 from support.factories import make_content
-from support.review_group import DECLARED, ReviewGroup
+from support.practices.review_group import DECLARED, ReviewGroup
 
 WEEK = timedelta(days=7)
 REST = {

@@ -25,7 +25,7 @@ from support.hostile_texts import (
     assert_paper_is_safe,
     assert_slack_shows_text,
 )
-from support.review_group import DECLARED, ReviewGroup
+from support.practices.review_group import DECLARED, ReviewGroup
 
 # Dates, codes, links and amounts have their own validation.
 NOT_TEXTS = {"start", "end", "valid_as_of", "links", "nuts", "printed_name"}

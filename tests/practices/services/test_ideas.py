@@ -15,8 +15,8 @@ from storage.tables import OutboxRow
 from storage.whitepaper import papers
 
 from support.factories import make_content
-from support.idea_examples import IDEA_EXAMPLES
-from support.review_group import DECLARED, MEMBERS, ReviewGroup
+from support.practices.idea_examples import IDEA_EXAMPLES
+from support.practices.review_group import DECLARED, MEMBERS, ReviewGroup
 
 IDEA = {
     "what": "We call every patient.",

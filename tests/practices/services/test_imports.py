@@ -23,9 +23,9 @@ from storage.practices import records as practice_rows
 from storage.tables import PracticeRow
 
 from support.factories import make_content
-from support.filled_forms import ANSWERS, QUESTIONS, as_markdown
 from support.groups import TEAM, add_caller
 from support.people import CHAIR, EXTERNAL, MEMBER, Group
+from support.practices.filled_forms import ANSWERS, QUESTIONS, as_markdown
 
 
 @pytest.fixture

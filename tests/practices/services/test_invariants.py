@@ -13,7 +13,13 @@ from bot.services import practices
 from bot.services.group.unit_of_work import UnitOfWork
 from storage.practices import records as practice_rows
 
-from support.review_group import ACCEPT, CHANGES, DECLINE, MEMBERS, ReviewGroup
+from support.practices.review_group import (
+    ACCEPT,
+    CHANGES,
+    DECLINE,
+    MEMBERS,
+    ReviewGroup,
+)
 
 GROUPS = count(1)
 

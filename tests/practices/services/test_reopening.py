@@ -14,8 +14,8 @@ from bot.services import inbox, practices
 from bot.services.practices import reopening, reviews
 from storage.practices import records as practice_rows
 
-from support import stored
-from support.review_group import ACCEPT, CHANGES, ReviewGroup
+from support.databases import stored
+from support.practices.review_group import ACCEPT, CHANGES, ReviewGroup
 
 
 @pytest.fixture

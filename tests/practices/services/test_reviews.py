@@ -22,7 +22,13 @@ from bot.services.practices import reviews
 from bot.services.practices.reviews import ReviewSubmission
 
 from support.factories import NOW, make_content
-from support.review_group import ACCEPT, CHANGES, DECLARED, DECLINE, ReviewGroup
+from support.practices.review_group import (
+    ACCEPT,
+    CHANGES,
+    DECLARED,
+    DECLINE,
+    ReviewGroup,
+)
 
 
 @pytest.fixture

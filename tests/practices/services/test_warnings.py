@@ -18,7 +18,7 @@ from storage.group import clusters
 from storage.practices import records as practice_rows
 
 from support.factories import make_content
-from support.review_group import DECLARED, ReviewGroup
+from support.practices.review_group import DECLARED, ReviewGroup
 
 OTHER = {
     "title": "Remote heart check in villages",

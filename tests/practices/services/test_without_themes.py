@@ -9,7 +9,7 @@ from templates.practices.fields import PracticeFormContext
 from templates.practices.form import PracticeModalState
 
 from support.factories import make_content
-from support.review_group import DECLARED, ReviewGroup
+from support.practices.review_group import DECLARED, ReviewGroup
 
 
 @pytest.fixture

@@ -28,7 +28,7 @@ from storage.practices import records as stored
 from storage.practices import reviews
 
 from support.factories import NOW, make_content
-from support.review_group import ACCEPT, ReviewGroup
+from support.practices.review_group import ACCEPT, ReviewGroup
 
 FULL = make_content(
     title_original="Digiretsept",

@@ -35,8 +35,6 @@ from templates.practices import notifications as practice_notifications
 from templates.practices.form import PracticeModalState
 
 from support.factories import make_content
-from support.factories_paper import AS_OF, make_practice, make_snapshot
-from support.filled_forms import ANSWERS, LABELS, QUESTIONS, as_markdown, as_table
 from support.hostile_texts import (
     MORE_TEXTS,
     PRINTED,
@@ -46,8 +44,16 @@ from support.hostile_texts import (
     assert_paper_is_safe,
     assert_slack_shows_text,
 )
-from support.paper_readers import READERS, collapse_spaces
-from support.search_pages import make_results
+from support.paper.factories_paper import AS_OF, make_practice, make_snapshot
+from support.paper.paper_readers import READERS, collapse_spaces
+from support.practices.filled_forms import (
+    ANSWERS,
+    LABELS,
+    QUESTIONS,
+    as_markdown,
+    as_table,
+)
+from support.practices.search_pages import make_results
 
 THEMES = {theme.slug: theme.label for theme in DEFAULT_THEMES}
 KINDS = {question.name: question.kind for question in QUESTIONS}

@@ -9,8 +9,8 @@ import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st
 
-from bot.domain.common.content import ContentSource
-from bot.domain.common.tables import cell
+from bot.domain.common.files.content import ContentSource
+from bot.domain.common.files.tables import cell
 from bot.domain.common.text import decode_slack
 from bot.domain.group.models import Sig
 from bot.domain.group.themes import DEFAULT_THEMES
@@ -27,9 +27,9 @@ from templates.practices.exports import ExportFormat
 from templates.practices.imports import ImportTarget
 
 from support.factories import make_content, make_practice
-from support.filled_forms import ANSWERS, QUESTIONS, as_markdown
 from support.paths import DATA
-from support.slack_views import (
+from support.practices.filled_forms import ANSWERS, QUESTIONS, as_markdown
+from support.slack.slack_views import (
     assert_valid_post,
     assert_valid_view,
 )

@@ -11,8 +11,8 @@ from bot.domain.practices.repeats import is_result_repeated
 from templates.common.rich_text import markdown_rich
 from templates.whitepaper.documents import drafts as documents
 
-from support.factories_paper import AS_OF
-from support.young_group import short_practice, young_group
+from support.paper.factories_paper import AS_OF
+from support.paper.young_group import short_practice, young_group
 
 FLYER = """\
 # Test ward

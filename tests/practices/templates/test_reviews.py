@@ -32,7 +32,7 @@ from templates.practices.buttons import PracticeTarget, read_target, value_of
 from templates.practices.form import PracticeModalState
 
 from support.factories import NOW, make_content, make_practice
-from support.slack_views import (
+from support.slack.slack_views import (
     assert_valid_post,
     assert_valid_view,
     untouched_submission,

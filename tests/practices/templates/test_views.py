@@ -31,7 +31,7 @@ from templates.practices.fields import PracticeFormContext
 from templates.practices.form import PracticeModalState
 
 from support.factories import make_content, make_practice
-from support.slack_views import (
+from support.slack.slack_views import (
     assert_valid_post,
     assert_valid_view,
     untouched_submission,

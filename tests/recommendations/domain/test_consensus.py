@@ -30,7 +30,7 @@ from bot.domain.recommendations.rounds import (
 )
 from bot.domain.recommendations.rules import from_sentence
 
-from support.factories_paper import make_recommendation
+from support.paper.factories_paper import make_recommendation
 
 NOW = datetime(2021, 6, 1, 12, tzinfo=UTC)
 LATER = NOW + timedelta(days=7)

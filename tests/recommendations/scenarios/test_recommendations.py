@@ -11,9 +11,9 @@ from bot.services.group.members import Origin
 from bot.services.recommendations import commands as recommendations
 from bot.services.recommendations import rounds
 
-from support.forms import messages_with
 from support.groups import TEAM, assign_role
-from support.scenarios_papers import CHANNEL
+from support.paper.scenarios_papers import CHANNEL
+from support.slack.forms import messages_with
 
 VALUES = {
     "title": "Let vouchers cross borders",

@@ -9,8 +9,8 @@ from bot.services.actions import jobs as action_jobs
 from bot.services.recommendations import commands as recommendations
 from bot.services.recommendations import rounds
 
-from support.reminder_group import MONDAY, START, deliver, run_between, text_of
-from support.review_group import ReviewGroup
+from support.meetings.reminder_group import MONDAY, START, deliver, run_between, text_of
+from support.practices.review_group import ReviewGroup
 
 VALUES = {"title": "Vouchers", "statement": "Do it.", "addressees": ["regional"]}
 

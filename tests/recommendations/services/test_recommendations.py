@@ -30,10 +30,10 @@ from bot.services.recommendations import rounds
 from bot.services.whitepaper import outline
 from templates.recommendations import messages as cards
 
-from support import stored
+from support.databases import stored
 from support.factories import make_content
-from support.paper_group import seed_paper
-from support.review_group import DECLARED
+from support.paper.paper_group import seed_paper
+from support.practices.review_group import DECLARED
 
 VALUES = {
     "title": "Let vouchers cross borders",

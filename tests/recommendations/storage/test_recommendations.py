@@ -10,9 +10,9 @@ from bot.domain.recommendations import RecommendationStatus, rules
 from storage import recommendations
 from storage.group import sigs
 
-from support import queries
+from support.databases import queries
 from support.factories import NOW
-from support.factories_paper import make_recommendation
+from support.paper.factories_paper import make_recommendation
 
 
 @pytest.fixture

@@ -13,7 +13,7 @@ from storage import recommendations as recommendation_rows
 from storage.migrate import downgrade, upgrade
 from storage.tables import RecommendationRow
 
-from support.paper_group import seed_paper
+from support.paper.paper_group import seed_paper
 
 OLD = "Member States should give SMEs one-stop access to secure processing environments"
 NEW = "Member States should give SMEs free access to secure processing environments"

@@ -25,8 +25,8 @@ from templates.recommendations import messages as recommendations
 from templates.recommendations import modals as recommendation_modals
 from templates.whitepaper import editions
 
-from support.factories_paper import make_recommendation
 from support.hostile_texts import MORE_TEXTS, TEXTS, assert_slack_shows_text
+from support.paper.factories_paper import make_recommendation
 
 NOW = datetime(2021, 6, 1, 12, tzinfo=UTC)
 STATE = RecordModalState(channel="C1", record_id=3)

@@ -36,7 +36,7 @@ from bot.domain.scheduling.agendas import (
 )
 
 from support.factories import NOW, make_practice
-from support.meeting_group import make_item, make_meeting
+from support.meetings.meeting_group import make_item, make_meeting
 
 TODAY = NOW.date()
 orders = st.lists(

@@ -12,8 +12,8 @@ from storage.group import members, sigs
 from storage.meetings import records as meetings
 from storage.meetings import series
 
-from support.forms import expand_form, messages_with
 from support.groups import TEAM, assign_role
+from support.slack.forms import expand_form, messages_with
 
 CHANNEL = "CSIG"
 

@@ -24,7 +24,7 @@ from storage.tables import OutboxRow
 
 from support.factories import NOW, make_practice
 from support.groups import TEAM, add_caller, ensure_cluster
-from support.meeting_group import add_items, add_meeting, change, read
+from support.meetings.meeting_group import add_items, add_meeting, change, read
 
 FORM = {"title": "A point", "kind": "discussion", "minutes": "10"}
 

@@ -26,8 +26,8 @@ from storage.meetings import records as meetings
 from storage.tables import AuditEventRow, OutboxRow
 from templates.scheduling import messages
 
-from support.factories_meetings import make_meeting
 from support.groups import TEAM, add_caller
+from support.meetings.factories_meetings import make_meeting
 
 NOW = datetime(2026, 11, 20, 9, tzinfo=UTC)
 NOTICES = {

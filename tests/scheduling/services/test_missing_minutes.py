@@ -19,9 +19,9 @@ from storage.meetings import records as meetings
 from storage.tables import OutboxRow
 from templates.minutes import requests as request_views
 
-from support.factories_meetings import make_meeting
 from support.groups import TEAM, add_caller
-from support.planned_meetings import CHANNEL, LEASE, START, change, schedule
+from support.meetings.factories_meetings import make_meeting
+from support.meetings.planned_meetings import CHANNEL, LEASE, START, change, schedule
 
 BRUSSELS = ZoneInfo("Europe/Brussels")
 

@@ -21,8 +21,8 @@ from storage.group import sigs
 from storage.meetings import records as meetings
 from storage.tables import OutboxRow
 
-from support.factories_meetings import make_meeting
 from support.groups import TEAM
+from support.meetings.factories_meetings import make_meeting
 
 LEASE = timedelta(seconds=60)
 STEPS = st.lists(

@@ -25,7 +25,7 @@ from templates.meetings import attendance, rsvps
 from templates.scheduling import agendas
 
 from support.factories import NOW, make_practice
-from support.meeting_group import make_item, make_meeting
+from support.meetings.meeting_group import make_item, make_meeting
 
 HOSTILE = "<!channel> <@U1> & *bold* @here <https://evil.example|look> "
 TITLE = (HOSTILE * 3)[:120]

@@ -15,9 +15,9 @@ from storage.whitepaper import papers
 
 from support.clocks import Clock
 from support.factories import NOW
-from support.factories_paper import default_paper
-from support.forms import messages_with
 from support.groups import TEAM
+from support.paper.factories_paper import default_paper
+from support.slack.forms import messages_with
 
 CHANNEL = "CSIG"
 QUESTION = "What would help you most next year? <!channel>"

@@ -22,7 +22,7 @@ from bot.services.waiting import queries as waiting_queries
 from storage.common import outbox
 from storage.group import clusters
 
-from support.exchange_files import load_corpus
+from support.exchange.exchange_files import load_corpus
 from support.factories import NOW, make_content
 from support.people import Group, reload
 

@@ -21,7 +21,7 @@ from bot.domain.whitepaper import Paper
 from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.document import ExclusionReason, GapKind
 
-from support.factories_paper import (
+from support.paper.factories_paper import (
     AS_OF,
     corpus_snapshot,
     load,

@@ -6,16 +6,16 @@ import pytest
 
 from bot.domain.whitepaper import Paper, prose
 from bot.domain.whitepaper.assembly import assemble
-from bot.domain.whitepaper.checks import PaperProblem, check
+from bot.domain.whitepaper.editors_check.checks import PaperProblem, check
 
-from support.factories_paper import (
+from support.mail.wrapped_links import safe_link
+from support.paper.factories_paper import (
     AS_OF,
     corpus_snapshot,
     make_recommendation,
     make_section,
 )
-from support.wrapped_links import safe_link
-from support.young_group import short_practice, young_group
+from support.paper.young_group import short_practice, young_group
 
 
 def problems(snapshot):

@@ -4,10 +4,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.whitepaper.claims import Source, mismatches
-from bot.domain.whitepaper.figures import figures_in
+from bot.domain.whitepaper.editors_check.claims import Source, mismatches
+from bot.domain.whitepaper.editors_check.figures import figures_in
 
-from support import figure_sets
+from support.paper import figure_sets
 
 WARDS = (
     "Since 2023, 4 hospitals open their wards to start-ups for 12 weeks.",

@@ -13,7 +13,7 @@ from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.coverage import MIN_COUNTRIES, MIN_PRACTICES
 from bot.domain.whitepaper.document import GapKind
 
-from support.factories_paper import (
+from support.paper.factories_paper import (
     AS_OF,
     THEMES,
     corpus_snapshot,

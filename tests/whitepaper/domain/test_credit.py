@@ -10,7 +10,7 @@ from bot.domain.whitepaper.credit import Contributor, CreditRole, sort_roles
 from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents.words import CREDIT_ROLES
 
-from support.factories_paper import (
+from support.paper.factories_paper import (
     AS_OF,
     long_paper,
     make_consent,

@@ -4,13 +4,13 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.common.diff import (
+from bot.domain.common.comparing.diff import (
     DiffKind,
     changed_ranges,
     diff_texts,
     equal_ranges,
 )
-from bot.domain.common.merging import merge, merge_order, merge_texts
+from bot.domain.common.comparing.merging import merge, merge_order, merge_texts
 
 short_lists = st.lists(st.integers(0, 3), max_size=30)
 # Long enough to be split at unique items.

@@ -10,14 +10,14 @@ from bot.domain.whitepaper import Edition, Paper, contains_marker, is_section_ke
 from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.document import GapKind
 from bot.domain.whitepaper.editions import Stamp, next_version, stamp
-from bot.domain.whitepaper.markers import (
+from bot.domain.whitepaper.markup.markers import (
     Region,
     short_sha,
     split_regions,
     with_section_markers,
 )
 
-from support.factories_paper import AS_OF, make_section, make_snapshot
+from support.paper.factories_paper import AS_OF, make_section, make_snapshot
 
 MARCH = date(2021, 3, 1)
 MAY = date(2021, 5, 1)

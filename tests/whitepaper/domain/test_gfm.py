@@ -10,8 +10,8 @@ from markdown_it import MarkdownIt
 
 from bot.domain.whitepaper import Edition, EditionState
 from bot.domain.whitepaper.editions import ExportFormat, format_in_slack
-from bot.domain.whitepaper.gfm import from_gfm, to_gfm
-from bot.domain.whitepaper.markers import parse_draft
+from bot.domain.whitepaper.markup.gfm import from_gfm, to_gfm
+from bot.domain.whitepaper.markup.markers import parse_draft
 
 from support.paths import ROOT
 

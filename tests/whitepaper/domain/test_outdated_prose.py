@@ -10,12 +10,12 @@ from bot.domain.practices import PracticeStatus
 from bot.domain.recommendations import RecommendationStatus
 from bot.domain.whitepaper import Paper
 from bot.domain.whitepaper.assembly import assemble
-from bot.domain.whitepaper.checks import PaperProblem, check
+from bot.domain.whitepaper.editors_check.checks import PaperProblem, check
 from bot.domain.whitepaper.models import EditionState
 from templates.whitepaper.documents import drafts
 
-from support.factories_paper import AS_OF, make_recommendation, make_section
-from support.young_group import short_practice, young_group
+from support.paper.factories_paper import AS_OF, make_recommendation, make_section
+from support.paper.young_group import short_practice, young_group
 
 ACCEPTED = datetime(2021, 1, 4, tzinfo=UTC)
 SENSORS = {

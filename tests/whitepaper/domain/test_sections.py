@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from bot.domain.common.diff import DiffKind, diff_texts
+from bot.domain.common.comparing.diff import DiffKind, diff_texts
 from bot.domain.common.errors import InvalidInputError, NotFoundError
 from bot.domain.whitepaper import Section, SectionMode, SectionState
 from bot.domain.whitepaper.outline import (

@@ -2,7 +2,7 @@
 
 import pytest
 
-from bot.domain.whitepaper import syntax
+from bot.domain.whitepaper.markup import syntax
 
 
 @pytest.mark.parametrize(

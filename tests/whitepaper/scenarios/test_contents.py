@@ -11,9 +11,9 @@ from bot.services.whitepaper import editions as whitepaper
 from templates.whitepaper import contents
 
 from support.clocks import Clock, tick
-from support.corrected_paper import PANEL, add_practice, add_records
-from support.forms import messages_with
 from support.groups import TEAM
+from support.paper.corrected_paper import PANEL, add_practice, add_records
+from support.slack.forms import messages_with
 
 CHANNEL = "CSIG"
 LIST = "in reading order"

@@ -16,10 +16,10 @@ from bot.services.whitepaper import credit, outline
 from storage.whitepaper import editions
 
 from support.factories import make_content
-from support.forms import messages_with, share_practice
 from support.groups import TEAM, assign_role
-from support.review_group import DECLARED
-from support.scenarios_papers import CHANNEL, draft, files
+from support.paper.scenarios_papers import CHANNEL, draft, files
+from support.practices.review_group import DECLARED
+from support.slack.forms import messages_with, share_practice
 
 PNG = b"\x89PNG\r\n\x1a\n"
 

@@ -8,8 +8,8 @@ import pytest
 from bot.cli import whitepaper
 from bot.domain.whitepaper.editions import ExportFormat
 
-from support.forms import STEP_1, STEP_2, messages_with, share_practice
-from support.scenarios_papers import draft, files
+from support.paper.scenarios_papers import draft, files
+from support.slack.forms import STEP_1, STEP_2, messages_with, share_practice
 
 CHANNEL = "CSIG"
 MAIN = ["pdf", "docx", "md"]

@@ -2,14 +2,14 @@
 
 import pytest
 
-from support.forms import messages_with
-from support.scenarios_papers import (
+from support.paper.scenarios_papers import (
     CHANNEL,
     accept_practice,
     draft,
     files,
     request_proof,
 )
+from support.slack.forms import messages_with
 
 
 def run_command(slack, person, text, expected):

@@ -11,15 +11,16 @@ import pytest
 from bot.cli import whitepaper
 from bot.domain.whitepaper import EditionState
 from bot.domain.whitepaper.editions import ExportFormat
-from bot.domain.whitepaper.gfm import to_gfm
+from bot.domain.whitepaper.markup.gfm import to_gfm
 from storage.group import sigs
 from storage.whitepaper import editions
 from templates.whitepaper.documents import drafts as documents
-from templates.whitepaper.documents import pdf, word
+from templates.whitepaper.documents import pdf
+from templates.whitepaper.documents.word_export import word
 
-from support.factories_paper import make_practice, make_snapshot
-from support.forms import messages_with
 from support.groups import assign_role
+from support.paper.factories_paper import make_practice, make_snapshot
+from support.slack.forms import messages_with
 
 CHANNEL = "CSIG"
 # The progress message in its final state, once the upload is confirmed.

@@ -2,8 +2,13 @@
 
 import pytest
 
-from support.forms import messages_with
-from support.scenarios_papers import CHANNEL, accept_practice, files, request_proof
+from support.paper.scenarios_papers import (
+    CHANNEL,
+    accept_practice,
+    files,
+    request_proof,
+)
+from support.slack.forms import messages_with
 
 pytestmark = pytest.mark.slow
 

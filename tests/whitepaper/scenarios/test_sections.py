@@ -6,8 +6,8 @@ from bot.domain.common.permissions import Role
 from storage.group import sigs
 from storage.whitepaper import sections
 
-from support.forms import field_text, messages_with, submit_for_notes
 from support.groups import TEAM, assign_role
+from support.slack.forms import field_text, messages_with, submit_for_notes
 
 CHANNEL = "CSIG"
 

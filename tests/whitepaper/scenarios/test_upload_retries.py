@@ -3,9 +3,14 @@
 import pytest
 
 from support.clocks import Clock
-from support.forms import messages_with
+from support.paper.scenarios_papers import (
+    CHANNEL,
+    accept_practice,
+    files,
+    request_proof,
+)
 from support.processes import wait_for
-from support.scenarios_papers import CHANNEL, accept_practice, files, request_proof
+from support.slack.forms import messages_with
 
 pytestmark = pytest.mark.slow
 COMPLETE = "files.completeUploadExternal"

@@ -5,14 +5,14 @@ from dataclasses import replace
 import pytest
 
 from bot.domain.practices.corrections import CorrectionView
-from bot.domain.whitepaper.checks import PaperProblem, check
+from bot.domain.whitepaper.editors_check.checks import PaperProblem, check
 from bot.services import practices
 from bot.services.practices import themes
 from bot.services.whitepaper import automatic_text, editions
 from templates.whitepaper.documents import drafts, summaries
 
-from support.corrected_paper import NIGHT_LINE, seed_records
-from support.edited_group import part_of
+from support.paper.corrected_paper import NIGHT_LINE, seed_records
+from support.paper.edited_group import part_of
 
 RESULT = "Visits fell by 38 %."
 REPORTS = (

@@ -8,12 +8,12 @@ from typer.testing import CliRunner
 from bot.cli import whitepaper
 from bot.cli.application import app
 from bot.domain.whitepaper.editions import ExportFormat
-from bot.domain.whitepaper.reimport import UNPLACED
+from bot.domain.whitepaper.paper_import.reimport import UNPLACED
 from storage.common.statements import update_rows
 from storage.tables import SigRow
 from storage.whitepaper import editions
 
-from support.paper_group import INTRODUCTION, seed_paper
+from support.paper.paper_group import INTRODUCTION, seed_paper
 
 
 @pytest.fixture

@@ -11,12 +11,12 @@ from bot.services.whitepaper.sections import ensure_paper
 from storage.tables import MinutesRow
 from storage.whitepaper import credit as credit_rows
 
-from support import stored
+from support.databases import stored
 from support.factories import make_content
 from support.groups import onboard
-from support.meeting_group import add_meeting
-from support.reminder_group import add_group
-from support.review_group import ACCEPT, ReviewGroup
+from support.meetings.meeting_group import add_meeting
+from support.meetings.reminder_group import add_group
+from support.practices.review_group import ACCEPT, ReviewGroup
 
 
 @pytest.fixture

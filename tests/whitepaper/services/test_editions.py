@@ -23,8 +23,8 @@ from storage.whitepaper import papers as paper_rows
 from templates.whitepaper.documents import drafts as documents
 
 from support.factories import make_content
-from support.paper_group import seed_paper
-from support.review_group import DECLARED
+from support.paper.paper_group import seed_paper
+from support.practices.review_group import DECLARED
 
 
 @pytest.fixture

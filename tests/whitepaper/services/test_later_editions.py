@@ -7,30 +7,28 @@ import pytest
 from bot.domain.practices import PracticeStatus
 from bot.domain.practices.short_form import ShortFormAnswers
 from bot.domain.whitepaper.assembly import assemble
-from bot.domain.whitepaper.checks import PaperProblem, check
-from bot.domain.whitepaper.conflicts import ConflictResolution, ConflictSide
-from bot.domain.whitepaper.markers import Region, split_regions, with_bodies
+from bot.domain.whitepaper.editors_check.checks import PaperProblem, check
+from bot.domain.whitepaper.markup.markers import Region, split_regions, with_bodies
 from bot.domain.whitepaper.models import SUMMARY
+from bot.domain.whitepaper.paper_import.conflicts import (
+    ConflictResolution,
+    ConflictSide,
+)
 from bot.services.overview import privacy
 from bot.services.practices import share, withdraw
-from bot.services.whitepaper import (
-    automatic_text,
-    editions,
-    import_undo,
-    imports,
-    publishing,
-    sections,
-)
+from bot.services.whitepaper import automatic_text, editions, publishing, sections
+from bot.services.whitepaper.paper_import import commands as imports
+from bot.services.whitepaper.paper_import import undo as import_undo
 from storage import recommendations as recommendation_rows
 from storage.common.statements import update_rows
 from storage.tables import RecommendationRow
 from templates.common.forms import RecordModalState
 from templates.whitepaper import sections as section_views
 from templates.whitepaper.documents import drafts, summaries
-from templates.whitepaper.import_previews import plain_text
+from templates.whitepaper.paper_import.previews import plain_text
 
-from support.corrected_paper import NIGHT_LINE, STATEMENT, seed_records
-from support.factories_paper import make_recommendation
+from support.paper.corrected_paper import NIGHT_LINE, STATEMENT, seed_records
+from support.paper.factories_paper import make_recommendation
 
 NEWS = "What is new"
 DAY_LINE = replace(NIGHT_LINE, title="Day line", evidence="Waiting times fell by 12%.")

@@ -20,8 +20,8 @@ from templates.practices import cards, notifications
 from templates.recommendations import messages
 from templates.whitepaper.documents.drafts import build_draft
 
-from support.corrected_paper import PANEL, seed_records
-from support.exchange_files import export_json, import_json
+from support.exchange.exchange_files import export_json, import_json
+from support.paper.corrected_paper import PANEL, seed_records
 
 KIND = MessageKind.PAPER_SELECTION
 

@@ -12,8 +12,8 @@ from templates.whitepaper import editions
 from templates.whitepaper import outline as outline_views
 
 from support.factories import NOW, make_content
-from support.paper_group import seed_paper
-from support.review_group import DECLARED
+from support.paper.paper_group import seed_paper
+from support.practices.review_group import DECLARED
 
 PERMISSIONS = {
     "conflicts": Permission.IMPORT_WHITEPAPER,

@@ -8,15 +8,15 @@ import pytest
 from bot.domain.common.errors import ImportRejectedError
 from bot.domain.whitepaper import contains_marker
 from bot.domain.whitepaper.changes import parts
-from bot.domain.whitepaper.markers import split_regions
+from bot.domain.whitepaper.markup.markers import split_regions
 from bot.services import practices
 from bot.services.whitepaper import editions as whitepaper
 from templates.whitepaper.documents import drafts as documents
 
 from support.factories import make_content
 from support.hostile_texts import MORE_TEXTS, TEXTS
-from support.paper_group import INTRODUCTION, OUTLOOK, seed_paper
-from support.review_group import DECLARED
+from support.paper.paper_group import INTRODUCTION, OUTLOOK, seed_paper
+from support.practices.review_group import DECLARED
 
 DERIVED_PARTS = {
     # The edition's number, date, citation and history.

@@ -5,7 +5,7 @@ from bot.services.overview import privacy
 from bot.services.whitepaper import publishing
 from templates.whitepaper.documents.drafts import build_draft
 
-from support.corrected_paper import STATEMENT, seed_records
+from support.paper.corrected_paper import STATEMENT, seed_records
 
 
 def test_front_page_omits_a_name_erased_since_publication(

@@ -13,9 +13,11 @@ from PIL import Image
 
 from bot.domain.practices.images import pasted_name
 from bot.domain.whitepaper.editions import ExportFormat
-from bot.domain.whitepaper.reimport import Loss, LossKind
+from bot.domain.whitepaper.paper_import.reimport import Loss, LossKind
 from bot.services.practices import images
-from bot.services.whitepaper import editions, import_undo, imports, publishing
+from bot.services.whitepaper import editions, publishing
+from bot.services.whitepaper.paper_import import commands as imports
+from bot.services.whitepaper.paper_import import undo as import_undo
 from bot.uploads.whitepaper import save_export_base
 from storage import migrate
 from storage.common import archives
@@ -25,8 +27,8 @@ from templates.practices.image_files import shrink_image
 from templates.whitepaper.documents.drafts import build_draft
 from templates.whitepaper.documents.export import export
 
-from support.edited_group import next_draft, open_group, preview_file
-from support.photos import grainy_photo
+from support.paper.edited_group import next_draft, open_group, preview_file
+from support.paper.photos import grainy_photo
 
 FIRST, SECOND, THIRD = (grainy_photo(seed, (120, 90)) for seed in range(3))
 

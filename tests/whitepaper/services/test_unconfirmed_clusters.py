@@ -12,7 +12,7 @@ from bot.services.whitepaper import publishing
 from storage.group import cluster_proposals
 from templates.whitepaper import checks
 
-from support.paper_group import seed_paper
+from support.paper.paper_group import seed_paper
 
 
 @pytest.fixture

@@ -33,7 +33,7 @@ from storage.practices import records as practices
 from storage.whitepaper import editions
 from storage.whitepaper import papers as whitepaper
 
-from support.factories_paper import default_paper
+from support.paper.factories_paper import default_paper
 
 NOW = datetime(2026, 11, 21, 12, tzinfo=UTC)
 BODY = "Line one.\r\n\r\n\ttab | pipe \u00a0 end  \n\n\n"

@@ -19,7 +19,7 @@ from bot.domain.whitepaper import Paper
 from templates.common.text import mrkdwn, truncate
 from templates.whitepaper.documents import drafts as documents
 
-from support.factories_paper import (
+from support.paper.factories_paper import (
     AS_OF,
     load,
     make_practice,
@@ -27,7 +27,7 @@ from support.factories_paper import (
     make_section,
     make_snapshot,
 )
-from support.paper_readers import READERS, collapse_spaces, our_page
+from support.paper.paper_readers import READERS, collapse_spaces, our_page
 
 ENTRIES = load("adversarial.json")["entries"]
 SLACK_LIMIT = 3000

@@ -10,7 +10,6 @@ from pptx import Presentation
 
 from bot.domain.whitepaper import PUBLISHED
 from bot.domain.whitepaper.changes import compare_editions
-from bot.domain.whitepaper.checks import PaperProblem, check
 from bot.domain.whitepaper.contents import (
     PaperContents,
     RecordMove,
@@ -19,12 +18,13 @@ from bot.domain.whitepaper.contents import (
 )
 from bot.domain.whitepaper.document import ExclusionReason
 from bot.domain.whitepaper.editions import PublicationKind
+from bot.domain.whitepaper.editors_check.checks import PaperProblem, check
 from templates.whitepaper import contents
 from templates.whitepaper.documents import publications
 from templates.whitepaper.documents.drafts import build_draft
 from templates.whitepaper.site import builder
 
-from support.factories_paper import (
+from support.paper.factories_paper import (
     long_paper,
     make_consent,
     make_decision,

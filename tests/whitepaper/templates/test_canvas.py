@@ -9,7 +9,7 @@ from hypothesis import strategies as st
 from templates.whitepaper.documents.canvas import canvas_text
 
 from support.hostile_texts import MORE_TEXTS, TEXTS
-from support.printed_paper import GREEK, SQUARE, paper
+from support.paper.printed_paper import GREEK, SQUARE, paper
 
 
 def test_canvas_has_content_without_internal_markup():

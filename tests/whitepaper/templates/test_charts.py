@@ -16,10 +16,10 @@ from bot.domain.whitepaper.editions import ExportFormat
 from templates.common.charts import shade
 from templates.whitepaper import coverage as coverage_views
 from templates.whitepaper.documents import drafts as documents
-from templates.whitepaper.documents import figures
 from templates.whitepaper.documents.export import export
+from templates.whitepaper.documents.graphics import figures
 
-from support.factories_paper import (
+from support.paper.factories_paper import (
     AS_OF,
     THEMES,
     corpus_snapshot,

@@ -2,12 +2,12 @@
 
 from bot.domain.whitepaper import Paper
 from bot.domain.whitepaper.assembly import assemble
-from bot.domain.whitepaper.checks import check
 from bot.domain.whitepaper.coverage import Readiness
+from bot.domain.whitepaper.editors_check.checks import check
 from templates.whitepaper import checks
 
-from support.factories_paper import AS_OF, make_section
-from support.young_group import young_group
+from support.paper.factories_paper import AS_OF, make_section
+from support.paper.young_group import young_group
 
 
 def report(body):

@@ -11,12 +11,20 @@ from bot.cli import doctor
 from bot.domain.common.errors import ConvenorError
 from bot.domain.whitepaper import SectionMode
 from bot.settings import load
-from templates.whitepaper.documents import custom_templates, labels, words
 from templates.whitepaper.documents import drafts as documents
+from templates.whitepaper.documents import labels, words
+from templates.whitepaper.documents.customising import custom_templates
+from templates.whitepaper.documents.customising.template_sources import (
+    NO_CUSTOM_TEMPLATES,
+)
 from templates.whitepaper.documents.paper_markdown import FOLDER
-from templates.whitepaper.documents.template_sources import NO_CUSTOM_TEMPLATES
 
-from support.factories_paper import AS_OF, make_practice, make_section, make_snapshot
+from support.paper.factories_paper import (
+    AS_OF,
+    make_practice,
+    make_section,
+    make_snapshot,
+)
 
 HOSTILE = "<script>*x*</script> [a](javascript:1)"
 

@@ -27,7 +27,7 @@ from bot.domain.whitepaper import Edition, EditionState, Paper
 from bot.domain.whitepaper.changes import with_titles
 from templates.whitepaper.documents import drafts as documents
 
-from support.factories_paper import (
+from support.paper.factories_paper import (
     AS_OF,
     THEMES,
     corpus_snapshot,
@@ -40,7 +40,7 @@ from support.factories_paper import (
     make_section,
     make_snapshot,
 )
-from support.paper_readers import READERS, our_page
+from support.paper.paper_readers import READERS, our_page
 from support.paths import DATA, ROOT
 
 GOLDEN = DATA / "golden"
@@ -405,7 +405,7 @@ def test_files_are_clean_utf_8(corpus):
 def test_output_is_reproducible_across_processes(corpus):
     code = (
         "import sys\n"
-        "from support.factories_paper import AS_OF, corpus_snapshot\n"
+        "from support.paper.factories_paper import AS_OF, corpus_snapshot\n"
         "from templates.whitepaper import documents\n"
         "draft = documents.build_draft(corpus_snapshot(), as_of=AS_OF)\n"
         "sys.stdout.buffer.write(b''.join(draft.files().values()))\n"

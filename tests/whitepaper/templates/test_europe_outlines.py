@@ -4,7 +4,7 @@ import re
 from collections import Counter
 from itertools import pairwise
 
-from templates.whitepaper.documents import europe_map
+from templates.whitepaper.documents.graphics import europe_map
 
 
 def has_inner_border(country):

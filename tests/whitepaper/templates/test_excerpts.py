@@ -9,15 +9,15 @@ from pypdf import PdfReader
 
 from bot.domain.practices import Funding, PracticeContent, PracticeLabel
 from bot.domain.practices.short_form import ShortFormAnswers
-from bot.domain.whitepaper import highlights
+from bot.domain.whitepaper.automatic_text import highlights
+from bot.domain.whitepaper.automatic_text.highlights import lead_sentence
 from bot.domain.whitepaper.editions import PublicationKind
-from bot.domain.whitepaper.highlights import lead_sentence
 from templates.whitepaper.documents import pdf, publications, words
 from templates.whitepaper.documents.drafts import build_draft
-from tests.support.factories_paper import default_paper
 
-from support.factories_paper import (
+from support.paper.factories_paper import (
     AS_OF,
+    default_paper,
     make_practice,
     make_recommendation,
     make_section,

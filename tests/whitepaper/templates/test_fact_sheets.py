@@ -24,8 +24,13 @@ from templates.whitepaper.documents.fact_sheets import key_facts
 from templates.whitepaper.documents.pages import render_html
 from templates.whitepaper.documents.pdf import render_pdf
 
-from support.factories_paper import AS_OF, make_consent, make_practice, make_snapshot
-from support.printed_paper import photo
+from support.paper.factories_paper import (
+    AS_OF,
+    make_consent,
+    make_practice,
+    make_snapshot,
+)
+from support.paper.printed_paper import photo
 
 
 def draft_with(*practices):

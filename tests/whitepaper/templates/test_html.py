@@ -22,9 +22,14 @@ from templates.whitepaper.documents.sanitised_html import (
     render_handwritten,
 )
 
-from support.factories_paper import AS_OF, make_practice, make_section, make_snapshot
-from support.paper_readers import Page, collapse_spaces, our_page
-from support.printed_paper import SQUARE
+from support.paper.factories_paper import (
+    AS_OF,
+    make_practice,
+    make_section,
+    make_snapshot,
+)
+from support.paper.paper_readers import Page, collapse_spaces, our_page
+from support.paper.printed_paper import SQUARE
 
 CASES = [
     f"#### P-{n}: A {{#p-{n}}}\n\nSee [it].\n\n" for n in range(PRACTICES_PER_BATCH + 2)

@@ -15,15 +15,15 @@ from bot.services.whitepaper import editions as whitepaper
 from bot.services.whitepaper import publishing
 from templates.whitepaper import checks
 from templates.whitepaper.documents import drafts as documents
-from templates.whitepaper.documents import figures
+from templates.whitepaper.documents.graphics import figures
 from templates.whitepaper.documents.pages import parse_html, render_html
 from templates.whitepaper.documents.pdf import render_pdf
-from templates.whitepaper.documents.word import render_docx
+from templates.whitepaper.documents.word_export.word import render_docx
 
-from support.corrected_paper import NIGHT_LINE, seed_records
-from support.factories_paper import AS_OF, make_practice, make_snapshot
-from support.printed_paper import paper, photo
-from support.word_editor import WordEditor, reimport_word
+from support.paper.corrected_paper import NIGHT_LINE, seed_records
+from support.paper.factories_paper import AS_OF, make_practice, make_snapshot
+from support.paper.printed_paper import paper, photo
+from support.paper.word_editor import WordEditor, reimport_word
 
 FIGURES = [f"{123_456_789 + column:,}.00" for column in range(11)]
 WIDE_TABLE = (

@@ -6,15 +6,15 @@ import pytest
 
 from bot.domain.whitepaper import EditionState
 from bot.domain.whitepaper.assembly import assemble
-from bot.domain.whitepaper.checks import PaperProblem, check
-from bot.domain.whitepaper.markers import Region, split_regions
+from bot.domain.whitepaper.editors_check.checks import PaperProblem, check
+from bot.domain.whitepaper.markup.markers import Region, split_regions
 from bot.domain.whitepaper.models import SUMMARY
 from bot.domain.whitepaper.outline import DEFAULT_SECTIONS
 from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import publications, summaries
 
-from support.factories_paper import AS_OF, corpus_snapshot, make_recommendation
-from support.young_group import short_practice, young_group
+from support.paper.factories_paper import AS_OF, corpus_snapshot, make_recommendation
+from support.paper.young_group import short_practice, young_group
 
 OPENING = "Europe lacks buyers."
 CORRECTED = "Outpatient visits fell by 27% in the first year, across 390 patients."

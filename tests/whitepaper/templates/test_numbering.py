@@ -20,8 +20,8 @@ from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import publications
 from templates.whitepaper.documents.export import export
 
-from support.factories_paper import AS_OF
-from support.young_group import RECOMMENDATIONS, short_practice, young_group
+from support.paper.factories_paper import AS_OF
+from support.paper.young_group import RECOMMENDATIONS, short_practice, young_group
 
 ANALYSIS = "Compare P-3 with P-9 (R-5), at https://example.org/P-3."
 GROUP_NUMBER = re.compile(r"(?<!/)\b[PR]-\d")

@@ -17,14 +17,14 @@ from templates.whitepaper.documents import drafts as documents
 
 from support.factories import NOW
 from support.factories_matching import make_offer
-from support.factories_paper import (
+from support.paper.factories_paper import (
     AS_OF,
     THEMES,
     make_practice,
     make_section,
     make_snapshot,
 )
-from support.paper_readers import Page
+from support.paper.paper_readers import Page
 from support.paths import DATA
 
 GOLDEN = DATA / "golden"

@@ -10,10 +10,10 @@ from pypdf import PdfReader
 
 from templates.whitepaper.documents.pdf import render_pdf
 from templates.whitepaper.documents.sanitised_html import render_handwritten
-from templates.whitepaper.documents.word import render_docx
+from templates.whitepaper.documents.word_export.word import render_docx
 
-from support.factories_paper import load
-from support.pasted_readers import html_sections, paper_of, word_sections
+from support.paper.factories_paper import load
+from support.paper.pasted_readers import html_sections, paper_of, word_sections
 
 TEXTS = {
     case["name"]: (case["pasted"], "\n".join(case["shown"]))

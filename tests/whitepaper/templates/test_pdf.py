@@ -16,13 +16,13 @@ from bot.domain.common.errors import UnavailableError
 from templates.common import typesetter
 from templates.common.typesetter import GlyphReplacer, is_printable, transliterate
 from templates.whitepaper.documents import pdf
-from templates.whitepaper.documents.nodes import NodeBuilder
 from templates.whitepaper.documents.pages import parse_html, render_content
 from templates.whitepaper.documents.pdf import render_pdf
+from templates.whitepaper.documents.typesetting.nodes import NodeBuilder
 
-from support.factories_paper import make_practice
 from support.hostile_texts import MORE_TEXTS, TEXTS
-from support.printed_paper import ANALYSIS, CYRILLIC, GREEK, LATIN, SQUARE, paper
+from support.paper.factories_paper import make_practice
+from support.paper.printed_paper import ANALYSIS, CYRILLIC, GREEK, LATIN, SQUARE, paper
 
 # Strings that would execute if they were interpreted as Typst.
 CODE = [

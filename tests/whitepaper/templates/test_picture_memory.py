@@ -9,7 +9,7 @@ from bot.memory import MemoryBudget
 from templates.common.typesetter import typeset
 from templates.whitepaper.documents.pages import render_content
 
-from support.photos import practice_photos
+from support.paper.photos import practice_photos
 
 
 def test_cached_page_keeps_no_picture():

@@ -7,8 +7,8 @@ from bot.domain.practices import PracticeLabel
 from bot.domain.practices.validation import is_slack_message
 from templates.whitepaper.documents import drafts as documents
 
-from support.factories_paper import AS_OF, make_practice, make_snapshot
-from support.paper_readers import our_page
+from support.paper.factories_paper import AS_OF, make_practice, make_snapshot
+from support.paper.paper_readers import our_page
 
 MESSAGE = "https://team.slack.com/archives/C012/p1700000000000100?thread_ts=1.2"
 

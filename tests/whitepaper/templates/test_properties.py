@@ -25,7 +25,7 @@ from bot.domain.whitepaper.prose import is_answer, repeats
 from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import pages
 
-from support.factories_paper import (
+from support.paper.factories_paper import (
     AS_OF,
     load,
     make_consent,
@@ -36,7 +36,7 @@ from support.factories_paper import (
     make_section,
     make_snapshot,
 )
-from support.paper_readers import READERS, collapse_spaces
+from support.paper.paper_readers import READERS, collapse_spaces
 
 BODIES = {
     "introduction": "Editors wrote *this*.[^1]\n\n[^1]: A note.\n",

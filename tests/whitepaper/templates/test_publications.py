@@ -18,8 +18,13 @@ from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import publications
 from templates.whitepaper.site import builder as site
 
-from support.factories_paper import AS_OF, corpus_snapshot, make_practice, make_snapshot
-from support.printed_paper import photo
+from support.paper.factories_paper import (
+    AS_OF,
+    corpus_snapshot,
+    make_practice,
+    make_snapshot,
+)
+from support.paper.printed_paper import photo
 
 WARD = Picture(name="p-1.jpg", alt="A <ward>", content=shrink_image(photo()))
 

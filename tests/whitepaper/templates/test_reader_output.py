@@ -22,15 +22,21 @@ from templates.whitepaper.documents.canvas import canvas_text
 from templates.whitepaper.documents.export import export, split_for_thread
 from templates.whitepaper.documents.pages import parse_html, render_content
 
-from support.factories_paper import (
+from support.paper.factories_paper import (
     AS_OF,
     make_consent,
     make_meeting,
     make_recommendation,
     make_section,
 )
-from support.paper_readers import Page
-from support.young_group import CLUSTERS, NAME, THEMES, short_practice, young_group
+from support.paper.paper_readers import Page
+from support.paper.young_group import (
+    CLUSTERS,
+    NAME,
+    THEMES,
+    short_practice,
+    young_group,
+)
 
 PLACEHOLDER = re.compile(r"To be written|\byet\b|no idea|n/a|\bgap\b|None|<!--")
 LONG_TITLE = "White paper of the Digital Health SIG"

@@ -18,7 +18,7 @@ from templates.whitepaper.documents.drafts import build_draft
 from templates.whitepaper.documents.slides import practices, recommendations
 from templates.whitepaper.site import builder
 
-from support.factories_paper import (
+from support.paper.factories_paper import (
     AS_OF,
     make_consent,
     make_practice,

@@ -6,7 +6,7 @@ from datetime import UTC, datetime
 
 import pytest
 
-from bot.domain.common.diff import diff_texts
+from bot.domain.common.comparing.diff import diff_texts
 from bot.domain.group.clusters import Cluster
 from bot.domain.whitepaper import Section, SectionMode, SectionState
 from bot.domain.whitepaper.comments import (

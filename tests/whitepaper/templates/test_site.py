@@ -13,13 +13,13 @@ from templates.practices.image_files import shrink_image
 from templates.whitepaper.documents.drafts import build_draft
 from templates.whitepaper.site import builder, published
 
-from support.factories_paper import (
+from support.paper.factories_paper import (
     AS_OF,
     make_practice,
     make_recommendation,
     make_snapshot,
 )
-from support.printed_paper import photo
+from support.paper.printed_paper import photo
 
 ADVICE = make_recommendation(
     7, title="Pay for outcomes", statement="First.\n\nSecond.", dissent="Too early."

@@ -17,7 +17,7 @@ from templates.whitepaper.documents.drafts import build_draft
 from templates.whitepaper.documents.slides import fitting, key_messages, layouts
 from templates.whitepaper.documents.slides.master import empty_deck
 
-from support.factories_paper import (
+from support.paper.factories_paper import (
     AS_OF,
     corpus_snapshot,
     default_paper,
@@ -26,7 +26,7 @@ from support.factories_paper import (
     make_section,
     make_snapshot,
 )
-from support.printed_paper import photo
+from support.paper.printed_paper import photo
 
 LONG = "Regions should pay. " * 140 + "But only after a trial."
 

@@ -19,8 +19,8 @@ from templates.whitepaper.documents import publications
 from templates.whitepaper.documents.drafts import build_draft
 from templates.whitepaper.documents.pdf import render_pdf
 
-from support.factories_paper import AS_OF, make_practice, make_snapshot
-from support.printed_paper import photo
+from support.paper.factories_paper import AS_OF, make_practice, make_snapshot
+from support.paper.printed_paper import photo
 
 HEAD = "---\ndate: 2026-01-05\nlayout: position\naccent: 123F73\ndesign: 2\n---\n\n"
 MARGIN = 66  # points, less what punctuation may overhang

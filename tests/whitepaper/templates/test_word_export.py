@@ -12,13 +12,13 @@ from docx.oxml.ns import qn
 from lxml import etree
 
 from bot.domain.common.errors import UnavailableError
-from templates.whitepaper.documents import word
-from templates.whitepaper.documents.word import render_docx
-from templates.whitepaper.documents.word_markup import WordWriter
+from templates.whitepaper.documents.word_export import word
+from templates.whitepaper.documents.word_export.word import render_docx
+from templates.whitepaper.documents.word_export.word_markup import WordWriter
 
-from support.factories_paper import make_practice
 from support.hostile_texts import MORE_TEXTS, TEXTS
-from support.printed_paper import CYRILLIC, GREEK, LATIN, SQUARE, paper
+from support.paper.factories_paper import make_practice
+from support.paper.printed_paper import CYRILLIC, GREEK, LATIN, SQUARE, paper
 
 
 @pytest.fixture(scope="module")

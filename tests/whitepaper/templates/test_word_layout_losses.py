@@ -7,14 +7,14 @@ import pytest
 from docx.shared import Mm
 
 from bot.domain.practices.images import Picture, pasted_name
-from bot.domain.whitepaper.reimport import LossKind
+from bot.domain.whitepaper.paper_import.reimport import LossKind
 from bot.paper_import.manuscript import from_word
 from templates.practices.image_files import shrink_image
-from templates.whitepaper.documents.word import render_docx
+from templates.whitepaper.documents.word_export.word import render_docx
 
-from support import word_builder as w
-from support.printed_paper import SQUARE, paper, photo
-from support.word_editor import reimport_word
+from support.paper import word_builder as w
+from support.paper.printed_paper import SQUARE, paper, photo
+from support.paper.word_editor import reimport_word
 
 PHOTO = photo((400, 400))  # printed 100 mm wide
 

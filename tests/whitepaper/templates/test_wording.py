@@ -10,8 +10,8 @@ from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents import publications, words
 
 from support.factories import make_content
-from support.factories_paper import AS_OF
-from support.young_group import short_practice, young_group
+from support.paper.factories_paper import AS_OF
+from support.paper.young_group import short_practice, young_group
 
 RESULT = "Waiting times fell by 30%."
 DESCRIPTION = f"Nurses triage referrals by video. {RESULT} Two clinics take part."

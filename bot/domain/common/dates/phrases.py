@@ -23,7 +23,7 @@ from bot.domain.common.dates.days import (
 )
 from bot.domain.common.dates.tokeniser import tokenise
 from bot.domain.common.dates.tokens import Token, TokenKind, encode, grammar, kind_set
-from bot.domain.common.emoji import PICTOGRAPHS
+from bot.domain.common.pasting.emoji import PICTOGRAPHS
 
 _PHRASE = grammar("""
     (?P<lead>

@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from enum import StrEnum
 from typing import Any
 
-from bot.domain.common import emoji
+from bot.domain.common.pasting import emoji
 from bot.domain.common.text import clean
 
 # Slack's editor allows up to eight levels of list indentation.

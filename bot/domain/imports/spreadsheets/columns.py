@@ -4,8 +4,9 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from typing import NamedTuple
 
-from bot.domain.common import country_names, money, names
+from bot.domain.common import money, names
 from bot.domain.common.dates import times
+from bot.domain.common.places import country_names
 from bot.domain.common.records import LabelledEnum
 from bot.domain.imports.spreadsheets.headings import STATES, meanings, normalise_heading
 from bot.domain.imports.spreadsheets.markup import label_and_link, split_struck

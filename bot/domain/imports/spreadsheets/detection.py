@@ -9,12 +9,12 @@ from functools import cached_property
 from itertools import pairwise
 from typing import NamedTuple
 
-from bot.domain.common import tables
 from bot.domain.common.dates import cells
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.common.tables import remove_formula_guard
+from bot.domain.common.files import tables
+from bot.domain.common.files.tables import remove_formula_guard
+from bot.domain.common.pasting.wrapped_links import unwrap_links
 from bot.domain.common.text import normalise, shorten
-from bot.domain.common.wrapped_links import unwrap_links
 from bot.domain.imports.spreadsheets.columns import (
     FIELDS,
     ColumnMapping,

@@ -10,7 +10,7 @@ from collections.abc import Mapping
 from functools import cache, lru_cache
 
 from bot.domain.actions import ActionStatus
-from bot.domain.common.diff import similarities
+from bot.domain.common.comparing.diff import similarities
 from bot.domain.common.folding import fold
 
 _VOCABULARY = """

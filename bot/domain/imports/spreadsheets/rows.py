@@ -10,13 +10,14 @@ from datetime import date, time
 from dateutil.relativedelta import relativedelta
 
 from bot.domain.actions import ActionStatus
-from bot.domain.common import country_names, dates
+from bot.domain.common import dates
 from bot.domain.common.dates import cells
 from bot.domain.common.dates.times import read_times
 from bot.domain.common.dates.tokeniser import tokenise
 from bot.domain.common.dates.tokens import TokenKind
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.common.file_positions import FilePosition, RawAnswer
+from bot.domain.common.files.file_positions import FilePosition, RawAnswer
+from bot.domain.common.places import country_names
 from bot.domain.common.text import normalise_line, shorten
 from bot.domain.imports.spreadsheets.columns import (
     EXTRA_PREFIX,

@@ -9,7 +9,7 @@ from itertools import islice
 from bot.domain.actions.numbers import format_numbers, listed_numbers
 from bot.domain.common import dates
 from bot.domain.common.folding import fold_aligned
-from bot.domain.common.person_names import MAX_NAME
+from bot.domain.common.personal_data.person_names import MAX_NAME
 from bot.domain.minutes.notes import statuses, vocabulary
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, MAX_ITEMS, ProposedAction
 from bot.domain.minutes.notes.people import (

@@ -6,7 +6,7 @@ from dataclasses import replace
 from itertools import chain, islice, pairwise, repeat
 
 from bot.domain.common.folding import fold_aligned
-from bot.domain.common.person_names import initials
+from bot.domain.common.personal_data.person_names import initials
 from bot.domain.minutes.notes import attendees, rolls, vocabulary
 from bot.domain.minutes.notes.attendees import (
     ADDRESS,

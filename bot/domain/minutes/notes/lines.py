@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 
-from bot.domain.common.emoji import PICTOGRAPHS
+from bot.domain.common.pasting.emoji import PICTOGRAPHS
 from bot.domain.common.text import clean_with_tabs
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.markup import strip_markup

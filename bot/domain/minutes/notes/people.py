@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterable
 
 from bot.domain.common.folding import fold_aligned
-from bot.domain.common.person_names import MAX_NAME, initials, name_words
+from bot.domain.common.personal_data.person_names import MAX_NAME, initials, name_words
 from bot.domain.group.owners import (
     OwnerIndex,
     means_everyone,

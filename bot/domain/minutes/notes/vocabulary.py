@@ -7,7 +7,7 @@ import re
 from functools import cache
 
 from bot.domain.common.folding import fold_aligned
-from bot.domain.common.person_names import PARTICLES
+from bot.domain.common.personal_data.person_names import PARTICLES
 from bot.domain.minutes.notes.phrases import any_of as _any
 from bot.domain.minutes.notes.phrases import set_of as _set
 

@@ -12,7 +12,7 @@ from itertools import takewhile
 from math import log
 from typing import NamedTuple
 
-from bot.domain.common.diff import count_typos, similarities
+from bot.domain.common.comparing.diff import count_typos, similarities
 from bot.domain.common.words import SearchQuery
 from bot.domain.overview.search.glossary import related_words
 

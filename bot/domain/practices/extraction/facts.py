@@ -9,10 +9,10 @@ from collections.abc import Iterator, Sequence
 from contextlib import suppress
 
 from bot.domain.common import money
-from bot.domain.common.contact_details import contact_details
 from bot.domain.common.dates import cells, parse_partial
-from bot.domain.common.documents import cells_of
+from bot.domain.common.files.documents import cells_of
 from bot.domain.common.folding import fold
+from bot.domain.common.personal_data.contact_details import contact_details
 from bot.domain.practices.content import Funding, PracticeContent
 from bot.domain.practices.extraction.outline import TextSection, as_text
 from bot.domain.practices.extraction.sentences import is_reference

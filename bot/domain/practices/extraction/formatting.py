@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 
-from bot.domain.common.documents import cells_of
+from bot.domain.common.files.documents import cells_of
 from bot.domain.common.rich_text import (
     BlockKind,
     RichBlock,

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import groupby, pairwise
 
-from bot.domain.common.documents import cells_of, row
+from bot.domain.common.files.documents import cells_of, row
 from bot.domain.common.text import clean_with_tabs
 from bot.domain.practices.extraction.vocabulary import topic_of, topic_of_subheading
 

@@ -6,8 +6,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from functools import cache
 from typing import NamedTuple
 
-from bot.domain.common import country_names, names
+from bot.domain.common import names
 from bot.domain.common.folding import fold
+from bot.domain.common.places import country_names
 from bot.domain.common.sentences import split
 from bot.domain.practices.content import FIELDS
 from bot.domain.practices.extraction import sentences

@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
-from bot.domain.common import country_names
 from bot.domain.common.folding import fold
+from bot.domain.common.places import country_names
 from bot.domain.common.sentences import split
 from bot.domain.common.text import normalise_line
 from bot.domain.practices.extraction.covers import is_byline, is_name

@@ -6,9 +6,10 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Any
 
-from bot.domain.common import country_names, languages, money, names
-from bot.domain.common.encodings import EncodingCandidate
-from bot.domain.common.file_positions import FilePosition, FileProblem, RawAnswer
+from bot.domain.common import money, names
+from bot.domain.common.files.encodings import EncodingCandidate
+from bot.domain.common.files.file_positions import FilePosition, FileProblem, RawAnswer
+from bot.domain.common.places import country_names, languages
 from bot.domain.common.records import EnumField, IntegerField
 from bot.domain.common.text import normalise, normalise_line
 from bot.domain.practices import former_wording

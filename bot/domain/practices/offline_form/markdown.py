@@ -14,7 +14,7 @@ from dataclasses import dataclass, field
 from functools import lru_cache
 
 from bot.domain.common import names
-from bot.domain.common.file_positions import FilePosition, FileProblem, RawAnswer
+from bot.domain.common.files.file_positions import FilePosition, FileProblem, RawAnswer
 from bot.domain.common.text import normalise_line
 from bot.domain.practices import former_wording
 from bot.domain.practices.offline_form.answers import (

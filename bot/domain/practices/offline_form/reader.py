@@ -4,10 +4,10 @@ import hashlib
 from collections.abc import Sequence
 from itertools import chain
 
-from bot.domain.common.encodings import CODE_PAGES, decode
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.common.file_positions import FilePosition, FileProblem
-from bot.domain.common.wrapped_links import unwrap_links
+from bot.domain.common.files.encodings import CODE_PAGES, decode
+from bot.domain.common.files.file_positions import FilePosition, FileProblem
+from bot.domain.common.pasting.wrapped_links import unwrap_links
 from bot.domain.practices.offline_form import markdown, table
 from bot.domain.practices.offline_form.answers import (
     FormQuestion,

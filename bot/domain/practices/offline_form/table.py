@@ -6,9 +6,10 @@ The columns may be in any order, and those that are not answers may be missing.
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 
-from bot.domain.common import names, tables
-from bot.domain.common.file_positions import FilePosition, FileProblem, RawAnswer
-from bot.domain.common.tables import DelimitedTable
+from bot.domain.common import names
+from bot.domain.common.files import tables
+from bot.domain.common.files.file_positions import FilePosition, FileProblem, RawAnswer
+from bot.domain.common.files.tables import DelimitedTable
 from bot.domain.common.text import normalise_line
 from bot.domain.practices.offline_form.answers import (
     MAX_PRACTICES,

@@ -4,11 +4,11 @@ from dataclasses import dataclass, replace
 
 from sqlmodel import Session
 
-from bot.domain.common import privacy
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import InvalidInputError, NotAllowedError
 from bot.domain.common.form_input import FormValues
 from bot.domain.common.permissions import Actor, Role
+from bot.domain.common.personal_data import privacy
 from bot.domain.group import members as member_rules
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.models import Membership, Person, PersonState, Sig

@@ -4,9 +4,9 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from datetime import date, datetime, time
 
-from bot.domain.common import zones
 from bot.domain.common.errors import StaleVersionError
 from bot.domain.common.permissions import Permission
+from bot.domain.common.places import zones
 from bot.domain.common.text import shorten
 from bot.domain.meetings import Attendance, Meeting, MeetingStatus, MinutesStatus
 from bot.domain.meetings.models import MeetingFormat

@@ -10,7 +10,7 @@ from itertools import compress
 
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.permissions import Role
-from bot.domain.common.privacy import REDACTED, PersonIdentifiers
+from bot.domain.common.personal_data.privacy import REDACTED, PersonIdentifiers
 from bot.domain.common.text import clean_with_tabs
 from bot.domain.group.owners import OwnerIndex
 from bot.domain.meetings import Attendance, Meeting, MinutesStatus

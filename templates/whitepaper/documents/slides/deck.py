@@ -9,14 +9,14 @@ from importlib.util import find_spec
 from itertools import groupby
 
 from bot.domain.common.errors import NotFoundError, NotInstalledError
-from bot.domain.common.html_tree import HtmlElement
+from bot.domain.common.files.html_tree import HtmlElement
 from bot.domain.practices.images import LOGO, Picture
 from bot.domain.whitepaper import Section, colours, prose
 from bot.domain.whitepaper.document import CaseBox, Document
 from bot.domain.whitepaper.editions import key_message_sections
 from templates.common import words as wording
 from templates.whitepaper.documents import summaries, words
-from templates.whitepaper.documents.locator_map import locator
+from templates.whitepaper.documents.graphics.locator_map import locator
 from templates.whitepaper.documents.slides import (
     key_messages,
     layouts,

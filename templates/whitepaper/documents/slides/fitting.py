@@ -13,7 +13,7 @@ from templates.whitepaper.documents.slides.layouts import (
     Paragraph,
     Style,
 )
-from templates.whitepaper.documents.text_widths import count_lines
+from templates.whitepaper.documents.typesetting.text_widths import count_lines
 
 _MIN_SIZE = 12
 _COMFORTABLE_SCALE = 0.9

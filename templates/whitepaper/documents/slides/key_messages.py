@@ -4,7 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 
-from bot.domain.common.html_tree import HtmlElement
+from bot.domain.common.files.html_tree import HtmlElement
 from bot.domain.common.text import normalise_line
 from bot.domain.whitepaper.prose import SPELLED_NUMBER, sentences
 from templates.whitepaper.documents.pages import parse_html

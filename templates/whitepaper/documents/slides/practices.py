@@ -6,10 +6,11 @@ from itertools import islice
 from bot.domain.practices.content import FORMATTABLE, LABELS
 from bot.domain.practices.images import Picture, image_name
 from bot.domain.practices.texts import readable_text
-from bot.domain.whitepaper import colours, highlights, prose
+from bot.domain.whitepaper import colours, prose
+from bot.domain.whitepaper.automatic_text import highlights
 from bot.domain.whitepaper.document import CaseBox, Document
 from templates.whitepaper.documents import fact_sheets, words
-from templates.whitepaper.documents.locator_map import locator
+from templates.whitepaper.documents.graphics.locator_map import locator
 from templates.whitepaper.documents.slides import layouts
 from templates.whitepaper.documents.slides.fitting import (
     best_scale,

@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Sequence
 
 from bot.domain.whitepaper import prose
+from bot.domain.whitepaper.automatic_text.highlights import whole_result
 from bot.domain.whitepaper.document import CaseBox, Document, PrintedRecommendation
-from bot.domain.whitepaper.highlights import whole_result
 from templates.common import words as wording
 from templates.whitepaper.documents import words
 from templates.whitepaper.documents.slides import layouts

@@ -4,7 +4,7 @@ import re
 
 from bot.domain.common.text import normalise_line
 from bot.domain.whitepaper.document import Document
-from bot.domain.whitepaper.titled_references import with_titles
+from bot.domain.whitepaper.markup.titled_references import with_titles
 from templates.whitepaper.documents.amounts import unbreakable
 from templates.whitepaper.documents.slides.layouts import Paragraph, Style
 

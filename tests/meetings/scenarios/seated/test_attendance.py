@@ -9,9 +9,9 @@ from storage.group import members
 from storage.meetings import attendance, rsvps
 from storage.meetings.rsvps import StoredRsvp
 
-from support.forms import messages_with
 from support.groups import TEAM
-from support.meeting_group import add_meeting, change, invite_guest, read
+from support.meetings.meeting_group import add_meeting, change, invite_guest, read
+from support.slack.forms import messages_with
 
 CHANNEL = "CSIG"
 

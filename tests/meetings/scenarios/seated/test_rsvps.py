@@ -15,10 +15,10 @@ from templates.common.messages import Post, section
 from templates.meetings import rsvps
 
 from support.clocks import tick
-from support.forms import messages_with
-from support.meeting_group import change, invite_guest
+from support.meetings.meeting_group import change, invite_guest
+from support.meetings.scenarios_meetings import run_command
 from support.processes import wait_for
-from support.scenarios_meetings import run_command
+from support.slack.forms import messages_with
 from who_may.checker import dump
 
 CHANNEL = "CSIG"

@@ -1,1 +1,1 @@
-from support.seated_fixtures import *  # noqa: F403
+from support.slack.seated_fixtures import *  # noqa: F403

@@ -10,9 +10,9 @@ from storage.group import sigs
 from templates.common import buttons
 from templates.common.messages import row
 
-from support.forms import messages_with
 from support.groups import TEAM, assign_role
-from support.meeting_group import add_meeting, invite_guest
+from support.meetings.meeting_group import add_meeting, invite_guest
+from support.slack.forms import messages_with
 
 CHANNEL = "CSIG"
 

@@ -17,10 +17,10 @@ from templates.overview.home import page
 
 from support.clocks import Clock, RunningClock
 from support.factories import NOW
-from support.forms import messages_with
 from support.groups import TEAM, assign_role
 from support.home_group import add_workload
-from support.meeting_group import add_meeting, seat_members
+from support.meetings.meeting_group import add_meeting, seat_members
+from support.slack.forms import messages_with
 
 CHANNEL = "CSIG"
 

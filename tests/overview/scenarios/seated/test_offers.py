@@ -2,7 +2,7 @@
 
 import pytest
 
-from support.forms import messages_with
+from support.slack.forms import messages_with
 
 
 def answer_to(slack, user, text):

@@ -8,8 +8,8 @@ import pytest
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.services.waiting.notifications import is_unwanted
 
-from support.forms import messages_with
-from support.meeting_group import add_meeting, change
+from support.meetings.meeting_group import add_meeting, change
+from support.slack.forms import messages_with
 
 CHANNEL = "CSIG"
 

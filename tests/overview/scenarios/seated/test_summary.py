@@ -8,9 +8,9 @@ from bot.services.group.members import Origin
 
 from support.clocks import Clock
 from support.factories import NOW
-from support.forms import messages_with
 from support.groups import TEAM, assign_role
 from support.home_group import add_workload
+from support.slack.forms import messages_with
 
 CHANNEL = "CSIG"
 MEETING = ["Agenda", "Attending", "Maybe", "Not attending", "Send a substitute"]

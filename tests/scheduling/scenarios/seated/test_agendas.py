@@ -12,8 +12,14 @@ from storage.actions import records as actions
 from storage.group import networks
 from storage.tables import AgendaItemRow
 
-from support.forms import fill, messages_with
-from support.meeting_group import add_items, add_meeting, change, invite_guest, read
+from support.meetings.meeting_group import (
+    add_items,
+    add_meeting,
+    change,
+    invite_guest,
+    read,
+)
+from support.slack.forms import fill, messages_with
 
 CHANNEL = "CSIG"
 

@@ -10,9 +10,9 @@ from bot.domain.meetings import AgendaState, MeetingStatus
 from bot.domain.meetings.agendas import accepted_items
 from storage.actions import records as actions
 
-from support.forms import messages_with
-from support.meeting_group import add_items, add_meeting, change, read
-from support.scenarios_meetings import run_command
+from support.meetings.meeting_group import add_items, add_meeting, change, read
+from support.meetings.scenarios_meetings import run_command
+from support.slack.forms import messages_with
 
 TOPICS = ["Welcome", "Review of actions", "Fees", "AOB"]
 AGENDA = "\n- ".join(["Agenda", *TOPICS])

@@ -10,10 +10,10 @@ from bot.domain.whitepaper.credit import Contributor, CreditRole
 from bot.services.whitepaper import comments, credit, sections
 from storage.whitepaper import credit as credit_rows
 
+from support.databases.stored import update, verbs
 from support.factories import NOW
 from support.groups import onboard
-from support.reminder_group import add_group
-from support.stored import update, verbs
+from support.meetings.reminder_group import add_group
 
 
 def write(group, user, body, key="analysis"):

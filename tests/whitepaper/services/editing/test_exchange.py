@@ -6,7 +6,7 @@ from bot.domain.whitepaper import SectionState
 from bot.services.whitepaper import outline, sections
 from storage.whitepaper import sections as section_rows
 
-from support.exchange_files import export_json, import_json
+from support.exchange.exchange_files import export_json, import_json
 
 
 @pytest.mark.slow

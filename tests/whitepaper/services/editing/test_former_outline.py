@@ -7,7 +7,7 @@ import pytest
 
 from bot.domain.common.permissions import Role
 from bot.domain.whitepaper import SectionMode
-from bot.domain.whitepaper.checks import PaperProblem
+from bot.domain.whitepaper.editors_check.checks import PaperProblem
 from bot.domain.whitepaper.outline import (
     DEFAULT_SECTIONS,
     FORMER_SECTIONS,
@@ -18,7 +18,7 @@ from bot.services.whitepaper import outline, publishing
 from bot.services.whitepaper.sections import ensure_paper
 from storage.whitepaper import papers as whitepaper
 
-from support.paper_group import PaperFixture
+from support.paper.paper_group import PaperFixture
 from support.people import Group
 
 STANDARD = [section.key for section in DEFAULT_SECTIONS]

@@ -7,7 +7,7 @@ import pytest
 
 from bot.domain.common.errors import ConvenorError
 from bot.domain.whitepaper import Section, SectionMode
-from bot.domain.whitepaper.markers import split_regions
+from bot.domain.whitepaper.markup.markers import split_regions
 from bot.services.whitepaper import comments, sections
 from bot.services.whitepaper import outline as outline_service
 from storage.whitepaper import papers as whitepaper
@@ -17,8 +17,8 @@ from templates.whitepaper import outline as outline_views
 from templates.whitepaper import sections as text_views
 from templates.whitepaper.documents import drafts as documents
 
-from support.factories_paper import AS_OF
 from support.hostile_texts import MORE_TEXTS, TEXTS
+from support.paper.factories_paper import AS_OF
 
 PINGS = ("<!channel", "<!here", "<!everyone", "<!subteam")
 

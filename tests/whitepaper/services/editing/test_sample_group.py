@@ -9,8 +9,8 @@ from bot.services.whitepaper import editions as whitepaper
 from templates.whitepaper.documents import drafts as documents
 from templates.whitepaper.documents.words import amount
 
-from support.factories_paper import load
 from support.groups import import_sample_group
+from support.paper.factories_paper import load
 
 EXPECTED = load("corpus.json")["expected"]
 AS_OF = date.fromisoformat(EXPECTED["as_of"])

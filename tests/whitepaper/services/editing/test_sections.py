@@ -14,8 +14,8 @@ from bot.domain.common.errors import (
     StaleVersionError,
 )
 from bot.domain.whitepaper.outline import OutlineTemplate
-from bot.services.whitepaper import imports as whitepaper_imports
 from bot.services.whitepaper import outline, sections
+from bot.services.whitepaper.paper_import import commands as whitepaper_imports
 from storage.whitepaper import sections as section_rows
 from templates.whitepaper import sections as section_views
 

@@ -1,0 +1,1 @@
+"""What uploaded files contain: encodings, documents, tables and JSON."""

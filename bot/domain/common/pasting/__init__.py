@@ -1,0 +1,1 @@
+"""Undoes what Slack and mail scanners do to people's text."""

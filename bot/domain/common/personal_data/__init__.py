@@ -1,0 +1,1 @@
+"""Retention, consent, and finding names and contact details in text."""

@@ -1,0 +1,1 @@
+"""Countries, regions, languages and time zones."""

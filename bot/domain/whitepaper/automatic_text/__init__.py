@@ -1,0 +1,1 @@
+"""Text that is composed from the records, and how it stays true after editing."""

@@ -1,0 +1,111 @@
+"""Keeps the unedited parts of a written analysis true, and adds nothing to it.
+
+As in the summary (``live_text.py``), checksums tell our wording from the editors'.
+"""
+
+import re
+from collections.abc import Collection, Mapping
+from dataclasses import dataclass, field
+
+from bot.domain.practices.difficulties import DIFFICULTY_KINDS
+from bot.domain.whitepaper.automatic_text.live_text import checksum
+
+_KINDS = {label.lower(): kind for kind, label in DIFFICULTY_KINDS.items()}
+_COUNT = (
+    r"\b[\w-]+ practices? (?:from [\w -]{1,40} )?reports? difficulties with "
+    rf"(?P<label>{'|'.join(_KINDS)}) \([^()\n]*\)\."
+)
+_CITATIONS = (
+    r"Recommendations? that cites? (?:one or more of )?th\w+ practices?: "
+    r".*?\(R-\d+\)\."
+)
+_SENTENCE = re.compile(f"(?:{_COUNT}|{_CITATIONS}) ?")
+_QUOTATION = re.compile(
+    r"(?P<bullet>[ \t]*(?:[-*+]|\d{1,2}[.)])[ \t]+|)[^\n]*?\b(?P<ref>P-\d+)\): [“\"]"
+)
+_HEADING = re.compile(r"(?m)^(?=#{1,6} )")
+_BLANK_LINES = re.compile(r"\n{3,}")
+
+
+@dataclass(frozen=True, slots=True, kw_only=True)
+class ObstacleText:
+    """Today's wording for one obstacle; ``quotations`` are list items by reference."""
+
+    count: str = ""
+    quotations: Mapping[str, str] = field(default_factory=dict)
+    citations: str = ""
+
+
+def refresh(
+    body: str,
+    known: Collection[str],
+    *,
+    today: Mapping[str, ObstacleText],
+    printed: Collection[str],
+) -> str:
+    """Update the unedited counts, quotations and recommendations of an analysis.
+
+    A listed quotation leaves the paper with its practice, even if it was edited.
+    """
+    update = _Update(known, today, printed)
+    text = "".join(map(update.subsection, _HEADING.split(body)))
+    return body if text == body else text.strip("\n")
+
+
+@dataclass(frozen=True, slots=True)
+class _Update:
+    known: Collection[str]
+    today: Mapping[str, ObstacleText]
+    printed: Collection[str]
+
+    def subsection(self, text: str) -> str:
+        heading = text.partition("\n")[0]
+        kind = _KINDS.get(heading.strip("# ").lower(), "")
+        lines = []
+        for line in text.split("\n"):
+            if count := re.search(_COUNT, line):
+                kind = _KINDS[count["label"]]
+            new = self._line(line, kind)
+            if new or not line:
+                lines.append(new)
+        updated = "\n".join(lines)
+        if updated == text:
+            return text
+        if heading.startswith("#") and updated.strip() == heading:
+            return ""
+        return _BLANK_LINES.sub("\n\n", updated)
+
+    def _line(self, line: str, kind: str) -> str:
+        quotation = _QUOTATION.match(line)
+        if quotation is None:
+            return _SENTENCE.sub(lambda match: self._sentence(match, kind), line)
+        bullet = quotation["bullet"]
+        ref = quotation["ref"]
+        if checksum(f"- {line.removeprefix(bullet)}") not in self.known:
+            return "" if bullet and ref not in self.printed else line
+        # An editor may have moved it, so it goes only if it has left this obstacle.
+        was_here = checksum(f"{kind} {ref}") in self.known
+        for other, text in self.today.items():
+            if ref in text.quotations and (other == kind or not was_here):
+                return bullet + text.quotations[ref].removeprefix("- ")
+        return ""
+
+    def _sentence(self, match: re.Match[str], kind: str) -> str:
+        old = match[0].rstrip()
+        kind = _KINDS.get(match["label"], kind)
+        if not kind or checksum(old) not in self.known:
+            return match[0]
+        text = self.today.get(kind, ObstacleText())
+        new = text.count if match["label"] else text.citations
+        return match[0].replace(old, new) if new else ""
+
+
+def checksums(today: Mapping[str, ObstacleText], shown: str) -> set[str]:
+    """Return the checksums of the automatic parts that are in the ``shown`` text."""
+    parts = []
+    for kind, text in today.items():
+        parts += [part for part in (text.count, text.citations) if part in shown]
+        for ref, line in text.quotations.items():
+            if line.removeprefix("- ") in shown:
+                parts += [line, f"{kind} {ref}"]
+    return {checksum(part) for part in parts if part}

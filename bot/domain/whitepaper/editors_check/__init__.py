@@ -1,0 +1,1 @@
+"""The editor's check: figures, quotations and prose that differ from the records."""

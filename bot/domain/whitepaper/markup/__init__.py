@@ -1,0 +1,1 @@
+"""The paper's Markdown: ids, footnotes, section markers and dialects."""

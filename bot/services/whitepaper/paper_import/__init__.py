@@ -1,0 +1,1 @@
+"""Use cases for importing a draft: preview, save, resolve conflicts and undo."""

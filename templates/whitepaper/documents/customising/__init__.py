@@ -1,0 +1,1 @@
+"""A group's own templates for the paper's automatic content."""

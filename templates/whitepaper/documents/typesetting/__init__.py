@@ -1,0 +1,1 @@
+"""What PDF and Word share: the paper as nodes, with tables fitted to the page."""

@@ -1,0 +1,1 @@
+"""Writes the paper as a Word file."""

@@ -1,0 +1,1 @@
+from support.slack.scenario_fixtures import *  # noqa: F403

@@ -1,0 +1,128 @@
+"""A group that meets monthly and keeps a running table of actions in its minutes."""
+
+from datetime import UTC, datetime, timedelta
+
+from bot.services.minutes import documents, live, moves, withdrawals
+from bot.services.minutes.notes import commands, drafts, revisions
+from storage.actions import records as action_rows
+from storage.meetings import decisions as decision_rows
+from templates.minutes import blank, document, preview
+
+from support.meetings.live_meeting import make_meeting_group
+from support.meetings.saved_notes import NAMES
+from support.meetings.scenarios_meetings import add_meeting_now
+
+HEADER = "## Open actions\n\n| No. | Action | Who | Due | Status |\n|--|--|--|--|--|\n"
+
+
+def table(*rows):
+    return HEADER + "".join(f"| {row} |\n" for row in rows)
+
+
+def start_of(number):
+    return datetime(2027, number, 12, 13, tzinfo=UTC)
+
+
+class MonthlyGroup:
+    """Meeting M-n is on the 12th of the nth month of 2027."""
+
+    def __init__(self, database, months=4):
+        self.database = database
+        self.group = make_meeting_group(database, meeting=False)
+        for number in range(1, months + 1):
+            add_meeting_now(database, self.group.sig.id, start_of(number))
+        self.after(1)
+
+    def after(self, number):
+        """Go to the day after a meeting."""
+        self.group.moment = start_of(number) + timedelta(days=1)
+
+    def do(self, use_case, who="chair", **arguments):
+        self.group.moment += timedelta(minutes=1)
+        return self.group.do(use_case, who, **arguments)
+
+    def preview(self, number, text, **options):
+        if number and self.group.moment < start_of(number):
+            self.after(number)
+        draft = self.do(drafts.parse, text=text, names=NAMES, held=number, **options)
+        return self.do(drafts.store, draft=draft)
+
+    def confirm(self, view, ticks=None):
+        token = view.draft.token
+        return self.do(
+            commands.save, token=token, ticks=ticks, compose=document.compose
+        )
+
+    def save(self, number, text, ticks=None):
+        """Save notes and return the text of their preview."""
+        view = self.preview(number, text)
+        self.confirm(view, ticks)
+        return shown(view)
+
+    def answer(self, view, index, number):
+        token = view.draft.token
+        return self.do(drafts.choose_link, token=token, index=index, number=number)
+
+    def edit_item(self, view, **changes):
+        """Change the first item of a preview."""
+        item = view.draft.items[0].outcome
+        values = {"text": item.text, "owners": item.owners, "due": str(item.due)}
+        token = view.draft.token
+        return self.do(drafts.edit_item, token=token, index=0, values=values | changes)
+
+    def template(self, number):
+        """Return a meeting's template as Markdown."""
+        template = self.do(documents.get_template, text=str(number))
+        return blank.markdown_file(template).content.decode()
+
+    def record(self, number):
+        return self.do(live.get_record, text=str(number))
+
+    def undo(self, number):
+        revision = self.record(number).revision
+        return self.do(withdrawals.undo, number=number, revision=revision)
+
+    def withdraw(self, number):
+        return self.do(withdrawals.withdraw, number=number)
+
+    def move(self, number, to, **values):
+        return self.do(
+            moves.move,
+            number=number,
+            revision=self.record(number).revision,
+            values={"meeting": str(to), **values},
+            names=NAMES,
+            compose=document.compose_markdown,
+        )
+
+    def edit(self, number, old, new):
+        """Edit the text of minutes, and return the preview of the effects, if any."""
+        record = self.record(number)
+        assert old in record.newest.body
+        self.group.number = number
+        body = record.newest.body.replace(old, new)
+        self.group.edit(body, revision=record.revision, takes_in=record.takes_in)
+        draft = self.do(
+            revisions.changes, number=number, names=NAMES, compose=document.compose
+        )
+        return draft and self.do(drafts.store, draft=draft)
+
+    def actions(self):
+        with self.database.read() as session:
+            return action_rows.all_actions(session, self.group.sig.id)
+
+    def statuses(self):
+        return [action.status for action in self.actions()]
+
+    def decisions(self):
+        with self.database.read() as session:
+            recorded = decision_rows.all_decisions(session, self.group.sig.id)
+        return [(each.meeting, each.decision.text) for each in recorded]
+
+
+def shown(view):
+    return str([block.to_dict() for block in preview.preview(view).blocks])
+
+
+def owner_of(action):
+    return NAMES.get((action.owner or "").rpartition(".")[2])
