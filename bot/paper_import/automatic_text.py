@@ -10,7 +10,7 @@ from bot.domain.common.comparing.diff import changed_ranges, pair_paragraphs
 from bot.domain.common.comparing.merging import merge
 from bot.domain.whitepaper import Snapshot
 from bot.domain.whitepaper.assembly import assemble
-from bot.domain.whitepaper.automatic_text import live_text, summary_edits
+from bot.domain.whitepaper.automatic_text import live_analysis, live_text, summary_edits
 from bot.domain.whitepaper.editions import editions_before
 from bot.domain.whitepaper.editors_check import edited_lines
 from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
@@ -19,7 +19,7 @@ from bot.domain.whitepaper.paper_import.reimport import GeneratedEdit
 from bot.domain.whitepaper.sections import FORM_LIMIT
 from bot.paper_import.sections import SectionText
 from templates.common.text import utf16_length
-from templates.whitepaper.documents import summaries
+from templates.whitepaper.documents import analysis, summaries
 from templates.whitepaper.documents.plain_text import plain_line
 
 _TOKEN = re.compile(r"\w+|\S")
@@ -80,6 +80,23 @@ def with_current_summary(
         printed=summaries.printed_summary(paper),
     )
     return _with_former_bases(text, refreshed)
+
+
+def with_current_analysis(text: SectionText, snapshot: Snapshot) -> SectionText:
+    """Return the first edit of the analysis as if it had been made in today's draft."""
+    shown = text.region.body
+    if text.region.key != ANALYSIS or not text.is_automatic or text.edited == shown:
+        return text
+    today = analysis.default_text(assemble(snapshot, as_of=date.max))
+    if today in {"", shown}:
+        return text
+    edited = live_analysis.rebased(text.edited, shown=shown, today=today)
+    return replace(text, region=replace(text.region, body=today), edited=edited)
+
+
+def analysis_checksums(snapshot: Snapshot) -> set[str]:
+    """Return what to remember of the analysis before an edit of it is saved."""
+    return analysis.checksums(assemble(snapshot, as_of=date.max))
 
 
 def _with_former_bases(original: SectionText, refreshed: SectionText) -> SectionText:

@@ -18,7 +18,11 @@ from bot.domain.whitepaper.paper_import.reimport import (
 )
 from bot.paper_import import sections as section_texts
 from bot.paper_import import structure
-from bot.paper_import.automatic_text import with_current_facts, with_current_summary
+from bot.paper_import.automatic_text import (
+    with_current_analysis,
+    with_current_facts,
+    with_current_summary,
+)
 from bot.paper_import.markdown_files import (
     MarkdownFile,
 )
@@ -70,6 +74,7 @@ class TextPlanner:
         texts = with_current_facts(texts, self._passages, self.versions.shortened)
         snapshot = self.versions.snapshot
         texts = [with_current_summary(t, snapshot, self.version) for t in texts]
+        texts = [with_current_analysis(text, snapshot) for text in texts]
         # An empty section always shows its default text, and the check says so.
         texts = [t for t in texts if t.edited.strip() or not t.region.has_default_text]
         stored = sections[UNPLACED].body if UNPLACED in sections else ""

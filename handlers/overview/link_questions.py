@@ -14,7 +14,7 @@ from bot.domain.practices import (
 )
 from bot.domain.practices.content import LESSON_FIELDS
 from bot.domain.practices.difficulties import DIFFICULTY_KINDS
-from bot.domain.practices.excerpts import EXCERPT_FIELDS
+from bot.domain.practices.excerpts import EXCERPT_FIELDS, REMOVED
 from bot.domain.practices.follow_ups import FollowUpQuestion, open_lessons
 from bot.domain.practices.offline_form.answers import parse_answers
 from bot.services import practices
@@ -36,12 +36,18 @@ def page(request: LinkRequest) -> WebPage:
         return _submit_practice(request)
     themes = request.run(practices.form_options).themes
     by_name = {q.name: q for q in offline_form_views.questions(themes)}
-    if saved := _unseen_answer(request, by_name["evidence"]):
+    saved = _saved_answer(request, by_name["evidence"])
+    if saved and request["version"] not in {"", str(saved.hidden["version"])}:
         return link_pages.answered_before(saved, request.values)
-    if request["name"] == link_pages.LESSONS:
-        return _save_lessons(request)
-    if request["name"] in FOLLOW_UP_FIELDS:
-        _answer(request, by_name[request["name"]])
+    try:
+        if request["name"] == link_pages.LESSONS:
+            return _save_lessons(request)
+        if request["name"] in FOLLOW_UP_FIELDS:
+            _answer(request, by_name[request["name"]])
+    except InvalidInputError as error:
+        if saved is None:
+            raise
+        return with_errors(saved, request, error)
     return _next_question(request, by_name)
 
 
@@ -63,16 +69,14 @@ def _linked_practice(request: LinkRequest) -> Practice:
     return request.run(practices.read, practice_id=request.link.record_id)
 
 
-def _unseen_answer(
+def _saved_answer(
     request: LinkRequest, result: offline_form.FormQuestion
 ) -> WebPage | None:
-    """Return a question's current page, if an outdated one would overwrite text."""
+    """Return a question's current page, if it has been answered before."""
     practice = _linked_practice(request)
     content = practice.content
-    if request["version"] in {"", str(practice.revision)}:
-        return None
-    has_lessons = content.difficulties or content.transfer
-    if request["name"] == link_pages.LESSONS and has_lessons:
+    is_answered = content.difficulties or content.transfer or not open_lessons(practice)
+    if request["name"] == link_pages.LESSONS and is_answered:
         return link_pages.lessons(practice)
     if request["name"] == result.name and content.evidence:
         asked = FollowUpQuestion(practice=practice, licence=request.caller.sig.licence)
@@ -100,12 +104,7 @@ def _save_lessons(request: LinkRequest) -> WebPage:
         "difficulty_kinds": tuple(kind for kind in DIFFICULTY_KINDS if kind in ticked),
         "transfer": request["transfer"],
     }
-    try:
-        _save_answer(request, changes)
-    except InvalidInputError as error:
-        return with_errors(
-            link_pages.lessons(_linked_practice(request)), request, error
-        )
+    _save_answer(request, changes)
     edit_url = request.url_of(LinkPurpose.EDIT, request.link.record_id)
     saved = task_pages.confirmation(edited_for_author(_linked_practice(request)))
     return replace(saved, links={edit_url: "Read or edit your practice"})
@@ -132,10 +131,12 @@ def _save_answer(request: LinkRequest, changes: Mapping[str, Any]) -> None:
     chosen = {
         name: request.ticked(sentence_menus.menu_name(name)) for name in EXCERPT_FIELDS
     }
+    removed = sentence_menus.read_removed({REMOVED: request[REMOVED]}, is_question=True)
+    values = PracticeFormValues(content=changes, chosen=chosen, removed=removed)
     request.run(
         follow_ups.answer,
         practice_id=request.link.record_id,
-        change=PracticeFormValues(content=changes, chosen=chosen).apply_to,
+        change=values.apply_to,
         needed=request.deps.reviews,
         is_about_lessons="difficulties" in changes,
     )

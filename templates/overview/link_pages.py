@@ -11,7 +11,7 @@ from bot.domain.practices import Practice, PracticeStatus, offline_form
 from bot.domain.practices.content import LABELS, PLACE_LABEL
 from bot.domain.practices.corrections import TEXT_FIELDS
 from bot.domain.practices.difficulties import DIFFICULTY_KINDS
-from bot.domain.practices.excerpts import EXCERPT_FIELDS, sentence_choices
+from bot.domain.practices.excerpts import EXCERPT_FIELDS, REMOVED, sentence_choices
 from bot.domain.practices.follow_ups import FollowUpQuestion
 from bot.domain.surveys import SurveyView
 from templates.email.upcoming import format_time
@@ -244,6 +244,7 @@ def question(
                 form_question.options if form_question.is_listed else None,
             ),
             *_sentences(follow_up.practice, form_question.name),
+            *_removed_input(follow_up.practice, form_question.name),
         ],
         hidden={"name": form_question.name, "version": follow_up.practice.revision},
     )
@@ -259,6 +260,7 @@ def lessons(practice: Practice, *, confirmation: str = "") -> WebPage:
         WebInput(kinds, LABELS[kinds], DIFFICULTY_KINDS, is_multiple=True),
         WebInput("transfer", LABELS["transfer"]),
         *_sentences(practice, "transfer"),
+        *_removed_input(practice, "difficulties", "transfer"),
     ]
     typed = {f"{kinds}:{kind}": "on" for kind in content.difficulty_kinds}
     typed |= {"difficulties": content.difficulties, "transfer": content.transfer}
@@ -278,9 +280,18 @@ def answered_before(page: WebPage, values: Mapping[str, str]) -> WebPage:
     wrote = ["You wrote:", *texts] if any(texts) else []
     problem = (
         "This has already been answered, so I haven't changed anything. The saved "
-        f"answer is below. {sentence_menus.SWAP_HINT}"
+        "answer is below, and you can change it there."
     )
     return replace(page, problem=problem, lines=wrote)
+
+
+def _removed_input(practice: Practice, *names: str) -> list[WebInput]:
+    texts = (
+        getattr(practice.content, name) for name in names if name in EXCERPT_FIELDS
+    )
+    label = sentence_menus.REMOVED_LABEL
+    choice = WebInput(REMOVED, label, sentence_menus.REMOVED_OPTIONS)
+    return [choice] if any(texts) else []
 
 
 def _sentences(practice: Practice, field: str) -> list[WebInput]:

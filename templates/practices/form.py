@@ -26,7 +26,12 @@ from bot.domain.practices.content import (
     STEP_2_FIELDS,
     Attribution,
 )
-from bot.domain.practices.excerpts import for_editing, with_chosen
+from bot.domain.practices.excerpts import (
+    RemovedText,
+    for_editing,
+    with_chosen,
+    with_removed,
+)
 from bot.domain.practices.reviews import WHOLE_PRACTICE
 from bot.domain.practices.texts import with_document
 from bot.domain.practices.validation import with_region, without_other_region
@@ -128,7 +133,7 @@ class PracticeFormValues:
     ``declared`` is set if the step asked for consent, and ``idea`` holds all answers of
     the short form. ``documents`` are the rich text values. ``region`` is the region as
     entered, or None if the step does not ask for it. ``chosen`` are the ids of
-    the description's sentences that were selected, by field, in a follow-up question.
+    the description's sentences that were selected, by field.
     """
 
     content: Mapping[str, Any] = field(default_factory=dict)
@@ -138,6 +143,7 @@ class PracticeFormValues:
     declared: Declaration | None = None
     idea: ShortFormAnswers | None = None
     chosen: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    removed: RemovedText = RemovedText.DELETE
 
     def apply_to(self, content: PracticeContent) -> PracticeContent:
         """Return ``content`` with the fields of this step replaced."""
@@ -150,7 +156,7 @@ class PracticeFormValues:
         content = replace(content, **self.content)
         for name, ids in self.chosen.items():
             content = with_chosen(content, name, ids, before=before)
-        content = for_editing(content)
+        content = for_editing(with_removed(content, self.removed, before=before))
         if self.region is not None:
             return with_region(content, self.region)
         return without_other_region(content)
@@ -283,6 +289,9 @@ def read_answers(
         cluster_id=int(values.get("cluster") or fields.NO_CLUSTER) or None,
         declared=declared,
         chosen=sentence_menus.read(values),
+        removed=sentence_menus.read_removed(
+            values, is_question=callback_id == QUESTION
+        ),
     )
 
 

@@ -1,6 +1,6 @@
 """Menus of a description's own sentences, so that nobody has to retype one."""
 
-from collections.abc import Collection, Iterable, Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from textwrap import wrap
 from typing import Any
 
@@ -13,15 +13,21 @@ from slack_sdk.models.blocks import (
 )
 
 from bot.domain.practices.content import PracticeContent
-from bot.domain.practices.excerpts import EXCERPT_FIELDS, sentence_choices
+from bot.domain.practices.excerpts import (
+    EXCERPT_FIELDS,
+    REMOVED,
+    RemovedText,
+    sentence_choices,
+)
 from templates.common import forms
 from templates.common.options import group_options, option
 
 LABEL = "Or move a sentence here from your text"
-SWAP_HINT = (
-    "To swap, clear the box and select another sentence. The text that you clear goes "
-    "back to the end of The approach."
-)
+REMOVED_LABEL = "If you remove or reword a sentence above"
+REMOVED_OPTIONS = {
+    RemovedText.KEEP.value: "Move the old sentence to the end of The approach",
+    RemovedText.DELETE.value: "Delete the old sentence",
+}
 _HINT = "It's moved, not copied. To reword it, save first and then edit your practice."
 _LINE_LENGTH = 70
 
@@ -51,14 +57,15 @@ def menu(
         option_groups=groups or None,
         initial_options=[options[key] for key in options if key in chosen] or None,
     )
-    hint = SWAP_HINT if getattr(content, field) else _HINT
-    return [forms.field(menu_name(field), LABEL, element, hint=hint)]
+    return [forms.field(menu_name(field), LABEL, element, hint=_HINT)]
 
 
 def with_menus(
-    blocks: Iterable[Block], content: PracticeContent, difficulty: str = ""
+    blocks: Sequence[Block], content: PracticeContent, difficulty: str = ""
 ) -> Iterator[Block]:
     """Follow each input that can take a sentence with its menu; either will do."""
+    names = [str(each.block_id) for each in blocks if each.block_id in EXCERPT_FIELDS]
+    has_text = any(getattr(content, name) for name in names)
     for block in blocks:
         yield block
         name = block.block_id or ""
@@ -66,6 +73,8 @@ def with_menus(
             menus = menu(name, content, [difficulty] if name == "difficulties" else [])
             block.optional = block.optional or bool(menus)
             yield from menus
+        if has_text and name == names[-1]:
+            yield forms.radios(REMOVED, REMOVED_LABEL, REMOVED_OPTIONS, None)
 
 
 def sentence_option(value: str, sentence: str) -> Option:
@@ -77,3 +86,13 @@ def sentence_option(value: str, sentence: str) -> Option:
 def read(values: Mapping[str, Any]) -> dict[str, tuple[str, ...]]:
     """Return the ids of the chosen sentences by field."""
     return {name: tuple(values.get(menu_name(name)) or ()) for name in EXCERPT_FIELDS}
+
+
+def read_removed(values: Mapping[str, Any], *, is_question: bool) -> RemovedText:
+    """Return what to do with removed sentences; plain editing simply deletes them."""
+    if values.get(REMOVED) in REMOVED_OPTIONS:
+        return RemovedText(values[REMOVED])
+    if REMOVED not in values:  # a question's boxes were empty when it was opened
+        return RemovedText.KEEP if is_question else RemovedText.DELETE
+    is_choosing = is_question or any(read(values).values())
+    return RemovedText.ASK if is_choosing else RemovedText.DELETE

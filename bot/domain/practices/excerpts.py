@@ -7,6 +7,7 @@ still hold copies, which are left out wherever a practice is shown.
 import re
 from collections.abc import Collection, Iterator
 from dataclasses import replace
+from enum import StrEnum
 from functools import lru_cache
 from itertools import islice
 
@@ -21,7 +22,7 @@ from bot.domain.common.rich_text import (
     to_plain_text,
 )
 from bot.domain.common.sentences import sentence_spans, split
-from bot.domain.common.text import digest
+from bot.domain.common.text import digest, shorten
 from bot.domain.practices.content import FORMATTABLE, LABELS, PracticeContent
 from bot.domain.practices.extraction.outline import sections_of
 from bot.domain.practices.extraction.vocabulary import has_extra_words
@@ -34,6 +35,10 @@ from bot.domain.practices.texts import (
 from bot.domain.practices.validation import LIMITS
 
 EXCERPT_FIELDS = ("evidence", "difficulties", "transfer")
+REMOVED = "removed_text"
+# A file's "Challenges" are filed as the problem, but may be its difficulties.
+_SOURCES = ("problem", "description")
+_QUOTE_LIMIT = 200
 _ID_DIGITS = 10
 # Three menus of this many must fit in a modal's 250 kB.
 _MAX_CHOICES = 200
@@ -41,11 +46,20 @@ _LIST_MARKER = re.compile(r"^(?:[-*•]|\d{1,2}\)) +")
 _CHANGED = "A sentence that you chose has been edited since. Please choose it again."
 
 
+class RemovedText(StrEnum):
+    """What happens to a sentence that is taken out of its field."""
+
+    ASK = ""
+    KEEP = "keep"
+    DELETE = "delete"
+
+
 def sentence_choices(content: PracticeContent, name: str) -> dict[str, str]:
     """Return the description's sentences that a field can take, by id."""
-    sentences = [*_sentences(document_of(without_excerpts(content), "description"))]
-    if len(sentences) == 1:  # the description must not be left empty
-        return {}
+    printed = without_excerpts(content)
+    sentences = [*_sentences(_blocks(printed, *_SOURCES))]
+    if len(_keys(printed, "description")) == 1:  # it must not be left empty
+        del sentences[-1:]
     fitting = (each for each in sentences if " " in each and len(each) <= LIMITS[name])
     return {_id(sentence): sentence for sentence in islice(fitting, _MAX_CHOICES)}
 
@@ -59,8 +73,6 @@ def with_chosen(
 ) -> PracticeContent:
     """Add sentences to a field, in the order in which they were ``before``.
 
-    If the field has been cleared for them, its former text goes to the description.
-
     Raises:
         InvalidInputError: One of them has been edited, or is in another field.
     """
@@ -71,13 +83,11 @@ def with_chosen(
             message = f"This sentence is already under “{LABELS[other]}”."
             raise InvalidInputError({name: message})
     # After a repeated submission, they have already moved.
-    sources = (*document_of(before, "description"), *document_of(before, name))
+    sources = _blocks(before, *_SOURCES, name)
     by_id = {_id(sentence): sentence for sentence in _sentences(sources)}
     if not by_id.keys() >= set(ids):
         raise InvalidInputError({name: _CHANGED})
     present = _keys(content, name)
-    if not present:
-        content = _with_returned(content, document_of(before, name))
     text = ""
     for sentence_id, sentence in by_id.items():
         if sentence_id in ids and _key(sentence) not in present:
@@ -93,10 +103,28 @@ def with_chosen(
     )
 
 
-def _with_returned(content: PracticeContent, text: RichDocument) -> PracticeContent:
-    described = _keys(content, "description")
-    returned = [_block_without(block, described) for block in text]
-    document = tidy([*document_of(content, "description"), *returned])
+def with_removed(
+    content: PracticeContent, choice: RemovedText, *, before: PracticeContent
+) -> PracticeContent:
+    """Deal with the sentences that a form has taken out of the excerpts' fields.
+
+    Only the author knows whether one was misplaced, or was wrong and has been reworded.
+
+    Raises:
+        InvalidInputError: There are some, and the author has yet to choose.
+    """
+    if choice is RemovedText.DELETE:
+        return content
+    kept = {
+        key for name in (*_SOURCES, *EXCERPT_FIELDS) for key in _keys(content, name)
+    }
+    blocks = filter(_is_prose, _blocks(before, *EXCERPT_FIELDS))
+    removed = tidy(_block_without(block, kept) for block in blocks)
+    if removed and choice is RemovedText.ASK:
+        text = shorten(to_plain_text(removed), _QUOTE_LIMIT)
+        message = f"You've removed or reworded “{text}” What should I do with it?"
+        raise InvalidInputError({REMOVED: message})
+    document = (*document_of(content, "description"), *removed)
     return with_document(content, "description", document)
 
 
@@ -106,10 +134,10 @@ def without_excerpts(content: PracticeContent) -> PracticeContent:
     return _without(content, keys) if keys else content
 
 
-def split_at_excerpts(content: PracticeContent) -> str:
-    """Return the description with a line break in place of each excerpt."""
-    text = readable_text(content, "description")
-    keys = _excerpt_keys(content)
+def split_at_excerpts(content: PracticeContent, name: str) -> str:
+    """Return a field's text with a line break in place of each copy of an excerpt."""
+    text = readable_text(content, name)
+    keys = _excerpt_keys(content) if name in _SOURCES else ()
     for sentence in split(text) if keys else ():
         if _key(sentence) in keys:
             text = text.replace(sentence, "\n")
@@ -137,7 +165,7 @@ def overflow(result: str, description: str) -> str:
 def _excerpt_keys(content: PracticeContent) -> frozenset[str]:
     """Return the keys of the excerpts, and of the headings that they leave empty."""
     text = readable_text(content, "description")
-    whole = _key(text)
+    whole = _key(readable_text(content, "problem") + text)
     keys = {
         key for name in EXCERPT_FIELDS for key in _keys(content, name) if key in whole
     }
@@ -173,6 +201,10 @@ def _keys(content: PracticeContent, name: str) -> set[str]:
     return set(map(_key, split(getattr(content, name))))
 
 
+def _blocks(content: PracticeContent, *names: str) -> RichDocument:
+    return tuple(block for name in names for block in document_of(content, name))
+
+
 def _is_prose(block: RichBlock) -> bool:
     return block.kind is not BlockKind.CODE and not table_of(block.text)
 
@@ -197,11 +229,13 @@ def _spans_between(block: RichBlock, start: int, end: int) -> Iterator[TextSpan]
 
 
 def _without(content: PracticeContent, keys: Collection[str]) -> PracticeContent:
-    blocks = (
-        _block_without(block, keys) if _is_prose(block) else block
-        for block in document_of(content, "description")
-    )
-    return with_document(content, "description", tidy(blocks))
+    for name in _SOURCES:
+        blocks = (
+            _block_without(block, keys) if _is_prose(block) else block
+            for block in document_of(content, name)
+        )
+        content = with_document(content, name, tidy(blocks))
+    return content
 
 
 def _block_without(block: RichBlock, keys: Collection[str]) -> RichBlock:

@@ -21,7 +21,7 @@ from bot.domain.group.models import Sig
 from bot.domain.whitepaper import Section, SectionMode, SectionState
 from bot.domain.whitepaper import outline as outlines
 from bot.domain.whitepaper.coverage import structure_warnings
-from bot.domain.whitepaper.models import SUMMARY, opening_key
+from bot.domain.whitepaper.models import ANALYSIS, SUMMARY, opening_key
 from bot.domain.whitepaper.outline import (
     DEFAULT_SECTIONS,
     OutlineTemplate,
@@ -41,7 +41,7 @@ from bot.domain.whitepaper.sections import (
     may_write,
     require_writable,
 )
-from bot.paper_import.automatic_text import summary_to_save
+from bot.paper_import.automatic_text import analysis_checksums, summary_to_save
 from bot.services.group.callers import Caller, require_permission
 from bot.services.group.unit_of_work import (
     P,
@@ -206,12 +206,15 @@ def write_revision(
 def record_edit(
     work: UnitOfWork, key: str, body: str, *, is_from_form: bool = False
 ) -> str:
-    """Record what an edit deletes from the printed summary; return the text to save."""
-    if key != SUMMARY or not body.strip():
+    """Record the automatic text that an edit starts from; return the text to save."""
+    if key not in {SUMMARY, ANALYSIS} or not body.strip():
         return body
     paper_id = ensure_paper(work.session, work.sig)
     snapshot = paper_rows.snapshot(work.session, work.sig.id, with_pictures=False)
-    body, known = summary_to_save(snapshot, body, is_from_form=is_from_form)
+    if key == ANALYSIS:
+        known = analysis_checksums(snapshot)
+    else:
+        body, known = summary_to_save(snapshot, body, is_from_form=is_from_form)
     automatic_text.add(work.session, paper_id, known)
     return body
 

@@ -63,3 +63,6 @@ def test_outdated_page_shows_the_saved_answer_instead_of_replacing_it(
 
     assert "Nurses left." in again.text
     assert load_practice(convenor).content.difficulties == "The grant ends."
+    assert "What should I do" in visit(link, do="send", **again.hidden).text
+    visit(link, do="send", **again.hidden, removed_text="keep")
+    assert load_practice(convenor).content.description.endswith("The grant ends.")

@@ -91,3 +91,12 @@ def test_sentence_can_be_chosen_for_only_one_field():
         with_chosen(
             replace(CONTENT, evidence=RESULT), "transfer", [result], before=CONTENT
         )
+
+
+def test_difficulty_can_be_taken_from_the_challenge():
+    content = PracticeContent(problem="Nurses are few.", description="We call them.")
+    ids = sentence_choices(content, "difficulties")
+
+    moved = without_excerpts(with_chosen(content, "difficulties", ids, before=content))
+
+    assert moved == replace(content, problem="", difficulties="Nurses are few.")

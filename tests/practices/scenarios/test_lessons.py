@@ -124,6 +124,9 @@ def test_corrected_choice_leaves_no_copy(slack, convenor, member):
     member.press(confirmation, "Add difficulty and advice")
     slack.wait_until(lambda: member.view is not None)
     member.fill({"difficulties": "The grant ends in June."})
+    member.submit()
+    assert "reworded “The grant ends in May.”" in str(member.view)
+    member.fill({"removed_text": "delete"})
 
     assert member.submit().errors == {}
 
@@ -149,6 +152,8 @@ def test_swapped_result_returns_to_the_description(slack, convenor, member):
     assert member.submit().errors == {}
     member.fill({"evidence": ""})
     choose(member, "evidence", "The grant")
+    member.submit()
+    member.fill({"removed_text": "keep"})
 
     assert member.submit().errors == {}
 

@@ -215,3 +215,17 @@ def test_second_copy_of_a_result_is_listed_as_not_imported(paper):
 
     assert not plan.records
     assert [edit.anchor for edit in plan.generated] == ["p-3"]
+
+
+def test_older_file_keeps_the_obstacles_that_were_added_since(paper):
+    word = open_word(paper)
+    word.append("Three practices from", " This worries us.")
+    set_kinds(paper, 5, "language")
+
+    assert not send(paper, word).generated
+
+    assert "with language (P-5, P-6)." in analysis(paper)
+    assert "Staffing" not in analysis(paper)
+    assert "with funding (P-3, P-4, P-6). This worries us." in analysis(paper)
+    withdraw(paper, 5)
+    assert "with language (P-6)." in analysis(paper)

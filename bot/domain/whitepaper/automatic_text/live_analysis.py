@@ -109,3 +109,21 @@ def checksums(today: Mapping[str, ObstacleText], shown: str) -> set[str]:
             if line.removeprefix("- ") in shown:
                 parts += [line, f"{kind} {ref}"]
     return {checksum(part) for part in parts if part}
+
+
+def rebased(edited: str, *, shown: str, today: str) -> str:
+    """Put the edited subsections of an older automatic analysis into today's.
+
+    If its headings were changed too, the editor's structure is kept as it is.
+    """
+    old = _subsections(shown)
+    new = _subsections(edited)
+    if [*old] != [*new] or len(new) != len(_HEADING.split(edited)):
+        return edited
+    changed = {heading: new[heading] for heading in new if new[heading] != old[heading]}
+    return "\n\n".join(filter(None, (_subsections(today) | changed).values()))
+
+
+def _subsections(text: str) -> dict[str, str]:
+    opening, *parts = map(str.strip, _HEADING.split(text))
+    return {"": opening} | {part.partition("\n")[0]: part for part in parts}

@@ -1,6 +1,5 @@
 """The obstacles that practices share, by the kinds of difficulty that people chose."""
 
-from collections import Counter
 from collections.abc import Collection, Iterable, Sequence
 from typing import NamedTuple
 
@@ -47,11 +46,11 @@ def unanswered(
 
     One practice with several obstacles does not show which of them is meant.
     """
-    reports = Counter(box.number for each in obstacles for box in each.boxes)
     answered = set()
     for numbers in evidence:
         for obstacle in obstacles:
-            cited = [box.number for box in obstacle.boxes if box.number in numbers]
-            if len(cited) > 1 or any(reports[number] == 1 for number in cited):
+            cited = [box for box in obstacle.boxes if box.number in numbers]
+            kinds = {kind for box in cited for kind in box.content.difficulty_kinds}
+            if len(cited) > 1 or len(kinds) == 1:
                 answered.add(obstacle.kind)
     return [obstacle for obstacle in obstacles if obstacle.kind not in answered]

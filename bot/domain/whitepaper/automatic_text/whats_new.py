@@ -9,7 +9,6 @@ from html import unescape
 
 from bot.domain.practices import Practice
 from bot.domain.practices.excerpts import split_at_excerpts
-from bot.domain.practices.texts import readable_text
 from bot.domain.whitepaper.changes import PartKind, parts
 from bot.domain.whitepaper.models import Edition, Snapshot
 from bot.domain.whitepaper.numbering import Numbering
@@ -103,11 +102,10 @@ def whats_new(snapshot: Snapshot, practices: Iterable[Practice]) -> WhatsNew | N
 def _texts(snapshot: Snapshot, practices: Iterable[Practice]) -> _Texts:
     texts = {}
     for practice in practices:
-        texts[practice.ref] = {
-            name: readable_text(practice.content, name) for name in _PRACTICE_FIELDS
-        }
         # Earlier releases printed the excerpts in place.
-        texts[practice.ref]["description"] = split_at_excerpts(practice.content)
+        texts[practice.ref] = {
+            name: split_at_excerpts(practice.content, name) for name in _PRACTICE_FIELDS
+        }
     for item in snapshot.printed_recommendations:
         texts[item.ref] = {"title": item.title, "statement": item.statement}
     return texts

@@ -251,7 +251,7 @@ def corrected_as_printed(
     content: PracticeContent, texts: Mapping[str, str]
 ) -> PracticeContent:
     """Correct a practice whose description the editor saw without its excerpts."""
-    if texts.keys().isdisjoint({"description", *EXCERPT_FIELDS}):
+    if texts.keys().isdisjoint({"problem", "description", *EXCERPT_FIELDS}):
         return corrected_content(content, texts)
     corrected = corrected_content(without_excerpts(content), texts)
     if corrected.description:
