@@ -87,10 +87,12 @@ def with_current_analysis(text: SectionText, snapshot: Snapshot) -> SectionText:
     shown = text.region.body
     if text.region.key != ANALYSIS or not text.is_automatic or text.edited == shown:
         return text
-    today = analysis.default_text(assemble(snapshot, as_of=date.max))
+    paper = assemble(snapshot, as_of=date.max)
+    today = analysis.default_text(paper)
     if today in {"", shown}:
         return text
     edited = live_analysis.rebased(text.edited, shown=shown, today=today)
+    edited = analysis.refreshed(paper, edited)
     return replace(text, region=replace(text.region, body=today), edited=edited)
 
 

@@ -199,10 +199,19 @@ class _Check:
                 yield from self._kept_wording(location, base, sent, following)
             if _word_changes(base, file) == _word_changes(current, following):
                 return
+            if following != current and self._is_automatic_analysis(anchor):
+                yield from _dropped_quotations(location, base, file, following)
+                return
             merged = merge_texts(*("\n".join(text) for text in (base, current, file)))
             expected = [*filter(None, merged.theirs.split("\n"))]
         for finding in _findings(location, current, expected, following):
             yield self._explained(finding, base, file, is_changed=current != base)
+
+    def _is_automatic_analysis(self, anchor: str) -> bool:
+        """Whether a part is merged by subsection, which keeps the editor's lines."""
+        part = self.current.by_anchor.get(anchor)
+        region = part.region if part else None
+        return bool(region and region.key == ANALYSIS and region.has_default_text)
 
     def _kept_wording(
         self, location: GeneratedEdit, base: _Lines, file: _Lines, following: _Lines
@@ -302,6 +311,15 @@ class _Check:
         anchors = [part.anchor for part in self.following.parts]
         at = anchors.index(anchor)
         return _location(self.following.parts[max(at - 1, 0)]).title
+
+
+def _dropped_quotations(
+    location: GeneratedEdit, base: _Lines, file: _Lines, following: _Lines
+) -> Iterator[GeneratedEdit]:
+    reason = "Its practice is no longer in the paper"
+    for line in file:
+        if line.startswith("• ") and line not in base and line not in following:
+            yield replace(location, after=line, reason=reason)
 
 
 def _level_of(part: Part) -> tuple[PartKind, list[str]]:

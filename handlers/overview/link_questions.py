@@ -14,12 +14,17 @@ from bot.domain.practices import (
 )
 from bot.domain.practices.content import LESSON_FIELDS
 from bot.domain.practices.difficulties import DIFFICULTY_KINDS
-from bot.domain.practices.excerpts import EXCERPT_FIELDS, REMOVED
+from bot.domain.practices.excerpts import EXCERPT_FIELDS
 from bot.domain.practices.follow_ups import FollowUpQuestion, open_lessons
 from bot.domain.practices.offline_form.answers import parse_answers
 from bot.services import practices
 from bot.services.practices import follow_ups
-from handlers.overview.link_requests import LinkRequest, required_text, with_errors
+from handlers.overview.link_requests import (
+    LinkRequest,
+    read_choices,
+    required_text,
+    with_errors,
+)
 from templates.overview import link_pages, task_pages
 from templates.overview.link_pages import NOTHING, WebPage
 from templates.practices import offline_form as offline_form_views
@@ -128,10 +133,7 @@ def _answer(request: LinkRequest, question: offline_form.FormQuestion) -> None:
 
 
 def _save_answer(request: LinkRequest, changes: Mapping[str, Any]) -> None:
-    chosen = {
-        name: request.ticked(sentence_menus.menu_name(name)) for name in EXCERPT_FIELDS
-    }
-    removed = sentence_menus.read_removed({REMOVED: request[REMOVED]}, is_question=True)
+    chosen, removed = read_choices(request, is_question=True)
     values = PracticeFormValues(content=changes, chosen=chosen, removed=removed)
     request.run(
         follow_ups.answer,

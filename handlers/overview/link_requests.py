@@ -7,12 +7,14 @@ from typing import ParamSpec, TypeVar
 
 from bot.domain.common.errors import InvalidInputError, NotFoundError
 from bot.domain.group.mailboxes import LinkPurpose, SignedLink
+from bot.domain.practices.excerpts import EXCERPT_FIELDS, REMOVED, RemovedText
 from bot.services.email import subscriptions as subscription_service
 from bot.services.group.callers import Caller
 from bot.services.group.unit_of_work import UseCase
 from bot.slack.deps import Deps
 from templates.email.messages import EmailLinks
 from templates.overview.link_pages import WebPage
+from templates.practices import sentence_menus
 
 P = ParamSpec("P")
 T = TypeVar("T")
@@ -75,3 +77,15 @@ def required_text(request: LinkRequest) -> str:
     if not request["text"].strip():
         raise InvalidInputError({"text": _EMPTY})
     return request["text"]
+
+
+def read_choices(
+    request: LinkRequest, *, is_question: bool
+) -> tuple[dict[str, tuple[str, ...]], RemovedText]:
+    """Return the ticked sentences by field, and what to do with removed ones."""
+    names = map(sentence_menus.menu_name, EXCERPT_FIELDS)
+    values = {name: request.ticked(name) for name in names} | {
+        REMOVED: request[REMOVED]
+    }
+    removed = sentence_menus.read_removed(values, is_question=is_question)
+    return sentence_menus.read(values), removed

@@ -2,11 +2,11 @@
 
 from collections.abc import Sequence
 from dataclasses import replace
-from functools import partial
 
 from bot.domain.common.errors import InvalidInputError, UnavailableError
 from bot.domain.meetings.decisions import VoteChoice
-from bot.domain.practices import Practice, page_form
+from bot.domain.practices import Practice, PracticeContent, page_form
+from bot.domain.practices.excerpts import with_choices
 from bot.domain.practices.offline_form import FormQuestion
 from bot.domain.recommendations.rounds import RoundReply, Stance
 from bot.domain.whitepaper.editions import ExportFormat
@@ -17,7 +17,7 @@ from bot.services.practices import corrections
 from bot.services.recommendations import commands as recommendation_commands
 from bot.services.recommendations import rounds
 from bot.services.whitepaper import publication_notices
-from handlers.overview.link_requests import LinkRequest
+from handlers.overview.link_requests import LinkRequest, read_choices
 from templates.actions import confirmations as action_confirmations
 from templates.overview import link_pages, task_pages
 from templates.overview.link_pages import SEND, WebPage
@@ -125,9 +125,12 @@ def edit(request: LinkRequest) -> WebPage:
 def _save_edit(
     request: LinkRequest, practice: Practice, questions: Sequence[FormQuestion]
 ) -> WebPage:
-    change = partial(
-        page_form.with_answers, questions=questions, answers=request.values
-    )
+    chosen, removed = read_choices(request, is_question=False)
+
+    def change(old: PracticeContent) -> PracticeContent:
+        typed = page_form.with_answers(old, questions=questions, answers=request.values)
+        return with_choices(typed, chosen, removed, before=old)
+
     warnings = request.run(
         practices.edit_warnings,
         practice_id=practice.id,

@@ -243,8 +243,8 @@ def question(
                 form_question.label,
                 form_question.options if form_question.is_listed else None,
             ),
-            *_sentences(follow_up.practice, form_question.name),
-            *_removed_input(follow_up.practice, form_question.name),
+            *sentence_input(follow_up.practice, form_question.name),
+            *removed_input(follow_up.practice, form_question.name),
         ],
         hidden={"name": form_question.name, "version": follow_up.practice.revision},
     )
@@ -256,11 +256,11 @@ def lessons(practice: Practice, *, confirmation: str = "") -> WebPage:
     kinds = "difficulty_kinds"
     inputs = [
         WebInput("difficulties", LABELS["difficulties"]),
-        *_sentences(practice, "difficulties"),
+        *sentence_input(practice, "difficulties"),
         WebInput(kinds, LABELS[kinds], DIFFICULTY_KINDS, is_multiple=True),
         WebInput("transfer", LABELS["transfer"]),
-        *_sentences(practice, "transfer"),
-        *_removed_input(practice, "difficulties", "transfer"),
+        *sentence_input(practice, "transfer"),
+        *removed_input(practice, "difficulties", "transfer"),
     ]
     typed = {f"{kinds}:{kind}": "on" for kind in content.difficulty_kinds}
     typed |= {"difficulties": content.difficulties, "transfer": content.transfer}
@@ -285,7 +285,7 @@ def answered_before(page: WebPage, values: Mapping[str, str]) -> WebPage:
     return replace(page, problem=problem, lines=wrote)
 
 
-def _removed_input(practice: Practice, *names: str) -> list[WebInput]:
+def removed_input(practice: Practice, *names: str) -> list[WebInput]:
     texts = (
         getattr(practice.content, name) for name in names if name in EXCERPT_FIELDS
     )
@@ -294,7 +294,7 @@ def _removed_input(practice: Practice, *names: str) -> list[WebInput]:
     return [choice] if any(texts) else []
 
 
-def _sentences(practice: Practice, field: str) -> list[WebInput]:
+def sentence_input(practice: Practice, field: str) -> list[WebInput]:
     if field not in EXCERPT_FIELDS:
         return []
     choices = sentence_choices(practice.content, field)

@@ -11,6 +11,7 @@ from bot.domain.decisions import DecisionView
 from bot.domain.meetings.decisions import VoteChoice
 from bot.domain.practices import Practice, PracticeStatus, page_form
 from bot.domain.practices.corrections import CorrectionView
+from bot.domain.practices.excerpts import EXCERPT_FIELDS
 from bot.domain.practices.models import EDITABLE
 from bot.domain.practices.offline_form.answers import AnswerKind, FormQuestion
 from bot.domain.recommendations.rounds import RecommendationView, Stance, fingerprint
@@ -19,7 +20,13 @@ from templates.actions import formatting as action_formatting
 from templates.common.messages import Post
 from templates.common.words import deadline, long_date
 from templates.email import plain_text
-from templates.overview.link_pages import SEND, WebInput, WebPage
+from templates.overview.link_pages import (
+    SEND,
+    WebInput,
+    WebPage,
+    removed_input,
+    sentence_input,
+)
 from templates.practices import corrections as correction_views
 from templates.recommendations import labels as recommendation_labels
 
@@ -143,11 +150,16 @@ def edit(
     ]
     if practice.status is PracticeStatus.CHANGES_REQUESTED and practice.reason:
         lines.append(f"Requested changes: {practice.reason}")
+    inputs = []
+    for question in questions:
+        inputs += [_input(question), *sentence_input(practice, question.name)]
+        if question.name == EXCERPT_FIELDS[-1]:
+            inputs += removed_input(practice, *EXCERPT_FIELDS)
     return WebPage(
         title,
         lines,
         {SEND: "Send", "ask_withdraw": "Withdraw this practice"},
-        [_input(question) for question in questions],
+        inputs,
         typed=answers,
         hidden={"version": practice.revision},
     )

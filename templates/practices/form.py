@@ -29,8 +29,7 @@ from bot.domain.practices.content import (
 from bot.domain.practices.excerpts import (
     RemovedText,
     for_editing,
-    with_chosen,
-    with_removed,
+    with_choices,
 )
 from bot.domain.practices.reviews import WHOLE_PRACTICE
 from bot.domain.practices.texts import with_document
@@ -154,9 +153,7 @@ class PracticeFormValues:
         for name, document in self.documents.items():
             content = with_document(content, name, document)
         content = replace(content, **self.content)
-        for name, ids in self.chosen.items():
-            content = with_chosen(content, name, ids, before=before)
-        content = for_editing(with_removed(content, self.removed, before=before))
+        content = with_choices(content, self.chosen, self.removed, before=before)
         if self.region is not None:
             return with_region(content, self.region)
         return without_other_region(content)

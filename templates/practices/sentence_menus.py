@@ -26,7 +26,7 @@ LABEL = "Or move a sentence here from your text"
 REMOVED_LABEL = "If you remove or reword a sentence above"
 REMOVED_OPTIONS = {
     RemovedText.KEEP.value: "Move the old sentence to the end of The approach",
-    RemovedText.DELETE.value: "Delete the old sentence",
+    RemovedText.DELETE.value: "Delete the old sentence, as in normal editing",
 }
 _HINT = "It's moved, not copied. To reword it, save first and then edit your practice."
 _LINE_LENGTH = 70

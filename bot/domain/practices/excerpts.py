@@ -5,7 +5,7 @@ still hold copies, which are left out wherever a practice is shown.
 """
 
 import re
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Mapping
 from dataclasses import replace
 from enum import StrEnum
 from functools import lru_cache
@@ -103,7 +103,20 @@ def with_chosen(
     )
 
 
-def with_removed(
+def with_choices(
+    content: PracticeContent,
+    chosen: Mapping[str, Collection[str]],
+    removed: RemovedText,
+    *,
+    before: PracticeContent,
+) -> PracticeContent:
+    """Apply a form's choices of sentences, by field, after its typed answers."""
+    for name, ids in chosen.items():
+        content = with_chosen(content, name, ids, before=before)
+    return for_editing(_with_removed(content, removed, before=before))
+
+
+def _with_removed(
     content: PracticeContent, choice: RemovedText, *, before: PracticeContent
 ) -> PracticeContent:
     """Deal with the sentences that a form has taken out of the excerpts' fields.

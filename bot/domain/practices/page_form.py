@@ -61,7 +61,7 @@ def with_answers(
             content = with_place(content, normalise_line(text))
         else:
             content = replace(content, **{question.name: _read(question, text)})
-    return for_editing(content)
+    return content
 
 
 def _read(question: FormQuestion, text: str) -> Any:

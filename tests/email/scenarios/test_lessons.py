@@ -66,3 +66,18 @@ def test_outdated_page_shows_the_saved_answer_instead_of_replacing_it(
     assert "What should I do" in visit(link, do="send", **again.hidden).text
     visit(link, do="send", **again.hidden, removed_text="keep")
     assert load_practice(convenor).content.description.endswith("The grant ends.")
+
+
+def test_edit_page_swaps_a_sentence(subscribed, convenor):
+    link, page = submit_practice(subscribed)
+    saved = visit(link, do="send", **page.hidden)
+    link = unescape(re.search(r'<a href="([^"]+)">Read or', saved.source)[1])
+    page = visit(link)
+    swap = page.hidden | ticks(page, evidence="The grant") | {"evidence": ""}
+
+    assert "What should I do" in visit(link, do="send", **swap).text
+    visit(link, do="send", removed_text="keep", **swap)
+
+    content = load_practice(convenor).content
+    assert content.evidence == "The grant ends."
+    assert content.description.endswith("Visits fell by 38 %.")

@@ -441,3 +441,9 @@ def test_extraction_loses_no_words_and_yields_valid_fields(text):
 
     assert words(text) <= words(repr(content))
     assert not (check_limits(content) | check_details(content)).keys() - {"description"}
+
+
+def test_destination_is_not_taken_for_the_place():
+    text = "Night pool\n\nWe can not find nurses, they go to Germany."
+
+    assert extract_practice(text).country is None

@@ -229,3 +229,17 @@ def test_older_file_keeps_the_obstacles_that_were_added_since(paper):
     assert "with funding (P-3, P-4, P-6). This worries us." in analysis(paper)
     withdraw(paper, 5)
     assert "with language (P-6)." in analysis(paper)
+
+
+def test_edited_subsection_of_an_older_file_gains_what_is_new(paper):
+    word = open_word(paper)
+    word.append("(Latvia, P-6): “Nobody", " (sic)")
+    word.append("(Brazil, P-5): “Nurses", " (our translation)")
+    paper.edit_in_slack(1, difficulties="Too dear.", difficulty_kinds=("funding",))
+    withdraw(paper, 5)
+
+    (lost,) = send(paper, word).generated
+
+    assert lost.after.endswith("funding was fine.” (our translation)")
+    assert "(sic)\n- *Night line" in analysis(paper)
+    assert "(R-1)" in analysis(paper)

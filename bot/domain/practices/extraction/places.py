@@ -135,7 +135,9 @@ def _mentions(
         if entry := next(filter(None, map(_look_up, spans)), None):
             name, country, is_place = entry
             is_location = _follows_preposition(words, index)
-            if is_location or not (is_prose and is_place):
+            # "Our nurses move to Germany" is not about a German practice.
+            is_elsewhere = is_place or before == "to"
+            if is_location or not (is_prose and is_elsewhere):
                 place = name if is_place else ""
                 yield _Mention(country, factor + 1 if is_location else factor, place)
             index += len(_WORD.findall(name))

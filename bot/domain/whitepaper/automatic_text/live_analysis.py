@@ -112,16 +112,46 @@ def checksums(today: Mapping[str, ObstacleText], shown: str) -> set[str]:
 
 
 def rebased(edited: str, *, shown: str, today: str) -> str:
-    """Put the edited subsections of an older automatic analysis into today's.
+    """Add to an edit of an older automatic analysis what that has gained since.
 
-    If its headings were changed too, the editor's structure is kept as it is.
+    Subsections take today's order, unless the editor has changed the headings.
     """
     old = _subsections(shown)
     new = _subsections(edited)
-    if [*old] != [*new] or len(new) != len(_HEADING.split(edited)):
+    current = _subsections(today)
+    if not edited.strip() or len(new) != len(_HEADING.split(edited)):
         return edited
-    changed = {heading: new[heading] for heading in new if new[heading] != old[heading]}
-    return "\n\n".join(filter(None, (_subsections(today) | changed).values()))
+    has_same_headings = [*old] == [*new]
+    merged = {}
+    for heading in (*current, *new) if has_same_headings else (*new, *current):
+        if new.get(heading) == old.get(heading):
+            merged[heading] = current.get(heading, "")
+        elif text := new.get(heading):
+            source = _original_heading(text, heading)
+            before = old.get(source, text)
+            merged[heading] = _with_new_lines(text, before, current.get(source, ""))
+    return "\n\n".join(filter(None, merged.values()))
+
+
+def _original_heading(subsection: str, heading: str) -> str:
+    count = re.search(_COUNT, subsection)
+    return f"### {count['label'].capitalize()}" if count else heading
+
+
+def _with_new_lines(edited: str, shown: str, today: str) -> str:
+    """Add the quotations and recommendations that a subsection did not have yet."""
+    lines = edited.split("\n")
+    for line in today.split("\n"):
+        quotation = _QUOTATION.match(line)
+        if quotation and f"{quotation['ref']}): " not in shown + edited:
+            items = [at for at, each in enumerate(lines) if _QUOTATION.match(each)]
+            if items:
+                lines.insert(items[-1] + 1, line)
+            else:
+                lines += ["", line]
+        elif re.match(_CITATIONS, line) and not re.search(_CITATIONS, shown + edited):
+            lines += ["", line]
+    return "\n".join(lines)
 
 
 def _subsections(text: str) -> dict[str, str]:
