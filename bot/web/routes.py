@@ -19,7 +19,6 @@ from starlette.routing import Route
 
 from bot import metrics
 from bot.domain.common.errors import NotSavedError
-from bot.domain.common.pasting.wrapped_links import unwrap_links
 from bot.services.overview import backups
 from bot.slack.deps import Deps
 from bot.web.middleware import SecurityMiddleware
@@ -140,8 +139,7 @@ async def _page(service: BotService, request: Request) -> Response:
         return PlainTextResponse(
             "Your text is too long. Please go back and shorten it.", 413
         )
-    pairs = parse_qsl(body.decode(errors="replace"), keep_blank_values=True)
-    fields = {name: unwrap_links(value) for name, value in pairs}
+    fields = dict(parse_qsl(body.decode(errors="replace"), keep_blank_values=True))
     # A mail program's unsubscribe button may post its field as multipart (RFC 8058).
     if request.headers.get("content-type", "").startswith("multipart/form-data"):
         is_one_click = b"List-Unsubscribe" in body and b"One-Click" in body

@@ -8,6 +8,7 @@ from dataclasses import replace
 from http import HTTPStatus
 
 from bot.domain.common.errors import ConvenorError, InvalidInputError, NotSavedError
+from bot.domain.common.pasting.wrapped_links import unwrap_links
 from bot.domain.common.permissions import Role
 from bot.domain.common.text import digest
 from bot.domain.group.mailboxes import LinkPurpose
@@ -34,6 +35,7 @@ _ZONE_CHANGED = (
 
 def page(deps: Deps, token: str, values: Mapping[str, str]) -> WebPage:
     """Return the page for a link; ``values`` holds the submitted form data, if any."""
+    values = {name: unwrap_links(value) for name, value in values.items()}
     try:
         link, caller = subscription_service.verify_link(*deps.db_and_clock, token)
         response = _render(LinkRequest(deps, link, caller, values))

@@ -140,6 +140,11 @@ def test_endless_wrapper_is_read_without_backtracking(part):
         (f"|{LINK}|{LINK}|", f"|{REPORT}|{REPORT}|"),
         (f"See {LINK.removeprefix('https://')}", f"See {REPORT}"),
         (safe_link("www.harbour.example/w"), "https://www.harbour.example/w"),
+        (LINK[1:], REPORT),
+        (LINK.replace("mirela.", "mirela. ").replace("harbour.", "harbour. "), REPORT),
+        (LINK.replace("&data", "\n> &data").replace("&sdata", "\n\n&sdata"), REPORT),
+        (LINK + LINK, f"{REPORT} {REPORT}"),
+        (LINK.replace(ENCODED, f"{REPORT}?x=1&y=2"), f"{REPORT}?x=1&y=2"),
         (f"{LINK}.We agree", f"{REPORT}. We agree"),
         (f"{LINK}and more", f"{REPORT} and more"),
         (f"https://www.google.com/url?q={ENCODED}&sa=D.It is", f"{REPORT}. It is"),
@@ -149,3 +154,11 @@ def test_endless_wrapper_is_read_without_backtracking(part):
 def test_whole_wrapper_is_replaced_and_nothing_else(text, expected):
     assert first_wrapper(text)
     assert unwrap_links(text) == expected
+
+
+@pytest.mark.parametrize("start", range(0, LINK.index("mirela"), 9))
+def test_link_that_is_cut_anywhere_is_unwrapped_or_reported(start):
+    for text in (LINK[start:], f"{LINK[:start]} {LINK[start:]}"):
+        stored = unwrap_links(text)
+
+        assert "mirela" not in stored or first_wrapper(stored)

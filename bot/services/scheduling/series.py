@@ -91,6 +91,14 @@ def end(
         return MeetingChange(meeting=meeting)  # a repeated submission
     if meeting.version != version:
         return MeetingChange(meeting=meeting, is_stale=True)
+    cancelled = _end_from(work, old, first, reason)
+    return MeetingChange(meeting=meeting, is_new=True, cancelled=tuple(cancelled))
+
+
+def _end_from(
+    work: UserUnitOfWork, old: Series, first: date, reason: str
+) -> list[Meeting]:
+    """End a series, and those that continue it after a rescheduling."""
     series_rows.change(work.session, replace(old, ends_on=first - timedelta(days=1)))
     cancelled = []
     for other in meeting_notifications.meetings_of(work, old):
@@ -102,11 +110,17 @@ def end(
                     work, reopened, reason=reason, announce=False
                 )
             )
-    notice = meeting_notifications.announce_series(work, old, MessageKind.SERIES_ENDED)
-    for target in cancelled:
-        meeting_notifications.announce_with_series(work, target, announcement=notice)
+    if cancelled or first != old.starts_on:  # or else it had been replaced as a whole
+        kind = MessageKind.SERIES_ENDED
+        notice = meeting_notifications.announce_series(work, old, kind)
+        for target in cancelled:
+            meeting_notifications.announce_with_series(
+                work, target, announcement=notice
+            )
     work.audit("ended", "meeting_series", old.id)
-    return MeetingChange(meeting=meeting, is_new=True, cancelled=tuple(cancelled))
+    for later in series_rows.of_group(work.session, work.sig.id, replaces_id=old.id):
+        cancelled += _end_from(work, later, later.starts_on, reason)
+    return cancelled
 
 
 def _plan(

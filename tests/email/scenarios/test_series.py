@@ -157,3 +157,14 @@ def test_invitation_says_how_to_reply(subscribed):
     text = text_of(subscribed.mails()[-1])
 
     assert re.search(r"Please reply with this link.*\n.*/answer/", text)
+
+
+def test_ending_a_series_also_ends_its_rescheduled_part(group):
+    first = schedule(group)[0]
+    change = {"number": 2, "scope": SeriesScope.FOLLOWING, "values": form(group, 95)}
+    seen = group.do(series.preview, **change).seen
+    group.do(series.save, seen=seen, nonce="m", **change)
+
+    ended = group.do(series.end, number=1, version=first.version, values=REASON)
+
+    assert {meeting.number for meeting in ended.cancelled} >= {1, 2, 3}

@@ -29,15 +29,24 @@ _WRAPPER = re.compile(
     r"(?<![.:!?*_~])",
     re.IGNORECASE,
 )
-_NO_SCHEME = re.compile(
-    r"(?<![\w./%-])(?<!//\n)(?=\w{1,20}\.safelinks\.[\w.]{1,40}/[\w/-]{0,40}\?)"
+# A Safe Link has a known start and end, so it can be mended whatever lies between.
+_SAFE_LINK = re.compile(
+    r"(?:(?:https?|t?t?ps|\bs)?:\s*//\s*|(?<![\w./%-]))"
+    r"(?P<host>[a-z]{3}\d\d\.safelinks\.[\w.]{1,40}/[\w/-]{0,40}\?)"
+    r"(?P<rest>(?:(?!safelinks)[^<]){0,3000}?&(?:amp;)?reserved=0)?(?P<next>(?=http))?"
 )
+_GAP = re.compile(r"\s[\s>]*")
+_MAX_SPACES = 3
+# What is left of a wrapper that is too damaged to read: it may hold an address.
+_REMNANT = re.compile(r"safelinks\.prot\S*|\bsdata=\S*|%7C[\w.+-]{1,64}%40\S*")
 # Words that follow a link without a space.
 _RUN_ON = re.compile(r"(?:(?<=reserved=0)|(?=[.!?][A-Z][a-z]*\Z))([.!?:]*)([\w-]+)\Z")
 # PDF files and plain emails break long links. Only these two have a known ending.
 _LINES = re.compile(r"https:\n?//\S{0,2000}+(?:\n(?:(?!https?:)\S)++){1,40}")
 _ENDING = re.compile("\n?".join("reserved=0") + r"|!![\w!\n-]{1,300}\$")
-_PARAMETER = re.compile(r"[?&](?:url|[uaq])=([^&]+)|cisco\.com/[^/]+/(.+)")
+_PARAMETER = re.compile(
+    r"[?&](?:url|[uaq])=(https?://.+?(?=&data=0)|[^&]+)|cisco\.com/[^/]+/(.+)"
+)
 _PROOFPOINT = re.compile(r"(?>[^?]+?/v3/__)(.+)__;([\w-]*)!")
 _CHECK_POINT = re.compile(r"(?>[^?]+?/___)([^*]+)___\.")
 _RUN_LENGTHS = f"{string.ascii_uppercase}{string.ascii_lowercase}{string.digits}-_"
@@ -49,7 +58,8 @@ _MAX_LAYERS = 5
 
 def unwrap_links(text: str) -> str:
     """Replace each wrapped link with its original, if the wrapper contains that."""
-    text = _with_schemes(text)
+    if ".safelinks." in text:
+        text = _SAFE_LINK.sub(_mended, text)
     if ":" not in text:
         return text
     text = _LINES.sub(_rejoined, text)
@@ -61,8 +71,8 @@ def unwrap_links(text: str) -> str:
 
 
 def first_wrapper(text: str) -> str:
-    """Return the first wrapped link in a text, or an empty string."""
-    match = _WRAPPER.search(_with_schemes(text))
+    """Return a text's first wrapped link or piece of one, or an empty string."""
+    match = _WRAPPER.search(text) or _REMNANT.search(text)
     return match[0] if match else ""
 
 
@@ -71,8 +81,12 @@ def is_wrapper(label: str) -> bool:
     return " " not in label and bool(_START.match(label))
 
 
-def _with_schemes(text: str) -> str:
-    return _NO_SCHEME.sub("https://", text) if ".safelinks." in text else text
+def _mended(match: re.Match[str]) -> str:
+    rest = match["rest"] or ""
+    if _GAP.findall(rest).count(" ") <= _MAX_SPACES:  # more would be prose
+        rest = _GAP.sub("", rest)
+    gap = " " if rest and match["next"] is not None else ""
+    return f"https://{match['host']}{rest}{gap}"
 
 
 def _rejoined(match: re.Match[str]) -> str:
