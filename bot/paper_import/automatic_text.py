@@ -83,17 +83,27 @@ def with_current_summary(
 
 
 def with_current_analysis(text: SectionText, snapshot: Snapshot) -> SectionText:
-    """Return the first edit of the analysis as if it had been made in today's draft."""
+    """Return an edit of the analysis as if it had been made in today's draft.
+
+    The obstacles change places, which a merge of words alone would mix up.
+    """
     shown = text.region.body
-    if text.region.key != ANALYSIS or not text.is_automatic or text.edited == shown:
+    section = text.section
+    is_edited = text.region.key == ANALYSIS and text.edited != shown
+    if not (section and is_edited and live_analysis.has_obstacles(shown)):
         return text
     paper = assemble(snapshot, as_of=date.max)
-    today = analysis.default_text(paper)
-    if today in {"", shown}:
+    today = summaries.printed_text(paper, section) or analysis.default_text(paper)
+    if today == shown or not live_analysis.has_obstacles(today):
         return text
-    edited = live_analysis.rebased(text.edited, shown=shown, today=today)
+    if text.is_automatic:
+        base = today
+        edited = live_analysis.rebased(text.edited, shown=shown, today=today)
+    else:
+        base, edited = live_analysis.aligned(text.edited, shown=shown, today=today)
+    region = replace(text.region, body=analysis.refreshed(paper, base))
     edited = analysis.refreshed(paper, edited)
-    return replace(text, region=replace(text.region, body=today), edited=edited)
+    return replace(text, region=region, edited=edited, printed=today)
 
 
 def analysis_checksums(snapshot: Snapshot) -> set[str]:

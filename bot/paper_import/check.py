@@ -15,12 +15,14 @@ from bot.domain.common.comparing.merging import merge_order, merge_texts, moved_
 from bot.domain.common.folding import letters_only
 from bot.domain.whitepaper import DRAFTING, Edition, Snapshot
 from bot.domain.whitepaper.assembly import assemble
+from bot.domain.whitepaper.automatic_text.live_analysis import has_obstacles
 from bot.domain.whitepaper.editions import Stamp, editions_before
 from bot.domain.whitepaper.former_layout import (
     without_layout_changes,
     without_new_facts,
 )
 from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
+from bot.domain.whitepaper.numbering import references_in
 from bot.domain.whitepaper.paper_import.record_fields import FACTS, FieldKey, RecordKey
 from bot.domain.whitepaper.paper_import.reimport import (
     UNPLACED,
@@ -196,10 +198,12 @@ class _Check:
                 yield replace(location, finding=Finding.KEPT)
                 # An edit that awaits approval is not something that others reversed.
                 sent = base if anchor in self.awaiting_approval else file
-                yield from self._kept_wording(location, base, sent, following)
+                kept = self._kept_wording(location, base, sent, following)
+                # A line that still reads as in the file is changed by this import.
+                yield from (each for each in kept if each.after not in current)
             if _word_changes(base, file) == _word_changes(current, following):
                 return
-            if following != current and self._is_automatic_analysis(anchor):
+            if following != current and self._lists_obstacles(anchor):
                 yield from _dropped_quotations(location, base, file, following)
                 return
             merged = merge_texts(*("\n".join(text) for text in (base, current, file)))
@@ -207,11 +211,11 @@ class _Check:
         for finding in _findings(location, current, expected, following):
             yield self._explained(finding, base, file, is_changed=current != base)
 
-    def _is_automatic_analysis(self, anchor: str) -> bool:
+    def _lists_obstacles(self, anchor: str) -> bool:
         """Whether a part is merged by subsection, which keeps the editor's lines."""
         part = self.current.by_anchor.get(anchor)
         region = part.region if part else None
-        return bool(region and region.key == ANALYSIS and region.has_default_text)
+        return bool(region and region.key == ANALYSIS and has_obstacles(region.body))
 
     def _kept_wording(
         self, location: GeneratedEdit, base: _Lines, file: _Lines, following: _Lines
@@ -317,8 +321,10 @@ def _dropped_quotations(
     location: GeneratedEdit, base: _Lines, file: _Lines, following: _Lines
 ) -> Iterator[GeneratedEdit]:
     reason = "Its practice is no longer in the paper"
+    cited = set(references_in("\n".join(following)))
     for line in file:
-        if line.startswith("• ") and line not in base and line not in following:
+        is_edited_item = line.startswith("• ") and line not in base
+        if is_edited_item and not cited.issuperset(references_in(line)):
             yield replace(location, after=line, reason=reason)
 
 

@@ -135,7 +135,7 @@ def _read_markdown_draft(
     upload = PaperUpload(plain=FileVersion(name=name, data=text.encode()))
     if base := import_bases.redacted_base(db, sig_id, text):
         erased = sandbox.run(find_erased, base.markdown, text, base.fingerprints)
-        return _without_erased(upload, erased, KnownNames())
+        return _without_added_names(_without_erased(upload, erased, KnownNames()), base)
     return upload
 
 
@@ -155,11 +155,23 @@ def _read_word_draft(
         names = replace(names, erased=erased.identifiers)
         # Compare again, so that the names alone do not count as edits.
         upload, pictures = compare(erased.exported_draft, names)
-        upload = _without_erased(upload, erased, names)
+        upload = _without_added_names(_without_erased(upload, erased, names), base)
         pictures = [replace(new, alt=erased.redact(new.alt)) for new in pictures]
     else:
         upload, pictures = compare(draft, names)
     image_service.save_all(db, sig_id, pictures)
+    return upload
+
+
+def _without_added_names(
+    upload: PaperUpload, base: import_bases.RedactedBase
+) -> PaperUpload:
+    """Remove the erased names that came with an earlier version of the file."""
+    for earlier in base.imported:
+        for version in (upload.tracked or upload.plain, *upload.suggested):
+            text = version.data.decode()
+            erased = sandbox.run(find_erased, earlier, text, base.fingerprints)
+            upload = _without_erased(upload, erased, KnownNames())
     return upload
 
 

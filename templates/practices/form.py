@@ -209,8 +209,7 @@ def step_2(
             block_id="step_2_actions",
         ),
     ]
-    if state.number:
-        blocks = [*sentence_menus.with_menus(blocks, content)]
+    blocks = [*sentence_menus.with_menus(blocks, content)]
     blocks = fields.with_remarks(blocks, context)
     submit = "Save" if state.number else "Submit"
     view = requirements.require_if(

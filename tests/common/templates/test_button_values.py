@@ -46,7 +46,7 @@ from templates.polls.messages import PollButton, PollPurposeOption
 from templates.practices import buttons as practice_buttons
 from templates.practices import corrections
 from templates.practices.buttons import PracticeTarget, UndoButton
-from templates.practices.follow_ups import QuestionButton
+from templates.practices.follow_ups import DifficultyChoice, QuestionButton
 from templates.practices.themes import SuggestionButton
 from templates.scheduling.agendas import AgendaButton, AgendaItemButton
 from templates.surveys.messages import SurveyButton
@@ -111,6 +111,7 @@ WRITTEN = [
     ("5:2:M-4", PollPurposeOption(poll_id=5, sig_id=2, meeting="M-4")),
     ("7:3:2", UndoButton(practice_id=7, version=3, sig_id=2)),
     ("7:2:evidence", QuestionButton(practice_id=7, sig_id=2, field="evidence")),
+    ("7:2:0a1b", DifficultyChoice(practice_id=7, sig_id=2, sentence="0a1b")),
     ("2:7:e-health", SuggestionButton(sig_id=2, practice_id=7, slug="e-health")),
     ("4:1:10", AgendaButton(number=4, offset=10)),
     ("6:3:10", AgendaItemButton(item_id=6, version=3, offset=10)),

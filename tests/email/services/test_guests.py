@@ -174,7 +174,7 @@ def test_reinvited_guest_gets_missed_invitations(group, sponsor, clusters, datab
         ("email", "a@b"),
         ("email", "a@b.eu\r\nBcc: c@d.eu"),
         ("email", "a b@c.eu"),
-        ("email", "<a@b.eu>"),
+        ("email", "<a@b.eu>, <c@d.eu>"),
         ("email", "a@b.eu, c@d.eu"),
         ("email", "é@b.eu"),
         ("email", ".a@b.eu"),

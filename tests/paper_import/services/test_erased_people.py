@@ -471,3 +471,15 @@ def test_chair_is_asked_about_a_record_that_the_name_was_copied_to(doubtful):
 
     assert settle(doubtful, remove=[0]) == {"Section “Outlook”": 1}
     assert settle(doubtful, remove=[0]) == {"Section “Outlook”": 1}
+
+
+def test_name_that_an_imported_file_added_stays_erased_when_it_is_resent(paper):
+    word = paper.word()
+    word.append("Our method.", f" {THANKS}")
+    paper.apply_import(upload(paper, word)[-1])
+    erase(paper)
+
+    previews = upload(paper, word)
+
+    assert "quistberg" not in str(previews).lower()
+    assert tables_with(paper) == []

@@ -243,3 +243,20 @@ def test_edited_subsection_of_an_older_file_gains_what_is_new(paper):
     assert lost.after.endswith("funding was fine.” (our translation)")
     assert "(sic)\n- *Night line" in analysis(paper)
     assert "(R-1)" in analysis(paper)
+
+
+def test_next_version_of_an_older_file_keeps_the_current_order(paper):
+    word = open_word(paper)
+    word.append("This section groups", " We discussed them.")
+    set_kinds(paper, 1, "staff")
+    withdraw(paper, 6)
+    send(paper, word)
+    word.append("Three practices from", " This worries us.")
+    word.append("(Estonia, P-3): “The grant", " (sic)")
+
+    assert not send(paper, word).generated
+
+    _, staffing, funding = analysis(paper).split("### ")
+    assert "(R-1)" in staffing
+    assert "funding (P-3, P-4). This worries us." in funding
+    assert "(sic)" in funding

@@ -111,6 +111,30 @@ def checksums(today: Mapping[str, ObstacleText], shown: str) -> set[str]:
     return {checksum(part) for part in parts if part}
 
 
+def has_obstacles(text: str) -> bool:
+    """Whether an analysis is the automatic one, or an edit of it."""
+    return bool(re.search(_COUNT, text))
+
+
+def aligned(edited: str, *, shown: str, today: str) -> tuple[str, str]:
+    """Return what was shown and its edit in today's order, ready for a merge."""
+    old = _subsections(shown)
+    new = _subsections(edited)
+    if [*old] != [*new] or len(new) != len(_HEADING.split(edited)):
+        return shown, edited
+    current = _subsections(today)
+    changed = [heading for heading in new if new[heading] != old[heading]]
+
+    def in_order(own: Mapping[str, str]) -> str:
+        parts = dict(current)
+        for heading in changed:
+            now = current.get(heading, "")
+            parts[heading] = _with_new_lines(own[heading], old[heading], now)
+        return "\n\n".join(filter(None, parts.values()))
+
+    return in_order(old), in_order(new)
+
+
 def rebased(edited: str, *, shown: str, today: str) -> str:
     """Add to an edit of an older automatic analysis what that has gained since.
 

@@ -40,10 +40,14 @@ _UNKNOWN_BASE = (
 
 
 class RedactedBase(NamedTuple):
-    """A draft from before an erasure, and the fingerprints to check its file with."""
+    """A draft from before an erasure, and the fingerprints to check its file with.
+
+    ``imported`` are its imported files in which editors had added an erased name.
+    """
 
     markdown: str
     fingerprints: NameFingerprints
+    imported: tuple[str, ...] = ()
 
 
 def find_base(
@@ -121,8 +125,20 @@ def redacted_base(db: Database, sig_id: int, file: str) -> RedactedBase | None:
             made = 0
         if made < erased or (not made and REDACTED in base.markdown):
             known = fingerprints.for_draft(session, sig_id, made)
-            return RedactedBase(base.markdown, known)
+            imported = _files_with_own_gaps(session, sig_id, base.markdown)
+            return RedactedBase(base.markdown, known, imported)
     return None
+
+
+def _files_with_own_gaps(session: Session, sig_id: int, draft: str) -> tuple[str, ...]:
+    snapshot = metadata_of(draft).get("snapshot", "")
+    files = edition_rows.applied_imports(session, sig_id, snapshot=snapshot)
+    lines = set(draft.split("\n"))
+    return tuple(
+        file.text
+        for file in files
+        if REDACTED in "".join(set(file.text.split("\n")) - lines)
+    )
 
 
 def erased_fingerprints(db: Database, sig_id: int) -> NameFingerprints:
