@@ -111,9 +111,8 @@ def series_email(
         lines += ["", "The series is ending. These meetings have been cancelled:"]
         lines += map(_date_line, dates.cancelled)
         lines += ["", normalise(dates.cancelled[0].cancelled_reason)]
-    elif dates.is_rescheduled:
+    elif first := dates.rescheduled_from:
         prefix = "New dates"
-        first = dates.meetings[0]
         change = f"The series has been rescheduled from {first.ref} onwards."
         lines += ["", normalise(f"{change} {first.note or ''}")]
     body = "\n".join([*lines, *_series_lines(dates)]) + "\n"

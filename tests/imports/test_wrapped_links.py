@@ -8,6 +8,7 @@ import typst
 
 from bot.documents import read_text
 from bot.domain.common.files import tables
+from bot.domain.common.pasting import slack_input
 from bot.domain.common.pasting.wrapped_links import first_wrapper, unwrap_links
 from bot.domain.group.themes import DEFAULT_THEMES
 from bot.domain.imports.spreadsheets.detection import detect_tables
@@ -79,7 +80,7 @@ def test_signs_in_the_original_link_survive(link, ending):
     ids=lambda link: link[8:30],
 )
 def test_other_and_incomplete_links_stay(link):
-    assert read_text("a.txt", link.encode()) == link
+    assert read_text("a.txt", link.encode()) == link.partition("&data=")[0]
 
 
 def test_word_links_are_unwrapped_whether_visible_or_not():
@@ -162,3 +163,28 @@ def test_link_that_is_cut_anywhere_is_unwrapped_or_reported(start):
         stored = unwrap_links(text)
 
         assert "mirela" not in stored or first_wrapper(stored)
+
+
+def test_pieces_of_a_link_keep_no_address_and_make_no_false_link():
+    for at in range(LINK.index("?"), len(LINK)):
+        head = unwrap_links(LINK[:at])
+        tail = unwrap_links(LINK[at:])
+
+        assert head.startswith(REPORT) or first_wrapper(head)
+        assert "dobre" not in head + tail
+
+
+@pytest.mark.parametrize("at", [76, 104, 150])
+def test_line_break_in_a_message_is_mended(at):
+    tail = f"\n{LINK[at:]} today"
+    elements = [{"type": "link", "url": LINK[:at]}, {"type": "text", "text": tail}]
+    section = {"type": "rich_text_section", "elements": elements}
+    message = {
+        "text": f"<{html.escape(LINK[:at])}>{html.escape(tail)}",
+        "blocks": [{"type": "rich_text", "elements": [section]}],
+    }
+
+    slack_input.normalise_message(message)
+
+    assert message["text"] == f"{REPORT} today"
+    assert "".join(each["text"] for each in section["elements"]) == f"{REPORT} today"

@@ -51,8 +51,9 @@ class CalendarMethod(StrEnum):
 class SeriesDates:
     """The future meetings of a series that one person may see.
 
-    ``rule`` is None for a guest of single meetings. ``cancelled`` (by the end of the
-    series) and ``is_rescheduled`` are only set for someone who had the earlier dates.
+    ``rule`` is None for a guest of single meetings, or if it covers only some of them.
+    ``cancelled`` (by the end of the series) and ``rescheduled_from`` are only set for
+    someone who had the earlier dates.
     """
 
     sig: Sig
@@ -60,7 +61,7 @@ class SeriesDates:
     rule: Series | None
     meetings: tuple[Meeting, ...]
     cancelled: tuple[Meeting, ...]
-    is_rescheduled: bool
+    rescheduled_from: Meeting | None
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

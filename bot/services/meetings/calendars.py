@@ -128,6 +128,7 @@ def catch_up(work: UnitOfWork, guest: EmailRecipient) -> None:
             _mail(work, meeting, guest, due=due)
         series_id = meeting.series_id
         if series_id and meeting.is_upcoming and _may_see(work, meeting, person_id):
+            series_id = _parts_of(work, series_id)[0]
             first_due[series_id] = min(due, first_due.get(series_id, due))
     for series_id, due in first_due.items():
         if due > work.now:  # or else an invitation lists the dates
@@ -170,34 +171,47 @@ def _series_dates(
     if series is None:
         return None
     person_id = guest.member.person.id
-    meetings = meeting_rows.all_meetings(work.session, work.sig.id, series_id=series.id)
+    parts = _parts_of(work, series.id)
+    meetings = meeting_rows.all_meetings(work.session, work.sig.id, series_id=parts)
     ahead = [
         meeting
         for meeting in sorted(meetings, key=lambda m: m.starts_at)
         if meeting.starts_at > work.now and _may_see(work, meeting, person_id)
     ]
     last = series.ends_on or date.max
-    ended = [m for m in ahead if m.is_cancelled and (m.occurs_on or last) > last]
+    own = [meeting for meeting in ahead if meeting.series_id == series.id]
+    ended = [m for m in own if m.is_cancelled and (m.occurs_on or last) > last]
+    upcoming = tuple(meeting for meeting in ahead if meeting.is_upcoming)
+    has_one_rule = all(meeting in own for meeting in upcoming)
     is_known = _knows_series(work, series.id, person_id)
-    # Rescheduled meetings move to the new series, and take their invitations along.
-    had_dates = is_known or _knows_series(work, series.replaces_id, person_id)
+    first = next((meeting for meeting in own if meeting.is_upcoming), None)
+    sees_all = guest.member.membership.meetings is None
     return SeriesDates(
         sig=work.sig,
         title=series.title,
-        rule=series if guest.member.membership.meetings is None else None,
-        meetings=tuple(m for m in ahead if m.is_upcoming),
+        rule=series if has_one_rule and sees_all else None,
+        meetings=upcoming,
         cancelled=tuple(ended) if is_known else (),
-        is_rescheduled=had_dates and series.replaces_id is not None,
+        rescheduled_from=first if is_known and series.replaces_id else None,
     )
+
+
+def _parts_of(work: UnitOfWork, series_id: int) -> list[int]:
+    """Return the ids that a series has had through its reschedulings, oldest first."""
+    origins: dict[int, int] = {}
+    for series in series_rows.of_group(work.session, work.sig.id):
+        origins[series.id] = origins.get(series.replaces_id or 0, series.id)
+    return [part for part, origin in origins.items() if origin == origins[series_id]]
 
 
 def _knows_series(work: UnitOfWork, series_id: int | None, person_id: int) -> bool:
     """Whether someone was emailed a series' dates, alone or in an invitation."""
     if series_id is None:
         return False
-    if _was_sent(work, _SERIES_MAIL, [series_id], person_id):
+    parts = _parts_of(work, series_id)
+    if _was_sent(work, _SERIES_MAIL, parts, person_id):
         return True
-    meetings = meeting_rows.all_meetings(work.session, work.sig.id, series_id=series_id)
+    meetings = meeting_rows.all_meetings(work.session, work.sig.id, series_id=parts)
     return _was_sent(work, _MAIL, [meeting.id for meeting in meetings], person_id)
 
 

@@ -168,3 +168,16 @@ def test_ending_a_series_also_ends_its_rescheduled_part(group):
     ended = group.do(series.end, number=1, version=first.version, values=REASON)
 
     assert {meeting.number for meeting in ended.cancelled} >= {1, 2, 3}
+
+
+def test_late_guest_gets_both_parts_of_a_rescheduled_series_in_one_email(group):
+    schedule(group)
+    change = {"number": 2, "scope": SeriesScope.FOLLOWING, "values": form(group, 95)}
+    seen = group.do(series.preview, **change).seen
+    group.do(series.save, seen=seen, nonce="m", **change)
+
+    invite(group)
+
+    (mail,) = group.mails()
+    assert listed(mail)[:3] == ["M-1", "M-2", "M-3"]
+    assert "We meet" not in text_of(mail)

@@ -50,6 +50,7 @@ FULL = {
     "end": "2026",
     "stakeholders": "Pharmacies and doctors.\nAnd patients.",
     "target_groups": TARGET_GROUPS[:2],
+    "difficulty_kinds": ("funding",),
     "resources": "Two people.",
     "funding": Funding(
         total=1_000_000, eu=0, currency="DKK", programme="H2020", grant="825003"

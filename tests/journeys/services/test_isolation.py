@@ -60,6 +60,7 @@ CODES = {
     "practice_review.answers",
     "practice_revision.formatted",
     "practice_revision.target_groups",
+    "practice_revision.difficulty_kinds",
     "recommendation.addressees",
     "section_comment.consolidates",
     "sig.erased_names",

@@ -4,10 +4,11 @@ import csv
 import io
 import re
 from collections.abc import Iterator, Mapping
+from itertools import pairwise
 from typing import Any
 
 from bot.domain.common.pasting import emoji
-from bot.domain.common.pasting.wrapped_links import is_wrapper, unwrap_links
+from bot.domain.common.pasting.wrapped_links import is_cut_off, is_wrapper, unwrap_links
 from bot.domain.common.text import clean_with_tabs, is_autolink
 
 Json = dict[str, Any]
@@ -15,6 +16,7 @@ _SPACES = re.compile("[\u00a0\u2000-\u200a\u202f\u205f\u3000]")
 # A reference copied from one of our messages keeps its formatting: *A-1*.
 _REFERENCE = re.compile(r"(?<!\S)([*_`]{0,3})([PMADR])[-\u2010-\u2013](\d+)\1(?!\S)")
 _LABEL = re.compile(r"\|([^\s<>|]++)(?=>)")
+_LINK = re.compile(r"<(https://[^\s<>|]++)>")
 _BREAK = re.compile(r"(?<=\S)(?=[\t\n])")
 
 
@@ -89,6 +91,8 @@ def _append_forwarded(message: Json) -> None:
 def _restore(text: str, declared: Mapping[str, str]) -> str:
     """Return a text with its original links, and with emoji instead of their codes."""
     text = _LABEL.sub(lambda label: "" if is_wrapper(label[1]) else label[0], text)
+    # Slack ends a link at a line break, which hides that the next line continues it.
+    text = _LINK.sub(lambda link: link[1] if is_cut_off(link[1]) else link[0], text)
     return emoji.replace_codes(unwrap_links(text), declared)
 
 
@@ -98,6 +102,8 @@ def normalise_elements(value: Any) -> None:
         match element:
             case {"type": "plain_text_input", "value": str(text)}:
                 element["value"] = _restore(text, {})
+            case {"elements": [*parts]}:
+                _join_broken_links(parts)
             case {"type": "text" | "raw_text", "text": str(text)}:
                 element["text"] = unwrap_links(text)
             case {"type": "link", "url": str(url)}:
@@ -105,6 +111,16 @@ def normalise_elements(value: Any) -> None:
                 if is_wrapper(element.get("text") or ""):
                     del element["text"]
     remove_autolinks(value)
+
+
+def _join_broken_links(parts: list[Json]) -> None:
+    for link, rest in pairwise(parts):
+        url = link.get("url") or ""
+        is_bare = link.get("text") in (None, url)
+        if is_bare and rest.get("type") == "text" and is_cut_off(url):
+            rest["text"] = url + rest["text"]
+            link.clear()
+            link.update(type="text", text="")
 
 
 def remove_autolinks(value: Any) -> None:

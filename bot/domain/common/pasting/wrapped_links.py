@@ -38,7 +38,11 @@ _SAFE_LINK = re.compile(
 _GAP = re.compile(r"\s[\s>]*")
 _MAX_SPACES = 3
 # What is left of a wrapper that is too damaged to read: it may hold an address.
-_REMNANT = re.compile(r"safelinks\.prot\S*|\bsdata=\S*|%7C[\w.+-]{1,64}%40\S*")
+_REMNANT = re.compile(r"safelinks\.prot[\w.]*/\S*|\bsdata=\S*|%7C[\w.+-]{1,64}%40\S*")
+# The reader's details in a Safe Link, even when cut off from its start.
+_URL_PIECE = re.compile(r"[\w%.+=&;\\-]{20,}(?<![.;])")
+_DATA = re.compile(r"\\?&(?:amp;)?data=0\d%7C")
+_END_OF_DATA = re.compile(r"%40[\w.-]{1,99}%7C[0-9a-f]{8}|sdata=\S{1,99}reserved=0")
 # Words that follow a link without a space.
 _RUN_ON = re.compile(r"(?:(?<=reserved=0)|(?=[.!?][A-Z][a-z]*\Z))([.!?:]*)([\w-]+)\Z")
 # PDF files and plain emails break long links. Only these two have a known ending.
@@ -60,14 +64,25 @@ def unwrap_links(text: str) -> str:
     """Replace each wrapped link with its original, if the wrapper contains that."""
     if ".safelinks." in text:
         text = _SAFE_LINK.sub(_mended, text)
-    if ":" not in text:
-        return text
-    text = _LINES.sub(_rejoined, text)
-    for _ in range(_MAX_LAYERS):
-        text, count = _WRAPPER.subn(_unwrapped, text)
-        if not count:
-            break
-    return text
+    if ":" in text:
+        text = _LINES.sub(_rejoined, text)
+        for _ in range(_MAX_LAYERS):
+            text, count = _WRAPPER.subn(_unwrapped, text)
+            if not count:
+                break
+    return _URL_PIECE.sub(_without_reader, text) if "%" in text else text
+
+
+def is_cut_off(url: str) -> bool:
+    """Whether this is only the start of a Safe Link."""
+    match = _SAFE_LINK.match(url)
+    return bool(match and not match["rest"])
+
+
+def _without_reader(piece: re.Match[str]) -> str:
+    if data := _DATA.search(piece[0]):
+        return piece[0][: data.start()]
+    return "" if _END_OF_DATA.search(piece[0]) else piece[0]
 
 
 def first_wrapper(text: str) -> str:
@@ -103,7 +118,8 @@ def _unwrapped(match: re.Match[str]) -> str:
         original = _ORIGINAL.fullmatch(_decode(wrapper))
     except (ValueError, IndexError):
         original = None
-    if original is None:
+    # Without a further parameter, the original may have lost its end.
+    if original is None or (is_cut_off(wrapper) and "&" not in wrapper):
         return match[0]
     url = _MARKUP.sub(lambda sign: quote(sign[0]), original.expand(r"\1://\2"))
     run_on = _RUN_ON.search(wrapper)
