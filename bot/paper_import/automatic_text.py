@@ -11,6 +11,7 @@ from bot.domain.common.comparing.merging import merge
 from bot.domain.whitepaper import Snapshot
 from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.automatic_text import live_analysis, live_text, summary_edits
+from bot.domain.whitepaper.document import Document
 from bot.domain.whitepaper.editions import editions_before
 from bot.domain.whitepaper.editors_check import edited_lines
 from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
@@ -23,6 +24,7 @@ from templates.whitepaper.documents import analysis, summaries
 from templates.whitepaper.documents.plain_text import plain_line
 
 _TOKEN = re.compile(r"\w+|\S")
+_COUNTED = (re.compile(r"^.*?(?= reports? difficulties)"), re.compile(r"\(P-[^()]*\)"))
 _Replacements = set[tuple[str, str]]
 
 
@@ -96,19 +98,45 @@ def with_current_analysis(text: SectionText, snapshot: Snapshot) -> SectionText:
     today = summaries.printed_text(paper, section) or analysis.default_text(paper)
     if today == shown or not live_analysis.has_obstacles(today):
         return text
+    typed = _with_current_wording(text, paper)
     if text.is_automatic:
         base = today
-        edited = live_analysis.rebased(text.edited, shown=shown, today=today)
+        edited = live_analysis.rebased(typed, shown=shown, today=today)
     else:
-        base, edited = live_analysis.aligned(text.edited, shown=shown, today=today)
+        base, edited = live_analysis.aligned(typed, shown=shown, today=today)
     region = replace(text.region, body=analysis.refreshed(paper, base))
     edited = analysis.refreshed(paper, edited)
     return replace(text, region=region, edited=edited, printed=today)
 
 
-def analysis_checksums(snapshot: Snapshot) -> set[str]:
-    """Return what to remember of the analysis before an edit of it is saved."""
-    return analysis.checksums(assemble(snapshot, as_of=date.max))
+def _with_current_wording(text: SectionText, paper: Document) -> str:
+    """Merge each edited line of the analysis with what it would say today."""
+    merged = {}
+    for old, new in _changed_lines(text.region.body, text.edited).items():
+        if now := analysis.refreshed(paper, old):
+            merged[new] = merge(old, now, new) or _recounted(old, now, new)
+    return "\n".join(merged.get(line, line) for line in text.edited.split("\n"))
+
+
+def _recounted(old: str, now: str, new: str) -> str:
+    """Take today's opening figures and references into a reworded count."""
+    for pattern in _COUNTED:
+        before = pattern.search(old)
+        after = pattern.search(now)
+        if before and after:
+            new = new.replace(before[0], after[0], 1)
+    return new
+
+
+def analysis_to_save(snapshot: Snapshot, body: str) -> tuple[str, set[str]]:
+    """Return an edit of the analysis as it is stored, and what to remember of it."""
+    paper = assemble(snapshot, as_of=date.max)
+    stored = analysis.stored_text(paper)
+    shown = analysis.refreshed(paper, stored)
+    if shown != stored:
+        # The editor did not see what is hidden at present, so did not delete it.
+        body = live_analysis.rebased(body, shown=shown, today=stored)
+    return body, analysis.checksums(paper)
 
 
 def _with_former_bases(original: SectionText, refreshed: SectionText) -> SectionText:

@@ -129,7 +129,8 @@ def _save_edit(
 
     def change(old: PracticeContent) -> PracticeContent:
         typed = page_form.with_answers(old, questions=questions, answers=request.values)
-        return with_choices(typed, chosen, removed, before=old)
+        # ``old`` may be an unsent edit, which the page does not show.
+        return with_choices(typed, chosen, removed, before=practice.content)
 
     warnings = request.run(
         practices.edit_warnings,

@@ -1,8 +1,12 @@
 """Links that a mail scanner has wrapped, in every kind of file."""
 
 import html
+import re
 import textwrap
+from io import BytesIO
+from urllib.parse import unquote
 
+import docx
 import pytest
 import typst
 
@@ -10,11 +14,14 @@ from bot.documents import read_text
 from bot.domain.common.files import tables
 from bot.domain.common.pasting import slack_input
 from bot.domain.common.pasting.wrapped_links import first_wrapper, unwrap_links
+from bot.domain.common.text import decode_slack
 from bot.domain.group.themes import DEFAULT_THEMES
 from bot.domain.imports.spreadsheets.detection import detect_tables
 from bot.domain.practices import offline_form
 from bot.domain.whitepaper.markup.markers import decode_draft
 from bot.paper_import.word.reader import read_word
+from bot.playground.people.markup import encode, rich_text
+from bot.playground.server import Playground
 from bot.uploads import workbooks
 from templates.practices.offline_form import questions
 
@@ -80,7 +87,9 @@ def test_signs_in_the_original_link_survive(link, ending):
     ids=lambda link: link[8:30],
 )
 def test_other_and_incomplete_links_stay(link):
-    assert read_text("a.txt", link.encode()) == link.partition("&data=")[0]
+    without_reader = re.sub("&data=05.*", "&data=0&reserved=0", link)
+
+    assert read_text("a.txt", link.encode()) == without_reader
 
 
 def test_word_links_are_unwrapped_whether_visible_or_not():
@@ -188,3 +197,36 @@ def test_line_break_in_a_message_is_mended(at):
 
     assert message["text"] == f"{REPORT} today"
     assert "".join(each["text"] for each in section["elements"]) == f"{REPORT} today"
+
+
+@pytest.mark.parametrize(
+    "link",
+    [
+        unquote(LINK),
+        html.escape(LINK),
+        "\n> ".join(textwrap.wrap(LINK, 76)),
+    ],
+)
+def test_damaged_link_survives_slacks_own_markup(link):
+    typed = f"Use {link} now"
+    with Playground() as slack:
+        message = {
+            "text": encode(slack.workspace, typed),
+            "blocks": [rich_text(slack.workspace, typed)],
+        }
+
+    slack_input.normalise_message(message)
+
+    assert decode_slack(message["text"]) == f"Use {REPORT} now"
+    assert "dobre" not in str(message)
+
+
+def test_formatting_inside_a_link_does_not_split_it():
+    document = docx.Document()
+    paragraph = document.add_paragraph(f"See {LINK[:108]}")
+    paragraph.add_run(LINK[108:120]).bold = True
+    paragraph.add_run(f"{LINK[120:]} now.")
+    file = BytesIO()
+    document.save(file)
+
+    assert read_text("a.docx", file.getvalue()) == f"See {REPORT} now."

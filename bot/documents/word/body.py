@@ -24,7 +24,7 @@ from bot.documents.word.package import (
 from bot.documents.word.pictures import is_turned, shown_size
 from bot.documents.word.runs import Font, RunStyles
 from bot.domain.common.files.html_tree import HtmlElement
-from bot.domain.common.pasting.wrapped_links import unwrap_links
+from bot.domain.common.pasting.wrapped_links import unwrap_links, with_whole_links
 from bot.domain.whitepaper.paper_import.reimport import Loss, LossKind
 
 PARAGRAPHS = ("p", "pre", "h1", "h2", "h3", "h4", "h5", "h6")
@@ -78,9 +78,18 @@ def _restore_links(root: HtmlElement) -> None:
     for element in root.walk():
         if "href" in element.attributes:
             element.attributes["href"] = unwrap_links(element.attributes["href"])
-        for at, node in enumerate(element.children):
-            if isinstance(node, str):
-                element.children[at] = unwrap_links(node)
+    nodes = [*_text_nodes(root)]
+    texts = with_whole_links([text for *_, text in nodes])
+    for (parent, at, _), text in zip(nodes, texts, strict=True):
+        parent.children[at] = unwrap_links(text)
+
+
+def _text_nodes(element: HtmlElement) -> Iterator[tuple[HtmlElement, int, str]]:
+    for at, node in enumerate(element.children):
+        if isinstance(node, str):
+            yield element, at, node
+        else:
+            yield from _text_nodes(node)
 
 
 class BodyReader:

@@ -181,6 +181,8 @@ def _series_dates(
     last = series.ends_on or date.max
     own = [meeting for meeting in ahead if meeting.series_id == series.id]
     ended = [m for m in own if m.is_cancelled and (m.occurs_on or last) > last]
+    # Those with another reason were cancelled on an earlier occasion.
+    ended = [m for m in ended if m.cancelled_reason == ended[0].cancelled_reason]
     upcoming = tuple(meeting for meeting in ahead if meeting.is_upcoming)
     has_one_rule = all(meeting in own for meeting in upcoming)
     is_known = _knows_series(work, series.id, person_id)

@@ -74,6 +74,8 @@ def announce_series(
         calendars.mail_series(work, series.id, guest)
     channel = sig_rows.get(work.session, work.sig.id).channel_id
     key = f"series:{series.id}:{kind.value}:channel"
+    if kind is MessageKind.SERIES_ENDED and outbox.by_key(work.session, key):
+        key += f":v{series.version}"  # its end has been brought forward
     return work.enqueue(kind, series.id, to=channel, key=key, until=_EXPIRES_AFTER)
 
 

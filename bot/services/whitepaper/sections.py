@@ -41,7 +41,7 @@ from bot.domain.whitepaper.sections import (
     may_write,
     require_writable,
 )
-from bot.paper_import.automatic_text import analysis_checksums, summary_to_save
+from bot.paper_import.automatic_text import analysis_to_save, summary_to_save
 from bot.services.group.callers import Caller, require_permission
 from bot.services.group.unit_of_work import (
     P,
@@ -212,7 +212,7 @@ def record_edit(
     paper_id = ensure_paper(work.session, work.sig)
     snapshot = paper_rows.snapshot(work.session, work.sig.id, with_pictures=False)
     if key == ANALYSIS:
-        known = analysis_checksums(snapshot)
+        body, known = analysis_to_save(snapshot, body)
     else:
         body, known = summary_to_save(snapshot, body, is_from_form=is_from_form)
     automatic_text.add(work.session, paper_id, known)

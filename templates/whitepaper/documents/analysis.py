@@ -38,9 +38,14 @@ def refreshed(paper: Document, body: str) -> str:
     return live_analysis.refresh(body, known, today=_texts(paper), printed=paper.refs)
 
 
+def stored_text(paper: Document) -> str:
+    """Return the analysis as it was last saved."""
+    return "".join(part.body or "" for part in paper.sections if part.key == ANALYSIS)
+
+
 def checksums(paper: Document) -> set[str]:
     """Return the checksums of the automatic parts that editors see today."""
-    body = "".join(part.body or "" for part in paper.sections if part.key == ANALYSIS)
+    body = stored_text(paper)
     shown = refreshed(paper, body) if body.strip() else default_text(paper)
     return live_analysis.checksums(_texts(paper), shown)
 

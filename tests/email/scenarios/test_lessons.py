@@ -75,6 +75,7 @@ def test_edit_page_swaps_a_sentence(subscribed, convenor):
     page = visit(link)
     swap = page.hidden | ticks(page, evidence="The grant") | {"evidence": ""}
 
+    visit(link, do="send", removed_text="delete", **swap | {"version": "1"})  # outdated
     assert "What should I do" in visit(link, do="send", **swap).text
     visit(link, do="send", removed_text="keep", **swap)
 

@@ -181,3 +181,15 @@ def test_late_guest_gets_both_parts_of_a_rescheduled_series_in_one_email(group):
     (mail,) = group.mails()
     assert listed(mail)[:3] == ["M-1", "M-2", "M-3"]
     assert "We meet" not in text_of(mail)
+
+
+def test_series_that_is_ended_twice_is_announced_twice(group, slack):
+    first, _, third = schedule(group)
+    for meeting, reason in ((third, "Money ends"), (first, "All over")):
+        values = {"reason": reason}
+        group.do(
+            series.end, number=meeting.number, version=meeting.version, values=values
+        )
+        group.mails()
+
+    assert "All over" in slack.person("UOTHER").messages("CSIG")[-1].text

@@ -260,3 +260,27 @@ def test_next_version_of_an_older_file_keeps_the_current_order(paper):
     assert "(R-1)" in staffing
     assert "funding (P-3, P-4). This worries us." in funding
     assert "(sic)" in funding
+
+
+def test_reworded_count_in_an_older_file_takes_the_current_figures(paper):
+    word = open_word(paper)
+    shown = "Three practices from two countries struggle with funding (P-3, P-4, P-6)."
+    word.replace("Three practices from", shown)
+    withdraw(paper, 6)
+
+    send(paper, word)
+
+    assert "Two practices from one country struggle with" in analysis(paper)
+
+
+def test_quotation_that_was_hidden_during_an_edit_returns(paper):
+    for addition in (" We met.", " We agreed."):
+        word = open_word(paper)
+        word.append("(Estonia, P-3): “The grant", addition)
+        assert not send(paper, word).generated
+        set_kinds(paper, 6)
+
+    set_kinds(paper, 6, "funding")
+
+    assert "Nobody pays" in analysis(paper)
+    assert "We met. We agreed." in analysis(paper)

@@ -4,11 +4,15 @@ import csv
 import io
 import re
 from collections.abc import Iterator, Mapping
-from itertools import pairwise
 from typing import Any
 
 from bot.domain.common.pasting import emoji
-from bot.domain.common.pasting.wrapped_links import is_cut_off, is_wrapper, unwrap_links
+from bot.domain.common.pasting.wrapped_links import (
+    is_cut_off,
+    is_wrapper,
+    unwrap_links,
+    with_whole_links,
+)
 from bot.domain.common.text import clean_with_tabs, is_autolink
 
 Json = dict[str, Any]
@@ -114,13 +118,12 @@ def normalise_elements(value: Any) -> None:
 
 
 def _join_broken_links(parts: list[Json]) -> None:
-    for link, rest in pairwise(parts):
-        url = link.get("url") or ""
-        is_bare = link.get("text") in (None, url)
-        if is_bare and rest.get("type") == "text" and is_cut_off(url):
-            rest["text"] = url + rest["text"]
-            link.clear()
-            link.update(type="text", text="")
+    texts = [part for part in parts if part.get("type") in {"text", "link"}]
+    shown = [str(part.get("text") or part.get("url") or "") for part in texts]
+    for part, old, new in zip(texts, shown, with_whole_links(shown), strict=True):
+        if new != old:
+            part.pop("url", None)
+            part.update(type="text", text=new)
 
 
 def remove_autolinks(value: Any) -> None:

@@ -6,6 +6,8 @@ A wrapper often identifies the email's reader: Safe Links include their address.
 import re
 import string
 from base64 import urlsafe_b64decode
+from collections.abc import Sequence
+from itertools import accumulate, pairwise
 from urllib.parse import quote, unquote
 
 _SCANNER = (
@@ -33,12 +35,16 @@ _WRAPPER = re.compile(
 _SAFE_LINK = re.compile(
     r"(?:(?:https?|t?t?ps|\bs)?:\s*//\s*|(?<![\w./%-]))"
     r"(?P<host>[a-z]{3}\d\d\.safelinks\.[\w.]{1,40}/[\w/-]{0,40}\?)"
-    r"(?P<rest>(?:(?!safelinks)[^<]){0,3000}?&(?:amp;)?reserved=0)?(?P<next>(?=http))?"
+    r"(?P<rest>(?:(?!safelinks)[^<]|<mailto:){0,3000}?&(?:amp;)*reserved=0)?"
+    r"(?P<next>(?=http))?"
 )
-_GAP = re.compile(r"\s[\s>]*")
+_GAP = re.compile(r"\s(?:[\s>]|&gt;)*|\u200b")
+_READER = re.compile(r"&(amp;)*data=0.*")
 _MAX_SPACES = 3
 # What is left of a wrapper that is too damaged to read: it may hold an address.
-_REMNANT = re.compile(r"safelinks\.prot[\w.]*/\S*|\bsdata=\S*|%7C[\w.+-]{1,64}%40\S*")
+_REMNANT = re.compile(
+    r"safelinks\.prot[\w.]*/\S*|(?:%7C|\d\|)[\w.+-]{1,64}(?:%40|@)\S*"
+)
 # The reader's details in a Safe Link, even when cut off from its start.
 _URL_PIECE = re.compile(r"[\w%.+=&;\\-]{20,}(?<![.;])")
 _DATA = re.compile(r"\\?&(?:amp;)?data=0\d%7C")
@@ -96,10 +102,25 @@ def is_wrapper(label: str) -> bool:
     return " " not in label and bool(_START.match(label))
 
 
+def with_whole_links(pieces: Sequence[str]) -> list[str]:
+    """Move each Safe Link that formatting has split into the piece where it starts."""
+    text = "".join(pieces)
+    ends = [*accumulate(map(len, pieces))]
+    for link in _SAFE_LINK.finditer(text) if ".safelinks." in text else ():
+        if _is_whole(link):
+            ends = [max(end, link.end()) if end > link.start() else end for end in ends]
+    return [text[start:end] for start, end in pairwise([0, *ends])]
+
+
+def _is_whole(link: re.Match[str]) -> bool:
+    """Whether a Safe Link has its end, and no prose before that."""
+    return bool(link["rest"]) and _GAP.findall(link["rest"]).count(" ") <= _MAX_SPACES
+
+
 def _mended(match: re.Match[str]) -> str:
     rest = match["rest"] or ""
-    if _GAP.findall(rest).count(" ") <= _MAX_SPACES:  # more would be prose
-        rest = _GAP.sub("", rest)
+    if _is_whole(match):
+        rest = _READER.sub(r"&\1data=0&\1reserved=0", _GAP.sub("", rest))
     gap = " " if rest and match["next"] is not None else ""
     return f"https://{match['host']}{rest}{gap}"
 

@@ -136,7 +136,7 @@ def aligned(edited: str, *, shown: str, today: str) -> tuple[str, str]:
 
 
 def rebased(edited: str, *, shown: str, today: str) -> str:
-    """Add to an edit of an older automatic analysis what that has gained since.
+    """Add to an edit of the analysis what ``today`` has and the editor was not shown.
 
     Subsections take today's order, unless the editor has changed the headings.
     """
