@@ -11,7 +11,6 @@ from bot.domain.common.comparing.merging import merge
 from bot.domain.whitepaper import Snapshot
 from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.automatic_text import live_analysis, live_text, summary_edits
-from bot.domain.whitepaper.document import Document
 from bot.domain.whitepaper.editions import editions_before
 from bot.domain.whitepaper.editors_check import edited_lines
 from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
@@ -24,7 +23,6 @@ from templates.whitepaper.documents import analysis, summaries
 from templates.whitepaper.documents.plain_text import plain_line
 
 _TOKEN = re.compile(r"\w+|\S")
-_COUNTED = (re.compile(r"^.*?(?= reports? difficulties)"), re.compile(r"\(P-[^()]*\)"))
 _Replacements = set[tuple[str, str]]
 
 
@@ -98,34 +96,21 @@ def with_current_analysis(text: SectionText, snapshot: Snapshot) -> SectionText:
     today = summaries.printed_text(paper, section) or analysis.default_text(paper)
     if today == shown or not live_analysis.has_obstacles(today):
         return text
-    typed = _with_current_wording(text, paper)
     if text.is_automatic:
         base = today
-        edited = live_analysis.rebased(typed, shown=shown, today=today)
+        edited = live_analysis.rebased(text.edited, shown=shown, today=today)
     else:
-        base, edited = live_analysis.aligned(typed, shown=shown, today=today)
-    region = replace(text.region, body=analysis.refreshed(paper, base))
-    edited = analysis.refreshed(paper, edited)
+        base, edited = live_analysis.aligned(text.edited, shown=shown, today=today)
+    changed = _changed_lines(shown, text.edited)
+    base = analysis.refreshed(paper, base)
+    edited = analysis.refreshed(paper, edited, changed.values())
+    for old, new in changed.items():
+        # A reworded quotation must not reverse its author's later correction.
+        now = analysis.refreshed(paper, old)
+        if now.startswith("- ") and new in edited:
+            base = base.replace(now, old, 1)
+    region = replace(text.region, body=base)
     return replace(text, region=region, edited=edited, printed=today)
-
-
-def _with_current_wording(text: SectionText, paper: Document) -> str:
-    """Merge each edited line of the analysis with what it would say today."""
-    merged = {}
-    for old, new in _changed_lines(text.region.body, text.edited).items():
-        if now := analysis.refreshed(paper, old):
-            merged[new] = merge(old, now, new) or _recounted(old, now, new)
-    return "\n".join(merged.get(line, line) for line in text.edited.split("\n"))
-
-
-def _recounted(old: str, now: str, new: str) -> str:
-    """Take today's opening figures and references into a reworded count."""
-    for pattern in _COUNTED:
-        before = pattern.search(old)
-        after = pattern.search(now)
-        if before and after:
-            new = new.replace(before[0], after[0], 1)
-    return new
 
 
 def analysis_to_save(snapshot: Snapshot, body: str) -> tuple[str, set[str]]:

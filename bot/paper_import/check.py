@@ -204,7 +204,7 @@ class _Check:
             if _word_changes(base, file) == _word_changes(current, following):
                 return
             if following != current and self._lists_obstacles(anchor):
-                yield from _dropped_quotations(location, base, file, following)
+                yield from _hidden_quotations(location, base, file, following)
                 return
             merged = merge_texts(*("\n".join(text) for text in (base, current, file)))
             expected = [*filter(None, merged.theirs.split("\n"))]
@@ -317,15 +317,15 @@ class _Check:
         return _location(self.following.parts[max(at - 1, 0)]).title
 
 
-def _dropped_quotations(
+def _hidden_quotations(
     location: GeneratedEdit, base: _Lines, file: _Lines, following: _Lines
 ) -> Iterator[GeneratedEdit]:
-    reason = "Its practice is no longer in the paper"
+    """Yield the edited quotations that are saved, but hidden with their practice."""
     cited = set(references_in("\n".join(following)))
     for line in file:
         is_edited_item = line.startswith("• ") and line not in base
         if is_edited_item and not cited.issuperset(references_in(line)):
-            yield replace(location, after=line, reason=reason)
+            yield replace(location, after=line, finding=Finding.KNOCK_ON)
 
 
 def _level_of(part: Part) -> tuple[PartKind, list[str]]:

@@ -4,6 +4,7 @@
 """
 
 from collections import Counter
+from collections.abc import Iterable
 
 from bot.domain.whitepaper.automatic_text import live_analysis, obstacles
 from bot.domain.whitepaper.automatic_text.live_analysis import ObstacleText
@@ -32,10 +33,18 @@ def default_text(paper: Document) -> str:
     return "\n\n".join(filter(None, [_OPENING, *parts])) if parts else ""
 
 
-def refreshed(paper: Document, body: str) -> str:
-    """Return a written analysis with its automatic parts brought up to date."""
-    known = paper.automatic_text
-    return live_analysis.refresh(body, known, today=_texts(paper), printed=paper.refs)
+def refreshed(paper: Document, body: str, kept: Iterable[str] = ()) -> str:
+    """Return a written analysis with its automatic parts brought up to date.
+
+    The lines in ``kept`` stay even if their practice is not printed.
+    """
+    return live_analysis.refresh(
+        body,
+        paper.automatic_text,
+        today=_texts(paper),
+        printed=paper.refs,
+        kept=set(kept),
+    )
 
 
 def stored_text(paper: Document) -> str:

@@ -13,6 +13,8 @@ import pytest
 
 from bot.app import SLOW_THREADS
 from bot.domain.common.permissions import Role, may
+from bot.domain.common.rich_text import to_slack
+from bot.domain.practices.texts import plain_document
 from bot.features.registry import DECLARED_COMMANDS
 from storage.common.database import open_database
 
@@ -61,6 +63,12 @@ ANSWERS = {
     },
     "/practice picture P-7": {"alt": "A ward"},
     "/whitepaper logo": {"alt": "Our logo"},
+}
+# Optional inputs of which a form needs one.
+ALTERNATIVES = {
+    "practice_step_2": {
+        "evidence": {"value": {"value": to_slack(plain_document("It works."))}}
+    }
 }
 UPLOADS = {
     "/whitepaper import": ("paper.md", lambda: b"# Paper\n\n## Aims\n\nSome text."),
@@ -151,7 +159,9 @@ def requests(harness, command):
     form = chair.view
     for _ in range(MAX_FORMS):
         if form and form.get("submit"):
-            response = harness.forge_submission(chair, filled(form, {}))
+            response = harness.forge_submission(
+                chair, filled(form, ALTERNATIVES.get(form["callback_id"], {}))
+            )
             yield response
             form = response.get("view")
 

@@ -4,6 +4,7 @@ from dataclasses import replace
 
 import pytest
 
+from bot.domain.practices import Visibility
 from bot.domain.practices.corrections import CorrectionView
 from bot.domain.whitepaper.editors_check.checks import PaperProblem, check
 from bot.services import practices
@@ -13,6 +14,7 @@ from templates.whitepaper.documents import drafts, summaries
 
 from support.paper.corrected_paper import NIGHT_LINE, seed_records
 from support.paper.edited_group import part_of
+from support.practices.review_group import DECLARED
 
 RESULT = "Visits fell by 38 %."
 REPORTS = (
@@ -238,9 +240,12 @@ def test_edited_subsection_of_an_older_file_gains_what_is_new(paper):
     paper.edit_in_slack(1, difficulties="Too dear.", difficulty_kinds=("funding",))
     withdraw(paper, 5)
 
-    (lost,) = send(paper, word).generated
+    plan = send(paper, word)
 
-    assert lost.after.endswith("funding was fine.” (our translation)")
+    assert not plan.generated
+    assert "(our translation)" in str(plan.knock_on)
+    assert "(our translation)" in paper.body("analysis")
+    assert "(our translation)" not in analysis(paper)
     assert "(sic)\n- *Night line" in analysis(paper)
     assert "(R-1)" in analysis(paper)
 
@@ -271,6 +276,8 @@ def test_reworded_count_in_an_older_file_takes_the_current_figures(paper):
     send(paper, word)
 
     assert "Two practices from one country struggle with" in analysis(paper)
+    set_kinds(paper, 5, "funding")
+    assert "two countries struggle with funding (P-3, P-4, P-5)." in analysis(paper)
 
 
 def test_quotation_that_was_hidden_during_an_edit_returns(paper):
@@ -284,3 +291,39 @@ def test_quotation_that_was_hidden_during_an_edit_returns(paper):
 
     assert "Nobody pays" in analysis(paper)
     assert "We met. We agreed." in analysis(paper)
+
+
+def test_reworded_quotation_conflicts_with_its_authors_correction(paper):
+    open_word(paper)
+    edited = paper.draft().replace("“The grant ends in", "“The grant will end in")
+    paper.edit_in_slack(3, difficulties="Insurers pay only half.")
+
+    plan = paper.import_draft(edited, paper.chair).plan
+
+    assert [conflict.key for conflict in plan.conflicts] == ["analysis"]
+
+
+def test_practice_that_its_author_restricts_leaves_at_once(paper):
+    practice = paper.practice(3)
+
+    paper.do(
+        practices.edit,
+        paper.author,
+        practice_id=practice.id,
+        revision=practice.revision,
+        change=lambda content: replace(content, visibility=Visibility.SIG_ONLY),
+        declaration=DECLARED,
+    )
+
+    assert "The grant ends" not in paper.draft()
+
+
+def test_missing_kind_is_reported_until_the_analysis_is_written(paper):
+    set_kinds(paper, 3)
+    problem = PaperProblem.NO_DIFFICULTY_KIND
+    assert [f.refs for f in findings(paper) if f.problem is problem] == [("P-3",)]
+
+    paper.write("analysis", "Our own words.")
+
+    assert problem not in {finding.problem for finding in findings(paper)}
+    assert "###" not in analysis(paper)

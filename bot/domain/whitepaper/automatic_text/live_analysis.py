@@ -19,6 +19,11 @@ _CITATIONS = (
     r"Recommendations? that cites? (?:one or more of )?th\w+ practices?: "
     r".*?\(R-\d+\)\."
 )
+# The facts in a count, which stay automatic when the words between them are edited.
+_FACTS = re.compile(
+    r"\b(?P<figures>[\w-]+ practices?(?: from (?:at least )?[\w-]+ countr(?:y|ies))?)"
+    r"(?P<words>[^.()\n]{1,200})(?P<refs>\(P-\d+(?:, P-\d+)*\))"
+)
 _SENTENCE = re.compile(f"(?:{_COUNT}|{_CITATIONS}) ?")
 _QUOTATION = re.compile(
     r"(?P<bullet>[ \t]*(?:[-*+]|\d{1,2}[.)])[ \t]+|)[^\n]*?\b(?P<ref>P-\d+)\): [“\"]"
@@ -42,12 +47,13 @@ def refresh(
     *,
     today: Mapping[str, ObstacleText],
     printed: Collection[str],
+    kept: Collection[str] = (),
 ) -> str:
     """Update the unedited counts, quotations and recommendations of an analysis.
 
     A listed quotation leaves the paper with its practice, even if it was edited.
     """
-    update = _Update(known, today, printed)
+    update = _Update(known, today, printed, kept)
     text = "".join(map(update.subsection, _HEADING.split(body)))
     return body if text == body else text.strip("\n")
 
@@ -57,6 +63,7 @@ class _Update:
     known: Collection[str]
     today: Mapping[str, ObstacleText]
     printed: Collection[str]
+    kept: Collection[str]
 
     def subsection(self, text: str) -> str:
         heading = text.partition("\n")[0]
@@ -69,11 +76,23 @@ class _Update:
             if new or not line:
                 lines.append(new)
         updated = "\n".join(lines)
+        if not any(
+            checksum(each[0]) in self.known for each in re.finditer(_COUNT, text)
+        ):
+            updated = _FACTS.sub(lambda match: self._facts(match, kind), updated, 1)
         if updated == text:
             return text
         if heading.startswith("#") and updated.strip() == heading:
             return ""
         return _BLANK_LINES.sub("\n\n", updated)
+
+    def _facts(self, match: re.Match[str], kind: str) -> str:
+        """Update a reworded count, if it lists the practices that ours once did."""
+        now = _FACTS.match(self.today.get(kind, ObstacleText()).count)
+        if not now or checksum(f"{kind} {match['refs']}") not in self.known:
+            return match[0]
+        figures = now["figures"].lower() if match[0][0].islower() else now["figures"]
+        return figures + match["words"] + now["refs"]
 
     def _line(self, line: str, kind: str) -> str:
         quotation = _QUOTATION.match(line)
@@ -81,14 +100,25 @@ class _Update:
             return _SENTENCE.sub(lambda match: self._sentence(match, kind), line)
         bullet = quotation["bullet"]
         ref = quotation["ref"]
-        if checksum(f"- {line.removeprefix(bullet)}") not in self.known:
-            return "" if bullet and ref not in self.printed else line
+        end = self._end_of_quotation(line, bullet)
+        if ref not in self.printed:
+            return "" if (bullet or end) and line not in self.kept else line
+        if not end:
+            return line
         # An editor may have moved it, so it goes only if it has left this obstacle.
         was_here = checksum(f"{kind} {ref}") in self.known
         for other, text in self.today.items():
             if ref in text.quotations and (other == kind or not was_here):
-                return bullet + text.quotations[ref].removeprefix("- ")
-        return ""
+                return bullet + text.quotations[ref].removeprefix("- ") + line[end:]
+        comment = line[end:].strip()
+        return comment and bullet + comment
+
+    def _end_of_quotation(self, line: str, bullet: str) -> int:
+        """Return where an unedited quotation ends and any comment starts, or 0."""
+        for mark in re.finditer("”", line):
+            if checksum(f"- {line[len(bullet) : mark.end()]}") in self.known:
+                return mark.end()
+        return 0
 
     def _sentence(self, match: re.Match[str], kind: str) -> str:
         old = match[0].rstrip()
@@ -105,6 +135,9 @@ def checksums(today: Mapping[str, ObstacleText], shown: str) -> set[str]:
     parts = []
     for kind, text in today.items():
         parts += [part for part in (text.count, text.citations) if part in shown]
+        facts = _FACTS.match(text.count)
+        if facts and facts["refs"] in shown:
+            parts.append(f"{kind} {facts['refs']}")
         for ref, line in text.quotations.items():
             if line.removeprefix("- ") in shown:
                 parts += [line, f"{kind} {ref}"]

@@ -223,7 +223,8 @@ def _check_obstacles(
     """Report what keeps the paper from leading from difficulties to recommendations."""
     difficult = [box for box in paper.register if box.content.difficulties]
     unsorted = tuple(box.ref for box in difficult if not box.content.difficulty_kinds)
-    if unsorted and len(difficult) > 1:
+    is_automatic = any(s.key == ANALYSIS and s.is_unwritten for s in paper.sections)
+    if unsorted and is_automatic and len(difficult) > 1:
         yield EditorFinding(PaperProblem.NO_DIFFICULTY_KIND, refs=unsorted)
     evidence = [item.evidence for item in paper.recommendations]
     proposals = snapshot.recommendations if snapshot else ()
