@@ -151,6 +151,8 @@ def test_endless_wrapper_is_read_without_backtracking(part):
         (f"See {LINK.removeprefix('https://')}", f"See {REPORT}"),
         (safe_link("www.harbour.example/w"), "https://www.harbour.example/w"),
         (LINK[1:], REPORT),
+        (LINK.replace("&reserved", "&\r\nreserved"), REPORT),
+        (f"{LINK[:130]}...and more", f"{REPORT}... and more"),
         (LINK.replace("mirela.", "mirela. ").replace("harbour.", "harbour. "), REPORT),
         (LINK.replace("&data", "\n> &data").replace("&sdata", "\n\n&sdata"), REPORT),
         (LINK + LINK, f"{REPORT} {REPORT}"),
@@ -230,3 +232,8 @@ def test_formatting_inside_a_link_does_not_split_it():
     document.save(file)
 
     assert read_text("a.docx", file.getvalue()) == f"See {REPORT} now."
+
+
+def test_encoded_address_is_reported_but_ordinary_text_is_not():
+    assert first_wrapper(f"{REPORT}\nmirela.dobre%40cluster.example and")
+    assert not first_wrapper("|12|a@x.example| https://t.example/19%3ab%40thread.v2/0")

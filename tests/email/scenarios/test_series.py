@@ -193,3 +193,17 @@ def test_series_that_is_ended_twice_is_announced_twice(group, slack):
         group.mails()
 
     assert "All over" in slack.person("UOTHER").messages("CSIG")[-1].text
+
+
+def test_email_names_the_meetings_if_only_the_first_part_moves(group):
+    invite(group)
+    schedule(group)
+    for number, values in ((2, form(group, 95)), (1, form(group, 61))):
+        group.mails()
+        if number == 1:
+            values["ends_on"] = group.day(70)
+        change = {"number": number, "scope": SeriesScope.FOLLOWING, "values": values}
+        seen = group.do(series.preview, **change).seen
+        group.do(series.save, seen=seen, nonce=str(number), **change)
+
+    assert "Rescheduled: M-1." in text_of(group.mails()[-1])

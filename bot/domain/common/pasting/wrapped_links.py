@@ -43,14 +43,17 @@ _READER = re.compile(r"&(amp;)*data=0.*")
 _MAX_SPACES = 3
 # What is left of a wrapper that is too damaged to read: it may hold an address.
 _REMNANT = re.compile(
-    r"safelinks\.prot[\w.]*/\S*|(?:%7C|\d\|)[\w.+-]{1,64}(?:%40|@)\S*"
+    r"safelinks\.prot[\w.]*/\S*|(?:%7C|\|0\d\|)[\w.+-]{1,64}(?:%40|@)\S*"
+    r"|(?<!\S)[\w.+%-]{0,64}%40[\w-]+\.\S+"
 )
 # The reader's details in a Safe Link, even when cut off from its start.
 _URL_PIECE = re.compile(r"[\w%.+=&;\\-]{20,}(?<![.;])")
-_DATA = re.compile(r"\\?&(?:amp;)?data=0\d%7C")
+_DATA = re.compile(r"\\?&(?:amp;)?data=(?:3D)?0\d%7C")
 _END_OF_DATA = re.compile(r"%40[\w.-]{1,99}%7C[0-9a-f]{8}|sdata=\S{1,99}reserved=0")
 # Words that follow a link without a space.
-_RUN_ON = re.compile(r"(?:(?<=reserved=0)|(?=[.!?][A-Z][a-z]*\Z))([.!?:]*)([\w-]+)\Z")
+_RUN_ON = re.compile(
+    r"(?:(?<=reserved=0)|(?=\.{3}|…|[.!?][A-Z][a-z]*\Z))([.!?:…]*)([\w-]+)\Z"
+)
 # PDF files and plain emails break long links. Only these two have a known ending.
 _LINES = re.compile(r"https:\n?//\S{0,2000}+(?:\n(?:(?!https?:)\S)++){1,40}")
 _ENDING = re.compile("\n?".join("reserved=0") + r"|!![\w!\n-]{1,300}\$")
@@ -69,7 +72,7 @@ _MAX_LAYERS = 5
 def unwrap_links(text: str) -> str:
     """Replace each wrapped link with its original, if the wrapper contains that."""
     if ".safelinks." in text:
-        text = _SAFE_LINK.sub(_mended, text)
+        text = _SAFE_LINK.sub(_mended, text.replace("\r\n", "\n"))
     if ":" in text:
         text = _LINES.sub(_rejoined, text)
         for _ in range(_MAX_LAYERS):
