@@ -10,6 +10,7 @@ from sqlmodel import Session
 from bot.domain.common.errors import StaleVersionError
 from bot.domain.common.records import EnumField
 from bot.domain.common.references import RecordKind, label
+from bot.domain.practices import Visibility
 from bot.domain.practices.content import FIELDS, PracticeContent
 from bot.domain.practices.models import Practice, PracticeStatus, PublicationConsent
 from storage.common.conditions import Not
@@ -150,6 +151,13 @@ def revise_accepted(
     revised = revise(session, practice, replace(practice, content=content))
     set_accepted_revision(session, revised.id, revised.revision)
     return replace(revised, accepted_revision=revised.revision)
+
+
+def restrict_to_group(session: Session, practice: Practice) -> None:
+    """Make a practice's accepted revision visible to members only."""
+    where = {"practice_id": practice.id, "revision": practice.accepted_revision}
+    values = {"visibility": Visibility.SIG_ONLY}
+    update_rows(session, PracticeRevisionRow, values, **where)
 
 
 def by_nonce(session: Session, sig_id: int, nonce: str) -> Practice | None:

@@ -54,8 +54,8 @@ def edited_for_author(practice: Practice) -> Post:
         text += " They've been submitted for review."
     if practice.is_left_out:
         text += f" {_LEFT_OUT}"
-    elif practice.consent and not practice.consent.publish:
-        text += " The practice won't be in the white paper."
+    elif practice.content.visibility is Visibility.SIG_ONLY:
+        text += " Only members of the group can read the practice."
     elif practice.has_pending_revision:
         text += " The white paper will use the earlier version until they're accepted."
     elif practice.status is PracticeStatus.ACCEPTED:

@@ -458,7 +458,8 @@ class Document:
         body = section.body or ""
         known = self.automatic_text
         if section.key == ANALYSIS:
-            return live_analysis.refresh(body, known, today={}, printed=self.refs)
+            kinds = {box.ref: box.content.difficulty_kinds for box in self.register}
+            return live_analysis.written_part(body, known, kinds)
         if section.key != SUMMARY:
             return body
         kept = refresh(

@@ -19,7 +19,6 @@ from bot.domain.practices import (
     PracticeContent,
     PublicationConsent,
     ShortFormAnswers,
-    Visibility,
     tidy,
     validation,
 )
@@ -228,13 +227,8 @@ def record_consent(
     """Store the author's consent to publication, and the name to credit."""
     attribution = practice.content.attribution
     person_id = work.caller.person.id
-    # The accepted text must leave the paper without waiting for this edit's approval.
-    is_restricted = (
-        practice.has_pending_revision
-        and practice.content.visibility is Visibility.SIG_ONLY
-    )
     consent = PublicationConsent(
-        publish=declaration.may_publish and not is_restricted,
+        publish=declaration.may_publish,
         licence=work.sig.licence,
         attribution=attribution,
         policy_version=NOTICE_VERSION,

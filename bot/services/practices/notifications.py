@@ -17,6 +17,7 @@ from bot.domain.practices import (
     ReviewKind,
     ReviewState,
     Verdict,
+    Visibility,
 )
 from bot.domain.practices.excerpts import for_editing
 from bot.domain.practices.keys import RevisionNoticeKey
@@ -420,6 +421,9 @@ def save_version(
     """
     if content == for_editing(before.content):
         content = before.content
+    if before.accepted_revision and content.visibility is Visibility.SIG_ONLY:
+        # A restriction must not wait for the edit's approval.
+        practice_rows.restrict_to_group(work.session, before)
     is_accepted = before.accepted_revision is not None and may_accept(work, before)
     return store_version(work, before, content, needed=needed, is_accepted=is_accepted)
 

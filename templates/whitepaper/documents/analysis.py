@@ -88,6 +88,7 @@ def _texts(paper: Document) -> dict[str, ObstacleText]:
     for obstacle in obstacles.reported(paper.register):
         quotable = [box for box in obstacle.boxes if box.content.difficulties]
         texts[obstacle.kind] = ObstacleText(
+            refs=[box.ref for box in obstacle.boxes],
             count=_count(obstacle),
             quotations={box.ref: _quotation(box) for box in quotable},
             citations=_citations(obstacle, paper),

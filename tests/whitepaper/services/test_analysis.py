@@ -278,6 +278,10 @@ def test_reworded_count_in_an_older_file_takes_the_current_figures(paper):
     assert "Two practices from one country struggle with" in analysis(paper)
     set_kinds(paper, 5, "funding")
     assert "two countries struggle with funding (P-3, P-4, P-5)." in analysis(paper)
+    withdraw(paper, 3)
+    assert not [
+        f for f in findings(paper) if getattr(f.subject, "key", "") == "analysis"
+    ]
 
 
 def test_quotation_that_was_hidden_during_an_edit_returns(paper):
@@ -316,6 +320,9 @@ def test_practice_that_its_author_restricts_leaves_at_once(paper):
     )
 
     assert "The grant ends" not in paper.draft()
+    snapshot, _ = paper.do(editions.load_snapshot)
+    (accepted,) = (each for each in snapshot.practices if each.number == 3)
+    assert accepted.content.visibility is Visibility.SIG_ONLY  # what guests would read
 
 
 def test_missing_kind_is_reported_until_the_analysis_is_written(paper):
@@ -327,3 +334,15 @@ def test_missing_kind_is_reported_until_the_analysis_is_written(paper):
 
     assert problem not in {finding.problem for finding in findings(paper)}
     assert "###" not in analysis(paper)
+
+
+def test_reworded_quotation_leaves_with_its_kind(paper):
+    open_word(paper)
+    paper.import_draft(
+        paper.draft().replace("“Nobody pays", "“No one pays"), paper.chair
+    )
+    assert "No one pays" in analysis(paper)
+
+    set_kinds(paper, 6, "language")
+
+    assert "No one pays" not in analysis(paper)

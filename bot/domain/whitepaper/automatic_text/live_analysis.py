@@ -36,6 +36,7 @@ _BLANK_LINES = re.compile(r"\n{3,}")
 class ObstacleText:
     """Today's wording for one obstacle; ``quotations`` are list items by reference."""
 
+    refs: Collection[str] = ()
     count: str = ""
     quotations: Mapping[str, str] = field(default_factory=dict)
     citations: str = ""
@@ -88,9 +89,12 @@ class _Update:
 
     def _facts(self, match: re.Match[str], kind: str) -> str:
         """Update a reworded count, if it lists the practices that ours once did."""
-        now = _FACTS.match(self.today.get(kind, ObstacleText()).count)
-        if not now or checksum(f"{kind} {match['refs']}") not in self.known:
+        is_ours = checksum(f"{kind} {match['refs']}") in self.known
+        if not is_ours or kind not in self.today:
             return match[0]
+        now = _FACTS.match(self.today[kind].count)
+        if now is None:
+            return match["words"]
         figures = now["figures"].lower() if match[0][0].islower() else now["figures"]
         return figures + match["words"] + now["refs"]
 
@@ -103,10 +107,11 @@ class _Update:
         end = self._end_of_quotation(line, bullet)
         if ref not in self.printed:
             return "" if (bullet or end) and line not in self.kept else line
-        if not end:
-            return line
         # An editor may have moved it, so it goes only if it has left this obstacle.
         was_here = checksum(f"{kind} {ref}") in self.known
+        if not end:
+            has_left = was_here and ref not in self.today.get(kind, ObstacleText()).refs
+            return "" if bullet and has_left and line not in self.kept else line
         for other, text in self.today.items():
             if ref in text.quotations and (other == kind or not was_here):
                 return bullet + text.quotations[ref].removeprefix("- ") + line[end:]
@@ -128,6 +133,16 @@ class _Update:
         text = self.today.get(kind, ObstacleText())
         new = text.count if match["label"] else text.citations
         return match[0].replace(old, new) if new else ""
+
+
+def written_part(
+    body: str, known: Collection[str], kinds: Mapping[str, Collection[str]]
+) -> str:
+    """Return an analysis without its automatic parts; ``kinds`` are by reference."""
+    blank = {}
+    for kind in set[str]().union(*kinds.values()):
+        blank[kind] = ObstacleText(refs=[ref for ref in kinds if kind in kinds[ref]])
+    return refresh(body, known, today=blank, printed=kinds)
 
 
 def checksums(today: Mapping[str, ObstacleText], shown: str) -> set[str]:
