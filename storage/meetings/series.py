@@ -49,6 +49,16 @@ find = _RECORDS.first
 lock = _RECORDS.lock
 
 
+def part_ids(session: Session, sig_id: int, series_id: int) -> list[int]:
+    """Return the ids that a series has had through its reschedulings, oldest first."""
+    table = MeetingSeriesRow
+    replaced = pairs(session, table.id, table.replaces_id, sig_id=sig_id)
+    origins: dict[int, int] = {}
+    for part in sorted(replaced):
+        origins[part] = origins.get(replaced[part] or 0, part)
+    return [part for part, origin in origins.items() if origin == origins[series_id]]
+
+
 def change(session: Session, series: Series) -> None:
     """Update a series read at ``series.version``.
 

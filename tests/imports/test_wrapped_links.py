@@ -237,3 +237,18 @@ def test_formatting_inside_a_link_does_not_split_it():
 def test_encoded_address_is_reported_but_ordinary_text_is_not():
     assert first_wrapper(f"{REPORT}\nmirela.dobre%40cluster.example and")
     assert not first_wrapper("|12|a@x.example| https://t.example/19%3ab%40thread.v2/0")
+
+
+@pytest.mark.parametrize("words", ["\nWe do not agree.\n", "\nNo\n", " (in Danish) "])
+def test_words_between_the_pieces_of_a_link_are_kept(words):
+    text = unwrap_links(LINK.replace("&data", f"{words}&data"))
+
+    assert words in text
+    assert "dobre" not in text
+
+
+def test_only_parameters_about_the_reader_are_removed():
+    statistics = "https://stats.example/q?x=1&data=01%7C02%7C03&year=2026"
+    shared = safe_link(f"{REPORT}?xsdata=MDV8&ovuser=3f%2Cm%40c.example&e=1")
+
+    assert unwrap_links(f"{statistics} {shared}") == f"{statistics} {REPORT}?e=1"

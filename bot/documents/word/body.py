@@ -78,9 +78,12 @@ def _restore_links(root: HtmlElement) -> None:
     for element in root.walk():
         if "href" in element.attributes:
             element.attributes["href"] = unwrap_links(element.attributes["href"])
-    nodes = [*_text_nodes(root)]
-    texts = with_whole_links([text for *_, text in nodes])
-    for (parent, at, _), text in zip(nodes, texts, strict=True):
+        if element.tag in PARAGRAPHS:
+            nodes = [*_text_nodes(element)]
+            texts = with_whole_links([text for *_, text in nodes])
+            for (parent, at, _), text in zip(nodes, texts, strict=True):
+                parent.children[at] = text
+    for parent, at, text in [*_text_nodes(root)]:
         parent.children[at] = unwrap_links(text)
 
 

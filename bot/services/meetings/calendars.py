@@ -128,7 +128,7 @@ def catch_up(work: UnitOfWork, guest: EmailRecipient) -> None:
             _mail(work, meeting, guest, due=due)
         series_id = meeting.series_id
         if series_id and meeting.is_upcoming and _may_see(work, meeting, person_id):
-            series_id = _parts_of(work, series_id)[0]
+            series_id = series_rows.part_ids(work.session, work.sig.id, series_id)[0]
             first_due[series_id] = min(due, first_due.get(series_id, due))
     for series_id, due in first_due.items():
         if due > work.now:  # or else an invitation lists the dates
@@ -171,7 +171,7 @@ def _series_dates(
     if series is None:
         return None
     person_id = guest.member.person.id
-    parts = _parts_of(work, series.id)
+    parts = series_rows.part_ids(work.session, work.sig.id, series.id)
     meetings = meeting_rows.all_meetings(work.session, work.sig.id, series_id=parts)
     ahead = [
         meeting
@@ -198,19 +198,11 @@ def _series_dates(
     )
 
 
-def _parts_of(work: UnitOfWork, series_id: int) -> list[int]:
-    """Return the ids that a series has had through its reschedulings, oldest first."""
-    origins: dict[int, int] = {}
-    for series in series_rows.of_group(work.session, work.sig.id):
-        origins[series.id] = origins.get(series.replaces_id or 0, series.id)
-    return [part for part, origin in origins.items() if origin == origins[series_id]]
-
-
 def _knows_series(work: UnitOfWork, series_id: int | None, person_id: int) -> bool:
     """Whether someone was emailed a series' dates, alone or in an invitation."""
     if series_id is None:
         return False
-    parts = _parts_of(work, series_id)
+    parts = series_rows.part_ids(work.session, work.sig.id, series_id)
     if _was_sent(work, _SERIES_MAIL, parts, person_id):
         return True
     meetings = meeting_rows.all_meetings(work.session, work.sig.id, series_id=parts)

@@ -164,13 +164,16 @@ def set_link(
     changed = [meeting]
     series = series_of(work, meeting)
     if series and meeting.join_url in {"", series.join_url}:
-        series_rows.change(work.session, replace(series, join_url=url))
+        ids = series_rows.part_ids(work.session, work.sig.id, series.id)
+        parts = series_rows.of_group(work.session, work.sig.id, id=ids)
+        for part in parts:
+            series_rows.change(work.session, replace(part, join_url=url))
+        usual = {"", *(part.join_url for part in parts)}
         changed = []
-        for other in meeting_notifications.meetings_of(work, series):
-            follows_series = other.is_upcoming and other.join_url in {
-                "",
-                series.join_url,
-            }
+        for other in meeting_rows.all_meetings(
+            work.session, work.sig.id, series_id=ids
+        ):
+            follows_series = other.is_upcoming and other.join_url in usual
             if follows_series or other.id == meeting.id:
                 changed.append(other)
     for target in (m for m in changed if m.join_url != url):

@@ -8,6 +8,7 @@ from bot.domain.scheduling.planning import SeriesScope
 from bot.services.email import subscriptions
 from bot.services.meetings import guests
 from bot.services.scheduling import commands, creation, series
+from bot.services.scheduling.commands import set_link
 
 from support.mail.email_group import *  # noqa: F403 - fixtures
 from support.mail.web_client import visit
@@ -159,13 +160,15 @@ def test_invitation_says_how_to_reply(subscribed):
     assert re.search(r"Please reply with this link.*\n.*/answer/", text)
 
 
-def test_ending_a_series_also_ends_its_rescheduled_part(group):
+def test_link_and_end_of_a_series_reach_its_rescheduled_part(group):
     first = schedule(group)[0]
     change = {"number": 2, "scope": SeriesScope.FOLLOWING, "values": form(group, 95)}
     seen = group.do(series.preview, **change).seen
     group.do(series.save, seen=seen, nonce="m", **change)
 
-    ended = group.do(series.end, number=1, version=first.version, values=REASON)
+    link = {"join_url": "https://meet.example/new"}
+    assert len(group.do(set_link, number=1, values=link)) >= 3
+    ended = group.do(series.end, number=1, version=first.version + 1, values=REASON)
 
     assert {meeting.number for meeting in ended.cancelled} >= {1, 2, 3}
 

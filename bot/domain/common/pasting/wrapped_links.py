@@ -40,7 +40,9 @@ _SAFE_LINK = re.compile(
 )
 _GAP = re.compile(r"\s(?:[\s>]|&gt;)*|\u200b")
 _READER = re.compile(r"&(amp;)*data=0.*")
-_MAX_SPACES = 3
+_NO_WORD = re.compile(r"[%&=|]\w|\w=|\w{20}")
+# Outlook and Teams also add the reader to a link to SharePoint.
+_ADDED_READER = re.compile(r"(?<=[?&])(?:ovuser|xsdata)=[^&#]*&?")
 # What is left of a wrapper that is too damaged to read: it may hold an address.
 _REMNANT = re.compile(
     r"safelinks\.prot[\w.]*/\S*|(?:%7C|\|0\d\|)[\w.+-]{1,64}(?:%40|@)\S*"
@@ -48,7 +50,7 @@ _REMNANT = re.compile(
 )
 # The reader's details in a Safe Link, even when cut off from its start.
 _URL_PIECE = re.compile(r"[\w%.+=&;\\-]{20,}(?<![.;])")
-_DATA = re.compile(r"\\?&(?:amp;)?data=(?:3D)?0\d%7C")
+_DATA = re.compile(r"\\?&(?:amp;)?data=(?:3D)?0\d%7C[\w.+%-]{0,80}%40")
 _END_OF_DATA = re.compile(r"%40[\w.-]{1,99}%7C[0-9a-f]{8}|sdata=\S{1,99}reserved=0")
 # Words that follow a link without a space.
 _RUN_ON = re.compile(
@@ -56,6 +58,7 @@ _RUN_ON = re.compile(
 )
 # PDF files and plain emails break long links. Only these two have a known ending.
 _LINES = re.compile(r"https:\n?//\S{0,2000}+(?:\n(?:(?!https?:)\S)++){1,40}")
+_WORD_ON_A_LINE = re.compile(r"\n[A-Z][a-z]+[.!?:]?\n")
 _ENDING = re.compile("\n?".join("reserved=0") + r"|!![\w!\n-]{1,300}\$")
 _PARAMETER = re.compile(
     r"[?&](?:url|[uaq])=(https?://.+?(?=&data=0)|[^&]+)|cisco\.com/[^/]+/(.+)"
@@ -117,7 +120,8 @@ def with_whole_links(pieces: Sequence[str]) -> list[str]:
 
 def _is_whole(link: re.Match[str]) -> bool:
     """Whether a Safe Link has its end, and no prose before that."""
-    return bool(link["rest"]) and _GAP.findall(link["rest"]).count(" ") <= _MAX_SPACES
+    between = _GAP.split(link["rest"] or "")[1:-1]
+    return bool(link["rest"]) and all(map(_NO_WORD.search, between))
 
 
 def _mended(match: re.Match[str]) -> str:
@@ -133,7 +137,8 @@ def _rejoined(match: re.Match[str]) -> str:
     ending = _ENDING.search(lines)
     end = ending.end() if ending else 0
     link = lines[:end].replace("\n", "")
-    return link + lines[end:] if _WRAPPER.fullmatch(link) else lines
+    is_link = _WRAPPER.fullmatch(link) and not _WORD_ON_A_LINE.search(lines[:end])
+    return link + lines[end:] if is_link else lines
 
 
 def _unwrapped(match: re.Match[str]) -> str:
@@ -146,6 +151,7 @@ def _unwrapped(match: re.Match[str]) -> str:
     if original is None or (is_cut_off(wrapper) and "&" not in wrapper):
         return match[0]
     url = _MARKUP.sub(lambda sign: quote(sign[0]), original.expand(r"\1://\2"))
+    url = _ADDED_READER.sub("", url)
     run_on = _RUN_ON.search(wrapper)
     if run_on and not url.endswith(run_on[0]):
         url += run_on.expand(r"\1 \2")
