@@ -7,6 +7,7 @@ import sqlalchemy as sa
 
 from bot.domain.common.files.content import MAX_BYTES
 from bot.domain.common.personal_data.privacy import NOTICE_VERSION
+from bot.domain.whitepaper.markup.gfm import from_gfm
 from templates.whitepaper.documents.word_export.word import render_docx
 
 from support.paper.google_docs import through_google_docs
@@ -33,7 +34,7 @@ def without_markers(paper):
 
 
 def edited_word(paper):
-    editor = WordEditor(render_docx(paper).content)
+    editor = WordEditor(render_docx(from_gfm(paper)).content)
     editor.add_before(editor.paragraphs[-1].text, _ADDITION)
     return editor.save()
 

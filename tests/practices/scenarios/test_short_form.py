@@ -252,22 +252,23 @@ def test_follow_up_answer_leads_to_next_question(slack, convenor, member):
     share_idea(slack, member)
 
     question = trigger_follow_up(slack, convenor, member)
-    assert "Resources" in question.text
+    assert "Difficulty and advice" in question.text
     member.press(question, "Answer")
     slack.wait_until(lambda: member.view is not None)
-    member.fill({"resources": "Two people"})
+    member.fill({"difficulties": "Few nurses", "transfer": "Start small"})
     assert member.submit().errors == {}
     slack.wait_until(lambda: len(member.direct_messages()) > 1)
     next_question = member.direct_messages()[1]
     assert "*Thank you!*" in next_question.text
-    assert "Lessons for others" in next_question.text
+    assert "The challenge" in next_question.text
     member.press(next_question, "I don't know")
-    slack.wait_until(lambda: "The challenge" in member.direct_messages()[1].text)
+    slack.wait_until(lambda: "The challenge" not in member.direct_messages()[1].text)
     member.press(member.direct_messages()[1], "Not now")
     slack.wait_until(lambda: "next week" in member.direct_messages()[1].text)
 
     idea = load_practice(convenor)
-    assert (idea.content.resources, idea.unknown) == ("Two people", ("transfer",))
+    assert idea.content.transfer == "Start small"
+    assert idea.unknown == ("difficulty_kinds", "problem")
     assert slack.complaints == []
 
 

@@ -10,6 +10,7 @@ import pytest
 
 from bot.domain.common.text import normalise
 from bot.domain.practices import tidy
+from bot.domain.practices.excerpts import EXCERPT_FIELDS
 from bot.domain.practices.validation import check_details, check_lengths
 from bot.services import practices
 from bot.services.whitepaper import editions as whitepaper
@@ -48,14 +49,17 @@ def serialised_views(content, themes):
     return [view.to_dict() for view in views(content, themes)]
 
 
-def fill_view(view, text, *, styled):
+def fill_view(view, text, *, styled, skipped=()):
     """Return what Slack submits when every text input of a view holds this text."""
     values = {}
     for block in view["blocks"]:
         element = block.get("element") or {}
         name = block.get("block_id")
         kind = element.get("type")
-        if kind == "rich_text_input":
+        if name in skipped:
+            plain = f"Ordinary {name}."
+            state = {"value": plain, "rich_text_value": rich(plain, styled=False)}
+        elif kind == "rich_text_input":
             state = {"rich_text_value": rich(text, styled=styled)}
         elif kind == "plain_text_input" and name not in NOT_TEXTS:
             one_line = text if element.get("multiline") else _on_one_line(text)
@@ -90,12 +94,12 @@ def rich(text, *, styled):
     return {"type": "rich_text", "elements": [bold, items]}
 
 
-def enter_text(group, text, *, styled):
+def enter_text(group, text, *, styled, skipped=()):
     """Return the content after entering the text, and the fields that rejected it."""
     themes = practices.form_options(group.database, group.clock, group.people["author"])
     content = make_content(country="EE")
     for view in serialised_views(content, themes.themes):
-        state = fill_view(view, text, styled=styled)
+        state = fill_view(view, text, styled=styled, skipped=skipped)
         content = form.read_answers(state).apply_to(content)
     content = tidy(content)
     refused = check_lengths(content) | check_details(content)
@@ -135,17 +139,19 @@ def group(database):
 
 
 @pytest.mark.slow
-def test_hostile_text_in_every_field_stays_text(group):
+@pytest.mark.parametrize("skipped", [{"problem", "description"}, {*EXCERPT_FIELDS}])
+def test_hostile_text_in_every_field_stays_text(group, skipped):
+    """The fields take turns, as a sentence in both sets would be printed only once."""
     group.run(practices.accept, "chair", group.submit(description=SENTINEL))
     bare = whitepaper.snapshot_for_operator(group.database, group.sig.id)
     printed = []
     for number, text in enumerate(TEXTS):
         for styled in (False, True):
-            content, refused = enter_text(group, text, styled=styled)
+            content, refused = enter_text(group, text, styled=styled, skipped=skipped)
             if not normalise(text):
                 continue
             practice = submit(group, f"{number}-{styled}", content)
-            printed.append((text, PRINTED - refused))
+            printed.append((text, PRINTED - refused - skipped))
             assert_slack_shows_text(
                 views=[cards.reading_view(practice)], posts=[cards.card(practice)]
             )

@@ -116,7 +116,7 @@ def test_cli_and_stored_edition_have_same_charts_as_slack(
         tmp_path / "paper",
         as_of=date(2001, 1, 1),
         formats=[
-            ExportFormat.MARKDOWN,
+            ExportFormat.GFM,
             ExportFormat.HTML,
             ExportFormat.DOCX,
             ExportFormat.PDF,

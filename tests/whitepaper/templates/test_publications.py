@@ -66,7 +66,10 @@ def test_position_paper_states_how_many_practices_it_lists():
 def test_longest_practice_fits_one_booklet_page():
     sizes = {"title": 100, "summary": 160, "organisation": 150, "description": 12_000}
     sizes |= {"problem": 500, "evidence": 500, "transfer": 1000}
-    long = {name: ("Home monitoring " * 800)[:size] for name, size in sizes.items()}
+    long = {
+        name: (f"{name} " + "Home monitoring " * 800)[:size]
+        for name, size in sizes.items()
+    }
     draft = draft_with(make_practice(1, **long), make_practice(2, **long))
 
     pages = PdfReader(render(draft, PublicationKind.BOOKLET)).pages
