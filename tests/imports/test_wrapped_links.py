@@ -252,3 +252,88 @@ def test_only_parameters_about_the_reader_are_removed():
     shared = safe_link(f"{REPORT}?xsdata=MDV8&ovuser=3f%2Cm%40c.example&e=1")
 
     assert unwrap_links(f"{statistics} {shared}") == f"{statistics} {REPORT}?e=1"
+
+
+PROOFPOINT = (
+    "https://urldefense.proofpoint.com/v2/url?u=https-3A__harbour.example_report&d=D&e="
+)
+
+
+def lines_of(link, width):
+    return [link[at : at + width] for at in range(0, len(link), width)]
+
+
+@pytest.mark.parametrize("gap", ["\n", "\n> ", "\r\n\r\n", " ", "\u200b"])
+@pytest.mark.parametrize(
+    "link",
+    [
+        LINK,
+        safe_link(LINK),
+        PROOFPOINT,
+        f"https://urldefense.com/v3/__{REPORT}__;!!A!c$",
+    ],
+    ids=["outlook", "twice", "proofpoint 2", "proofpoint 3"],
+)
+def test_link_is_mended_wherever_it_is_broken(link, gap):
+    once = [(link[:at], link[at:]) for at in range(1, len(link))]
+    for pieces in once + [lines_of(link, width) for width in range(20, 100)]:
+        text = f"Use <{gap.join(pieces)}> if agreed."
+
+        assert unwrap_links(text) == f"Use <{REPORT}> if agreed.", text
+
+
+def test_message_is_mended_wherever_it_is_broken():
+    with Playground() as slack:
+        for width in range(20, 100):
+            typed = "Use <" + "\n> ".join(lines_of(LINK, width)) + "> if agreed."
+            message = {
+                "text": encode(slack.workspace, typed),
+                "blocks": [rich_text(slack.workspace, typed)],
+            }
+
+            slack_input.normalise_message(message)
+
+            assert decode_slack(message["text"]) == f"Use <{REPORT}> if agreed."
+            assert "%7C" not in str(message)
+
+
+@pytest.mark.parametrize("gap", ["¶", "¶> ", "¶¶", "\n"])
+def test_link_over_several_lines_in_word_keeps_its_sentence(gap):
+    document = docx.Document()
+    for width in range(60, 80):
+        for line in f"Use {gap.join(lines_of(LINK, width))} if agreed.".split("¶"):
+            document.add_paragraph(line)
+    file = BytesIO()
+    document.save(file)
+
+    paragraphs = read_text("a.docx", file.getvalue()).split("\n\n")
+
+    assert paragraphs == [f"Use {REPORT} if agreed."] * 20
+
+
+def test_hyperlink_on_the_first_line_leads_to_the_whole_address():
+    first = field(f'HYPERLINK "{LINK[:70]}"', LINK[:70])
+    data = WordBuilder().save(para(first), para(run(LINK[70:])))
+
+    assert read_text("a.docx", data) == REPORT
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        f"https://www.google.com/url?q={ENCODED}\ns%2F2026&sa=D",
+        f"https://secure-web.cisco.com/1a/{ENCODED}\n> s%2F2026",
+        PROOFPOINT[:-10],
+    ],
+)
+def test_wrapper_whose_end_is_unknown_is_reported_and_not_guessed(text):
+    assert unwrap_links(text) == text
+    assert first_wrapper(text)
+
+
+def test_cut_link_does_not_swallow_the_next_one():
+    other = safe_link(f"{REPORT}2")
+
+    for start in (0, len("https://")):
+        text = f"{LINK[:150]}\n{other[start:]}"
+        assert unwrap_links(text) == f"{REPORT}\n{REPORT}2"

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 
 from bot.documents import symbols
 from bot.documents.archive import A, R, Relationship, W, Xml
+from bot.documents.word.links import restore_links
 from bot.documents.word.package import (
     VAL,
     WordPackage,
@@ -24,7 +25,6 @@ from bot.documents.word.package import (
 from bot.documents.word.pictures import is_turned, shown_size
 from bot.documents.word.runs import Font, RunStyles
 from bot.domain.common.files.html_tree import HtmlElement
-from bot.domain.common.pasting.wrapped_links import unwrap_links, with_whole_links
 from bot.domain.whitepaper.paper_import.reimport import Loss, LossKind
 
 PARAGRAPHS = ("p", "pre", "h1", "h2", "h3", "h4", "h5", "h6")
@@ -74,27 +74,6 @@ def replace_reserved(package: WordPackage) -> None:
                 node.text = RESERVED.sub("\ufffd", node.text)
 
 
-def _restore_links(root: HtmlElement) -> None:
-    for element in root.walk():
-        if "href" in element.attributes:
-            element.attributes["href"] = unwrap_links(element.attributes["href"])
-        if element.tag in PARAGRAPHS:
-            nodes = [*_text_nodes(element)]
-            texts = with_whole_links([text for *_, text in nodes])
-            for (parent, at, _), text in zip(nodes, texts, strict=True):
-                parent.children[at] = text
-    for parent, at, text in [*_text_nodes(root)]:
-        parent.children[at] = unwrap_links(text)
-
-
-def _text_nodes(element: HtmlElement) -> Iterator[tuple[HtmlElement, int, str]]:
-    for at, node in enumerate(element.children):
-        if isinstance(node, str):
-            yield element, at, node
-        else:
-            yield from _text_nodes(node)
-
-
 class BodyReader:
     """Reads a package whose XML has been simplified and labelled."""
 
@@ -117,7 +96,7 @@ class BodyReader:
         for body in self._package.document.iterchildren(f"{W}body"):
             self._read_children(body, root)
         root.children.append(HtmlElement("ol", children=[*self._notes()]))
-        _restore_links(root)
+        restore_links(root, PARAGRAPHS)
         return WordBody(
             root=root,
             images=self._images,

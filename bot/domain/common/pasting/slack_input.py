@@ -8,7 +8,6 @@ from typing import Any
 
 from bot.domain.common.pasting import emoji
 from bot.domain.common.pasting.wrapped_links import (
-    is_cut_off,
     is_wrapper,
     unwrap_links,
     with_whole_links,
@@ -20,7 +19,7 @@ _SPACES = re.compile("[\u00a0\u2000-\u200a\u202f\u205f\u3000]")
 # A reference copied from one of our messages keeps its formatting: *A-1*.
 _REFERENCE = re.compile(r"(?<!\S)([*_`]{0,3})([PMADR])[-\u2010-\u2013](\d+)\1(?!\S)")
 _LABEL = re.compile(r"\|([^\s<>|]++)(?=>)")
-_LINK = re.compile(r"<(https://[^\s<>|]++)>")
+_LINK = re.compile(r"(<(?:https?|mailto|tel):[^\s<>]++>)")
 _BREAK = re.compile(r"(?<=\S)(?=[\t\n])")
 
 
@@ -95,9 +94,16 @@ def _append_forwarded(message: Json) -> None:
 def _restore(text: str, declared: Mapping[str, str]) -> str:
     """Return a text with its original links, and with emoji instead of their codes."""
     text = _LABEL.sub(lambda label: "" if is_wrapper(label[1]) else label[0], text)
-    # Slack ends a link at a line break, which hides that the next line continues it.
-    text = _LINK.sub(lambda link: link[1] if is_cut_off(link[1]) else link[0], text)
-    return emoji.replace_codes(unwrap_links(text), declared)
+    return emoji.replace_codes(unwrap_links(_join_marked_links(text)), declared)
+
+
+def _join_marked_links(text: str) -> str:
+    """Remove the markup that Slack has put around the pieces of a broken wrapper."""
+    pieces = _LINK.split(text)
+    shown = [*pieces]
+    shown[1::2] = (link[1:-1].split("|", 1)[-1] for link in pieces[1::2])
+    versions = zip(pieces, shown, with_whole_links(shown), strict=True)
+    return "".join(piece if new == old else new for piece, old, new in versions)
 
 
 def normalise_elements(value: Any) -> None:
@@ -106,7 +112,7 @@ def normalise_elements(value: Any) -> None:
         match element:
             case {"type": "plain_text_input", "value": str(text)}:
                 element["value"] = _restore(text, {})
-            case {"elements": [*parts]}:
+            case {"type": "rich_text", "elements": [*parts]}:
                 _join_broken_links(parts)
             case {"type": "text" | "raw_text", "text": str(text)}:
                 element["text"] = unwrap_links(text)
@@ -118,7 +124,7 @@ def normalise_elements(value: Any) -> None:
 
 
 def _join_broken_links(parts: list[Json]) -> None:
-    texts = [part for part in parts if part.get("type") in {"text", "link"}]
+    texts = [part for part in _objects(parts) if part.get("type") in {"text", "link"}]
     shown = [str(part.get("text") or part.get("url") or "") for part in texts]
     for part, old, new in zip(texts, shown, with_whole_links(shown), strict=True):
         if new != old:

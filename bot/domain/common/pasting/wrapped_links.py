@@ -6,7 +6,8 @@ A wrapper often identifies the email's reader: Safe Links include their address.
 import re
 import string
 from base64 import urlsafe_b64decode
-from collections.abc import Sequence
+from bisect import bisect
+from collections.abc import Iterable, Sequence
 from itertools import accumulate, pairwise
 from urllib.parse import quote, unquote
 
@@ -25,22 +26,42 @@ _START = re.compile(rf"(?:https?://)?{_SCANNER}", re.IGNORECASE)
 # Brackets, commas and semicolons may also end a link, in prose or in a table.
 _WRAPPER = re.compile(
     rf"https?://{_SCANNER}(?:/v3/__\S{{1,2000}}?__;)?"
-    r"(?:&amp;|\\[&_]|[\w%&=+/.~:?#!$*@…-]|\([^\s()]*+\)|[',](?=[^\s&:]{0,500}&)"
+    r"(?:&amp;|&(?![gl]t;)|\\[&_]|[\w%=+/.~:?#!$*@…-]"
+    r"|\([^\s()]*+\)|[',](?=[^\s&:]{0,500}&)"
     # Some browsers show the bars in Safe Links' data unescaped.
     r"|(?:\\?\|[\w%@.=+\\-]*+){1,30}+(?=&(?:amp;)?(?:sdata|reserved)=))*"
     r"(?<![.:!?*_~])",
     re.IGNORECASE,
 )
-# A Safe Link has a known start and end, so it can be mended whatever lies between.
-_SAFE_LINK = re.compile(
-    r"(?:(?:https?|t?t?ps|\bs)?:\s*//\s*|(?<![\w./%-]))"
-    r"(?P<host>[a-z]{3}\d\d\.safelinks\.[\w.]{1,40}/[\w/-]{0,40}\?)"
-    r"(?P<rest>(?:(?!safelinks)[^<]|<mailto:){0,3000}?&(?:amp;)*reserved=0)?"
-    r"(?P<next>(?=http))?"
+# What an email or a PDF puts into a long link, at any position.
+_GAP = r"(?:[\s\u200b](?:[\s\u200b>]|&gt;)*+)"
+
+
+def _with_gaps(parts: Iterable[str]) -> str:
+    return f"{_GAP}?".join(parts)
+
+
+_SCHEME = _with_gaps("https://")
+_OUTLOOK = _with_gaps([*["[a-z]"] * 3, r"\d", r"\d", r"\.", *"safelinks", r"\."])
+_URL_DEFENSE = _with_gaps([*"https://urldefense", r"\."])
+_NAME = re.compile(f"{_with_gaps('safelinks')}|{_with_gaps('urldefense')}")
+# Neither a word nor the start of another link can be a piece of a link.
+_MIDDLE = (
+    rf"(?:(?!(?<![_=])https://|//{_OUTLOOK})[^\s\u200b<]|<mailto:"
+    rf"|(?<=__){_GAP}http|(?<=%2F){_GAP}(?={_OUTLOOK})"
+    rf"|{_GAP}(?![^\s%&=|$]{{1,19}}\s|{_OUTLOOK})){{0,4000}}?"
 )
-_GAP = re.compile(r"\s(?:[\s>]|&gt;)*|\u200b")
-_READER = re.compile(r"&(amp;)*data=0.*")
-_NO_WORD = re.compile(r"[%&=|]\w|\w=|\w{20}")
+# Only a wrapper with a known start and a known end is ever put together again.
+_WHOLE = re.compile(
+    rf"(?:{_SCHEME}{_GAP}?|(?<![\w.%-])){_OUTLOOK}{_MIDDLE}{_with_gaps('reserved=0')}"
+    rf"|{_URL_DEFENSE}{_MIDDLE}(?:{_with_gaps(['&(?:amp;)?', *'e='])}|\$)"
+)
+_DAMAGED_SCHEME = re.compile(
+    r"(?:(?:https?|t?t?ps|\bs)?://|(?<![\w./%-]))(?=[a-z]{3}\d\d\.safelinks\.[\w.]+/)"
+)
+_CUT_OFF = re.compile(r"https://[^/]*(?:safelinks|urldefense)[^&$]*")
+_CONTINUATION = re.compile(rf"{_GAP}[\w.~-]*+(?:%[0-9A-F]{{2}}|&[\w;]+=)")
+_READER = re.compile(r"&(amp;)*data=0.*reserved=0\Z")
 # Outlook and Teams also add the reader to a link to SharePoint.
 _ADDED_READER = re.compile(r"(?<=[?&])(?:ovuser|xsdata)=[^&#]*&?")
 # What is left of a wrapper that is too damaged to read: it may hold an address.
@@ -56,10 +77,6 @@ _END_OF_DATA = re.compile(r"%40[\w.-]{1,99}%7C[0-9a-f]{8}|sdata=\S{1,99}reserved
 _RUN_ON = re.compile(
     r"(?:(?<=reserved=0)|(?=\.{3}|…|[.!?][A-Z][a-z]*\Z))([.!?:…]*)([\w-]+)\Z"
 )
-# PDF files and plain emails break long links. Only these two have a known ending.
-_LINES = re.compile(r"https:\n?//\S{0,2000}+(?:\n(?:(?!https?:)\S)++){1,40}")
-_WORD_ON_A_LINE = re.compile(r"\n[A-Z][a-z]+[.!?:]?\n")
-_ENDING = re.compile("\n?".join("reserved=0") + r"|!![\w!\n-]{1,300}\$")
 _PARAMETER = re.compile(
     r"[?&](?:url|[uaq])=(https?://.+?(?=&data=0)|[^&]+)|cisco\.com/[^/]+/(.+)"
 )
@@ -74,21 +91,14 @@ _MAX_LAYERS = 5
 
 def unwrap_links(text: str) -> str:
     """Replace each wrapped link with its original, if the wrapper contains that."""
-    if ".safelinks." in text:
-        text = _SAFE_LINK.sub(_mended, text.replace("\r\n", "\n"))
+    if _NAME.search(text):
+        text = _DAMAGED_SCHEME.sub("https://", _WHOLE.sub(_mended, text))
     if ":" in text:
-        text = _LINES.sub(_rejoined, text)
         for _ in range(_MAX_LAYERS):
             text, count = _WRAPPER.subn(_unwrapped, text)
             if not count:
                 break
     return _URL_PIECE.sub(_without_reader, text) if "%" in text else text
-
-
-def is_cut_off(url: str) -> bool:
-    """Whether this is only the start of a Safe Link."""
-    match = _SAFE_LINK.match(url)
-    return bool(match and not match["rest"])
 
 
 def _without_reader(piece: re.Match[str]) -> str:
@@ -109,36 +119,30 @@ def is_wrapper(label: str) -> bool:
 
 
 def with_whole_links(pieces: Sequence[str]) -> list[str]:
-    """Move each Safe Link that formatting has split into the piece where it starts."""
+    """Move each wrapper that formatting has split into the piece where it starts."""
+    text = "".join(pieces)
+    return [text[start:end] for start, end in pairwise([0, *_ends(pieces)])]
+
+
+def continuations(pieces: Sequence[str]) -> list[int]:
+    """Return the indexes of the pieces that start in the middle of a wrapper."""
+    ends = zip(accumulate(map(len, pieces)), _ends(pieces), strict=True)
+    return [index for index, (old, new) in enumerate(ends, 1) if old != new]
+
+
+def _ends(pieces: Sequence[str]) -> list[int]:
+    """Return where each piece ends if no wrapper is split."""
     text = "".join(pieces)
     ends = [*accumulate(map(len, pieces))]
-    for link in _SAFE_LINK.finditer(text) if ".safelinks." in text else ():
-        if _is_whole(link):
-            ends = [max(end, link.end()) if end > link.start() else end for end in ends]
-    return [text[start:end] for start, end in pairwise([0, *ends])]
-
-
-def _is_whole(link: re.Match[str]) -> bool:
-    """Whether a Safe Link has its end, and no prose before that."""
-    between = _GAP.split(link["rest"] or "")[1:-1]
-    return bool(link["rest"]) and all(map(_NO_WORD.search, between))
+    for link in _WHOLE.finditer(text) if _NAME.search(text) else ():
+        for index in range(bisect(ends, link.start()), bisect(ends, link.end())):
+            ends[index] = link.end()
+    return ends
 
 
 def _mended(match: re.Match[str]) -> str:
-    rest = match["rest"] or ""
-    if _is_whole(match):
-        rest = _READER.sub(r"&\1data=0&\1reserved=0", _GAP.sub("", rest))
-    gap = " " if rest and match["next"] is not None else ""
-    return f"https://{match['host']}{rest}{gap}"
-
-
-def _rejoined(match: re.Match[str]) -> str:
-    lines = match[0]
-    ending = _ENDING.search(lines)
-    end = ending.end() if ending else 0
-    link = lines[:end].replace("\n", "")
-    is_link = _WRAPPER.fullmatch(link) and not _WORD_ON_A_LINE.search(lines[:end])
-    return link + lines[end:] if is_link else lines
+    link = _READER.sub(r"&\1data=0&\1reserved=0", re.sub(_GAP, "", match[0]))
+    return f"{link} " if match.string.startswith("http", match.end()) else link
 
 
 def _unwrapped(match: re.Match[str]) -> str:
@@ -148,7 +152,8 @@ def _unwrapped(match: re.Match[str]) -> str:
     except (ValueError, IndexError):
         original = None
     # Without a further parameter, the original may have lost its end.
-    if original is None or (is_cut_off(wrapper) and "&" not in wrapper):
+    goes_on = "&" not in wrapper and _CONTINUATION.match(match.string, match.end())
+    if original is None or goes_on or _CUT_OFF.fullmatch(wrapper):
         return match[0]
     url = _MARKUP.sub(lambda sign: quote(sign[0]), original.expand(r"\1://\2"))
     url = _ADDED_READER.sub("", url)
