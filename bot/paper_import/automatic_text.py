@@ -109,6 +109,8 @@ def with_current_analysis(text: SectionText, snapshot: Snapshot) -> SectionText:
         now = analysis.refreshed(paper, old)
         if now.startswith("- ") and new in edited:
             base = base.replace(now, old, 1)
+    if base != today and live_analysis.is_reordered(base, edited):
+        base = ""  # without a base the versions conflict, so the editor is asked
     region = replace(text.region, body=base)
     return replace(text, region=region, edited=edited, printed=today)
 

@@ -1,5 +1,6 @@
 """The automatic analysis and chosen sentences, in drafts and after editing in Word."""
 
+import re
 from dataclasses import replace
 
 import pytest
@@ -346,3 +347,49 @@ def test_reworded_quotation_leaves_with_its_kind(paper):
     set_kinds(paper, 6, "language")
 
     assert "No one pays" not in analysis(paper)
+
+
+@pytest.mark.parametrize("versions", [1, 2])
+@pytest.mark.parametrize(
+    "heading",
+    [
+        "### Finding people",
+        "### Our view\n\nWe agree.\n\n### Staffing",
+        "### Staffing\n\nWe agree.\n\n#### Evidence",
+    ],
+)
+def test_changed_heading_in_an_older_file_stays_with_its_evidence(
+    paper, heading, versions
+):
+    open_word(paper)
+    file = paper.draft().replace("This section groups", "Hello. This section groups")
+    set_kinds(paper, 1, "staff")
+    withdraw(paper, 6)
+    if versions == 2:
+        paper.import_draft(file, paper.chair)
+
+    plan = paper.import_draft(file.replace("### Staffing", heading), paper.chair).plan
+
+    assert not plan.conflicts
+    text = re.sub(r" \{#.*\}", "", analysis(paper))
+    staffing = text.partition(heading)[2].partition("### ")[0]
+    assert "with staffing (P-1" in staffing
+    assert "(R-1)" in staffing
+    assert "The grant" in text.partition("### Funding")[2].partition("### ")[0]
+    assert text.count("with staffing") == text.count("with funding") == 1
+    if "\n" not in heading:
+        assert text.index(heading) < text.index("### Funding")
+
+
+def test_reordered_analysis_conflicts_with_a_colleagues_edit(paper):
+    open_word(paper)
+    file = paper.draft().replace("This section groups", "Hello. This section groups")
+    set_kinds(paper, 1, "staff")
+    withdraw(paper, 6)
+    paper.import_draft(file, paper.chair)
+    paper.write("analysis", paper.body("analysis").replace("May.”", "May.” Sadly."))
+    file = file.replace("### Staffing", "We agree.\n\n### View\n\nYes.\n\n### Staffing")
+
+    plan = paper.import_draft(file, paper.chair).plan
+
+    assert [conflict.key for conflict in plan.conflicts] == ["analysis"]

@@ -165,49 +165,43 @@ def has_obstacles(text: str) -> bool:
 
 
 def aligned(edited: str, *, shown: str, today: str) -> tuple[str, str]:
-    """Return what was shown and its edit in today's order, ready for a merge."""
+    """Return a base and an edit that differ from ``today`` only where it was edited."""
     old = _subsections(shown)
     new = _subsections(edited)
-    if [*old] != [*new] or len(new) != len(_HEADING.split(edited)):
-        return shown, edited
-    current = _subsections(today)
-    changed = [heading for heading in new if new[heading] != old[heading]]
-
-    def in_order(own: Mapping[str, str]) -> str:
-        parts = dict(current)
-        for heading in changed:
-            now = current.get(heading, "")
-            parts[heading] = _with_new_lines(own[heading], old[heading], now)
-        return "\n\n".join(filter(None, parts.values()))
-
-    return in_order(old), in_order(new)
+    base = _subsections(today)
+    for key, text in old.items():
+        if new.get(key) != text:
+            base[key] = _with_new_lines(text, text, base.get(key, ""))
+    joined = "\n\n".join(filter(None, base.values()))
+    return joined, rebased(edited, shown=shown, today=today)
 
 
 def rebased(edited: str, *, shown: str, today: str) -> str:
     """Add to an edit of the analysis what ``today`` has and the editor was not shown.
 
-    Subsections take today's order, unless the editor has changed the headings.
+    Subsections take today's order, unless the editor has added or moved any.
     """
+    if not edited.strip():
+        return edited
     old = _subsections(shown)
     new = _subsections(edited)
     current = _subsections(today)
-    if not edited.strip() or len(new) != len(_HEADING.split(edited)):
-        return edited
-    has_same_headings = [*old] == [*new]
+    has_same_order = [key for key in old if key in new] == [*new]
     merged = {}
-    for heading in (*current, *new) if has_same_headings else (*new, *current):
-        if new.get(heading) == old.get(heading):
-            merged[heading] = current.get(heading, "")
-        elif text := new.get(heading):
-            source = _original_heading(text, heading)
-            before = old.get(source, text)
-            merged[heading] = _with_new_lines(text, before, current.get(source, ""))
+    for key in (*current, *new) if has_same_order else (*new, *current):
+        now = current.get(key, "")
+        if new.get(key) == old.get(key):
+            merged[key] = now
+        elif text := new.get(key):
+            merged[key] = _with_new_lines(text, old.get(key, text), now)
     return "\n\n".join(filter(None, merged.values()))
 
 
-def _original_heading(subsection: str, heading: str) -> str:
-    count = re.search(_COUNT, subsection)
-    return f"### {count['label'].capitalize()}" if count else heading
+def is_reordered(before: str, after: str) -> bool:
+    """Whether the subsections that two versions share are in a different order."""
+    old = _subsections(before)
+    new = _subsections(after)
+    return [key for key in old if key in new] != [key for key in new if key in old]
 
 
 def _with_new_lines(edited: str, shown: str, today: str) -> str:
@@ -227,5 +221,16 @@ def _with_new_lines(edited: str, shown: str, today: str) -> str:
 
 
 def _subsections(text: str) -> dict[str, str]:
+    """Return the subsections by the obstacle that they count, or else by heading."""
     opening, *parts = map(str.strip, _HEADING.split(text))
-    return {"": opening} | {part.partition("\n")[0]: part for part in parts}
+    subsections = {"": opening}
+    last = ""
+    for part in parts:
+        count = re.search(_COUNT, part)
+        key = count["label"] if count else part.partition("\n")[0].strip("# ").lower()
+        if key in subsections:
+            subsections[last] += f"\n\n{part}"
+        else:
+            subsections[key] = part
+            last = key
+    return subsections
