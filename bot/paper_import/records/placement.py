@@ -47,6 +47,8 @@ def exact_slots(
     ]
     free = "".join(line.key for line in lines)
     keys = {name: "".join(line.key for line in texts[name]) for name in texts}
+    if keys.get("summary") == keys.get("description"):
+        keys.pop("summary", None)  # only the description is printed
     slots = list[Slot]()
     for name in sorted(keys, key=lambda name: (name != TITLE, -len(keys[name]))):
         key = keys[name]

@@ -287,7 +287,11 @@ def test_unprinted_repetitions_follow_the_description(paper):
         )
     )
 
-    import_edits(paper, (description, "We have a robot. It saves 20 hours."))
+    import_edits(
+        paper,
+        ("We has a robot.", "We have a robot."),
+        ("** It save 20 hours.", "** It saves 20 hours."),
+    )
 
     markdown = paper.draft()
     assert "We has" not in markdown
