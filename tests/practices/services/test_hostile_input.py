@@ -56,13 +56,11 @@ def fill_view(view, text, *, styled, skipped=()):
         element = block.get("element") or {}
         name = block.get("block_id")
         kind = element.get("type")
-        if name in skipped:
-            plain = f"Ordinary {name}."
-            state = {"value": plain, "rich_text_value": rich(plain, styled=False)}
-        elif kind == "rich_text_input":
-            state = {"rich_text_value": rich(text, styled=styled)}
+        typed = f"Ordinary {name}." if name in skipped else text
+        if kind == "rich_text_input":
+            state = {"rich_text_value": rich(typed, styled=styled)}
         elif kind == "plain_text_input" and name not in NOT_TEXTS:
-            one_line = text if element.get("multiline") else _on_one_line(text)
+            one_line = typed if element.get("multiline") else _on_one_line(typed)
             state = {"value": one_line}
         elif kind == "plain_text_input":
             state = {"value": element.get("initial_value")}
