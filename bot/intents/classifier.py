@@ -10,11 +10,12 @@ import hashlib
 import json
 import math
 import re
+from bisect import bisect_right
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import cache, lru_cache
-from itertools import pairwise
+from itertools import chain, pairwise
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from bot.domain.common.folding import fold
 from bot.intents.slots import REFERENCE, URL, find_country, word_class
@@ -55,21 +56,25 @@ class Model(NamedTuple):
     frame_words: Collection[str]
 
 
-class _PackedWeights(Mapping[str, Sequence[Sequence[int]]]):
-    """Keeps each feature's pairs as JSON text; as lists they take far more memory."""
+class _PackedWeights(Mapping[str, Any]):
+    """Weights in sorted pages of JSON text, each stored under its first feature.
 
-    def __init__(self, rows: Mapping[str, str]) -> None:
-        self._rows = rows
+    As Python objects they would take five times the memory.
+    """
 
-    def __getitem__(self, feature: str) -> Sequence[Sequence[int]]:
-        pairs: list[list[int]] = json.loads(self._rows[feature])
-        return pairs
+    def __init__(self, pages: Mapping[str, str]) -> None:
+        self._first_features = list(pages)
+        self._pages = list(pages.values())
+
+    def __getitem__(self, feature: str) -> Any:
+        page = self._pages[bisect_right(self._first_features, feature) - 1]
+        return json.loads(page)[feature]
 
     def __iter__(self) -> Iterator[str]:
-        return iter(self._rows)
+        return chain.from_iterable(map(json.loads, self._pages))
 
     def __len__(self) -> int:
-        return len(self._rows)
+        return sum(1 for _ in self)
 
 
 class Prediction(NamedTuple):
@@ -217,9 +222,10 @@ def source_hash() -> str:
 @cache
 def model() -> Model:
     """Load the trained model, once."""
-    source, intents, rows, span_weights, phrases, *word_lists = json.loads(
+    source, intents, pages, span_pages, phrases, *word_lists = json.loads(
         gzip.decompress(MODEL_FILE.read_bytes())
     )
-    weights = _PackedWeights(rows)
+    weights = _PackedWeights(pages)
+    span_weights = _PackedWeights(span_pages)
     word_sets = map(frozenset, word_lists)
     return Model(source, intents, weights, span_weights, phrases, *word_sets)

@@ -17,7 +17,6 @@ from functools import partial
 from typing import Any, NamedTuple
 from urllib.parse import urlencode, urljoin
 
-from cryptography.fernet import Fernet, InvalidToken, MultiFernet
 from slack_sdk.errors import SlackApiError
 from slack_sdk.web import SlackResponse
 from starlette.requests import Request
@@ -63,6 +62,8 @@ class OAuthWorkspaces:
     """The workspaces that installed the app through OAuth."""
 
     def __init__(self, settings: Settings, db: Database, clock: Clock) -> None:
+        from cryptography.fernet import Fernet, MultiFernet  # noqa: PLC0415 - large, and only for OAuth
+
         self.settings = settings
         self._db = db
         self._clock = clock
@@ -233,6 +234,8 @@ class OAuthWorkspaces:
         return self._keys.encrypt(json.dumps(tokens).encode()).decode()
 
     def _tokens(self, installation: Installation) -> _Tokens:
+        from cryptography.fernet import InvalidToken  # noqa: PLC0415 - as above
+
         try:
             return _Tokens(*json.loads(self._keys.decrypt(installation.sealed)))
         except InvalidToken:

@@ -253,6 +253,13 @@ def stock_phrases(data):
     }
 
 
+def paginate(weights, size=16):
+    """Pack weights as the classifier keeps them; a lookup parses one whole page."""
+    items = sorted(weights.items())
+    pages = (dict(items[at : at + size]) for at in range(0, len(items), size))
+    return {min(page): json.dumps(page, separators=(",", ":")) for page in pages}
+
+
 def train():
     data = list(load_examples())
     rng = random.Random(1)  # noqa: S311 - must be repeatable
@@ -272,11 +279,8 @@ def train():
     return Model(
         source=classifier.source_hash(),
         intents=intents,
-        weights={
-            feature: json.dumps(pairs, separators=(",", ":"))
-            for feature, pairs in train_classifier(data, intents, rng).items()
-        },
-        span_weights=train_tagger(tagged, frame_words, rng),
+        weights=paginate(train_classifier(data, intents, rng)),
+        span_weights=paginate(train_tagger(tagged, frame_words, rng)),
         phrases=stock_phrases(data),
         vocabulary=sorted(vocabulary),
         foreign=sorted(foreign - vocabulary),
