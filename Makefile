@@ -88,13 +88,12 @@ format: $(TOOLS)
 	$(BIN)/ruff format .
 	$(BIN)/ruff check --fix .
 
-# The commit that the rolling update test upgrades from, and the preview is timed beside.
-BEFORE ?= HEAD
-UNPACK_BEFORE = rm -rf .venv/before && git archive --prefix=before/ $(BEFORE) | tar -x -C .venv
+# The commit that the rolling update test upgrades from, and benchmarks compare with.
+UNPACK_BEFORE = rm -rf .venv/before && git archive --prefix=before/ $(or $(BEFORE),HEAD) | tar -x -C .venv
 
 bench: $(TOOLS)  ## measured speed, beside a bare Bolt app in the same run
-	$(UNPACK_BEFORE)
-	PYTHONPATH=.:tests $(BIN)/python tests/tools/bench.py --before .venv/before $(ARGS)
+	$(if $(BEFORE),$(UNPACK_BEFORE))
+	PYTHONPATH=.:tests $(BIN)/python tests/tools/bench.py $(if $(BEFORE),--before .venv/before) $(ARGS)
 
 crash: $(TOOLS)  ## kills, a full disk, a rolling update; nothing duplicated or lost
 	$(UNPACK_BEFORE)

@@ -19,6 +19,7 @@ from bot.delivery.email import recheck_server
 from bot.domain.common.clock import Clock, system_clock
 from bot.domain.common.errors import ConvenorError, NotSavedError
 from bot.domain.common.outbox import LATE
+from bot.domain.meetings import holidays
 from bot.embeddings.model import search_model
 from bot.features import registry
 from bot.intents import classifier
@@ -118,7 +119,6 @@ class Convenor:
         self._socket: SocketConnection | None = None
         self._is_set_up = False
         self._is_identified = False
-        self._is_warm = False
         self._can_write = True
         self._has_reported_schema = False
         self._is_shared = False
@@ -142,10 +142,12 @@ class Convenor:
                 web_client=client(self._settings),
                 before_connecting=self.set_up,
                 in_flight=self.deps.metrics.in_flight,
+                after_connecting=self._start_warm_up,
             )
             self._socket.start()
         else:
             self.deps.slow.submit(self._try_set_up)
+            self._start_warm_up()
 
     def _schedule(self, task: Callable[[], None]) -> None:
         self._scheduler.add_job(
@@ -225,7 +227,14 @@ class Convenor:
         except ConvenorError as error:
             logger.warning("The channels could not be checked: %s", error)
 
+    def _start_warm_up(self) -> None:
+        with suppress(RuntimeError):  # shutting down
+            self.deps.slow.submit(self._warm_up)
+
     def _warm_up(self) -> None:
+        """Load what would otherwise use up a first request's three seconds."""
+        # The first lookup imports the rules of every country.
+        holidays.on(self.deps.clock().date(), ["BE"])
         classifier.model()
         with suppress(ConvenorError):  # the first form will load it instead
             practices.warm_duplicate_cache(self.deps.db)
@@ -261,11 +270,6 @@ class Convenor:
             self._try_set_up()
         self.deps.jobs.renew()
         self._resume_jobs()
-        # Not at start-up, where it would compete with connecting to Slack.
-        if self._is_identified and not self._is_warm:
-            self._is_warm = True
-            with suppress(RuntimeError):  # shutting down
-                self.deps.slow.submit(self._warm_up)
 
     def _resume_jobs(self) -> None:
         """Take over interrupted jobs, as many as can start at once."""

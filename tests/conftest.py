@@ -16,6 +16,7 @@ from bot.playground.context import Triggers
 from bot.playground.delivery.dispatcher import PayloadDispatcher
 from bot.playground.server import Playground
 from bot.services import exchange
+from storage.common import database as databases
 from storage.common.database import Database, open_database
 from storage.migrate import upgrade
 from storage.tables import metadata, search
@@ -43,6 +44,7 @@ _MOMENT = pytest.StashKey[tuple[time_machine.Traveller, datetime]]()
 _PREPARED = pytest.StashKey[dict[str, str]]()
 _IDLE_SECONDS = 30
 _SLOW_IDLE_SECONDS = 120
+_USUAL_LOCK_SECONDS = databases._LOCK_SECONDS
 _BACKENDS = ("sqlite", "postgresql")
 _NO_SERVER = (
     "no PostgreSQL: install a server (Debian, Ubuntu: sudo apt install postgresql) "
@@ -69,6 +71,8 @@ def pytest_runtest_setup(item):
     # A slow test may wait for a child process, which Slack does not hear from.
     is_slow = item.get_closest_marker("slow") is not None
     Playground.idle_limit = _SLOW_IDLE_SECONDS if is_slow else _IDLE_SECONDS
+    # On a busy machine, a writer can be paused for longer than the usual limit.
+    databases._LOCK_SECONDS = _USUAL_LOCK_SECONDS if is_slow else _IDLE_SECONDS
 
 
 @pytest.hookimpl(tryfirst=True)

@@ -183,6 +183,9 @@ def _local_services(
     slack = Playground(
         port=port, commands=HELP.commands, events=scopes.EVENTS, clock=clock.now
     )
+    # Here one process does Slack's work too, so three seconds may not be enough.
+    slack.courier.timeout = slack.patience
+    slack.site.triggers.lifetime = slack.patience
     mailbox = LocalMailbox(on_receive=slack.workspace.touch)
     slack.extra_routes += endpoints.routes(
         slack,

@@ -227,7 +227,7 @@ def _show_with_trigger(
         code = error.response.get("error")
         if code == "expired_trigger_id":
             raise UnavailableError(
-                "Slack took too long to respond. Please try again."
+                "I couldn't open the form in time. Please try again."
             ) from None
         if code != "exchanged_trigger_id":
             raise

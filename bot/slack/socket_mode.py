@@ -125,11 +125,13 @@ class SocketConnection:
         web_client: WebClient,
         before_connecting: Callable[[], None],
         in_flight: InFlight,
+        after_connecting: Callable[[], None] = lambda: None,
     ) -> None:
         self._app = app
         self._app_token = app_token
         self._web_client = web_client
         self._before_connecting = before_connecting
+        self._after_connecting = after_connecting
         self._ping_seconds = PING_SECONDS
         self._silence_seconds = _SILENT_AFTER_PINGS * PING_SECONDS
         self._in_flight = in_flight
@@ -216,6 +218,7 @@ class SocketConnection:
             return False
         self._healthy_at = time.monotonic()
         logger.info("Connected to Slack over Socket Mode.")
+        self._after_connecting()
         return True
 
     def _connect(self) -> None:

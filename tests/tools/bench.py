@@ -34,6 +34,8 @@ from support.paths import DATA
 from tools import (
     bench_backups,
     bench_commands,
+    bench_draft,
+    bench_forms,
     bench_home,
     bench_meaning,
     bench_notes,
@@ -78,7 +80,7 @@ def main() -> None:
     arguments = parser.parse_args()
     parts = PARTS | {
         name: partial(PARTS[name], before=arguments.before)
-        for name in ("backups", "commands", "preview", "home", "notes")
+        for name in ("backups", "commands", "preview", "home", "notes", "draft")
     }
     for part in arguments.only:
         # The files and databases of one part must not affect the next.
@@ -177,6 +179,7 @@ def generate_practices(samples: Sequence[Practice]) -> Iterator[Practice]:
 PARTS = {
     "acknowledging": bench_requests.bench_acks,
     "starting": bench_requests.bench_startup,
+    "forms": bench_forms.bench_forms,
     "backups": bench_backups.bench_backups,
     "commands": bench_commands.bench_commands,
     "files": bench_requests.bench_file_parsing,
@@ -186,6 +189,7 @@ PARTS = {
     "memory": bench_uploads.bench_memory,
     "pictures": bench_pictures.bench_pictures,
     "paper": bench_papers.bench_formats,
+    "draft": bench_draft.bench_draft,
     "growth": bench_papers.bench_scaling,
     "home": bench_home.bench_home,
     "search": bench_search,

@@ -5,18 +5,16 @@ import statistics
 import subprocess
 import sys
 from contextlib import closing
-from pathlib import Path
 
 from bot.services.practices import images
 from bot.services.whitepaper import editions
 from storage.common.database import open_database
 
 from support.paper.photos import practice_photos
-from support.paths import ROOT
+from tools import checkouts
 from tools.bench_uploads import (
     running_group,
 )
-from tools.timing import print_header, print_row
 
 _NIGHT = """
 import re, sys, time
@@ -41,15 +39,15 @@ def bench_backups(folder, _rounds, before=None):
         practices = editions.snapshot_for_operator(database, 1).practices
         numbers = [practice.number for practice in practices if practice.is_printable]
         images.save_all(database, 1, practice_photos(numbers))
-    checkouts = (Path(before or ROOT).resolve(), ROOT)
-    turns = [[_night(each, url, folder) for each in checkouts] for _ in range(3)]
-    old, new = (
-        [statistics.median(values) for values in zip(*side, strict=True)]
-        for side in zip(*turns, strict=True)
-    )
-    print_header(f"nightly backup with {len(numbers)} pictures", "before")
-    print_row("seconds", old[0], new[0], 2)
-    print_row("peak memory, MB", old[1], new[1], 1)
+    roots = checkouts.sides(folder, before).values()
+    turns = [[_night(root, url, folder) for root in roots] for _ in range(3)]
+    checkouts.print_header(f"nightly backup with {len(numbers)} pictures", before)
+    for index, label in enumerate(("seconds", "peak memory, MB")):
+        medians = (
+            statistics.median(values[index] for values in side)
+            for side in zip(*turns, strict=True)
+        )
+        checkouts.print_row(label, *medians)
 
 
 def _night(checkout, url, folder):

@@ -4,33 +4,25 @@ import resource
 import statistics
 import time
 from functools import partial
-from pathlib import Path
 
-from support.paths import ROOT
 from support.processes import run_process
+from tools import checkouts
 from tools.bench_requests import running_bot
-from tools.timing import print_header, print_row
 
 
 def bench_commands(folder, rounds, before=None):
-    """Print the medians of runs in turn; without ``before``, against itself."""
-    # Each has its own database, as their schemas may differ.
-    checkouts = {
-        folder / "before": Path(before or ROOT).resolve(),
-        folder / "now": ROOT,
-    }
-    for home in checkouts:
-        home.mkdir()
+    """Print the medians of runs in turn."""
+    sides = checkouts.sides(folder, before)
     cases = {
-        "migrate, with nothing to do": (partial(_command, ["migrate"]), 0.6),
-        "start until connected": (_start, 1),
-        "backup of a new group": (partial(_command, ["backup", "backup.zip"]), 0.6),
+        "migrate, with nothing to do": partial(_command, ["migrate"]),
+        "start until connected": _start,
+        "backup of a new group": partial(_command, ["backup", "backup.zip"]),
     }
-    print_header("commands, p50, ms", "before")
-    for label, (run, aim) in cases.items():
+    checkouts.print_header("commands, p50, ms", before)
+    for label, run in cases.items():
         # The first turn creates the database and the bytecode.
         _, *turns = (
-            [_measure(run, home, str(root)) for home, root in checkouts.items()]
+            [_measure(run, home, str(root)) for home, root in sides.items()]
             for _ in range(1 + max(1, rounds // 10))
         )
         for clock in ("elapsed", "CPU"):
@@ -38,7 +30,7 @@ def bench_commands(folder, rounds, before=None):
                 statistics.median(times[clock] for times in side) * 1000
                 for side in zip(*turns, strict=True)
             )
-            print_row(f"{label}, {clock}", *medians, aim)
+            checkouts.print_row(f"{label}, {clock}", *medians)
 
 
 def _measure(run, folder, checkout):

@@ -1,6 +1,6 @@
 """Times loading and rendering the Home tab beside an earlier checkout.
 
-Each checkout runs this file as a script, so it may use only what both of them have.
+Each checkout runs its own copy of this file.
 """
 
 import gc
@@ -23,7 +23,8 @@ from support.databases.queries import record_statements
 from support.factories import NOW
 from support.groups import TEAM
 from support.home_group import add_member, add_workload, clock, screen
-from tools.timing import median, print_header, print_row
+from tools import checkouts
+from tools.timing import median
 
 # The user and the day of each case.
 CASES = {
@@ -33,31 +34,27 @@ CASES = {
     "sample group, member": ("UDENMARK", NOW),
 }
 PROCESSES = 3  # for each checkout, taking turns
-AIM = 0.5
 
 
 def bench_home(folder, rounds, before=None):
-    """Print times and statement counts; without ``before``, against itself."""
-    from tools.bench_preview import CHECKOUT, run_in  # noqa: PLC0415 - not in every checkout
-
-    earlier = []
-    current = []
+    """Print times and statement counts."""
+    sides = checkouts.sides(folder, before)
+    runs = {place: [] for place in sides}
+    count = max(1, rounds // PROCESSES)
     for turn in range(PROCESSES):
-        for side, (checkout, runs) in enumerate(
-            ((before or CHECKOUT, earlier), (CHECKOUT, current))
-        ):
-            path = folder / f"home-{turn}-{side}.db"
-            count = str(max(1, rounds // PROCESSES))
-            runs.append(json.loads(run_in(checkout, count, path, __file__)))
-    print_header("Home, p50, ms", "before")
+        for place, checkout in sides.items():
+            output = checkouts.run_in(
+                checkout, "-m", __name__, count, place / f"{turn}.db"
+            )
+            runs[place].append(json.loads(output))
+    checkouts.print_header("Home, p50, ms", before)
     for case in CASES:
-        medians = (
-            statistics.median(run[case]["ms"] for run in runs)
-            for runs in (earlier, current)
-        )
-        print_row(case, *medians, AIM)
-        old, new = (runs[0][case]["statements"] for runs in (earlier, current))
-        print(f"{'    statements, with finding the user':<46}{old:>12}{new:>10}")
+        for label, figure in ((case, "ms"), ("    statements", "statements")):
+            medians = (
+                statistics.median(run[case][figure] for run in side)
+                for side in runs.values()
+            )
+            checkouts.print_row(label, *medians)
 
 
 def main(rounds, path):

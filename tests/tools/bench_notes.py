@@ -1,6 +1,6 @@
 """Times the notes of a ten-year-old group beside an earlier checkout.
 
-Each checkout runs this file as a script, and saves all the group's minutes itself.
+Each checkout runs its own copy of this file, and saves all the group's minutes itself.
 """
 
 import gc
@@ -24,36 +24,37 @@ from support.factories import NOW
 from support.groups import TEAM
 from support.meetings.live_meeting import make_meeting_group
 from support.meetings.saved_notes import NAMES
-from tools.bench_preview import CHECKOUT, run_in, url_of
-from tools.timing import print_header, print_row, timed
+from tools import checkouts
+from tools.bench_preview import url_of
+from tools.timing import timed
 
 MEETINGS = 120
 TASKS = 17  # set at each meeting and completed at the next: 2,040 in all
 PROCESSES = 3
 MONTHS = 3  # for each process
-AIM = 1.0
 
 
 def bench_notes(folder, _rounds, before=None):
     """Time the preview and the saving of a running table of actions."""
-    sides = {folder / "before": before or CHECKOUT, folder / "now": CHECKOUT}
+    sides = checkouts.sides(folder, before)
     for place, checkout in sides.items():
-        place.mkdir()
-        run_in(checkout, "prepare", place, __file__)
+        checkouts.run_in(checkout, "-m", __name__, "prepare", place)
     runs = {place: [] for place in sides}
     for number in range(PROCESSES):
         for place, checkout in sides.items():
             copy = shutil.copytree(place, folder / f"{place.name}{number}")
-            runs[place] += json.loads(run_in(checkout, "measure", copy, __file__))
-    print_header(
-        f"notes: {MEETINGS} meetings, {MEETINGS * TASKS} actions, ms", "before"
+            runs[place] += json.loads(
+                checkouts.run_in(checkout, "-m", __name__, "measure", copy)
+            )
+    checkouts.print_header(
+        f"notes: {MEETINGS} meetings, {MEETINGS * TASKS} actions, ms", before
     )
     for step in ("preview", "save", "both"):
         medians = (
             statistics.median(run[step] for run in side) * 1000
             for side in runs.values()
         )
-        print_row(step, *medians, AIM)
+        checkouts.print_row(step, *medians)
 
 
 def notes_of(month):

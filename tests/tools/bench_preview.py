@@ -1,14 +1,11 @@
 """Times the preview of a long, much edited Word draft beside an earlier checkout.
 
-Each checkout runs this file as a script, with its own code, database and draft. The
-script may therefore use only what both of them have.
+Each checkout runs its own copy of this file, with its own database and draft.
 """
 
 import gc
 import json
-import os
 import statistics
-import subprocess
 import sys
 from contextlib import closing
 from functools import partial
@@ -30,41 +27,34 @@ from templates.whitepaper.documents.drafts import build_draft
 from templates.whitepaper.documents.word_export.word import render_docx
 
 from support.groups import TEAM
+from tools import checkouts
 from tools.bench_uploads import sample_of
-from tools.timing import print_header, print_row, timed
+from tools.timing import timed
 
 PRACTICES = 250
 EDITS = 100
 FILES = 3  # for each process: the first and the repeated ones
 PROCESSES = 3  # for each checkout, taking turns
-AIM = 1.5
-CHECKOUT = Path(__file__).resolve().parents[2]
 
 
 def bench_preview(folder, _rounds, before=None):
-    """Time a file from its bytes to its plan; without ``before``, against itself."""
-    sides = {folder / "before": before or CHECKOUT, folder / "now": CHECKOUT}
+    """Time a file from its bytes to its plan."""
+    sides = checkouts.sides(folder, before)
     for place, checkout in sides.items():
-        place.mkdir()
-        run_in(checkout, "prepare", place)
+        checkouts.run_in(checkout, "-m", __name__, "prepare", place)
     runs = {place: [] for place in sides}
     for _ in range(PROCESSES):
         for place, checkout in sides.items():
-            runs[place].append(json.loads(run_in(checkout, "measure", place)))
-    print_header(f"preview: {EDITS} edits, {PRACTICES} practices, ms", "before")
+            runs[place].append(
+                json.loads(checkouts.run_in(checkout, "-m", __name__, "measure", place))
+            )
+    checkouts.print_header(f"preview: {EDITS} edits, {PRACTICES} practices, ms", before)
     for label, part in (("the first", slice(1)), ("further ones", slice(1, None))):
         medians = (
             statistics.median(time for run in side for time in run[part]) * 1000
             for side in runs.values()
         )
-        print_row(label, *medians, AIM)
-
-
-def run_in(checkout, step, folder, script=__file__):
-    root = Path(checkout).resolve()
-    path = os.pathsep.join(map(str, (root, root / "tests")))
-    command = [sys.executable, "-P", script, step, str(folder)]
-    return subprocess.check_output(command, env=os.environ | {"PYTHONPATH": path})  # noqa: S603 - our script
+        checkouts.print_row(label, *medians)
 
 
 def prepare(folder):

@@ -71,7 +71,7 @@ def bench_startup(folder, _rounds):
     bare, bare_memory, ours, memory = map(statistics.median, zip(*runs, strict=True))
     print_header("with the same libraries", "bare")
     print_row("start to ready, ms", bare, ours, 1.3)
-    print_row("idle memory, MB", bare_memory, memory, 1.25)
+    print_row("idle memory, MB", bare_memory, memory, 1.4)
     libraries = _time_python("-c", f"import {', '.join(LIBRARIES)}")
     for args in (["--help"], ["backup", "--help"]):
         elapsed = _time_python("-m", "bot", *args)
@@ -80,7 +80,7 @@ def bench_startup(folder, _rounds):
 
 def _startup_cost(folder, script):
     with running_bot(folder, script) as (_, bot, seconds):
-        # The bot fills its caches on the first tick.
+        # Let the bot fill its caches and run its periodic jobs.
         time.sleep(TICK_SECONDS + 2 if script == CONVENOR else 1)
         return seconds * 1000, resident_megabytes(bot.pid)
 

@@ -1,7 +1,5 @@
 """Forms are submitted with each of their choices and their optional inputs empty."""
 
-import json
-import re
 import sqlite3
 from contextlib import closing
 
@@ -15,13 +13,12 @@ from storage.common.database import open_database
 from templates.common import forms, prefill
 from templates.group import member_modals
 from templates.group import modals as group_modals
-from templates.meetings.cards import MeetingButton
 from templates.mergers import modals as merger_modals
 from templates.practices import imports as practice_imports
 
-from support.slack import every_button, every_message, slack_examples
+from support.slack import every_button, every_message, form_openers, slack_examples
 from support.slack.any_modal import answers, filled, inputs
-from support.slack.interactions import CHANNEL, ButtonPress
+from support.slack.interactions import CHANNEL
 from who_may.scene import Scene, clock
 from who_may.seed import seed_scene
 
@@ -42,7 +39,7 @@ ALTERNATIVES = {
     ("recommendation_form", "change_kind"),  # unless the wording is unchanged
     ("succession_step_1", "new"),  # or an existing cluster
 }
-# Every other form must be reached: add its button to `_record_buttons`.
+# Every other form must be reached: add its button to `form_openers`.
 WITHOUT_OPTIONAL_INPUTS = {
     *("action_which_group", "home_which_group", "edition_withdraw"),
     *("mail_other", "mail_own", "meeting_rule_preview", "poll_new_zone"),
@@ -50,11 +47,6 @@ WITHOUT_OPTIONAL_INPUTS = {
 }
 # Only modals that an earlier release opened submit these.
 RETIRED = {"sig_setup_2", "sig_setup_3", "sig_setup_4"}
-# Buttons that open the forms that no command opens.
-OPENERS = re.compile(
-    r"edit|answer|substitute|correct|votes|wording|object|more|other|settings|link"
-    r"|snooze|block|move_to|extend|ask|reject|changes|mark|notes_add|upload|deadline|rsvp"
-)
 
 
 @pytest.fixture
@@ -107,31 +99,6 @@ def left_empty(view):
     return {name for name, value in values.items() if not value}
 
 
-def _record_buttons(scene):
-    """Yield the buttons that open a form only for a certain record."""
-    ids = scene.ids
-    group = scene.sig.id
-    yield "action_due", f"{group}:{ids.action_open}"
-    yield "action_evidence", f"{group}:{ids.action_done}"
-    yield "agenda_edit", ids.agenda_item
-    yield "comments_open", 1
-    yield "decision_enter", ids.decision_open
-    yield "decision_reword", ids.decision_first
-    yield "meeting_note_change", ids.minutes_note_of["UCHAIR"]
-    yield "members_change_one", "UMEMBER"
-    yield "minutes_withdraw", ids.circulated_meeting
-    yield "minutes_move", MeetingButton(sig_id=group, number=ids.circulated_meeting)
-    yield "notes_new_item", f"{group}:draft{group}:0"
-    yield "notes_meeting", f"{group}:draft{group}:0"
-    yield "outline_add", 1
-    yield "poll_deadline", f"{ids.poll_open}:{group}:0"
-    yield "privacy_choose", group
-    yield "whitepaper_settle", json.dumps({"i": ids.conflict, "g": group})
-    for verb in ("adopt", "merge", "supersede"):
-        for number in (1, ids.consulted):
-            yield f"recommendation_{verb}", json.dumps({"r": number, "g": group})
-
-
 def _open_as_newcomer(harness):
     slack = harness.slack
     slack.workspace.add_user(id="UFIRST", name="first", is_admin=True)
@@ -165,30 +132,13 @@ def _built_forms(scene):
 @pytest.fixture
 def opened(harness, reset, finished):
     """The forms that commands and buttons open, each with its user."""
-
-    def press(person, action_id, pressed):
+    for name, action_id, pressed in form_openers.presses(harness):
+        person = harness.slack.person(harness.scene.account(name))
         harness.forge_press(person, action_id, pressed)
         assert finished.acquire(timeout=30), action_id
         reset()
-
+    harness.type_as("chair", form_openers.chair_commands(harness.scene))
     chair = harness.slack.person(harness.scene.account("chair"))
-    author = harness.slack.person(harness.scene.account("author"))
-    for action_id, (pressed, *_) in every_button.presses(harness).items():
-        if action_id == "practice_question_answer":
-            question = f"{harness.scene.ids.accepted}:{harness.scene.sig.id}:transfer"
-            press(author, action_id, ButtonPress(question))
-        elif OPENERS.search(action_id):
-            press(chair, action_id, pressed)
-    for action_id, value in _record_buttons(harness.scene):
-        press(chair, action_id, ButtonPress(str(value)))
-    correction = f"{harness.scene.ids.correction}:{harness.scene.sig.id}"
-    press(author, "practice_correction_object", ButtonPress(correction))
-    planned = f"M-{harness.scene.ids.planned}"
-    lines = [f"/meeting move {planned}", f"/meeting cancel {planned}"]
-    harness.type_as(
-        "chair",
-        [*lines, "/whitepaper import", "/whitepaper title", "/whitepaper credit"],
-    )
     _open_as_newcomer(harness)
     built = [(chair.id, view.to_dict()) for view in _built_forms(harness.scene)]
     shown = [

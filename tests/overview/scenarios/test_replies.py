@@ -19,7 +19,7 @@ def test_expired_trigger_asks_to_try_again(slack, convenor):
     member = slack.person("UMEMBER")
 
     member.command("/practice", channel=CHANNEL)
-    slack.wait_until(lambda: messages_with(member, CHANNEL, "Slack took too long"))
+    slack.wait_until(lambda: messages_with(member, CHANNEL, "open the form in time"))
 
     assert member.view is None
 
