@@ -46,6 +46,7 @@ def _serve(settings: Settings, listener: socket.socket) -> None:
             ),
             host=settings.host,
             port=settings.port,
+            ws="none",
             log_config=None,
             access_log=False,
             server_header=False,

@@ -17,7 +17,7 @@ from tools.bench_papers import AS_OF, _run_uncached, with_practices
 from tools.timing import median
 
 SIZES = (12, 200)
-PROCESSES = 3  # for each checkout, taking turns
+PROCESSES = 5  # for each checkout, taking turns
 KINDS = ("funding", "staff", "regulation")
 
 
@@ -56,7 +56,11 @@ def write(snapshot):
 
 def measure(size):
     snapshot = with_practices(size)
-    snapshot = replace(snapshot, practices=tuple(map(with_kind, snapshot.practices)))
+    practices = tuple(map(with_kind, snapshot.practices))
+    # The sample's written analysis would take the place of the automatic one.
+    sections = tuple(replace(each, body=None) for each in snapshot.paper.sections)
+    paper = replace(snapshot.paper, sections=sections)
+    snapshot = replace(snapshot, practices=practices, paper=paper)
     gc.freeze()  # as the bot does
     return median(partial(_run_uncached, write, snapshot), 3)
 
