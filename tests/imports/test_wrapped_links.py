@@ -12,6 +12,7 @@ import typst
 
 from bot.documents import read_text
 from bot.domain.common.files import tables
+from bot.domain.common.form_input import FormReader
 from bot.domain.common.pasting import slack_input
 from bot.domain.common.pasting.wrapped_links import first_wrapper, unwrap_links
 from bot.domain.common.text import decode_slack
@@ -135,7 +136,7 @@ def test_offline_form():
     assert practice.content.description == f"See {REPORT}"
 
 
-@pytest.mark.parametrize("part", ["/___", "/v3/__"])
+@pytest.mark.parametrize("part", ["/___", "/v3/__", "%__ http"])
 def test_endless_wrapper_is_read_without_backtracking(part):
     text = "https://urldefense.com" + part * 50_000
 
@@ -239,7 +240,9 @@ def test_encoded_address_is_reported_but_ordinary_text_is_not():
     assert not first_wrapper("|12|a@x.example| https://t.example/19%3ab%40thread.v2/0")
 
 
-@pytest.mark.parametrize("words", ["\nWe do not agree.\n", "\nNo\n", " (in Danish) "])
+@pytest.mark.parametrize(
+    "words", ["\nWe do not agree.\n", "\nNo\n", "\nThanks\nAnna\n", " (in Danish) "]
+)
 def test_words_between_the_pieces_of_a_link_are_kept(words):
     text = unwrap_links(LINK.replace("&data", f"{words}&data"))
 
@@ -337,3 +340,25 @@ def test_cut_link_does_not_swallow_the_next_one():
     for start in (0, len("https://")):
         text = f"{LINK[:150]}\n{other[start:]}"
         assert unwrap_links(text) == f"{REPORT}\n{REPORT}2"
+
+
+@pytest.mark.parametrize("gap", ["\n", "\n> "])
+def test_quoted_link_that_was_wrapped_again_is_mended(gap):
+    for width in range(60, 80):
+        for excess in range(1, 12):
+            lines = lines_of(LINK, width)
+            text = "\n> ".join(gap.join(lines_of(n, width - excess)) for n in lines)
+
+            assert unwrap_links(f"{text} is good") == f"{REPORT} is good"
+
+
+def test_end_of_a_wrapper_is_reported_but_a_similar_link_stays():
+    similar = "https://shop.example/rooms?sdata=abc&reserved=0"
+
+    assert first_wrapper(unwrap_links(LINK[-60:]))
+    assert unwrap_links(f"5% off at {similar}") == f"5% off at {similar}"
+    assert not first_wrapper(similar)
+
+
+def test_field_for_a_link_accepts_angle_brackets():
+    assert FormReader({"link": f"<{REPORT}>"}).url("link", None) == REPORT

@@ -168,6 +168,8 @@ class FormReader:
         text = normalise_line(self.raw(name))
         if not text or text == current:
             return text or None
+        if text.startswith("<http"):  # as in a plain-text email
+            text = text[1:].removesuffix(">")
         if not _SCHEME.match(text):
             text = f"https://{text}"
         if not is_https_url(text):

@@ -45,11 +45,13 @@ _SCHEME = _with_gaps("https://")
 _OUTLOOK = _with_gaps([*["[a-z]"] * 3, r"\d", r"\d", r"\.", *"safelinks", r"\."])
 _URL_DEFENSE = _with_gaps([*"https://urldefense", r"\."])
 _NAME = re.compile(f"{_with_gaps('safelinks')}|{_with_gaps('urldefense')}")
-# Neither a word nor the start of another link can be a piece of a link.
+_MAX_WORD_LENGTH = 19
+_WORD = rf"[^\s%&=|$]{{1,{_MAX_WORD_LENGTH}}}"
+# Neither two words in a row nor the start of another link can be part of a link.
 _MIDDLE = (
-    rf"(?:(?!(?<![_=])https://|//{_OUTLOOK})[^\s\u200b<]|<mailto:"
+    rf"(?>(?!(?<![_=])https://|//{_OUTLOOK})[^\s\u200b<]|<mailto:"
     rf"|(?<=__){_GAP}http|(?<=%2F){_GAP}(?={_OUTLOOK})"
-    rf"|{_GAP}(?![^\s%&=|$]{{1,19}}\s|{_OUTLOOK})){{0,4000}}?"
+    rf"|{_GAP}(?!{_WORD}{_GAP}{_WORD}\s|{_OUTLOOK})){{0,4000}}?"
 )
 # Only a wrapper with a known start and a known end is ever put together again.
 _WHOLE = re.compile(
@@ -67,12 +69,12 @@ _ADDED_READER = re.compile(r"(?<=[?&])(?:ovuser|xsdata)=[^&#]*&?")
 # What is left of a wrapper that is too damaged to read: it may hold an address.
 _REMNANT = re.compile(
     r"safelinks\.prot[\w.]*/\S*|(?:%7C|\|0\d\|)[\w.+-]{1,64}(?:%40|@)\S*"
-    r"|(?<!\S)[\w.+%-]{0,64}%40[\w-]+\.\S+"
+    r"|(?<!\S)[\w.+%-]{0,64}%40[\w-]+\.\S+|&sdata=\S*|%7CUnknown%7C\S*"
 )
 # The reader's details in a Safe Link, even when cut off from its start.
 _URL_PIECE = re.compile(r"[\w%.+=&;\\-]{20,}(?<![.;])")
 _DATA = re.compile(r"\\?&(?:amp;)?data=(?:3D)?0\d%7C[\w.+%-]{0,80}%40")
-_END_OF_DATA = re.compile(r"%40[\w.-]{1,99}%7C[0-9a-f]{8}|sdata=\S{1,99}reserved=0")
+_END_OF_DATA = re.compile(r"%40[\w.-]{1,99}%7C[0-9a-f]{8}")
 # Words that follow a link without a space.
 _RUN_ON = re.compile(
     r"(?:(?<=reserved=0)|(?=\.{3}|…|[.!?][A-Z][a-z]*\Z))([.!?:…]*)([\w-]+)\Z"
@@ -134,13 +136,27 @@ def _ends(pieces: Sequence[str]) -> list[int]:
     """Return where each piece ends if no wrapper is split."""
     text = "".join(pieces)
     ends = [*accumulate(map(len, pieces))]
-    for link in _WHOLE.finditer(text) if _NAME.search(text) else ():
+    for link in (
+        filter(_is_one_link, _WHOLE.finditer(text)) if _NAME.search(text) else ()
+    ):
         for index in range(bisect(ends, link.start()), bisect(ends, link.end())):
             ends[index] = link.end()
     return ends
 
 
+def _is_one_link(match: re.Match[str]) -> bool:
+    """Whether nobody has written a word between a wrapper's pieces.
+
+    Wrapping a quoted link again leaves a short piece after each line, not just one.
+    """
+    pieces = re.split(_GAP, match[0].split("?", 1)[-1])[1:-1]
+    short = [piece for piece in pieces if len(piece) <= _MAX_WORD_LENGTH]
+    return len(short) != 1 or not re.fullmatch(_WORD, short[0])
+
+
 def _mended(match: re.Match[str]) -> str:
+    if not _is_one_link(match):
+        return match[0]
     link = _READER.sub(r"&\1data=0&\1reserved=0", re.sub(_GAP, "", match[0]))
     return f"{link} " if match.string.startswith("http", match.end()) else link
 
