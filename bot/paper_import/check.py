@@ -203,9 +203,11 @@ class _Check:
                 yield from (each for each in kept if each.after not in current)
             if _word_changes(base, file) == _word_changes(current, following):
                 return
-            if following != current and self._lists_obstacles(anchor):
-                yield from _hidden_quotations(location, base, file, following)
-                return
+            if self._lists_obstacles(anchor):
+                hidden = [*_hidden_quotations(location, base, file, following)]
+                yield from hidden
+                if hidden or following != current:
+                    return
             merged = merge_texts(*("\n".join(text) for text in (base, current, file)))
             expected = [*filter(None, merged.theirs.split("\n"))]
         for finding in _findings(location, current, expected, following):

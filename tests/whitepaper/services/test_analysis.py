@@ -393,3 +393,70 @@ def test_reordered_analysis_conflicts_with_a_colleagues_edit(paper):
     plan = paper.import_draft(file, paper.chair).plan
 
     assert [conflict.key for conflict in plan.conflicts] == ["analysis"]
+
+
+@pytest.mark.parametrize("is_written", [False, True])
+@pytest.mark.parametrize("is_withdrawn_first", [False, True])
+def test_editors_sentence_outlasts_the_quotation_before_it(
+    paper, is_written, is_withdrawn_first
+):
+    if is_written:
+        word = open_word(paper)
+        word.append("This section groups", " We met.")
+        send(paper, word)
+    word = open_word(paper)
+    word.append("(Estonia, P-3): “The grant", " Funders must act.")
+    if is_withdrawn_first:
+        withdraw(paper, 3)
+
+    assert not send(paper, word).generated
+    if not is_withdrawn_first:
+        withdraw(paper, 3)
+
+    assert "- Funders must act.\n" in analysis(paper)
+    assert "The grant" not in analysis(paper)
+    word = open_word(paper)
+    word.append("with funding (P-4", " We agree.")
+    assert not send(paper, word).generated
+    assert analysis(paper).count("Funders must act.") == 1
+    word = open_word(paper)
+    word.replace("Funders must act.", "Funders should act.")
+    send(paper, word)
+    assert re.findall(r"Funders \w+", analysis(paper)) == ["Funders should"]
+
+
+def test_sentences_around_a_reworded_quotation_stay(paper):
+    open_word(paper)
+    old = "*Home calls* (Estonia, P-3): “The grant ends in May.”"
+    new = f"Grants are short. {old.replace('May', '“May”')} We say “no”."
+    paper.import_draft(paper.draft().replace(old, new), paper.chair)
+
+    withdraw(paper, 3)
+
+    assert "- Grants are short. We say “no”.\n" in analysis(paper)
+
+
+def test_only_edit_to_a_withdrawn_quotation_is_not_put_down_to_another(paper):
+    word = open_word(paper)
+    word.append("This section groups", " We met.")
+    send(paper, word)
+    word = open_word(paper)
+    word.append("(Estonia, P-3): “The grant", " (sic)")
+    withdraw(paper, 3)
+
+    plan = send(paper, word)
+
+    assert not plan.generated
+    assert "(sic)" in str(plan.knock_on)
+
+
+def test_stray_quotation_mark_leaves_none_of_the_authors_words(paper):
+    paper.edit_in_slack(3, difficulties="The 10” tablets cost a fortune.")
+    open_word(paper)
+    edited = paper.draft().replace("fortune.”", "fortune.” We agree.")
+    paper.import_draft(edited, paper.chair)
+
+    withdraw(paper, 3)
+
+    assert "- We agree.\n" in analysis(paper)
+    assert "fortune" not in paper.draft()

@@ -28,6 +28,11 @@ _SENTENCE = re.compile(f"(?:{_COUNT}|{_CITATIONS}) ?")
 _QUOTATION = re.compile(
     r"(?P<bullet>[ \t]*(?:[-*+]|\d{1,2}[.)])[ \t]+|)[^\n]*?\b(?P<ref>P-\d+)\): [“\"]"
 )
+# A quotation with its source, and with a remark such as "(our translation)".
+_WHOLE_QUOTATION = re.compile(
+    r"(?:\*[^*]+\*)?[^*.!?]*P-\d+\): "
+    r'(?:“(?:[^“”]|“[^“”]*”)*+”(?:[^“”]*”)*+|"[^"]*"|.*)(?: \([^()]*\))?[.,;]?'
+)
 _HEADING = re.compile(r"(?m)^(?=#{1,6} )")
 _BLANK_LINES = re.compile(r"\n{3,}")
 
@@ -52,7 +57,8 @@ def refresh(
 ) -> str:
     """Update the unedited counts, quotations and recommendations of an analysis.
 
-    A listed quotation leaves the paper with its practice, even if it was edited.
+    A listed quotation leaves the paper with its practice, even if it was edited. The
+    editors' own sentences beside it stay.
     """
     update = _Update(known, today, printed, kept)
     text = "".join(map(update.subsection, _HEADING.split(body)))
@@ -106,17 +112,21 @@ class _Update:
         ref = quotation["ref"]
         end = self._end_of_quotation(line, bullet)
         if ref not in self.printed:
-            return "" if (bullet or end) and line not in self.kept else line
+            return self._without_quotation(line) if bullet or end else line
         # An editor may have moved it, so it goes only if it has left this obstacle.
         was_here = checksum(f"{kind} {ref}") in self.known
         if not end:
             has_left = was_here and ref not in self.today.get(kind, ObstacleText()).refs
-            return "" if bullet and has_left and line not in self.kept else line
+            return self._without_quotation(line) if bullet and has_left else line
         for other, text in self.today.items():
             if ref in text.quotations and (other == kind or not was_here):
                 return bullet + text.quotations[ref].removeprefix("- ") + line[end:]
-        comment = line[end:].strip()
-        return comment and bullet + comment
+        return self._without_quotation(line)
+
+    def _without_quotation(self, line: str) -> str:
+        if checksum(line) in self.known:
+            return ""
+        return line if line in self.kept else _split(line)[1]
 
     def _end_of_quotation(self, line: str, bullet: str) -> int:
         """Return where an unedited quotation ends and any comment starts, or 0."""
@@ -133,6 +143,17 @@ class _Update:
         text = self.today.get(kind, ObstacleText())
         new = text.count if match["label"] else text.citations
         return match[0].replace(old, new) if new else ""
+
+
+def _split(line: str) -> tuple[str, str]:
+    """Return a line with only its quotation, and with only the editor's own words."""
+    start = _QUOTATION.match(line)
+    bullet = start["bullet"] if start else ""
+    match = _WHOLE_QUOTATION.search(line, len(bullet))
+    if match is None:
+        return line, ""
+    own = (line[len(bullet) : match.start()].rstrip() + line[match.end() :]).strip()
+    return bullet + match[0].strip(), own and bullet + own
 
 
 def written_part(
@@ -211,10 +232,14 @@ def _with_new_lines(edited: str, shown: str, today: str) -> str:
         quotation = _QUOTATION.match(line)
         if quotation and f"{quotation['ref']}): " not in shown + edited:
             items = [at for at, each in enumerate(lines) if _QUOTATION.match(each)]
-            if items:
-                lines.insert(items[-1] + 1, line)
+            quoted, own = _split(line)
+            missing = quoted if own in shown else line
+            if own and own in lines:
+                lines[lines.index(own)] = line
+            elif items:
+                lines.insert(items[-1] + 1, missing)
             else:
-                lines += ["", line]
+                lines += ["", missing]
         elif re.match(_CITATIONS, line) and not re.search(_CITATIONS, shown + edited):
             lines += ["", line]
     return "\n".join(lines)
