@@ -269,6 +269,13 @@ def pytest_collection_finish():
     gc.enable()
 
 
+@pytest.fixture(scope="module", autouse=True)
+def freeze_caches():
+    """Do the same for caches, which the bot would scan again before every PDF."""
+    gc.collect()
+    gc.freeze()
+
+
 def pytest_collection_modifyitems(items):
     """Run the slowest tests first, so that no worker finishes long after the others."""
     items.sort(key=lambda item: "who_may" not in item.path.parts)

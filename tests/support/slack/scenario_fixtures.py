@@ -23,6 +23,7 @@ CHANNEL = "CSIG"
 CHAIR = "UCHAIR"
 # These members have seen the privacy notice; UNEW has not.
 KNOWN = (CHAIR, "UMEMBER", "UOTHER")
+_CLOSE_ATTEMPTS = 20
 
 
 class _CurrentTestClock:
@@ -110,7 +111,7 @@ def start(
         def run(config: Settings = settings) -> Convenor:
             db = open_databases.pop() if open_databases and config is settings else None
             convenor = composition.build(config, clock=clock, db=db)
-            stack.callback(convenor.close)
+            stack.callback(_close, convenor)
             convenor.start()
             slack.wait_for_bot()
             onboard(convenor.deps.db, CHANNEL, *initial_members)
@@ -119,6 +120,13 @@ def start(
             return convenor
 
         yield run
+
+
+def _close(convenor: Convenor) -> None:
+    """Wait for a slow job, which would otherwise use the next test's database file."""
+    for _ in range(_CLOSE_ATTEMPTS):
+        if convenor.close():
+            return
 
 
 def _disable_quiet_hours(database: Database) -> None:
