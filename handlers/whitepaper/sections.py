@@ -10,7 +10,7 @@ from slack_sdk.models.views import View
 from bot.domain.whitepaper import Section, SectionState
 from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
 from bot.domain.whitepaper.outline import OutlineTemplate
-from bot.domain.whitepaper.sections import FORM_LIMIT, StoredSection
+from bot.domain.whitepaper.sections import FORM_LIMIT, SectionHistory, StoredSection
 from bot.services.actions import queries as action_queries
 from bot.services.group.callers import today
 from bot.services.whitepaper import comments as comment_service
@@ -262,15 +262,23 @@ def _submit_text(request: Request) -> Post | View:
 
 
 def section_command(request: Request, name: str | int) -> None:
-    request.reply(
-        section_views.history(request.read(section_service.history, name=name))
-    )
+    request.reply(section_views.history(_history(request, name)))
 
 
 def _page_revisions(request: Request) -> None:
     button = request.value_as(RecordPageButton)
-    history = request.read(section_service.history, name=button.record_id)
+    history = _history(request, button.record_id)
     request.reply(section_views.history(history, offset=button.offset), instead=True)
+
+
+def _history(request: Request, name: str | int) -> SectionHistory:
+    """Load a section; the analysis as it is printed, without withdrawn quotations."""
+    history = request.read(section_service.history, name=name)
+    section = history.stored.section
+    if section.key == ANALYSIS:
+        paper = request.read(edition_service.current_document)
+        section = replace(section, body=summaries.printed_text(paper, section))
+    return replace(history, stored=replace(history.stored, section=section))
 
 
 def _show_diff(request: Request) -> None:

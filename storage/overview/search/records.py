@@ -20,6 +20,8 @@ from bot.domain.overview.search import (
     practice_record,
 )
 from bot.domain.practices.search import PracticeLabels
+from bot.domain.whitepaper.automatic_text import live_analysis
+from bot.domain.whitepaper.models import ANALYSIS
 from storage.common.queries import columns
 from storage.practices.queries import load_by_revision
 from storage.tables import (
@@ -233,6 +235,10 @@ def _sections(session: Session, ids: Ids) -> Iterator[SearchRecord]:
         for number, row in enumerate(sorted(outline, key=lambda s: s.position), 1):
             if row.id in revisions:
                 newest = next(iter(revisions[row.id]), None)
+                body = newest.body if newest else ""
+                if row.key == ANALYSIS:
+                    # A quotation must not outlast its practice in the index.
+                    body = live_analysis.written_part(body, known=(), kinds={})
                 yield _record(
                     RecordKind.SECTION,
                     row,
@@ -241,7 +247,7 @@ def _sections(session: Session, ids: Ids) -> Iterator[SearchRecord]:
                     key=row.key,
                     title=row.title,
                     when=(newest or row).created_at,
-                    passages=_paragraphs("text", newest.body) if newest else (),
+                    passages=_paragraphs("text", body) if newest else (),
                 )
 
 

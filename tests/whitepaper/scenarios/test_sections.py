@@ -222,3 +222,18 @@ def test_long_section_is_sent_as_file(slack, convenor, chair):
 
     run_command(slack, chair, "edit introdction", "Did you mean Introduction")
     assert slack.complaints == []
+
+
+def test_members_do_not_see_a_quotation_that_has_left_the_paper(slack, chair, member):
+    chair.command("/whitepaper", "edit analysis", channel=CHANNEL)
+    slack.wait_until(lambda: chair.view)
+    chair.fill({"body": "- *Van* (Italy, P-9): “The mayor refused.” Grants are short."})
+    assert not chair.submit().errors
+
+    shown = run_command(slack, member, "section analysis", "revision 2")
+    member.command("/sig", "search grants", channel=CHANNEL)
+    found = slack.wait_until(lambda: messages_with(member, CHANNEL, "grants"))
+
+    for message in (shown, found[-1]):
+        assert "are short" in str(message.blocks)
+        assert "mayor" not in str(message.blocks)

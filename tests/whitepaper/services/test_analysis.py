@@ -460,3 +460,26 @@ def test_stray_quotation_mark_leaves_none_of_the_authors_words(paper):
 
     assert "- We agree.\n" in analysis(paper)
     assert "fortune" not in paper.draft()
+
+
+def test_reworded_count_stays_true_without_any_practice(paper):
+    word = open_word(paper)
+    word.replace("Three practices from", "Three practices lack money (P-3, P-4, P-6).")
+    for number in (3, 4, 6):
+        withdraw(paper, number)
+
+    send(paper, word)
+
+    assert "No practices lack money.\n" in analysis(paper)
+
+
+def test_obstacle_is_recognised_by_its_practices_when_all_else_is_reworded(paper):
+    open_word(paper)
+    edited = paper.draft().replace("### Funding", "### Money")
+    edited = edited.replace("report difficulties with funding", "are poor")
+    paper.import_draft(edited, paper.chair)
+
+    paper.edit_in_slack(3, difficulties="No midwives.", difficulty_kinds=("staff",))
+
+    assert "Two practices from two countries are poor (P-4, P-6)." in analysis(paper)
+    assert "midwives" not in analysis(paper)

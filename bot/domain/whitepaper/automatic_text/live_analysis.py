@@ -19,10 +19,11 @@ _CITATIONS = (
     r"Recommendations? that cites? (?:one or more of )?th\w+ practices?: "
     r".*?\(R-\d+\)\."
 )
+_REFS = r"\(P-\d+(?:, P-\d+)*\)"
 # The facts in a count, which stay automatic when the words between them are edited.
 _FACTS = re.compile(
     r"\b(?P<figures>[\w-]+ practices?(?: from (?:at least )?[\w-]+ countr(?:y|ies))?)"
-    r"(?P<words>[^.()\n]{1,200})(?P<refs>\(P-\d+(?:, P-\d+)*\))"
+    rf"(?P<words>[^.()\n]{{1,200}})(?P<refs>{_REFS})"
 )
 _SENTENCE = re.compile(f"(?:{_COUNT}|{_CITATIONS}) ?")
 _QUOTATION = re.compile(
@@ -74,7 +75,7 @@ class _Update:
 
     def subsection(self, text: str) -> str:
         heading = text.partition("\n")[0]
-        kind = _KINDS.get(heading.strip("# ").lower(), "")
+        kind = _KINDS.get(heading.strip("# ").lower()) or self._kind_by_refs(text)
         lines = []
         for line in text.split("\n"):
             if count := re.search(_COUNT, line):
@@ -93,16 +94,31 @@ class _Update:
             return ""
         return _BLANK_LINES.sub("\n\n", updated)
 
+    def _kind_by_refs(self, text: str) -> str:
+        """Return the only obstacle whose count once listed a text's practices."""
+        kinds = {
+            kind
+            for refs in re.findall(_REFS, text)
+            for kind in DIFFICULTY_KINDS
+            if checksum(f"{kind} {refs}") in self.known
+        }
+        return kinds.pop() if len(kinds) == 1 else ""
+
     def _facts(self, match: re.Match[str], kind: str) -> str:
         """Update a reworded count, if it lists the practices that ours once did."""
-        is_ours = checksum(f"{kind} {match['refs']}") in self.known
-        if not is_ours or kind not in self.today:
+        if checksum(f"{kind} {match['refs']}") not in self.known:
             return match[0]
-        now = _FACTS.match(self.today[kind].count)
-        if now is None:
-            return match["words"]
-        figures = now["figures"].lower() if match[0][0].islower() else now["figures"]
-        return figures + match["words"] + now["refs"]
+        figures = "No practices"
+        refs = ""
+        if kind in self.today:
+            now = _FACTS.match(self.today[kind].count)
+            if now is None:
+                return match["words"]
+            figures = now["figures"]
+            refs = now["refs"]
+        if match[0][0].islower():
+            figures = figures.lower()
+        return f"{figures}{match['words']}{refs}".rstrip()
 
     def _line(self, line: str, kind: str) -> str:
         quotation = _QUOTATION.match(line)
