@@ -3,8 +3,6 @@
 from collections.abc import Iterator
 from datetime import date
 
-from slack_sdk.models.blocks import ButtonElement
-
 from bot.domain.group.models import Sig
 from bot.domain.waiting.models import (
     ItemKind,
@@ -14,7 +12,7 @@ from bot.domain.waiting.models import (
     comment_item,
     request_item,
 )
-from templates.common import buttons
+from templates.common.buttons import command_button
 from templates.common.messages import Post, fallback_text, paragraph, section
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, sentence_case
@@ -59,7 +57,7 @@ def deadlines(sig: Sig, today: date, waiting: Waiting) -> Post:
     dated = sorted(_dated_items(sig, waiting), key=lambda row: row[0])
     if not dated:
         text = "There are no deadlines at the moment."
-        return paragraph(text, _button(sig, "Next meeting", "/meeting next"))
+        return paragraph(text, command_button("Next meeting", "/meeting next", sig.id))
     rows = []
     for day, text, item in dated:
         late = " (overdue)" if day < today else ""
@@ -84,7 +82,9 @@ def pending(sig: Sig, waiting: Waiting) -> Post:
     """Show which clusters have not replied to each open request."""
     if not waiting.requests:
         text = "No survey, poll, consultation or invitation is waiting for replies."
-        return paragraph(text, _button(sig, "Show the surveys", "/sig ask list"))
+        return paragraph(
+            text, command_button("Show the surveys", "/sig ask list", sig.id)
+        )
     rows = []
     for request in waiting.requests:
         item = request_item(request.record, sig.zone_for(None))
@@ -109,13 +109,11 @@ def _name(item: WaitingItem) -> str:
 def _listing(sig: Sig, head: str, rows: list[tuple[str, WaitingItem]]) -> Post:
     shown = rows[:_MAX_ROWS]
     blocks = [
-        section(text, _button(sig, "View", _COMMANDS[item.kind].format(item.ref)))
+        section(
+            text, command_button("View", _COMMANDS[item.kind].format(item.ref), sig.id)
+        )
         for text, item in shown
     ]
     more = f"… and {len(rows) - len(shown)} more." if len(rows) > len(shown) else ""
     summary = fallback_text(head, *(text for text, _ in shown))
     return Post.of(head, blocks, more, text=summary)
-
-
-def _button(sig: Sig, label: str, command: str) -> ButtonElement:
-    return buttons.button(label, buttons.INTENT_ACTIONS[0], sig.id, argument=command)

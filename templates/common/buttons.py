@@ -68,6 +68,14 @@ def button(
     return messages.button(text, action_id, value, style=style)
 
 
+def command_button(
+    label: str, command: str, sig_id: int, *, main: bool = False
+) -> ButtonElement:
+    """Return a button that runs a command for a group."""
+    style = "primary" if main else None
+    return button(label, INTENT_ACTIONS[0], sig_id, argument=command, style=style)
+
+
 def start(sig_id: int, argument: str = "") -> ButtonElement:
     """Return the button with which a new user joins the group."""
     return button("Start", START, sig_id, argument=argument, style="primary")

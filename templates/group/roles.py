@@ -85,7 +85,9 @@ def must_hand_over(sig: Sig) -> Post:
         f"*{mrkdwn(sig.name)}* needs at least one chair, so please hand over before "
         "you leave."
     )
-    return paragraph(text, _command(sig, "Hand over the chair", "/sig handover"))
+    return paragraph(
+        text, buttons.command_button("Hand over the chair", "/sig handover", sig.id)
+    )
 
 
 def role_changed(notice: RoleNotice) -> Post:
@@ -153,7 +155,9 @@ def member_left(notice: DepartureNotice) -> Post:
         )
     if notice.unrepresented is None:
         return paragraph(
-            text, _command(notice.sig, "List members", "/sig members"), *removal
+            text,
+            buttons.command_button("List members", "/sig members", notice.sig.id),
+            *removal,
         )
     text += f" {_no_representative(notice.unrepresented)}"
     return paragraph(text, _appoint_button(notice.sig), *removal)
@@ -196,11 +200,7 @@ def _no_representative(cluster: Cluster) -> str:
 
 
 def _appoint_button(sig: Sig) -> ButtonElement:
-    return _command(sig, "Add a representative", "/sig members change")
-
-
-def _command(sig: Sig, label: str, command: str) -> ButtonElement:
-    return buttons.button(label, buttons.INTENT_ACTIONS[0], sig.id, argument=command)
+    return buttons.command_button("Add a representative", "/sig members change", sig.id)
 
 
 def _mentions(people: Iterable[Person]) -> str:

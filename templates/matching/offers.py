@@ -22,8 +22,7 @@ from bot.domain.matching import (
 from bot.domain.practices import Practice
 from templates.common import forms, pagination
 from templates.common.button_values import ButtonValue
-from templates.common.buttons import INTENT_ACTIONS
-from templates.common.buttons import button as run_button
+from templates.common.buttons import command_button
 from templates.common.expandable import ExpandableModal
 from templates.common.forms import ModalState, StateKey
 from templates.common.messages import (
@@ -313,9 +312,7 @@ def _best_match(offer: Offer, counterparts: Sequence[Offer]) -> Block:
         head += " This is the closest:"
     return section(
         f"{head}\n{matching_messages.offer_text(counterparts[0])}",
-        run_button(
-            "View matches", INTENT_ACTIONS[0], offer.sig_id, argument="/sig match"
-        ),
+        command_button("View matches", "/sig match", offer.sig_id),
     )
 
 

@@ -11,8 +11,7 @@ from bot.domain.meetings.reminders import lacks_link, lacks_minutes
 from bot.domain.meetings.views import MeetingFilter, MeetingList, MeetingView
 from templates.common import pagination
 from templates.common.button_values import ButtonValue
-from templates.common.buttons import INTENT_ACTIONS
-from templates.common.buttons import button as run_button
+from templates.common.buttons import command_button
 from templates.common.forms import note
 from templates.common.messages import Content, Post, button
 from templates.common.text import mrkdwn, truncate
@@ -87,9 +86,7 @@ def card(view: MeetingView, *, lead: str = "", reader: str | None = None) -> Pos
 
 def _poll_button(sig_id: int, meeting: Meeting) -> ButtonElement:
     command = f"/meeting poll {meeting.ref}"
-    return run_button(
-        "Poll for a new date", INTENT_ACTIONS[0], sig_id, argument=command
-    )
+    return command_button("Poll for a new date", command, sig_id)
 
 
 def link_button(sig_id: int, meeting: Meeting) -> ButtonElement:

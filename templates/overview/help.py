@@ -81,12 +81,11 @@ def for_role(sig: Sig, allowed: Collection[Permission]) -> Post:
     """List the reader's main jobs, each with a button, and offer the other topics."""
     jobs = [job for job in _JOBS if job.needs is None or job.needs in allowed]
     lines = {job: f"{job.description}: `{job.command}`" for job in jobs[:_MAX_JOBS]}
-    run = buttons.INTENT_ACTIONS[0]
     head = f"*What you can do in {mrkdwn(sig.name)}*"
     return Post.of(
         head,
         (
-            section(line, buttons.button(job.label, run, sig.id, argument=job.command))
+            section(line, buttons.command_button(job.label, job.command, sig.id))
             for job, line in lines.items()
         ),
         "For all commands, choose a topic:",

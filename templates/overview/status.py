@@ -129,8 +129,7 @@ def _sections(part: Iterable[str | ButtonElement]) -> Iterator[SectionBlock]:
 
 
 def _button(status: GroupStatus, label: str, command: str) -> ButtonElement:
-    action_id = buttons.INTENT_ACTIONS[0]
-    return buttons.button(label, action_id, status.sig.id, argument=command)
+    return buttons.command_button(label, command, status.sig.id)
 
 
 def zoned_time(moment: datetime, zone: str) -> str:

@@ -20,8 +20,7 @@ from bot.domain.polls.suggestions import outside_hours as find_outside_hours
 from templates.common import forms, pagination, tables
 from templates.common import words as wording
 from templates.common.button_values import ButtonValue
-from templates.common.buttons import INTENT_ACTIONS
-from templates.common.buttons import button as run_button
+from templates.common.buttons import command_button
 from templates.common.messages import (
     Confirm,
     Content,
@@ -390,9 +389,7 @@ def listing(
     """Show one page of polls."""
     if not polls:
         text = "No polls yet. The chair can start one with `/meeting poll`."
-        new = run_button(
-            "Start a poll", INTENT_ACTIONS[0], sig_id, argument="/meeting poll"
-        )
+        new = command_button("Start a poll", "/meeting poll", sig_id)
         return Post.of(text, new if may_add else None)
     page = pagination.ListPage(polls, offset)
     lines = []

@@ -19,8 +19,9 @@ from bot.domain.whitepaper.editors_check.checks import (
     PaperProblem,
 )
 from bot.domain.whitepaper.outline import PAPER_TITLE_LIMIT
-from templates.common import buttons, forms
+from templates.common import forms
 from templates.common import words as wording
+from templates.common.buttons import command_button
 from templates.common.forms import RecordModalState
 from templates.common.messages import Post, blocks_of, fallback_text, paragraph, section
 from templates.common.text import mrkdwn, truncate
@@ -218,15 +219,6 @@ class _Item(NamedTuple):
     def _format(self, title: str, values: Mapping[str, str]) -> str:
         name = f"{title} ({self.ref})" if self.ref else title
         return self.template.format(name=name, **values)
-
-
-def command_button(
-    label: str, command: str, sig_id: int, *, main: bool = False
-) -> ButtonElement:
-    """Return a button that runs a command for a group."""
-    action = buttons.INTENT_ACTIONS[0]
-    style = "primary" if main else None
-    return buttons.button(label, action, sig_id, argument=command, style=style)
 
 
 def check_report(readiness: Readiness, *, limit: int = FULL_REPORT) -> Post:

@@ -24,6 +24,7 @@ from bot.domain.whitepaper.comments import (
 from bot.domain.whitepaper.sections import StoredSection
 from bot.domain.whitepaper.states import CommentState
 from templates.common import forms, pagination
+from templates.common.buttons import command_button
 from templates.common.forms import RecordModalState
 from templates.common.messages import (
     Confirm,
@@ -40,7 +41,6 @@ from templates.common.text import mrkdwn, plain, truncate
 from templates.common.words import count, deadline, reader_time
 from templates.practices import buttons as practice_buttons
 from templates.practices.formatting import quoted_title
-from templates.whitepaper.checks import command_button
 from templates.whitepaper.outline import COMMENTS, title_of
 
 FEATURE = "comments"

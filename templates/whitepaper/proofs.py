@@ -10,10 +10,10 @@ from bot.domain.whitepaper.changes import compare_editions
 from bot.domain.whitepaper.editions import SNAPSHOT_DIGITS, ExportFormat
 from templates.common import forms, messages
 from templates.common.button_values import read_number, read_text
+from templates.common.buttons import command_button
 from templates.common.files import UploadOutcome
 from templates.common.messages import Post, paragraph
 from templates.common.text import mrkdwn
-from templates.whitepaper.checks import command_button
 from templates.whitepaper.documents.drafts import PaperDraft
 from templates.whitepaper.documents.export import export, file_name
 from templates.whitepaper.documents.pages import embed_pictures, read_front_matter

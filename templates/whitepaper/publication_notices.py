@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from bot.domain.practices import Practice
 from bot.domain.whitepaper import Edition
-from templates.common import buttons
+from templates.common.buttons import command_button
 from templates.common.messages import Post, fallback_text, pack_lines
 from templates.practices.formatting import quoted_title
 from templates.whitepaper.documents.export import reading_format
@@ -19,7 +19,5 @@ def edition_published(data: tuple[int, Edition, Sequence[Practice]]) -> Post:
         noun = "practices" if own[1:] else "practice"
         head += f" It includes your new or updated {noun}:"
     command = f"/whitepaper export {reading_format()} {edition.version}"
-    download = buttons.button(
-        "Download", buttons.INTENT_ACTIONS[0], sig_id, argument=command
-    )
+    download = command_button("Download", command, sig_id)
     return Post.of(head, pack_lines(lines), download, text=fallback_text(head, *lines))

@@ -54,9 +54,7 @@ def meetings(home: Home) -> Post:
     )
     polls = None
     if home.may_schedule:
-        polls = buttons.button(
-            "Polls", buttons.INTENT_ACTIONS[0], sig_id, argument="/meeting poll list"
-        )
+        polls = buttons.command_button("Polls", "/meeting poll list", sig_id)
     return _post(home, content, every, polls, button("All commands", ALL, "/meeting"))
 
 

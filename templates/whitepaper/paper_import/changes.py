@@ -10,7 +10,7 @@ from bot.domain.whitepaper.paper_import.reimport import (
     PaperImportPlan,
     RecordEdit,
 )
-from templates.common import buttons
+from templates.common.buttons import command_button
 from templates.common.messages import Content, pack_lines, section
 from templates.common.text import mrkdwn, truncate
 from templates.practices.comparison import diff_block
@@ -77,8 +77,7 @@ def fixes(plan: PaperImportPlan, sig_id: int) -> Iterator[Content]:
 
 
 def _with_fix(text: str, fix: Fix, sig_id: int) -> Content:
-    action_id = buttons.INTENT_ACTIONS[0]
-    button = buttons.button(fix.label, action_id, sig_id, argument=fix.command)
+    button = command_button(fix.label, fix.command, sig_id)
     return section(text, button)
 
 

@@ -19,8 +19,9 @@ from bot.domain.whitepaper.paper_import.record_fields import RATIONALE, RECOMMEN
 from bot.domain.whitepaper.paper_import.reimport import BodyEdit
 from bot.domain.whitepaper.sections import FORM_LIMIT
 from bot.domain.whitepaper.states import MergeOutcome
-from templates.common import buttons, forms
+from templates.common import forms
 from templates.common.button_values import ButtonValue
+from templates.common.buttons import command_button
 from templates.common.forms import RecordModalState
 from templates.common.messages import (
     Content,
@@ -244,12 +245,7 @@ def new_conflict_rows(
         yield _choice(conflict, by_text[conflict.key, conflict.edited], sig_id)
     if others := len(conflicts) - len(shown):
         yield f"The paper has {count(others, 'other open conflict')}."
-        yield buttons.button(
-            "View conflicts",
-            buttons.INTENT_ACTIONS[0],
-            sig_id,
-            argument="/whitepaper conflicts",
-        )
+        yield command_button("View conflicts", "/whitepaper conflicts", sig_id)
 
 
 def _choice(conflict: Conflict, edit: BodyEdit, sig_id: int) -> Content:
