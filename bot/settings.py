@@ -11,7 +11,7 @@ from pydantic_settings import BaseSettings, NoDecode, SettingsConfigDict
 
 from bot.domain.common.errors import ConvenorError, InvalidInputError
 from bot.domain.common.personal_data.privacy import RetentionCategory, RetentionPeriods
-from bot.domain.email.server import MailServer, parse_server_url
+from bot.domain.email.server import LOCAL_HOSTS, MailServer, parse_server_url
 from bot.domain.group.models import DEFAULT_NAME, DEFAULT_ZONE
 from bot.domain.meetings.calendars import parse_email_address
 from bot.domain.practices import DEFAULT_REVIEWS
@@ -23,7 +23,6 @@ _CHANNEL = re.compile(r"[CG][A-Z0-9]{2,}", re.ASCII)
 # The key protects the stored Slack tokens, so it must not be a guessable password.
 _KEY_LENGTH = 32
 _MAX_PORT = 65535
-_LOCAL_HOSTS = {"localhost", "127.0.0.1", "::1"}
 _REVIEWS = {"1", "2", "3", "4", "5"}
 _PERIODS = {
     category: f"convenor_keep_{category}_days" for category in RetentionCategory
@@ -186,7 +185,7 @@ class Settings(DatabaseSettings):
         if value is None:
             return None
         parts = urlsplit(value)
-        is_local = parts.scheme == "http" and parts.hostname in _LOCAL_HOSTS
+        is_local = parts.scheme == "http" and parts.hostname in LOCAL_HOSTS
         has_extras = parts.query or parts.fragment or parts.username
         if (
             not (parts.scheme == "https" or is_local)

@@ -10,7 +10,6 @@ from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, is_reference
 from bot.domain.polls import Poll, PollAnswer
 from bot.domain.polls.drafts import TITLE_LIMIT, PollDraft
-from bot.services.group.callers import today
 from bot.services.group.unit_of_work import UseCase
 from bot.services.polls import commands as poll_commands
 from bot.services.scheduling import commands as scheduling_commands
@@ -82,7 +81,7 @@ def _open_form(request: Request, draft: PollDraft) -> None:
 def _default_draft(request: Request, first_day: str) -> PollDraft:
     """Return a new poll's defaults, with suggestions from ``first_day`` onwards."""
     draft = request.read(poll_commands.form_defaults)
-    now = today(request.deps.clock, request.caller.sig)
+    now = request.today
     day = day_and_time(first_day, today=now, near=now).get("day", "")
     deadline = str(draft.values["deadline_day"])
     if day <= deadline:

@@ -20,7 +20,6 @@ from bot.domain.recommendations.rounds import (
     Stance,
 )
 from bot.domain.recommendations.rules import from_sentence
-from bot.services.group.callers import today
 from bot.services.recommendations import commands as recommendation_commands
 from bot.services.recommendations import rounds
 from bot.slack.replies import AnyView
@@ -179,7 +178,7 @@ def _open_step_modal(request: Request) -> None:
     if _FORMS[request.action_id] == recommendation_modals.OBJECTION:
         request.require(Permission.VOTE)  # before they type a reason
     record = view.record
-    closes_on = today(request.deps.clock, request.caller.sig) + _DEFAULT_ROUND
+    closes_on = request.today + _DEFAULT_ROUND
     request.open_modal(
         recommendation_modals.step_modal(
             _FORMS[request.action_id],

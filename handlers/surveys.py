@@ -7,7 +7,6 @@ from slack_sdk.models.views import View
 from bot.domain.common.permissions import Permission
 from bot.domain.practices import PracticeContent
 from bot.services import surveys
-from bot.services.group.callers import today
 from bot.slack.router import Request, Router
 from handlers.practices.short_form import open_new
 from templates.common.messages import Post
@@ -110,7 +109,7 @@ def _open_deadline(request: Request) -> None:
     request = request.for_group(button.sig_id)
     survey = request.read(surveys.get_survey, survey_id=button.survey_id)
     state = SurveyModalState(sig_id=button.sig_id, call_id=button.survey_id)
-    day = today(request.deps.clock, request.caller.sig)
+    day = request.today
     request.open_modal(survey_modals.extend_deadline(state, survey, day))
 
 

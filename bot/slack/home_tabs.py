@@ -5,7 +5,6 @@ Slack compares a hash so that a late view never replaces a newer one
 reloaded and published again.
 """
 
-import hashlib
 import json
 import logging
 import time
@@ -18,6 +17,7 @@ from slack_sdk import WebClient
 from slack_sdk.errors import SlackApiError
 
 from bot.domain.common.clock import Clock
+from bot.domain.common.text import digest
 from bot.domain.overview.home import HomeScreen
 from bot.services.group.members import Origin
 from bot.services.overview import home
@@ -215,4 +215,4 @@ def _is_shown(screen: HomeScreen) -> bool:
 
 def _fingerprint(view: dict[str, Any]) -> str:
     serialised = json.dumps(view, sort_keys=True)
-    return hashlib.sha256(serialised.encode()).hexdigest()
+    return digest(serialised)

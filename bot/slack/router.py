@@ -5,6 +5,7 @@ import uuid
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass, replace
+from datetime import date
 from functools import cached_property, partial
 from typing import Any, ParamSpec, TypeVar
 
@@ -17,7 +18,7 @@ from bot.domain.common.permissions import Permission
 from bot.domain.common.text import clean, decode_slack, digest
 from bot.memory import release_if_large
 from bot.services.group import form_drafts
-from bot.services.group.callers import Caller, Origin, require_permission
+from bot.services.group.callers import Caller, Origin, require_permission, today
 from bot.services.group.claims import KEPT_REQUEST
 from bot.services.group.unit_of_work import UseCase
 from bot.slack.callers import caller, is_in_modal, origin_of
@@ -146,6 +147,11 @@ class Request:
     def is_private(self) -> bool:
         """Whether only the caller can see the message they interacted with."""
         return is_private(self.args)
+
+    @property
+    def today(self) -> date:
+        """Today's date in the time zone of the caller's group."""
+        return today(self.deps.clock, self.caller.sig)
 
     def for_group(self, sig_id: int | None) -> "Request":
         """Return the same request, scoped to the given group."""

@@ -8,7 +8,6 @@ from bot.domain.common.errors import (
 from bot.domain.common.permissions import Permission
 from bot.domain.meetings import MeetingStatus
 from bot.domain.meetings.views import MeetingFilter
-from bot.services.group.callers import today
 from bot.services.meetings import queries as meeting_queries
 from bot.services.minutes import live
 from bot.services.scheduling import commands as scheduling_commands
@@ -105,7 +104,7 @@ def check_start(request: Request, _: str, argument: str) -> None:
     meeting = request.read(
         scheduling_commands.editable, text=meeting_name(argument)
     ).meeting
-    if meeting.starts_local.date() > today(request.deps.clock, request.caller.sig):
+    if meeting.starts_local.date() > request.today:
         raise InvalidTransitionError(
             f"{meeting.ref} isn't until {meeting.starts_local:%-d %B}. If it's taking "
             f"place today, reschedule it first with /meeting move {meeting.ref}.",

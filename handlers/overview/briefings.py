@@ -5,7 +5,6 @@ from datetime import date, timedelta
 from bot.domain.common.errors import InvalidInputError, NotFoundError
 from bot.domain.common.permissions import Permission
 from bot.intents import slots
-from bot.services.group.callers import today
 from bot.services.meetings import queries as meeting_queries
 from bot.services.overview import home, recap
 from bot.services.waiting import queries as waiting_queries
@@ -19,19 +18,15 @@ _RECAP_PERIOD = timedelta(days=35)
 _WHICH_DAY = "I couldn't read that date. Try “15 April” or “2 weeks”."
 
 
-def _today(request: Request) -> date:
-    return today(request.deps.clock, request.caller.sig)
-
-
 def _parse_day(request: Request, text: str, *, is_past: bool) -> date:
-    day = slots.find_day(text, _today(request), is_past=is_past)
+    day = slots.find_day(text, request.today, is_past=is_past)
     if day is None:
         raise InvalidInputError({"day": _WHICH_DAY})
     return day
 
 
 def recap_command(request: Request, text: str) -> None:
-    since = _today(request) - _RECAP_PERIOD
+    since = request.today - _RECAP_PERIOD
     if text:
         since = _parse_day(request, text, is_past=True)
     news = request.read(recap.read, since=since)
@@ -43,7 +38,7 @@ def recap_command(request: Request, text: str) -> None:
 
 def deadlines_command(request: Request, _: str) -> None:
     waiting = request.read(waiting_queries.read)
-    request.reply(waiting_views.deadlines(request.caller.sig, _today(request), waiting))
+    request.reply(waiting_views.deadlines(request.caller.sig, request.today, waiting))
 
 
 def pending_command(request: Request, text: str) -> None:
@@ -67,7 +62,7 @@ def pause_command(request: Request, text: str) -> None:
     elif text:
         until = _parse_day(request, text, is_past=False)
         person = request.save(settings.set_reminders, enabled=True, paused_until=until)
-    request.reply(briefings.pause(request.caller.sig, person, _today(request)))
+    request.reply(briefings.pause(request.caller.sig, person, request.today))
 
 
 def join_command(request: Request, text: str) -> None:

@@ -2,7 +2,6 @@
 
 import re
 from dataclasses import replace
-from datetime import date
 from functools import partial
 from typing import ParamSpec, TypeVar
 
@@ -27,7 +26,6 @@ from bot.intents.recognition import (
 )
 from bot.services.actions import queries as action_queries
 from bot.services.group import callers, clusters, members
-from bot.services.group.callers import today
 from bot.services.group.members import Origin
 from bot.services.group.unit_of_work import UseCase
 from bot.services.meetings import queries as meeting_queries
@@ -238,10 +236,6 @@ def _meetings(request: Request, which: MeetingFilter) -> tuple[Meeting, ...]:
     return page.meetings if page else ()
 
 
-def _today(request: Request) -> date:
-    return today(request.deps.clock, request.caller.sig)
-
-
 def _context(request: Request, text: str) -> Context:
     register = _read_if_allowed(request, clusters.list_clusters)
     polls = _read_if_allowed(request, poll_commands.list_polls) or ()
@@ -255,7 +249,7 @@ def _context(request: Request, text: str) -> Context:
         if details and details.view.action.due_on:
             due_dates[ref] = details.view.action.due_on
     return Context(
-        today=_today(request),
+        today=request.today,
         upcoming=_meetings(request, MeetingFilter.COMING),
         past=_meetings(request, MeetingFilter.PAST),
         cancelled=_meetings(request, MeetingFilter.CANCELLED),

@@ -23,7 +23,7 @@ def reminders_command(request: Request, _: str) -> None:
 
 def _pause(request: Request) -> None:
     request = request.for_group(request.number)
-    resumes_on = today(request.deps.clock, request.caller.sig) + PAUSE
+    resumes_on = request.today + PAUSE
     last_day = resumes_on - timedelta(days=1)
     _show(
         request,

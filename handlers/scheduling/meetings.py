@@ -18,7 +18,6 @@ from bot.domain.scheduling.planning import (
 )
 from bot.domain.scheduling.views import MeetingChange, SeenVersions
 from bot.services.actions import queries as action_queries
-from bot.services.group.callers import today
 from bot.services.meetings import queries as meeting_queries
 from bot.services.scheduling import commands as scheduling_commands
 from bot.services.scheduling import creation
@@ -115,7 +114,7 @@ def show_command(request: Request, text: str) -> None:
 def schedule_command(request: Request, text: str) -> None:
     defaults = request.read(creation.form_defaults)
     nonce = request.new_modal_state().nonce
-    day = today(request.deps.clock, request.caller.sig)
+    day = request.today
     zone = str(defaults["zone"])
     values = {**defaults, **prefill_schedule(text, today=day, zone=zone)}
     request.open_modal(
@@ -141,7 +140,7 @@ def _submit_schedule(request: Request) -> Post:
 def move_command(request: Request, text: str) -> None:
     name, _, when = f" {text}".partition(" to ")
     editable = request.read(scheduling_commands.editable, text=name.strip())
-    day = today(request.deps.clock, request.caller.sig)
+    day = request.today
     near = editable.meeting.starts_local.date()
     requested = day_and_time(when, today=day, near=near, zone=editable.meeting.zone)
     state = replace(

@@ -12,7 +12,6 @@ from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
 from bot.domain.whitepaper.outline import OutlineTemplate
 from bot.domain.whitepaper.sections import FORM_LIMIT, SectionHistory, StoredSection
 from bot.services.actions import queries as action_queries
-from bot.services.group.callers import today
 from bot.services.whitepaper import comments as comment_service
 from bot.services.whitepaper import editions as edition_service
 from bot.services.whitepaper import outline as outline_service
@@ -420,7 +419,7 @@ def _submit_reply(request: Request) -> Post:
 
 def _open_period_modal(request: Request) -> None:
     sections = request.read(comment_service.commentable_sections)
-    until = today(request.deps.clock, request.caller.sig) + _DEFAULT_COMMENT_PERIOD
+    until = request.today + _DEFAULT_COMMENT_PERIOD
     request.open_modal(
         comments.period_modal(request.new_modal_state(), sections, until=until)
     )

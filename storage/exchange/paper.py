@@ -1,9 +1,9 @@
 """Load and save a document's paper with its revisions, comments and edited drafts."""
 
 from collections.abc import Iterable, Mapping
-from hashlib import sha256
 
 from bot.domain.common.records import PERSON
+from bot.domain.common.text import digest
 from bot.domain.exchange.paper import (
     CommentRecord,
     ConflictRecord,
@@ -111,7 +111,7 @@ def save(rows: GroupRows, paper: PaperRecord) -> None:
 def _save_text(rows: GroupRows, section_id: int, text: SectionRevisionRecord) -> None:
     """Store a revision; an existing one can only gain an author and reason."""
     body = text.body or ""
-    values = {"body": body, "sha256": sha256(body.encode()).hexdigest()}
+    values = {"body": body, "sha256": digest(body)}
     by = "section_id", "revision"
     row = rows.get_or_add(
         SectionRevisionRow, text, *by, section_id=section_id, **values

@@ -12,7 +12,7 @@ from bot.domain.actions import ALL_CLUSTERS, ActionItem, ActionView
 from bot.domain.actions.drafts import parse_day
 from bot.domain.actions.lists import ActionList
 from bot.domain.common import dates
-from bot.domain.common.errors import ConvenorError, InvalidInputError, NotFoundError
+from bot.domain.common.errors import ConvenorError, NotFoundError
 from bot.domain.common.files import reimport
 from bot.domain.common.files.file_positions import FileProblem
 from bot.domain.common.files.json_files import decode
@@ -284,6 +284,5 @@ def _value(name: str, text: str, resolve: Callable[[str], str], *, today: date) 
         return parse_day(text, today=today, name=name) if text else None
     form = FormReader({name: dates.parse_partial(text) if name == "done_on" else text})
     item = read_form(form, ActionItem(number=0, title=""), name)
-    if form.problems:
-        raise InvalidInputError(form.problems)
+    form.raise_errors()
     return getattr(item, name)

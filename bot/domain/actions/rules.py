@@ -8,7 +8,7 @@ from typing import Any, NamedTuple
 
 from bot.domain.actions.models import FINISHED, ActionItem, ActionStatus, ActionView
 from bot.domain.common.errors import InvalidInputError, InvalidTransitionError
-from bot.domain.common.form_input import FormReader
+from bot.domain.common.form_input import clean_field
 from bot.domain.meetings import AgendaItem, Meeting
 from bot.domain.meetings.decisions import RecordedDecision
 from bot.domain.practices import Practice
@@ -170,10 +170,7 @@ def validate_text(name: str, raw_text: str, *, missing: str = "") -> str | None:
     Raises:
         InvalidInputError: It is too long, or empty when ``missing`` is given.
     """
-    form = FormReader({name: raw_text})
-    text = form.text(name, MAX_REASON_LENGTH, missing=missing)
-    form.raise_errors()
-    return text
+    return clean_field(name, raw_text, MAX_REASON_LENGTH, empty=missing) or None
 
 
 def snooze(

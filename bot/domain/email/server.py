@@ -4,7 +4,7 @@ from dataclasses import dataclass, field
 from urllib.parse import unquote, urlsplit
 
 _PORTS = {"smtps": 465, "smtp": 587}
-_LOCAL_HOSTS = {"localhost", "127.0.0.1", "::1"}
+LOCAL_HOSTS = {"localhost", "127.0.0.1", "::1"}
 _FORMAT_ERROR = "must look like smtps://user:password@mail.example.eu"
 
 
@@ -26,7 +26,7 @@ class MailServer:
     @property
     def is_local(self) -> bool:
         """Whether the server is on localhost, where traffic cannot be intercepted."""
-        return self.host in _LOCAL_HOSTS
+        return self.host in LOCAL_HOSTS
 
 
 def parse_server_url(url: str, mail_from: str | None = None) -> MailServer:

@@ -36,7 +36,7 @@ def with_conflict(item: NotesItem, history: History) -> NotesItem:
         said = [s for s in history.statements if s.decision in item.numbers]
         return item if item.current else _unless_corrected(item, said, history)
     listed = [each for each in history.by_action[item.numbers[0]] if each.is_listing]
-    own = [_cells(each) for each in listed if history.is_own(each)]
+    own = [cells_of(each) for each in listed if history.is_own(each)]
     is_correction = bool(own) and own[-1] != item.cells
     is_correction |= any(map(history.earlier_version, item.numbers))
     if is_correction:
@@ -67,7 +67,7 @@ def _unticked(item: NotesItem, warning: str) -> NotesItem:
     )
 
 
-def _cells(said: Statement) -> ItemValues:
+def cells_of(said: Statement) -> ItemValues:
     return ItemValues(text=said.read_text, owners=said.read_owners, due=said.read_due)
 
 
@@ -91,8 +91,8 @@ def _reverts_correction(item: NotesItem, original: Statement, history: History) 
         is_same = (original.status is ActionStatus.CANCELLED) == item.is_cancelled
         return is_same and bool((were_closed - are_closed) & closing)
     corrected = after.get(original.action)
-    old = _cells(original)
-    new = _cells(corrected) if corrected else ItemValues()
+    old = cells_of(original)
+    new = cells_of(corrected) if corrected else ItemValues()
     return any(
         getattr(item.cells, name) == getattr(old, name) != getattr(new, name)
         for name in item.changed_fields
@@ -105,7 +105,7 @@ def _reverts_change(
     """Whether a cell that older minutes had would override a person's change."""
     sources = sources_of(history.by_action[item.numbers[0]])
     return not item.is_done and any(
-        getattr(item.outcome, name) == getattr(_cells(each), name)
+        getattr(item.outcome, name) == getattr(cells_of(each), name)
         for name, source in sources.items()
         if name in item.changed_fields and source.kind is StatementKind.CHANGED
         for each in older

@@ -26,10 +26,10 @@ class SelectionNotice:
 
 def by_number(refs: Iterable[str]) -> tuple[str, ...]:
     """Return distinct references: practices by number, then recommendations."""
-    return tuple(sorted(set(refs), key=_kind_and_number))
+    return tuple(sorted(set(refs), key=kind_and_number))
 
 
-def _kind_and_number(ref: str) -> tuple[str, int]:
+def kind_and_number(ref: str) -> tuple[str, int]:
     kind, _, number = ref.partition("-")
     return kind, int(number)
 
@@ -46,7 +46,7 @@ class RecordOrder:
 
     def key(self, ref: str) -> tuple[int, tuple[str, int]]:
         """Return a sort key that puts unlisted records in order of their numbers."""
-        return self.position(ref), _kind_and_number(ref)
+        return self.position(ref), kind_and_number(ref)
 
 
 def has_kind(refs: Iterable[str], kind: RecordKind) -> bool:

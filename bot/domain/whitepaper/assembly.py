@@ -21,7 +21,7 @@ from bot.domain.practices.excerpts import without_excerpts
 from bot.domain.recommendations import ADDRESSEES, Recommendation
 from bot.domain.recommendations.rounds import OPEN
 from bot.domain.whitepaper import outline as outlines
-from bot.domain.whitepaper.arrangement import RecordOrder, has_kind
+from bot.domain.whitepaper.arrangement import RecordOrder, has_kind, kind_and_number
 from bot.domain.whitepaper.automatic_text.live_text import known_checksums
 from bot.domain.whitepaper.automatic_text.summary_edits import stored_edits
 from bot.domain.whitepaper.automatic_text.whats_new import whats_new
@@ -273,15 +273,10 @@ class ReferenceNumbering:
                 url=url or None,
                 source=source or None,
                 where=self.sources[source].where if source else "",
-                cited_by=tuple(sorted(refs, key=_by_number)),
+                cited_by=tuple(sorted(refs, key=kind_and_number)),
             )
             for (url, source), (number, refs) in self.cited.items()
         )
-
-
-def _by_number(ref: str) -> tuple[str, int]:
-    kind, _, number = ref.partition("-")
-    return kind, int(number)
 
 
 def theme_groups(

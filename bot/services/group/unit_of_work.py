@@ -72,6 +72,11 @@ class UnitOfWork:
     now: datetime
     actor_id: int | None = None
 
+    @classmethod
+    def locked(cls, session: Session, sig: Sig, clock: Clock) -> Self:
+        """Return a unit of work with the group locked until commit."""
+        return cls(session=session, sig=sig_rows.lock(session, sig.id), now=clock())
+
     @property
     def today(self) -> date:
         """Today's date in the group's time zone."""

@@ -356,9 +356,7 @@ def delete_expired(
     for sig, counts in expired.items():
         if total := sum(counts.values()):
             with db.begin() as session:
-                work = UnitOfWork(
-                    session=session, sig=sig_rows.lock(session, sig.id), now=clock()
-                )
+                work = UnitOfWork.locked(session, sig, clock)
                 _delete(work, limits)
                 _notify_retention(work, total)
             if counts.get(RetentionCategory.FORMER):
@@ -414,9 +412,7 @@ def _erase_former_members(
     for person, identifiers in people:
         redacted = _redact_texts(db, sig.id, identifiers)
         with db.begin() as session:
-            work = UnitOfWork(
-                session=session, sig=sig_rows.lock(session, sig.id), now=clock()
-            )
+            work = UnitOfWork.locked(session, sig, clock)
             # They may have been restored during the search, which holds no lock.
             if person.id not in erasure_rows.former_people(session, sig.id, before):
                 continue

@@ -15,7 +15,6 @@ from bot.services.group.members.notifications import announce_changes
 from bot.services.group.unit_of_work import UnitOfWork
 from storage.common.database import Database
 from storage.group import members as member_rows
-from storage.group import sigs as sig_rows
 
 
 def record_accounts(
@@ -40,9 +39,7 @@ def record_presence(
 ) -> None:
     """Store a change, unless the member or channel changed while Slack was asked."""
     with db.begin() as session:
-        work = UnitOfWork(
-            session=session, sig=sig_rows.lock(session, sig.id), now=clock()
-        )
+        work = UnitOfWork.locked(session, sig, clock)
         has_moved = work.sig.channel_id != sig.channel_id
         if has_moved or before not in member_rows.presences(session, sig.id):
             return

@@ -2,8 +2,6 @@
 
 from dataclasses import replace
 
-from sqlmodel import Session
-
 from bot.domain.common.clock import Clock
 from bot.domain.common.keys import GreetingKey
 from bot.domain.common.outbox import MessageKind, OutboxMessage
@@ -43,14 +41,9 @@ def record_state(
     with db.begin() as session:
         group = sig_rows.by_channel(session, team_id, channel_id)
         if group is not None:
-            _update_main_channel(_locked_work(session, group, clock), state)
+            _update_main_channel(UnitOfWork.locked(session, group, clock), state)
         for sig in sig_rows.by_chairs_channel(session, team_id, channel_id):
-            _update_chairs_channel(_locked_work(session, sig, clock), state)
-
-
-def _locked_work(session: Session, sig: Sig, clock: Clock) -> UnitOfWork:
-    """Return a unit of work with the group locked until commit."""
-    return UnitOfWork(session=session, sig=sig_rows.lock(session, sig.id), now=clock())
+            _update_chairs_channel(UnitOfWork.locked(session, sig, clock), state)
 
 
 def change_channel_id(

@@ -8,7 +8,7 @@ from typing import Any
 from bot.domain.actions import ActionStatus
 from bot.domain.common.permissions import Permission
 from bot.domain.meetings.decisions import DecisionKind
-from bot.domain.minutes import MinutesSource, edits, linking, outcomes
+from bot.domain.minutes import MinutesSource, conflicts, edits, linking, outcomes
 from bot.domain.minutes.corrections import imports_in_force
 from bot.domain.minutes.drafts import (
     ITEM_FIELDS,
@@ -178,9 +178,7 @@ def _action(number: int, history: History) -> NotesItem | None:
         return None
     item = NotesItem(kind=NotesItemKind.ACTION, text="")
     if said := history.earlier_version(number):
-        cells = ItemValues(
-            text=said.read_text, owners=said.read_owners, due=said.read_due
-        )
+        cells = conflicts.cells_of(said)
         item = replace(
             item,
             text=cells.text,
