@@ -19,7 +19,7 @@ from bot.delivery.email import recheck_server
 from bot.domain.common.clock import Clock, system_clock
 from bot.domain.common.errors import ConvenorError, NotSavedError
 from bot.domain.common.outbox import LATE
-from bot.domain.meetings import holidays
+from bot.domain.meetings import holidays as holiday_rules
 from bot.embeddings.model import search_model
 from bot.features import registry
 from bot.intents import classifier
@@ -234,7 +234,7 @@ class Convenor:
     def _warm_up(self) -> None:
         """Load what would otherwise use up a first request's three seconds."""
         # The first lookup imports the rules of every country.
-        holidays.on(self.deps.clock().date(), ["BE"])
+        holiday_rules.on(self.deps.clock().date(), ["BE"])
         classifier.model()
         with suppress(ConvenorError):  # the first form will load it instead
             practices.warm_duplicate_cache(self.deps.db)
