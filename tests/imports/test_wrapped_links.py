@@ -362,3 +362,13 @@ def test_end_of_a_wrapper_is_reported_but_a_similar_link_stays():
 
 def test_field_for_a_link_accepts_angle_brackets():
     assert FormReader({"link": f"<{REPORT}>"}).url("link", None) == REPORT
+
+
+@pytest.mark.parametrize("gap", ["\n", "\n> ", "\n| ", "=\n", " "])
+@pytest.mark.parametrize("link", [LINK[:200], LINK.replace("=", "=3D")], ids=len)
+def test_link_that_cannot_be_mended_still_loses_its_reader(link, gap):
+    for width in range(20, 140):
+        stored = unwrap_links(f"{gap.join(lines_of(link, width))} if agreed")
+
+        assert not re.search("mi|dob|re%", stored.replace(gap, "")), stored
+        assert stored.endswith(" if agreed")

@@ -37,8 +37,8 @@ _WRAPPER = re.compile(
 _GAP = r"(?:[\s\u200b](?:[\s\u200b>]|&gt;)*+)"
 
 
-def _with_gaps(parts: Iterable[str]) -> str:
-    return f"{_GAP}?".join(parts)
+def _with_gaps(parts: Iterable[str], gap: str = _GAP) -> str:
+    return f"{gap}?".join(parts)
 
 
 _SCHEME = _with_gaps("https://")
@@ -71,10 +71,15 @@ _REMNANT = re.compile(
     r"safelinks\.prot[\w.]*/\S*|(?:%7C|\|0\d\|)[\w.+-]{1,64}(?:%40|@)\S*"
     r"|(?<!\S)[\w.+%-]{0,64}%40[\w-]+\.\S+|&sdata=\S*|%7CUnknown%7C\S*"
 )
-# The reader's details in a Safe Link, even when cut off from its start.
+# The reader's address goes even if the rest is beyond repair, as in an email's source.
+_BREAK = rf"(?:=?{_GAP}(?:\| )?)"
+_ADDRESS = re.compile(
+    _with_gaps(["0", r"\d", *"%7C0", r"\d", *"%7C"], _BREAK)
+    + rf"(?:[\w.+%'-]{{0,80}}+{_BREAK}){{0,3}}?[\w.+%'-]{{0,80}}?"
+    + _with_gaps("%40", _BREAK)
+)
 _URL_PIECE = re.compile(r"[\w%.+=&;\\-]{20,}(?<![.;])")
-_DATA = re.compile(r"\\?&(?:amp;)?data=(?:3D)?0\d%7C[\w.+%-]{0,80}%40")
-_END_OF_DATA = re.compile(r"%40[\w.-]{1,99}%7C[0-9a-f]{8}")
+_END_OF_ADDRESS = re.compile(r"%40[\w.-]{1,99}%7C[0-9a-f]{8}")
 # Words that follow a link without a space.
 _RUN_ON = re.compile(
     r"(?:(?<=reserved=0)|(?=\.{3}|…|[.!?][A-Z][a-z]*\Z))([.!?:…]*)([\w-]+)\Z"
@@ -95,6 +100,7 @@ def unwrap_links(text: str) -> str:
     """Replace each wrapped link with its original, if the wrapper contains that."""
     if _NAME.search(text):
         text = _DAMAGED_SCHEME.sub("https://", _WHOLE.sub(_mended, text))
+    text = _ADDRESS.sub("0%7C", text)
     if ":" in text:
         for _ in range(_MAX_LAYERS):
             text, count = _WRAPPER.subn(_unwrapped, text)
@@ -104,9 +110,7 @@ def unwrap_links(text: str) -> str:
 
 
 def _without_reader(piece: re.Match[str]) -> str:
-    if data := _DATA.search(piece[0]):
-        return piece[0][: data.start()]
-    return "" if _END_OF_DATA.search(piece[0]) else piece[0]
+    return "" if _END_OF_ADDRESS.search(piece[0]) else piece[0]
 
 
 def first_wrapper(text: str) -> str:
