@@ -18,6 +18,7 @@ from bot.domain.common.pasting.wrapped_links import first_wrapper, unwrap_links
 from bot.domain.common.text import decode_slack
 from bot.domain.group.themes import DEFAULT_THEMES
 from bot.domain.imports.spreadsheets.detection import detect_tables
+from bot.domain.minutes.notes.lines import read_lines
 from bot.domain.practices import offline_form
 from bot.domain.whitepaper.markup.markers import decode_draft
 from bot.paper_import.word.reader import read_word
@@ -372,3 +373,16 @@ def test_link_that_cannot_be_mended_still_loses_its_reader(link, gap):
 
         assert not re.search("mi|dob|re%", stored.replace(gap, "")), stored
         assert stored.endswith(" if agreed")
+
+
+def test_link_on_its_own_line_does_not_cut_a_decision():
+    notes = f"Present: Eva\n{LINK}\nDecision: We use\n{LINK}\nif agreed\nThanks"
+
+    lines = [line.text for line in read_lines(unwrap_links(notes))]
+
+    assert lines == [
+        "Present: Eva",
+        REPORT,
+        f"Decision: We use {REPORT} if agreed",
+        "Thanks",
+    ]

@@ -45,6 +45,8 @@ DELETED = re.compile(r"~~[^~]+~~")
 _BOLD_TOPIC = re.compile(r"\*\*([^*]{1,100}[^\W_])\*\* (?=[A-Z])")
 _LABEL = re.compile(r"[^:.]{1,40}:(?:\s|$)|[\[@]|<(?!http)")
 _MAIL_WRAP = re.compile(r"(?m)^.{55,80}\n[> ]{0,9}[a-z]{2}")
+# Mail programs put a long link on its own line, however short the lines around it.
+_BREAK_AT_LINK = re.compile(r"[a-z]+\n<?https?://|<?https?://\S*[^.\s]\n[a-z]")
 _SENTENCE = re.compile(r"\.$|: | (?:to|will|[-\u2013→]) |\(")
 _WRAP_WIDTHS = range(55, 125)
 _MAX_TITLE_LENGTH = 70
@@ -236,7 +238,10 @@ def _continues(
         return False
     if first.is_bullet and line.indent > first.indent:
         return True
-    if last.text.rpartition(" ")[2] in vocabulary.FILLERS - {
+    word = last.text.rpartition(" ")[2]
+    if _LABEL.match(first.text) and _BREAK_AT_LINK.match(f"{word}\n{line.text}"):
+        return True
+    if word in vocabulary.FILLERS - {
         "it",
         "up",
         "out",
