@@ -10,9 +10,10 @@ from dateutil.relativedelta import relativedelta
 
 from bot.domain.common.dates import first_day
 from bot.domain.common.permissions import Permission
+from bot.domain.practices.difficulties import DIFFICULTY_KINDS
 from bot.domain.practices.images import PASTED
 from bot.domain.recommendations import Recommendation
-from bot.domain.whitepaper.automatic_text import obstacles
+from bot.domain.whitepaper.automatic_text import live_analysis, obstacles
 from bot.domain.whitepaper.document import (
     CaseBox,
     Document,
@@ -319,27 +320,45 @@ def _contradictions(section: Section, paper: Document) -> Iterator[Gap]:
         group = None if _is_about_the_paper(opening) else themes.get(section.key)
         if group and allowed:
             allowed = _theme_counts(noun, group, allowed)
-        of_obstacle = []
-        if section.key == ANALYSIS and allowed:
-            of_obstacle = _obstacle_counts(noun, body[: match.start()], paper)
-            allowed = [*of_obstacle, *allowed]
-        if allowed and number >= _MIN_CLAIMED_COUNT and number not in allowed:
+        exact = _obstacle_counts(noun, _counted_kind(match, paper), paper)
+        nearby = []
+        has_kinds = any(box.content.difficulty_kinds for box in paper.register)
+        if section.key == ANALYSIS and allowed and has_kinds:
+            nearby = _obstacle_counts(noun, _kind_in_heading(match), paper)
+        allowed = exact or [*nearby, *allowed]
+        is_claim = bool(exact) or number >= _MIN_CLAIMED_COUNT
+        if allowed and is_claim and number not in allowed:
             yield Gap(
                 kind=GapKind.CONTRADICTION,
                 subject=section.title,
-                names=(section.title,) if group or of_obstacle else (),
+                names=(section.title,) if group or exact or nearby else (),
                 detail=re.sub(r"\W+", " ", match[0]),
                 count=allowed[0],
             )
 
 
-def _obstacle_counts(noun: str, above: str, paper: Document) -> list[int]:
-    """Return the count for the obstacle that the last heading ``above`` names."""
-    heading = above.rpartition("### ")[2].partition("\n")[0].lower()
+def _counted_kind(count: re.Match[str], paper: Document) -> str:
+    """Return the obstacle that a count from a reworded automatic sentence is about."""
+    before = count.string[: count.start()].lower()
     for obstacle in obstacles.reported(paper.register):
-        if obstacle.label.lower() in heading and noun in {"practices", "countries"}:
-            return [len(obstacle.boxes if noun == "practices" else obstacle.countries)]
-    return []
+        if before.endswith(f"{obstacle.label.lower()} ("):
+            return obstacle.kind
+    rest = count.string[count.end() :].partition(".")[0]
+    return live_analysis.counted_kind(rest, paper.automatic_text)
+
+
+def _kind_in_heading(count: re.Match[str]) -> str:
+    _, mark, subsection = count.string[: count.start()].rpartition("### ")
+    heading = subsection.partition("\n")[0].lower() if mark else ""
+    kinds = (kind for kind, name in DIFFICULTY_KINDS.items() if name.lower() in heading)
+    return next(kinds, "")
+
+
+def _obstacle_counts(noun: str, kind: str, paper: Document) -> list[int]:
+    if not kind or noun not in {"practices", "countries"}:
+        return []
+    obstacle = obstacles.of_kind(kind, paper.register)
+    return [len(obstacle.boxes if noun == "practices" else obstacle.countries)]
 
 
 def _theme_counts(noun: str, group: ThemeGroup, in_paper: list[int]) -> list[int]:

@@ -268,21 +268,26 @@ def test_next_version_of_an_older_file_keeps_the_current_order(paper):
     assert "(sic)" in funding
 
 
-def test_reworded_count_in_an_older_file_takes_the_current_figures(paper):
+def wrong_counts(paper):
+    return [f.detail for f in findings(paper) if f.problem is PaperProblem.WRONG_COUNT]
+
+
+def test_reworded_count_is_reported_and_never_rewritten(paper):
     word = open_word(paper)
-    shown = "Three practices from two countries struggle with funding (P-3, P-4, P-6)."
-    word.replace("Three practices from", shown)
-    withdraw(paper, 6)
+    own = "Three practices blame the insurer (P-3, P-4, P-6)."
+    word.replace("Three practices from", own)
+    set_kinds(paper, 5, "funding")
 
     send(paper, word)
 
-    assert "Two practices from one country struggle with" in analysis(paper)
-    set_kinds(paper, 5, "funding")
-    assert "two countries struggle with funding (P-3, P-4, P-5)." in analysis(paper)
-    withdraw(paper, 3)
-    assert not [
-        f for f in findings(paper) if getattr(f.subject, "key", "") == "analysis"
-    ]
+    assert own in analysis(paper)
+    assert wrong_counts(paper) == ["“Three practices”, but the obstacle has 4"]
+    set_kinds(paper, 5)
+    assert not wrong_counts(paper)
+    for number in (3, 4, 6):
+        withdraw(paper, number)
+    assert own in analysis(paper)
+    assert wrong_counts(paper) == ["“Three practices”, but the obstacle has 0"]
 
 
 def test_quotation_that_was_hidden_during_an_edit_returns(paper):
@@ -462,15 +467,14 @@ def test_stray_quotation_mark_leaves_none_of_the_authors_words(paper):
     assert "fortune" not in paper.draft()
 
 
-def test_reworded_count_stays_true_without_any_practice(paper):
-    word = open_word(paper)
-    word.replace("Three practices from", "Three practices lack money (P-3, P-4, P-6).")
-    for number in (3, 4, 6):
-        withdraw(paper, number)
+def test_counts_in_a_reworded_summary_are_checked_against_their_obstacles(paper):
+    open_word(paper)
+    paper.import_draft(paper.draft().replace("most common", "biggest"), paper.chair)
+    assert not wrong_counts(paper)
 
-    send(paper, word)
+    set_kinds(paper, 1, "staff")
 
-    assert "No practices lack money.\n" in analysis(paper)
+    assert wrong_counts(paper) == ["“two practices”, but the obstacle has 3"]
 
 
 def test_obstacle_is_recognised_by_its_practices_when_all_else_is_reworded(paper):
@@ -481,5 +485,5 @@ def test_obstacle_is_recognised_by_its_practices_when_all_else_is_reworded(paper
 
     paper.edit_in_slack(3, difficulties="No midwives.", difficulty_kinds=("staff",))
 
-    assert "Two practices from two countries are poor (P-4, P-6)." in analysis(paper)
+    assert wrong_counts(paper) == ["“Three practices”, but the obstacle has 2"]
     assert "midwives" not in analysis(paper)

@@ -20,11 +20,6 @@ _CITATIONS = (
     r".*?\(R-\d+\)\."
 )
 _REFS = r"\(P-\d+(?:, P-\d+)*\)"
-# The facts in a count, which stay automatic when the words between them are edited.
-_FACTS = re.compile(
-    r"\b(?P<figures>[\w-]+ practices?(?: from (?:at least )?[\w-]+ countr(?:y|ies))?)"
-    rf"(?P<words>[^.()\n]{{1,200}})(?P<refs>{_REFS})"
-)
 _SENTENCE = re.compile(f"(?:{_COUNT}|{_CITATIONS}) ?")
 _QUOTATION = re.compile(
     r"(?P<bullet>[ \t]*(?:[-*+]|\d{1,2}[.)])[ \t]+|)[^\n]*?\b(?P<ref>P-\d+)\): [“\"]"
@@ -75,7 +70,7 @@ class _Update:
 
     def subsection(self, text: str) -> str:
         heading = text.partition("\n")[0]
-        kind = _KINDS.get(heading.strip("# ").lower()) or self._kind_by_refs(text)
+        kind = _KINDS.get(heading.strip("# ").lower()) or counted_kind(text, self.known)
         lines = []
         for line in text.split("\n"):
             if count := re.search(_COUNT, line):
@@ -84,41 +79,11 @@ class _Update:
             if new or not line:
                 lines.append(new)
         updated = "\n".join(lines)
-        if not any(
-            checksum(each[0]) in self.known for each in re.finditer(_COUNT, text)
-        ):
-            updated = _FACTS.sub(lambda match: self._facts(match, kind), updated, 1)
         if updated == text:
             return text
         if heading.startswith("#") and updated.strip() == heading:
             return ""
         return _BLANK_LINES.sub("\n\n", updated)
-
-    def _kind_by_refs(self, text: str) -> str:
-        """Return the only obstacle whose count once listed a text's practices."""
-        kinds = {
-            kind
-            for refs in re.findall(_REFS, text)
-            for kind in DIFFICULTY_KINDS
-            if checksum(f"{kind} {refs}") in self.known
-        }
-        return kinds.pop() if len(kinds) == 1 else ""
-
-    def _facts(self, match: re.Match[str], kind: str) -> str:
-        """Update a reworded count, if it lists the practices that ours once did."""
-        if checksum(f"{kind} {match['refs']}") not in self.known:
-            return match[0]
-        figures = "No practices"
-        refs = ""
-        if kind in self.today:
-            now = _FACTS.match(self.today[kind].count)
-            if now is None:
-                return match["words"]
-            figures = now["figures"]
-            refs = now["refs"]
-        if match[0][0].islower():
-            figures = figures.lower()
-        return f"{figures}{match['words']}{refs}".rstrip()
 
     def _line(self, line: str, kind: str) -> str:
         quotation = _QUOTATION.match(line)
@@ -161,6 +126,17 @@ class _Update:
         return match[0].replace(old, new) if new else ""
 
 
+def counted_kind(text: str, known: Collection[str]) -> str:
+    """Return the only obstacle whose count once had a text's list of practices."""
+    kinds = {
+        kind
+        for refs in re.findall(_REFS, text)
+        for kind in DIFFICULTY_KINDS
+        if checksum(f"{kind} {refs}") in known
+    }
+    return kinds.pop() if len(kinds) == 1 else ""
+
+
 def _split(line: str) -> tuple[str, str]:
     """Return a line with only its quotation, and with only the editor's own words."""
     start = _QUOTATION.match(line)
@@ -187,9 +163,8 @@ def checksums(today: Mapping[str, ObstacleText], shown: str) -> set[str]:
     parts = []
     for kind, text in today.items():
         parts += [part for part in (text.count, text.citations) if part in shown]
-        facts = _FACTS.match(text.count)
-        if facts and facts["refs"] in shown:
-            parts.append(f"{kind} {facts['refs']}")
+        lists = re.findall(_REFS, text.count)
+        parts += [f"{kind} {refs}" for refs in lists if refs in shown]
         for ref, line in text.quotations.items():
             if line.removeprefix("- ") in shown:
                 parts += [line, f"{kind} {ref}"]

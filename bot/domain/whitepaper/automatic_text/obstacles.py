@@ -24,13 +24,16 @@ class Obstacle(NamedTuple):
         return {box.content.country for box in self.boxes if box.content.country}
 
 
+def of_kind(kind: str, boxes: Sequence[CaseBox]) -> Obstacle:
+    """Return one obstacle, even if no practice reports it."""
+    own = [box for box in boxes if kind in box.content.difficulty_kinds]
+    return Obstacle(kind, own)
+
+
 def reported(boxes: Sequence[CaseBox]) -> list[Obstacle]:
     """Return the obstacles that any practice reports, the most common first."""
-    found = []
-    for kind in DIFFICULTY_KINDS:
-        own = [box for box in boxes if kind in box.content.difficulty_kinds]
-        if own:
-            found.append(Obstacle(kind, own))
+    every = (of_kind(kind, boxes) for kind in DIFFICULTY_KINDS)
+    found = [obstacle for obstacle in every if obstacle.boxes]
     return sorted(found, key=lambda each: (-len(each.boxes), -len(each.countries)))
 
 

@@ -453,7 +453,7 @@ def _check_section(
         yield EditorFinding(PaperProblem.NOTE_TO_SELF, section, note[0])
     for gap in paper.missing:
         if gap.kind is GapKind.CONTRADICTION and gap.subject == section.title:
-            part = "obstacle" if section.key == ANALYSIS else "theme"
+            part = "theme" if section.is_opening else "obstacle"
             scope = part if gap.names else "paper"
             detail = f"“{gap.detail}”, but the {scope} has {gap.count}"
             yield EditorFinding(PaperProblem.WRONG_COUNT, section, detail)
