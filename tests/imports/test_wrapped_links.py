@@ -386,3 +386,9 @@ def test_link_on_its_own_line_does_not_cut_a_decision():
         f"Decision: We use {REPORT} if agreed",
         "Thanks",
     ]
+
+
+def test_broken_link_that_ends_within_the_address_loses_the_name():
+    text = f"{LINK[:70]}\n{LINK[70 : LINK.index('%40')]} is good"
+
+    assert unwrap_links(text).endswith("report&data=0 is good")

@@ -262,3 +262,12 @@ def test_sentence_after_a_figure_stands_alone(news):
     decision = "It was decided to raise the fee"
 
     assert ticked_decisions(f"{news} {decision}.") == [decision]
+
+
+def test_shared_link_does_not_make_two_decisions_one():
+    link = "https://harbour.example/reports/2026/final-evaluation.pdf"
+    text = (
+        f"Decision: The venue is Riga, see {link}\n\n"
+        f"## Decisions\n- The fee is dropped, see {link}"
+    )
+    assert len(ticked_decisions(text)) == 2

@@ -78,6 +78,7 @@ _ADDRESS = re.compile(
     + rf"(?:[\w.+%'-]{{0,80}}+{_BREAK}){{0,3}}?[\w.+%'-]{{0,80}}?"
     + _with_gaps("%40", _BREAK)
 )
+_CUT_ADDRESS = re.compile(r"(?<=[&;]data=0)\d%7C0\d%7C[a-zA-Z][\w.%-]*(?<!\.)")
 _URL_PIECE = re.compile(r"[\w%.+=&;\\-]{20,}(?<![.;])")
 _END_OF_ADDRESS = re.compile(r"%40[\w.-]{1,99}%7C[0-9a-f]{8}")
 # Words that follow a link without a space.
@@ -106,6 +107,8 @@ def unwrap_links(text: str) -> str:
             text, count = _WRAPPER.subn(_unwrapped, text)
             if not count:
                 break
+    if _NAME.search(text):
+        text = _CUT_ADDRESS.sub("", text)
     return _URL_PIECE.sub(_without_reader, text) if "%" in text else text
 
 

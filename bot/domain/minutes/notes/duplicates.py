@@ -7,7 +7,8 @@ from dataclasses import replace
 from typing import TypeVar
 
 from bot.domain.common.comparing.diff import count_typos
-from bot.domain.common.folding import fold_aligned
+from bot.domain.common.files.content import LINK
+from bot.domain.common.folding import fold_aligned, letters_only
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.models import (
     MAX_ITEM_LENGTH,
@@ -170,6 +171,8 @@ def _owners(item: ProposedAction | ProposedDecision) -> set[str]:
 
 def keywords(text: str) -> Keywords:
     """Return the stems of the words that carry a text's meaning."""
+    # A link counts as one word, or its parts would outweigh the sentence.
+    text = LINK.sub(lambda link: f"0{letters_only(link[0])}", text)
     words = re.findall(r"[a-z0-9]+", fold_aligned(text))[:_MAX_WORDS]
     significant = [word for word in words if word not in vocabulary.FILLERS] or words
     return frozenset(
