@@ -144,7 +144,8 @@ def _with_former_bases(original: SectionText, refreshed: SectionText) -> Section
         # hospitals. Without a base, the two versions conflict.
         has_addition = len(new.split()) > len(old.split()) + 1
         is_in_doubt = has_addition and live_text.listed_records(old)
-        base = base.replace(now, "" if is_in_doubt else old, 1)
+        is_ranking = old.startswith(analysis.MAIN_OBSTACLES)
+        base = base.replace(now, "" if is_in_doubt or is_ranking else old, 1)
     return replace(refreshed, region=replace(refreshed.region, body=base))
 
 

@@ -323,11 +323,13 @@ def _hidden_quotations(
     location: GeneratedEdit, base: _Lines, file: _Lines, following: _Lines
 ) -> Iterator[GeneratedEdit]:
     """Yield the edited quotations that are saved, but hidden with their practice."""
-    cited = set(references_in("\n".join(following)))
+    items = (line for line in following if line.startswith("• "))
+    quoted = set(references_in("\n".join(items)))
     for line in file:
-        is_edited_item = line.startswith("• ") and line not in base
-        if is_edited_item and not cited.issuperset(references_in(line)):
-            yield replace(location, after=line, finding=Finding.KNOCK_ON)
+        ref = next(iter(references_in(line)), "")
+        if line.startswith("• ") and line not in base and ref and ref not in quoted:
+            reason = f"this quotation won't be printed while {ref} isn't listed here"
+            yield replace(location, after=line, finding=Finding.KNOCK_ON, reason=reason)
 
 
 def _level_of(part: Part) -> tuple[PartKind, list[str]]:

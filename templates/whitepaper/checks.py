@@ -108,6 +108,10 @@ _TEXTS: Mapping[PaperProblem, tuple[str, str]] = {
         "{records} report difficulties with {detail}. Should a recommendation follow?",
         "Propose a recommendation",
     ),
+    PaperProblem.OUTDATED_OBSTACLE: (
+        "{name} is out of date: difficulties with {detail} are reported by {records}.",
+        "Edit",
+    ),
     PaperProblem.WRONG_COUNT: ("{name} says {detail}.", "Edit"),
     PaperProblem.OUTDATED_LINE: (
         "{name} says “{sentence}”, but {sources} has since been reworded: “{original}”",

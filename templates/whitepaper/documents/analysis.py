@@ -17,6 +17,7 @@ from templates.whitepaper.documents import words
 
 _MAX_QUOTATIONS = 5
 _MAX_MAIN = 3
+MAIN_OBSTACLES = "The most common obstacle"
 _OPENING = (
     "This section groups the difficulties that the practices report. A practice can "
     "report more than one kind."
@@ -70,8 +71,8 @@ def main_obstacles(paper: Document) -> str:
         for obstacle in shared
         if len(obstacle.boxes) >= least
     ]
-    subject = "obstacles are" if names[1:] else "obstacle is"
-    return f"The most common {subject} {wording.series(names)}."
+    subject = f"{MAIN_OBSTACLES}s are" if names[1:] else f"{MAIN_OBSTACLES} is"
+    return f"{subject} {wording.series(names)}."
 
 
 def attributed_quotation(box: CaseBox, text: str) -> str:

@@ -215,7 +215,8 @@ def _knock_on(edit: GeneratedEdit) -> TextChange:
         return TextChange(_where(edit), "", f"Moves after “{edit.place}”")
     if edit.before == edit.after:
         return TextChange(f"{_where(edit)} (in another position)", "", edit.after)
-    return TextChange(_where(edit), edit.after, edit.before)
+    label = f"{_where(edit)} ({edit.reason})" if edit.reason else _where(edit)
+    return TextChange(label, edit.after, edit.before)
 
 
 def _suggestion(note: GeneratedEdit) -> PreviewItem:

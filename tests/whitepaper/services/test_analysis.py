@@ -487,3 +487,56 @@ def test_obstacle_is_recognised_by_its_practices_when_all_else_is_reworded(paper
 
     assert wrong_counts(paper) == ["“Three practices”, but the obstacle has 2"]
     assert "midwives" not in analysis(paper)
+
+
+def outdated_obstacles(paper):
+    problem = PaperProblem.OUTDATED_OBSTACLE
+    return {f.detail: f.refs for f in findings(paper) if f.problem is problem}
+
+
+def test_edited_analysis_is_compared_with_todays_obstacles(paper):
+    open_word(paper)
+    edited = paper.draft().replace("report difficulties with funding", "are poor")
+    paper.import_draft(edited, paper.chair)
+    assert not outdated_obstacles(paper)
+
+    set_kinds(paper, 3, "uptake")
+    set_kinds(paper, 1, "uptake", "staff")
+
+    assert outdated_obstacles(paper) == {
+        "funding": ("P-4", "P-6"),
+        "user uptake": ("P-1", "P-3"),
+    }
+    body = paper.body("analysis").replace("(P-3, P-4, P-6)", "(P-4, P-6)")
+    paper.write("analysis", f"{body}\n\nFew use P-1 and P-3.")
+    assert not outdated_obstacles(paper)
+
+
+def test_obstacle_that_an_editor_deleted_is_not_reported(paper):
+    word = open_word(paper)
+    word.replace("Three practices from", "Money matters.")
+    send(paper, word)
+
+    assert not outdated_obstacles(paper)
+
+
+def test_preview_names_a_hidden_quotation_that_a_reworded_count_still_cites(paper):
+    word = open_word(paper)
+    word.replace("Three practices from", "Money is short (P-3, P-4, P-6).")
+    word.append("(Estonia, P-3): “The grant", " (sic)")
+    withdraw(paper, 3)
+
+    (edit,) = send(paper, word).knock_on
+
+    assert edit.reason == "this quotation won't be printed while P-3 isn't listed here"
+
+
+def test_outdated_list_of_obstacles_is_not_mixed_with_todays(paper):
+    open_word(paper)
+    edited = paper.draft().replace("are funding (three", "are money (three")
+    set_kinds(paper, 5, "language")
+    set_kinds(paper, 6, "language")
+
+    (conflict,) = paper.import_draft(edited, paper.chair).plan.conflicts
+
+    assert "are money (three practices) and staffing (two" in conflict.edited

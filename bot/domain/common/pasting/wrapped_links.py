@@ -143,9 +143,8 @@ def _ends(pieces: Sequence[str]) -> list[int]:
     """Return where each piece ends if no wrapper is split."""
     text = "".join(pieces)
     ends = [*accumulate(map(len, pieces))]
-    for link in (
-        filter(_is_one_link, _WHOLE.finditer(text)) if _NAME.search(text) else ()
-    ):
+    links = _WHOLE.finditer(text) if _NAME.search(text) else ()
+    for link in filter(_is_one_link, links):
         for index in range(bisect(ends, link.start()), bisect(ends, link.end())):
             ends[index] = link.end()
     return ends

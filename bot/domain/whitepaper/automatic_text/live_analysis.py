@@ -4,11 +4,13 @@ As in the summary (``live_text.py``), checksums tell our wording from the editor
 """
 
 import re
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 
+from bot.domain.common.sentences import split
 from bot.domain.practices.difficulties import DIFFICULTY_KINDS
 from bot.domain.whitepaper.automatic_text.live_text import checksum
+from bot.domain.whitepaper.numbering import references_in
 
 _KINDS = {label.lower(): kind for kind, label in DIFFICULTY_KINDS.items()}
 _COUNT = (
@@ -107,7 +109,7 @@ class _Update:
     def _without_quotation(self, line: str) -> str:
         if checksum(line) in self.known:
             return ""
-        return line if line in self.kept else _split(line)[1]
+        return line if line in self.kept else _quotation_and_rest(line)[1]
 
     def _end_of_quotation(self, line: str, bullet: str) -> int:
         """Return where an unedited quotation ends and any comment starts, or 0."""
@@ -137,7 +139,28 @@ def counted_kind(text: str, known: Collection[str]) -> str:
     return kinds.pop() if len(kinds) == 1 else ""
 
 
-def _split(line: str) -> tuple[str, str]:
+def outdated_kinds(
+    body: str, known: Collection[str], today: Mapping[str, Sequence[str]]
+) -> list[str]:
+    """Return the obstacles that an edited analysis lacks, or lists wrongly.
+
+    ``today`` has the references of each obstacle's practices.
+    """
+    counts = re.finditer(_COUNT, body)
+    automatic = {_KINDS[each["label"]] for each in counts if checksum(each[0]) in known}
+    listed = {counted_kind(refs, known) for refs in re.findall(_REFS, body)} - {""}
+    cited = [set(references_in(sentence)) for sentence in split(body)]
+    outdated = []
+    for kind, refs in today.items() if automatic or listed else ():
+        # One that the editors were shown and have deleted is not missing.
+        is_new = len(refs) > 1 and checksum(f"{kind} ({', '.join(refs)})") not in known
+        is_current = kind in automatic or set(refs) in cited
+        if (is_new or kind in listed) and not is_current:
+            outdated.append(kind)
+    return outdated
+
+
+def _quotation_and_rest(line: str) -> tuple[str, str]:
     """Return a line with only its quotation, and with only the editor's own words."""
     start = _QUOTATION.match(line)
     bullet = start["bullet"] if start else ""
@@ -223,7 +246,7 @@ def _with_new_lines(edited: str, shown: str, today: str) -> str:
         quotation = _QUOTATION.match(line)
         if quotation and f"{quotation['ref']}): " not in shown + edited:
             items = [at for at, each in enumerate(lines) if _QUOTATION.match(each)]
-            quoted, own = _split(line)
+            quoted, own = _quotation_and_rest(line)
             missing = quoted if own in shown else line
             if own and own in lines:
                 lines[lines.index(own)] = line

@@ -11,10 +11,11 @@ from bot.domain.common.personal_data.privacy import REDACTED
 from bot.domain.common.places.countries import COUNTRIES
 from bot.domain.common.rich_text import from_markdown
 from bot.domain.practices.content import FIELDS, FORMATTABLE
+from bot.domain.practices.difficulties import DIFFICULTY_KINDS
 from bot.domain.practices.images import image_name
 from bot.domain.recommendations.rounds import OPEN
 from bot.domain.whitepaper import prose
-from bot.domain.whitepaper.automatic_text import obstacles
+from bot.domain.whitepaper.automatic_text import live_analysis, obstacles
 from bot.domain.whitepaper.automatic_text.whats_new import WhatsNew
 from bot.domain.whitepaper.document import (
     CaseBox,
@@ -83,6 +84,7 @@ class PaperProblem(Enum):
     DELETED_NAME = auto()
     NOT_PRINTED = auto()
     FIXED_NUMBER = auto()
+    OUTDATED_OBSTACLE = auto()
     WRONG_COUNT = auto()
     WRONG_COUNTRIES = auto()
     OUTDATED_PLAN = auto()
@@ -144,6 +146,7 @@ def check(
         *_check_titles(paper, history),
         *_check_countries(paper),
         *_check_obstacles(paper, snapshot),
+        *_check_edited_analysis(paper),
     ]
     for box in paper.register:
         texts = printed_texts.of_practice(box)
@@ -235,6 +238,19 @@ def _check_obstacles(
             detail=obstacle.label.lower(),
             refs=tuple(box.ref for box in obstacle.boxes),
         )
+
+
+def _check_edited_analysis(paper: Document) -> Iterator[EditorFinding]:
+    today = {
+        obstacle.kind: tuple(box.ref for box in obstacle.boxes)
+        for obstacle in obstacles.reported(paper.register)
+    }
+    problem = PaperProblem.OUTDATED_OBSTACLE
+    for section in (each for each in paper.sections if each.key == ANALYSIS):
+        body = section.body or ""
+        for kind in live_analysis.outdated_kinds(body, paper.automatic_text, today):
+            label = DIFFICULTY_KINDS[kind].lower()
+            yield EditorFinding(problem, section, label, today[kind])
 
 
 def _check_outdated_text(paper: Document) -> Iterator[EditorFinding]:
