@@ -450,7 +450,11 @@ def _without_listed(
         lines = finding.after.split("\n")
         if finding.anchor == _UNPLACED and finding.finding is Finding.KNOCK_ON:
             continue
-        if finding.finding is not Finding.KEPT_WORDING and _is_merged(finding, merged):
+        if finding.finding is Finding.KNOCK_ON and finding.reason:
+            yield finding
+        elif finding.finding is not Finding.KEPT_WORDING and _is_merged(
+            finding, merged
+        ):
             yield replace(finding, finding=Finding.KEPT, reason="")
         elif finding.finding is not Finding.NOT_TAKEN or finding.place:
             yield finding

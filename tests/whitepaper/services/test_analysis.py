@@ -540,3 +540,43 @@ def test_outdated_list_of_obstacles_is_not_mixed_with_todays(paper):
     (conflict,) = paper.import_draft(edited, paper.chair).plan.conflicts
 
     assert "are money (three practices) and staffing (two" in conflict.edited
+
+
+@pytest.mark.parametrize("words", ["The grant ends in May.", "Our grant ended in May"])
+def test_quotation_without_its_source_is_reported_once_withdrawn(paper, words):
+    paper.write("analysis", f"As we were told: “{words}”")
+    problem = PaperProblem.DROPPED_RECORD
+    assert problem not in {finding.problem for finding in findings(paper)}
+
+    withdraw(paper, 3)
+
+    snapshot, _ = paper.do(editions.load_snapshot)
+    found = check(paper.do(editions.current_document), snapshot)
+    assert [each.refs for each in found if each.problem is problem] == [("P-3",)]
+
+
+def test_hidden_quotation_is_not_doubled_by_its_reworded_copy(paper):
+    word = open_word(paper)
+    word.append("This section groups", " We met.")
+    send(paper, word)
+    set_kinds(paper, 3)
+    word = open_word(paper)
+    word.append("with funding (P-4", " In Tartu: “The grant ends in May.”")
+    send(paper, word)
+
+    set_kinds(paper, 3, "funding")
+
+    assert analysis(paper).count("The grant ends") == 1
+
+
+def test_hidden_quotation_is_named_in_a_merged_analysis_too(paper):
+    word = open_word(paper)
+    word.append("(Estonia, P-3): “The grant", " (sic)")
+    word.append("This section groups", " We met.")
+    other = paper.draft().replace("This section groups", "Here we group")
+    paper.import_draft(other)
+    withdraw(paper, 3)
+
+    plan = send(paper, word)
+
+    assert "won't be printed" in str(plan.knock_on)

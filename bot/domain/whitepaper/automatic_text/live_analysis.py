@@ -247,6 +247,8 @@ def _with_new_lines(edited: str, shown: str, today: str) -> str:
         if quotation and f"{quotation['ref']}): " not in shown + edited:
             items = [at for at, each in enumerate(lines) if _QUOTATION.match(each)]
             quoted, own = _quotation_and_rest(line)
+            if _is_retyped(quoted, lines):
+                continue
             missing = quoted if own in shown else line
             if own and own in lines:
                 lines[lines.index(own)] = line
@@ -257,6 +259,12 @@ def _with_new_lines(edited: str, shown: str, today: str) -> str:
         elif re.match(_CITATIONS, line) and not re.search(_CITATIONS, shown + edited):
             lines += ["", line]
     return "\n".join(lines)
+
+
+def _is_retyped(quotation: str, lines: Sequence[str]) -> bool:
+    """Whether the editors have a quotation's words already, without its source."""
+    words = quotation.partition("): ")[2].rstrip('”".')
+    return any(words in line and not _QUOTATION.match(line) for line in lines)
 
 
 def _subsections(text: str) -> dict[str, str]:

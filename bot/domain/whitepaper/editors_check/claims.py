@@ -98,6 +98,12 @@ def statements(markdown: str) -> Iterator[Statement]:
         yield from map(Statement, _sentences(plain(passage)))
 
 
+def quotations(text: str) -> list[str]:
+    """Return what a text quotes, except for mere terms."""
+    quoted = _QUOTATION.findall(text)
+    return [words for words in quoted if len(words.split()) >= _MIN_QUOTED_WORDS]
+
+
 def _sentences(passage: str) -> list[str]:
     """Split a passage, keeping quotations whole and with the citation after them."""
     if passage.lstrip().startswith("|"):
@@ -241,12 +247,11 @@ def _wrong_quotations(
     )
     if not refs:
         return
-    for quotation in _QUOTATION.findall(sentence.text):
-        is_long = len(quotation.split()) >= _MIN_QUOTED_WORDS
+    for quotation in quotations(sentence.text):
         is_title = _words(quotation) in {_words(item.title) for item in index.values()}
         sources = _sources(sentence, subjects, index)
         is_quoted = any(_is_quoted(quotation, source) for source in sources)
-        if is_long and not is_title and not is_quoted:
+        if not is_title and not is_quoted:
             yield Mismatch(quotation, refs, is_quotation=True)
 
 

@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import NamedTuple
 
+from bot.domain.common.comparing.diff import similarity
 from bot.domain.whitepaper import prose
 from bot.domain.whitepaper.editors_check import claims, comparison, demands
 from bot.domain.whitepaper.editors_check.figures import Figure, Unit
@@ -22,6 +23,8 @@ _MAX_LINK_CLUES = 2
 # A shared figure, such as 1,420, is less likely to be chance than a shared word.
 _FIGURE_CLUES = 2
 _MIN_WORDING_CLUES = 4
+# Editors correct the grammar of what they quote.
+_MIN_QUOTATION_SIMILARITY = 75  # per cent
 
 
 class OutdatedSentence(NamedTuple):
@@ -69,12 +72,23 @@ class RecordHistory:
         index = self._before
         subjects = subjects_of(sentence, index, {}, self.today)
         refs = index.named_in_full(sentence.text)
+        refs += self._quoted(sentence)
         refs += [
             ref
             for ref, link in subjects.items()
             if _is_about(sentence, index[ref], link, index)
         ]
         return [ref for ref in dict.fromkeys(refs) if not index[ref].demand]
+
+    def _quoted(self, sentence: Statement) -> Iterator[str]:
+        """Yield the record that each quotation is from; a printed one if in doubt."""
+        for quotation in claims.quotations(sentence.text):
+            score, _, ref = max(
+                (_likeness(quotation, source), ref in self.today, ref)
+                for ref, source in self._before.items()
+            )
+            if score >= _MIN_QUOTATION_SIMILARITY:
+                yield ref
 
     def _recommendations(self, sentence: Statement) -> list[str]:
         text = sentence.text
@@ -113,6 +127,14 @@ class RecordHistory:
             default=Statement(source.title),
         )
         return source.demand or closest.text
+
+
+def _likeness(quotation: str, source: Source) -> float:
+    """Return in per cent how closely a quotation follows a record's words."""
+    if quotation.rstrip(".,") in source.text:
+        return 100
+    texts = (*source.texts, *(each.text for each in source.statements))
+    return max((similarity(quotation, text) for text in texts), default=0)
 
 
 def _is_about(
