@@ -1,8 +1,9 @@
 """Takes editors' corrections out of a practice again, keeping later edits."""
 
+from dataclasses import replace
 from typing import NamedTuple
 
-from bot.domain.practices import Practice
+from bot.domain.practices import Practice, Visibility
 from bot.domain.practices.corrections import without_correction
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
 from bot.services.practices.notifications import store_version
@@ -26,6 +27,9 @@ def reverse(
     """
     before = revision_content(work.session, practice, since)
     after = revision_content(work.session, practice, until)
+    if after.visibility is Visibility.SIG_ONLY:
+        # The author may have restricted that revision since; an undo never publishes.
+        before = replace(before, visibility=after.visibility)
     content, is_whole = without_correction(practice.content, before=before, after=after)
     accepted = printed = None
     if revision := practice.accepted_revision:
