@@ -105,10 +105,11 @@ def with_current_analysis(text: SectionText, snapshot: Snapshot) -> SectionText:
     base = analysis.refreshed(paper, base)
     edited = analysis.refreshed(paper, edited, changed.values())
     for old, new in changed.items():
-        # A reworded quotation must not reverse its author's later correction.
+        # A reworded quotation conflicts with its author's later correction.
         now = analysis.refreshed(paper, old)
         if now.startswith("- ") and new in edited:
-            base = base.replace(now, old, 1)
+            is_contested = now != old and old not in new
+            base = base.replace(now, "-" if is_contested else old, 1)
     if base != today and live_analysis.is_reordered(base, edited):
         base = ""  # without a base the versions conflict, so the editor is asked
     region = replace(text.region, body=base)

@@ -8,7 +8,7 @@ from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
-from functools import cached_property
+from functools import cached_property, partial
 
 from bot.domain.common.comparing.diff import pair_paragraphs, similarity
 from bot.domain.common.comparing.merging import merge_order, merge_texts, moved_items
@@ -395,6 +395,11 @@ def _own_edit(
     deleted = Counter(base) - Counter(file)
     lines = finding.after.splitlines()
     typed = [line for line in lines if line in added or line not in base]
+    for line in typed if added else ():
+        # An edit to a record that has left the list is merged into its successor.
+        own = max(added, key=partial(similarity, line))
+        if set(references_in(own)).difference(references_in(finding.after)):
+            return replace(finding, before="", after=own)
     if typed or any(line in deleted for line in finding.before.splitlines()):
         return replace(finding, after="\n".join(typed))
     return None

@@ -340,9 +340,9 @@ def _contradictions(section: Section, paper: Document) -> Iterator[Gap]:
 def _counted_kind(count: re.Match[str], paper: Document) -> str:
     """Return the obstacle that a count from a reworded automatic sentence is about."""
     before = count.string[: count.start()].lower()
-    for obstacle in obstacles.reported(paper.register):
-        if before.endswith(f"{obstacle.label.lower()} ("):
-            return obstacle.kind
+    for kind, label in DIFFICULTY_KINDS.items():
+        if before.endswith(f"{label.lower()} (") and obstacles.reported(paper.register):
+            return kind
     rest = count.string[count.end() :].partition(".")[0]
     return live_analysis.counted_kind(rest, paper.automatic_text)
 

@@ -11,6 +11,7 @@ from bot.domain.whitepaper.editors_check.checks import PaperProblem, check
 from bot.services import practices
 from bot.services.practices import themes
 from bot.services.whitepaper import automatic_text, editions
+from bot.services.whitepaper.paper_import import undo as import_undo
 from templates.whitepaper.documents import drafts, summaries
 
 from support.paper.corrected_paper import NIGHT_LINE, seed_records
@@ -313,7 +314,11 @@ def test_reworded_quotation_conflicts_with_its_authors_correction(paper):
     assert [conflict.key for conflict in plan.conflicts] == ["analysis"]
 
 
-def test_practice_that_its_author_restricts_leaves_at_once(paper):
+@pytest.mark.parametrize("is_undone", [False, True])
+def test_practice_that_its_author_restricts_leaves_at_once(paper, is_undone):
+    word = open_word(paper)
+    word.append("We run Home calls", " They are short.")
+    send(paper, word)
     practice = paper.practice(3)
 
     paper.do(
@@ -324,6 +329,9 @@ def test_practice_that_its_author_restricts_leaves_at_once(paper):
         change=lambda content: replace(content, visibility=Visibility.SIG_ONLY),
         declaration=DECLARED,
     )
+    if is_undone:
+        (latest,) = paper.do(import_undo.recent_imports, paper.chair)
+        paper.do(import_undo.undo_import, paper.chair, import_id=latest.import_id)
 
     assert "The grant ends" not in paper.draft()
     snapshot, _ = paper.do(editions.load_snapshot)
@@ -475,6 +483,9 @@ def test_counts_in_a_reworded_summary_are_checked_against_their_obstacles(paper)
     set_kinds(paper, 1, "staff")
 
     assert wrong_counts(paper) == ["“two practices”, but the obstacle has 3"]
+    for number in (1, 4, 5):
+        set_kinds(paper, number)
+    assert "“two practices”, but the obstacle has 0" in wrong_counts(paper)
 
 
 def test_obstacle_is_recognised_by_its_practices_when_all_else_is_reworded(paper):
@@ -580,3 +591,32 @@ def test_hidden_quotation_is_named_in_a_merged_analysis_too(paper):
     plan = send(paper, word)
 
     assert "won't be printed" in str(plan.knock_on)
+
+
+@pytest.mark.parametrize("newer", ["Our subsidy ends in May.", "A loan ends too soon."])
+def test_two_rewordings_of_a_quotation_are_never_mixed(paper, newer):
+    open_word(paper)
+    edited = paper.draft().replace("in May.”", "in spring.”")
+    edited = edited.replace("This section groups", "Here we group")
+    paper.edit_in_slack(3, difficulties=newer)
+
+    (conflict,) = paper.import_draft(edited, paper.chair).plan.conflicts
+
+    assert "“The grant ends in spring.”" in conflict.edited
+    assert newer not in conflict.edited
+    assert newer in conflict.result
+    assert "Here we group" in conflict.result
+
+
+def test_remark_on_a_withdrawn_result_stays_with_its_practice(paper):
+    for number in (4, 5, 6):
+        paper.edit_in_slack(number, evidence=f"Costs fell by {number} %.")
+    word = open_word(paper)
+    number = int(re.findall(r"P-(\d)\): “Costs", paper.draft())[-1])
+    word.append(f"P-{number}): “Costs", " This is the best result.")
+    withdraw(paper, number)
+
+    plan = send(paper, word)
+
+    (remark,) = (edit.after for edit in plan.generated if "the best" in edit.after)
+    assert f"P-{number}" in remark
