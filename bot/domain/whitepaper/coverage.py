@@ -320,18 +320,20 @@ def _contradictions(section: Section, paper: Document) -> Iterator[Gap]:
         group = None if _is_about_the_paper(opening) else themes.get(section.key)
         if group and allowed:
             allowed = _theme_counts(noun, group, allowed)
-        exact = _obstacle_counts(noun, _counted_kind(match, paper), paper)
-        nearby = []
-        has_kinds = any(box.content.difficulty_kinds for box in paper.register)
-        if section.key == ANALYSIS and allowed and has_kinds:
-            nearby = _obstacle_counts(noun, _kind_in_heading(match), paper)
-        allowed = exact or [*nearby, *allowed]
+        kind = _counted_kind(match, paper)
+        exact = _obstacle_counts(noun, kind, paper)
+        if section.key == ANALYSIS and allowed and obstacles.reported(paper.register):
+            kind = kind or _kind_in_heading(match)
+        names = (section.title,) if group else ()
+        if of_obstacle := _obstacle_counts(noun, kind, paper):
+            allowed = exact or [*of_obstacle, *allowed]
+            names = (DIFFICULTY_KINDS[kind].lower(),)
         is_claim = bool(exact) or number >= _MIN_CLAIMED_COUNT
         if allowed and is_claim and number not in allowed:
             yield Gap(
                 kind=GapKind.CONTRADICTION,
                 subject=section.title,
-                names=(section.title,) if group or exact or nearby else (),
+                names=names,
                 detail=re.sub(r"\W+", " ", match[0]),
                 count=allowed[0],
             )

@@ -208,7 +208,7 @@ def test_reworded_count_is_checked_against_its_obstacle(paper):
     withdraw(paper, 6)
 
     details = [finding.detail for finding in findings(paper)]
-    assert "“three practices”, but the obstacle has 2" in details
+    assert "“three practices”, but funding has 2" in details
 
 
 def test_second_copy_of_a_result_is_listed_as_not_imported(paper):
@@ -282,13 +282,13 @@ def test_reworded_count_is_reported_and_never_rewritten(paper):
     send(paper, word)
 
     assert own in analysis(paper)
-    assert wrong_counts(paper) == ["“Three practices”, but the obstacle has 4"]
+    assert wrong_counts(paper) == ["“Three practices”, but funding has 4"]
     set_kinds(paper, 5)
     assert not wrong_counts(paper)
     for number in (3, 4, 6):
         withdraw(paper, number)
     assert own in analysis(paper)
-    assert wrong_counts(paper) == ["“Three practices”, but the obstacle has 0"]
+    assert wrong_counts(paper) == ["“Three practices”, but funding has 0"]
 
 
 def test_quotation_that_was_hidden_during_an_edit_returns(paper):
@@ -482,10 +482,10 @@ def test_counts_in_a_reworded_summary_are_checked_against_their_obstacles(paper)
 
     set_kinds(paper, 1, "staff")
 
-    assert wrong_counts(paper) == ["“two practices”, but the obstacle has 3"]
+    assert wrong_counts(paper) == ["“two practices”, but staffing has 3"]
     for number in (1, 4, 5):
         set_kinds(paper, number)
-    assert "“two practices”, but the obstacle has 0" in wrong_counts(paper)
+    assert "“two practices”, but staffing has 0" in wrong_counts(paper)
 
 
 def test_obstacle_is_recognised_by_its_practices_when_all_else_is_reworded(paper):
@@ -496,7 +496,7 @@ def test_obstacle_is_recognised_by_its_practices_when_all_else_is_reworded(paper
 
     paper.edit_in_slack(3, difficulties="No midwives.", difficulty_kinds=("staff",))
 
-    assert wrong_counts(paper) == ["“Three practices”, but the obstacle has 2"]
+    assert wrong_counts(paper) == ["“Three practices”, but funding has 2"]
     assert "midwives" not in analysis(paper)
 
 
@@ -620,3 +620,27 @@ def test_remark_on_a_withdrawn_result_stays_with_its_practice(paper):
 
     (remark,) = (edit.after for edit in plan.generated if "the best" in edit.after)
     assert f"P-{number}" in remark
+
+
+@pytest.mark.parametrize("is_older", [False, True])
+def test_main_obstacles_stay_automatic_beside_an_added_sentence(paper, is_older):
+    open_word(paper)
+    edited = paper.draft().replace("The most common", "We agree. The most common")
+    if is_older:
+        set_kinds(paper, 1, "funding")
+    assert not paper.import_draft(edited, paper.chair).plan.conflicts
+
+    set_kinds(paper, 1, "funding")
+
+    assert "We agree. The most common obstacles are funding (four" in paper.draft()
+
+
+def test_new_obstacle_with_the_practices_of_an_old_one_is_reported(paper):
+    word = open_word(paper)
+    word.append("This section groups", " We met.")
+    send(paper, word)
+
+    for number in (4, 5):
+        set_kinds(paper, number, "uptake")
+
+    assert outdated_obstacles(paper) == {"user uptake": ("P-4", "P-5")}

@@ -149,7 +149,8 @@ def outdated_kinds(
     counts = re.finditer(_COUNT, body)
     automatic = {_KINDS[each["label"]] for each in counts if checksum(each[0]) in known}
     listed = {counted_kind(refs, known) for refs in re.findall(_REFS, body)} - {""}
-    cited = [set(references_in(sentence)) for sentence in split(body)]
+    written = [each for each in split(body) if checksum(each) not in known]
+    cited = [set(references_in(sentence)) for sentence in written]
     outdated = []
     for kind, refs in today.items() if automatic or listed else ():
         # One that the editors were shown and have deleted is not missing.

@@ -56,6 +56,7 @@ _SENTENCE = re.compile(
     rf"(?:(?P<scope>(?:This|The|Our) (?:\w+ )?(?:{_PAPER}) {_NO_NEWS}{_REST})"
     rf"|(?P<examples>The practices? (?:are|include|is) (?=“){_REST})"
     r"|(?P<credit>(?:The practices? \w+ contributed by|Contributors include) .*)"
+    rf"|(?P<obstacles>The most common obstacles? {_REST})"
     rf"|(?P<changes>{_CHANGE}{_REST})) ?"
 )
 _COUNTRY = r"(?:the )?[A-Z][\w-]+(?: [A-Z][\w-]+)*"

@@ -469,9 +469,9 @@ def _check_section(
         yield EditorFinding(PaperProblem.NOTE_TO_SELF, section, note[0])
     for gap in paper.missing:
         if gap.kind is GapKind.CONTRADICTION and gap.subject == section.title:
-            part = "theme" if section.is_opening else "obstacle"
-            scope = part if gap.names else "paper"
-            detail = f"“{gap.detail}”, but the {scope} has {gap.count}"
+            part = next(iter(gap.names), "the paper")
+            scope = "the theme" if part == section.title else part
+            detail = f"“{gap.detail}”, but {scope} has {gap.count}"
             yield EditorFinding(PaperProblem.WRONG_COUNT, section, detail)
 
 
