@@ -204,7 +204,7 @@ class _Check:
             if _word_changes(base, file) == _word_changes(current, following):
                 return
             if self._lists_obstacles(anchor):
-                hidden = [*_hidden_quotations(location, base, file, following)]
+                hidden = [*_hidden_quotations(location, base, file, current, following)]
                 yield from hidden
                 if hidden or following != current:
                     return
@@ -320,14 +320,19 @@ class _Check:
 
 
 def _hidden_quotations(
-    location: GeneratedEdit, base: _Lines, file: _Lines, following: _Lines
+    location: GeneratedEdit,
+    base: _Lines,
+    file: _Lines,
+    current: _Lines,
+    following: _Lines,
 ) -> Iterator[GeneratedEdit]:
     """Yield the edited quotations that are saved, but hidden with their practice."""
-    items = (line for line in following if line.startswith("• "))
-    quoted = set(references_in("\n".join(items)))
+    items = (line for line in {*following} - {*current} if line.startswith("• "))
+    updated = set(references_in("\n".join(items)))
     for line in file:
         ref = next(iter(references_in(line)), "")
-        if line.startswith("• ") and line not in base and ref and ref not in quoted:
+        is_missing = line.startswith("• ") and line not in (*base, *following)
+        if is_missing and ref and ref not in updated:
             reason = f"this quotation won't be printed while {ref} isn't listed here"
             yield replace(location, after=line, finding=Finding.KNOCK_ON, reason=reason)
 
@@ -453,7 +458,9 @@ def _without_listed(
     recounted = _edited_automatic_lines(plan)
     for finding in dict.fromkeys(findings):
         lines = finding.after.split("\n")
-        if finding.anchor == _UNPLACED and finding.finding is Finding.KNOCK_ON:
+        is_held = finding.reason and finding.after in held_added
+        is_listed = finding.anchor == _UNPLACED or is_held
+        if is_listed and finding.finding is Finding.KNOCK_ON:
             continue
         if finding.finding is Finding.KNOCK_ON and finding.reason:
             yield finding

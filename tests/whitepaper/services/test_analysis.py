@@ -312,6 +312,7 @@ def test_reworded_quotation_conflicts_with_its_authors_correction(paper):
     plan = paper.import_draft(edited, paper.chair).plan
 
     assert [conflict.key for conflict in plan.conflicts] == ["analysis"]
+    assert "won't be printed" not in str(plan.knock_on)
 
 
 @pytest.mark.parametrize("is_undone", [False, True])
@@ -644,3 +645,28 @@ def test_new_obstacle_with_the_practices_of_an_old_one_is_reported(paper):
         set_kinds(paper, number, "uptake")
 
     assert outdated_obstacles(paper) == {"user uptake": ("P-4", "P-5")}
+
+
+def test_renamed_obstacle_that_has_gone_is_not_doubled_by_the_next_version(paper):
+    open_word(paper)
+    file = paper.draft().replace("### Staffing", "### People\n\nEmployers must act.")
+    for number in (4, 5):
+        set_kinds(paper, number, "funding")
+    paper.import_draft(file, paper.chair)
+
+    file = file.replace("“Nurses leave", "“Nurses quit")
+    plan = paper.import_draft(file, paper.chair).plan
+
+    assert not plan.conflicts
+    assert analysis(paper).count("### People") == 1
+    assert analysis(paper).count("Employers must act.") == 1
+
+
+def test_edit_to_a_quotation_that_has_moved_to_another_obstacle_is_named(paper):
+    open_word(paper)
+    file = paper.draft().replace("“Nobody pays", "“No one pays")
+    set_kinds(paper, 6, "staff")
+
+    plan = paper.import_draft(file, paper.chair).plan
+
+    assert "won't be printed while P-6" in str(plan.knock_on)

@@ -72,7 +72,7 @@ class _Update:
 
     def subsection(self, text: str) -> str:
         heading = text.partition("\n")[0]
-        kind = _KINDS.get(heading.strip("# ").lower()) or counted_kind(text, self.known)
+        kind = _KINDS.get(_title(text)) or counted_kind(text, self.known)
         lines = []
         for line in text.split("\n"):
             if count := re.search(_COUNT, line):
@@ -202,9 +202,7 @@ def has_obstacles(text: str) -> bool:
 
 def aligned(edited: str, *, shown: str, today: str) -> tuple[str, str]:
     """Return a base and an edit that differ from ``today`` only where it was edited."""
-    old = _subsections(shown)
-    new = _subsections(edited)
-    base = _subsections(today)
+    old, new, base = _matched(shown, edited, today)
     for key, text in old.items():
         if new.get(key) != text:
             base[key] = _with_new_lines(text, text, base.get(key, ""))
@@ -219,9 +217,7 @@ def rebased(edited: str, *, shown: str, today: str) -> str:
     """
     if not edited.strip():
         return edited
-    old = _subsections(shown)
-    new = _subsections(edited)
-    current = _subsections(today)
+    old, new, current = _matched(shown, edited, today)
     has_same_order = [key for key in old if key in new] == [*new]
     merged = {}
     for key in (*current, *new) if has_same_order else (*new, *current):
@@ -235,8 +231,7 @@ def rebased(edited: str, *, shown: str, today: str) -> str:
 
 def is_reordered(before: str, after: str) -> bool:
     """Whether the subsections that two versions share are in a different order."""
-    old = _subsections(before)
-    new = _subsections(after)
+    old, new = _matched(before, after)
     return [key for key in old if key in new] != [key for key in new if key in old]
 
 
@@ -268,14 +263,28 @@ def _is_retyped(quotation: str, lines: Sequence[str]) -> bool:
     return any(words in line and not _QUOTATION.match(line) for line in lines)
 
 
-def _subsections(text: str) -> dict[str, str]:
-    """Return the subsections by the obstacle that they count, or else by heading."""
+def _matched(*versions: str) -> list[dict[str, str]]:
+    """Return each version's subsections, by the obstacle counted there in any one."""
+    labels = {
+        _title(part): count["label"]
+        for text in versions
+        for part in _HEADING.split(text)[1:]
+        if (count := re.search(_COUNT, part))
+    }
+    return [_subsections(text, labels) for text in versions]
+
+
+def _title(subsection: str) -> str:
+    return subsection.partition("\n")[0].strip("# ").lower()
+
+
+def _subsections(text: str, labels: Mapping[str, str]) -> dict[str, str]:
     opening, *parts = map(str.strip, _HEADING.split(text))
     subsections = {"": opening}
     last = ""
     for part in parts:
         count = re.search(_COUNT, part)
-        key = count["label"] if count else part.partition("\n")[0].strip("# ").lower()
+        key = count["label"] if count else labels.get(_title(part), _title(part))
         if key in subsections:
             subsections[last] += f"\n\n{part}"
         else:
