@@ -1,5 +1,6 @@
 """Menus of a description's own sentences, so that nobody has to retype one."""
 
+import json
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from textwrap import wrap
 from typing import Any
@@ -30,6 +31,8 @@ REMOVED_OPTIONS = {
 }
 _HINT = "It's moved, not copied. To reword it, save first and then edit your practice."
 _LINE_LENGTH = 70
+# Three menus must fit in a modal's 250 kB, where a Greek letter takes six bytes.
+_MAX_MENU_BYTES = 64_000
 
 
 def menu_name(field: str) -> str:
@@ -41,7 +44,7 @@ def menu(
     field: str, content: PracticeContent, chosen: Collection[str] = ()
 ) -> list[InputBlock]:
     """Return the menu for a field, or nothing if there is no sentence to offer."""
-    choices = sentence_choices(content, field)
+    choices = dict(_fitting(sentence_choices(content, field), chosen))
     if not choices:
         return []
     options = {key: sentence_option(key, text) for key, text in choices.items()}
@@ -58,6 +61,16 @@ def menu(
         initial_options=[options[key] for key in options if key in chosen] or None,
     )
     return [forms.field(menu_name(field), LABEL, element, hint=_HINT)]
+
+
+def _fitting(
+    choices: Mapping[str, str], chosen: Collection[str]
+) -> Iterator[tuple[str, str]]:
+    size = 0
+    for key, sentence in choices.items():
+        size += len(json.dumps(sentence_option(key, sentence).to_dict()))
+        if size <= _MAX_MENU_BYTES or key in chosen:
+            yield key, sentence
 
 
 def with_menus(

@@ -40,7 +40,6 @@ REMOVED = "removed_text"
 _SOURCES = ("problem", "description")
 _QUOTE_LIMIT = 200
 _ID_DIGITS = 10
-# Three menus of this many must fit in a modal's 250 kB.
 _MAX_CHOICES = 200
 _LIST_MARKER = re.compile(r"^(?:[-*•]|\d{1,2}\)) +")
 _CHANGED = "A sentence that you chose has been edited since. Please choose it again."
