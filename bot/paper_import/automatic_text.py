@@ -109,6 +109,7 @@ def with_current_analysis(text: SectionText, snapshot: Snapshot) -> SectionText:
         now = analysis.refreshed(paper, old)
         if now.startswith("- ") and new in edited:
             is_contested = now != old and old not in new
+            # With an empty item as their base, the two wordings cannot be mixed.
             base = base.replace(now, "-" if is_contested else old, 1)
     if base != today and live_analysis.is_reordered(base, edited):
         base = ""  # without a base the versions conflict, so the editor is asked

@@ -171,7 +171,8 @@ def _owners(item: ProposedAction | ProposedDecision) -> set[str]:
 
 def keywords(text: str) -> Keywords:
     """Return the stems of the words that carry a text's meaning."""
-    # A link counts as one word, or its parts would outweigh the sentence.
+    # A link counts as one word, or its parts would outweigh the sentence. The digit
+    # keeps it from being cut to a stem.
     text = LINK.sub(lambda link: f"0{letters_only(link[0])}", text)
     words = re.findall(r"[a-z0-9]+", fold_aligned(text))[:_MAX_WORDS]
     significant = [word for word in words if word not in vocabulary.FILLERS] or words

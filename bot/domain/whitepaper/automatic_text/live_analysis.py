@@ -151,8 +151,10 @@ def outdated_kinds(
     listed = {counted_kind(refs, known) for refs in re.findall(_REFS, body)} - {""}
     written = [each for each in split(body) if checksum(each) not in known]
     cited = [set(references_in(sentence)) for sentence in written]
+    if not (automatic or listed):
+        return []  # it was written from scratch
     outdated = []
-    for kind, refs in today.items() if automatic or listed else ():
+    for kind, refs in today.items():
         # One that the editors were shown and have deleted is not missing.
         is_new = len(refs) > 1 and checksum(f"{kind} ({', '.join(refs)})") not in known
         is_current = kind in automatic or set(refs) in cited
