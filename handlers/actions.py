@@ -33,6 +33,7 @@ from bot.slack.listeners import SubcommandHandler
 from bot.slack.payloads import is_ephemeral, is_on_home
 from bot.slack.router import CommandHandler, Request, Router
 from bot.slack.scopes import SAVE_ACTION_SHORTCUT
+from handlers.group.buttons import group_button
 from handlers.group.names import slack_names
 from templates.actions import (
     cards,
@@ -433,8 +434,8 @@ def _save(
 
 def _button_target(request: Request) -> tuple[Request, tuple[int, ...]]:
     """Return the request scoped to the actions' group, and their numbers."""
-    button = request.value_as(ActionButton)
-    return request.for_group(button.sig_id), (button.number, *button.others)
+    request, button = group_button(request, ActionButton)
+    return request, (button.number, *button.others)
 
 
 def check_action(request: Request, word: str, name: str) -> None:

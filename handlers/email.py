@@ -4,6 +4,7 @@ from bot.domain.common.errors import NotFoundError, UnavailableError
 from bot.services.email import subscriptions as subscription_service
 from bot.services.group import members
 from bot.slack.router import Request, Router
+from handlers.group.buttons import group_button
 from templates.common.messages import Post
 from templates.email import subscriptions as subscription_views
 
@@ -44,8 +45,7 @@ def _submit(request: Request) -> Post:
 
 
 def _stop(request: Request) -> None:
-    button = request.value_as(subscription_views.SubscriberButton)
-    request = request.for_group(button.sig_id)
+    request, button = group_button(request, subscription_views.SubscriberButton)
     request.save(subscription_service.unsubscribe, person_id=button.person_id)
     request.reply(
         subscription_views.subscription_list(

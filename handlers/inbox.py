@@ -4,6 +4,7 @@ from bot.domain.common.permissions import Permission
 from bot.services import inbox, practices
 from bot.services.practices import reviews
 from bot.slack.router import Request, Router
+from handlers.group.buttons import group_button
 from handlers.practices.lookup import find_practice, read_button
 from handlers.practices.reviews import open_review
 from templates import inbox as inbox_views
@@ -18,8 +19,7 @@ def bind(on: Router) -> None:
 
 
 def _accept_all(request: Request) -> None:
-    button = request.value_as(inbox_views.RevisionsButton)
-    request = request.for_group(button.sig_id)
+    request, button = group_button(request, inbox_views.RevisionsButton)
     with_draft = request.action_id == inbox_views.ACCEPT_AND_DRAFT
     refused = request.save(practices.accept_all, revisions=button.revisions)
     post = inbox_views.accepted(
@@ -36,8 +36,7 @@ def _accept_all(request: Request) -> None:
 
 
 def _undo_all(request: Request) -> None:
-    button = request.value_as(inbox_views.RevisionsButton)
-    request = request.for_group(button.sig_id)
+    request, button = group_button(request, inbox_views.RevisionsButton)
     refused = request.save(practices.reopen_all, revisions=button.revisions)
     post = inbox_views.reopened(
         len(button.revisions),

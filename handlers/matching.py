@@ -8,6 +8,7 @@ from bot.domain.common.personal_data.contact_details import fingerprint
 from bot.domain.matching import OfferInput, OfferKind
 from bot.services import matching
 from bot.slack.router import Request, Router, SelectOptions
+from handlers.group.buttons import group_button
 from templates.common.messages import Post
 from templates.matching import messages as matching_messages
 from templates.matching import offers
@@ -163,9 +164,9 @@ def _introduce(request: Request) -> None:
 
 
 def _answer(request: Request) -> None:
-    button = request.value_as(matching_messages.IntroductionButton)
+    request, button = group_button(request, matching_messages.IntroductionButton)
     yes = request.action_id == matching_messages.YES
-    result = request.for_group(button.sig_id).save(
+    result = request.save(
         matching.answer, introduction_id=button.introduction_id, yes=yes
     )
     request.reply(matching_messages.introduction_request(result), instead=True)

@@ -6,6 +6,7 @@ from bot.domain.group.successions import SuccessionPlan
 from bot.domain.mergers import SuccessionPreview
 from bot.services import mergers
 from bot.slack.router import Request, Router
+from handlers.group.buttons import group_button
 from templates.common.messages import Post, paragraph
 from templates.mergers import messages as merger_messages
 from templates.mergers import modals as merger_modals
@@ -66,16 +67,14 @@ def _expanded_form(request: Request) -> View:
 
 
 def _undo(request: Request) -> None:
-    button = request.value_as(merger_messages.MergerButton)
-    undone = request.for_group(button.sig_id).save(
-        mergers.undo, succession_id=button.succession_id
-    )
+    request, button = group_button(request, merger_messages.MergerButton)
+    undone = request.save(mergers.undo, succession_id=button.succession_id)
     request.reply(merger_messages.undone(undone), instead=True)
 
 
 def _change_page(request: Request) -> None:
-    button = request.value_as(merger_messages.MergerPageButton)
-    request.reply(_list(request.for_group(button.sig_id), button.offset), instead=True)
+    request, button = group_button(request, merger_messages.MergerPageButton)
+    request.reply(_list(request, button.offset), instead=True)
 
 
 def _list(request: Request, offset: int = 0) -> Post:

@@ -15,6 +15,7 @@ from bot.services.polls import commands as poll_commands
 from bot.services.scheduling import commands as scheduling_commands
 from bot.slack import callers
 from bot.slack.router import Request, Router
+from handlers.group.buttons import group_button
 from templates.common import pagination
 from templates.common.messages import Post, info_modal
 from templates.polls import messages as poll_messages
@@ -133,8 +134,7 @@ def _submit_new(request: Request) -> Post:
 
 
 def _open_ballot(request: Request) -> None:
-    button = request.value_as(poll_messages.PollButton)
-    request = request.for_group(button.sig_id)
+    request, button = group_button(request, poll_messages.PollButton)
     callers.ask_for_cluster(request.args, request.caller)
     ballot = request.read(poll_commands.voter_answers, poll_id=button.poll_id)
     state = _form_state(button.sig_id, ballot.poll)
@@ -158,10 +158,8 @@ def _submit_ballot(request: Request) -> Post | View:
 
 
 def _show(request: Request) -> None:
-    button = request.value_as(poll_messages.PollButton)
-    view = request.for_group(button.sig_id).read(
-        poll_commands.get_poll, poll_id=button.poll_id
-    )
+    request, button = group_button(request, poll_messages.PollButton)
+    view = request.read(poll_commands.get_poll, poll_id=button.poll_id)
     post = _VIEWS[request.action_id](view)
     # A reply lands far below the poll, but the chair's buttons need a message.
     is_read_only = request.action_id == poll_messages.SHOW_ANSWERS and not view.may_lead
@@ -172,50 +170,43 @@ def _show(request: Request) -> None:
 
 
 def _offer_changes(request: Request) -> None:
-    button = request.value_as(poll_messages.PollButton)
-    poll = request.for_group(button.sig_id).read(
-        poll_commands.get_editable, poll_id=button.poll_id
-    )
+    request, button = group_button(request, poll_messages.PollButton)
+    poll = request.read(poll_commands.get_editable, poll_id=button.poll_id)
     request.reply(poll_messages.edit_choices(poll, button.sig_id))
 
 
 def _close(request: Request) -> None:
-    button = request.value_as(poll_messages.PollButton)
-    request = request.for_group(button.sig_id)
+    request, button = group_button(request, poll_messages.PollButton)
     view = request.save(poll_commands.close, poll_id=button.poll_id)
     post = poll_messages.closed(view.poll, request.caller.sig.chairs_channel_id)
     request.reply(post, instead=request.is_private)
 
 
 def _cancel(request: Request) -> None:
-    button = request.value_as(poll_messages.PollButton)
-    view = request.for_group(button.sig_id).save(
-        poll_commands.cancel, poll_id=button.poll_id
-    )
+    request, button = group_button(request, poll_messages.PollButton)
+    view = request.save(poll_commands.cancel, poll_id=button.poll_id)
     request.reply(poll_messages.card(view), instead=request.is_private)
 
 
 def _decide(request: Request) -> None:
-    button = request.value_as(poll_messages.PollButton)
-    view = request.for_group(button.sig_id).save(
+    request, button = group_button(request, poll_messages.PollButton)
+    view = request.save(
         poll_commands.decide, poll_id=button.poll_id, slot_id=button.slot_id
     )
     request.reply(poll_messages.card(view), instead=request.is_private)
 
 
 def _set_meeting(request: Request) -> None:
-    button = request.value_as(poll_messages.PollPurposeOption)
-    view = request.for_group(button.sig_id).save(
+    request, button = group_button(request, poll_messages.PollPurposeOption)
+    view = request.save(
         poll_commands.set_meeting, poll_id=button.poll_id, meeting=button.meeting
     )
     request.reply(poll_messages.card(view), instead=request.is_private)
 
 
 def _open_change(request: Request) -> None:
-    button = request.value_as(poll_messages.PollButton)
-    poll = request.for_group(button.sig_id).read(
-        poll_commands.get_editable, poll_id=button.poll_id
-    )
+    request, button = group_button(request, poll_messages.PollButton)
+    poll = request.read(poll_commands.get_editable, poll_id=button.poll_id)
     form = _FORMS[request.action_id]
     request.open_modal(form(_form_state(button.sig_id, poll), poll))
 

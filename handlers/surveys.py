@@ -8,6 +8,7 @@ from bot.domain.common.permissions import Permission
 from bot.domain.practices import PracticeContent
 from bot.services import surveys
 from bot.slack.router import Request, Router
+from handlers.group.buttons import group_button
 from handlers.practices.short_form import open_new
 from templates.common.messages import Post
 from templates.surveys import messages as survey_messages
@@ -65,10 +66,8 @@ def _send(request: Request) -> Post:
 
 
 def _open_answer(request: Request) -> None:
-    button = request.value_as(survey_messages.SurveyButton)
-    survey = request.for_group(button.sig_id).read(
-        surveys.get_answerable, survey_id=button.survey_id
-    )
+    request, button = group_button(request, survey_messages.SurveyButton)
+    survey = request.read(surveys.get_answerable, survey_id=button.survey_id)
     state = SurveyModalState(sig_id=button.sig_id, call_id=button.survey_id)
     request.open_modal(survey_modals.answer(state, survey))
 
@@ -81,32 +80,25 @@ def _submit_answer(request: Request) -> Post:
 
 
 def _answer_nothing(request: Request) -> None:
-    button = request.value_as(survey_messages.SurveyButton)
-    survey = request.for_group(button.sig_id).save(
-        surveys.answer, survey_id=button.survey_id, values={}
-    )
+    request, button = group_button(request, survey_messages.SurveyButton)
+    survey = request.save(surveys.answer, survey_id=button.survey_id, values={})
     request.reply(survey_messages.answer_saved(survey), instead=request.is_private)
 
 
 def _show(request: Request) -> None:
-    button = request.value_as(survey_messages.SurveyButton)
-    survey = request.for_group(button.sig_id).read(
-        surveys.get_survey, survey_id=button.survey_id
-    )
+    request, button = group_button(request, survey_messages.SurveyButton)
+    survey = request.read(surveys.get_survey, survey_id=button.survey_id)
     request.reply(survey_messages.card(survey))
 
 
 def _handle_chair_action(request: Request) -> None:
-    button = request.value_as(survey_messages.SurveyButton)
-    survey = request.for_group(button.sig_id).save(
-        _CHAIR_ACTIONS[request.action_id], survey_id=button.survey_id
-    )
+    request, button = group_button(request, survey_messages.SurveyButton)
+    survey = request.save(_CHAIR_ACTIONS[request.action_id], survey_id=button.survey_id)
     request.reply(survey_messages.card(survey), instead=request.is_private)
 
 
 def _open_deadline(request: Request) -> None:
-    button = request.value_as(survey_messages.SurveyButton)
-    request = request.for_group(button.sig_id)
+    request, button = group_button(request, survey_messages.SurveyButton)
     survey = request.read(surveys.get_survey, survey_id=button.survey_id)
     state = SurveyModalState(sig_id=button.sig_id, call_id=button.survey_id)
     day = request.today
@@ -121,8 +113,7 @@ def _submit_deadline(request: Request) -> Post:
 
 
 def _share_practice(request: Request) -> None:
-    button = request.value_as(survey_messages.SurveyButton)
-    request = request.for_group(button.sig_id)
+    request, button = group_button(request, survey_messages.SurveyButton)
     if not request.caller.may(request.deps.clock, Permission.ANSWER_CALL):
         # A guest answers for no cluster, but may still share a practice.
         open_new(request, PracticeContent())

@@ -13,6 +13,7 @@ from bot.services.group.members import SlackAccount
 from bot.slack import member_sync
 from bot.slack.callers import account_of
 from bot.slack.router import Request, Router, SelectOptions
+from handlers.group.buttons import group_button
 from templates.common.messages import Post, paragraph
 from templates.group import member_modals, roles
 from templates.group import members as member_views
@@ -249,18 +250,16 @@ def _submit_invitation(request: Request) -> Post:
 
 
 def _extend(request: Request) -> None:
-    button = request.value_as(member_views.GuestAccessButton)
-    entry = request.for_group(button.sig_id).save(
+    request, button = group_button(request, member_views.GuestAccessButton)
+    entry = request.save(
         members.extend, person_id=button.person_id, seen=button.last_day
     )
     request.reply(member_views.access_extended(entry, is_extended=True), instead=True)
 
 
 def _let_expire(request: Request) -> None:
-    button = request.value_as(member_views.GuestAccessButton)
-    entry = request.for_group(button.sig_id).save(
-        members.let_expire, person_id=button.person_id
-    )
+    request, button = group_button(request, member_views.GuestAccessButton)
+    entry = request.save(members.let_expire, person_id=button.person_id)
     request.reply(member_views.access_extended(entry, is_extended=False), instead=True)
 
 

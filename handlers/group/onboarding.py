@@ -15,6 +15,7 @@ from bot.slack.callers import NewcomerError, newcomer_origin
 from bot.slack.listeners import replayable_request
 from bot.slack.replies import in_same_modal
 from bot.slack.router import Request, Router, SelectOptions
+from handlers.group.buttons import group_button
 from templates.common.messages import paragraph
 from templates.group import member_modals
 from templates.group import members as member_views
@@ -128,18 +129,18 @@ def _resume(request: Request, result: members.JoinResult) -> None:
 
 def _decide(request: Request) -> None:
     """Confirm a new cluster's vote, or decline the cluster."""
-    button = request.value_as(member_views.ProposalButton)
+    request, button = group_button(request, member_views.ProposalButton)
     is_added = request.action_id == member_views.ADD_CLUSTER
     decide = members.accept_cluster if is_added else members.decline_cluster
-    notice = request.for_group(button.sig_id).save(
+    notice = request.save(
         decide, proposal_id=button.proposal_id, version=button.version
     )
     request.reply(member_views.decided_for_actor(notice))
 
 
 def _decide_claim(request: Request) -> None:
-    button = request.value_as(member_views.ClaimButton)
-    claim = request.for_group(button.sig_id).save(
+    request, button = group_button(request, member_views.ClaimButton)
+    claim = request.save(
         claims.decide,
         person_id=button.person_id,
         cluster_id=button.cluster_id,
@@ -150,8 +151,7 @@ def _decide_claim(request: Request) -> None:
 
 def _continue(request: Request) -> None:
     """Resume what someone tried to do before they were confirmed."""
-    button = request.value_as(member_views.KeptRequestButton)
-    request = request.for_group(button.sig_id)
+    request, button = group_button(request, member_views.KeptRequestButton)
     if kept := request.read(form_drafts.find, form=button.key).get("request"):
         request.redispatch(kept, channel=request.caller.sig.channel_id)
     else:

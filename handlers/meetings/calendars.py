@@ -5,6 +5,7 @@ from slack_sdk.models.views import View
 from bot.domain.meetings.calendars import CalendarFeed
 from bot.services.meetings import calendars, feeds, guests
 from bot.slack.router import Request, Router
+from handlers.group.buttons import group_button
 from templates.common.forms import RecordModalState
 from templates.common.messages import Post
 from templates.meetings import calendars as calendar_views
@@ -44,20 +45,15 @@ def _send_file(request: Request) -> None:
 
 
 def _renew(request: Request) -> None:
-    button = request.value_as(calendar_views.FeedButton)
-    feed = request.for_group(button.sig_id).save(
-        feeds.renew, fingerprint=button.fingerprint
-    )
+    request, button = group_button(request, calendar_views.FeedButton)
+    feed = request.save(feeds.renew, fingerprint=button.fingerprint)
     _show(request, feed, instead=request.is_private)
 
 
 def _switch_off(request: Request) -> None:
-    button = request.value_as(calendar_views.FeedButton)
-    _show(
-        request,
-        request.for_group(button.sig_id).save(feeds.switch_off),
-        instead=request.is_private,
-    )
+    request, _ = group_button(request, calendar_views.FeedButton)
+    feed = request.save(feeds.switch_off)
+    _show(request, feed, instead=request.is_private)
 
 
 def _show(request: Request, feed: CalendarFeed, *, instead: bool) -> None:
@@ -94,8 +90,6 @@ def _submit_invitation(request: Request) -> Post:
 
 
 def _end_invitation(request: Request) -> None:
-    button = request.value_as(guest_views.GuestButton)
-    guest = request.for_group(button.sig_id).save(
-        guests.end, person_id=button.person_id
-    )
+    request, button = group_button(request, guest_views.GuestButton)
+    guest = request.save(guests.end, person_id=button.person_id)
     request.reply(guest_views.ended(guest), instead=request.is_private)

@@ -24,6 +24,7 @@ from bot.slack import canvases
 from bot.slack import files as slack_files
 from bot.slack.canvases import CanvasLocation
 from bot.slack.router import AfterAck, Request, Router
+from handlers.group.buttons import group_button
 from handlers.group.names import plain_text, slack_names
 from handlers.minutes import notes
 from templates.common import forms
@@ -145,8 +146,7 @@ def _open(request: Request) -> None:
 
 def _answer_request(request: Request) -> None:
     """Handle the "no minutes", "not held" and undo buttons of a minutes request."""
-    button = request.value_as(MeetingButton)
-    request = request.for_group(button.sig_id)
+    request, button = group_button(request, MeetingButton)
     if request.action_id == requests.WAIVE:
         meeting = request.save(minutes_commands.waive, number=button.number)
         post = requests.waived(button.sig_id, meeting)
@@ -313,8 +313,7 @@ def _send_files(request: Request, record: MinutesSource) -> None:
 
 
 def _send_template(request: Request) -> None:
-    button = request.value_as(MeetingButton)
-    request = request.for_group(button.sig_id)
+    request, button = group_button(request, MeetingButton)
     template = request.read(documents.get_template, text=str(button.number))
     messages = blank.sending(template.meeting)
     request.send_files(lambda: [blank.word_file(template)], messages)

@@ -31,6 +31,7 @@ from bot.slack.payloads import is_from_home
 from bot.slack.posting import history
 from bot.slack.replies import reply_directly
 from bot.slack.router import AfterAck, Request, Router, SelectOptions
+from handlers.group.buttons import group_button
 from handlers.group.names import plain_text, slack_names
 from templates.common import forms
 from templates.meetings.cards import MeetingButton
@@ -196,8 +197,7 @@ def _receive_file(request: Request, file: SharedFile, text: str) -> None:
 
 
 def _add(request: Request) -> None:
-    button = request.value_as(MeetingButton)
-    request = request.for_group(button.sig_id)
+    request, button = group_button(request, MeetingButton)
     request.require(Permission.WRITE_MINUTES)
     open_form(request, request.read(live.get_record, text=str(button.number)).meeting)
 

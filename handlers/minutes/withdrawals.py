@@ -3,6 +3,7 @@
 from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes import moves, withdrawals
 from bot.slack.router import Request, Router
+from handlers.group.buttons import group_button
 from handlers.group.names import slack_names
 from templates.common.messages import Post
 from templates.meetings.cards import MeetingButton
@@ -23,8 +24,7 @@ def bind(on: Router) -> None:
 
 
 def _undo(request: Request) -> None:
-    button = request.value_as(UndoMinutesButton)
-    request = request.for_group(button.sig_id)
+    request, button = group_button(request, UndoMinutesButton)
     withdrawal, notes = request.save(
         withdrawals.undo,
         number=button.number,
@@ -57,8 +57,7 @@ def _submit(request: Request) -> Post:
 
 
 def _open_move(request: Request) -> None:
-    button = request.value_as(MeetingButton)
-    request = request.for_group(button.sig_id)
+    request, button = group_button(request, MeetingButton)
     record, meetings = request.read(moves.destinations, number=button.number)
     request.open_modal(move_views.form(button.sig_id, record, meetings))
 

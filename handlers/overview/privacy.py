@@ -15,6 +15,7 @@ from bot.services.overview import privacy, privacy_reviews
 from bot.slack.durable_jobs.job import Job
 from bot.slack.lookups import profile_names
 from bot.slack.router import Request, Router
+from handlers.group.buttons import group_button
 from handlers.group.names import slack_names
 from templates.common.messages import Post, as_view, sentence
 from templates.group import privacy_notice
@@ -173,8 +174,7 @@ def _member_names(request: Request) -> SlackNames:
 
 
 def _settle_places(request: Request) -> None:
-    button = request.value_as(privacy_review_views.PlacesButton)
-    request = request.for_group(button.sig_id)
+    request, button = group_button(request, privacy_review_views.PlacesButton)
     is_removal = request.action_id == privacy_review_views.REMOVE
     review = request.save(
         privacy_reviews.settle,

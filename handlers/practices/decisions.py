@@ -8,6 +8,7 @@ from bot.domain.practices.models import IN_REVIEW, Practice, PracticeEvent
 from bot.domain.practices.reviews import parse_label
 from bot.services import practices
 from bot.slack.router import Request, Router
+from handlers.group.buttons import group_button
 from handlers.practices.lookup import (
     find_practice,
     handle_stale_button,
@@ -158,8 +159,8 @@ def _reopen_button(request: Request) -> None:
 
 
 def _undo(request: Request) -> None:
-    button = request.value_as(practice_buttons.UndoButton)
-    post = _reopen(request.for_group(button.sig_id), button.practice_id, button.version)
+    request, button = group_button(request, practice_buttons.UndoButton)
+    post = _reopen(request, button.practice_id, button.version)
     request.reply(post, instead=request.is_private)
 
 

@@ -3,6 +3,7 @@
 from bot.domain.common.permissions import Permission
 from bot.services import practices
 from bot.slack.router import Request, Router
+from handlers.group.buttons import group_button
 from handlers.practices.long_form import base_context, read_submission, with_options
 from templates.common.messages import Post
 from templates.practices import follow_ups, form
@@ -18,13 +19,12 @@ def bind(on: Router) -> None:
 
 
 def _open(request: Request) -> None:
-    button = request.value_as(follow_ups.QuestionButton)
-    _open_question(request.for_group(button.sig_id), button.practice_id, button.field)
+    request, button = group_button(request, follow_ups.QuestionButton)
+    _open_question(request, button.practice_id, button.field)
 
 
 def _open_with_difficulty(request: Request) -> None:
-    choice = request.value_as(follow_ups.DifficultyChoice)
-    request = request.for_group(choice.sig_id)
+    request, choice = group_button(request, follow_ups.DifficultyChoice)
     _open_question(request, choice.practice_id, "difficulties", choice.sentence)
 
 
@@ -54,14 +54,13 @@ def _submit_answer(request: Request) -> Post:
 
 
 def _postpone(request: Request) -> None:
-    button = request.value_as(follow_ups.QuestionButton)
-    request.for_group(button.sig_id).require(Permission.SUBMIT_PRACTICE)
+    request, _ = group_button(request, follow_ups.QuestionButton)
+    request.require(Permission.SUBMIT_PRACTICE)
     request.reply(follow_ups.postponed(), instead=True)
 
 
 def _skip(request: Request) -> None:
-    button = request.value_as(follow_ups.QuestionButton)
-    request = request.for_group(button.sig_id)
+    request, button = group_button(request, follow_ups.QuestionButton)
     question = request.save(
         practices.skip_question, practice_id=button.practice_id, field=button.field
     )

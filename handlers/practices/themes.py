@@ -4,6 +4,7 @@ from bot.domain.common.references import RecordKind, parse
 from bot.domain.practices import Practice
 from bot.services.practices import themes as theme_service
 from bot.slack.router import Request, Router
+from handlers.group.buttons import group_button
 from templates.common.messages import Post
 from templates.practices import difficulties as difficulty_views
 from templates.practices import themes as theme_views
@@ -26,8 +27,7 @@ def with_suggestions(request: Request, post: Post, practice: Practice) -> Post:
 
 
 def _add(request: Request) -> None:
-    button = request.value_as(theme_views.SuggestionButton)
-    request = request.for_group(button.sig_id)
+    request, button = group_button(request, theme_views.SuggestionButton)
     practice, label = request.save(
         theme_service.add, practice_id=button.practice_id, slug=button.slug
     )

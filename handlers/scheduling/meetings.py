@@ -23,6 +23,7 @@ from bot.services.scheduling import commands as scheduling_commands
 from bot.services.scheduling import creation
 from bot.services.scheduling import series as series_service
 from bot.slack.router import CommandHandler, Request, RequestHandler, Router
+from handlers.group.buttons import group_button
 from templates.actions.cards import with_actions
 from templates.common.messages import Post
 from templates.meetings import cards as meeting_cards
@@ -271,14 +272,14 @@ def reopen_command(request: Request, text: str) -> None:
 
 
 def _open_link_form(request: Request) -> None:
-    button = request.value_as(meeting_cards.MeetingButton)
-    link_command(request.for_group(button.sig_id), str(button.number))
+    request, button = group_button(request, meeting_cards.MeetingButton)
+    link_command(request, str(button.number))
 
 
 def _decide_on_holiday(request: Request) -> None:
-    button = request.value_as(meeting_cards.MeetingButton)
+    request, button = group_button(request, meeting_cards.MeetingButton)
     choice = meeting_messages.HOLIDAY_CHOICES[request.action_id]
-    decided = request.for_group(button.sig_id).save(
+    decided = request.save(
         scheduling_commands.resolve_holiday, number=button.number, choice=choice
     )
     request.reply(meeting_messages.holiday_resolved(decided.meeting), instead=True)

@@ -6,6 +6,7 @@ from bot.domain.common.errors import InvalidInputError
 from bot.domain.whitepaper.contents import RecordMove
 from bot.services.whitepaper import contents as contents_service
 from bot.slack.router import Request, Router
+from handlers.group.buttons import group_button
 from templates.common import pagination
 from templates.common.messages import Post
 from templates.whitepaper import contents as contents_views
@@ -27,20 +28,14 @@ def bind(on: Router) -> None:
 
 
 def _show_page(request: Request, *, instead: bool) -> None:
-    page = request.value_as(contents_views.ContentsPageButton)
-    request = request.for_group(page.sig_id)
+    request, page = group_button(request, contents_views.ContentsPageButton)
     contents = request.read(contents_service.list_contents)
     post = contents_views.contents_list(contents, offset=page.offset)
     request.reply(post, instead=instead)
 
 
-def _read_button(request: Request) -> tuple[Request, contents_views.ContentsButton]:
-    pressed = request.value_as(contents_views.ContentsButton)
-    return request.for_group(pressed.sig_id), pressed
-
-
 def _step(move: RecordMove, request: Request) -> None:
-    request, pressed = _read_button(request)
+    request, pressed = group_button(request, contents_views.ContentsButton)
     is_moved = request.save(
         contents_service.move_record,
         ref=pressed.ref,
@@ -57,7 +52,7 @@ def _step(move: RecordMove, request: Request) -> None:
 
 
 def _open_move(request: Request) -> None:
-    request, pressed = _read_button(request)
+    request, pressed = group_button(request, contents_views.ContentsButton)
     group = request.read(contents_service.move_options, ref=pressed.ref)
     state = contents_views.MoveState(
         sig_id=pressed.sig_id, channel=request.channel, ref=pressed.ref
@@ -83,14 +78,14 @@ def _submit_move(request: Request) -> Post:
 
 
 def _leave_out(request: Request) -> None:
-    request, pressed = _read_button(request)
+    request, pressed = group_button(request, contents_views.ContentsButton)
     request.save(contents_service.leave_out, ref=pressed.ref, is_left_out=True)
     contents = request.read(contents_service.list_contents)
     request.reply(contents_views.after_leaving_out(contents, pressed), instead=True)
 
 
 def _put_back(request: Request) -> None:
-    request, pressed = _read_button(request)
+    request, pressed = group_button(request, contents_views.ContentsButton)
     request.save(contents_service.leave_out, ref=pressed.ref, is_left_out=False)
     contents = request.read(contents_service.list_contents)
     post = contents_views.after_putting_back(contents, pressed.ref)

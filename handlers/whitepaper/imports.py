@@ -19,6 +19,7 @@ from bot.slack.files import SharedFile
 from bot.slack.router import Request, Router
 from bot.uploads import whitepaper as paper_uploads
 from bot.uploads.whitepaper import FileVersion, PaperUpload
+from handlers.group.buttons import group_button
 from handlers.group.names import slack_names
 from templates import inbox as inbox_views
 from templates.common import forms
@@ -281,8 +282,7 @@ def _open_conflict(request: Request) -> None:
 
 
 def _choose_side(request: Request) -> None:
-    button = request.value_as(import_conflicts.SideButton)
-    request = request.for_group(button.sig_id)
+    request, button = group_button(request, import_conflicts.SideButton)
     view = request.read(paper_imports.get_conflict, conflict_id=button.conflict_id)
     if resolution := button.resolution(view):
         view = request.save(
