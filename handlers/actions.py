@@ -144,7 +144,7 @@ _FORMS: Mapping[
 
 
 def bind(on: Router) -> None:
-    on.action(meeting_cards.ACTION, handler=_open)
+    on.action(meeting_cards.ACTION, handler=new_command)
     on.action(
         *previews.SAVES,
         *previews.SAVES_FOR,
@@ -165,8 +165,8 @@ def bind(on: Router) -> None:
     _allow_leading_verbs(on)
 
 
-def new_command(request: Request, _: str) -> None:
-    _open(request)
+def new_command(request: Request, _: str = "") -> None:
+    request.open_modal(_form(request, ActionDraft(), f"form:{uuid.uuid4().hex}"))
 
 
 def mine_command(request: Request, _: str) -> None:
@@ -218,10 +218,6 @@ def _form(request: Request, draft: ActionDraft, source: str, **notices: str) -> 
     return create_modal.form(
         options, source=source, group=request.caller.sig.id, **notices
     )
-
-
-def _open(request: Request) -> None:
-    request.open_modal(_form(request, ActionDraft(), f"form:{uuid.uuid4().hex}"))
 
 
 def _expanded_form(request: Request) -> View:

@@ -13,7 +13,6 @@ from bot.services.actions import queries as action_queries
 from bot.slack.router import Request, Router
 from templates import decisions as decision_views
 from templates.actions.cards import with_actions
-from templates.common.forms import RecordModalState
 from templates.common.messages import Post
 from templates.meetings import cards as meeting_cards
 
@@ -41,22 +40,19 @@ def bind(on: Router) -> None:
     on.pagination(
         decision_views.FEATURE, decisions.list_decisions, decision_views.listing
     )
-    on.form(
-        decision_views.NEW_FORM,
-        on_submit=_submit_new,
-        expand=lambda request: _new_form(request, request.modal_state),
-    )
+    on.form(decision_views.NEW_FORM, on_submit=_submit_new, expand=_expanded_form)
     on.form(decision_views.VOTES_FORM, on_submit=_submit_votes)
     on.form(decision_views.WORDING_FORM, on_submit=_submit_wording)
 
 
-def list_command(request: Request, _: str) -> None:
-    _list(request)
+def list_command(request: Request, _: str = "") -> None:
+    recorded = request.read(decisions.list_decisions)
+    request.reply(decision_views.listing(recorded, may_add=_may_record(request)))
 
 
 def new_command(request: Request, text: str) -> None:
     if not text and not _may_record(request):
-        _list(request)
+        list_command(request)
         return
     kind, text = split_method(text)
     if is_reference(text, RecordKind.DECISION):
@@ -67,11 +63,6 @@ def new_command(request: Request, text: str) -> None:
 
 def _may_record(request: Request) -> bool:
     return request.caller.may(request.deps.clock, Permission.RECORD_DECISION)
-
-
-def _list(request: Request) -> None:
-    recorded = request.read(decisions.list_decisions)
-    request.reply(decision_views.listing(recorded, may_add=_may_record(request)))
 
 
 def show_command(request: Request, name: str) -> None:
@@ -111,27 +102,14 @@ def _open(
     kind: DecisionKind | None = None,
     supersedes: str = "",
 ) -> None:
-    request.open_modal(
-        _new_form(
-            request,
-            request.new_modal_state(),
-            text=text,
-            kind=kind,
-            supersedes=supersedes,
-        )
-    )
-
-
-def _new_form(
-    request: Request,
-    state: RecordModalState,
-    *,
-    text: str = "",
-    kind: DecisionKind | None = None,
-    supersedes: str = "",
-) -> View:
+    state = request.new_modal_state()
     choices = request.read(decisions.form_options, supersedes=supersedes)
-    return decision_views.new_form(state, choices, text=text, kind=kind)
+    request.open_modal(decision_views.new_form(state, choices, text=text, kind=kind))
+
+
+def _expanded_form(request: Request) -> View:
+    choices = request.read(decisions.form_options, supersedes="")
+    return decision_views.new_form(request.modal_state, choices)
 
 
 def _submit_new(request: Request) -> Post:

@@ -40,7 +40,7 @@ def bind(on: Router) -> None:
 
 
 def match_command(request: Request, _: str) -> None:
-    _matches(request)
+    request.reply(offers.matches(request.read(matching.list_matches)))
 
 
 def offer_command(request: Request, rest: str) -> None:
@@ -145,10 +145,6 @@ def _reopen(request: Request) -> None:
     offer = request.save(matching.reopen, offer_id=button.offer_id)
     confirmation = offers.reopened(offer)
     request.reply(_list(request, button.position, notice=confirmation), instead=True)
-
-
-def _matches(request: Request) -> None:
-    request.reply(offers.matches(request.read(matching.list_matches)))
 
 
 def _introduce(request: Request) -> None:

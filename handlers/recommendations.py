@@ -89,7 +89,11 @@ def bind(on: Router) -> None:
 
 
 def recommendations_command(request: Request, _: str) -> None:
-    _list(request)
+    request.reply(
+        recommendation_messages.recommendation_list(
+            request.read(recommendation_commands.list_recommendations)
+        )
+    )
 
 
 def recommend_command(request: Request, text: str) -> None:
@@ -102,14 +106,6 @@ def recommend_command(request: Request, text: str) -> None:
     request.open_modal(
         recommendation_modals.edit_modal(
             request.new_modal_state(), options, None, sig_id=sig_id, start=start
-        )
-    )
-
-
-def _list(request: Request) -> None:
-    request.reply(
-        recommendation_messages.recommendation_list(
-            request.read(recommendation_commands.list_recommendations)
         )
     )
 
@@ -206,11 +202,9 @@ def _submit_round(request: Request) -> Post | View:
         values=request.inputs,
         seen=recommendation_modals.read_seen(request.view),
     )
-    return (
-        recommendation_messages.card(outcome.view)
-        if outcome.is_saved
-        else _refreshed_modal(request, outcome)
-    )
+    if not outcome.is_saved:
+        return _refreshed_modal(request, outcome)
+    return recommendation_messages.card(outcome.view)
 
 
 def _record_stance(request: Request) -> None:
@@ -232,11 +226,9 @@ def _submit_objection(request: Request) -> Post | View:
     outcome = request.save(
         rounds.record_reply, number=request.modal_state.record_id, reply=reply
     )
-    return (
-        recommendation_messages.reply_confirmation(outcome)
-        if outcome.is_saved
-        else _refreshed_modal(request, outcome)
-    )
+    if not outcome.is_saved:
+        return _refreshed_modal(request, outcome)
+    return recommendation_messages.reply_confirmation(outcome)
 
 
 def _close_round(request: Request) -> None:
@@ -257,11 +249,9 @@ def _submit_ruling(request: Request) -> Post | View:
     outcome = request.save(
         rounds.decide_as_chair, number=request.modal_state.record_id, ruling=ruling
     )
-    return (
-        recommendation_messages.decided(outcome.view)
-        if outcome.is_saved
-        else _refreshed_modal(request, outcome)
-    )
+    if not outcome.is_saved:
+        return _refreshed_modal(request, outcome)
+    return recommendation_messages.decided(outcome.view)
 
 
 def reopen_command(request: Request, text: str) -> None:

@@ -101,8 +101,7 @@ def _open_deadline(request: Request) -> None:
     request, button = group_button(request, survey_messages.SurveyButton)
     survey = request.read(surveys.get_survey, survey_id=button.survey_id)
     state = SurveyModalState(sig_id=button.sig_id, call_id=button.survey_id)
-    day = request.today
-    request.open_modal(survey_modals.extend_deadline(state, survey, day))
+    request.open_modal(survey_modals.extend_deadline(state, survey, request.today))
 
 
 def _submit_deadline(request: Request) -> Post:

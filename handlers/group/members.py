@@ -64,8 +64,15 @@ def bind(on: Router) -> None:
     )
 
 
-def leave_command(request: Request, _: str) -> None:
-    _ask_to_leave(request)
+def leave_command(request: Request, _: str = "") -> None:
+    sig = request.caller.sig
+    try:
+        request.read(members.require_can_leave)
+    except NotAllowedError:
+        request.reply(roles.must_hand_over(sig))
+    else:
+        has_cluster = request.caller.actor.cluster_id is not None
+        request.reply(member_views.confirm_leaving(sig, has_cluster=has_cluster))
 
 
 def members_command(request: Request, rest: str) -> None:
@@ -82,7 +89,7 @@ def members_command(request: Request, rest: str) -> None:
                 )
             )
         case "leave":
-            _ask_to_leave(request)
+            leave_command(request)
         case "change":
             _open_role_form(request, user)
         case "invite":
@@ -143,17 +150,6 @@ def _submit_handover(request: Request) -> Post:
     )
     _record_presence(request, handover.incoming)
     return roles.handed_over(handover)
-
-
-def _ask_to_leave(request: Request) -> None:
-    sig = request.caller.sig
-    try:
-        request.read(members.require_can_leave)
-    except NotAllowedError:
-        request.reply(roles.must_hand_over(sig))
-    else:
-        has_cluster = request.caller.actor.cluster_id is not None
-        request.reply(member_views.confirm_leaving(sig, has_cluster=has_cluster))
 
 
 def _leave(request: Request) -> None:

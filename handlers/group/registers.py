@@ -124,10 +124,8 @@ def save(request: Request, *, edit: Save, add: Save) -> EditResult[Any]:
     inputs = request.inputs
     if not state.record_id:
         return EditResult(stored=request.save(add, nonce=state.nonce, typed=inputs))
-    version = state.version
-    record_id = state.record_id
     result: EditResult[Any] = request.save(
-        edit, record_id=record_id, version=version, typed=inputs
+        edit, record_id=state.record_id, version=state.version, typed=inputs
     )
     return result
 

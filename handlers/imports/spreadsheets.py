@@ -135,12 +135,11 @@ def _preview(
         if "k" in payload
         else None
     )
-    has_mail = request.deps.has_links
     plan = request.read(
         spreadsheets.plan,
         file.data,
         mapping=mapping,
-        has_mail=has_mail,
+        has_mail=request.deps.has_links,
         slack_names=partial(slack_names, request),
     )
     plan_id = digest(repr(plan))[:16]

@@ -62,10 +62,9 @@ def _reply(request: Request, reply: Rsvp, meeting_id: int) -> None:
 
 
 def _submit_substitute(request: Request) -> Post:
-    values = request.inputs
     substitute = rsvp_rules.parse_substitute(
-        str(values.get("represented_by") or ""),
-        person=str(values.get("person") or "") or None,
+        request.text("represented_by"),
+        person=request.text("person") or None,
         own_user_id=request.caller.person.user_id,
     )
     view = request.save(

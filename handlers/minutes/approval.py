@@ -330,11 +330,8 @@ def _make_canvas(request: Request) -> None:
         channel=None if is_draft else request.read(channels.free_channel),
     )
     if location is not CanvasLocation.NOWHERE:
-        request.reply(
-            minutes_messages.canvas_created(
-                record, is_shared=location is CanvasLocation.IN_CHANNEL
-            )
-        )
+        is_shared = location is CanvasLocation.IN_CHANNEL
+        request.reply(minutes_messages.canvas_created(record, is_shared=is_shared))
         return
     request.reply(minutes_messages.NO_CANVAS)
     _send_files(request, record)

@@ -45,11 +45,11 @@ from templates.whitepaper.documents.export import reading_format
 P = ParamSpec("P")
 T = TypeVar("T")
 _MAX_GROUPS = 20
-# Events with these fields are files, edits, deletions or joins, not requests.
 _FORWARDED_FILES = (
     "I can't read the files in a forwarded message. Please download them and send them "
     "to me in a direct message."
 )
+# Events with these fields are files, edits, deletions or joins, not requests.
 _IGNORED_FIELDS = ("subtype", "edited", "hidden")
 _SUBJECTS = {
     "/sig": summary.screen,  # for guests, who may not see who is in the group

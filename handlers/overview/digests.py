@@ -4,7 +4,6 @@ from datetime import timedelta
 
 from bot.domain.group.models import Person
 from bot.domain.waiting.policy import PAUSE
-from bot.services.group.callers import today
 from bot.services.waiting import settings
 from bot.slack.payloads import is_ephemeral
 from bot.slack.router import Request, Router
@@ -38,7 +37,6 @@ def _turn_on_or_off(request: Request) -> None:
 
 
 def _show(request: Request, person: Person) -> None:
-    sig = request.caller.sig
-    post = briefings.pause(sig, person, today(request.deps.clock, sig))
+    post = briefings.pause(request.caller.sig, person, request.today)
     # Reply below the digest, or replace an earlier ephemeral reply.
     request.reply(post, instead=is_ephemeral(request.args.body))

@@ -38,8 +38,8 @@ def bind(on: Router) -> None:
         handler(request)
 
     for action_id, handler in {
-        privacy_notice.READ: _notice,
-        privacy_views.MINE: _notice,
+        privacy_notice.READ: privacy_command,
+        privacy_views.MINE: privacy_command,
         privacy_views.SHOW: _show,
         privacy_views.SEND: _send,
         privacy_views.CHOOSE: _open_choices,
@@ -55,16 +55,7 @@ def bind(on: Router) -> None:
     on.form(privacy_views.OTHER, on_submit=_submit_other)
 
 
-def privacy_command(request: Request, _: str) -> None:
-    _notice(request)
-
-
-def _subject(request: Request) -> Caller:
-    origin = replace(request.origin, sig_id=request.sig_id or request.origin.sig_id)
-    return privacy.subject(request.deps.db, origin)
-
-
-def _notice(request: Request) -> None:
+def privacy_command(request: Request, _: str = "") -> None:
     origin = replace(request.origin, sig_id=request.sig_id)
     sig, chairs = privacy.controller(request.deps.db, origin)
     caller = members.find(request.deps.db, origin)
@@ -83,6 +74,11 @@ def _notice(request: Request) -> None:
             *privacy_views.rights_buttons(sig.id, is_leader=may_manage),
         )
     )
+
+
+def _subject(request: Request) -> Caller:
+    origin = replace(request.origin, sig_id=request.sig_id or request.origin.sig_id)
+    return privacy.subject(request.deps.db, origin)
 
 
 def _show(request: Request) -> None:

@@ -60,10 +60,8 @@ def accept_command(request: Request, text: str) -> None:
 def _accept_button(request: Request) -> None:
     request, target = read_button(request)
     if not handle_stale_button(request, target, PracticeEvent.RULE):
-        practice_id = target.practice_id
-        revision = target.revision
         practice = request.save(
-            practices.accept, practice_id=practice_id, revision=revision
+            practices.accept, practice_id=target.practice_id, revision=target.revision
         )
         post = notifications.accepted_for_actor(
             practice, is_told=_is_told(request, practice)

@@ -64,35 +64,28 @@ def import_command(request: Request, _: str) -> None:
 def _submit_file(request: Request) -> AfterAck:
     request.require(Permission.SUBMIT_PRACTICE)
     upload = forms.read_file(request.view, practice_imports.FILE)
-    if upload is None and not _pasted_table(request):
+    pasted = request.text(practice_imports.PASTED).encode(errors="replace")
+    if upload is None and not pasted:
         raise InvalidInputError(
             {practice_imports.FILE: "Please upload a file or paste a table."}
         )
-    if _pasted_table(request) and (
-        upload or not workbooks.is_table(_pasted_table(request))
-    ):
+    if pasted and (upload or not workbooks.is_table(pasted)):
         message = "Please either paste a table with its headings or upload a file."
         raise InvalidInputError({practice_imports.PASTED: message})
     if upload:
         require_size(upload.size)
     return request.submission_job(
-        partial(_route_file, request, upload.id if upload else "")
+        partial(_route_file, request, upload.id if upload else "", pasted)
     )
 
 
-def _pasted_table(request: Request) -> bytes:
-    return request.text(practice_imports.PASTED).encode(errors="replace")
-
-
-def _route_file(request: Request, file_id: str) -> None:
+def _route_file(request: Request, file_id: str, pasted: bytes) -> None:
     """Fetch the file after the modal has closed, and route it by its kind."""
     if file_id:
         request.args.body["file_id"] = file_id
         file = slack_files.fetch(request.args.client, file_id, require=require_size)
     else:
-        file = SharedFile(
-            name="", user=request.origin.user_id, data=_pasted_table(request)
-        )
+        file = SharedFile(name="", user=request.origin.user_id, data=pasted)
     request.dispatch_file(request.caller, file)
 
 

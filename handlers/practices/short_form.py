@@ -128,12 +128,11 @@ def _open(
     content: PracticeContent,
     omissions: Sequence[str] = (),
 ) -> None:
-    licence = request.caller.sig.licence
     request.open_modal(
         short_form.view(
             state,
             ShortFormAnswers.of(content),
-            licence=licence,
+            licence=request.caller.sig.licence,
             details=content,
             omissions=omissions,
         )

@@ -157,11 +157,10 @@ def _submit_edit(request: Request) -> Post | View:
     """Reschedule one meeting, or ask for the recurrence if the series is to change."""
     state = scheduling_modals.read(request.view)
     if state.scope is SeriesScope.THIS:
-        seen = state.seen.meeting
         result = request.save(
             scheduling_commands.reschedule,
             number=state.number,
-            version=seen,
+            version=state.seen.meeting,
             values=state.typed,
         )
         if result.is_stale:

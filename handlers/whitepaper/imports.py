@@ -224,16 +224,12 @@ def _apply_import(request: Request) -> None:
     )
     if result.is_applied:
         conflicts = request.read(paper_imports.list_conflicts)
-        request.reply(
-            paper_import_views.import_result(
-                result.plan, conflicts, target, is_repeated=result.is_repeated
-            ),
-            instead=True,
+        post = paper_import_views.import_result(
+            result.plan, conflicts, target, is_repeated=result.is_repeated
         )
     else:
-        request.reply(
-            _preview_message(request, result, target, is_refreshed=True), instead=True
-        )
+        post = _preview_message(request, result, target, is_refreshed=True)
+    request.reply(post, instead=True)
 
 
 def undo_command(request: Request, _: str) -> None:

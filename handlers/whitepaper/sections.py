@@ -59,8 +59,8 @@ def bind(on: Router) -> None:
     on.action(comments.END, handler=_end_period)
 
 
-def outline_command(request: Request, _: str) -> None:
-    _list(request)
+def outline_command(request: Request, _: str = "") -> None:
+    request.reply(outline.outline_list(request.read(outline_service.outline)))
 
 
 def _with_section_id(handler: Callable[[Request, int], None], request: Request) -> None:
@@ -71,7 +71,7 @@ def _with_section_id(handler: Callable[[Request, int], None], request: Request) 
 
 
 def _bind_outline(on: Router) -> None:
-    on.action(outline.LIST, handler=_list)
+    on.action(outline.LIST, handler=outline_command)
     on.pagination(outline.FEATURE, outline_service.outline, outline.outline_list)
     on.action(
         outline.SHOW,
@@ -90,10 +90,6 @@ def _bind_outline(on: Router) -> None:
     on.action(outline.RESTORE, handler=_restore_section)
     for state, action_id in outline.SET_STATE.items():
         on.action(action_id, handler=partial(_change_state, state))
-
-
-def _list(request: Request) -> None:
-    request.reply(outline.outline_list(request.read(outline_service.outline)))
 
 
 def _card(request: Request, section_id: int, *, notice: str = "") -> Post:
@@ -147,11 +143,10 @@ def _open_settings(request: Request) -> None:
 
 def _submit_settings(request: Request) -> Post:
     section_id = request.modal_state.record_id
-    version = request.modal_state.version
     request.save(
         outline_service.update_settings,
         section_id=section_id,
-        version=version,
+        version=request.modal_state.version,
         values=request.inputs,
     )
     return _card(request, section_id, notice="Saved.")
@@ -209,7 +204,6 @@ def _change_state(state: SectionState, request: Request) -> None:
 def edit_command(request: Request, name: str | int) -> None:
     view = request.read(section_service.section_for_editing, name=name)
     stored = view.stored
-    unsaved = view.unsaved
     if section_views.fits_in_modal(view):
         state = request.new_modal_state(stored.id, stored.section.revision)
         default_text = _default_text(request, stored.section)
@@ -217,7 +211,7 @@ def edit_command(request: Request, name: str | int) -> None:
             section_views.edit_modal(
                 state,
                 stored,
-                unsaved=unsaved,
+                unsaved=view.unsaved,
                 is_stale=False,
                 default_text=default_text,
             )
@@ -244,13 +238,12 @@ def _default_text(request: Request, section: Section) -> str:
 
 def _submit_text(request: Request) -> Post | View:
     state = request.modal_state
-    values = request.inputs
     saved = request.save(
         section_service.save,
         section_id=state.record_id,
         base_revision=state.version,
-        body=str(values.get("body") or ""),
-        reason=str(values.get("reason") or ""),
+        body=request.text("body"),
+        reason=request.text("reason"),
     )
     if saved.unsaved is None:
         return section_views.saved(saved)
@@ -356,12 +349,10 @@ def comment_command(request: Request, name: str | int) -> None:
 
 
 def _submit_comment(request: Request) -> Post:
-    section_id = request.modal_state.record_id
-    nonce = request.modal_state.nonce
     comment = request.save(
         comment_service.add_comment,
-        section_id=section_id,
-        nonce=nonce,
+        section_id=request.modal_state.record_id,
+        nonce=request.modal_state.nonce,
         values=request.inputs,
     )
     return comments.comment_saved(
@@ -381,12 +372,10 @@ def position_command(request: Request, name: str | int) -> None:
 
 
 def _submit_position(request: Request) -> Post | View:
-    section_id = request.modal_state.record_id
-    version = request.modal_state.version
     position = request.save(
         comment_service.save_position,
-        section_id=section_id,
-        version=version,
+        section_id=request.modal_state.record_id,
+        version=request.modal_state.version,
         values=request.inputs,
     )
     if position.unsaved is None:
@@ -406,12 +395,10 @@ def _open_reply(request: Request) -> None:
 
 
 def _submit_reply(request: Request) -> Post:
-    comment_id = request.modal_state.record_id
-    version = request.modal_state.version
     comment = request.save(
         comment_service.save_reply,
-        comment_id=comment_id,
-        version=version,
+        comment_id=request.modal_state.record_id,
+        version=request.modal_state.version,
         values=request.inputs,
     )
     return comments.reply_saved(comment)
