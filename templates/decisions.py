@@ -164,7 +164,7 @@ def pending_row(sig: Sig, decision: Decision) -> Block:
     if decision.due_at:
         text += f"\nVoting closes {deadline(decision.due_at, sig.zone)}"
     command = f"/decision show {decision.ref}"
-    return section(text, buttons.button("Vote", buttons.OPEN, sig.id, argument=command))
+    return section(text, buttons.open_button("Vote", command, sig.id))
 
 
 def decided(view: DecisionView) -> Post:

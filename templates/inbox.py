@@ -200,12 +200,7 @@ def _items(inbox: Inbox) -> Iterator[_Item]:
     for item in inbox.agenda_items:
         text = f"*{mrkdwn(item.title)}*\nProposed for the agenda of M-{item.meeting}"
         command = f"/meeting agenda M-{item.meeting}"
-        yield _Item(
-            text,
-            buttons.button(
-                "Review agenda", buttons.OPEN, inbox.sig_id, argument=command
-            ),
-        )
+        yield _Item(text, buttons.open_button("Review agenda", command, inbox.sig_id))
     for objection in inbox.objections:
         text = correction_views.objection_text(objection)
         decide = buttons.button("Decide", buttons.INBOX, inbox.sig_id)
@@ -267,7 +262,7 @@ def _practice(practice: Practice, sig_id: int) -> _Item:
     )
     text = f"{quoted_title(practice)}\n{' '.join(facts)}"
     command = f"/practice show {practice.ref}"
-    review = buttons.button("Review", buttons.OPEN, sig_id, argument=command)
+    review = buttons.open_button("Review", command, sig_id)
     return _Item(text, review, [*practice_buttons.approval(practice), view_button])
 
 

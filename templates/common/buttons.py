@@ -76,6 +76,11 @@ def command_button(
     return button(label, INTENT_ACTIONS[0], sig_id, argument=command, style=style)
 
 
+def open_button(label: str, command: str, sig_id: int) -> ButtonElement:
+    """Like ``command_button``, but with its own action id, so both fit in a row."""
+    return button(label, OPEN, sig_id, argument=command)
+
+
 def start(sig_id: int, argument: str = "") -> ButtonElement:
     """Return the button with which a new user joins the group."""
     return button("Start", START, sig_id, argument=argument, style="primary")

@@ -35,6 +35,7 @@ CHANGE = "members_change_form"
 INVITE = "members_invite_form"
 CLUSTER_FIND = "members_cluster_find"
 _SEARCH_PLACEHOLDER = "Start typing the cluster's name"
+_WILL_BE_ADDED = "If they aren't in the group yet, they'll be added."
 _NO_CLUSTER = {"0": "No cluster"}
 
 
@@ -58,16 +59,15 @@ class MemberModalState(ModalState):
 
 def select_person(state: MemberModalState) -> View:
     """Return the modal for selecting whose role to change."""
-    person = forms.user_select(
-        "person",
-        "Person",
-        None,
-        placeholder="Select a person",
-        hint="If they aren't in the group yet, they'll be added.",
-        required=True,
-    )
+    person = person_input("Person", None)
     return forms.modal(
         SELECT_PERSON, state, person, title="Change role or cluster", submit="Next"
+    )
+
+
+def person_input(label: str, user: str | None, hint: str = _WILL_BE_ADDED) -> Block:
+    return forms.user_select(
+        "person", label, user, placeholder="Select a person", hint=hint, required=True
     )
 
 
@@ -116,7 +116,7 @@ def invite(state: MemberModalState, form: InvitationForm) -> View:
     last_day = (membership.expires_on if membership else None) or form.default_end
     latest = long_date(form.latest_end)
     blocks = (
-        _person_input(state, entry),
+        _guest_input(state, entry),
         cluster_menu(
             "sponsor",
             "Inviting cluster",
@@ -167,17 +167,11 @@ def invite(state: MemberModalState, form: InvitationForm) -> View:
     return ExpandableModal(view, InvitationTerms)
 
 
-def _person_input(state: MemberModalState, entry: MemberEntry | None) -> Block:
+def _guest_input(state: MemberModalState, entry: MemberEntry | None) -> Block:
     if entry is not None:
         return section(f"Invitation for <@{state.user}>")
-    return forms.user_select(
-        "person",
-        "Who would you like to invite?",
-        state.user,
-        placeholder="Select a person",
-        hint="A Slack guest, or someone from another organisation in a shared channel.",
-        required=True,
-    )
+    hint = "A Slack guest, or someone from another organisation in a shared channel."
+    return person_input("Who would you like to invite?", state.user, hint)
 
 
 def cluster_names(

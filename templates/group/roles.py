@@ -21,7 +21,7 @@ from templates.common import buttons, forms
 from templates.common.messages import Post, button, paragraph
 from templates.common.text import mrkdwn
 from templates.group.labels import ROLES
-from templates.group.member_modals import MemberModalState
+from templates.group.member_modals import MemberModalState, person_input
 from templates.group.members import CONFIRM_REMOVAL, REMOVE
 
 HANDOVER = "members_handover_form"
@@ -42,14 +42,7 @@ _ABILITIES = {
 
 def handover_form(state: MemberModalState) -> View:
     """Ask the chair for their successor and their own new role."""
-    successor = forms.user_select(
-        "person",
-        "New chair",
-        state.user,
-        placeholder="Select a person",
-        hint="If they aren't in the group yet, they'll be added.",
-        required=True,
-    )
+    successor = person_input("New chair", state.user)
     roles = {role.value: ROLES[role] for role in ROLES_AFTER_HANDOVER}
     own_role = forms.menu(
         "role", "Your new role", roles, Role.MEMBER, placeholder=None, required=True
@@ -182,7 +175,7 @@ def vote_replaced(notice: ReplacedVote) -> Post:
         f"*{mrkdwn(notice.cluster.name)}*. If that wasn't agreed, please talk to them "
         "or the chair."
     )
-    show = buttons.button("Show", buttons.OPEN, notice.sig.id, argument=command)
+    show = buttons.open_button("Show", command, notice.sig.id)
     return paragraph(text, show)
 
 

@@ -37,6 +37,7 @@ from templates.common.words import count, long_date
 from templates.decisions import agenda_item_menu, decision_line
 from templates.meetings.attendance import MARK
 from templates.meetings.cards import ACTION, AGENDA, DECISION
+from templates.minutes.buttons import OpenMinutesButton
 
 NOTE = "meeting_note"
 NOTE_CHANGE = "meeting_note_change"
@@ -97,6 +98,12 @@ def thread_header(record: MinutesSource) -> Post:
 def _follow_up_buttons(meeting: Meeting) -> list[ButtonElement]:
     value = meeting.number
     return [button("Minutes", MINUTES, value), button("Add note", NOTE, value)]
+
+
+def minutes_button(
+    number: int, sig_id: int | None = None, *, label: str = "Open minutes"
+) -> ButtonElement:
+    return button(label, MINUTES, OpenMinutesButton(number=number, sig_id=sig_id))
 
 
 def thread_note(saved: SavedNote) -> Post:

@@ -26,12 +26,11 @@ from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date
 from templates.minutes.buttons import (
     MinutesButton,
-    OpenMinutesButton,
     ResolveButton,
     UndoMinutesButton,
 )
 from templates.minutes.document import outcomes, split_mrkdwn
-from templates.minutes.live import MINUTES, name_of
+from templates.minutes.live import minutes_button, name_of
 from templates.minutes.moves import move_buttons
 from templates.minutes.requests import add_button
 from templates.minutes.withdrawals import UNDO_CIRCULATE, WITHDRAW
@@ -167,9 +166,7 @@ def channel_post(loaded: tuple[MinutesSource, int]) -> Post:
     """Render circulated minutes for the channel, or their approval."""
     record, revision = loaded
     title = f"*Minutes of {name_of(record.meeting)}*"
-    read = button(
-        "Read minutes", MINUTES, OpenMinutesButton(number=record.meeting.number)
-    )
+    read = minutes_button(record.meeting.number, label="Read minutes")
     if any(v.revision == revision and v.is_withdrawn for v in record.versions):
         text = f"{title}\nThese minutes have been withdrawn."
         return paragraph(text, read) if record.newest else paragraph(text)
@@ -212,8 +209,7 @@ def correction(feedback: MinutesFeedback) -> Post:
         f"M-{feedback.meeting}:"
     )
     suggestion = mrkdwn(feedback.text)
-    value = OpenMinutesButton(number=feedback.meeting, sig_id=feedback.sig_id)
-    read = button("Open minutes", MINUTES, value)
+    read = minutes_button(feedback.meeting, feedback.sig_id)
     return Post.of(
         text, suggestion, read, text=f"{text} {truncate(suggestion, _MAX_EXCERPT)}"
     )
@@ -244,9 +240,7 @@ def saved(record: MinutesSource) -> Post:
     text = f"Saved as version {record.revision} of the minutes of {ref}."
     if record.meeting.minutes_status is MinutesStatus.DRAFT:
         text += " You can circulate them when they're ready."
-    read = button(
-        "Open minutes", MINUTES, OpenMinutesButton(number=record.meeting.number)
-    )
+    read = minutes_button(record.meeting.number)
     return paragraph(text, read)
 
 
@@ -303,12 +297,7 @@ def restored(record: MinutesSource) -> Post:
         text += " Its attendance, decisions and actions apply again."
     if record.meeting.minutes_status is MinutesStatus.DRAFT:
         text += " To post it in the channel, open the minutes and circulate them."
-    return paragraph(
-        text,
-        button(
-            "Open minutes", MINUTES, OpenMinutesButton(number=record.meeting.number)
-        ),
-    )
+    return paragraph(text, minutes_button(record.meeting.number))
 
 
 def sending(record: MinutesSource) -> DeliveryMessages:

@@ -15,8 +15,7 @@ from templates.common.forms import ModalState, StateKey
 from templates.common.messages import Post, button, paragraph
 from templates.common.words import long_date
 from templates.meetings.cards import MeetingButton
-from templates.minutes.buttons import OpenMinutesButton
-from templates.minutes.live import MINUTES, name_of
+from templates.minutes.live import minutes_button, name_of
 
 MOVE = "minutes_move"
 FORM = "minutes_move_form"
@@ -89,5 +88,4 @@ def confirmation(withdrawal: Withdrawal, target: Meeting) -> Post:
         text += f" {source.ref} now has no minutes."
     else:
         text += f" The previous minutes of {source.ref} apply again."
-    value = OpenMinutesButton(number=target.number, sig_id=withdrawal.sig_id)
-    return paragraph(text, button("Open minutes", MINUTES, value))
+    return paragraph(text, minutes_button(target.number, withdrawal.sig_id))

@@ -26,8 +26,8 @@ from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, series
 from templates.meetings.formatting import bold_title
 from templates.minutes import requests
-from templates.minutes.buttons import OpenMinutesButton, UndoMinutesButton
-from templates.minutes.live import MINUTES
+from templates.minutes.buttons import UndoMinutesButton
+from templates.minutes.live import minutes_button
 from templates.minutes.moves import move_buttons
 from templates.minutes.preview import DraftItemRef
 from templates.minutes.preview_items import approval_outcome
@@ -205,8 +205,7 @@ def meeting_form(state: NotesState, preview: NotesPreview) -> View:
 def saved(result: ImportedNotes) -> Post:
     """Say what was saved, and offer the next step."""
     meeting = result.record.meeting
-    minutes = OpenMinutesButton(number=meeting.number, sig_id=result.sig_id)
-    read = button("Open minutes", MINUTES, minutes)
+    read = minutes_button(meeting.number, result.sig_id)
     version = UndoMinutesButton(
         sig_id=result.sig_id, number=meeting.number, revision=result.record.revision
     )

@@ -9,8 +9,7 @@ from templates.common.text import mrkdwn
 from templates.common.words import long_date
 from templates.meetings.cards import MeetingButton, template_button
 from templates.meetings.formatting import bold_title
-from templates.minutes.buttons import OpenMinutesButton
-from templates.minutes.live import MINUTES
+from templates.minutes.live import minutes_button
 
 ADD = "notes_add"
 WAIVE = "minutes_waive"
@@ -44,8 +43,7 @@ def minutes_request(missing: MissingMinutes) -> Post:
         text += " This is my last reminder."
     buttons = [add_button(sig.id, meeting), template_button(sig.id, meeting)]
     if meeting.minutes_status is MinutesStatus.DRAFT:
-        draft = OpenMinutesButton(number=meeting.number, sig_id=sig.id)
-        buttons.append(button("Open draft", MINUTES, draft))
+        buttons.append(minutes_button(meeting.number, sig.id, label="Open draft"))
     value = MeetingButton(sig_id=sig.id, number=meeting.number)
     buttons.append(button("No minutes needed", WAIVE, value))
     if meeting.is_upcoming or meeting.is_assumed_held:

@@ -10,11 +10,10 @@ from bot.domain.minutes import MAX_REASON, MinutesSource, corrections
 from bot.domain.minutes.withdrawals import Withdrawal
 from templates.common import forms
 from templates.common.forms import RecordModalState
-from templates.common.messages import Post, button, pack_lines, truncate_list
+from templates.common.messages import Post, pack_lines, truncate_list
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, series
-from templates.minutes.buttons import OpenMinutesButton
-from templates.minutes.live import MINUTES, name_of
+from templates.minutes.live import minutes_button, name_of
 from templates.minutes.requests import add_button
 
 UNDO_NOTES = "minutes_undo_notes"
@@ -72,8 +71,7 @@ def confirmation(withdrawal: Withdrawal, *, has_preview: bool = False) -> Post:
         sentences.append("You can correct the preview below and save it again.")
     buttons = []
     if not (has_preview or meeting.is_cancelled):
-        value = OpenMinutesButton(number=meeting.number, sig_id=withdrawal.sig_id)
-        buttons.append(button("Open minutes", MINUTES, value))
+        buttons.append(minutes_button(meeting.number, withdrawal.sig_id))
         if meeting.minutes_status is not MinutesStatus.DRAFT:
             buttons.append(add_button(withdrawal.sig_id, meeting))
     return Post.of(" ".join(sentences), buttons)

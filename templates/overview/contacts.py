@@ -18,9 +18,7 @@ _LINE_LENGTH = 150
 
 def listing(sig: Sig, topic: str, clusters: Sequence[ClusterContacts]) -> Post:
     """List the clusters, each with its contacts and the reasons for naming it."""
-    search = buttons.button(
-        "Search everything", buttons.OPEN, sig.id, argument=f"/sig search {topic}"
-    )
+    search = buttons.open_button("Search everything", f"/sig search {topic}", sig.id)
     subject = f"to contact about “{mrkdwn(topic)}”"
     if not clusters:
         return paragraph(f"I found no cluster {subject}.", search)

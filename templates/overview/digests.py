@@ -28,8 +28,7 @@ from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date
 from templates.meetings import formatting as meeting_formatting
 from templates.meetings import rsvps as rsvp_views
-from templates.minutes.buttons import OpenMinutesButton
-from templates.minutes.live import MINUTES
+from templates.minutes.live import minutes_button
 from templates.overview.home import rows
 from templates.overview.home.panels import ATTENTION, Panel
 from templates.overview.home.summary import fit_blocks, titled
@@ -57,9 +56,7 @@ def digest(data: Digest) -> Post:
     if data.is_empty:
         return paragraph(f"*{name}:* nothing is due at the moment.")
     head = f":calendar: *This week in {name}*"
-    settings = buttons.button(
-        "Digest settings", buttons.OPEN, data.sig.id, argument="/action reminders"
-    )
+    settings = buttons.open_button("Digest settings", "/action reminders", data.sig.id)
     post = Post.of(
         head,
         _missed(data),
@@ -94,8 +91,7 @@ def _missed(data: Digest) -> Iterator[Content]:
             f"Your cluster missed *{meeting.ref}* on {day}. {lead}",
             *truncate_list(decisions, _MAX_DECISIONS, "… and {} more."),
         )
-        value = OpenMinutesButton(number=meeting.number, sig_id=data.sig.id)
-        read = button("Read minutes", MINUTES, value)
+        read = minutes_button(meeting.number, data.sig.id, label="Read minutes")
         yield section("\n".join(lines), read)
 
 

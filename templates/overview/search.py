@@ -160,7 +160,7 @@ def _open_button(record: SearchRecord) -> ButtonElement:
     is_blank = record.kind is RecordKind.MINUTES and record.status
     command = "/meeting show" if is_blank else _COMMANDS[record.kind]
     line = f"{command} {record.key or record.ref}"
-    return buttons.button("Open", buttons.OPEN, record.sig_id, argument=line)
+    return buttons.open_button("Open", line, record.sig_id)
 
 
 def _highlight(spans: Iterable[Span]) -> str:

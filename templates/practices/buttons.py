@@ -87,6 +87,10 @@ def read(practice: Practice) -> ButtonElement:
     return button("Read", READ, practice)
 
 
+def edit(practice: Practice) -> ButtonElement:
+    return button("Edit", EDIT, practice)
+
+
 def accept(practice: Practice) -> ButtonElement:
     """Return a button that accepts only the revision the user has seen."""
     return button("Accept", ACCEPT, practice, style="primary")

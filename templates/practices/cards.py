@@ -109,7 +109,7 @@ def _actions(
 ) -> list[ButtonElement]:
     actions = [button("Read in full", practice_buttons.READ, practice)]
     if _EDIT_EVENTS & {*events}:
-        actions.append(button("Edit", practice_buttons.EDIT, practice))
+        actions.append(practice_buttons.edit(practice))
     if practice.revision > 1:
         actions.append(practice_buttons.compare(practice))
     if PracticeEvent.SUBMIT in events and practice.number:

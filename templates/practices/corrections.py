@@ -188,9 +188,7 @@ def decision(view: CorrectionView) -> Post:
         )
     else:
         text = f"The chair has decided to keep the editors' changes in {name}."
-    return paragraph(
-        text, practice_buttons.button("Edit", practice_buttons.EDIT, view.practice)
-    )
+    return paragraph(text, practice_buttons.edit(view.practice))
 
 
 def text_restored(practice: Practice, revision: int) -> str:

@@ -60,5 +60,5 @@ def saved(changed: int, *, sig_id: int) -> Post:
         return paragraph("Nothing has changed.")
     text = f"I've saved the kinds of difficulty for {count(changed, 'practice')}."
     command = "/whitepaper draft"
-    draft = buttons.button("Create draft", buttons.OPEN, sig_id, argument=command)
+    draft = buttons.open_button("Create draft", command, sig_id)
     return paragraph(text, draft)

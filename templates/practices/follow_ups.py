@@ -175,7 +175,7 @@ def _permission(question: FollowUpQuestion, head: str, *more: ButtonElement) -> 
         f"{head} {permission_text(practice, question.licence)}",
         permission_button(practice),
         practice_buttons.read(practice),
-        practice_buttons.button("Edit", practice_buttons.EDIT, practice),
+        practice_buttons.edit(practice),
         *more,
     )
 

@@ -43,7 +43,7 @@ def submitted_for_author(
         f"{text}\n{_attribution_note(practice)}",
         *([practice_buttons.accept(practice)] if can_accept else []),
         practice_buttons.read(practice),
-        button("Edit", practice_buttons.EDIT, practice),
+        practice_buttons.edit(practice),
     )
 
 
@@ -124,7 +124,7 @@ def edited(practice: Practice) -> Post:
     return paragraph(
         text,
         practice_buttons.compare(practice),
-        button("Edit", practice_buttons.EDIT, practice),
+        practice_buttons.edit(practice),
     )
 
 

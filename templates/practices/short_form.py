@@ -232,7 +232,7 @@ def recognised(
 def already_shared(practice: Practice) -> Post:
     """Say that the same text has been shared before."""
     text = f"You've already shared this as {formatting.quoted_title(practice)}."
-    edit = practice_buttons.button("Edit", practice_buttons.EDIT, practice)
+    edit = practice_buttons.edit(practice)
     return paragraph(text, practice_buttons.read(practice), edit)
 
 

@@ -41,7 +41,7 @@ def themes_button(sig_id: int, ref: str = "") -> ButtonElement:
     """Return a button that opens the form for one practice, or for all of them."""
     command = f"/practice themes {ref}".strip()
     label = "Set theme" if ref else "Set themes"
-    return buttons.button(label, buttons.OPEN, sig_id, argument=command)
+    return buttons.open_button(label, command, sig_id)
 
 
 def with_suggestions(post: Post, practice: Practice, themes: Sequence[Theme]) -> Post:
@@ -135,5 +135,5 @@ def no_practices(sig_id: int) -> Post:
 
 def no_themes(sig_id: int) -> Post:
     """Report that the group has no themes to choose from."""
-    add = buttons.button("Add theme", buttons.OPEN, sig_id, argument="/sig themes add")
+    add = buttons.open_button("Add theme", "/sig themes add", sig_id)
     return paragraph("The group has no themes yet.", add)

@@ -82,6 +82,7 @@ KIND_DESCRIPTIONS = {
         "No endorsements or dissent are printed until clusters are consulted again."
     ),
 }
+_KIND_HINT = "Needed only if you change the wording, the title or the addressees."
 _OUTDATED = (
     ":warning: {} Nothing has been saved, and your entries are still here. Please "
     "check the current version and submit again."
@@ -142,7 +143,7 @@ def edit_modal(
         forms.note(_ADOPTED) if is_adopted else None,
         fields.input_for(FIELDS["statement"], initial.statement),
         fields.input_for(FIELDS["title"], initial.title, required=False),
-        _kind_input() if asks_kind else None,
+        kind_input(_KIND_HINT) if asks_kind else None,
         fields.input_for(FIELDS["rationale"], initial.rationale, required=False),
         forms.multi_select(
             "addressees", "Addressed to", addressees, initial.addressees, required=True
@@ -169,14 +170,14 @@ def _endorsement_input(cluster: str, record: RecommendationRecord | None) -> Blo
     )
 
 
-def _kind_input() -> Block:
+def kind_input(hint: str) -> Block:
     return forms.radios(
         KIND_FIELD,
         "Kind of change",
         {kind.value: kind.word for kind in ChangeKind},
         None,
         descriptions=KIND_DESCRIPTIONS,
-        hint="Needed only if you change the wording, the title or the addressees.",
+        hint=hint,
     )
 
 

@@ -370,6 +370,4 @@ def proposal(data: tuple[Practice, Comment]) -> Post:
     text += f"\n{truncate(mrkdwn(comment.text), 1200)}"
     if comment.proposal:
         text += f"\n*Suggested text:* {truncate(mrkdwn(comment.proposal), 1200)}"
-    return paragraph(
-        text, practice_buttons.button("Edit", practice_buttons.EDIT, practice)
-    )
+    return paragraph(text, practice_buttons.edit(practice))

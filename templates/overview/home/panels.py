@@ -77,7 +77,7 @@ def meeting(home: Home) -> Panel:
         return Panel(title, [section(text, schedule if home.may_schedule else None)])
     upcoming = home.next.meeting
     command = f"/meeting agenda {upcoming.ref}"
-    agenda = buttons.button("Agenda", buttons.OPEN, home.sig.id, argument=command)
+    agenda = buttons.open_button("Agenda", command, home.sig.id)
     details = section(meeting_cards.summary(upcoming), agenda)
     if not is_open(upcoming, now=home.as_of):
         return Panel("Current meeting", [details])

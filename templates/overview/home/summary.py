@@ -49,9 +49,7 @@ def meetings(home: Home) -> Post:
     tasks = [*rows.meeting_alerts(home, home.alerts)] if home.alerts else []
     tasks += [rows.poll(poll, sig_id) for poll in home.waiting.polls]
     content = titled(panels.meeting(home), _attention(tasks))
-    every = buttons.button(
-        "All meetings", buttons.OPEN, sig_id, argument="/meeting list"
-    )
+    every = buttons.open_button("All meetings", "/meeting list", sig_id)
     polls = None
     if home.may_schedule:
         polls = buttons.command_button("Polls", "/meeting poll list", sig_id)

@@ -33,7 +33,7 @@ from templates.common.messages import (
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count
 from templates.practices.comparison import diff_block
-from templates.recommendations.modals import KIND_DESCRIPTIONS
+from templates.recommendations.modals import kind_input
 from templates.whitepaper.paper_import import items as import_items
 from templates.whitepaper.paper_import.buttons import ImportTarget, target_button
 from templates.whitepaper.paper_import.changes import other_author, short_diff
@@ -139,16 +139,7 @@ def conflict_modal(
             )
         )
     if _is_wording(conflict) and is_in_paper:
-        blocks.append(
-            forms.radios(
-                KIND_FIELD,
-                "Kind of change",
-                {kind.value: kind.word for kind in ChangeKind},
-                None,
-                descriptions=KIND_DESCRIPTIONS,
-                hint="Not needed if you keep the saved version.",
-            )
-        )
+        blocks.append(kind_input("Not needed if you keep the saved version."))
     state = RecordModalState(
         channel=channel, record_id=conflict.id, version=view.revision
     )
