@@ -197,11 +197,7 @@ def listing(
         rows.append(
             pagination.row(decision_line(entry) + newer, SHOW, entry.decision.number)
         )
-    head = (
-        f"*{page.total} decisions*{page.range_text}"
-        if decisions[1:]
-        else "*1 decision*"
-    )
+    head = f"*{count(page.total, 'decision')}*{page.range_text}"
     return Post.of(head, rows, page.buttons(FEATURE))
 
 

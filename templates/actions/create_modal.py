@@ -148,7 +148,7 @@ def announcement(view: ActionView) -> Post:
     if view.action.is_open and not view.copies:
         names = [action_formatting.DONE, action_formatting.SNOOZE, *names]
         names += [] if view.owner else [action_formatting.TAKE]
-    return paragraph(text, *(action_formatting.button(name, view) for name in names))
+    return Post.of(text, action_formatting.row(view, *names))
 
 
 def confirmation(recorded: SavedAction) -> Post:
@@ -161,12 +161,10 @@ def confirmation(recorded: SavedAction) -> Post:
         text += "\nAnyone can volunteer for it, or the chair can assign it."
     if recorded.notified:
         text += "\nI've notified the cluster that invited this guest."
-    action_ids = (
-        () if view.owner else (action_formatting.TAKE, action_formatting.ASSIGN)
-    )
-    return paragraph(
-        text, *(action_formatting.button(name, view) for name in action_ids)
-    )
+    if view.owner:
+        return paragraph(text)
+    row = action_formatting.row(view, action_formatting.TAKE, action_formatting.ASSIGN)
+    return Post.of(text, row)
 
 
 def too_long(raw_text: str) -> Post:

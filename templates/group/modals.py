@@ -28,7 +28,7 @@ from bot.domain.group.settings import (
 )
 from templates.common import fields, forms
 from templates.common.forms import ModalState, StateKey
-from templates.common.messages import Content, button, row
+from templates.common.messages import button, row
 from templates.common.options import (
     option,
 )
@@ -50,7 +50,7 @@ def setting_inputs(
     """Yield the inputs for the named settings, prefilled from ``values``."""
     for name in names:
         if name == "holiday_countries":
-            yield from _holidays(values.get(name) or ())
+            yield _holidays(values.get(name) or ())
         elif name == "chairs_channel_id":
             yield _private_channel(text_of(values, name))
         elif name in {"licence", "language"}:
@@ -73,7 +73,7 @@ def _input(spec: FieldSpec, value: str) -> InputBlock:
             return zone(value, label=label, hint=hint or "")
         case LongText(limit=limit):
             return fields.input_for(
-                spec, value, limit=limit, hint=f"{hint} Up to {limit} characters."
+                spec, value, hint=f"{hint} Up to {limit} characters."
             )
     return fields.input_for(spec, value, **options)
 
@@ -95,16 +95,15 @@ def _menu(spec: FieldSpec, value: str) -> InputBlock:
     return forms.long_menu(name, label, value, required=True)
 
 
-def _holidays(codes: Iterable[str]) -> list[InputBlock]:
+def _holidays(codes: Iterable[str]) -> InputBlock:
     label = DECLARED["holiday_countries"].label
-    select = forms.long_multi_select(
+    return forms.long_multi_select(
         "holiday_countries",
         label.text,
         [code for code in codes if code in COUNTRIES],
         max_selected=MAX_HOLIDAY_COUNTRIES,
         hint=label.hint,
     )
-    return [select]
 
 
 def _private_channel(channel_id: str) -> InputBlock:
@@ -253,7 +252,9 @@ def setup(form: SettingsModalState) -> View:
         SHARED if form.is_shared else "",
         privacy_notice.SHORT,
     )
-    return _modal(SETUP[0], form, blocks, title="Set up the group", submit="Set up")
+    return forms.modal(
+        SETUP[0], _meta(form), blocks, title="Set up the group", submit="Set up"
+    )
 
 
 def settings(form: SettingsModalState, *, warning: str = "") -> View:
@@ -262,7 +263,7 @@ def settings(form: SettingsModalState, *, warning: str = "") -> View:
     blocks = warning, inputs, row(button("Back", OVERVIEW), block_id="back")
     name = SETTINGS[form.step - 1]
     state = replace(form, typed={})
-    return _modal(name, state, blocks, title="Settings", submit="Save")
+    return forms.modal(name, _meta(state), blocks, title="Settings")
 
 
 def read_form(view: Mapping[str, Any]) -> SettingsModalState:
@@ -285,13 +286,5 @@ def _lists_to_tuples(values: Mapping[str, Any]) -> dict[str, str | tuple[str, ..
     return converted
 
 
-def _modal(
-    callback_id: str,
-    form: SettingsModalState,
-    blocks: Content,
-    *,
-    title: str,
-    submit: str,
-) -> View:
-    meta = form.meta() | {"t": {**form.typed}}
-    return forms.modal(callback_id, meta, blocks, title=title, submit=submit)
+def _meta(form: SettingsModalState) -> dict[str, Any]:
+    return form.meta() | {"t": {**form.typed}}

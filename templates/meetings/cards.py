@@ -104,13 +104,8 @@ def template_button(sig_id: int, meeting: Meeting) -> ButtonElement:
 def summary(meeting: Meeting, *, reader: str | None = None) -> str:
     """Return a meeting in a few lines of mrkdwn: its name, time and place."""
     when = meeting_formatting.when(meeting, reader=reader)
-    return "\n".join(
-        (
-            meeting_formatting.bold_title(meeting),
-            when,
-            meeting_formatting.where(meeting),
-        )
-    )
+    where = meeting_formatting.where(meeting)
+    return f"{meeting_formatting.bold_title(meeting)}\n{when}\n{where}"
 
 
 def listing(

@@ -112,7 +112,7 @@ def _wall_zone(meeting: Meeting) -> ZoneInfo | None:
 
 def _safe_url(url: str) -> str:
     """Return a safe http(s) URL or an empty string, since a URI cannot escape CRLF."""
-    address = safe_url(url) if url else ""
+    address = safe_url(url)
     return "" if address.startswith("mailto:") else address
 
 

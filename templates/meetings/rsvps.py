@@ -176,26 +176,7 @@ def answered(replies: RsvpView) -> Post:
 
 def status(replies: RsvpView) -> Post:
     """Show the reader's own reply and how many clusters are expected."""
-    return _status_post(
-        own_reply(replies.own_reply, replies.own_represented_by), replies
-    )
-
-
-def reply_list(replies: RsvpView, *, offset: int = 0) -> Post:
-    """List everyone's replies. For members only."""
-    guests = replies.guests
-    meeting = replies.meeting
-    title = f"*Replies for {meeting.ref} {mrkdwn(meeting.title)}*"
-    if not guests:
-        return paragraph(f"{title}\nNo replies yet.")
-    page = pagination.ListPage(guests, offset)
-    head = title + page.range_text
-    lines = "\n".join(map(_line, page.entries))
-    paging = page.buttons(FEATURE, RecordPageButton.of(meeting.id))
-    return Post.of(head, lines, paging, text=fallback_text(head, lines))
-
-
-def _status_post(text: str, replies: RsvpView) -> Post:
+    text = own_reply(replies.own_reply, replies.own_represented_by)
     meeting = replies.meeting
     parts = [f"*{meeting.ref} {mrkdwn(meeting.title)}*", text]
     if replies.is_open or replies.guests:
@@ -212,6 +193,20 @@ def _status_post(text: str, replies: RsvpView) -> Post:
             button("View replies", PEOPLE, RecordPageButton(record_id=meeting.id))
         )
     return Post.of("\n".join(parts), rest, text=fallback_text(*parts))
+
+
+def reply_list(replies: RsvpView, *, offset: int = 0) -> Post:
+    """List everyone's replies. For members only."""
+    guests = replies.guests
+    meeting = replies.meeting
+    title = f"*Replies for {meeting.ref} {mrkdwn(meeting.title)}*"
+    if not guests:
+        return paragraph(f"{title}\nNo replies yet.")
+    page = pagination.ListPage(guests, offset)
+    head = title + page.range_text
+    lines = "\n".join(map(_line, page.entries))
+    paging = page.buttons(FEATURE, RecordPageButton.of(meeting.id))
+    return Post.of(head, lines, paging, text=fallback_text(head, lines))
 
 
 def _line(guest: PersonReply) -> str:

@@ -110,18 +110,14 @@ def consequences(preview: SuccessionPreview) -> Iterator[str]:
     assets = preview.assets
     yield _practices(preview)
     yield _votes(preview)
-    if assets.people:
-        yield (
-            (
-                f"{count(assets.people, 'person', 'people')} will need to select their "
-                "cluster again."
-            )
-            if is_split
-            else f"{count(assets.people, 'person', 'people')} will represent {new}."
-        )
+    people = count(assets.people, "person", "people")
+    if assets.people and is_split:
+        yield f"{people} will need to select their cluster again."
+    elif assets.people:
+        yield f"{people} will represent {new}."
     successor = "the cluster you select below" if is_split else new
     if assets.actions:
-        items = count(len(assets.actions), "open action item", "open action items")
+        items = count(len(assets.actions), "open action item")
         yield f"{items} will be reassigned to {successor}, unless unticked below."
     if assets.sections:
         items = count(len(assets.sections), "section")
@@ -130,7 +126,7 @@ def consequences(preview: SuccessionPreview) -> Iterator[str]:
             f"{names(assets.sections)}."
         )
     if assets.externals:
-        items = count(assets.externals, "guest", "guests")
+        items = count(assets.externals, "guest")
         yield f"{items} will be hosted by {successor}."
     if assets.offers:
         items = count(

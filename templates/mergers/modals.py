@@ -21,7 +21,7 @@ from bot.domain.mergers import (
 from templates.common import forms, requirements
 from templates.common.expandable import ExpandableModal
 from templates.common.forms import ModalState, StateKey
-from templates.common.messages import SECTION_LIMIT, Content, button, row
+from templates.common.messages import SECTION_LIMIT, button, row
 from templates.common.options import OptionGroups
 from templates.common.text import utf16_length
 from templates.common.words import count
@@ -124,7 +124,9 @@ def step_1(state: MergerModalState, clusters: Sequence[Cluster]) -> View:
             required=True,
         ),
     )
-    view = _modal(STEP_1, state, blocks, title="Change clusters", submit="Preview")
+    view = forms.modal(
+        STEP_1, _meta(state), blocks, title="Change clusters", submit="Preview"
+    )
     modal = ExpandableModal(view, SuccessionPlan)
     return requirements.require_if(modal, country=_CROSS_BORDER)
 
@@ -160,7 +162,9 @@ def step_2(
         row(button("Back", BACK), block_id="succession_actions"),
     )
     name, _ = KINDS[preview.kind]
-    return _modal(STEP_2, state, blocks, title=name, submit=_SUBMIT[preview.kind])
+    return forms.modal(
+        STEP_2, _meta(state), blocks, title=name, submit=_SUBMIT[preview.kind]
+    )
 
 
 def _heir_menu(plan: SuccessionPlan, preview: SuccessionPreview) -> list[Block]:
@@ -246,16 +250,8 @@ def _unticked(view: Mapping[str, Any], inputs: Mapping[str, Any]) -> set[int]:
     return unticked
 
 
-def _modal(
-    callback_id: str,
-    state: MergerModalState,
-    blocks: Content,
-    *,
-    title: str,
-    submit: str,
-) -> View:
+def _meta(state: MergerModalState) -> dict[str, Any]:
     plan = state.plan
     day = state.plan.effective_on
     meta = state.meta() | forms.to_short_keys(plan, _PLAN_KEYS)
-    meta |= {"e": day and day.isoformat(), "l": sorted(plan.left)}
-    return forms.modal(callback_id, meta, blocks, title=title, submit=submit)
+    return meta | {"e": day and day.isoformat(), "l": sorted(plan.left)}

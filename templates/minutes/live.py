@@ -26,7 +26,6 @@ from templates.common.messages import (
     SECTION_LIMIT,
     Confirm,
     Post,
-    blocks_of,
     button,
     pack_lines,
     paragraph,
@@ -136,9 +135,7 @@ def closing_summary(record: MinutesSource) -> Post:
         lines += [f"*{heading}*", *entries, ""] if entries else []
     if not any(parts[name] for name in ("Decisions", "Actions", "Notes")):
         lines.append("_Nothing so far. The minutes will follow._")
-    return Post(
-        text=text, blocks=blocks_of(pack_lines(lines)[:40], _follow_up_buttons(meeting))
-    )
+    return Post.of("", pack_lines(lines)[:40], _follow_up_buttons(meeting), text=text)
 
 
 def started(meeting: Meeting) -> Post:

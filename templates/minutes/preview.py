@@ -360,9 +360,8 @@ def _unread(draft: NotesDraft) -> str:
     if not draft.unread:
         return ""
     quotes = [f"> {truncate(mrkdwn(each), _MAX_QUOTE)}" for each in draft.unread]
-    more = f"…and {len(quotes) - _MAX_QUOTES} more."
     lead = ":warning: *I couldn't read these entries* in full. They stay in the text:"
-    return "\n".join([lead, *truncate_list(quotes, _MAX_QUOTES, more)])
+    return "\n".join([lead, *truncate_list(quotes, _MAX_QUOTES, "…and {} more.")])
 
 
 def _approvals(view: NotesPreview) -> Iterator[Content]:

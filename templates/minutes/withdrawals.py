@@ -94,9 +94,8 @@ def correction(withdrawal: Withdrawal) -> Post:
         for decision in withdrawal.decisions
     ]
     lines += _action_lines(withdrawal.actions)
-    more = f"…and {len(lines) - _MAX_LINES} more."
-    shown = truncate_list(lines, _MAX_LINES, more)
-    return Post.of(text, pack_lines(shown, _SECTION_LENGTH) if lines else None)
+    shown = truncate_list(lines, _MAX_LINES, "…and {} more.")
+    return Post.of(text, pack_lines(shown, _SECTION_LENGTH))
 
 
 def _headline(withdrawal: Withdrawal) -> str:

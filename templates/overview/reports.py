@@ -115,21 +115,18 @@ def _title(row: ClusterYear) -> str:
 
 
 def _notes(report: YearReport) -> str:
-    notes = [
-        (
+    notes = []
+    if report.unrecorded:
+        notes.append(
             f"Attendance wasn't recorded for {count(report.unrecorded, 'meeting')}, "
             "which the attendance figures leave out."
         )
-        if report.unrecorded
-        else "",
-        (
+    if report.undated:
+        notes.append(
             "Not counted, because no decision date was recorded: "
             f"{count(report.undated, 'adopted recommendation')}."
         )
-        if report.undated
-        else "",
-    ]
-    return " ".join(filter(None, notes))
+    return " ".join(notes)
 
 
 def table(report: YearReport) -> bytes:

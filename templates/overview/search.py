@@ -82,9 +82,7 @@ def results(page: Results) -> Post:
     head = _heading(page, len(exact))
     show = partial(_hit, zone=page.zone)
     value = partial(_value, page.sig_id, page.text)
-    buttons = pagination.paging_buttons(
-        (BEFORE, AFTER), page.offset, page.total, value, names=("Previous", "Next")
-    )
+    buttons = pagination.paging_buttons((BEFORE, AFTER), page.offset, page.total, value)
     if page.kinds:
         everything = _value(page.sig_id, page.words, 0)
         buttons.append(button("Search everything", EVERYTHING, everything))

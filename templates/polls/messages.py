@@ -14,6 +14,7 @@ from slack_sdk.models.blocks import (
 
 from bot.domain.common.places.zones import place_of, zone_of
 from bot.domain.meetings import Meeting
+from bot.domain.meetings.models import MeetingFormat
 from bot.domain.polls import Poll, PollAnswer, PollState, PollView, Slot, SlotCount
 from bot.domain.polls.drafts import NEW_MEETING
 from bot.domain.polls.suggestions import outside_hours as find_outside_hours
@@ -48,11 +49,7 @@ CANCEL = "poll_cancel"
 DECIDE = "poll_decide"
 DECIDE_OTHER = "poll_decide_other"
 SET_MEETING = "poll_set_meeting"
-MODES: Mapping[str, str] = {
-    "online": "Online",
-    "in_person": "In person",
-    "hybrid": "Hybrid",
-}
+MODES: Mapping[str, str] = {mode.value: mode.word for mode in MeetingFormat}
 _TITLE = 600
 _NAMES = 500
 _NAME = 80

@@ -236,11 +236,9 @@ def _status(practice: Practice) -> str:
 def _channel_text(practice: Practice) -> str:
     """Describe a practice and its status for the channel, which guests can read."""
     where = mrkdwn(place_of(practice.content))
-    subject = (
-        f"{formatting.quoted_title(practice)} ({where})"
-        if where
-        else formatting.quoted_title(practice)
-    )
+    subject = formatting.quoted_title(practice)
+    if where:
+        subject += f" ({where})"
     if practice.status in REMOVED:
         return f"*{practice.ref}* has been {practice.status.word}."
     if practice.content.visibility is Visibility.SIG_ONLY:

@@ -127,13 +127,10 @@ def _texts(pieces: Sequence[DiffSegment]) -> list[RichTextElementParts.Text]:
             text = _elide(text, is_first=index == 0, is_last=index + 1 == len(pieces))
         if piece.change is DiffKind.REMOVED and not text.endswith((" ", "\n")):
             text += " "  # separate it from the added word
-        texts += [
-            RichTextElementParts.Text(text=part, style=_STYLES[piece.change])
-            for part in (
-                text[start : start + _PIECE_LIMIT]
-                for start in range(0, len(text), _PIECE_LIMIT)
-            )
-        ]
+        style = _STYLES[piece.change]
+        for start in range(0, len(text), _PIECE_LIMIT):
+            part = text[start : start + _PIECE_LIMIT]
+            texts.append(RichTextElementParts.Text(text=part, style=style))
     return texts
 
 

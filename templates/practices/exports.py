@@ -250,7 +250,7 @@ def _markdown_section(practice: Practice, themes: Mapping[str, str]) -> list[str
 
 def _value(content: PracticeContent, name: str, themes: Mapping[str, str]) -> str:
     if name == "country":
-        return country(content.country) if content.country else ""
+        return country(content.country)
     return formatting.value(content, name, themes)
 
 

@@ -164,22 +164,15 @@ def step_1(
 ) -> View:
     """Return the first step: what it is, where, since when."""
     first = _EDIT_NOTE.format(number=state.number) if state.number else _FIRST_NOTE
-    is_draft = context.is_saved and not state.number
+    actions = [button(_SAVE, SAVE_FOR_LATER), button("Upload the approach", UPLOAD)]
+    if context.is_saved and not state.number:
+        actions.append(button("Discard", DISCARD, confirm=_CONFIRM_DISCARD))
     blocks: list[Block] = [
         *_notices(state, context),
         note(first),
         *([] if context.is_saved else draft_picker(context.drafts)),
         *fields.inputs_for(STEP_1_FIELDS, for_editing(content), context),
-        *row(
-            button(_SAVE, SAVE_FOR_LATER),
-            button("Upload the approach", UPLOAD),
-            *(
-                [button("Discard", DISCARD, confirm=_CONFIRM_DISCARD)]
-                if is_draft
-                else []
-            ),
-            block_id="step_1_actions",
-        ),
+        *row(*actions, block_id="step_1_actions"),
     ]
     blocks = fields.with_remarks(blocks, context)
     return ExpandableModal(

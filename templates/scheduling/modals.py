@@ -198,8 +198,6 @@ def _details(values: FormValues) -> list[Block]:
     """Return the inputs for a meeting's time and location."""
     value_of = FormReader(values).raw
     (low, high) = planning.DURATION_RANGE
-    duration_label = "Duration (minutes)"
-    format_label = "Format"
     return [
         forms.text(
             "title",
@@ -215,7 +213,7 @@ def _details(values: FormValues) -> list[Block]:
         zone(value_of("zone"), hint=_ZONE),
         forms.number(
             "duration",
-            duration_label,
+            "Duration (minutes)",
             value_of("duration"),
             low=low,
             high=high,
@@ -223,7 +221,7 @@ def _details(values: FormValues) -> list[Block]:
         ),
         forms.menu(
             "mode",
-            format_label,
+            "Format",
             _labels(MeetingFormat),
             value_of("mode"),
             required=True,

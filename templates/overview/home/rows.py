@@ -22,7 +22,7 @@ from bot.domain.whitepaper import Section
 from templates.actions import formatting as action_formatting
 from templates.common import buttons
 from templates.common import words as wording
-from templates.common.messages import button, section
+from templates.common.messages import button, section, truncate_list
 from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, reader_time, sentence_case
 from templates.meetings import rsvps as rsvp_views
@@ -92,11 +92,9 @@ def chair_alerts(home: Home, alerts: ChairAlerts) -> Iterator[Block]:
 def _names(numbers: Sequence[int], kind: RecordKind, titles: Mapping[int, str]) -> str:
     lines = [
         f"*{label(kind, number)}* {truncate(mrkdwn(titles.get(number, '')), _TITLE)}"
-        for number in numbers[:_MAX_NAMES]
+        for number in numbers
     ]
-    if more := len(numbers) - len(lines):
-        lines.append(f"and {more} more")
-    return "\n".join(lines)
+    return "\n".join(truncate_list(lines, _MAX_NAMES))
 
 
 def open_surveys(home: Home) -> list[Block]:

@@ -290,25 +290,20 @@ def _describe(change: OutlineChange) -> Sequence[str]:
             return [f"The {kind} {renamed}{reach}"]
         case Aspect.THEME_LABEL, _, _:
             return [f"New theme “{change.after}”"]
-    sentences = {
-        (Aspect.REMOVED, True): f"The chapter {subject} is removed from the outline; "
-        "its former text stays in the history",
-        (Aspect.REMOVED, False): f"The chapter {subject} is put back into the outline",
-        (Aspect.PRACTICE_THEMES, True): f"{subject} moves to “{detail}”",
-        (
-            Aspect.PRACTICE_THEMES,
-            False,
-        ): f"{subject} moves to “{detail}” and has no theme",
-        (
-            Aspect.LEFT_OUT,
-            True,
-        ): f"{subject} is left out, but stays in the group's records",
-        (Aspect.LEFT_OUT, False): f"{subject} is put back into the paper",
-        (
-            Aspect.PICTURE,
-            True,
-        ): f"{subject} gets a new picture, described as “{detail}”",
-        (Aspect.PICTURE, False): f"{subject} loses its picture",
-    }
-    sentence = sentences.get((change.aspect, bool(change.after)))
+    if change.after:
+        sentences = {
+            Aspect.REMOVED: f"The chapter {subject} is removed from the outline; "
+            "its former text stays in the history",
+            Aspect.PRACTICE_THEMES: f"{subject} moves to “{detail}”",
+            Aspect.LEFT_OUT: f"{subject} is left out, but stays in the group's records",
+            Aspect.PICTURE: f"{subject} gets a new picture, described as “{detail}”",
+        }
+    else:
+        sentences = {
+            Aspect.REMOVED: f"The chapter {subject} is put back into the outline",
+            Aspect.PRACTICE_THEMES: f"{subject} moves to “{detail}” and has no theme",
+            Aspect.LEFT_OUT: f"{subject} is put back into the paper",
+            Aspect.PICTURE: f"{subject} loses its picture",
+        }
+    sentence = sentences.get(change.aspect)
     return [sentence] if sentence else change.details
