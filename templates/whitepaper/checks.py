@@ -37,149 +37,117 @@ _SENTENCE_LIMIT = 300
 _MAX_REFS = 10
 _MAX_EVIDENCE = 30
 _EDIT_PURPOSE = "/sig setup"
-# The message for each problem, and the label of the button that fixes it.
-_TEXTS: Mapping[PaperProblem, tuple[str, str]] = {
+# The message for each problem.
+_TEXTS: Mapping[PaperProblem, str] = {
     PaperProblem.CONTACT_DETAILS: (
-        "{name} contains contact details that would be published: {detail}",
-        "Edit",
+        "{name} contains contact details that would be published: {detail}"
     ),
     PaperProblem.WRAPPED_LINK: (
-        (
-            "{name} has a link from an email scanner, which may identify the email's "
-            "recipient. Please replace it with the original link: {detail}"
-        ),
-        "Edit",
+        "{name} has a link from an email scanner, which may identify the email's "
+        "recipient. Please replace it with the original link: {detail}"
     ),
     PaperProblem.WRONG_FIGURE: (
-        "{name} says “{detail}”, but I can't find that figure in {sources}.",
-        "Edit",
+        "{name} says “{detail}”, but I can't find that figure in {sources}."
     ),
     PaperProblem.WRONG_QUOTATION: (
-        "{name} quotes “{detail}”, but I can't find those words in {sources}.",
-        "Edit",
+        "{name} quotes “{detail}”, but I can't find those words in {sources}."
     ),
     PaperProblem.DEFAULT_TITLE: (
-        "The paper still has its default title. What should it be called?",
-        "Set title",
+        "The paper still has its default title. What should it be called?"
     ),
-    PaperProblem.TITLE_IS_LINK: ("{name}: the title is a link or a file name.", "Edit"),
-    PaperProblem.TITLE_CUT_OFF: ("{name}: the title looks cut off.", "Edit"),
+    PaperProblem.TITLE_IS_LINK: "{name}: the title is a link or a file name.",
+    PaperProblem.TITLE_CUT_OFF: "{name}: the title looks cut off.",
     PaperProblem.OTHER_LANGUAGE: (
-        "{name}: the {field} doesn't seem to be in the paper's language.",
-        "Edit",
+        "{name}: the {field} doesn't seem to be in the paper's language."
     ),
     PaperProblem.FOREIGN_SENTENCE: (
-        "{name}: this sentence doesn't seem to be in the paper's language: “{detail}”",
-        "Edit",
+        "{name}: this sentence doesn't seem to be in the paper's language: “{detail}”"
     ),
-    PaperProblem.UNFINISHED: (
-        "{name}: the text ends mid-sentence (“…{ending}”).",
-        "Edit",
-    ),
-    PaperProblem.NOTE_TO_SELF: ("{name} still says “{detail}”.", "Edit"),
+    PaperProblem.UNFINISHED: "{name}: the text ends mid-sentence (“…{ending}”).",
+    PaperProblem.NOTE_TO_SELF: "{name} still says “{detail}”.",
     PaperProblem.DELETED_NAME: (
-        (
-            "{name} has “[…]”, which may stand for a deleted name. Check the wording, "
-            "and that no image shows the person."
-        ),
-        "Edit",
+        "{name} has “[…]”, which may stand for a deleted name. Check the wording, "
+        "and that no image shows the person."
     ),
     PaperProblem.NOT_PRINTED: (
-        "{name} mentions {detail}, which readers won't find in this paper.",
-        "Edit",
+        "{name} mentions {detail}, which readers won't find in this paper."
     ),
     PaperProblem.FIXED_NUMBER: (
-        (
-            "{name} says “{detail}”, but numbers change when you publish. Refer to it "
-            "as in the draft (such as P-7 or R-2), and I'll update the number."
-        ),
-        "Edit",
+        "{name} says “{detail}”, but numbers change when you publish. Refer to it "
+        "as in the draft (such as P-7 or R-2), and I'll update the number."
     ),
-    PaperProblem.NO_SUPPORT: (
-        "{name}: no cluster has endorsed this wording.",
-        "Open",
-    ),
-    PaperProblem.NO_THEME: ("No theme has been set for {records}.", "Set themes"),
+    PaperProblem.NO_SUPPORT: "{name}: no cluster has endorsed this wording.",
+    PaperProblem.NO_THEME: "No theme has been set for {records}.",
     PaperProblem.NO_DIFFICULTY_KIND: (
-        "No kind of difficulty has been set for {records}.",
-        "Set kinds",
+        "No kind of difficulty has been set for {records}."
     ),
     PaperProblem.UNANSWERED_OBSTACLE: (
-        "{records} report difficulties with {detail}. Should a recommendation follow?",
-        "Propose a recommendation",
+        "{records} report difficulties with {detail}. Should a recommendation follow?"
     ),
     PaperProblem.OUTDATED_OBSTACLE: (
-        "{name} is out of date: difficulties with {detail} are reported by {records}.",
-        "Edit",
+        "{name} is out of date: difficulties with {detail} are reported by {records}."
     ),
-    PaperProblem.WRONG_COUNT: ("{name} says {detail}.", "Edit"),
+    PaperProblem.WRONG_COUNT: "{name} says {detail}.",
     PaperProblem.OUTDATED_LINE: (
-        "{name} says “{sentence}”, but {sources} has since been reworded: “{original}”",
-        "Edit",
+        "{name} says “{sentence}”, but {sources} has since been reworded: “{original}”"
     ),
     PaperProblem.OUTDATED_TITLE: (
-        "{name}: the title doesn't seem to match the text: “{original}”",
-        "Edit",
+        "{name}: the title doesn't seem to match the text: “{original}”"
     ),
     PaperProblem.DROPPED_RECORD: (
-        "{name} says “{sentence}”, but {sources} is no longer in the paper.",
-        "Edit",
+        "{name} says “{sentence}”, but {sources} is no longer in the paper."
     ),
     PaperProblem.REPLACED_NEWS: (
-        (
-            "{name}: the edited “What is new” isn't printed, because it names a record "
-            "that is no longer in the paper. Its wording is in the section's history."
-        ),
-        "Edit",
+        "{name}: the edited “What is new” isn't printed, because it names a record "
+        "that is no longer in the paper. Its wording is in the section's history."
     ),
     PaperProblem.OUTDATED_NEWS: (
-        "{name}: “What is new” may be out of date. This edition now {sentence}.",
-        "Edit",
+        "{name}: “What is new” may be out of date. This edition now {sentence}."
     ),
     PaperProblem.NOT_FIRST_EDITION: (
-        "{name} says “{sentence}”, but an edition has already been published.",
-        "Edit",
+        "{name} says “{sentence}”, but an edition has already been published."
     ),
     PaperProblem.WRONG_COUNTRIES: (
-        "{name} lists {sentence}, but the practices are from {original}.",
-        "Edit",
+        "{name} lists {sentence}, but the practices are from {original}."
     ),
     PaperProblem.OUTDATED_PLAN: (
-        "{name} has a plan for a year that has passed: “{sentence}”",
-        "Edit",
+        "{name} has a plan for a year that has passed: “{sentence}”"
     ),
-    PaperProblem.NO_EVIDENCE: (
-        "{name} has no supporting practices in the paper.",
-        "Add evidence",
-    ),
+    PaperProblem.NO_EVIDENCE: "{name} has no supporting practices in the paper.",
     PaperProblem.NO_SUMMARY: (
-        (
-            "No one has written the summary yet, so I've drafted one from the "
-            "practices and recommendations. Use it as a starting point and add why "
-            "the subject matters now."
-        ),
-        "Write summary",
+        "No one has written the summary yet, so I've drafted one from the "
+        "practices and recommendations. Use it as a starting point and add why "
+        "the subject matters now."
     ),
-    PaperProblem.NO_RECOMMENDATION: (
-        "The paper has no recommendations yet.",
-        "Add one",
-    ),
-    PaperProblem.NO_CONTACT: ("The paper has no contact address.", "Add contact"),
-    PaperProblem.NO_REASON: ("{name} has no rationale.", "Add rationale"),
-    PaperProblem.TOO_LONG: ("{name} runs to more than two pages.", "Shorten"),
+    PaperProblem.NO_RECOMMENDATION: "The paper has no recommendations yet.",
+    PaperProblem.NO_CONTACT: "The paper has no contact address.",
+    PaperProblem.NO_REASON: "{name} has no rationale.",
+    PaperProblem.TOO_LONG: "{name} runs to more than two pages.",
     PaperProblem.SPECIAL_CHARACTERS: (
-        "{name} has characters that the PDF's fonts lack, so I replace them: {detail}",
-        "Edit",
+        "{name} has characters that the PDF's fonts lack, so I replace them: {detail}"
     ),
-    PaperProblem.UNWRITTEN: ("{name} is empty, so readers won't see it.", "Write"),
+    PaperProblem.UNWRITTEN: "{name} is empty, so readers won't see it.",
     PaperProblem.INTERNAL_SECTIONS: (
-        (
-            "Your outline includes internal sections, such as the methodology or the "
-            "meeting log. The standard outline leaves them out and keeps all your "
-            "text."
-        ),
-        "View outline",
+        "Your outline includes internal sections, such as the methodology or the "
+        "meeting log. The standard outline leaves them out and keeps all your "
+        "text."
     ),
+}
+# The label of the button that fixes a problem, unless it is "Edit".
+_BUTTON_LABELS = {
+    PaperProblem.DEFAULT_TITLE: "Set title",
+    PaperProblem.NO_SUPPORT: "Open",
+    PaperProblem.NO_THEME: "Set themes",
+    PaperProblem.NO_DIFFICULTY_KIND: "Set kinds",
+    PaperProblem.UNANSWERED_OBSTACLE: "Propose a recommendation",
+    PaperProblem.NO_EVIDENCE: "Add evidence",
+    PaperProblem.NO_SUMMARY: "Write summary",
+    PaperProblem.NO_RECOMMENDATION: "Add one",
+    PaperProblem.NO_CONTACT: "Add contact",
+    PaperProblem.NO_REASON: "Add rationale",
+    PaperProblem.TOO_LONG: "Shorten",
+    PaperProblem.UNWRITTEN: "Write",
+    PaperProblem.INTERNAL_SECTIONS: "View outline",
 }
 _DIFFERENT_FIGURE = "{name} says “{detail}”, but {sources} says: “{original}”"
 _FIELDS = {name: f"text under “{label}”" for name, label in LABELS.items()} | {
@@ -304,7 +272,8 @@ def _blockers(readiness: Readiness) -> Iterator[_Item]:
 
 
 def _finding(finding: EditorFinding) -> _Item:
-    template, label = _TEXTS[finding.problem]
+    template = _TEXTS[finding.problem]
+    label = _BUTTON_LABELS.get(finding.problem, "Edit")
     if finding.original and finding.problem is PaperProblem.WRONG_FIGURE:
         template = _DIFFERENT_FIGURE
     title, ref = _title_and_ref(finding)
