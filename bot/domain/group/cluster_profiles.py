@@ -141,6 +141,7 @@ _MIN_STAFF = 0.5
 _MIN_MEMBERS = 15
 _MIN_MEMBER_TYPES = 2
 _STALE_YEARS = 2
+_PLATFORM = "The European Cluster Collaboration Platform"
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -197,56 +198,36 @@ def profile_tips(cluster: Cluster, today: date) -> tuple[str, ...]:
     ]
     total = cluster.members_total
     staff = cluster.staff_fte
-    checks = (
-        (
-            staff is not None and staff < _MIN_STAFF,
-            (
-                "The European Cluster Collaboration Platform expects at least 0.5 "
-                "full-time staff."
-            ),
-        ),
-        (
-            total is not None and total < _MIN_MEMBERS,
-            (
-                "The European Cluster Collaboration Platform expects at least "
-                f"{_MIN_MEMBERS} committed members."
-            ),
-        ),
-        (
-            len(counts) >= _MIN_MEMBER_TYPES
-            and sum(count > 0 for count in counts) < _MIN_MEMBER_TYPES,
-            (
-                "The European Cluster Collaboration Platform expects at least two "
-                "types of member, such as companies and research organisations."
-            ),
-        ),
-        (
-            cluster.members_public == 0,
-            (
-                "The European Cluster Collaboration Platform expects a link to a "
-                "public body, such as a region or a ministry."
-            ),
-        ),
-        (
-            not cluster.website,
-            (
-                "The European Cluster Collaboration Platform expects a website in "
-                "English. None has been entered yet."
-            ),
-        ),
-        (
-            total is not None and sum(counts) > total,
-            "The member counts by type add up to more than the total. Is that right?",
-        ),
-        (
-            _is_stale(cluster.members_as_of, today),
-            (
-                f"The member counts date from {cluster.members_as_of}. Are they still "
-                "correct?"
-            ),
-        ),
-    )
-    return tuple(sentence for applies, sentence in checks if applies)
+    tips = []
+    if staff is not None and staff < _MIN_STAFF:
+        tips.append(f"{_PLATFORM} expects at least 0.5 full-time staff.")
+    if total is not None and total < _MIN_MEMBERS:
+        tips.append(f"{_PLATFORM} expects at least {_MIN_MEMBERS} committed members.")
+    types = sum(count > 0 for count in counts)
+    if len(counts) >= _MIN_MEMBER_TYPES and types < _MIN_MEMBER_TYPES:
+        tips.append(
+            f"{_PLATFORM} expects at least two types of member, such as companies and "
+            "research organisations."
+        )
+    if cluster.members_public == 0:
+        tips.append(
+            f"{_PLATFORM} expects a link to a public body, such as a region or a "
+            "ministry."
+        )
+    if not cluster.website:
+        tips.append(
+            f"{_PLATFORM} expects a website in English. None has been entered yet."
+        )
+    if total is not None and sum(counts) > total:
+        tips.append(
+            "The member counts by type add up to more than the total. Is that right?"
+        )
+    if _is_stale(cluster.members_as_of, today):
+        tips.append(
+            f"The member counts date from {cluster.members_as_of}. Are they still "
+            "correct?"
+        )
+    return tuple(tips)
 
 
 def size_note(count: int, minimum: int, maximum: int) -> str | None:

@@ -303,9 +303,8 @@ def _counted_items(
             yield "attended", [cluster]
     contributors = {}
     for shared in records.practices:
-        contributor = contributors[shared.practice.number] = _contributor(
-            shared.practice
-        )
+        contributor = _contributor(shared.practice)
+        contributors[shared.practice.number] = contributor
         years = _years(shared, ZoneInfo(records.zone))
         yield from ((name, [contributor]) for name in years if years[name] == year)
     for action in records.actions:
