@@ -47,11 +47,9 @@ def _form(request: Request, state: RecordModalState, card: ClusterCard | None) -
 def _submit_basics(request: Request) -> View:
     result = save(request, edit=clusters.edit_basics, add=clusters.add)
     state = request.modal_state.of(result.stored)
-    return (
-        cluster_views.basics(state, result)
-        if result.unsaved
-        else _profile(request, state, result)
-    )
+    if result.unsaved:
+        return cluster_views.basics(state, result)
+    return _profile(request, state, result)
 
 
 def _expanded_profile(request: Request) -> View:
@@ -64,12 +62,10 @@ def _expanded_profile(request: Request) -> View:
 def _go_back(request: Request) -> None:
     result = save(request, edit=clusters.edit_profile, add=clusters.edit_profile)
     state = request.modal_state.of(result.stored)
-    view = (
-        _profile(request, state, result)
-        if result.unsaved
-        else cluster_views.basics(state, result)
-    )
-    request.update_modal(view)
+    if result.unsaved:
+        request.update_modal(_profile(request, state, result))
+    else:
+        request.update_modal(cluster_views.basics(state, result))
 
 
 def _profile(

@@ -82,12 +82,14 @@ def members_command(request: Request, rest: str) -> None:
     match word:
         case "show" | "remove" if user is None:
             request.reply(paragraph(member_views.MENTION_REQUIRED))
-        case "show" | "remove":
-            request.reply(
-                _show_or_confirm_removal(
-                    request, word, request.read(members.id_of, user_id=str(user))
-                )
-            )
+        case "show":
+            person_id = request.read(members.id_of, user_id=str(user))
+            card = request.read(members.member_card, person_id=person_id)
+            request.reply(member_views.card(card))
+        case "remove":
+            person_id = request.read(members.id_of, user_id=str(user))
+            entry = request.read(members.get_removable, person_id=person_id)
+            request.reply(member_views.confirm_removal(entry))
         case "leave":
             leave_command(request)
         case "change":
@@ -102,15 +104,6 @@ def members_command(request: Request, rest: str) -> None:
             request.reply(
                 _list(request, "" if word == "list" else rest[:_MAX_FILTER_LENGTH])
             )
-
-
-def _show_or_confirm_removal(request: Request, word: str, person_id: int) -> Post:
-    """Show a member's card, or ask for confirmation before removing them."""
-    if word == "show":
-        return member_views.card(request.read(members.member_card, person_id=person_id))
-    return member_views.confirm_removal(
-        request.read(members.get_removable, person_id=person_id)
-    )
 
 
 def _list(request: Request, only: str, offset: int = 0) -> Post:

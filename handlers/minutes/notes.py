@@ -136,11 +136,9 @@ def _read(
         read_thread(request, held, names)
         return read()
     draft = read()
-    return (
-        read()
-        if draft.meeting and read_thread(request, draft.meeting, names)
-        else draft
-    )
+    if draft.meeting and read_thread(request, draft.meeting, names):
+        return read()
+    return draft
 
 
 def read_thread(request: Request, number: int, names: SlackNames | None = None) -> int:
@@ -158,11 +156,9 @@ def read_thread(request: Request, number: int, names: SlackNames | None = None) 
     if names is None and any(MENTION.search(r.text) for r in replies):
         names = slack_names(request)
     decoded = [replace(r, text=plain_text(r.text, names or {})) for r in replies]
-    return (
-        request.save(threads.save_replies, number=number, replies=decoded)
-        if replies
-        else 0
-    )
+    if not replies:
+        return 0
+    return request.save(threads.save_replies, number=number, replies=decoded)
 
 
 def _replies(request: Request, thread: MeetingThread) -> Iterator[ThreadReply]:

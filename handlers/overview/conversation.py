@@ -241,11 +241,9 @@ def _context(request: Request, text: str) -> Context:
     polls = _read_if_allowed(request, poll_commands.list_polls) or ()
     due_dates = {}
     for ref in slots.REFERENCE.findall(with_references(text))[:1]:
-        details = (
-            _read_if_allowed(request, action_queries.show, reference=ref)
-            if ref[0] == "A"
-            else None
-        )
+        if ref[0] != "A":
+            continue
+        details = _read_if_allowed(request, action_queries.show, reference=ref)
         if details and details.view.action.due_on:
             due_dates[ref] = details.view.action.due_on
     return Context(

@@ -53,11 +53,9 @@ def detail_card(details: ActionDetails) -> Post:
     if view.copies:
         return _copies_card(details)
     action = details.view.action
-    first = (
-        [action_formatting.DONE, action_formatting.SNOOZE]
-        if details.may_update and action.is_open
-        else []
-    )
+    first = []
+    if details.may_update and action.is_open:
+        first = [action_formatting.DONE, action_formatting.SNOOZE]
     first += [action_formatting.TAKE] if action.needs_owner else []
     return Post.of(
         "\n".join(filter(None, _facts(view, details.today))),

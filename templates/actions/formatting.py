@@ -180,11 +180,9 @@ def row(view: ActionView, *action_ids: str) -> list[Block]:
 
 def buttons(view: ActionView) -> list[Block]:
     """Return the standard buttons shown with an action item everywhere."""
-    return (
-        row(view, DONE, SNOOZE, SHOW)
-        if view.action.is_open and not view.copies
-        else row(view, SHOW)
-    )
+    if view.action.is_open and not view.copies:
+        return row(view, DONE, SNOOZE, SHOW)
+    return row(view, SHOW)
 
 
 def overdue_buttons(view: ActionView) -> list[ButtonElement]:

@@ -75,9 +75,8 @@ def change(
     state: MemberModalState, *, entry: MemberEntry | None, clusters: Sequence[Cluster]
 ) -> View:
     """Return the role and cluster modal; ``entry`` is the current membership."""
-    membership, cluster = (
-        (entry.member.membership, entry.cluster) if entry else (None, None)
-    )
+    membership = entry.member.membership if entry else None
+    cluster = entry.cluster if entry else None
     status = (
         f"currently has the role {group_labels.ROLES[membership.role]}"
         if membership

@@ -400,17 +400,14 @@ def card(member_card: MemberCard) -> Post:
     if entry.cluster is not None:
         lines.append(f"Cluster: {mrkdwn(entry.cluster.name)}")
     lines.append(f"Joined on {long_date(entry.member.joined_at.date())}")
-    if membership.role is Role.EXTERNAL:
+    is_guest = membership.role is Role.EXTERNAL
+    if is_guest:
         lines += _terms(entry, _kind(entry))
     text = "\n".join(lines)
     buttons = []
-    if (
-        member_card.may_manage
-        and person.user_id
-        and membership.role is not Role.EXTERNAL
-    ):
+    if member_card.may_manage and person.user_id and not is_guest:
         buttons.append(button("Edit", CHANGE_ONE, person.user_id))
-    if member_card.may_invite and person.user_id and membership.role is Role.EXTERNAL:
+    if member_card.may_invite and person.user_id and is_guest:
         buttons.append(button("Edit", INVITATION, person.id))
     if member_card.may_manage:
         buttons.append(_remove_button(entry))
@@ -430,17 +427,12 @@ def changed(entry: MemberEntry) -> Post:
 
 def invitation_sent(entry: MemberEntry) -> Post:
     """Confirm an invitation to its sender."""
-    text = "\n".join(
-        [
-            f"{member_name(entry.member)} has been invited. I'll let them know.",
-            *_terms(entry),
-        ]
-    )
-    text += (
-        "\nIf their access lasts more than a week, I'll ask a week before it ends "
+    head = f"{member_name(entry.member)} has been invited. I'll let them know."
+    reminder = (
+        "If their access lasts more than a week, I'll ask a week before it ends "
         "whether to extend it."
     )
-    return paragraph(text)
+    return paragraph("\n".join([head, *_terms(entry), reminder]))
 
 
 def confirm_removal(entry: MemberEntry) -> Post:

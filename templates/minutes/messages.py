@@ -280,11 +280,9 @@ def feedback_received(feedback: SavedFeedback) -> Post:
         return paragraph(
             "Thank you. I've passed your correction on to the minute-taker."
         )
-    return paragraph(
-        "Thank you."
-        if feedback.is_new
-        else "You've already confirmed these minutes. Thank you!"
-    )
+    if feedback.is_new:
+        return paragraph("Thank you.")
+    return paragraph("You've already confirmed these minutes. Thank you!")
 
 
 def restored(record: MinutesSource) -> Post:

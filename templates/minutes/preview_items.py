@@ -193,11 +193,9 @@ def _value(view: NotesPreview, values: ItemValues, name: str) -> str:
 
 
 def _owner(view: NotesPreview, item: NotesItem) -> str:
-    parts = (
-        [truncate(names(view, item.outcome.owners), _MAX_OWNERS)]
-        if item.outcome.owners
-        else []
-    )
+    parts = []
+    if item.outcome.owners:
+        parts = [truncate(names(view, item.outcome.owners), _MAX_OWNERS)]
     if ALL_CLUSTERS in item.outcome.owners:
         parts = [f"All {count(len(view.clusters), 'cluster')}"]
         if item.is_copy and not item.is_shared:

@@ -84,15 +84,12 @@ def correction(withdrawal: Withdrawal) -> Post:
         text += f"\nReason: {mrkdwn(withdrawal.reason)}"
     if withdrawal.approvals:
         text += f"\n{_UNAPPROVED}: {_refs(withdrawal.approvals)}."
-    lines = [
-        f"• *{decision.ref}* {truncate(mrkdwn(decision.text), _MAX_TITLE)}: "
-        + (
-            "withdrawn"
-            if decision.status is DecisionStatus.REJECTED
-            else "in force with this wording"
-        )
-        for decision in withdrawal.decisions
-    ]
+    lines = []
+    for decision in withdrawal.decisions:
+        is_withdrawn = decision.status is DecisionStatus.REJECTED
+        state = "withdrawn" if is_withdrawn else "in force with this wording"
+        wording = truncate(mrkdwn(decision.text), _MAX_TITLE)
+        lines.append(f"• *{decision.ref}* {wording}: {state}")
     lines += _action_lines(withdrawal.actions)
     shown = truncate_list(lines, _MAX_LINES, "…and {} more.")
     return Post.of(text, pack_lines(shown, _SECTION_LENGTH))

@@ -124,16 +124,13 @@ def settings(
         "renew": "Replace my links with new ones",
         "data": "Send me a link to my data",
     }
-    more = (
-        {}
-        if has_agreed
-        else {SEND: "Send me the weekly digest and the published paper too"}
-    )
+    if not has_agreed:
+        buttons[SEND] = "Send me the weekly digest and the published paper too"
     lines = []
     if not is_in_slack:
         buttons[NOTHING] = "Unsubscribe and leave the group"
         lines.append(_LEAVING)
-    return WebPage("Your emails and data", lines, buttons | more, below=notice)
+    return WebPage("Your emails and data", lines, buttons, below=notice)
 
 
 def data(choices: PrivacyChoices, stored: Sequence[str]) -> WebPage:

@@ -226,19 +226,17 @@ def _details(draft: PollDraft) -> list[Block]:
     """Return the inputs for everything except the times."""
     value_of = FormReader(draft.values).raw
     lengths = {str(n): duration(n) for n in DURATIONS}
+    title_label = "Meeting title"
+    format_label = "Format"
     link = "If you already have one. It must start with https://"
     zone_hint = "All times in this form are in this time zone."
     return [
         forms.text(
-            "title",
-            "Meeting title",
-            value_of("title"),
-            limit=TITLE_LIMIT,
-            required=True,
+            "title", title_label, value_of("title"), limit=TITLE_LIMIT, required=True
         ),
         forms.menu("minutes", "Duration", lengths, value_of("minutes"), required=True),
         forms.menu(
-            "mode", "Format", poll_messages.MODES, value_of("mode"), required=True
+            "mode", format_label, poll_messages.MODES, value_of("mode"), required=True
         ),
         forms.text(
             "join_url",

@@ -245,11 +245,8 @@ def inputs_for(
             case "themes":
                 blocks += _themes(content, context)
             case "language":
-                blocks += [
-                    forms.language(
-                        name, "Language of the original title", content.language
-                    )
-                ]
+                label = "Language of the original title"
+                blocks += [forms.language(name, label, content.language)]
             case "nuts":
                 blocks += [_region(content)]
             case "target_groups":

@@ -370,16 +370,12 @@ def _reply_lines(view: RecommendationView) -> Iterator[str]:
     tally = view.tally
     yield _deadline_line(view)
     for stance in Stance:
-        clusters = [
-            mrkdwn(view.names.get(reply.cluster, reply.cluster))
-            + (
-                f" ({mrkdwn(truncate(reply.reason, MAX_LINE * 2))})"
-                if reply.reason
-                else ""
-            )
-            for reply in tally.replies
-            if reply.stance is stance
-        ]
+        clusters = []
+        for reply in tally.replies:
+            if reply.stance is stance:
+                name = mrkdwn(view.names.get(reply.cluster, reply.cluster))
+                reason = mrkdwn(truncate(reply.reason, MAX_LINE * 2))
+                clusters.append(f"{name} ({reason})" if reply.reason else name)
         if clusters:
             yield f"*{stance.word}:* {', '.join(clusters)}"
     if tally.silent:
@@ -413,18 +409,16 @@ def _reply_buttons(record: RecommendationRecord) -> list[Block]:
 
 def _action_buttons(view: RecommendationView) -> Iterator[ButtonElement]:
     record = view.record
-    value = _value(view.record)
+    value = _value(record)
+    seen = _value(record, w=fingerprint(record))
     if view.may_edit:
         yield button("Edit", EDIT, value)
     if view.may_object_late:
-        objection = _value(record, w=fingerprint(record))
-        yield button("Object…", STANCE_ACTIONS[Stance.OBJECT], objection)
+        yield button("Object…", STANCE_ACTIONS[Stance.OBJECT], seen)
     if not view.may_decide:
         return
     if _is_unconsulted(record):
-        yield button(
-            "It was editorial", EDITORIAL, _value(record, w=fingerprint(record))
-        )
+        yield button("It was editorial", EDITORIAL, seen)
     if record.has_open_round:
         yield button("Close consultation", END, value, confirm=_CONFIRM_CLOSE)
     elif record.is_open:

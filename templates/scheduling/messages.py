@@ -222,11 +222,9 @@ def reminder(meeting_reminder: MeetingReminder, outline: str = "") -> Post:
     """
     meeting = meeting_reminder.meeting
     name = _name(meeting_reminder.meeting)
-    going = (
-        [rsvp_views.attendance_line(meeting_reminder.forecast)]
-        if meeting_reminder.forecast.seats
-        else []
-    )
+    going = []
+    if meeting_reminder.forecast.seats:
+        going.append(rsvp_views.attendance_line(meeting_reminder.forecast))
     blocks: list[Content] = [rsvp_views.buttons(meeting)]
     details = []
     accessory = None

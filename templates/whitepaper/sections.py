@@ -164,13 +164,11 @@ def _text(body: str, head: str) -> list[Block]:
     parts = [
         body[at : at + _ELEMENT_LIMIT] for at in range(0, len(body), _ELEMENT_LIMIT)
     ]
-    more = (
-        [forms.note("The rest of the text isn't shown.")]
-        if len(parts) > _MAX_VERBATIM_BLOCKS
-        else []
-    )
-    blocks = (_rich([_part(part)]) for part in parts[:_MAX_VERBATIM_BLOCKS])
-    return [forms.note(head), *blocks, *more]
+    blocks: list[Block] = [forms.note(head)]
+    blocks += (_rich([_part(part)]) for part in parts[:_MAX_VERBATIM_BLOCKS])
+    if len(parts) > _MAX_VERBATIM_BLOCKS:
+        blocks.append(forms.note("The rest of the text isn't shown."))
+    return blocks
 
 
 def _part(
@@ -243,18 +241,15 @@ def history(section_history: SectionHistory, *, offset: int = 0) -> Post:
 def _body(history: SectionHistory) -> Content:
     body = history.stored.body
     if not history.stored.section.is_protected:
-        return [
-            forms.note(
-                "This section is filled in automatically from the group's records."
-            )
-        ]
+        return forms.note(
+            "This section is filled in automatically from the group's records."
+        )
     if not body.strip():
-        return [forms.note("This section hasn't been written yet.")]
+        return forms.note("This section hasn't been written yet.")
     pieces = split_for_sections(body)
     more = forms.note("Select *Download* for the full text.")
-    return map(mrkdwn, pieces[:_MAX_BODY_BLOCKS]), more if len(
-        pieces
-    ) > _MAX_BODY_BLOCKS else None
+    is_cut = len(pieces) > _MAX_BODY_BLOCKS
+    return map(mrkdwn, pieces[:_MAX_BODY_BLOCKS]), more if is_cut else None
 
 
 def _action_buttons(history: SectionHistory) -> Iterator[ButtonElement]:

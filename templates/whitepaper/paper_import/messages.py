@@ -180,10 +180,8 @@ def _version_question(
             "A new version was made by editing that file, and can reverse its edits. "
             "With a separate file, the edits in both are kept. A preview comes next."
         ),
-        row(
-            target_button("It's a new version", COMPARE, linked),
-            target_button("It's a separate file", SEPARATE, target),
-        ),
+        target_button("It's a new version", COMPARE, linked),
+        target_button("It's a separate file", SEPARATE, target),
     )
 
 
@@ -215,16 +213,12 @@ def _kind_question(target: ImportTarget, record: RecordEdit) -> Iterator[Content
         f"Is the change to {record.anchor.upper()} editorial or a change of substance? "
         f"_{KIND_DESCRIPTIONS[str(chosen)]}_"
     )
-    yield row(
-        *(
-            target_button(
-                f"✓ {kind.word}" if kind is chosen else kind.word,
-                action_id,
-                target._replace(answers={**target.answers, record.anchor: kind}),
-            )
-            for kind, action_id in KIND_ACTIONS.items()
-        )
-    )
+    choices = []
+    for kind, action_id in KIND_ACTIONS.items():
+        label = f"✓ {kind.word}" if kind is chosen else kind.word
+        answered = target._replace(answers={**target.answers, record.anchor: kind})
+        choices.append(target_button(label, action_id, answered))
+    yield row(*choices)
 
 
 def _paging(target: ImportTarget, total: int) -> Iterator[Content]:

@@ -31,6 +31,11 @@ from templates.whitepaper.paper_import.items import OUTCOME_LABELS, PreviewItem
 from templates.whitepaper.paper_import.losses import LOSS_LABELS
 
 _EXCERPT_LIMIT = 120
+_IRREGULAR_PLURALS = {
+    "change to the outline": "changes to the outline",
+    "change for the chair to approve": "changes for the chair to approve",
+    "edit not imported": "edits not imported",
+}
 
 
 def plain_text(name: str, plan: PaperImportPlan) -> str:
@@ -148,33 +153,25 @@ def change_counts(plan: PaperImportPlan) -> str:
     saved = sum(edit.is_saved for edit in plan.bodies)
     changes = [change for change in plan.changes if not change.is_kept]
     held = sum(change.is_held for change in changes)
-    counts = (
-        (
-            len(changes) - pictures - held,
-            "change to the outline",
-            "changes to the outline",
-        ),
-        (held, "change for the chair to approve", "changes for the chair to approve"),
-        (new, "new section", "new sections"),
-        (saved - new, "changed section", "changed sections"),
-        (_count_of(plan, PRACTICE), "changed practice", "changed practices"),
-        (
-            _count_of(plan, RECOMMENDATION),
-            "changed recommendation",
-            "changed recommendations",
-        ),
-        (_count_of(plan, PURPOSE), "change to the group's purpose", ""),
-        (pictures, "changed picture", "changed pictures"),
-        (len(plan.conflicts), "conflict", "conflicts"),
-        (bool(plan.title or plan.subtitle), "new title", ""),
-        (bool(plan.unplaced), "piece of unplaced text", ""),
-        (len(plan.unmapped), "edit not imported", "edits not imported"),
-        (threads, "comment", "comments"),
-        (suggested, "suggestion", "suggestions"),
-    )
+    counts = {
+        "change to the outline": len(changes) - pictures - held,
+        "change for the chair to approve": held,
+        "new section": new,
+        "changed section": saved - new,
+        "changed practice": _count_of(plan, PRACTICE),
+        "changed recommendation": _count_of(plan, RECOMMENDATION),
+        "change to the group's purpose": _count_of(plan, PURPOSE),
+        "changed picture": pictures,
+        "conflict": len(plan.conflicts),
+        "new title": 1 if plan.title or plan.subtitle else 0,
+        "piece of unplaced text": 1 if plan.unplaced else 0,
+        "edit not imported": len(plan.unmapped),
+        "comment": threads,
+        "suggestion": suggested,
+    }
     parts = [
-        count(int(number), singular, plural)
-        for number, singular, plural in counts
+        count(number, noun, _IRREGULAR_PLURALS.get(noun))
+        for noun, number in counts.items()
         if number
     ]
     return ", ".join(["no changes", *parts] if plan.changes_nothing else parts)
