@@ -1,5 +1,7 @@
 """Action items and their reminders."""
 
+from typing import Any
+
 from bot.domain.common.outbox import MessageKind
 from bot.features.base import Feature, renderer
 from bot.features.command import Command
@@ -14,6 +16,14 @@ from handlers import actions as actions_handlers
 from templates.actions import confirmations as action_confirmations
 from templates.actions import create_modal
 from templates.actions import reminders as action_reminders
+
+
+def _operation(words: str, example: str = "A-13", **details: Any) -> Command:
+    """Declare a command that changes an existing action item."""
+    handler = actions_handlers.operation_command(words.removeprefix("/action "))
+    check = actions_handlers.check_action
+    return Command(words, example, handler=handler, check=check, **details)
+
 
 _COMMANDS = (
     Command(
@@ -67,10 +77,8 @@ _COMMANDS = (
         button="View action",
         intents=(IntentSpec(Effect.READS, "Show {A}", arguments="{A}"),),
     ),
-    Command(
+    _operation(
         "/action done",
-        "A-13",
-        handler=actions_handlers.operation_command("done"),
         use_case=action_commands.complete,
         help="mark it as done; you can add a link or a comment as evidence",
         intents=(
@@ -86,43 +94,31 @@ _COMMANDS = (
                 name="/action done …",
             ),
         ),
-        check=actions_handlers.check_action,
     ),
-    Command(
+    _operation(
         "/action start",
-        "A-13",
-        handler=actions_handlers.operation_command("start"),
         use_case=action_commands.start,
         help="mark it as in progress",
         intents=(
             IntentSpec(Effect.CHANGES, "Mark {A} as in progress", arguments="{A}"),
         ),
-        check=actions_handlers.check_action,
     ),
-    Command(
+    _operation(
         "/action reopen",
-        "A-13",
-        handler=actions_handlers.operation_command("reopen"),
         use_case=action_commands.reopen,
         help="reopen a completed or cancelled action",
         intents=(IntentSpec(Effect.CHANGES, "Reopen {A}", arguments="{A}"),),
-        check=actions_handlers.check_action,
     ),
-    Command(
+    _operation(
         "/action take",
-        "A-13",
-        handler=actions_handlers.operation_command("take"),
         use_case=action_commands.assign_to_self,
         help="assign an action without an owner to yourself",
         intents=(
             IntentSpec(Effect.CHANGES, "Assign {A} to yourself", arguments="{A}"),
         ),
-        check=actions_handlers.check_action,
     ),
-    Command(
+    _operation(
         "/action assign",
-        "A-13",
-        handler=actions_handlers.operation_command("assign"),
         use_case=action_commands.assign,
         help="assign it to an @person or a cluster",
         intents=(
@@ -130,12 +126,10 @@ _COMMANDS = (
                 Effect.CHANGES, "Assign {A}[ to {text}]", arguments="{A}[ {text}]"
             ),
         ),
-        check=actions_handlers.check_action,
     ),
-    Command(
+    _operation(
         "/action due",
         "A-13 next Friday",
-        handler=actions_handlers.operation_command("due"),
         use_case=action_commands.set_due_date,
         help="change the due date; `none` removes it",
         intents=(
@@ -145,12 +139,10 @@ _COMMANDS = (
                 arguments="{A}[ {when}]",
             ),
         ),
-        check=actions_handlers.check_action,
     ),
-    Command(
+    _operation(
         "/action snooze",
         "A-13 in a week",
-        handler=actions_handlers.operation_command("snooze"),
         use_case=action_commands.snooze,
         help="pause its reminders until that day",
         intents=(
@@ -158,12 +150,9 @@ _COMMANDS = (
                 Effect.CHANGES, "Snooze {A}[ until {when}]", arguments="{A}[ {when}]"
             ),
         ),
-        check=actions_handlers.check_action,
     ),
-    Command(
+    _operation(
         "/action block",
-        "A-13",
-        handler=actions_handlers.operation_command("block"),
         use_case=action_commands.block,
         help=("mark it as blocked and say why; I'll notify the chair and secretariat"),
         intents=(
@@ -173,21 +162,15 @@ _COMMANDS = (
                 arguments="{A}[ {text}]",
             ),
         ),
-        check=actions_handlers.check_action,
     ),
-    Command(
+    _operation(
         "/action unblock",
-        "A-13",
-        handler=actions_handlers.operation_command("unblock"),
         use_case=action_commands.unblock,
         help="mark it as no longer blocked",
         intents=(IntentSpec(Effect.CHANGES, "Unblock {A}", arguments="{A}"),),
-        check=actions_handlers.check_action,
     ),
-    Command(
+    _operation(
         "/action cancel",
-        "A-13",
-        handler=actions_handlers.operation_command("cancel"),
         use_case=action_commands.cancel,
         help="cancel it and give a reason",
         intents=(
@@ -195,12 +178,10 @@ _COMMANDS = (
                 Effect.DESTROYS, "Cancel {A}[ (“{text}”)]", arguments="{A}[ {text}]"
             ),
         ),
-        check=actions_handlers.check_action,
     ),
-    Command(
+    _operation(
         "/action link",
         "A-13 D-4",
-        handler=actions_handlers.operation_command("link"),
         use_case=action_commands.link,
         help="link it to a decision, meeting, practice or section",
         intents=(
@@ -208,12 +189,10 @@ _COMMANDS = (
                 Effect.CHANGES, "Link {A}[ to {other}]", arguments="{A}[ {other}]"
             ),
         ),
-        check=actions_handlers.check_action,
     ),
-    Command(
+    _operation(
         "/action unlink",
         "A-13 D-4",
-        handler=actions_handlers.operation_command("unlink"),
         use_case=action_commands.unlink,
         help="remove that link",
         intents=(
@@ -221,7 +200,6 @@ _COMMANDS = (
                 Effect.CHANGES, "Unlink {A}[ from {other}]", arguments="{A}[ {other}]"
             ),
         ),
-        check=actions_handlers.check_action,
     ),
     Command(
         "/action export",
@@ -234,17 +212,15 @@ _COMMANDS = (
         intents=(IntentSpec(Effect.READS, "Export the action items"),),
     ),
 )
+_reminder = renderer(action_notifications.load_reminder, action_reminders.reminder)
+_announcement = renderer(actions.load_announcement, create_modal.announcement)
 
 FEATURE = Feature(
     commands=_COMMANDS,
     listeners=(actions_handlers.bind,),
     renderers={
-        MessageKind.ACTION_RECORDED: renderer(
-            actions.load_announcement, create_modal.announcement
-        ),
-        MessageKind.ACTION_REFRESH: renderer(
-            actions.load_announcement, create_modal.announcement
-        ),
+        MessageKind.ACTION_RECORDED: _announcement,
+        MessageKind.ACTION_REFRESH: _announcement,
         MessageKind.ACTION_CHANGED: renderer(
             action_commands.load_notification, action_confirmations.notice
         ),
@@ -257,12 +233,8 @@ FEATURE = Feature(
         MessageKind.ACTIONS_TO_ASSIGN: renderer(
             action_queries.load_unowned, action_reminders.to_assign
         ),
-        MessageKind.ACTION_REMINDER: renderer(
-            action_notifications.load_reminder, action_reminders.reminder
-        ),
-        MessageKind.ACTION_REMINDER_REFRESH: renderer(
-            action_notifications.load_reminder, action_reminders.reminder
-        ),
+        MessageKind.ACTION_REMINDER: _reminder,
+        MessageKind.ACTION_REMINDER_REFRESH: _reminder,
     },
     updates={
         MessageKind.ACTION_REMINDER_REFRESH: action_notifications.load_original,

@@ -59,17 +59,14 @@ _COMMANDS = (
         check=decisions_handlers.check_supersede,
     ),
 )
+_announcement = renderer(decisions.load_decision, decision_views.public)
 
 FEATURE = Feature(
     commands=_COMMANDS,
     listeners=(decisions_handlers.bind,),
     renderers={
-        MessageKind.DECISION_RECORDED: renderer(
-            decisions.load_decision, decision_views.public
-        ),
-        MessageKind.DECISION_REFRESH: renderer(
-            decisions.load_decision, decision_views.public
-        ),
+        MessageKind.DECISION_RECORDED: _announcement,
+        MessageKind.DECISION_REFRESH: _announcement,
         MessageKind.DECISION_DECIDED: renderer(
             decisions.load_result, decision_views.decided
         ),

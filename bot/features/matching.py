@@ -38,17 +38,14 @@ _COMMANDS = (
         intents=(IntentSpec(Effect.READS, "Find matching offers and requests"),),
     ),
 )
+_request = renderer(matching.load_request, matching_messages.introduction_request)
 
 FEATURE = Feature(
     commands=_COMMANDS,
     listeners=(matching_handlers.bind,),
     renderers={
-        MessageKind.INTRODUCTION_ASKED: renderer(
-            matching.load_request, matching_messages.introduction_request
-        ),
-        MessageKind.INTRODUCTION_ANSWERED: renderer(
-            matching.load_request, matching_messages.introduction_request
-        ),
+        MessageKind.INTRODUCTION_ASKED: _request,
+        MessageKind.INTRODUCTION_ANSWERED: _request,
         MessageKind.INTRODUCTION: renderer(
             matching.load_agreed, matching_messages.introduction
         ),

@@ -65,6 +65,7 @@ _COMMANDS = (
         ),
     ),
 )
+_channel_post = renderer(minutes_commands.load_message, minutes_messages.channel_post)
 
 FEATURE = Feature(
     commands=_COMMANDS,
@@ -95,12 +96,8 @@ FEATURE = Feature(
             live.load_note, live_views.thread_note
         ),
         MessageKind.NOTES_FORWARDED: renderer(drafts.load_forwarded, notes.forwarded),
-        MessageKind.MINUTES_CIRCULATED: renderer(
-            minutes_commands.load_message, minutes_messages.channel_post
-        ),
-        MessageKind.MINUTES_REFRESH: renderer(
-            minutes_commands.load_message, minutes_messages.channel_post
-        ),
+        MessageKind.MINUTES_CIRCULATED: _channel_post,
+        MessageKind.MINUTES_REFRESH: _channel_post,
         MessageKind.MINUTES_WITHDRAWN: renderer(
             withdrawals.load_correction, withdrawal_views.correction
         ),

@@ -1,5 +1,7 @@
 """Polls for the date of a meeting."""
 
+from functools import partial
+
 from bot.domain.common.outbox import MessageKind
 from bot.features.base import Feature, renderer
 from bot.features.command import Command
@@ -8,6 +10,8 @@ from bot.services.polls import commands as poll_commands
 from bot.services.polls import notifications as poll_notifications
 from handlers import polls as polls_handlers
 from templates.polls import messages as poll_messages
+
+_poll = partial(renderer, poll_notifications.load_poll)
 
 _COMMANDS = (
     Command(
@@ -57,27 +61,13 @@ FEATURE = Feature(
     commands=_COMMANDS,
     listeners=(polls_handlers.bind,),
     renderers={
-        MessageKind.POLL_OPENED: renderer(
-            poll_notifications.load_poll, poll_messages.question
-        ),
-        MessageKind.POLL_REFRESH: renderer(
-            poll_notifications.load_poll, poll_messages.question
-        ),
-        MessageKind.POLL_OVER: renderer(
-            poll_notifications.load_poll, poll_messages.question
-        ),
-        MessageKind.POLL_REMINDER: renderer(
-            poll_notifications.load_poll, poll_messages.reminder
-        ),
-        MessageKind.POLL_RESULT: renderer(
-            poll_notifications.load_poll, poll_messages.result
-        ),
-        MessageKind.POLL_RESULT_REFRESH: renderer(
-            poll_notifications.load_poll, poll_messages.result
-        ),
-        MessageKind.POLL_ZONE: renderer(
-            poll_notifications.load_poll, poll_messages.zone_corrected
-        ),
+        MessageKind.POLL_OPENED: _poll(poll_messages.question),
+        MessageKind.POLL_REFRESH: _poll(poll_messages.question),
+        MessageKind.POLL_OVER: _poll(poll_messages.question),
+        MessageKind.POLL_REMINDER: _poll(poll_messages.reminder),
+        MessageKind.POLL_RESULT: _poll(poll_messages.result),
+        MessageKind.POLL_RESULT_REFRESH: _poll(poll_messages.result),
+        MessageKind.POLL_ZONE: _poll(poll_messages.zone_corrected),
     },
     updates={
         MessageKind.POLL_REFRESH: poll_notifications.load_announcement,

@@ -57,6 +57,7 @@ def _review(view: Callable[[Practice, Review], Post]) -> MessageRenderer:
 
 
 _practice = partial(renderer, practices.load_message)
+_corrected = partial(renderer, corrections.load_correction)
 _reviewed = partial(renderer, reviews.load_summary)
 _announced = _reviewed(
     lambda summary: cards.announcement(
@@ -291,12 +292,8 @@ FEATURE = Feature(
         MessageKind.PRACTICE_CORRECTED: renderer(
             corrections.load_batch, correction_views.author_message
         ),
-        MessageKind.CORRECTION_OBJECTED: renderer(
-            corrections.load_correction, correction_views.objection_message
-        ),
-        MessageKind.CORRECTION_DECIDED: renderer(
-            corrections.load_correction, correction_views.decision
-        ),
+        MessageKind.CORRECTION_OBJECTED: _corrected(correction_views.objection_message),
+        MessageKind.CORRECTION_DECIDED: _corrected(correction_views.decision),
         MessageKind.PRACTICE_REJECTED: _practice(notifications.rejected),
         MessageKind.PRACTICE_WITHDRAWN: _practice(notifications.withdrawn_for_author),
         MessageKind.PRACTICE_REOPENED: _practice(notifications.reopened),

@@ -1,5 +1,7 @@
 """Recommendations and their consensus rounds."""
 
+from functools import partial
+
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
@@ -9,6 +11,8 @@ from bot.services.recommendations import commands as recommendation_commands
 from bot.services.recommendations import rounds
 from handlers import recommendations as recommendations_handlers
 from templates.recommendations import messages as recommendation_messages
+
+_recommendation = partial(renderer, rounds.load_message)
 
 _COMMANDS = (
     Command(
@@ -67,29 +71,23 @@ FEATURE = Feature(
     commands=_COMMANDS,
     listeners=(recommendations_handlers.bind,),
     renderers={
-        MessageKind.ROUND_OPENED: renderer(
-            rounds.load_message, recommendation_messages.round_opened
+        MessageKind.ROUND_OPENED: _recommendation(recommendation_messages.round_opened),
+        MessageKind.ROUND_REMINDER: _recommendation(recommendation_messages.reminder),
+        MessageKind.ROUND_ENDED: _recommendation(recommendation_messages.round_adopted),
+        MessageKind.ROUND_DISPUTED: _recommendation(
+            recommendation_messages.round_disputed
         ),
-        MessageKind.ROUND_REMINDER: renderer(
-            rounds.load_message, recommendation_messages.reminder
+        MessageKind.ROUND_REFRESH: _recommendation(
+            recommendation_messages.round_closed
         ),
-        MessageKind.ROUND_ENDED: renderer(
-            rounds.load_message, recommendation_messages.round_adopted
+        MessageKind.LATE_OBJECTION: _recommendation(
+            recommendation_messages.late_objection
         ),
-        MessageKind.ROUND_DISPUTED: renderer(
-            rounds.load_message, recommendation_messages.round_disputed
+        MessageKind.RECOMMENDATION_PROPOSED: _recommendation(
+            recommendation_messages.proposal_notice
         ),
-        MessageKind.ROUND_REFRESH: renderer(
-            rounds.load_message, recommendation_messages.round_closed
-        ),
-        MessageKind.LATE_OBJECTION: renderer(
-            rounds.load_message, recommendation_messages.late_objection
-        ),
-        MessageKind.RECOMMENDATION_PROPOSED: renderer(
-            rounds.load_message, recommendation_messages.proposal_notice
-        ),
-        MessageKind.RECOMMENDATION_RULED: renderer(
-            rounds.load_message, recommendation_messages.decision_announcement
+        MessageKind.RECOMMENDATION_RULED: _recommendation(
+            recommendation_messages.decision_announcement
         ),
     },
     updates={MessageKind.ROUND_REFRESH: rounds.load_question},

@@ -1,6 +1,7 @@
 """Scheduling meetings and series, their agendas and their reminders."""
 
 from collections.abc import Callable
+from functools import partial
 
 from bot.domain.common.clock import Clock
 from bot.domain.common.outbox import MessageKind, OutboxMessage
@@ -208,6 +209,7 @@ _COMMANDS = (
         ),
     ),
 )
+_series = partial(renderer, meeting_notifications.load_series)
 
 FEATURE = Feature(
     commands=_COMMANDS,
@@ -231,12 +233,8 @@ FEATURE = Feature(
             meeting_notifications.load_holiday_question,
             meeting_messages.holiday_question,
         ),
-        MessageKind.SERIES_ANNOUNCED: renderer(
-            meeting_notifications.load_series, meeting_messages.series
-        ),
-        MessageKind.SERIES_ENDED: renderer(
-            meeting_notifications.load_series, meeting_messages.series_ended
-        ),
+        MessageKind.SERIES_ANNOUNCED: _series(meeting_messages.series),
+        MessageKind.SERIES_ENDED: _series(meeting_messages.series_ended),
         MessageKind.MEETING_REMINDER: _reminder,
         MessageKind.MEETING_EMAIL_REMINDER: _reminder,
         MessageKind.MEETING_LINK_MISSING: renderer(

@@ -1,5 +1,7 @@
 """The white paper: drafts, comments, editions and exports."""
 
+from functools import partial
+
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
@@ -271,6 +273,7 @@ _COMMANDS = (
         check=edition_handlers.check_withdraw,
     ),
 )
+_period = partial(renderer, comment_service.load_period_notice)
 
 FEATURE = Feature(
     commands=_COMMANDS,
@@ -297,12 +300,8 @@ FEATURE = Feature(
         MessageKind.PURPOSE_SUGGESTED: renderer(
             paper_imports.load_open_conflict, purpose_suggested
         ),
-        MessageKind.COMMENTS_OPENED: renderer(
-            comment_service.load_period_notice, comments.period_announcement
-        ),
-        MessageKind.COMMENTS_REMINDER: renderer(
-            comment_service.load_period_notice, comments.reminder
-        ),
+        MessageKind.COMMENTS_OPENED: _period(comments.period_announcement),
+        MessageKind.COMMENTS_REMINDER: _period(comments.reminder),
         MessageKind.COMMENT_ANSWERED: renderer(
             comment_service.load_reply_notice, comments.reply_notification
         ),
