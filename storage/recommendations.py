@@ -269,11 +269,7 @@ def save_position(
     """Save a cluster's reply in the open round, replacing any earlier one."""
     table = RecommendationPositionRow
     values = values_of(position, table) | {"person_id": person_id}
-    key = {
-        "recommendation_id": record.id,
-        "number": record.round.number if record.round else NO_ROUND,
-        "cluster_id": cluster_id,
-    }
+    key = _latest_round(record) | {"cluster_id": cluster_id}
     upsert(session, table, key, values)
 
 
@@ -292,14 +288,12 @@ def carry_endorsement(session: Session, record: RecommendationRecord) -> None:
 def voters(session: Session, record: RecommendationRecord) -> dict[int, int | None]:
     """Return who gave each cluster's reply in the latest round, by cluster id."""
     table = RecommendationPositionRow
+    return pairs(session, table.cluster_id, table.person_id, **_latest_round(record))
+
+
+def _latest_round(record: RecommendationRecord) -> dict[str, int]:
     number = record.round.number if record.round else NO_ROUND
-    return pairs(
-        session,
-        table.cluster_id,
-        table.person_id,
-        recommendation_id=record.id,
-        number=number,
-    )
+    return {"recommendation_id": record.id, "number": number}
 
 
 def overdue(session: Session, now: datetime) -> list[tuple[int, int]]:

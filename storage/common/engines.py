@@ -1,7 +1,7 @@
 """Engines for SQLite and PostgreSQL, set up so that nothing acknowledged is lost."""
 
 import sqlite3
-from collections.abc import Callable
+from functools import partial
 from importlib.util import find_spec
 from time import monotonic, sleep
 from typing import Any
@@ -104,33 +104,32 @@ def make_engine(
         **options,
     )
     if engine.dialect.name == "sqlite":
-        sa.event.listen(engine, "connect", _prepare_sqlite(lock_timeout_ms))
-        sa.event.listen(engine, "begin", _begin_sqlite(lock_timeout_ms))
+        sa.event.listen(engine, "connect", partial(_prepare_sqlite, lock_timeout_ms))
+        sa.event.listen(engine, "begin", partial(_begin_sqlite, lock_timeout_ms))
     else:
         milliseconds = lock_timeout_ms or 3 * BUSY_MILLISECONDS
-        sa.event.listen(engine, "connect", _prepare_postgresql(milliseconds))
-        sa.event.listen(engine, "begin", _begin_postgresql(milliseconds))
+        sa.event.listen(engine, "connect", partial(_prepare_postgresql, milliseconds))
+        sa.event.listen(engine, "begin", partial(_begin_postgresql, milliseconds))
     return engine
 
 
-def _prepare_sqlite(lock_timeout_ms: int | None) -> Callable[..., None]:
-    def prepare(connection: sqlite3.Connection, _record: object) -> None:
-        # The driver's implicit transactions start too late and lost 231 of 600 updates
-        # in a test; None turns them off.
-        connection.isolation_level = None
-        run = connection.execute
-        milliseconds = lock_timeout_ms or BUSY_MILLISECONDS
-        run(f"PRAGMA busy_timeout = {milliseconds}")
-        _switch_to_wal(connection, milliseconds)
-        # FULL and not NORMAL: in WAL mode NORMAL may lose the last commits in a power
-        # cut (https://www.sqlite.org/pragma.html#pragma_synchronous), and a
-        # submission is acknowledged to its author as soon as it is committed.
-        run("PRAGMA synchronous = FULL")
-        run("PRAGMA foreign_keys = ON")
-        # Not every build overwrites deleted data, such as a removed picture.
-        run("PRAGMA secure_delete = ON")
-
-    return prepare
+def _prepare_sqlite(
+    lock_timeout_ms: int | None, connection: sqlite3.Connection, _record: object
+) -> None:
+    # The driver's implicit transactions start too late and lost 231 of 600 updates
+    # in a test; None turns them off.
+    connection.isolation_level = None
+    run = connection.execute
+    milliseconds = lock_timeout_ms or BUSY_MILLISECONDS
+    run(f"PRAGMA busy_timeout = {milliseconds}")
+    _switch_to_wal(connection, milliseconds)
+    # FULL and not NORMAL: in WAL mode NORMAL may lose the last commits in a power
+    # cut (https://www.sqlite.org/pragma.html#pragma_synchronous), and a
+    # submission is acknowledged to its author as soon as it is committed.
+    run("PRAGMA synchronous = FULL")
+    run("PRAGMA foreign_keys = ON")
+    # Not every build overwrites deleted data, such as a removed picture.
+    run("PRAGMA secure_delete = ON")
 
 
 def _switch_to_wal(connection: sqlite3.Connection, milliseconds: int) -> None:
@@ -155,19 +154,18 @@ def _is_busy(error: sqlite3.OperationalError) -> bool:
     return error.sqlite_errorcode & 0xFF == sqlite3.SQLITE_BUSY
 
 
-def _prepare_postgresql(lock_timeout_ms: int) -> Callable[..., None]:
-    def prepare(connection: Any, record: ConnectionPoolEntry) -> None:
-        record.info[_IS_POOLED] = _is_pooled(connection)
-        if record.info[_IS_POOLED]:
-            # Each transaction may run in another server session, shared with other
-            # clients, so nothing can be kept there.
-            connection.prepare_threshold = None
-        else:
-            connection.prepared_max = 500  # with 100, statements push each other out
-            connection.execute(f"SET lock_timeout = {lock_timeout_ms}")
-        connection.commit()
-
-    return prepare
+def _prepare_postgresql(
+    lock_timeout_ms: int, connection: Any, record: ConnectionPoolEntry
+) -> None:
+    record.info[_IS_POOLED] = _is_pooled(connection)
+    if record.info[_IS_POOLED]:
+        # Each transaction may run in another server session, shared with other
+        # clients, so nothing can be kept there.
+        connection.prepare_threshold = None
+    else:
+        connection.prepared_max = 500  # with 100, statements push each other out
+        connection.execute(f"SET lock_timeout = {lock_timeout_ms}")
+    connection.commit()
 
 
 def _is_pooled(connection: Any) -> bool:
@@ -176,24 +174,18 @@ def _is_pooled(connection: Any) -> bool:
     return bool(server_pid != connection.info.backend_pid)
 
 
-def _begin_postgresql(lock_timeout_ms: int) -> Callable[[sa.Connection], None]:
-    def begin(connection: sa.Connection) -> None:
-        if connection.info[_IS_POOLED]:
-            connection.exec_driver_sql(f"SET LOCAL lock_timeout = {lock_timeout_ms}")
-
-    return begin
+def _begin_postgresql(lock_timeout_ms: int, connection: sa.Connection) -> None:
+    if connection.info[_IS_POOLED]:
+        connection.exec_driver_sql(f"SET LOCAL lock_timeout = {lock_timeout_ms}")
 
 
-def _begin_sqlite(lock_timeout_ms: int | None) -> Callable[[sa.Connection], None]:
-    def begin(connection: sa.Connection) -> None:
-        if not connection.get_execution_options().get(WRITING, False):
-            _raw(connection).execute("BEGIN")
-            return
-        _wait_for_lock(connection, milliseconds=lock_timeout_ms or BUSY_MILLISECONDS)
-        if not _raw(connection).in_transaction:
-            connection.exec_driver_sql("BEGIN IMMEDIATE")
-
-    return begin
+def _begin_sqlite(lock_timeout_ms: int | None, connection: sa.Connection) -> None:
+    if not connection.get_execution_options().get(WRITING, False):
+        _raw(connection).execute("BEGIN")
+        return
+    _wait_for_lock(connection, milliseconds=lock_timeout_ms or BUSY_MILLISECONDS)
+    if not _raw(connection).in_transaction:
+        connection.exec_driver_sql("BEGIN IMMEDIATE")
 
 
 def _wait_for_lock(connection: sa.Connection, *, milliseconds: int) -> None:

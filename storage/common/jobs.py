@@ -8,6 +8,7 @@ from sqlmodel import Session
 
 from bot.domain.common.jobs import JobRecord
 from storage.common.conditions import Before
+from storage.common.mapping import values_of
 from storage.common.queries import TableQuery
 from storage.common.statements import delete_rows, insert_new, update_rows
 from storage.tables import JobRow
@@ -17,16 +18,8 @@ _JOBS = TableQuery(JobRecord, JobRow, "created_at")
 
 def add(session: Session, job: JobRecord, worker: str, until: datetime) -> None:
     """Store a new job, leased to the worker that is about to run it."""
-    insert_new(
-        session,
-        JobRow,
-        key=job.key,
-        team_id=job.team_id,
-        request=job.request,
-        created_at=job.created_at,
-        claimed_by=worker,
-        lease_until=until,
-    )
+    values = values_of(job, JobRow)
+    insert_new(session, JobRow, claimed_by=worker, lease_until=until, **values)
 
 
 def any_unfinished(session: Session) -> bool:

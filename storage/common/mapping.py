@@ -45,20 +45,13 @@ def column_bindings(record: type[Any], table: type[Any]) -> tuple[ColumnBinding,
 
 
 def _binding(field: Field[Any], table: Any) -> ColumnBinding | None:
-    annotations = annotations_of(field)
-    names = [
-        annotation.name
-        for annotation in annotations
-        if isinstance(annotation, DbColumn)
-    ]
-    kind = next(
-        (
-            annotation
-            for annotation in annotations
-            if not isinstance(annotation, DbColumn)
-        ),
-        None,
-    )
+    names = []
+    kind = None
+    for annotation in annotations_of(field):
+        if isinstance(annotation, DbColumn):
+            names.append(annotation.name)
+        elif kind is None:
+            kind = annotation
     names += [f"{field.name}_id"] if isinstance(kind, ReferenceField) else []
     columns = table.__table__.c if hasattr(table, "__table__") else None
     if columns is not None and field.name not in columns and hasattr(table, "_fields"):

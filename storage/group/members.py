@@ -6,7 +6,7 @@ from datetime import date, datetime
 from operator import attrgetter
 from typing import Any
 
-from sqlmodel import Session, col, select
+from sqlmodel import Session, select
 
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.permissions import Actor, Role
@@ -15,7 +15,7 @@ from bot.domain.group.models import Membership, Person, PersonState
 from bot.domain.group.presence import Presence
 from storage.common.conditions import Not
 from storage.common.mapping import record_of, values_of
-from storage.common.queries import TableQuery, column
+from storage.common.queries import TableQuery, column, pairs
 from storage.common.statements import (
     delete_rows,
     insert_new,
@@ -356,10 +356,6 @@ def unowned_actions(session: Session, sig_id: int) -> frozenset[int]:
 
 def unowned_action_titles(session: Session, sig_id: int) -> dict[int, str]:
     """Return the titles of the open actions without an owner, by number."""
-    query = select(ActionItemRow.number, ActionItemRow.title).where(
-        ActionItemRow.sig_id == sig_id,
-        col(ActionItemRow.status).not_in(FINISHED),
-        col(ActionItemRow.owner_person_id).is_(None),
-        col(ActionItemRow.owner_cluster_id).is_(None),
-    )
-    return dict(session.exec(query).all())
+    unowned = {"owner_person_id": None, "owner_cluster_id": None}
+    where = {"sig_id": sig_id, "status": Not(FINISHED), **unowned}
+    return pairs(session, ActionItemRow.number, ActionItemRow.title, **where)

@@ -1,7 +1,7 @@
 """Which practices get follow-up questions."""
 
 from datetime import datetime
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
 import sqlalchemy as sa
 from sqlmodel import Session
@@ -10,9 +10,7 @@ from bot.domain.group.models import PersonState
 from bot.domain.practices.models import Practice, PracticeStatus
 from storage.practices.queries import load
 from storage.tables import (
-    PersonRow,
-    PracticeRevisionRow,
-    PracticeRow,
+    metadata,
 )
 
 _FOLLOW_UP_STATUSES = (PracticeStatus.IDEA, PracticeStatus.ACCEPTED)
@@ -32,7 +30,9 @@ class Incomplete(NamedTuple):
 
 def list_incomplete(session: Session, *, since: datetime) -> list[Incomplete]:
     """Return all ideas, and the short practices that were shared since then."""
-    practice, text, person = _columns(PracticeRow, PracticeRevisionRow, PersonRow)
+    practice = metadata.tables["practice"].c
+    text = metadata.tables["practice_revision"].c
+    person = metadata.tables["person"].c
     is_short = sa.or_(text.problem == "", text.transfer == "", text.summary == "")
     is_recent = (practice.submitted_at >= since) & is_short
     query = sa.select(
@@ -53,7 +53,3 @@ def list_incomplete(session: Session, *, since: datetime) -> list[Incomplete]:
 def of_author(session: Session, sig_id: int, person_id: int) -> tuple[Practice, ...]:
     """Return a person's ideas and accepted practices, oldest first."""
     return load(session, sig_id=sig_id, author_id=person_id, status=_FOLLOW_UP_STATUSES)
-
-
-def _columns(*tables: Any) -> list[Any]:
-    return [sa.inspect(table).local_table.c for table in tables]

@@ -28,12 +28,8 @@ from storage.tables import MembershipRow, PersonRow, ReviewRow
 def add(session: Session, review: Review) -> Review:
     """Insert a review request; an existing one for that reviewer is returned as is."""
     insert_new(session, ReviewRow, **_values(review))
-    reviews = of_revision(session, review.practice_id, review.revision)
-    return next(
-        stored
-        for stored in reversed(reviews)
-        if stored.reviewer_id == review.reviewer_id
-    )
+    where = {"practice_id": review.practice_id, "revision": review.revision}
+    return _REVIEWS.all(session, reviewer_id=review.reviewer_id, **where)[-1]
 
 
 def of_revision(

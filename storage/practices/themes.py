@@ -17,7 +17,7 @@ def assign(session: Session, practice: Practice, slugs: Sequence[str]) -> None:
     Raises:
         InvalidInputError: A theme is unknown in the group.
     """
-    ids = [*dict.fromkeys(theme_ids(session, practice.sig_id, slugs))]
+    ids = theme_ids(session, practice.sig_id, slugs)
     for revision in {practice.revision, practice.accepted_revision} - {None}:
         (revision_id,) = column(
             session, PracticeRevisionRow.id, practice_id=practice.id, revision=revision
@@ -32,12 +32,7 @@ def assign_difficulty_kinds(
     session: Session, practice: Practice, kinds: Sequence[str]
 ) -> None:
     """Set the kinds in a locked practice's accepted and latest revisions."""
-    for revision in {practice.revision, practice.accepted_revision} - {None}:
-        update_rows(
-            session,
-            PracticeRevisionRow,
-            {"difficulty_kinds": kinds},
-            practice_id=practice.id,
-            revision=revision,
-        )
+    revisions = {practice.revision, practice.accepted_revision} - {None}
+    where = {"practice_id": practice.id, "revision": revisions}
+    update_rows(session, PracticeRevisionRow, {"difficulty_kinds": kinds}, **where)
     revise_rows(session, PracticeRow, {}, id=practice.id)

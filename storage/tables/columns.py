@@ -119,6 +119,12 @@ def json_field(*, default: Any = None) -> Any:
     return Field(default_factory=lambda: default, sa_type=sa.JSON)
 
 
+def added_flag(*, default: bool) -> Any:
+    """Return a flag with a default for rows that the previous release inserts."""
+    literal = sa.text("true" if default else "false")
+    return Field(default=default, sa_column_kwargs={"server_default": literal})
+
+
 def parent_fk(column: str, **options: Any) -> Any:
     """Return a foreign key with ON DELETE CASCADE."""
     return Field(foreign_key=column, ondelete="CASCADE", **options)

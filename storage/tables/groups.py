@@ -21,6 +21,7 @@ from storage.tables.columns import (
     Table,
     Versioned,
     WithId,
+    added_flag,
     choice,
     json_field,
     optional_fk,
@@ -140,9 +141,7 @@ class PersonRow(Table, WithId, Versioned, table=True):
     notice_seen_at: datetime | None = None
     is_reminded: bool = True
     paused_until: date | None = None
-    wants_digest: bool = Field(
-        default=True, sa_column_kwargs={"server_default": sa.text("true")}
-    )
+    wants_digest: bool = added_flag(default=True)
 
 
 class MembershipRow(Table, Versioned, table=True):
@@ -176,13 +175,9 @@ class MembershipRow(Table, Versioned, table=True):
     listed_as: SystemText[str] = "members"
     position: int = 0
     extra: UserText[Json | None] = json_field()
-    is_confirmed: bool = Field(
-        default=True, sa_column_kwargs={"server_default": sa.text("true")}
-    )
+    is_confirmed: bool = added_flag(default=True)
     seen_in: SystemText[str | None] = None
-    may_be_slack_guest: bool = Field(
-        default=False, sa_column_kwargs={"server_default": sa.text("false")}
-    )
+    may_be_slack_guest: bool = added_flag(default=False)
 
 
 class FormerMemberRow(Table, table=True):
@@ -199,9 +194,7 @@ class FormerMemberRow(Table, table=True):
     ended_at: datetime
     ended_by: Mentioned = optional_fk("person.id")
     place: UserText[Json] = json_field(default={})
-    is_suspended: bool = Field(
-        default=False, sa_column_kwargs={"server_default": sa.text("false")}
-    )
+    is_suspended: bool = added_flag(default=False)
 
 
 class ClusterProposalRow(Table, OfGroup, Versioned, table=True):

@@ -22,6 +22,7 @@ from storage.tables.columns import (
     Table,
     Versioned,
     WithId,
+    added_flag,
     choice,
     json_field,
     optional_fk,
@@ -76,9 +77,7 @@ class MeetingRow(Table, OfGroup, Versioned, table=True):
     guests: UserText[list[str]] = json_field(default=())
     thread_channel_id: SystemText[str | None] = None
     thread_ts: SystemText[str | None] = None
-    minutes_waived: bool = Field(
-        default=False, sa_column_kwargs={"server_default": sa.text("false")}
-    )
+    minutes_waived: bool = added_flag(default=False)
     extra: UserText[Json | None] = json_field()
 
 

@@ -17,6 +17,7 @@ from storage.tables.columns import (
     Table,
     Versioned,
     WithId,
+    added_flag,
     choice,
     json_field,
     optional_fk,
@@ -169,9 +170,7 @@ class RecommendationRow(Table, OfGroup, Versioned, table=True):
     author_cluster_id: int | None = optional_fk("cluster.id")
     other_id: int | None = optional_fk("recommendation.id")
     reason: UserText[str] = ""
-    has_outdated_replies: bool = Field(
-        default=False, sa_column_kwargs={"server_default": sa.text("false")}
-    )
+    has_outdated_replies: bool = added_flag(default=False)
     source: SystemText[str | None] = Field(default=None, unique=True)
     extra: UserText[Json | None] = json_field()
 

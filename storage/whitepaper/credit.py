@@ -42,9 +42,7 @@ def contributors(session: Session, sig_id: int) -> tuple[Contributor, ...]:
     commented = column(session, SectionCommentRow.person_id, sig_id=sig_id)
     completed = {"sig_id": sig_id, "state": ReviewState.GIVEN}
     reviewed = column(session, ReviewRow.reviewer_id, **completed)
-    minutes = select(MinutesRow.author_id).join(
-        MeetingRow, col(MeetingRow.id) == MinutesRow.meeting_id
-    )
+    minutes = select(MinutesRow.author_id).join(MeetingRow)
     minute_takers = set(session.exec(minutes.where(MeetingRow.sig_id == sig_id)))
     overrides = columns(
         session, _CREDIT.person_id, _CREDIT.roles, _CREDIT.version, sig_id=sig_id

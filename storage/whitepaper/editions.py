@@ -26,7 +26,7 @@ from bot.domain.whitepaper.paper_import.reimport import BodyEdit
 from bot.domain.whitepaper.states import ConflictState, ImportState
 from storage.common.conditions import After, Before, Not
 from storage.common.mapping import record_of, values_of
-from storage.common.queries import Repository, TableQuery
+from storage.common.queries import Repository, TableQuery, column
 from storage.common.statements import (
     delete_rows,
     insert_once,
@@ -197,10 +197,7 @@ def base(
 
 def bases(session: Session, sig_id: int) -> list[str]:
     """Return the exported drafts that are not editions, oldest first."""
-    query = select(PaperImportRow.text).where(
-        PaperImportRow.sig_id == sig_id, PaperImportRow.preview == _EXACT
-    )
-    return [*session.exec(query.order_by(col(PaperImportRow.id)))]
+    return column(session, PaperImportRow.text, sig_id=sig_id, preview=_EXACT)
 
 
 def update_import(
@@ -257,7 +254,7 @@ def applied_imports(
         col(PaperImportRow.text).contains(snapshot, autoescape=True),
     )
     ids = tuple(session.exec(query))
-    return _IMPORTS.all(session, sig_id, id=ids) if ids else ()
+    return _IMPORTS.all(session, sig_id, id=ids)
 
 
 def outline_requests(

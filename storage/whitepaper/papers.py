@@ -13,6 +13,7 @@ from storage import funding as funding_rows
 from storage import matching as matching_rows
 from storage import recommendations as recommendation_rows
 from storage.common.mapping import record_of, values_of
+from storage.common.statements import insert_record
 from storage.group import cluster_proposals as cluster_proposal_rows
 from storage.group import clusters as cluster_rows
 from storage.group import networks as network_rows
@@ -116,12 +117,10 @@ def add_paper(session: Session, sig_id: int, new: Paper) -> Paper:
 
     A section whose owner is not in the group is left unassigned.
     """
-    row = WhitePaperRow(sig_id=sig_id, **values_of(new, WhitePaperRow))
-    session.add(row)
-    session.flush()
+    paper_id = insert_record(session, WhitePaperRow, new, sig_id=sig_id)
     parties = directory(session, sig_id)
     for section in new.sections:
-        section_rows.save(session, row.id, section, parties, None)
+        section_rows.save(session, paper_id, section, parties, None)
     return paper(session, sig_id, parties=parties) or new
 
 

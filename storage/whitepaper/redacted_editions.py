@@ -7,12 +7,12 @@ Like an exported draft, the copy is a row of ``paper_import``, where erasure red
 from collections.abc import Sequence
 from dataclasses import replace
 
-from sqlmodel import Session, select
+from sqlmodel import Session
 
 from bot.domain.common.personal_data.privacy import PersonIdentifiers
 from bot.domain.whitepaper import Edition, EditionState
 from bot.domain.whitepaper.paper_import.conflicts import PaperImport
-from storage.common.queries import column
+from storage.common.queries import column, pairs
 from storage.tables import PaperImportRow
 from storage.whitepaper import editions as edition_rows
 from storage.whitepaper.editions import REDACTED_COPY
@@ -44,10 +44,8 @@ def all_texts(
     """Return the texts of the group's copies, by version."""
     if all(edition.state is EditionState.DRAFT for edition in editions):
         return {}
-    query = select(PaperImportRow.name, PaperImportRow.text).where(
-        PaperImportRow.sig_id == sig_id, PaperImportRow.preview == REDACTED_COPY
-    )
-    return dict(session.exec(query).all())
+    where = {"sig_id": sig_id, "preview": REDACTED_COPY}
+    return pairs(session, PaperImportRow.name, PaperImportRow.text, **where)
 
 
 def _text(session: Session, sig_id: int, edition: Edition) -> str:

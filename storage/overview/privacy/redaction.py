@@ -48,11 +48,9 @@ def batches(
     session: Session, sig_id: int, *, without: Collection[RowVersion] = ()
 ) -> Iterator[RedactionBatch]:
     """Yield the group's rows that contain user-written text."""
-    for table in (
-        table
-        for table in personal_data.tables()
-        if personal_data.columns_holding(table, DataClass.USER_TEXT)
-    ):
+    for table in personal_data.tables():
+        if not personal_data.columns_holding(table, DataClass.USER_TEXT):
+            continue
         query = sa.select(table.c.updated_at, *table.primary_key.columns)
         result = session.connection().execute(query.where(_editable(table, sig_id)))
         versions = (RowVersion(table.name, (*key,), at) for at, *key in result.all())

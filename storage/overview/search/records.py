@@ -22,7 +22,7 @@ from bot.domain.overview.search import (
 from bot.domain.practices.search import PracticeLabels
 from bot.domain.whitepaper.automatic_text import live_analysis
 from bot.domain.whitepaper.models import ANALYSIS
-from storage.common.queries import columns
+from storage.common.queries import column, pairs
 from storage.practices.queries import load_by_revision
 from storage.tables import (
     ActionCoOwnerRow,
@@ -52,15 +52,14 @@ def load(session: Session, kind: RecordKind, ids: Ids) -> list[SearchRecord]:
 
 def meeting_ids(session: Session, sig_id: int, numbers: Ids) -> list[int]:
     """Return the ids of the meetings with these numbers."""
-    rows = columns(session, MeetingRow.id, sig_id=sig_id, number=list(numbers))
-    return [row[0] for row in rows]
+    return column(session, MeetingRow.id, sig_id=sig_id, number=list(numbers))
 
 
 def action_ids(session: Session, person_id: int) -> list[int]:
     """Return the ids of the actions that a person owns or helps with."""
-    owned = columns(session, ActionItemRow.id, owner_person_id=person_id)
-    shared = columns(session, ActionCoOwnerRow.action_id, person_id=person_id)
-    return [row[0] for row in (*owned, *shared)]
+    owned = column(session, ActionItemRow.id, owner_person_id=person_id)
+    shared = column(session, ActionCoOwnerRow.action_id, person_id=person_id)
+    return owned + shared
 
 
 def _rows(session: Session, table: str, ids: Ids, by: str = "id") -> Sequence[Any]:
@@ -104,13 +103,13 @@ def _record(kind: RecordKind, row: Any, **values: Any) -> SearchRecord:
 
 
 def _numbered_record(
-    kind: RecordKind, prefix: Kind, row: Any, *names: str, **values: Any
+    kind: RecordKind, row: Any, *names: str, **values: Any
 ) -> SearchRecord:
     return _record(
         kind,
         row,
         sig_id=row.sig_id,
-        ref=label(prefix, row.number),
+        ref=label(Kind[kind.name], row.number),
         passages=[(name, getattr(row, name)) for name in names],
         status=row.status.replace("_", " "),
         is_retired=row.status in _RETIRED,
@@ -119,16 +118,13 @@ def _numbered_record(
 
 
 def _practices(session: Session, ids: Ids) -> Iterator[SearchRecord]:
-    dates = PracticeRow.id, PracticeRow.created_at
-    created = {row[0]: row[1] for row in columns(session, *dates, id=list(ids))}
+    created = pairs(session, PracticeRow.id, PracticeRow.created_at, id=list(ids))
     labels: dict[int, PracticeLabels] = {}
     for practice in load_by_revision(session, list(created)).values():
         if (sig_id := practice.sig_id) not in labels:
-            themes = columns(session, ThemeRow.slug, ThemeRow.label, sig_id=sig_id)
-            networks = columns(session, NetworkRow.slug, NetworkRow.name, sig_id=sig_id)
-            labels[sig_id] = PracticeLabels(
-                dict(map(tuple, themes)), dict(map(tuple, networks))
-            )
+            themes = pairs(session, ThemeRow.slug, ThemeRow.label, sig_id=sig_id)
+            networks = pairs(session, NetworkRow.slug, NetworkRow.name, sig_id=sig_id)
+            labels[sig_id] = PracticeLabels(themes, networks)
         when = practice.submitted_at or created[practice.id]
         yield practice_record(practice, labels[sig_id], when)
 
@@ -163,9 +159,7 @@ def _minutes(session: Session, ids: Ids) -> Iterator[SearchRecord]:
 
 def _meeting_dates(session: Session, rows: Sequence[Any]) -> Mapping[int, Any]:
     ids = [row.meeting_id for row in rows if row.meeting_id]
-    return dict(
-        map(tuple, columns(session, MeetingRow.id, MeetingRow.starts_at, id=ids))
-    )
+    return pairs(session, MeetingRow.id, MeetingRow.starts_at, id=ids)
 
 
 def _decisions(session: Session, ids: Ids) -> Iterator[SearchRecord]:
@@ -175,12 +169,7 @@ def _decisions(session: Session, ids: Ids) -> Iterator[SearchRecord]:
     for row in rows:
         when = row.decided_on or dates.get(row.meeting_id, row.created_at)
         record = _numbered_record(
-            RecordKind.DECISION,
-            Kind.DECISION,
-            row,
-            "dissent",
-            title=row.text,
-            when=when,
+            RecordKind.DECISION, row, "dissent", title=row.text, when=when
         )
         # An imported decision may still be stored as adopted.
         if any(later.status in IN_FORCE for later in successors[row.id]):
@@ -195,16 +184,15 @@ def _actions(session: Session, ids: Ids) -> Iterator[SearchRecord]:
     for row in rows:
         when = dates.get(row.meeting_id, row.created_at)
         yield _numbered_record(
-            RecordKind.ACTION, Kind.ACTION, row, *names, title=row.title, when=when
+            RecordKind.ACTION, row, *names, title=row.title, when=when
         )
 
 
 def _recommendations(session: Session, ids: Ids) -> Iterator[SearchRecord]:
-    kinds = RecordKind.RECOMMENDATION, Kind.RECOMMENDATION
     names = "statement", "rationale", "dissent"
     for row in _rows(session, "recommendation", ids):
         yield _numbered_record(
-            *kinds, row, *names, title=row.title, when=row.created_at
+            RecordKind.RECOMMENDATION, row, *names, title=row.title, when=row.created_at
         )
 
 
