@@ -65,11 +65,9 @@ class _CommandGroup(TyperGroup):
         try:
             return super().invoke(ctx)
         except ConvenorError as error:
-            for line in (
-                f"convenor: {error}",
-                *(f"  {detail}" for detail in _error_details(error)),
-            ):
-                typer.echo(line, err=True)
+            typer.echo(f"convenor: {error}", err=True)
+            for detail in _error_details(error):
+                typer.echo(f"  {detail}", err=True)
             raise typer.Exit(1) from None
         except MemoryError:
             typer.echo("convenor: There isn't enough memory to do this.", err=True)

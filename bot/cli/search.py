@@ -1,7 +1,6 @@
 """`convenor search` and `convenor model`."""
 
 import json
-from collections.abc import Iterable
 from typing import Annotated
 
 import typer
@@ -10,7 +9,6 @@ from bot.cli.common import open_group
 from bot.cli.options import DatabaseUrl, GroupOption
 from bot.domain.common.clock import system_clock
 from bot.domain.common.errors import ConvenorError
-from bot.domain.common.words import Span
 from bot.domain.overview.search import Hit
 from bot.embeddings import files
 from bot.embeddings.model import search_model
@@ -60,13 +58,9 @@ def _describe(hit: Hit) -> dict[str, str]:
     return {
         "ref": hit.record.ref,
         "title": hit.record.title,
-        "snippet": _plain(hit.passage),
+        "snippet": " ".join(span.text for span in hit.passage),
         "match": "exact" if hit.is_exact else inexact,
     }
-
-
-def _plain(spans: Iterable[Span]) -> str:
-    return " ".join(span.text for span in spans)
 
 
 @model_commands.command()

@@ -135,11 +135,9 @@ def sheets(data: bytes, page: str | None = None) -> Sequence[SheetGrid]:
         template = (
             "I read this file as {}. If “{}” looks wrong, please save it as .xlsx."
         )
-        notes = [
-            template.format(CODE_PAGES[guess.page], guess.word)
-            for guess in [decoded.code_page]
-            if guess
-        ]
+        notes = []
+        if guess := decoded.code_page:
+            notes.append(template.format(CODE_PAGES[guess.page], guess.word))
         return [SheetGrid(rows=detection.parse_sheet(decoded.text).rows, notes=notes)]
     document = read_document("", data)
     if isinstance(document, Workbook):

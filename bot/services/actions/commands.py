@@ -451,11 +451,7 @@ def _resolve_link(work: UserUnitOfWork, text: str) -> tuple[str, int | str]:
     elif field == "meeting":
         meeting = meeting_rows.find(session, sig_id, target)
         if meeting is None or not work.caller.actor.may_attend(target):
-            name = label(RecordKind.MEETING, target)
-            raise NotFoundError(
-                f"There's no meeting {name}. Use /meeting list to see them all.",
-                next_step="/meeting list",
-            )
+            raise NotFoundError(action_common.NO_MEETING.format(target))
     else:
         practice = practice_rows.get(session, sig_id, target)
         if not may_read(work.clock, work.caller, practice):

@@ -21,7 +21,6 @@ from bot.domain.common.permissions import (
 )
 from bot.domain.common.references import RecordKind, parse
 from bot.domain.common.text import decode_slack
-from bot.domain.group.cluster_profiles import is_former
 from bot.domain.group.members import Member
 from bot.domain.group.models import Person
 from bot.domain.group.registers import find
@@ -47,6 +46,10 @@ _CONFIRMS = {
     ActionChange.MOVED: "due",
     ActionChange.ASSIGNED: "owners",
 }
+NO_MEETING = ErrorMessage(
+    "There's no meeting M-{}. Use /meeting list to see them all.",
+    next_step="/meeting list",
+)
 _UNOWNED = ErrorMessage(
     "{ref} has no owner yet. To take it on, open it with /action show {ref} and select "
     "“Assign to me”. Otherwise only the chair, the secretariat and editors can change "
@@ -386,10 +389,8 @@ def resolve_cluster(work: UserUnitOfWork, name: str) -> str:
         NotFoundError: None or several match. Members are told the nearest.
     """
     spellings = []
-    for cluster in work.clusters():
-        if is_former(cluster):
-            continue
-        forms = (cluster.key, cluster.name, cluster.name_original, cluster.acronym)
-        spellings += [(form, cluster.name, cluster.key) for form in forms if form]
+    for cluster in work.active_clusters():
+        forms = (cluster.key, *cluster.names)
+        spellings += [(form, cluster.name, cluster.key) for form in forms]
     may_list = work.may(Permission.READ_GROUP)
     return find("cluster", decode_slack(name).strip(), spellings, may_list=may_list)

@@ -8,7 +8,7 @@ from bot.domain.group.members import Member
 from bot.services.actions import common as action_common
 from bot.services.group.unit_of_work import (
     UnitOfWork,
-    earlier_message_loader,
+    load_refreshed,
     message_loader,
 )
 from storage.actions import reminders as reminder_rows
@@ -66,9 +66,7 @@ def load_assignments(work: UnitOfWork, message: OutboxMessage) -> NewAssignments
 
 
 # Finds the earlier message that a refresh updates.
-load_original = earlier_message_loader(
-    lambda message: RefreshKey.original_of(message.key)
-)
+load_original = load_refreshed
 
 
 def reader_of(work: UnitOfWork, message: OutboxMessage) -> Member | None:

@@ -19,7 +19,7 @@ from bot.domain.actions.rules import ActionDetails, RelatedRecords
 from bot.domain.common.errors import NotFoundError
 from bot.domain.common.outbox import OutboxMessage
 from bot.domain.common.permissions import Permission
-from bot.domain.common.references import RecordKind, label
+from bot.domain.common.references import RecordKind
 from bot.domain.meetings import Meeting
 from bot.domain.meetings.decisions import RecordedDecision
 from bot.domain.practices import Practice
@@ -147,10 +147,7 @@ def export(work: UserUnitOfWork, *, text: str = "") -> ActionList:
 def _decision(work: UserUnitOfWork, action: ActionItem) -> RecordedDecision | None:
     if action.decision is None or not work.may(Permission.READ_DECISIONS):
         return None
-    try:
-        return decision_rows.find(work.session, work.sig.id, action.decision)
-    except NotFoundError:
-        return None
+    return decision_rows.first(work.session, work.sig.id, number=action.decision)
 
 
 def _meeting(work: UserUnitOfWork, number: int | None) -> Meeting | None:
@@ -179,11 +176,7 @@ def _filter_actions(work: UserUnitOfWork, filters: ActionFilter) -> ActionList:
     )
     number = None if actions else filters.meeting
     if number is not None and meeting_rows.find(work.session, sig_id, number) is None:
-        name = label(RecordKind.MEETING, number)
-        raise NotFoundError(
-            f"There's no meeting {name}. Use /meeting list to see them all.",
-            next_step="/meeting list",
-        )
+        raise NotFoundError(action_common.NO_MEETING.format(number))
     if filters.is_mine:
         actions = [view for view in actions if action_common.is_callers(work, view)]
     if key:

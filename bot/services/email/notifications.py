@@ -67,9 +67,7 @@ def send_past_invitations(work: UnitOfWork, person_id: int) -> None:
 def enqueue_due(db: Database, clock: Clock) -> None:
     """Enqueue any emails that are due, opening a write transaction only if needed."""
     with db.read() as session:
-        groups = [
-            sig_rows.get(session, sig_id) for sig_id in mailbox_rows.groups(session)
-        ]
+        groups = sig_rows.all_sigs(session, mailbox_rows.groups(session))
         new = []
         for sig in groups:
             for mailbox in mailbox_rows.of_group(session, sig.id).values():

@@ -9,10 +9,9 @@ from bot.domain.group.models import GroupPage, Sig
 from bot.domain.whitepaper import EditionState
 from bot.services.actions import common as action_common
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
-from bot.services.meetings.lookup import COMING
+from bot.services.meetings.lookup import upcoming_meetings
 from storage.common.database import Database
 from storage.group import pages as page_rows
-from storage.meetings import records as meeting_rows
 from storage.whitepaper import editions as edition_rows
 
 _MAX_MEETINGS = 3
@@ -22,14 +21,10 @@ _CREATION_TIMEOUT = timedelta(minutes=1)
 
 def load_upcoming(work: UnitOfWork) -> Upcoming:
     """Return the next meetings, open actions and latest edition."""
-    session = work.session
-    sig_id = work.sig.id
-    scheduled = meeting_rows.all_meetings(session, sig_id)
-    upcoming = [m for m in scheduled if m.status in COMING and m.starts_at > work.now]
     open_actions = action_common.views_where(work, lambda action: action.is_open)
-    newest_first = reversed(edition_rows.all_editions(session, sig_id))
+    newest_first = reversed(edition_rows.all_editions(work.session, work.sig.id))
     return Upcoming(
-        meetings=sorted(upcoming, key=lambda m: m.starts_at)[:_MAX_MEETINGS],
+        meetings=upcoming_meetings(work)[:_MAX_MEETINGS],
         actions=sorted(open_actions, key=lambda view: view.action.sort_key),
         edition=next(
             (e for e in newest_first if e.state is not EditionState.WITHDRAWN), None

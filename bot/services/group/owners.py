@@ -76,10 +76,8 @@ def printed_names(work: UnitOfWork, keys: Collection[str | None]) -> dict[str, s
     consent to be named with a practice does not cover minutes.
     """
     directory = work.directory()
-    session = work.session
-    sig_id = work.sig.id
     names = dict(directory.names)
-    organisations = guest_rows.organisations(session, sig_id)
+    organisations = guest_rows.organisations(work.session, work.sig.id)
     for member in work.roster():
         person = member.person
         key = directory.people.get(member.person.id)

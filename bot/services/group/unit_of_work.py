@@ -20,6 +20,7 @@ from sqlmodel import Session
 
 from bot.domain.common.clock import Clock
 from bot.domain.common.errors import NotFoundError
+from bot.domain.common.keys import RefreshKey
 from bot.domain.common.message_routes import EMAILED
 from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
 from bot.domain.common.permissions import Permission, Role, may, require
@@ -77,6 +78,11 @@ class UnitOfWork:
         """Return a unit of work with the group locked until commit."""
         return cls(session=session, sig=sig_rows.lock(session, sig.id), now=clock())
 
+    @classmethod
+    def for_group(cls, session: Session, sig_id: int, now: datetime) -> Self:
+        """Return a unit of work for background work on the group with this id."""
+        return cls(session=session, sig=sig_rows.get(session, sig_id), now=now)
+
     @property
     def today(self) -> date:
         """Today's date in the group's time zone."""
@@ -105,6 +111,10 @@ class UnitOfWork:
     def directory(self) -> Directory:
         """Return the keys and display names of the group's people and clusters."""
         return directory(self.session, self.sig.id)
+
+    def find_messages(self, **where: object) -> tuple[OutboxMessage, ...]:
+        """Return the group's outbox messages that match the filters, oldest first."""
+        return outbox.MESSAGES.all(self.session, sig_id=self.sig.id, **where)
 
     def claim_idempotency_key(self, kind: str, nonce: str) -> bool:
         """Claim an idempotency key; False if it has been claimed before."""
@@ -206,9 +216,7 @@ class UnitOfWork:
         if self.actor_id is None or self.actor_id == person.id:
             return
         people = {person.id}
-        for pending in outbox.MESSAGES.all(
-            self.session,
-            sig_id=self.sig.id,
+        for pending in self.find_messages(
             kind=MessageKind.NOT_REACHED,
             object_id=self.actor_id,
             state=MessageState.PENDING,
@@ -352,10 +360,8 @@ def message_loader(
         db: Database, message: OutboxMessage, *, now: datetime | None = None
     ) -> T | None:
         with suppress(NotFoundError), db.begin() if may_save else db.read() as session:
-            sig = sig_rows.get(session, message.sig_id)
-            return find(
-                UnitOfWork(session=session, sig=sig, now=now or message.due_at), message
-            )
+            work = UnitOfWork.for_group(session, message.sig_id, now or message.due_at)
+            return find(work, message)
         return None
 
     return named_after(run, find)
@@ -375,3 +381,8 @@ def earlier_message_loader(
     return message_loader(
         lambda work, message: outbox.by_key(work.session, key_of(message))
     )
+
+
+load_refreshed = earlier_message_loader(
+    lambda message: RefreshKey.original_of(message.key)
+)

@@ -140,7 +140,7 @@ class _RowSaver:
         if kind is TableKind.DATES:
             self._meeting()
         elif kind is TableKind.ACTIONS:
-            self._action()
+            self._run(actions.apply_change, change=action_change(self.row))
         else:
             self._practice()
 
@@ -154,9 +154,6 @@ class _RowSaver:
             )
         else:
             self._run(_save_own_draft, **draft)
-
-    def _action(self) -> None:
-        self._run(actions.apply_change, change=action_change(self.row))
 
     def _member(
         self,

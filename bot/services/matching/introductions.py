@@ -39,7 +39,6 @@ from storage import matching as matching_rows
 from storage.common import outbox
 from storage.common.database import Database
 from storage.group import members as member_rows
-from storage.group import sigs as sig_rows
 
 # How long an unsent request, and an unsent introduction, are still worth sending.
 _REQUEST_TTL = timedelta(days=14)
@@ -212,9 +211,7 @@ def introduce_directly(
             session, message.sig_id, message.object_id
         )
         if introduction.is_agreed:
-            work = UnitOfWork(
-                session=session, sig=sig_rows.get(session, message.sig_id), now=now
-            )
+            work = UnitOfWork.for_group(session, message.sig_id, now)
             kind = MessageKind.INTRODUCTION_DIRECT
             _notify_both(work, introduction, kind, "direct", _INTRODUCTION_TTL)
 

@@ -22,6 +22,7 @@ from bot.services.group.members import queries as member_queries
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
 from bot.services.meetings.calendars import catch_up
 from storage.common.database import Database
+from storage.common.mapping import record_of
 from storage.group import guests as guest_rows
 from storage.group import members as member_rows
 from storage.meetings import calendars as calendar_rows
@@ -151,15 +152,13 @@ def _store(
     if existing is None or existing.member.person.display_name != name:
         work.audit("named", "person", person.id)
     invited_by = existing.member.membership.invited_by if existing else None
-    membership = Membership(
+    membership = record_of(
+        Membership,
+        terms,
         sig_id=sig_id,
         person_id=person.id,
         role=Role.EXTERNAL,
-        sponsor_cluster_id=terms.sponsor_cluster_id,
-        purpose=terms.purpose,
-        expires_on=terms.expires_on,
         may_submit=False,
-        meetings=terms.meetings,
         invited_by=invited_by or work.caller.person.id,
     )
     member_rows.set_membership(session, membership)

@@ -4,7 +4,6 @@ from collections.abc import Callable, Collection, Iterable, Mapping
 from dataclasses import dataclass
 from typing import TypeVar
 
-from bot.domain import meetings
 from bot.domain.common.errors import (
     ErrorMessage,
     NotAllowedError,
@@ -27,6 +26,7 @@ from bot.services.group.unit_of_work import (
     message_loader,
     named_after,
 )
+from storage.common.conditions import After
 from storage.common.queries import first_or_raise
 from storage.group import cluster_proposals as cluster_proposal_rows
 from storage.group.successions import lineage
@@ -34,7 +34,6 @@ from storage.meetings import records as meeting_rows
 from storage.meetings import series as series_rows
 
 T = TypeVar("T")
-COMING = meetings.UPCOMING
 _NEXT = {"", "next"}
 _NO_CLUSTER = ErrorMessage(
     "You don't represent a cluster, so you can't vote. The chair can add you to one "
@@ -78,6 +77,15 @@ def visible_meetings(work: UserUnitOfWork) -> list[Meeting]:
     """Return the meetings of the group that the caller may attend."""
     all_meetings = meeting_rows.all_meetings(work.session, work.sig.id)
     return [m for m in all_meetings if work.caller.actor.may_attend(m.number)]
+
+
+def upcoming_meetings(work: UnitOfWork) -> list[Meeting]:
+    """Return all of the group's meetings that are still to come, soonest first."""
+    later = meeting_rows.all_meetings(
+        work.session, work.sig.id, starts_at=After(work.now)
+    )
+    upcoming = [meeting for meeting in later if meeting.is_upcoming]
+    return sorted(upcoming, key=lambda meeting: meeting.starts_at)
 
 
 def series_of(work: UnitOfWork, meeting: Meeting) -> Series | None:

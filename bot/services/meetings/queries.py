@@ -9,7 +9,6 @@ from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
 from bot.services.meetings import rsvps
 from bot.services.meetings.lookup import resolve_meeting, series_of, visible_meetings
 from storage.common.database import Database
-from storage.group import sigs as sig_rows
 
 
 @query(Permission.READ_MEETINGS)
@@ -43,9 +42,8 @@ def show(work: UserUnitOfWork, *, text: str) -> MeetingView:
 def card_view(db: Database, sig_id: int, meeting: Meeting) -> MeetingView:
     """Return the data for a meeting's public card."""
     with db.read() as session:
-        sig = sig_rows.get(session, sig_id)
         # The forecast does not depend on the time.
-        work = UnitOfWork(session=session, sig=sig, now=meeting.starts_at)
+        work = UnitOfWork.for_group(session, sig_id, meeting.starts_at)
         return MeetingView(
             meeting=meeting,
             series=series_of(work, meeting),

@@ -33,7 +33,6 @@ from bot.services.meetings.lookup import (
     resolve_meeting,
     seats_of,
 )
-from storage.common import outbox
 from storage.common.conditions import After
 from storage.meetings import rsvps as rsvp_rows
 from storage.meetings.rsvps import StoredRsvp
@@ -145,9 +144,7 @@ def follows_invitation(
     work: UnitOfWork, meeting: Meeting, message: OutboxMessage
 ) -> bool:
     """Whether a message is due too soon after the channel's invitation to ask again."""
-    invitations = outbox.MESSAGES.all(
-        work.session,
-        sig_id=work.sig.id,
+    invitations = work.find_messages(
         object_id=meeting.id,
         kind=_INVITATIONS,
         state=MessageState.SENT,

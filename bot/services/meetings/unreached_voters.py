@@ -5,7 +5,6 @@ from bot.domain.common.permissions import Permission
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.meetings.lookup import seats_of
 from storage.group import mailboxes as mailbox_rows
-from storage.group import members as member_rows
 
 
 def report_unreached_voters(work: UnitOfWork, kind: MessageKind, key: str) -> None:
@@ -18,7 +17,7 @@ def report_unreached_voters(work: UnitOfWork, kind: MessageKind, key: str) -> No
     voters = {person.id for person in work.people_with(Permission.VOTE.roles)}
     unreached = set(seats.voting) - {
         seats.voting_key_of(member.membership.cluster_id)
-        for member in member_rows.roster(work.session, work.sig.id)
+        for member in work.roster()
         if member.person.id in voters and work.can_reach(member.person)
     }
     for member in unconfirmed:

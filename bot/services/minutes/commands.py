@@ -10,6 +10,7 @@ from datetime import timedelta
 from bot.domain import minutes
 from bot.domain.common import form_input
 from bot.domain.common.errors import (
+    ErrorMessage,
     InvalidTransitionError,
     NotFoundError,
     StaleVersionError,
@@ -51,6 +52,11 @@ from storage.minutes import records as minutes_rows
 _APPROVED = "approved"
 _UNAPPROVED = "withdrew approval"
 _CORRECTION_LIFETIME = timedelta(days=14)
+_EDITED = ErrorMessage(
+    "Someone else has just edited the minutes of {ref}. Check them with "
+    "/meeting minutes {ref} before {step} them.",
+    next_step="/meeting minutes {ref}",
+)
 
 
 @query(Permission.WRITE_MINUTES)
@@ -147,11 +153,7 @@ def circulate(
     if latest is not None and latest.revision != revision:
         if latest.body == tidied:  # a double click
             return load_record(work, meeting)
-        raise StaleVersionError(
-            f"Someone else has just edited the minutes of {meeting.ref}. Check them "
-            f"with /meeting minutes {meeting.ref} before circulating them.",
-            next_step=f"/meeting minutes {meeting.ref}",
-        )
+        raise StaleVersionError(_EDITED.format(ref=meeting.ref, step="circulating"))
     if latest is None or latest.body != tidied:
         reason = "As circulated"
         latest = add_version(work, meeting, tidied, takes_in=takes_in, reason=reason)
@@ -393,11 +395,7 @@ def _require_approvable(record: MinutesSource, revision: int) -> None:
     ref = record.meeting.ref
     latest = record.newest
     if latest is None or latest.revision != revision:
-        raise StaleVersionError(
-            f"Someone else has just edited the minutes of {ref}. Check them with "
-            f"/meeting minutes {ref} before approving them.",
-            next_step=f"/meeting minutes {ref}",
-        )
+        raise StaleVersionError(_EDITED.format(ref=ref, step="approving"))
     if record.corrections:
         raise InvalidTransitionError(
             f"The minutes of {ref} have unresolved corrections "

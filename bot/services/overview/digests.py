@@ -16,7 +16,6 @@ from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, message_
 from bot.services.overview.home import next_meeting
 from bot.services.waiting import queries as waiting_queries
 from bot.services.waiting.notifications import is_digest_due
-from storage.common import outbox
 from storage.common.conditions import After
 from storage.meetings import records as meeting_rows
 
@@ -69,9 +68,7 @@ def _missed(work: UnitOfWork, reader: Member) -> Meeting | None:
     monday = week_start(work.now, work.sig.zone_for(reader.person.zone))
     kind = MessageKind.MINUTES_CIRCULATED
     since = After(monday - WEEK)
-    posted = outbox.MESSAGES.all(
-        work.session, sig_id=work.sig.id, kind=kind, due_at=since
-    )
+    posted = work.find_messages(kind=kind, due_at=since)
     ids = [message.object_id for message in posted if message.due_at < monday]
     if not ids:
         return None

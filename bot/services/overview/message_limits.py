@@ -17,7 +17,6 @@ from bot.services.group.unit_of_work import UnitOfWork, message_loader
 from storage.common import outbox
 from storage.common.conditions import After
 from storage.common.database import Database
-from storage.group import sigs as sig_rows
 
 # Puts a message just behind the digest, which may make it unnecessary.
 _MOMENT = timedelta(seconds=1)
@@ -31,9 +30,7 @@ def hold_back(
     if message.kind not in message_limits.UNSOLICITED or message.is_uncertain:
         return False
     with db.begin() as session:
-        work = UnitOfWork(
-            session=session, sig=sig_rows.get(session, message.sig_id), now=now
-        )
+        work = UnitOfWork.for_group(session, message.sig_id, now)
         reader = reader_of(work, message)
         if reader is None:
             return False
@@ -90,14 +87,8 @@ def _comes_first(digest: OutboxMessage, message: OutboxMessage) -> bool:
 def included_in_digest(work: UnitOfWork, message: OutboxMessage) -> list[OutboxMessage]:
     """Return the deferred messages included in a weekly digest."""
     digest = outbox.by_key(work.session, RefreshKey.original_of(message.key)) or message
-    filters = {
-        "sig_id": work.sig.id,
-        "recipient": digest.recipient,
-        "kind": sorted(message_limits.DEFERRED),
-    }
-    waiting = outbox.MESSAGES.all(work.session, state=MessageState.PENDING, **filters)
+    filters = {"recipient": digest.recipient, "kind": sorted(message_limits.DEFERRED)}
+    waiting = work.find_messages(state=MessageState.PENDING, **filters)
     since = After(digest.due_at - message_limits.WEEK / 2)
-    held = outbox.MESSAGES.all(
-        work.session, reason=SkipReason.HELD_BACK, due_at=since, **filters
-    )
+    held = work.find_messages(reason=SkipReason.HELD_BACK, due_at=since, **filters)
     return [m for m in (*held, *waiting) if m.due_at <= digest.due_at + _MOMENT]

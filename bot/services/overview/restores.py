@@ -9,12 +9,12 @@ from bot.domain.common.permissions import Role
 from bot.domain.meetings import Meeting
 from bot.services.group.unit_of_work import UnitOfWork, message_loader
 from bot.services.meetings import rsvps
+from bot.services.meetings.lookup import upcoming_meetings
 from storage.common import epochs, outbox
 from storage.common.conditions import Before
 from storage.common.database import Database
 from storage.group import mailboxes as mailbox_rows
 from storage.group import sigs as sig_rows
-from storage.meetings import records as meeting_rows
 
 # These posts may show votes, answers or an outcome that have been lost.
 _REFRESHES = {
@@ -52,31 +52,19 @@ def _notify(work: UnitOfWork, lineage: Lineage) -> None:
     key = f"restored:{work.sig.id}:{lineage.stamp}"
     number = len(lineage.restores)
     work.notify_channel(MessageKind.RESTORED, number, key=key)
-    for mailbox in mailbox_rows.of_group(work.session, work.sig.id).values():
-        person = mailbox.member.person
-        if not person.user_id and work.can_reach(person):
-            work.notify_user(
-                person,
-                MessageKind.RESTORED,
-                number,
-                at_once=True,
-                key=f"{key}:{person.id}",
-            )
-
-
-def _upcoming(work: UnitOfWork) -> list[Meeting]:
-    meetings = meeting_rows.all_meetings(work.session, work.sig.id)
-    upcoming = (m for m in meetings if m.is_upcoming and m.starts_at > work.now)
-    return sorted(upcoming, key=lambda meeting: meeting.starts_at)
+    for member in work.email_members():
+        person = member.person
+        work.notify_user(
+            person, MessageKind.RESTORED, number, at_once=True, key=f"{key}:{person.id}"
+        )
 
 
 def _refresh_posts(work: UnitOfWork, restore: Epoch) -> None:
-    where = {"sig_id": work.sig.id, "kind": set(_REFRESHES), "state": MessageState.SENT}
-    for post in outbox.MESSAGES.all(work.session, **where):
+    for post in work.find_messages(kind=set(_REFRESHES), state=MessageState.SENT):
         if post.due_at > restore.data_from - _REFRESHED_FOR:
             key = f"{post.key}:restored:{restore.token}"
             work.notify_channel(_REFRESHES[post.kind], post.object_id, key=key)
-    for meeting in _upcoming(work):
+    for meeting in upcoming_meetings(work):
         rsvps.refresh_counts(work, meeting)
 
 
@@ -88,7 +76,7 @@ def load_restore(
     restore = epochs.lineage(work.session).epochs[message.object_id]
     if message.recipient.startswith(MAIL) and not _is_member(work, message.recipient):
         return restore, []
-    return restore, _upcoming(work)
+    return restore, upcoming_meetings(work)
 
 
 def _is_member(work: UnitOfWork, recipient: str) -> bool:

@@ -23,12 +23,12 @@ from bot.services.group.unit_of_work import (
     UnitOfWork,
     UserUnitOfWork,
     earlier_message_loader,
+    load_refreshed,
     writing_message_loader,
 )
-from bot.services.meetings.lookup import VotingClusters, seats_of
+from bot.services.meetings.lookup import VotingClusters, seats_of, upcoming_meetings
 from storage import polls as poll_rows
 from storage.common import outbox
-from storage.common.conditions import After
 from storage.common.outbox_plans import pending_rows, reconcile
 from storage.group import sigs as sig_rows
 from storage.meetings import records as meeting_rows
@@ -111,9 +111,7 @@ load_announcement = earlier_message_loader(
     lambda message: _channel_key(message.object_id)
 )
 # Finds the result sent to a chair, which a refresh message updates.
-load_result = earlier_message_loader(
-    lambda message: RefreshKey.original_of(message.key)
-)
+load_result = load_refreshed
 
 
 def poll_view(work: UnitOfWork, poll: Poll) -> PollView:
@@ -145,12 +143,7 @@ def poll_view(work: UnitOfWork, poll: Poll) -> PollView:
 
 def movable_meetings(work: UnitOfWork) -> tuple[Meeting, ...]:
     """Return the next few meetings, which a poll may move."""
-    meetings = meeting_rows.all_meetings(
-        work.session, work.sig.id, starts_at=After(work.now)
-    )
-    upcoming = [meeting for meeting in meetings if meeting.is_upcoming]
-    upcoming.sort(key=lambda meeting: meeting.starts_at)
-    return tuple(upcoming[:_MAX_MOVABLE])
+    return tuple(upcoming_meetings(work)[:_MAX_MOVABLE])
 
 
 def to_remind(work: UnitOfWork, poll: Poll, members: Iterable[Member]) -> list[Member]:

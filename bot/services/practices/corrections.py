@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.domain.common.errors import InvalidTransitionError, NotAllowedError
-from bot.domain.common.form_input import FormReader
+from bot.domain.common.form_input import clean_field
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
 from bot.domain.practices import DEFAULT_REVIEWS, Practice, PracticeContent
@@ -61,11 +61,19 @@ def correct(
     """
     if isinstance(work, UserUnitOfWork):
         work.require(Permission.ACCEPT_PRACTICE)
-    revised = [
-        _revise(work, before, content, needed=needed)
-        for before, content in changes
-        if content != before.content
-    ]
+    revised = []
+    for before, content in changes:
+        if content == before.content:
+            continue
+        practice = store_version(
+            work,
+            before,
+            content,
+            needed=needed,
+            is_accepted=not needs_approval(work, before),
+            tells_author=False,
+        )
+        revised.append(practice)
     _record(work, revised, batch=batch, reports_unreached=reports_unreached)
 
 
@@ -112,19 +120,6 @@ def _record(
             )
 
 
-def _revise(
-    work: UnitOfWork, before: Practice, content: PracticeContent, *, needed: int
-) -> Practice:
-    return store_version(
-        work,
-        before,
-        content,
-        needed=needed,
-        is_accepted=not needs_approval(work, before),
-        tells_author=False,
-    )
-
-
 def notify_of_picture(work: UnitOfWork, number: int, *, batch: str) -> None:
     """Tell an author that an editor has changed their practice's picture."""
     practice = practice_rows.get(work.session, work.sig.id, number)
@@ -165,9 +160,7 @@ def object_to(
     correction = correction_rows.ROWS.lock(work.session, work.sig.id, correction_id)
     view = _view(work, correction)
     _require_may_object(work, view)
-    form = FormReader({"reason": reason})
-    objection = form.text("reason", OBJECTION_LIMIT) or ""
-    form.raise_errors()
+    objection = clean_field("reason", reason, OBJECTION_LIMIT)
     correction_rows.update(
         work.session,
         correction,

@@ -10,11 +10,9 @@ from bot.domain.common.errors import (
 )
 from bot.domain.common.form_input import clean_field
 from bot.domain.common.permissions import Permission
-from bot.domain.common.text import normalise
 from bot.domain.practices import Practice, PracticeLabel, PracticeStatus
 from bot.domain.practices.models import DECIDED, EDITABLE, PracticeEvent, is_possible
 from bot.domain.practices.reviews import require_independent
-from bot.domain.practices.validation import check_length, require_valid
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command, query
 from bot.services.practices.notifications import (
     apply_transition,
@@ -106,12 +104,13 @@ def _accept(
     if practice.status is PracticeStatus.ACCEPTED:
         return practice
     _require_unbiased(work, practice)
-    _require_revision(practice, revision)
+    require_revision(practice, revision)
     accepted = practice.accept(work.now, label=label or practice.label)
     return _apply_decision(work, PracticeEvent.RULE, practice, accepted)
 
 
-def _require_revision(practice: Practice, revision: int | None) -> None:
+def require_revision(practice: Practice, revision: int | None) -> None:
+    """Raise ``StaleVersionError`` unless the revision that was seen is the latest."""
     if revision is not None and practice.revision != revision:
         raise StaleVersionError(
             f"{practice.ref} has changed since you opened it. Please read it again."
@@ -130,7 +129,7 @@ def request_changes(
     if is_sent_back and practice.reason == comment:
         return practice
     _require_unbiased(work, practice)
-    _require_revision(practice, revision)
+    require_revision(practice, revision)
     if reachable_author(work, practice) is None:
         raise InvalidTransitionError(
             f"I can't reach the author of {practice.ref}. You can make the "
@@ -146,12 +145,8 @@ def reject(work: UserUnitOfWork, *, practice_id: int, reason: str) -> Practice:
     It is kept but never published. If an earlier revision was accepted, that one stays
     in effect.
     """
-    reason = normalise(reason)
-    if not reason:
-        raise InvalidInputError(
-            {"reason": "Please give a reason. The author will see it."}
-        )
-    require_valid(check_length("reason", reason, MAX_REASON))
+    missing = "Please give a reason. The author will see it."
+    reason = clean_field("reason", reason, MAX_REASON, empty=missing)
     practice = lock_practice(work, practice_id)
     if practice.reason == reason and practice.status not in EDITABLE - DECIDED:
         return practice

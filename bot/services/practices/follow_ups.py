@@ -41,6 +41,7 @@ from bot.services.group.unit_of_work import (
     query,
 )
 from bot.services.practices import drafts
+from bot.services.practices.decisions import require_revision
 from bot.services.practices.drafts import ContentChange
 from bot.services.practices.notifications import (
     load_practice,
@@ -224,11 +225,7 @@ def confirm(
     require_own(work.caller, practice)
     if practice.status is not PracticeStatus.IDEA:
         return practice
-    if practice.revision != revision:
-        message = (
-            f"{practice.ref} has changed since you opened it. Please read it again."
-        )
-        raise StaleVersionError(message)
+    require_revision(practice, revision)
     declaration = full_consent(work.caller.person.display_name)
     drafts.require_submittable(work, practice.content, declaration)
     return drafts.submit_idea(

@@ -217,8 +217,7 @@ def _sponsor(session: Session, sig: Sig, text: str) -> Sponsor:
         )
     spellings = [(cluster.key, cluster) for cluster in clusters]
     for candidate in clusters:
-        aliases = (candidate.name, candidate.acronym, candidate.name_original)
-        spellings += [(name, candidate) for name in aliases if name]
+        spellings += [(name, candidate) for name in candidate.names]
     matches = names.matches(text, spellings) if names.keys(text) else ()
     if len(matches) != 1:
         options = ", ".join(cluster.name for cluster in matches or clusters)

@@ -394,9 +394,7 @@ def resume_reviews(work: UnitOfWork, practice: Practice) -> None:
 def _was_called_off(work: UnitOfWork, review: Review) -> bool:
     if review.state is not ReviewState.CLOSED:
         return False
-    notices = outbox.MESSAGES.all(
-        work.session, kind=MessageKind.REVIEW_OVER, object_id=review.id
-    )
+    notices = work.find_messages(kind=MessageKind.REVIEW_OVER, object_id=review.id)
     return bool(notices)
 
 

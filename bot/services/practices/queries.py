@@ -179,13 +179,15 @@ def may_accept(work: UserUnitOfWork, practice: Practice) -> bool:
     """Whether the caller may accept it: leaders always, editors if not their own."""
     if work.may(Permission.REJECT_PRACTICE):
         return True
+    return work.may(Permission.ACCEPT_PRACTICE) and not has_interest(work, practice)
+
+
+def has_interest(work: UserUnitOfWork, practice: Practice) -> bool:
+    """Whether the practice is from the caller, their cluster or its guest."""
     actor = work.caller.actor
-    is_same_cluster = (
-        actor.cluster_id is not None
-        and actor.cluster_id == practice.interested_cluster_id
-    )
-    is_own = is_same_cluster or practice.author_id == actor.person_id
-    return work.may(Permission.ACCEPT_PRACTICE) and not is_own
+    if actor.person_id == practice.author_id:
+        return True
+    return bool(actor.cluster_id) and actor.cluster_id == practice.interested_cluster_id
 
 
 def allowed_events(

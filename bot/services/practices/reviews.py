@@ -48,6 +48,7 @@ from bot.services.group.unit_of_work import (
 )
 from bot.services.practices import notifications
 from bot.services.practices.queries import (
+    has_interest,
     lock_practice,
     require_editable,
     require_visible,
@@ -112,11 +113,7 @@ def get_summary(work: UserUnitOfWork, *, practice_id: int) -> ReviewSummary:
     """Return the reviews of the latest revision, for a decision-maker."""
     practice = practice_rows.by_id(work.session, practice_id)
     summary = _summary(work.session, require_visible(work.caller, practice))
-    actor = work.caller.actor
-    is_own_cluster = (
-        actor.cluster_id and actor.cluster_id == practice.interested_cluster_id
-    )
-    if is_own_cluster or actor.person_id == practice.author_id:
+    if has_interest(work, practice):
         # Reviewers are promised that the author will not see their cluster.
         return replace(summary, clusters={})
     return summary

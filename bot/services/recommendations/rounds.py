@@ -34,7 +34,7 @@ from bot.services.group.unit_of_work import (
     UnitOfWork,
     UserUnitOfWork,
     command,
-    earlier_message_loader,
+    load_refreshed,
     message_loader,
 )
 from bot.services.meetings.lookup import seats_of, voting_cluster_of
@@ -44,8 +44,6 @@ from bot.services.recommendations.commands import stale_result, success, view_of
 from storage import recommendations as recommendation_rows
 from storage.common import outbox
 from storage.common.database import Database
-from storage.group import members as member_rows
-from storage.group import sigs as sig_rows
 
 _QUESTIONS = {MessageKind.ROUND_OPENED, MessageKind.ROUND_REMINDER}
 _REASON_REQUIRED = "Please explain your objection, so that the wording can be improved."
@@ -66,9 +64,8 @@ def open_round(
     (``version`` and ``seen``).
     """
     form = FormReader(values)
-    day = form.day("closes_on")
+    day = form.day("closes_on", missing="Please select a closing date.")
     if day is None:
-        form.add_error("closes_on", "Please select a closing date.")
         raise InvalidInputError(form.problems)
     record = recommendation_rows.lock(work.session, work.sig.id, number)
     opened = recommendation_rules.open_round(
@@ -158,10 +155,10 @@ def close_overdue_rounds(db: Database, clock: Clock) -> int:
         due = recommendation_rows.overdue(session, now)
     for sig_id, number in due:
         with db.begin() as session:
-            sig = sig_rows.get(session, sig_id)
+            work = UnitOfWork.for_group(session, sig_id, now)
             record = recommendation_rows.lock(session, sig_id, number)
             if recommendation_rules.is_overdue(record, now):
-                _close(UnitOfWork(session=session, sig=sig, now=now), record)
+                _close(work, record)
                 closed += 1
     return closed
 
@@ -178,9 +175,7 @@ def load_message(work: UnitOfWork, message: OutboxMessage) -> RecommendationView
 
 
 # Finds the question or reminder whose buttons a refresh removes.
-load_question = earlier_message_loader(
-    lambda message: RefreshKey.original_of(message.key)
-)
+load_question = load_refreshed
 
 
 def _close(work: UnitOfWork, record: RecommendationRecord) -> RecommendationRecord:
@@ -228,11 +223,9 @@ def _objectors_outside_slack(
     holders = {*map(seats.lineage.vote_holder, objecting)}
     return [
         member.person
-        for member in member_rows.roster(work.session, work.sig.id)
+        for member in work.email_members()
         if member.membership.role in Permission.VOTE.roles
         and seats.voting_key_of(member.membership.cluster_id) in holders
-        and not member.person.user_id
-        and work.can_reach(member.person)
     ]
 
 

@@ -113,7 +113,7 @@ def top_up(session: Session, sig_id: int, now: datetime) -> tuple[Meeting, ...]:
     This is idempotent and safe to run concurrently: each series is locked and has at
     most one meeting per date, whatever that meeting's status.
     """
-    work = UnitOfWork(session=session, sig=sig_rows.get(session, sig_id), now=now)
+    work = UnitOfWork.for_group(session, sig_id, now)
     _sync_time_zones(work)
     created: list[Meeting] = []
     for series in series_rows.of_group(session, sig_id):

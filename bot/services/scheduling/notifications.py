@@ -149,10 +149,8 @@ def load_holiday_question(
 
 def meetings_of(work: UnitOfWork, series: Series) -> tuple[Meeting, ...]:
     """Return a series' meetings, by number."""
-    session = work.session
-    sig_id = work.sig.id
     return meeting_rows.all_meetings(
-        session, sig_id, series_id=series.id, occurs_on=Not(None)
+        work.session, work.sig.id, series_id=series.id, occurs_on=Not(None)
     )
 
 

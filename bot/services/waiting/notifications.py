@@ -25,7 +25,6 @@ from bot.domain.waiting.models import Waiting
 from bot.services.group.unit_of_work import UserUnitOfWork
 from bot.services.meetings import rsvps
 from storage.actions import reminders as reminder_rows
-from storage.common import outbox
 from storage.common.conditions import After
 from storage.common.database import Database
 from storage.group import members as member_rows
@@ -106,9 +105,7 @@ def _monday(work: UserUnitOfWork, digest: OutboxMessage) -> date:
 
 def _last_digest(work: UserUnitOfWork, message: OutboxMessage) -> date | None:
     """Return the week of the recipient's previous digest, if it was recent."""
-    sent = outbox.MESSAGES.all(
-        work.session,
-        sig_id=work.sig.id,
+    sent = work.find_messages(
         recipient=message.recipient,
         kind=message.kind,
         state=MessageState.SENT,
@@ -128,8 +125,7 @@ def _was_asked(work: UserUnitOfWork, waiting: Waiting, message: OutboxMessage) -
     """Whether the invitation is new, or the chair has reminded the recipient of it."""
     if waiting.meeting is None:
         return False
-    nudges = outbox.MESSAGES.all(
-        work.session,
+    nudges = work.find_messages(
         object_id=waiting.meeting.id,
         kind=MessageKind.MEETING_NUDGE,
         recipient=message.recipient,
@@ -140,9 +136,7 @@ def _was_asked(work: UserUnitOfWork, waiting: Waiting, message: OutboxMessage) -
 
 def _was_request_held_back(work: UserUnitOfWork, message: OutboxMessage) -> bool:
     """Whether the weekly limit held back a request to the recipient last week."""
-    held_back = outbox.MESSAGES.all(
-        work.session,
-        sig_id=work.sig.id,
+    held_back = work.find_messages(
         recipient=message.recipient,
         kind=sorted(SUMMARISED),
         reason=SkipReason.HELD_BACK,

@@ -315,9 +315,7 @@ def save_reply(
 ) -> Comment:
     """Reply to a comment, and notify its author privately."""
     form = FormReader(values)
-    state = form.choice("state", list(CommentState))
-    if state is None:
-        form.add_error("state", "Please select a status.")
+    state = form.choice("state", list(CommentState), missing="Please select a status.")
     reply = form.text("answer", ANSWER_LIMIT) or ""
     form.raise_errors()
     comment = comment_rows.find(work.session, work.sig.id, comment_id)
@@ -370,9 +368,7 @@ def open_period(
 def _read_period(
     work: UserUnitOfWork, form: FormReader, keys: set[str], *, nonce: str
 ) -> CommentPeriod:
-    until = form.day("until")
-    if until is None:
-        form.add_error("until", "Please select a closing date.")
+    until = form.day("until", missing="Please select a closing date.")
     sections = form.choices("sections", keys)
     note = form.text("note", NOTE_LIMIT) or ""
     form.raise_errors()

@@ -10,7 +10,7 @@ from bot.domain.common.errors import (
     InvalidTransitionError,
     StaleVersionError,
 )
-from bot.domain.common.form_input import FormReader
+from bot.domain.common.form_input import clean_field
 from bot.domain.common.outbox import OutboxMessage
 from bot.domain.common.permissions import Permission
 from bot.domain.group.models import Sig
@@ -28,7 +28,6 @@ from bot.domain.whitepaper.changes import parts
 from bot.domain.whitepaper.coverage import Readiness, has_unplaced
 from bot.domain.whitepaper.editions import next_publication, require_withdrawable
 from bot.domain.whitepaper.editors_check.checks import check, special_characters
-from bot.domain.whitepaper.outline import initial_paper
 from bot.domain.whitepaper.selection import printable
 from bot.services import practices
 from bot.services.group.unit_of_work import (
@@ -40,7 +39,7 @@ from bot.services.group.unit_of_work import (
 )
 from bot.services.whitepaper import publication_notices
 from bot.services.whitepaper.sections import (
-    ensure_paper,
+    change_paper,
     is_writer,
     list_sections,
     outline_query,
@@ -83,7 +82,7 @@ def status(work: UserUnitOfWork) -> Readiness:
 def status_for_operator(db: Database, clock: Clock, sig: Sig) -> Readiness:
     """Return the paper's status for the command line, where there are no buttons."""
     with db.read() as session:
-        work = UnitOfWork(session=session, sig=sig, now=clock(), actor_id=None)
+        work = UnitOfWork(session=session, sig=sig, now=clock())
         return _shared_readiness(work, paper_rows.snapshot(session, sig.id))
 
 
@@ -126,7 +125,7 @@ def publish(work: UserUnitOfWork, *, publication: PublishRequest) -> Edition:
         practices.publish(work, practice.id, tells_author=False)
     new = [p for p in printed if p.status is PracticeStatus.ACCEPTED]
     publication_notices.tell_published(work, stored, new)
-    _set_status(work, PUBLISHED, stored.version)
+    change_paper(work, status=PUBLISHED, version=stored.version)
     _clear_missed_due_dates(work, stored)
     work.audit("published", "edition", stored.id)
     return stored
@@ -144,21 +143,14 @@ def withdraw(work: UserUnitOfWork, *, version: str, reason: str) -> Edition:
 
     Copies that have been shared cannot be recalled.
     """
-    form = FormReader({"reason": reason})
-    explanation = form.text(
-        "reason",
-        REASON_LIMIT,
-        missing="Please give a reason. It will be shared with the group.",
-    )
-    form.raise_errors()
+    missing = "Please give a reason. It will be shared with the group."
+    explanation = clean_field("reason", reason, REASON_LIMIT, empty=missing)
     edition = _withdrawable(work, version)
     state = EditionState.WITHDRAWN
-    withdrawn = replace(
-        edition, state=state, said=explanation or "", settled_at=work.now
-    )
+    withdrawn = replace(edition, state=state, said=explanation, settled_at=work.now)
     edition_rows.update_state(work.session, edition, withdrawn)
     image_contents.delete_unused(work.session, work.sig.id)
-    _set_status(work, DRAFTING)
+    change_paper(work, status=DRAFTING)
     work.audit("withdrew", "edition", edition.id)
     publication_notices.tell_withdrawn(work, edition)
     return withdrawn
@@ -230,10 +222,3 @@ def _withdrawable(work: UnitOfWork, version: str) -> Edition:
     )
     require_withdrawable(edition)
     return edition
-
-
-def _set_status(work: UnitOfWork, status: str, version: str | None = None) -> None:
-    ensure_paper(work.session, work.sig)
-    paper = paper_rows.paper(work.session, work.sig.id) or initial_paper(work.sig)
-    updated = replace(paper, status=status, version=version or paper.version)
-    paper_rows.update_paper(work.session, work.sig.id, replace(updated, sections=()))

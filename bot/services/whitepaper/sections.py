@@ -161,12 +161,15 @@ def reorder_sections(session: Session, sig: Sig, keys: Sequence[str]) -> None:
 
 def set_title(work: UnitOfWork, title: str, subtitle: str, **extra: str | None) -> None:
     """Store the paper's title and subtitle, and any other of its fields."""
+    change_paper(work, title=title, subtitle=subtitle, **extra)
+
+
+def change_paper(work: UnitOfWork, **values: Any) -> None:
+    """Store some of the paper's own fields, leaving its sections unchanged."""
     ensure_paper(work.session, work.sig)
     paper = paper_rows.paper(work.session, work.sig.id) or initial_paper(work.sig)
-    values: dict[str, Any] = {"title": title, "subtitle": subtitle, **extra}
-    paper_rows.update_paper(
-        work.session, work.sig.id, replace(paper, sections=(), **values)
-    )
+    changed = replace(paper, sections=(), **values)
+    paper_rows.update_paper(work.session, work.sig.id, changed)
 
 
 def find(work: UserUnitOfWork, name: str | int) -> StoredSection:

@@ -5,7 +5,7 @@ changes, so the keys of the sent ones show what an author has heard.
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Mapping
 
 from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
 from bot.domain.common.permissions import Role
@@ -45,7 +45,7 @@ def tell_authors(
 
 
 def _tell(work: UnitOfWork, author: Person, changes: _Changes, batch: str) -> None:
-    earlier = _messages_to(work, author.id)
+    earlier = work.find_messages(kind=_KIND, object_id=author.id)
     news = {} if author.id == work.actor_id else dict(changes)
     by_batch = defaultdict[str, _Changes](dict)
     for message in earlier:
@@ -98,17 +98,10 @@ def load_notice(work: UnitOfWork, message: OutboxMessage) -> SelectionNotice | N
 def _heard_before(work: UnitOfWork, message: OutboxMessage) -> _Changes:
     """Return the last thing that the recipient was told about each record."""
     heard: _Changes = {}
-    for other in _messages_to(work, message.object_id):
+    for other in work.find_messages(kind=_KIND, object_id=message.object_id):
         if other.id < message.id and other.state in _HEARD:
             heard |= _changes_in(SelectionKey.parse(other.key))
     return heard
-
-
-def _messages_to(work: UnitOfWork, person_id: int) -> Sequence[OutboxMessage]:
-    messages = outbox.MESSAGES.all(
-        work.session, sig_id=work.sig.id, kind=_KIND, object_id=person_id
-    )
-    return sorted(messages, key=lambda message: message.id)
 
 
 def _readers(work: UnitOfWork) -> tuple[Person, ...]:

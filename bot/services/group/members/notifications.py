@@ -28,6 +28,7 @@ from bot.domain.group.keys import (
     RoleChangeKey,
 )
 from bot.domain.group.members import Member, first_by_role, representatives
+from bot.domain.group.models import Person
 from bot.services.group.unit_of_work import UnitOfWork, message_loader
 from storage.group import clusters as cluster_rows
 from storage.group import members as member_rows
@@ -123,14 +124,11 @@ def load_chair_notice(work: UnitOfWork, message: OutboxMessage) -> ChairNotice |
     members = work.roster()
     chairs = chair_ids(members)
     incoming = key.incoming & chairs
+    outgoing = (_if_known(work, each) for each in sorted(key.outgoing - chairs))
     notice = ChairNotice(
         sig=work.sig,
         incoming=tuple(m.person for m in members if m.person.id in incoming),
-        outgoing=tuple(
-            member_rows.person(work.session, person_id)
-            for person_id in sorted(key.outgoing - chairs)
-            if _may_be_named(work, person_id)
-        ),
+        outgoing=tuple(filter(None, outgoing)),
     )
     return notice if notice.incoming or notice.outgoing else None
 
@@ -142,9 +140,7 @@ def load_departure(work: UnitOfWork, message: OutboxMessage) -> DepartureNotice 
     if member_rows.membership(work.session, work.sig.id, person_id):
         return None
     key = DepartureKey.parse(message.key)
-    person = None
-    if _may_be_named(work, person_id):
-        person = member_rows.person(work.session, person_id)
+    person = _if_known(work, person_id)
     cluster = _if_unrepresented(work, key.unrepresented_id)
     return DepartureNotice(
         sig=work.sig,
@@ -187,11 +183,10 @@ def tell_replaced(
 def load_replaced(work: UnitOfWork, message: OutboxMessage) -> ReplacedVote:
     """Load who has replaced a cluster's vote."""
     key = ReplacedVoteKey.parse(message.key)
-    is_named = _may_be_named(work, key.by)
     return ReplacedVote(
         sig=work.sig,
         cluster=cluster_rows.cluster(work.session, work.sig.id, message.object_id),
-        by=member_rows.person(work.session, key.by) if is_named else None,
+        by=_if_known(work, key.by),
         subject=key.subject,
     )
 
@@ -202,11 +197,12 @@ def _if_unrepresented(work: UnitOfWork, cluster_id: int) -> Cluster | None:
     return next((c for c in work.active_clusters() if c.id == cluster_id), None)
 
 
-def _may_be_named(work: UnitOfWork, person_id: int) -> bool:
-    """Whether the group still has a record of the person, which erasure deletes."""
+def _if_known(work: UnitOfWork, person_id: int) -> Person | None:
+    """Return a person if the group still has their record, which erasure deletes."""
     where = work.session, work.sig.id, person_id
-    current = member_rows.any_membership(*where)
-    return bool(current or member_rows.former_membership(*where))
+    if member_rows.any_membership(*where) or member_rows.former_membership(*where):
+        return member_rows.person(work.session, person_id)
+    return None
 
 
 def _nonce() -> str:

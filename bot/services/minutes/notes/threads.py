@@ -12,7 +12,6 @@ from bot.domain.minutes import Note
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from bot.services.meetings import rsvps
 from bot.services.minutes import live
-from storage.common import outbox
 from storage.minutes import records as minutes_rows
 
 _OWN_THREADS = (MessageKind.MEETING_STARTED, MessageKind.MEETING_ENDED)
@@ -49,9 +48,7 @@ def list_threads(work: UserUnitOfWork, *, number: int) -> tuple[MeetingThread, .
     meeting = live.get_meeting(work, number)
     if meeting.minutes_status is MinutesStatus.APPROVED:
         return ()
-    posted = outbox.MESSAGES.all(
-        work.session,
-        sig_id=work.sig.id,
+    posted = work.find_messages(
         object_id=meeting.id,
         kind=(*_OWN_THREADS, *rsvps.SHOWN_IN),
         state=MessageState.SENT,
