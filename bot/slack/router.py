@@ -546,16 +546,22 @@ def save_form_draft(
 
 
 def _finish_submission(request: Request, post: Post | None) -> None:
-    """Reply to a submission and delete its draft."""
-    if post is not None:
-        request.reply(post)
-    discard_form_draft(request)
+    """Delete a submission's draft, so that the next form cannot offer it, and reply."""
+    try:
+        discard_form_draft(request)
+    finally:
+        if post is not None:
+            request.reply(post)
 
 
 def discard_form_draft(request: Request) -> None:
     """Delete a modal's autosaved input, once it has been stored elsewhere."""
+    view = request.view
+    root_id = view.get("root_view_id")
+    is_autosaved = root_id and expandable.is_autosaved(view)
+    form = expandable.autosave_key(view) if is_autosaved else ""
     with suppress(ConvenorError):
-        request.run(form_drafts.discard, view=str(request.view.get("root_view_id")))
+        request.run(form_drafts.discard, view=str(root_id), form=form)
 
 
 def _view_ack(view: AnyView, before: str, *, above: bool) -> dict[str, Any]:

@@ -60,9 +60,14 @@ def save_draft(
 
 
 @command(None)
-def discard(work: UserUnitOfWork, *, view: str) -> None:
-    """Discard the draft of a modal that the caller has submitted."""
-    form_drafts.clear(work.session, work.caller.person.id, view)
+def discard(work: UserUnitOfWork, *, view: str, form: str = "") -> None:
+    """Discard the draft of a submitted modal, and ignore late input for ``form``."""
+    person_id = work.caller.person.id
+    form_drafts.clear(work.session, person_id, view)
+    if form:
+        form_drafts.save(
+            work.session, person_id, work.sig.id, form, view=view, typed={}
+        )
 
 
 def delete_expired(db: Database, clock: Clock) -> None:

@@ -9,13 +9,15 @@ from slack_sdk import WebClient
 
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.practices import PracticeStatus, ShortFormAnswers
+from bot.services.group import callers, form_drafts
 from storage.common import outbox
 from storage.common.form_drafts import EVENT_TS
 from storage.group import members
 from storage.tables import PracticeRow, UnsentFormRow
 from templates.common import forms
+from templates.common.expandable import autosave_key
 
-from support.groups import assign_role
+from support.groups import TEAM, assign_role
 from support.practices.scenarios_reviews import load_practice
 from support.slack.forms import (
     STEP_1,
@@ -576,3 +578,26 @@ def test_author_is_told_if_the_country_was_assumed(slack, member, where):
 
     (reply,) = slack.wait_until(lambda: messages_with(member, CHANNEL, "been saved"))
     assert ("“Bergen, Estonia”" in str(reply.blocks)) is (where == "Bergen")
+
+
+def test_typing_reported_after_the_submission_is_no_draft(slack, convenor, member):
+    open_short_form(slack, member, channel=CHANNEL)
+    with slack.workspace.change():
+        for block in member._top_view().body["blocks"]:
+            if block["block_id"] in ANSWERS:
+                del block["dispatch_action"]
+    view = member.view
+    share_idea(slack, member)
+    deps = convenor.deps
+    origin = callers.Origin(team_id=TEAM, user_id=member.id, channel_id=CHANNEL)
+
+    form_drafts.save_draft(
+        deps.db,
+        deps.clock,
+        callers.find(deps.db, origin),
+        form=autosave_key(view),
+        view=view["id"],
+        values=ANSWERS,
+    )
+
+    assert ANSWERS["what"] not in kept_text(convenor, member)
