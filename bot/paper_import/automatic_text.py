@@ -10,7 +10,12 @@ from bot.domain.common.comparing.diff import changed_ranges, pair_paragraphs
 from bot.domain.common.comparing.merging import merge
 from bot.domain.whitepaper import Snapshot
 from bot.domain.whitepaper.assembly import assemble
-from bot.domain.whitepaper.automatic_text import live_analysis, live_text, summary_edits
+from bot.domain.whitepaper.automatic_text import (
+    analysis_merge,
+    live_text,
+    summary_edits,
+)
+from bot.domain.whitepaper.automatic_text.analysis_syntax import has_obstacles
 from bot.domain.whitepaper.editions import editions_before
 from bot.domain.whitepaper.editors_check import edited_lines
 from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
@@ -90,17 +95,17 @@ def with_current_analysis(text: SectionText, snapshot: Snapshot) -> SectionText:
     shown = text.region.body
     section = text.section
     is_edited = text.region.key == ANALYSIS and text.edited != shown
-    if not (section and is_edited and live_analysis.has_obstacles(shown)):
+    if not (section and is_edited and has_obstacles(shown)):
         return text
     paper = assemble(snapshot, as_of=date.max)
     today = summaries.printed_text(paper, section) or analysis.default_text(paper)
-    if today == shown or not live_analysis.has_obstacles(today):
+    if today == shown or not has_obstacles(today):
         return text
     if text.is_automatic:
         base = today
-        edited = live_analysis.rebased(text.edited, shown=shown, today=today)
+        edited = analysis_merge.rebased(text.edited, shown=shown, today=today)
     else:
-        base, edited = live_analysis.aligned(text.edited, shown=shown, today=today)
+        base, edited = analysis_merge.aligned(text.edited, shown=shown, today=today)
     changed = _changed_lines(shown, text.edited)
     base = analysis.refreshed(paper, base)
     edited = analysis.refreshed(paper, edited, changed.values())
@@ -111,7 +116,7 @@ def with_current_analysis(text: SectionText, snapshot: Snapshot) -> SectionText:
             is_contested = now != old and old not in new
             # With an empty item as their base, the two wordings cannot be mixed.
             base = base.replace(now, "-" if is_contested else old, 1)
-    if base != today and live_analysis.is_reordered(base, edited):
+    if base != today and analysis_merge.is_reordered(base, edited):
         base = ""  # without a base the versions conflict, so the editor is asked
     region = replace(text.region, body=base)
     return replace(text, region=region, edited=edited, printed=today)
@@ -124,7 +129,7 @@ def analysis_to_save(snapshot: Snapshot, body: str) -> tuple[str, set[str]]:
     shown = analysis.refreshed(paper, stored)
     if shown != stored:
         # The editor did not see what is hidden at present, so did not delete it.
-        body = live_analysis.rebased(body, shown=shown, today=stored)
+        body = analysis_merge.rebased(body, shown=shown, today=stored)
     return body, analysis.checksums(paper)
 
 
@@ -146,7 +151,7 @@ def _with_former_bases(original: SectionText, refreshed: SectionText) -> Section
         # hospitals. Without a base, the two versions conflict.
         has_addition = len(new.split()) > len(old.split()) + 1
         is_in_doubt = has_addition and live_text.listed_records(old)
-        is_ranking = old.startswith(analysis.MAIN_OBSTACLES)
+        is_ranking = old.startswith(live_text.MAIN_OBSTACLES)
         base = base.replace(now, "" if is_in_doubt or is_ranking else old, 1)
     return replace(refreshed, region=replace(refreshed.region, body=base))
 

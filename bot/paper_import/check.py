@@ -15,7 +15,7 @@ from bot.domain.common.comparing.merging import merge_order, merge_texts, moved_
 from bot.domain.common.folding import letters_only
 from bot.domain.whitepaper import DRAFTING, Edition, Snapshot
 from bot.domain.whitepaper.assembly import assemble
-from bot.domain.whitepaper.automatic_text.live_analysis import has_obstacles
+from bot.domain.whitepaper.automatic_text.analysis_syntax import has_obstacles
 from bot.domain.whitepaper.editions import Stamp, editions_before
 from bot.domain.whitepaper.former_layout import (
     without_layout_changes,

@@ -1,6 +1,6 @@
 """The automatic analysis: the obstacles that practices share, in their own words.
 
-``live_analysis.py`` recognises its sentences by their wording.
+``analysis_syntax.py`` recognises its sentences by their wording.
 """
 
 from collections import Counter
@@ -8,6 +8,7 @@ from collections.abc import Iterable
 
 from bot.domain.whitepaper.automatic_text import live_analysis, obstacles
 from bot.domain.whitepaper.automatic_text.live_analysis import ObstacleText
+from bot.domain.whitepaper.automatic_text.live_text import MAIN_OBSTACLES
 from bot.domain.whitepaper.automatic_text.obstacles import Obstacle
 from bot.domain.whitepaper.document import CaseBox, Document
 from bot.domain.whitepaper.models import ANALYSIS
@@ -17,7 +18,6 @@ from templates.whitepaper.documents import words
 
 _MAX_QUOTATIONS = 5
 _MAX_MAIN = 3
-MAIN_OBSTACLES = "The most common obstacle"
 _OPENING = (
     "This section groups the difficulties that the practices report. A practice can "
     "report more than one kind."

@@ -153,18 +153,24 @@ class CorrectedPaper(PaperFixture):
         return result.plan
 
 
-def seed_records(database):
-    """Return a group with a paper that prints practices and recommendations."""
-    paper = populate_cached(database, __name__, lambda: _seed(database))
+def seed_records(database, *steps):
+    """Return a group with a paper that prints practices and recommendations.
+
+    Each of the ``steps`` is called with the paper, and its changes are cached too.
+    """
+    paper = populate_cached(database, (__name__, steps), lambda: _seed(database, steps))
     group = copy(paper.group)
     group.database = database
     group.clock = copy(group.clock)
     return replace(paper, group=group)
 
 
-def _seed(database):
+def _seed(database, steps):
     paper = seed_paper(database)
     group = paper.group
     author = group.add(Role.MEMBER, "UAUTHOR", group.estonia)
     add_records(database, group.clock, author, paper.chair)
-    return CorrectedPaper(group, paper.chair, paper.editor, author)
+    paper = CorrectedPaper(group, paper.chair, paper.editor, author)
+    for step in steps:
+        step(paper)
+    return paper

@@ -29,7 +29,10 @@ REPORTS = (
 
 @pytest.fixture
 def paper(sqlite_database):
-    paper = seed_records(sqlite_database)
+    return seed_records(sqlite_database, add_reports)
+
+
+def add_reports(paper):
     for title, country, difficulty, kinds in REPORTS:
         result = RESULT if title == "Home calls" else f"{title} works."
         content = replace(
@@ -43,7 +46,6 @@ def paper(sqlite_database):
             difficulty_kinds=kinds,
         )
         paper.add(content)
-    return paper
 
 
 def analysis(paper):

@@ -22,6 +22,7 @@ NEWS = "news"
 _MORE = "more"
 _CHECKSUM_DIGITS = 12
 _BLANK_LINES = re.compile(r"(\n(?:[ \t]*\n)+)")
+MAIN_OBSTACLES = "The most common obstacle"
 _MARK = r"(?:[-*+]|\d{1,2}[.)])[ \t]+"
 _BULLET = re.compile(rf"^[ \t]*{_MARK}", re.MULTILINE)
 _NEXT_ITEM = re.compile(rf"\n(?={_MARK})")
@@ -41,7 +42,7 @@ _TOPICS = {
     "examples": re.compile(r"^The practices? (?:are|include|is) "),
     _MORE: re.compile(r"^The group makes \S+ further "),
     "difficulties": re.compile(
-        r"^\w+ difficult(?:y|ies) recurs?: |^The most common obstacles? "
+        rf"^\w+ difficult(?:y|ies) recurs?: |^{MAIN_OBSTACLES}s? "
     ),
 }
 _LIST_UNDER = {"messages heading": "message", "results heading": "result"}
@@ -56,7 +57,7 @@ _SENTENCE = re.compile(
     rf"(?:(?P<scope>(?:This|The|Our) (?:\w+ )?(?:{_PAPER}) {_NO_NEWS}{_REST})"
     rf"|(?P<examples>The practices? (?:are|include|is) (?=“){_REST})"
     r"|(?P<credit>(?:The practices? \w+ contributed by|Contributors include) .*)"
-    rf"|(?P<obstacles>The most common obstacles? {_REST})"
+    rf"|(?P<obstacles>{MAIN_OBSTACLES}s? {_REST})"
     rf"|(?P<changes>{_CHANGE}{_REST})) ?"
 )
 _COUNTRY = r"(?:the )?[A-Z][\w-]+(?: [A-Z][\w-]+)*"
