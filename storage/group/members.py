@@ -276,7 +276,8 @@ def end_suspension(session: Session, sig_id: int, person_id: int, *, by: int) ->
         return False
     former.is_suspended = False
     former.ended_by = by
-    former.place = {name: former.place[name] for name in _SAVED_COLUMNS}
+    kept = (*_SAVED_COLUMNS, "role", "expires_on")
+    former.place = {name: former.place[name] for name in kept}
     session.flush()
     return True
 

@@ -9,9 +9,7 @@ from sqlmodel import Session
 from bot.domain.group.models import PersonState
 from bot.domain.practices.models import Practice, PracticeStatus
 from storage.practices.queries import load
-from storage.tables import (
-    metadata,
-)
+from storage.tables import metadata
 
 _FOLLOW_UP_STATUSES = (PracticeStatus.IDEA, PracticeStatus.ACCEPTED)
 

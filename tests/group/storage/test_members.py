@@ -337,3 +337,19 @@ def test_leaving_is_not_removal(database, sig, person):
         members.delete_former(session, sig.id, person.id)
         assert not members.was_removed(session, sig.id, person.id)
         assert members.former_membership(session, sig.id, person.id) is None
+
+
+def test_removal_of_a_suspended_member_can_be_undone(database, sig):
+    person = add_person(database)
+    chair = add_person(database, "U2")
+    with database.begin() as session:
+        where = {"sig_id": sig.id, "person_id": person.id}
+        session.add(MembershipRow(role=Role.EDITOR, email="a@example.org", **where))
+        members.end(session, **where, by=None, now=NOW)
+        assert members.end_suspension(session, **where, by=chair.id)
+
+        assert members.restore(session, **where)
+
+        restored = session.get_one(MembershipRow, where)
+        assert restored.role is Role.EDITOR
+        assert not restored.email
