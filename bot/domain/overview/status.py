@@ -10,13 +10,12 @@ from bot.domain.common.outbox import DeliveryLogEntry
 from bot.domain.common.references import RecordKind, label
 from bot.domain.group.clusters import Cluster, Network, OrganisationStatus
 from bot.domain.group.models import Sig, SigState
-from bot.domain.group.networks import is_ended
+from bot.domain.group.networks import is_ended, needs_contact
 from bot.domain.group.successions import transitive_closure
 from bot.domain.meetings import UPCOMING, Meeting, MeetingStatus
 from bot.domain.practices.models import IN_REVIEW, REMOVED, PracticeStatus
 from bot.domain.whitepaper.document import Gap, GapKind
 
-CONTACT_INTERVAL = timedelta(days=90)
 # Without a window, a message that was lost last year would be reported for ever.
 DELIVERY_WINDOW = timedelta(days=30)
 _ENDS_SOON = relativedelta(months=1)
@@ -199,11 +198,7 @@ def active_networks(networks: Iterable[Network], today: date) -> tuple[Network, 
 
 def due_for_contact(networks: Iterable[Network], today: date) -> tuple[Network, ...]:
     """Return the active networks not contacted for 90 days, longest first."""
-    overdue = (
-        network
-        for network in active_networks(networks, today)
-        if (network.last_contact_on or date.min) < today - CONTACT_INTERVAL
-    )
+    overdue = (network for network in networks if needs_contact(network, today))
     return tuple(sorted(overdue, key=lambda n: n.last_contact_on or date.min))
 
 

@@ -61,8 +61,8 @@ def names(clusters):
     ("last_contact", "ended", "is_due"),
     [
         pytest.param(None, None, True, id="never"),
-        pytest.param(TODAY - timedelta(days=91), None, True, id="91 days ago"),
-        pytest.param(TODAY - timedelta(days=90), None, False, id="90 days ago"),
+        pytest.param(TODAY - timedelta(days=90), None, True, id="90 days ago"),
+        pytest.param(TODAY - timedelta(days=89), None, False, id="89 days ago"),
         pytest.param(None, TODAY, False, id="ended today"),
         pytest.param(None, TODAY + timedelta(days=1), True, id="ends tomorrow"),
     ],
