@@ -15,7 +15,10 @@ from bot.domain.whitepaper.automatic_text import (
     live_text,
     summary_edits,
 )
-from bot.domain.whitepaper.automatic_text.analysis_syntax import has_obstacles
+from bot.domain.whitepaper.automatic_text.analysis_syntax import (
+    has_obstacles,
+    quotation_and_rest,
+)
 from bot.domain.whitepaper.editions import editions_before
 from bot.domain.whitepaper.editors_check import edited_lines
 from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
@@ -108,7 +111,11 @@ def with_current_analysis(text: SectionText, snapshot: Snapshot) -> SectionText:
         base, edited = analysis_merge.aligned(text.edited, shown=shown, today=today)
     changed = _changed_lines(shown, text.edited)
     base = analysis.refreshed(paper, base)
-    edited = analysis.refreshed(paper, edited, changed.values())
+    kept = [*changed.values()]
+    if base != today:
+        # For a merge, an editor's sentence must be on the same line in each version.
+        kept = [line for line in kept if not quotation_and_rest(line)[1]]
+    edited = analysis.refreshed(paper, edited, kept)
     for old, new in changed.items():
         # A reworded quotation conflicts with its author's later correction.
         now = analysis.refreshed(paper, old)
@@ -130,7 +137,7 @@ def analysis_to_save(snapshot: Snapshot, body: str) -> tuple[str, set[str]]:
     if shown != stored:
         # The editor did not see what is hidden at present, so did not delete it.
         body = analysis_merge.rebased(body, shown=shown, today=stored)
-    return body, analysis.checksums(paper)
+    return body, analysis.checksums(paper, body)
 
 
 def _with_former_bases(original: SectionText, refreshed: SectionText) -> SectionText:

@@ -6,6 +6,7 @@
 from collections import Counter
 from collections.abc import Iterable
 
+from bot.domain.practices.difficulties import DIFFICULTY_KINDS
 from bot.domain.whitepaper.automatic_text import live_analysis, obstacles
 from bot.domain.whitepaper.automatic_text.live_analysis import ObstacleText
 from bot.domain.whitepaper.automatic_text.live_text import MAIN_OBSTACLES
@@ -53,11 +54,11 @@ def stored_text(paper: Document) -> str:
     return "".join(part.body or "" for part in paper.sections if part.key == ANALYSIS)
 
 
-def checksums(paper: Document) -> set[str]:
-    """Return the checksums of the automatic parts that editors see today."""
+def checksums(paper: Document, edited: str = "") -> set[str]:
+    """Return the checksums of the automatic parts in today's text and in an edit."""
     body = stored_text(paper)
     shown = refreshed(paper, body) if body.strip() else default_text(paper)
-    return live_analysis.checksums(_texts(paper), shown)
+    return live_analysis.checksums(_texts(paper), f"{shown}\n{edited}")
 
 
 def main_obstacles(paper: Document) -> str:
@@ -86,9 +87,10 @@ def attributed_quotation(box: CaseBox, text: str) -> str:
 
 def _texts(paper: Document) -> dict[str, ObstacleText]:
     texts = {}
-    for obstacle in obstacles.reported(paper.register):
+    for kind in DIFFICULTY_KINDS:
+        obstacle = obstacles.of_kind(kind, paper.register)
         quotable = [box for box in obstacle.boxes if box.content.difficulties]
-        texts[obstacle.kind] = ObstacleText(
+        texts[kind] = ObstacleText(
             refs=[box.ref for box in obstacle.boxes],
             count=_count(obstacle),
             quotations={box.ref: _quotation(box) for box in quotable},
@@ -99,6 +101,9 @@ def _texts(paper: Document) -> dict[str, ObstacleText]:
 
 def _count(obstacle: Obstacle) -> str:
     boxes = obstacle.boxes
+    label = obstacle.label.lower()
+    if not boxes:
+        return f"No practice reports difficulties with {label} in this edition."
     subject = wording.spelled(len(boxes), "practice").capitalize()
     if number := len(obstacle.countries):
         is_complete = all(box.content.country for box in boxes)
@@ -108,7 +113,7 @@ def _count(obstacle: Obstacle) -> str:
         )
     verb = "report" if boxes[1:] else "reports"
     refs = ", ".join(box.ref for box in boxes)
-    return f"{subject} {verb} difficulties with {obstacle.label.lower()} ({refs})."
+    return f"{subject} {verb} difficulties with {label} ({refs})."
 
 
 def _quoted(obstacle: Obstacle) -> list[CaseBox]:

@@ -1,5 +1,6 @@
 """The automatic analysis and chosen sentences, in drafts and after editing in Word."""
 
+import random
 import re
 from dataclasses import replace
 
@@ -557,12 +558,18 @@ def test_outdated_list_of_obstacles_is_not_mixed_with_todays(paper):
 
 
 @pytest.mark.parametrize("words", ["The grant ends in May.", "Our grant ended in May"])
-def test_quotation_without_its_source_is_reported_once_withdrawn(paper, words):
+@pytest.mark.parametrize("is_reopened", [False, True])
+def test_quotation_without_its_source_is_reported_once_withdrawn(
+    paper, words, is_reopened
+):
+    paper.draft()
     paper.write("analysis", f"As we were told: “{words}”")
     problem = PaperProblem.DROPPED_RECORD
     assert problem not in {finding.problem for finding in findings(paper)}
 
     withdraw(paper, 3)
+    if is_reopened:
+        paper.do(practices.reopen, paper.author, practice_id=paper.practice(3).id)
 
     snapshot, _ = paper.do(editions.load_snapshot)
     found = check(paper.do(editions.current_document), snapshot)
@@ -662,6 +669,9 @@ def test_renamed_obstacle_that_has_gone_is_not_doubled_by_the_next_version(paper
     assert not plan.conflicts
     assert analysis(paper).count("### People") == 1
     assert analysis(paper).count("Employers must act.") == 1
+    assert "No practice reports difficulties with staffing" in analysis(paper)
+    set_kinds(paper, 5, "staff")
+    assert "difficulties with staffing (P-5)." in analysis(paper)
 
 
 def test_edit_to_a_quotation_that_has_moved_to_another_obstacle_is_named(paper):
@@ -672,3 +682,57 @@ def test_edit_to_a_quotation_that_has_moved_to_another_obstacle_is_named(paper):
     plan = paper.import_draft(file, paper.chair).plan
 
     assert "won't be printed while P-6" in str(plan.knock_on)
+
+
+def edit_at_random(rng, file, marker):
+    """Add a word that occurs nowhere else to some line of a draft's analysis."""
+    text = re.search(r"(?s)sig:begin analysis .*?-->\n(.*?)\n<!-- sig:end", file)[1]
+    lines = text.split("\n")
+    at = rng.choice([at for at, line in enumerate(lines) if line])
+    line = lines[at]
+    if line.startswith("###"):
+        renamed = re.sub(r"### \w+", f"### Topic{marker[4:]}", line)
+        lines[at] = f"{rng.choice([line, renamed])}\n\n{marker} matters."
+    elif line.startswith("- "):
+        reworded = line.replace("): “", "): “Sadly, ")
+        lines[at] = f"{rng.choice([line, reworded])} {marker} matters."
+    else:
+        lines[at] += rng.choice([" ", "\n\n"]) + f"{marker} matters."
+    return file.replace(text, "\n".join(lines))
+
+
+def assert_true_obstacle(paper, subsection):
+    label, listed = re.search(r"difficulties with (\w+) (.*?)\.", subsection).groups()
+    kind = label.replace("staffing", "staff")
+    kinds = {f"P-{n}": paper.practice(n).content.difficulty_kinds for n in range(3, 7)}
+    refs = [ref for ref in kinds if kind in kinds[ref]]
+    quoted = re.findall(r"(P-\d)\): ", subsection)
+    assert re.findall(r"P-\d", listed) == refs, subsection
+    assert sorted(quoted) == [ref for ref in refs if ref in quoted], subsection
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", range(40))
+def test_further_versions_of_an_older_file_lose_and_double_nothing(paper, seed):
+    rng = random.Random(seed)  # noqa: S311
+    open_word(paper)
+    file = paper.draft()
+    markers = []
+    for letter in "abcd":
+        for number in rng.sample(range(3, 7), rng.randint(0, 3)):
+            kinds = rng.sample(["funding", "staff", "language"], rng.randint(0, 2))
+            set_kinds(paper, number, *kinds)
+        markers.append(f"Mark{letter}x")
+        file = edit_at_random(rng, file, markers[-1])
+
+        plan = paper.import_draft(file, paper.chair).plan
+
+        text = plan.conflicts[0].edited if plan.conflicts else analysis(paper)
+        assert sorted(re.findall(r"Mark\wx", text)) == markers, text
+        for pattern in (r"### \w+", r"difficulties with \w+"):
+            found = re.findall(pattern, text)
+            assert len(found) == len(set(found)), text
+        for subsection in text.split("###")[1:]:
+            assert_true_obstacle(paper, subsection)
+        if plan.conflicts:
+            break

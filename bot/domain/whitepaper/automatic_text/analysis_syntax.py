@@ -5,9 +5,10 @@ import re
 from bot.domain.practices.difficulties import DIFFICULTY_KINDS
 
 KINDS = {label.lower(): kind for kind, label in DIFFICULTY_KINDS.items()}
+# The count also tells which obstacle a subsection is about, so even zero is printed.
 COUNT = (
     r"\b[\w-]+ practices? (?:from [\w -]{1,40} )?reports? difficulties with "
-    rf"(?P<label>{'|'.join(KINDS)}) \([^()\n]*\)\."
+    rf"(?P<label>{'|'.join(KINDS)}) (?:\([^()\n]*\)|in this edition)\."
 )
 CITATIONS = (
     r"Recommendations? that cites? (?:one or more of )?th\w+ practices?: "

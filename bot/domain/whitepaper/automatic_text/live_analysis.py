@@ -74,7 +74,9 @@ class _Update:
         updated = "\n".join(lines)
         if updated == text:
             return text
-        if heading.startswith("#") and updated.strip() == heading:
+        rest = updated.removeprefix(heading).strip()
+        zero_counts = {each.count for each in self.today.values() if not each.refs}
+        if heading.startswith("#") and (not rest or rest in zero_counts):
             return ""
         return _BLANK_LINES.sub("\n\n", updated)
 

@@ -21,7 +21,9 @@ _NUMBER = re.compile(r" \([^()]*\)$")
 def dropped(snapshot: Snapshot, printed: Mapping[str, Source]) -> Iterator[Source]:
     """Yield the records that were accepted or in a draft, but are not printed now."""
     clusters = {cluster.name for cluster in snapshot.clusters}
-    accepted = (p for p in snapshot.practices if p.accepted_at and p.ref not in printed)
+    unprinted = (p for p in snapshot.practices if p.ref not in printed)
+    # Reopening a practice clears the date of its acceptance.
+    accepted = (p for p in unprinted if p.accepted_at or _was_in_paper(snapshot, p.ref))
     # As printed, so that a finding does not give away an anonymous practice.
     for practice in as_printed(snapshot, accepted):
         content = practice.content
