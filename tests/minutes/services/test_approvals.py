@@ -12,7 +12,7 @@ from bot.services.minutes.notes import commands, drafts
 from bot.services.recommendations import commands as recommendations
 from templates.minutes import document, printing
 
-from support.meetings.monthly_minutes import MonthlyGroup, shown
+from support.meetings.monthly_minutes import after_first_minutes, shown
 
 MARKED = "| Yes |"
 VOUCHERS = {
@@ -24,8 +24,7 @@ VOUCHERS = {
 
 @pytest.fixture
 def group(database):
-    group = MonthlyGroup(database)
-    group.save(1, "Decision: Buy a van")
+    group = after_first_minutes(database, "Decision: Buy a van")
     group.do(recommendations.propose, nonce="n", values=VOUCHERS)
     return group
 

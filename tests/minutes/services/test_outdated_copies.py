@@ -10,7 +10,12 @@ from bot.services.minutes.notes import drafts
 from templates.minutes import document
 
 from support.databases import stored
-from support.meetings.monthly_minutes import MonthlyGroup, owner_of, shown, table
+from support.meetings.monthly_minutes import (
+    after_first_minutes,
+    owner_of,
+    shown,
+    table,
+)
 
 ROOM = "1 | Book a room | Anna Tamm | 1 June 2027 | Open"
 NOTES = "Present: Anna Tamm\n\nDecision: Buy a van\n\n" + table(ROOM)
@@ -24,9 +29,7 @@ EDITS = [
 
 @pytest.fixture
 def group(database):
-    group = MonthlyGroup(database)
-    group.save(1, NOTES)
-    return group
+    return after_first_minutes(database, NOTES)
 
 
 def state(group):

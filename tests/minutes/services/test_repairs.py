@@ -9,7 +9,11 @@ from bot.services import decisions
 from bot.services.actions import commands as actions
 
 from support.databases import stored
-from support.meetings.monthly_minutes import MonthlyGroup, shown, table
+from support.meetings.monthly_minutes import (
+    after_first_minutes,
+    shown,
+    table,
+)
 
 ROOM = "1 | Book a room | Anna Tamm | 1 June 2027 | Open"
 FEE = "Raise the fee to EUR 450"
@@ -20,8 +24,7 @@ FEBRUARY = COPY.replace("January", "February")
 
 @pytest.fixture
 def group(database):
-    group = MonthlyGroup(database)
-    group.save(1, JANUARY + table(ROOM))
+    group = after_first_minutes(database, JANUARY + table(ROOM))
     group.after(2)
     return group
 

@@ -2,7 +2,12 @@
 
 import pytest
 
-from support.meetings.monthly_minutes import MonthlyGroup, owner_of, shown, table
+from support.meetings.monthly_minutes import (
+    after_first_minutes,
+    owner_of,
+    shown,
+    table,
+)
 
 LOGOS = "1 | Send the logos | All | 1 July 2027 | Open"
 PARTLY = LOGOS.replace("Open", "Done: PT")
@@ -16,8 +21,7 @@ def logs(*rows):
 
 @pytest.fixture
 def group(database):
-    group = MonthlyGroup(database)
-    group.save(1, HEAD + table(LOGOS))
+    group = after_first_minutes(database, HEAD + table(LOGOS))
     group.after(2)
     return group
 

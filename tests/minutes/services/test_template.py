@@ -16,7 +16,12 @@ from bot.services.minutes.notes import drafts
 from templates.minutes import blank, printing
 
 from support.databases import stored
-from support.meetings.monthly_minutes import MonthlyGroup, owner_of, shown, table
+from support.meetings.monthly_minutes import (
+    after_first_minutes,
+    owner_of,
+    shown,
+    table,
+)
 from support.meetings.saved_notes import NAMES
 
 ROWS = (
@@ -29,9 +34,9 @@ AUGUST = date(2027, 8, 1)
 
 @pytest.fixture
 def group(database):
-    group = MonthlyGroup(database)
-    group.save(1, "Present: Anna Tamm\n\nDecision: Buy a van\n\n" + table(*ROWS))
-    return group
+    return after_first_minutes(
+        database, "Present: Anna Tamm\n\nDecision: Buy a van\n\n" + table(*ROWS)
+    )
 
 
 def write(text, row, column, value):

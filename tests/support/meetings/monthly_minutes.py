@@ -1,5 +1,7 @@
 """A group that meets monthly and keeps a running table of actions in its minutes."""
 
+from copy import copy
+from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 from bot.services.minutes import documents, live, moves, withdrawals
@@ -8,6 +10,7 @@ from storage.actions import records as action_rows
 from storage.meetings import decisions as decision_rows
 from templates.minutes import blank, document, preview
 
+from support.databases.database_cache import populate_cached
 from support.meetings.live_meeting import make_meeting_group
 from support.meetings.saved_notes import NAMES
 from support.meetings.scenarios_meetings import add_meeting_now
@@ -126,3 +129,18 @@ def shown(view):
 
 def owner_of(action):
     return NAMES.get((action.owner or "").rpartition(".")[2])
+
+
+def after_first_minutes(database, notes):
+    """Return a group that has saved these notes for its first meeting."""
+
+    def fill():
+        monthly = MonthlyGroup(database)
+        monthly.save(1, notes)
+        return monthly
+
+    monthly = copy(populate_cached(database, (__name__, notes), fill))
+    monthly.database = database
+    people = dict(monthly.group.people)
+    monthly.group = replace(monthly.group, database=database, people=people)
+    return monthly
