@@ -308,6 +308,8 @@ def test_quotation_that_was_hidden_during_an_edit_returns(paper):
 
 
 def test_reworded_quotation_conflicts_with_its_authors_correction(paper):
+    paper.write("analysis", "A first attempt.")
+    paper.write("analysis", "")
     open_word(paper)
     edited = paper.draft().replace("“The grant ends in", "“The grant will end in")
     paper.edit_in_slack(3, difficulties="Insurers pay only half.")
@@ -316,6 +318,7 @@ def test_reworded_quotation_conflicts_with_its_authors_correction(paper):
 
     assert [conflict.key for conflict in plan.conflicts] == ["analysis"]
     assert "won't be printed" not in str(plan.knock_on)
+    assert not any(plan.conflicts[0].other)
 
 
 @pytest.mark.parametrize("is_undone", [False, True])

@@ -96,6 +96,8 @@ def _last_author(
         value = str(practice.revision - _versions_since(history, edit.base, disputed))
     elif field is None:
         history = [revision.body for revision in _revisions(work, key)] or [text]
+        if text.strip() and not history[0].strip():
+            return ChangeAuthor()  # the text is automatic
         value = history[_versions_since(history, edit.base, disputed)]
     for entry in edition_rows.journals(work.session, work.sig.id):
         changes = (c for c in entry.changes if (c.aspect, c.key) == (aspect, key))
