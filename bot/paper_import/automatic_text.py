@@ -4,10 +4,14 @@ import re
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import date
+from functools import partial
 from html import unescape
 
-from bot.domain.common.comparing.diff import changed_ranges, pair_paragraphs
-from bot.domain.common.comparing.merging import merge
+from bot.domain.common.comparing.diff import (
+    changed_lines,
+    changed_ranges,
+)
+from bot.domain.common.comparing.merging import Merged, merge
 from bot.domain.whitepaper import Snapshot
 from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.automatic_text import (
@@ -17,7 +21,6 @@ from bot.domain.whitepaper.automatic_text import (
 )
 from bot.domain.whitepaper.automatic_text.analysis_syntax import (
     has_obstacles,
-    quotation_and_rest,
 )
 from bot.domain.whitepaper.editions import editions_before
 from bot.domain.whitepaper.editors_check import edited_lines
@@ -25,7 +28,7 @@ from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
 from bot.domain.whitepaper.paper_import.conflicts import ConflictView
 from bot.domain.whitepaper.paper_import.reimport import GeneratedEdit
 from bot.domain.whitepaper.sections import FORM_LIMIT
-from bot.paper_import.sections import SectionText
+from bot.paper_import.sections import SectionText, with_references
 from templates.common.text import utf16_length
 from templates.whitepaper.documents import analysis, summaries
 from templates.whitepaper.documents.plain_text import plain_line
@@ -91,42 +94,47 @@ def with_current_summary(
 
 
 def with_current_analysis(text: SectionText, snapshot: Snapshot) -> SectionText:
-    """Return an edit of the analysis as if it had been made in today's draft.
-
-    The obstacles change places, which a merge of words alone would mix up.
-    """
-    shown = text.region.body
+    """Merge a file's list of obstacles with today's."""
     section = text.section
-    is_edited = text.region.key == ANALYSIS and text.edited != shown
-    if not (section and is_edited and has_obstacles(shown)):
+    if not (section and section.key == ANALYSIS and has_obstacles(text.region.body)):
         return text
+    text = with_references(text)
+    shown = text.region.body
+    if text.edited == shown:
+        return replace(text, merged=Merged(text.current, text.current))
     paper = assemble(snapshot, as_of=date.max)
     today = summaries.printed_text(paper, section) or analysis.default_text(paper)
-    if today == shown or not has_obstacles(today):
+    if today == shown:
+        return replace(text, printed=today, merged=Merged(text.edited, text.edited))
+    if not (has_obstacles(today) and text.edited.strip()):
         return text
-    if text.is_automatic:
-        base = today
-        edited = analysis_merge.rebased(text.edited, shown=shown, today=today)
-    else:
-        base, edited = analysis_merge.aligned(text.edited, shown=shown, today=today)
-    changed = _changed_lines(shown, text.edited)
-    base = analysis.refreshed(paper, base)
-    kept = [*changed.values()]
-    if base != today:
-        # For a merge, an editor's sentence must be on the same line in each version.
-        kept = [line for line in kept if not quotation_and_rest(line)[1]]
-    edited = analysis.refreshed(paper, edited, kept)
-    for old, new in changed.items():
-        # A reworded quotation conflicts with its author's later correction.
-        now = analysis.refreshed(paper, old)
-        if now.startswith("- ") and new in edited:
-            is_contested = now != old and old not in new
-            # With an empty item as their base, the two wordings cannot be mixed.
-            base = base.replace(now, "-" if is_contested else old, 1)
-    if base != today and analysis_merge.is_reordered(base, edited):
-        base = ""  # without a base the versions conflict, so the editor is asked
-    region = replace(text.region, body=base)
-    return replace(text, region=region, edited=edited, printed=today)
+    merged = analysis_merge.merge(
+        text.edited,
+        shown=shown,
+        today=today,
+        is_automatic=text.is_automatic,
+        refresh=partial(analysis.refreshed, paper),
+    )
+    region = replace(text.region, body=today if text.is_automatic else shown)
+    return replace(text, region=region, printed=today, merged=merged)
+
+
+def with_current_obstacles(view: ConflictView, snapshot: Snapshot) -> ConflictView:
+    """Bring both versions of an analysis in conflict up to date."""
+    paper = assemble(snapshot, as_of=date.max)
+    conflict = view.conflict
+    today = analysis.refreshed(paper, view.current) or analysis.default_text(paper)
+    if not (has_obstacles(today) and has_obstacles(conflict.current)):
+        return view
+    merged = analysis_merge.merge(
+        conflict.edited,
+        shown=conflict.current,
+        today=today,
+        is_automatic=not view.current,
+        refresh=partial(analysis.refreshed, paper),
+    )
+    refreshed = replace(conflict, current=today, edited=merged.theirs)
+    return replace(view, conflict=refreshed, printed=today)
 
 
 def analysis_to_save(snapshot: Snapshot, body: str) -> tuple[str, set[str]]:
@@ -136,7 +144,7 @@ def analysis_to_save(snapshot: Snapshot, body: str) -> tuple[str, set[str]]:
     shown = analysis.refreshed(paper, stored)
     if shown != stored:
         # The editor did not see what is hidden at present, so did not delete it.
-        body = analysis_merge.rebased(body, shown=shown, today=stored)
+        body = analysis_merge.with_hidden_parts(body, shown=shown, stored=stored)
     return body, analysis.checksums(paper, body)
 
 
@@ -146,9 +154,9 @@ def _with_former_bases(original: SectionText, refreshed: SectionText) -> Section
     Its edits are then merged with what has changed since, instead of reversing that.
     """
     base = refreshed.region.body
-    today = _changed_lines(original.region.body, base)
+    today = changed_lines(original.region.body, base)
     frozen = refreshed.edited.split("\n")
-    for old, new in _changed_lines(original.region.body, original.edited).items():
+    for old, new in changed_lines(original.region.body, original.edited).items():
         now = today.get(old, old)
         # An item may have given way to that of another record.
         is_same_item = live_text.listed_records(now) == live_text.listed_records(old)
@@ -203,9 +211,9 @@ def summary_to_save(
 
 
 def _updated(text: SectionText, today: str, in_records: _Replacements) -> SectionText:
-    current = _changed_lines(text.region.body, today)
+    current = changed_lines(text.region.body, today)
     updated = {}
-    for old, new in _changed_lines(text.region.body, text.edited).items():
+    for old, new in changed_lines(text.region.body, text.edited).items():
         own = _replacements(old, new)
         if own and own <= in_records:
             updated[new] = old
@@ -213,13 +221,6 @@ def _updated(text: SectionText, today: str, in_records: _Replacements) -> Sectio
             updated[new] = merge(old, current.get(old, old), new) or new
     lines = (updated.get(line, line) for line in text.edited.split("\n"))
     return replace(text, edited="\n".join(lines))
-
-
-def _changed_lines(before: str, after: str) -> dict[str, str]:
-    old = [*filter(None, before.split("\n"))]
-    new = [*filter(None, after.split("\n"))]
-    spans = (span for span in pair_paragraphs(old, new) if not span.is_empty)
-    return {old[span.start]: new[span.new_start] for span in spans}
 
 
 def _replacements(before: str, after: str) -> _Replacements:

@@ -35,6 +35,7 @@ class SectionText:
     """A section's text in the draft and in the file; ``section`` is None if removed.
 
     ``printed`` is what a draft would show today, if the others are as up to date.
+    ``merged`` is the result for a section that is merged on its own.
     """
 
     region: Region
@@ -43,6 +44,7 @@ class SectionText:
     is_new: bool = False
     printed_title: str = ""
     printed: str = ""
+    merged: Merged | None = None
 
     @property
     def is_automatic(self) -> bool:
@@ -168,17 +170,19 @@ def unseen_text(section: Section) -> SectionText:
 
 def body_edits(texts: Sequence[SectionText]) -> Iterator[BodyEdit]:
     """Merge the texts with the stored ones, and yield those that change something."""
-    by_key = {text.region.key: _with_references(text) for text in texts}
+    by_key = {text.region.key: with_references(text) for text in texts}
     held = {key: _held_reason(text.section) for key, text in by_key.items()}
     present = [key for key in by_key if held[key] is not MergeOutcome.GONE]
+    unmerged = {key: text for key, text in by_key.items() if text.merged is None}
     versions = SectionVersions(
-        draft={key: text.region.body for key, text in by_key.items()},
-        stored={key: by_key[key].current for key in present},
-        file={key: text.edited for key, text in by_key.items()},
+        draft={key: text.region.body for key, text in unmerged.items()},
+        stored={key: text.current for key, text in unmerged.items() if key in present},
+        file={key: text.edited for key, text in unmerged.items()},
         locked={key for key in present if held[key]},
     )
-    for key, merged in merge_sections(versions).items():
-        text = by_key[key]
+    results = merge_sections(versions)
+    for key, text in by_key.items():
+        merged = text.merged or results[key]
         is_unchanged = merged == (text.current, text.current)
         if key not in present:
             is_unchanged = merged.is_clean or not merged.theirs.strip()
@@ -186,7 +190,7 @@ def body_edits(texts: Sequence[SectionText]) -> Iterator[BodyEdit]:
             yield _body_edit(text, merged)
 
 
-def _with_references(text: SectionText) -> SectionText:
+def with_references(text: SectionText) -> SectionText:
     """Restore the references to records that a published edition left out."""
     printed = text.region.body
     stored = (text.section.body or "") if text.section else printed

@@ -9,9 +9,14 @@ import pytest
 from bot.domain.practices import Visibility
 from bot.domain.practices.corrections import CorrectionView
 from bot.domain.whitepaper.editors_check.checks import PaperProblem, check
+from bot.domain.whitepaper.paper_import.conflicts import (
+    ConflictResolution,
+    ConflictSide,
+)
 from bot.services import practices
 from bot.services.practices import themes
-from bot.services.whitepaper import automatic_text, editions
+from bot.services.whitepaper import automatic_text, contents, editions
+from bot.services.whitepaper.paper_import import commands as imports
 from bot.services.whitepaper.paper_import import undo as import_undo
 from templates.whitepaper.documents import drafts, summaries
 
@@ -312,13 +317,15 @@ def test_reworded_quotation_conflicts_with_its_authors_correction(paper):
     paper.write("analysis", "")
     open_word(paper)
     edited = paper.draft().replace("“The grant ends in", "“The grant will end in")
+    edited = edited.replace("This section groups", "Here we group")
     paper.edit_in_slack(3, difficulties="Insurers pay only half.")
 
     plan = paper.import_draft(edited, paper.chair).plan
 
     assert [conflict.key for conflict in plan.conflicts] == ["analysis"]
     assert "won't be printed" not in str(plan.knock_on)
-    assert not any(plan.conflicts[0].other)
+    (conflict,) = paper.do(imports.list_conflicts)
+    assert not any(paper.do(imports.get_conflict, conflict_id=conflict.id).other)
 
 
 @pytest.mark.parametrize("is_undone", [False, True])
@@ -401,7 +408,7 @@ def test_changed_heading_in_an_older_file_stays_with_its_evidence(
         assert text.index(heading) < text.index("### Funding")
 
 
-def test_reordered_analysis_conflicts_with_a_colleagues_edit(paper):
+def test_reordered_analysis_is_merged_with_a_colleagues_edit(paper):
     open_word(paper)
     file = paper.draft().replace("This section groups", "Hello. This section groups")
     set_kinds(paper, 1, "staff")
@@ -412,7 +419,25 @@ def test_reordered_analysis_conflicts_with_a_colleagues_edit(paper):
 
     plan = paper.import_draft(file, paper.chair).plan
 
-    assert [conflict.key for conflict in plan.conflicts] == ["analysis"]
+    assert not plan.conflicts
+    _, funding, view, staffing = analysis(paper).split("### ")
+    assert "May.” Sadly." in funding
+    assert "We agree." in funding
+    assert "Yes." in view
+    assert "with staffing (P-1" in staffing
+
+
+@pytest.mark.parametrize("heading", ["Funding", "Cash"])
+def test_subsection_that_two_editors_rewrote_is_not_doubled(paper, heading):
+    open_word(paper)
+    draft = paper.draft().replace("report difficulties with funding", "are poor")
+    paper.import_draft(draft.replace("### Funding", f"### {heading}"))
+    file = draft.replace("### Funding", "### Money").replace("are poor", "need cash")
+
+    (conflict,) = paper.import_draft(file, paper.chair).plan.conflicts
+
+    assert conflict.result.count("The grant") == conflict.edited.count("The grant") == 1
+    assert "### Money" in conflict.edited
 
 
 @pytest.mark.parametrize("is_written", [False, True])
@@ -687,6 +712,36 @@ def test_edit_to_a_quotation_that_has_moved_to_another_obstacle_is_named(paper):
     assert "won't be printed while P-6" in str(plan.knock_on)
 
 
+def test_quotation_under_two_obstacles_does_not_mislead_the_merge(paper):
+    set_kinds(paper, 1, "funding", "staff")
+    paper.do(contents.leave_out, ref="R-1", is_left_out=True)
+    paper.edit_in_slack(
+        4, difficulties="We have no money and we have no nurses either."
+    )
+    open_word(paper)
+    file = paper.draft().replace("“The grant ends", "“The grant stops")
+    file = file.replace("“Nurses leave", "“Nurses quit")
+    paper.edit_in_slack(3, difficulties="The grant ends in June.")
+    paper.do(contents.leave_out, ref="R-1", is_left_out=False)
+
+    (conflict,) = paper.import_draft(file, paper.chair).plan.conflicts
+
+    assert conflict.result.count("The grant") == 1
+    assert "Nurses quit" in conflict.result
+    assert conflict.edited == conflict.result.replace("ends in June", "stops in May")
+
+
+def test_shortened_quotation_can_be_chosen_over_its_authors_correction(paper):
+    open_word(paper)
+    file = paper.draft().replace("“The grant ends in May", "“The grant in May")
+    paper.edit_in_slack(3, difficulties="The grant now ends in May.")
+    paper.import_draft(file, paper.chair)
+
+    resolve(paper, ConflictSide.FROM_FILE)
+
+    assert "“The grant in May.”" in analysis(paper)
+
+
 def edit_at_random(rng, file, marker):
     """Add a word that occurs nowhere else to some line of a draft's analysis."""
     text = re.search(r"(?s)sig:begin analysis .*?-->\n(.*?)\n<!-- sig:end", file)[1]
@@ -714,28 +769,49 @@ def assert_true_obstacle(paper, subsection):
     assert sorted(quoted) == [ref for ref in refs if ref in quoted], subsection
 
 
+def change_at_random(rng, paper):
+    for number in rng.sample(range(3, 7), rng.randint(0, 3)):
+        kinds = rng.sample(["funding", "staff", "language"], rng.randint(0, 2))
+        set_kinds(paper, number, *kinds)
+    paper.edit_in_slack(rng.randint(3, 6), difficulties=f"We lost {rng.random():.0%}.")
+
+
+def resolve(paper, side):
+    (conflict,) = paper.do(imports.list_conflicts)
+    view = paper.do(imports.get_conflict, conflict_id=conflict.id)
+    resolution = ConflictResolution(
+        conflict_id=conflict.id, side=side, base_revision=view.revision
+    )
+    paper.do(imports.resolve_conflict, resolution=resolution)
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", range(40))
-def test_further_versions_of_an_older_file_lose_and_double_nothing(paper, seed):
+@pytest.mark.parametrize("seed", range(30))
+def test_further_versions_of_older_files_lose_and_double_nothing(paper, seed):
     rng = random.Random(seed)  # noqa: S311
     open_word(paper)
-    file = paper.draft()
-    markers = []
+    files = [paper.draft()] * 2
+    expected = set()
     for letter in "abcd":
-        for number in rng.sample(range(3, 7), rng.randint(0, 3)):
-            kinds = rng.sample(["funding", "staff", "language"], rng.randint(0, 2))
-            set_kinds(paper, number, *kinds)
-        markers.append(f"Mark{letter}x")
-        file = edit_at_random(rng, file, markers[-1])
+        change_at_random(rng, paper)
+        who = rng.choice([0, 0, 1])
+        marker = f"Mark{letter}x"
+        files[who] = edit_at_random(rng, files[who], marker)
 
-        plan = paper.import_draft(file, paper.chair).plan
+        plan = paper.import_draft(files[who], (paper.chair, paper.editor)[who]).plan
+        if not plan.conflicts:
+            expected.add(marker)
+        elif rng.choice([True, False]):
+            resolve(paper, ConflictSide.STORED)
+            expected -= set(re.findall(r"Mark\wx", files[who]))
+        else:
+            resolve(paper, ConflictSide.FROM_FILE)
+            expected = {marker}
 
-        text = plan.conflicts[0].edited if plan.conflicts else analysis(paper)
-        assert sorted(re.findall(r"Mark\wx", text)) == markers, text
-        for pattern in (r"### \w+", r"difficulties with \w+"):
+        text = analysis(paper)
+        assert expected <= set(re.findall(r"Mark\wx", text)), text
+        for pattern in (r"Mark\wx", r"### \w+", r"difficulties with \w+"):
             found = re.findall(pattern, text)
             assert len(found) == len(set(found)), text
         for subsection in text.split("###")[1:]:
             assert_true_obstacle(paper, subsection)
-        if plan.conflicts:
-            break

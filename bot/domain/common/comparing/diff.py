@@ -278,3 +278,11 @@ def count_typos(one: str, other: str) -> int:
 def suggestions(text: str, names: Iterable[str], min_share: float) -> list[str]:
     """Return up to three names for "Did you mean", best first."""
     return get_close_matches(text, names, n=3, cutoff=min_share)
+
+
+def changed_lines(before: str, after: str) -> dict[str, str]:
+    """Return the new wording of each line that was changed."""
+    old = [*filter(None, before.split("\n"))]
+    new = [*filter(None, after.split("\n"))]
+    spans = (span for span in pair_paragraphs(old, new) if not span.is_empty)
+    return {old[span.start]: new[span.new_start] for span in spans}

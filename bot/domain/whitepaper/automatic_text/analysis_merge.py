@@ -1,8 +1,14 @@
-"""Merges an edit of an earlier analysis with today's, one obstacle at a time."""
+"""Merges an edit of an earlier analysis with today's, one obstacle at a time.
+
+Obstacles change places and share quotations, so a merge of the whole text by its words
+would mix them up. Where subsections cannot be told apart, the editor chooses a version.
+"""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 
+from bot.domain.common.comparing.diff import changed_lines
+from bot.domain.common.comparing.merging import Merged, merge_texts
 from bot.domain.whitepaper.automatic_text.analysis_syntax import (
     CITATIONS,
     COUNT,
@@ -12,40 +18,84 @@ from bot.domain.whitepaper.automatic_text.analysis_syntax import (
     title,
 )
 
-
-def aligned(edited: str, *, shown: str, today: str) -> tuple[str, str]:
-    """Return a base and an edit that differ from ``today`` only where it was edited."""
-    old, new, base = _matched(shown, edited, today)
-    for key, text in old.items():
-        if new.get(key) != text:
-            base[key] = _with_new_lines(text, text, base.get(key, ""))
-    joined = "\n\n".join(filter(None, base.values()))
-    return joined, rebased(edited, shown=shown, today=today)
+# Brings a text's automatic parts up to date, but drops none of the lines given with it.
+_Refresh = Callable[[str, Iterable[str]], str]
 
 
-def rebased(edited: str, *, shown: str, today: str) -> str:
-    """Add to an edit of the analysis what ``today`` has and the editor was not shown.
-
-    Subsections take today's order, unless the editor has added or moved any.
-    """
-    if not edited.strip():
-        return edited
+def merge(
+    edited: str, *, shown: str, today: str, is_automatic: bool, refresh: _Refresh
+) -> Merged:
+    """Apply the edits that were made to ``shown`` to today's analysis."""
     old, new, current = _matched(shown, edited, today)
-    has_same_order = [key for key in old if key in new] == [*new]
-    merged = {}
-    for key in (*current, *new) if has_same_order else (*new, *current):
-        now = current.get(key, "")
+    alternatives = Merged(today, refresh(edited, ()))
+    both_removed = old.keys() - new.keys() - current.keys()
+    only_in_file = new.keys() - old.keys() - current.keys()
+    only_today = current.keys() - old.keys() - new.keys()
+    if both_removed and only_in_file and only_today and not is_automatic:
+        return alternatives  # each may have rewritten the same subsection
+    parts = []
+    for key in _order(old, new, current):
+        before, after, now = (version.get(key, "") for version in (old, new, current))
+        part = _merge_subsection(before, after, now, refresh, is_automatic=is_automatic)
+        if len(_lines(part.ours)) != len(_lines(part.theirs)):
+            return alternatives  # a disputed line may have moved to another subsection
+        parts.append(part)
+    ours = _joined(part.ours for part in parts)
+    return Merged(ours, _joined(part.theirs for part in parts))
+
+
+def _merge_subsection(
+    shown: str, edited: str, today: str, refresh: _Refresh, *, is_automatic: bool
+) -> Merged:
+    if edited == shown:
+        return Merged(today, today)
+    base = shown and refresh(_with_new_lines(shown, shown, today), ())
+    file = edited and _with_new_lines(edited, shown or edited, today)
+    changed = changed_lines(shown, edited)
+    if is_automatic or base == today:
+        text = refresh(file, changed.values())
+        merged = Merged(text, text)
+    elif today and file:
+        merged = merge_texts(base, today, refresh(file, ()))
+    else:
+        merged = Merged(today, refresh(file, ()))
+    ours = merged.ours
+    for old, new in changed.items():
+        # A reworded quotation conflicts with its author's later correction.
+        corrected = refresh(old, ())
+        if corrected != old and QUOTATION.match(corrected) and corrected in today:
+            ours = ours.replace(new, corrected)
+    return Merged(ours, merged.theirs)
+
+
+def with_hidden_parts(edited: str, *, shown: str, stored: str) -> str:
+    """Add to an edit what the ``stored`` analysis has and the editor was not shown."""
+    old, new, current = _matched(shown, edited, stored)
+    parts = []
+    for key in _order(old, new, current):
+        whole = current.get(key, "")
         if new.get(key) == old.get(key):
-            merged[key] = now
+            parts.append(whole)
         elif text := new.get(key):
-            merged[key] = _with_new_lines(text, old.get(key, text), now)
-    return "\n\n".join(filter(None, merged.values()))
+            parts.append(_with_new_lines(text, old.get(key, text), whole))
+    return _joined(parts)
 
 
-def is_reordered(before: str, after: str) -> bool:
-    """Whether the subsections that two versions share are in a different order."""
-    old, new = _matched(before, after)
-    return [key for key in old if key in new] != [key for key in new if key in old]
+def _order(
+    shown: Collection[str], edited: Collection[str], today: Collection[str]
+) -> list[str]:
+    """Return the subsections in today's order, unless the editor added or moved any."""
+    has_same_order = [key for key in shown if key in edited] == [*edited]
+    keys = (*today, *edited) if has_same_order else (*edited, *today)
+    return [*dict.fromkeys(keys)]
+
+
+def _lines(text: str) -> list[str]:
+    return [*filter(None, text.split("\n"))]
+
+
+def _joined(subsections: Iterable[str]) -> str:
+    return "\n\n".join(filter(None, subsections))
 
 
 def _with_new_lines(edited: str, shown: str, today: str) -> str:

@@ -167,7 +167,7 @@ class ConflictView:
     """A conflict and its section or record as it is now; None if that was removed.
 
     ``other`` made the change that the file conflicts with. ``printed`` is the summary
-    with its automatic parts up to date.
+    or analysis with its automatic parts up to date.
     """
 
     conflict: Conflict

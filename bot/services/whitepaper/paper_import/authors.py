@@ -5,6 +5,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from itertools import pairwise, takewhile
 
+from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
 from bot.domain.whitepaper.paper_import.conflicts import Conflict, ConflictView
 from bot.domain.whitepaper.paper_import.outline_changes import Aspect
 from bot.domain.whitepaper.paper_import.record_fields import (
@@ -96,8 +97,6 @@ def _last_author(
         value = str(practice.revision - _versions_since(history, edit.base, disputed))
     elif field is None:
         history = [revision.body for revision in _revisions(work, key)] or [text]
-        if text.strip() and not history[0].strip():
-            return ChangeAuthor()  # the text is automatic
         value = history[_versions_since(history, edit.base, disputed)]
     for entry in edition_rows.journals(work.session, work.sig.id):
         changes = (c for c in entry.changes if (c.aspect, c.key) == (aspect, key))
@@ -107,6 +106,8 @@ def _last_author(
         if entry.import_id != except_import:
             return _author(work, entry.person_id, entry.file_name)
         value = change.before
+    if key in {SUMMARY, ANALYSIS} and not value.strip():
+        return ChangeAuthor()  # the text was automatic
     is_own = value != text if aspect is Aspect.TEXT else False
     return _author(work, _last_editor(work, key, field, value, is_own=is_own))
 

@@ -16,7 +16,7 @@ from bot.domain.practices import DEFAULT_REVIEWS
 from bot.domain.recommendations.amendments import ChangeKind
 from bot.domain.whitepaper.comments import Comment
 from bot.domain.whitepaper.markup.markers import decode_draft
-from bot.domain.whitepaper.models import SUMMARY, THEME_PREFIX, TITLE_PAGE
+from bot.domain.whitepaper.models import ANALYSIS, SUMMARY, THEME_PREFIX, TITLE_PAGE
 from bot.domain.whitepaper.paper_import.conflicts import (
     MAX_IMPORTED_COMMENTS,
     Conflict,
@@ -30,7 +30,7 @@ from bot.domain.whitepaper.paper_import.conflicts import (
 from bot.domain.whitepaper.paper_import.record_fields import PURPOSE, FieldKey
 from bot.domain.whitepaper.paper_import.reimport import GeneratedEdit, PaperImportPlan
 from bot.domain.whitepaper.states import ConflictState, ImportState, MergeOutcome
-from bot.paper_import.automatic_text import with_current_records
+from bot.paper_import.automatic_text import with_current_obstacles, with_current_records
 from bot.paper_import.check import NO_CUSTOM_TEMPLATES, CustomTemplates
 from bot.services.group.callers import Caller, require_permission
 from bot.services.group.unit_of_work import (
@@ -476,9 +476,11 @@ def _conflict_view(work: UserUnitOfWork, conflict_id: int) -> ConflictView:
         None,
     )
     view = ConflictView(conflict=conflict, stored=stored)
-    if stored is None or conflict.key != SUMMARY:
+    if stored is None or conflict.key not in {SUMMARY, ANALYSIS}:
         return view
     snapshot = paper_rows.snapshot(work.session, work.sig.id, with_pictures=False)
+    if conflict.key == ANALYSIS:
+        return with_current_obstacles(view, snapshot)
     return with_current_records(view, snapshot)
 
 
