@@ -6,12 +6,13 @@ import pytest
 from aiosmtpd.controller import Controller
 from pydantic import SecretStr
 
+from bot.domain.common.outbox import MessageState
 from bot.services import surveys
 from bot.services.email import subscriptions
 from bot.services.group import members
 from bot.services.polls import commands as polls
 
-from support.clocks import Clock, tick
+from support.clocks import Clock, has_due_messages, tick, wait_for
 from support.groups import TEAM, ensure_cluster
 from support.mail.mail_server import FROM, SmtpHandler, free_port
 from support.mail.web_client import links_in, open_listener, serve_pages, visit
@@ -21,9 +22,24 @@ CHANNEL = "CSIG"
 ADDRESS = "office@example.org"
 
 
+class MailClock(Clock):
+    """Sends the due emails before it advances.
+
+    Otherwise, the lease of one that the bot's worker is sending would expire.
+    """
+
+    bot = None
+
+    def advance(self, **time):
+        if self.bot:
+            self.bot._email_outbox.deliver_due()
+            wait_for(lambda: not has_due_messages(self.bot.deps, MessageState.CLAIMED))
+        super().advance(**time)
+
+
 @pytest.fixture
 def clock():
-    return Clock()
+    return MailClock()
 
 
 @pytest.fixture
@@ -97,7 +113,8 @@ class EmailGroup:
 
 
 @pytest.fixture
-def group(convenor, smtp, port):
+def group(convenor, smtp, port, clock):
+    clock.bot = convenor
     with serve_pages(convenor, port):
         yield EmailGroup(convenor, smtp)
 
