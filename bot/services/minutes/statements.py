@@ -31,7 +31,6 @@ from bot.services import decisions
 from bot.services.actions import common as action_common
 from bot.services.group import owners
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
-from bot.services.meetings.lookup import upcoming_meetings
 from storage.actions import records as action_rows
 from storage.actions import statements as statement_rows
 from storage.meetings import decisions as decision_rows
@@ -105,9 +104,12 @@ def blank_statement(work: UnitOfWork, meeting: Meeting | None, day: date) -> Sta
 
 def next_meeting(work: UnitOfWork, meeting: Meeting | None) -> date | None:
     """Return the day of the next meeting, on which undated actions are due."""
-    after = meeting.starts_at if meeting else work.now
-    later = (m for m in upcoming_meetings(work) if m.starts_at > after)
-    days = (m.starts_local.date() for m in later)
+    after = max(work.now, meeting.starts_at) if meeting else work.now
+    days = (
+        m.starts_local.date()
+        for m in meeting_rows.all_meetings(work.session, work.sig.id)
+        if m.is_upcoming and m.starts_at > after
+    )
     return min(days, default=None)
 
 
