@@ -12,10 +12,11 @@ from bot.services.email import subscriptions
 from bot.services.group import members
 from bot.services.polls import commands as polls
 
-from support.clocks import Clock, has_due_messages, tick, wait_for
+from support.clocks import Clock, has_due_messages, tick
 from support.groups import TEAM, ensure_cluster
 from support.mail.mail_server import FROM, SmtpHandler, free_port
 from support.mail.web_client import links_in, open_listener, serve_pages, visit
+from support.processes import wait_for
 from who_may.seed_meetings import POLL_VALUES
 
 CHANNEL = "CSIG"

@@ -5,6 +5,7 @@ from datetime import UTC, datetime, timedelta
 
 import pytest
 
+from bot.domain.common.outbox import MessageState
 from bot.domain.common.permissions import Role
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.scheduling import commands as scheduling_commands
@@ -13,7 +14,7 @@ from storage.group import sigs
 from storage.meetings import records as meetings
 from storage.minutes import records as minutes
 
-from support.clocks import tick
+from support.clocks import has_due_messages, tick
 from support.groups import TEAM, assign_role
 from support.meetings.factories_meetings import make_meeting
 
@@ -83,6 +84,9 @@ class NotesGroup:
     def wait_for(self, person, words):
         """Wait for a message with these words, and return the latest."""
         self.slack.wait_until(lambda: messages_with(person, words))
+        # The bot knows a message's thread only once it has recorded the delivery.
+        deps = self.convenor.deps
+        self.slack.wait_until(lambda: not has_due_messages(deps, MessageState.CLAIMED))
         return messages_with(person, words)[-1]
 
     def paste(self, text, person=None, answer="Check the"):
