@@ -7,10 +7,7 @@ from datetime import date
 from functools import partial
 from html import unescape
 
-from bot.domain.common.comparing.diff import (
-    changed_lines,
-    changed_ranges,
-)
+from bot.domain.common.comparing.diff import changed_lines, changed_ranges
 from bot.domain.common.comparing.merging import Merged, merge
 from bot.domain.whitepaper import Snapshot
 from bot.domain.whitepaper.assembly import assemble
@@ -19,9 +16,7 @@ from bot.domain.whitepaper.automatic_text import (
     live_text,
     summary_edits,
 )
-from bot.domain.whitepaper.automatic_text.analysis_syntax import (
-    has_obstacles,
-)
+from bot.domain.whitepaper.automatic_text.analysis_syntax import has_obstacles
 from bot.domain.whitepaper.editions import editions_before
 from bot.domain.whitepaper.editors_check import edited_lines
 from bot.domain.whitepaper.models import ANALYSIS, SUMMARY
