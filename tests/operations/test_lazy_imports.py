@@ -34,6 +34,10 @@ def test_heavy_libraries_are_not_imported_at_startup():
     assert unused & modules_after("import bot.cli.run") == set()
 
 
+def test_table_reader_does_not_load_the_database():
+    assert "sqlalchemy" not in modules_after("import bot.uploads.table_reader")
+
+
 def test_migrate_loads_no_tables_if_there_is_nothing_to_do(database_option):
     modules = modules_after(COMMAND, "migrate", database_option)
 

@@ -11,7 +11,7 @@ from hypothesis import strategies as st
 from bot.domain.common.dates import cells, times
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.imports.spreadsheets.rows import RowReader
-from bot.uploads import spreadsheets, workbooks
+from bot.uploads import table_reader, workbooks
 from templates.practices import offline_form
 
 from support.exchange.sample_tables import (
@@ -131,7 +131,7 @@ def zip_with_sheet(content):
 def test_unreadable_file_raises_with_reason(make, message):
     assert workbooks.is_table(make())
     with pytest.raises(InvalidInputError, match=message):
-        spreadsheets.read(make())
+        table_reader.read(make())
 
 
 @given(
