@@ -68,6 +68,10 @@ def dangling_references(
 ) -> Iterator[tuple[sa.ForeignKey, sa.ColumnElement[bool]]]:
     """Yield each broken foreign key, with the condition that selects its rows."""
     for table in tables:
+        check = f'PRAGMA foreign_key_check("{table.name}")'
+        is_sqlite = connection.dialect.name == "sqlite"
+        if is_sqlite and not connection.exec_driver_sql(check).first():
+            continue  # much faster than a query for each key
         for key in sorted(table.foreign_keys, key=lambda key: key.parent.name):
             target = key.column.table.alias().c[key.column.name]
             has_target = sa.exists().where(target == key.parent)

@@ -13,7 +13,8 @@ from storage import funding as funding_rows
 from storage import matching as matching_rows
 from storage import recommendations as recommendation_rows
 from storage.common.mapping import record_of, values_of
-from storage.common.statements import insert_record
+from storage.common.queries import TableQuery
+from storage.common.statements import insert_record, update_rows
 from storage.group import cluster_proposals as cluster_proposal_rows
 from storage.group import clusters as cluster_rows
 from storage.group import networks as network_rows
@@ -30,6 +31,8 @@ from storage.whitepaper import credit as credit_rows
 from storage.whitepaper import editions as edition_rows
 from storage.whitepaper import redacted_editions
 from storage.whitepaper import sections as section_rows
+
+_PAPERS = TableQuery(lambda row: row, WhitePaperRow)
 
 
 def snapshot(session: Session, sig_id: int, *, with_pictures: bool = True) -> Snapshot:
@@ -100,7 +103,7 @@ def paper(
     with_removed: bool = False,
 ) -> Paper | None:
     """Return the group's paper with its sections, if there is one."""
-    row = _paper_row(session, sig_id)
+    row = _PAPERS.first(session, sig_id=sig_id)
     if row is None:
         return None
     parties = parties or directory(session, sig_id)
@@ -129,14 +132,12 @@ def update_paper(session: Session, sig_id: int, updated: Paper) -> None:
 
     Other sections are left unchanged.
     """
-    row = _paper_row(session, sig_id)
+    row = _PAPERS.first(session, sig_id=sig_id)
     if row is None:
         add_paper(session, sig_id, updated)
         return
-    row.sqlmodel_update(
-        values_of(updated, WhitePaperRow) | {"version": row.version + 1}
-    )
-    session.flush()
+    values = values_of(updated, WhitePaperRow) | {"version": row.version + 1}
+    update_rows(session, WhitePaperRow, values, id=row.id)
     parties = directory(session, sig_id)
     query = select(SectionRow).where(SectionRow.paper_id == row.id)
     rows_by_key = {section_row.key: section_row for section_row in session.exec(query)}
@@ -144,8 +145,3 @@ def update_paper(session: Session, sig_id: int, updated: Paper) -> None:
         section_rows.save(
             session, row.id, section, parties, rows_by_key.get(section.key)
         )
-
-
-def _paper_row(session: Session, sig_id: int) -> WhitePaperRow | None:
-    query = select(WhitePaperRow).where(WhitePaperRow.sig_id == sig_id)
-    return session.exec(query.execution_options(populate_existing=True)).first()

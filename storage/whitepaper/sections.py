@@ -2,8 +2,10 @@
 
 from collections.abc import Sequence
 from datetime import datetime
+from functools import cache
 from typing import Any
 
+import sqlalchemy as sa
 from sqlmodel import Session, col, select
 
 from bot.domain.common.errors import ErrorMessage, NotFoundError
@@ -18,6 +20,7 @@ from bot.domain.whitepaper.sections import (
     require_writable,
     state_after,
 )
+from storage.common.conditions import FilterShape, Not, conditions, split_filters
 from storage.common.mapping import record_of, values_of
 from storage.common.queries import TableQuery, cached_in_reads, column
 from storage.common.statements import (
@@ -53,7 +56,7 @@ def of_paper(
     session: Session, paper_id: int, *, parties: Directory
 ) -> tuple[Section, ...]:
     """Return all sections of a paper in order, including removed ones."""
-    rows = _load(session, SectionRow.paper_id == paper_id)
+    rows = _load(session, paper_id=paper_id)
     return tuple(_section(row, body, parties=parties) for row, body in rows)
 
 
@@ -63,10 +66,7 @@ def list_sections(
 ) -> tuple[StoredSection, ...]:
     """Return the sections of the group's paper in order, or the removed ones."""
     parties = directory(session, sig_id)
-    removed = col(SectionRow.removed_at).is_not(None)
-    rows = _load(
-        session, WhitePaperRow.sig_id == sig_id, removed if is_removed else ~removed
-    )
+    rows = _load(session, sig_id=sig_id, removed_at=Not(None) if is_removed else None)
     return tuple(_stored_section(row, body, parties=parties) for row, body in rows)
 
 
@@ -76,8 +76,7 @@ def find(session: Session, sig_id: int, section_id: int) -> StoredSection:
     Raises:
         NotFoundError: The group has no section with this id.
     """
-    rows = _load(session, WhitePaperRow.sig_id == sig_id, SectionRow.id == section_id)
-    for row, body in rows:
+    for row, body in _load(session, sig_id=sig_id, id=section_id):
         return _stored_section(row, body, parties=directory(session, sig_id))
     raise NotFoundError(_NOT_FOUND)
 
@@ -256,8 +255,15 @@ def _lock(session: Session, section_id: int) -> tuple[SectionRow, str | None]:
     return row, _text(session, row)
 
 
-def _load(session: Session, *conditions: Any) -> list[tuple[SectionRow, str | None]]:
-    query = (
+def _load(session: Session, **where: Any) -> list[tuple[SectionRow, str | None]]:
+    shape, values = split_filters(where)
+    return list(session.exec(_statement(shape), params=values))
+
+
+@cache
+def _statement(shape: FilterShape) -> Any:
+    columns = {**sa.inspect(SectionRow).local_table.c, "sig_id": WhitePaperRow.sig_id}
+    return (
         select(SectionRow, SectionRevisionRow.body)
         .join(WhitePaperRow, col(WhitePaperRow.id) == SectionRow.paper_id)
         .outerjoin(
@@ -265,11 +271,10 @@ def _load(session: Session, *conditions: Any) -> list[tuple[SectionRow, str | No
             (col(SectionRevisionRow.section_id) == SectionRow.id)
             & (col(SectionRevisionRow.revision) == SectionRow.revision),
         )
-        .where(*conditions)
+        .where(*conditions(columns, shape))
         .order_by(col(SectionRow.position), col(SectionRow.id))
         .execution_options(populate_existing=True)
     )
-    return list(session.exec(query))
 
 
 def _section(row: SectionRow, body: str | None, *, parties: Directory) -> Section:
