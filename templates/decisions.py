@@ -70,7 +70,7 @@ def card(view: DecisionView, *, is_public: bool = False) -> Post:
         f"*{head}* {mrkdwn(truncate(decision.text, _TEXT))}",
         "\n".join(filter(None, _facts(view))),
         _dissent(decision),
-        _buttons(view.recorded, is_public=is_public),
+        _buttons(view, is_public=is_public),
         text=prefix + mrkdwn(truncate(decision.text, _LINE)),
     )
 
@@ -136,7 +136,8 @@ def _quorum(view: DecisionView) -> str:
     return f":warning: There was no quorum: {_turnout(view)}."
 
 
-def _buttons(recorded: RecordedDecision, *, is_public: bool) -> Iterator[Content]:
+def _buttons(view: DecisionView, *, is_public: bool) -> Iterator[Content]:
+    recorded = view.recorded
     value = recorded.decision.number
     if recorded.is_open:
         yield from (button(c.word, VOTE[c], value) for c in VoteChoice)
@@ -154,7 +155,8 @@ def _buttons(recorded: RecordedDecision, *, is_public: bool) -> Iterator[Content
         )
         yield button("Withdraw proposal", WITHDRAW, value, confirm=confirm)
     elif recorded.decision.status is DecisionStatus.ADOPTED and not is_public:
-        yield button("Edit wording", REWORD, value)
+        if view.has_editable_minutes:
+            yield button("Edit wording", REWORD, value)
         yield button("Supersede", SUPERSEDE, value)
 
 

@@ -106,6 +106,7 @@ class DecisionView:
     count: QuorumCount
     own_choice: VoteChoice | None = None
     zone: str = "UTC"
+    has_editable_minutes: bool = True
 
     @property
     def decision(self) -> Decision:

@@ -102,6 +102,7 @@ def decision_view(work: UnitOfWork, recorded: RecordedDecision) -> DecisionView:
         names={key: history.name(key) for key in tally.voters},
         count=quorum_count(work, (*present, *tally.voters)),
         zone=work.sig.zone,
+        has_editable_minutes=_has_editable_minutes(meeting),
     )
 
 
@@ -306,6 +307,10 @@ def _new_decision(
     return decision_rules.adopt(new, on=work.today, quorum=True)
 
 
+def _has_editable_minutes(meeting: Meeting | None) -> bool:
+    return meeting is not None and meeting.minutes_status is not MinutesStatus.APPROVED
+
+
 def _require_rewordable(
     work: UserUnitOfWork, decision: RecordedDecision
 ) -> RecordedDecision:
@@ -316,8 +321,7 @@ def _require_rewordable(
         )
     if decision.is_open:
         return decision
-    meeting = meeting_of(work, decision)
-    if meeting is None or meeting.minutes_status is MinutesStatus.APPROVED:
+    if not _has_editable_minutes(meeting_of(work, decision)):
         raise InvalidTransitionError(
             f"{decision.ref} can no longer be edited. To replace it with a new "
             f"decision, use /decision supersede {decision.ref}."

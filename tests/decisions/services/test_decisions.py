@@ -295,9 +295,14 @@ def reword(group, text, *, version=1, number=1):
     )
 
 
+def offers_editing(group):
+    return "Edit wording" in str(decision_views.card(view_of(group)).content())
+
+
 def test_reword_is_allowed_until_minutes_are_approved(group):
     group.decide(kind=CONSENSUS)
     assert reword(group, "We go on!").stored.decision.text == "We go on!"
+    assert offers_editing(group)
     stale = reword(group, "We go on?")
     assert stale.unsaved.decision.text == "We go on?"
     group.end()
@@ -307,6 +312,15 @@ def test_reword_is_allowed_until_minutes_are_approved(group):
 
     with pytest.raises(InvalidTransitionError, match="supersede D-1"):
         reword(group, "We stop.", version=2)
+    assert not offers_editing(group)
+
+
+def test_decision_outside_a_meeting_does_not_offer_editing(database):
+    group = make_meeting_group(database, meeting=False)
+
+    group.decide(kind=RULING)
+
+    assert not offers_editing(group)
 
 
 def test_reword_is_rejected_after_first_vote(group):

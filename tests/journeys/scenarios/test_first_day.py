@@ -341,7 +341,7 @@ def test_survey_opens_from_search_result(day):
 
 
 @pytest.mark.slow
-def test_edit_decision_button_requires_permission(day):
+def test_supersede_button_requires_permission(day):
     day.type(day.chair, "/decision", "We adopt the voucher model")
     day.submit(day.chair, "decision_form", {})
     day.stage.ephemeral(day.chair, "Recorded as D-1")
@@ -349,7 +349,7 @@ def test_edit_decision_button_requires_permission(day):
     for person, may_edit in ((day.chair, True), (day.bruno, False)):
         day.type(person, "/decision", "show D-1")
         card = day.stage.ephemeral(person, "We adopt the voucher model")
-        assert ("Edit wording" in str(card.blocks)) is may_edit
+        assert ("Supersede" in str(card.blocks)) is may_edit
 
 
 @pytest.mark.slow
