@@ -39,6 +39,8 @@ if memory := postgres.ram_folder():
 
 # Only the backup tests need daily backups.
 os.environ["CONVENOR_BACKUPS"] = "off"
+# No test contacts another host, and every connection would load all root certificates.
+os.environ["SSL_CERT_FILE"] = os.devnull
 
 _MOMENT = pytest.StashKey[tuple[time_machine.Traveller, datetime]]()
 _PREPARED = pytest.StashKey[dict[str, str]]()

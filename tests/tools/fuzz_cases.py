@@ -44,6 +44,7 @@ PIECES = [
         *(r".*\n", r"\w+\W?"),
     )
 ]
+EVERYTHING = re.compile(r"\A.*", re.DOTALL)
 
 
 def encode(text):
@@ -51,8 +52,9 @@ def encode(text):
 
 
 def random_span(rng, text):
-    spans = [[m.span() for m in pattern.finditer(text)] for pattern in PIECES]
-    return rng.choice(rng.choice([*filter(None, spans), [(0, len(text))]]))
+    present = [pattern for pattern in PIECES if pattern.search(text)]
+    pattern = rng.choice([*present, EVERYTHING])
+    return rng.choice(list(pattern.finditer(text))).span()
 
 
 def corrupt(name, seed):

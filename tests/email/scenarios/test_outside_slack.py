@@ -273,12 +273,15 @@ def test_vote_is_cast_from_the_link_on_the_wording_that_was_read(subscribed, clo
     subscribed.do(decisions.reword, number=1, version=version, values={"text": "June."})
 
     assert visit(link, do="for", **read).status == 409
+    assert "Your cluster's vote" not in visit(link).text
     assert answer(link, "against").status == 200
+    assert "Your cluster's vote: Against." in visit(link).text
 
     clock.advance(days=6, hours=3)
     assert sum("Cast" in mail["Subject"] for mail in subscribed.mails()) == 1
     clock.advance(days=2)
     assert "Voting has closed" in answer(link, "for").text
+    assert "Your cluster's vote: Against." in visit(link).text
     (ballot,) = subscribed.do(decisions.get_decision, number=1).recorded.ballots
     assert ballot.choice == "against"
 
@@ -606,18 +609,6 @@ def test_written_vote_belongs_to_no_meeting(group, clock):
 
     assert "By consensus at M-1" in str(form.to_dict())
     assert open_vote(group).meeting is None
-
-
-def test_vote_page_shows_the_vote_that_was_cast(subscribed, clock):
-    open_vote(subscribed)
-    link = subscribed.link("vote")
-    assert "Your cluster's vote" not in visit(link).text
-
-    answer(link, "against")
-
-    assert "Your cluster's vote: Against." in visit(link).text
-    clock.advance(days=9)
-    assert "Your cluster's vote: Against." in visit(link).text
 
 
 def test_editor_learns_that_a_conflicts_author_was_not_reached(subscribed, slack):

@@ -57,6 +57,10 @@ def test_every_field_round_trips(database, group, tmp_path):
     assert exported["themes"] == group["themes"]
     assert find_record(exported, "members", "ext-hta") == GUEST | {"credit": []}
     assert exported["offers"] == [OFFER, NEED]
+    assert import_json(database, group).is_empty
+    repeated = import_json(database, exported)
+    assert repeated.is_empty
+    assert repeated.warnings == ()
 
 
 def test_full_group_sets_every_field(database, group):
@@ -96,16 +100,6 @@ def test_reexport_from_empty_database_is_byte_identical(
     assert [path.name for path in first] == [path.name for path in second]
     for one, other in zip(first, second, strict=True):
         assert one.read_bytes() == other.read_bytes()
-
-
-@pytest.mark.slow
-def test_repeated_import_changes_nothing(database, group, tmp_path):
-    seed_database(database, group)
-    exported = export_json(database, tmp_path / "out")
-
-    assert import_json(database, group).is_empty
-    assert import_json(database, exported).is_empty
-    assert import_json(database, exported).warnings == ()
 
 
 def test_person_references_are_resolved_by_key(database, group):

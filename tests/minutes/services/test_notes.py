@@ -50,15 +50,10 @@ def test_action_is_added_although_its_stored_twin_is_unticked(group, database):
 
 
 def test_action_reported_as_cancelled_is_cancelled(group, database):
-    save(group, f"{FAIR}  - No longer needed")
-
-    assert statuses(group, database) == [ActionStatus.CANCELLED]
-
-
-def test_cancellation_is_counted_as_one(group):
     result = save(group, f"{FAIR}  - No longer needed")
 
     assert (result.cancelled, result.updated) == (1, 0)
+    assert statuses(group, database) == [ActionStatus.CANCELLED]
 
 
 def test_corrected_figure_rewords_the_decision(group):

@@ -63,14 +63,6 @@ def test_copy_keeps_a_status_chosen_in_the_preview(group):
     assert group.statuses() == ["done"]
 
 
-def test_copied_done_after_a_reopening_is_pointed_out(group):
-    done = table(ROOM.replace("Open", "Done"))
-    group.save(2, done)
-    group.do(actions.reopen, number=1)
-
-    assert "Closed in these notes, but staying open: A-1" in group.save(3, done)
-
-
 @pytest.mark.parametrize("number", [2, 3])
 def test_copy_does_not_restore_an_erased_name(group, number):
     row = table("2 | Ask Jo Doe for the slides | Anna Tamm | | Open")
@@ -316,7 +308,7 @@ def test_correction_to_open_never_closes_the_action(group):
     done = table(ROOM.replace("Open", "Done"))
     group.save(2, done)
     group.do(actions.reopen, number=1)
-    group.save(3, done)
+    assert "Closed in these notes, but staying open: A-1" in group.save(3, done)
 
     assert "later minutes of M-3" in group.save(2, table(ROOM))
 

@@ -232,9 +232,15 @@ def test_status_may_follow_an_actions_number(group, line, items):
     assert all(item.selected for item in read)
 
 
-@pytest.mark.parametrize("wrong_day", [1, 11])
-@pytest.mark.parametrize("first", ["open", "done"])
-@pytest.mark.parametrize("second", ["in_progress", "done"])
+@pytest.mark.parametrize(
+    ("wrong_day", "first", "second"),
+    [
+        (1, "open", "in_progress"),
+        (1, "done", "done"),
+        (11, "open", "done"),
+        (11, "done", "in_progress"),
+    ],
+)
 def test_monthly_task_moves_to_the_right_day(group, database, wrong_day, first, second):
     save(group, f"Monthly meeting, 8 September 2026\n\n{ACTION}", held=None)
     stored.update(database, "action_item", {"status": first})

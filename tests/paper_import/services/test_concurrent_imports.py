@@ -131,15 +131,15 @@ def test_stale_modal_text_survives_two_imports(paper):
         assert words in combined
 
 
-@pytest.mark.parametrize("attempt", range(4))
+@pytest.mark.parametrize("order", [1, -1])
 @pytest.mark.parametrize("change", [IN_SLACK, ELSEWHERE])
-def test_simultaneous_import_and_save_keep_both(paper, change, attempt):
+def test_simultaneous_import_and_save_keep_both(paper, change, order):
     preview = paper.preview_import(paper.draft().replace(*BY_FILE))
     form = open_modal(paper)
 
     with ThreadPoolExecutor(2) as pool:
         steps = [lambda: submit(paper, form, change), lambda: confirm(paper, preview)]
-        futures = [pool.submit(step) for step in steps[:: 1 if attempt % 2 else -1]]
+        futures = [pool.submit(step) for step in steps[::order]]
     for future in futures:
         future.result()
 

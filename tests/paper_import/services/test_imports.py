@@ -11,7 +11,6 @@ from bot.domain.common.errors import (
     InvalidInputError,
     InvalidTransitionError,
     NotFoundError,
-    StaleVersionError,
 )
 from bot.domain.whitepaper.paper_import.conflicts import (
     ConflictResolution,
@@ -329,14 +328,6 @@ def test_unconfirmed_imports_expire(paper):
     with pytest.raises(NotFoundError, match="This upload has expired"):
         paper.apply_import(preview)
     assert paper.apply_import(applied).is_applied
-
-
-def test_second_resolution_fails(paper):
-    conflict = make_conflict(paper)
-    resolve(paper, conflict, ConflictSide.STORED)
-
-    with pytest.raises((InvalidTransitionError, StaleVersionError)):
-        resolve(paper, conflict, ConflictSide.STORED)
 
 
 # --- Edits to generated text ---

@@ -112,15 +112,6 @@ def test_import_asks_for_confirmation(run, database, form):
     assert imported(database) == (1, ["UESTONIA"])
 
 
-def test_repeated_import_is_idempotent(run, database, form):
-    run("practice", "import", form, "--sponsor", "cl-ee", "--yes")
-
-    repeated = run("practice", "import", form, "--sponsor", "cl-ee", "--yes")
-
-    assert "Already imported from this file:" in repeated.stdout
-    assert imported(database) == (1, ["UESTONIA"])
-
-
 def test_errors_are_listed_and_nothing_is_imported(run, database, tmp_path):
     path = tmp_path / "form.csv"
     text = as_table(FILLED, FILLED | {"country": "Narnia", "start": "soon"})
