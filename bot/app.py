@@ -32,6 +32,7 @@ from bot.metrics import Metrics
 from bot.services import practices
 from bot.services.group import setup
 from bot.services.meetings import feeds
+from bot.services.minutes import live
 from bot.services.overview import backups, delivery, heartbeat
 from bot.settings import Settings
 from bot.slack import bolt, errors, oauth
@@ -238,6 +239,7 @@ class Convenor:
         classifier.model()
         with suppress(ConvenorError):  # the first form will load it instead
             practices.warm_duplicate_cache(self.deps.db)
+            live.warm_up(*self.deps.db_and_clock)
 
     def set_up_in(self, team_id: str) -> None:
         """Set up the group in this workspace's configured channel, once."""

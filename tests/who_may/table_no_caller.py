@@ -53,6 +53,7 @@ NO_CALLER = {
     "practices.imports.find_sponsor": OPERATOR,
     "practices.lists.referenced_entries": CHECKED,
     "practices.follow_ups.schedule_follow_ups": PERIODIC_JOB,
+    "minutes.live.warm_up": STARTUP,
     "practices.queries.warm_duplicate_cache": STARTUP,
     "meetings.queries.card_view": WORKER,
     "practices.imports.import_form_for": OPERATOR,

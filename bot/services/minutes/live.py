@@ -55,6 +55,7 @@ from bot.services.scheduling import carryover
 from storage.actions import records as action_rows
 from storage.common import outbox
 from storage.common.database import Database, lock_globally
+from storage.group import sigs as sig_rows
 from storage.group.successions import lineage
 from storage.meetings import decisions as decision_rows
 from storage.meetings import records as meeting_rows
@@ -310,6 +311,15 @@ def load_record(
         approval=minutes_rows.approval(session, meeting.id),
         listed=frozenset(statements.listed_in(work, meeting)),
     )
+
+
+def warm_up(db: Database, clock: Clock) -> None:
+    """Load one meeting's record, so that its many queries are compiled in advance."""
+    with db.read() as session:
+        for sig in sig_rows.all_sigs(session):
+            if meeting := meeting_rows.find(session, sig.id, 1):
+                load_record(UnitOfWork(session=session, sig=sig, now=clock()), meeting)
+                return
 
 
 def _running_or_latest(work: UserUnitOfWork, text: str) -> Meeting:

@@ -16,6 +16,7 @@ from bot.services.minutes import live
 from storage.common import outbox
 from storage.meetings import records as meetings
 
+from support.databases.queries import record_statements
 from support.factories import NOW
 from support.meetings.live_meeting import make_meeting_group
 from support.meetings.meeting_group import add_meeting
@@ -198,3 +199,10 @@ def test_conflicting_note_edit_returns_both_texts(group):
 
     assert (edited.stored.text, edited.unsaved.text) == ("Theirs", "Mine")
     assert group.record().notes[0].text == "Theirs"
+
+
+def test_warm_up_prepares_the_queries_of_a_record(group, database):
+    with record_statements(database) as sent:
+        live.warm_up(database, lambda: NOW)
+
+    assert any("FROM minutes" in statement for statement, _ in sent)
