@@ -222,7 +222,11 @@ def _bot(
         convenor_mail_from=_MAIL_FROM,
         **group,
     )
-    convenor = composition.build(settings, clock=clock.now)
+    # The usual wait is short for Slack's sake, and too short on a busy machine.
+    db = open_database(
+        settings.database_url, clock=clock.now, lock_seconds=slack.patience
+    )
+    convenor = composition.build(settings, clock=clock.now, db=db)
     pages = routes.create(
         convenor,
         slack_over_http=False,

@@ -112,8 +112,9 @@ _OTHER = "the database isn't responding. Please try again in a minute."
 class Database:
     """Opens transactions; one object per process, shared by its threads."""
 
-    def __init__(self, engine: sa.Engine) -> None:
+    def __init__(self, engine: sa.Engine, *, lock_seconds: float | None = None) -> None:
         self._engine = engine
+        self._lock_seconds = lock_seconds
         self._is_sqlite = engine.dialect.name == "sqlite"
         self._writing = engine.execution_options(**{WRITING: True})
         self._reading = engine.execution_options(**self._snapshot_options())
@@ -212,10 +213,9 @@ class Database:
             return
         if self._writer == get_ident():
             raise RuntimeError("begin() inside begin(): pass the session on instead")
-        if not self._lock.acquire(_LOCK_SECONDS):
-            logger.warning(
-                "database: write lock not acquired within %s s", _LOCK_SECONDS
-            )
+        seconds = self._lock_seconds or _LOCK_SECONDS
+        if not self._lock.acquire(seconds):
+            logger.warning("database: write lock not acquired within %s s", seconds)
             raise NotSavedError(f"Nothing was saved: {_BUSY}")
         self._writer = get_ident()
         try:
@@ -240,8 +240,12 @@ class _SharedTransaction(Database):
     read = begin
 
 
-def open_database(url: str, *, clock: Clock = system_clock) -> Database:
+def open_database(
+    url: str, *, clock: Clock = system_clock, lock_seconds: float | None = None
+) -> Database:
     """Return the database at ``url``; it connects on first use.
+
+    ``lock_seconds`` is how long a SQLite writer waits for this process's other writers.
 
     Raises:
         UnavailableError: the URL is invalid, or a driver is missing.
@@ -254,7 +258,8 @@ def open_database(url: str, *, clock: Clock = system_clock) -> Database:
         options["connect_args"] = {
             name: value for name, value in _NETWORK.items() if name not in parsed.query
         }
-    return Database(make_engine(parsed, clock=clock, **options))
+    engine = make_engine(parsed, clock=clock, **options)
+    return Database(engine, lock_seconds=lock_seconds)
 
 
 def _wait_for_transactions(connection: Any) -> bool:

@@ -3,6 +3,7 @@
 import contextlib
 import io
 import os
+from concurrent.futures import ThreadPoolExecutor, wait
 from datetime import UTC, datetime
 
 import pytest
@@ -55,3 +56,16 @@ def test_walkthrough_continues_in_kept_folder(output, folder):
     assert "Edition 0.3" in result.output
     assert "The end." in result.output
     assert (folder / "white-paper-0.2.html").exists()
+
+
+def test_demo_outwaits_a_slow_writer(new_demo_folder, monkeypatch):
+    monkeypatch.setattr("storage.common.database._LOCK_SECONDS", 0.001)
+    clock = SimulatedClock(lambda: NOW)
+    with demo.running_empty(new_demo_folder(), clock=clock) as stage:
+        database = stage.tick.__self__.deps.db
+        with ThreadPoolExecutor(1) as pool, database.begin():
+            waiting = pool.submit(database.compact)
+            finished, _ = wait([waiting], timeout=0.1)
+
+    assert not finished
+    assert waiting.exception() is None
