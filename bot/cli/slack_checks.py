@@ -109,7 +109,7 @@ def check_slack(
     if settings.convenor_channel:
         for chair in settings.convenor_chairs:
             yield _check_chair(client, chair)
-    elif not channels:
+    elif has_database and not channels:
         yield CheckResult(
             "Channel (none found: to start a group, a workspace admin or owner can "
             "type /sig setup in Slack)"

@@ -1,4 +1,4 @@
-"""Find the tables in an uploaded file.
+"""Run the table detection on each sheet of an uploaded file.
 
 This runs in a child process, so it imports neither the services nor the database.
 """

@@ -123,6 +123,18 @@ def test_doctor_explains_token_errors(environment, slack, error, hint):
     assert hint in message
 
 
+def test_doctor_suggests_no_setup_if_the_database_is_damaged(environment, tmp_path):
+    (tmp_path / "damaged.db").write_text("Not a database")
+    environment.setenv("DATABASE_URL", f"sqlite:///{tmp_path}/damaged.db")
+    environment.delenv("CONVENOR_CHANNEL")
+    environment.delenv("CONVENOR_CHAIRS")
+
+    output = run("doctor").output
+
+    assert "Bot token" in output
+    assert "/sig setup" not in output
+
+
 def test_doctor_suggests_sig_setup_without_channel(environment):
     environment.delenv("CONVENOR_CHANNEL")
     environment.delenv("CONVENOR_CHAIRS")
