@@ -1,7 +1,5 @@
 """`/decision`: record, vote, close, list, show, supersede."""
 
-from dataclasses import replace
-
 from slack_sdk.models.views import View
 
 from bot.domain.common.permissions import Permission
@@ -27,11 +25,10 @@ def bind(on: Router) -> None:
     on.action(meeting_cards.DECISION, handler=_open)
     on.action(
         decision_views.SHOW,
-        handler=lambda request: request.reply(_card(request, request.number)),
+        handler=lambda request: request.reply(load_card(request, request.number)),
     )
     on.action(decision_views.ENTER, handler=_open_votes)
     on.action(*_ENDS, handler=_end)
-    on.action(decision_views.REWORD, handler=_reword)
     on.action(
         decision_views.SUPERSEDE,
         handler=lambda request: _open(request, supersedes=request.value),
@@ -42,7 +39,6 @@ def bind(on: Router) -> None:
     )
     on.form(decision_views.NEW_FORM, on_submit=_submit_new, expand=_expanded_form)
     on.form(decision_views.VOTES_FORM, on_submit=_submit_votes)
-    on.form(decision_views.WORDING_FORM, on_submit=_submit_wording)
 
 
 def list_command(request: Request, _: str = "") -> None:
@@ -67,13 +63,13 @@ def _may_record(request: Request) -> bool:
 
 def show_command(request: Request, name: str) -> None:
     request.reply(
-        _card(request, parse(name, RecordKind.DECISION))
+        load_card(request, parse(name, RecordKind.DECISION))
         if name
         else decision_views.ASK_WHICH_DECISION
     )
 
 
-def _card(request: Request, number: int) -> Post:
+def load_card(request: Request, number: int) -> Post:
     view = request.read(decisions.get_decision, number=number)
     related = request.read(
         action_queries.related_to, kind=RecordKind.DECISION, number=number
@@ -147,30 +143,6 @@ def _submit_votes(request: Request) -> Post:
 def _end(request: Request) -> None:
     ended = request.save(_ENDS[request.action_id], number=request.number)
     request.reply(decision_views.card(ended), instead=request.is_private)
-
-
-def _reword(request: Request) -> None:
-    decision = request.read(decisions.get_rewordable, number=request.number).decision
-    request.open_modal(
-        decision_views.wording_form(
-            request.new_modal_state(decision.number, decision.version), decision
-        )
-    )
-
-
-def _submit_wording(request: Request) -> Post | View:
-    number = request.modal_state.record_id
-    version = request.modal_state.version
-    edited = request.save(
-        decisions.reword, number=number, version=version, values=request.inputs
-    )
-    if edited.unsaved is None:
-        return _card(request, number)
-    stored = edited.stored.decision
-    unsaved = edited.unsaved.decision
-    return decision_views.wording_form(
-        replace(request.modal_state, version=stored.version), stored, unsaved
-    )
 
 
 def check_supersede(request: Request, _: str, name: str) -> None:

@@ -57,6 +57,7 @@ ASK_WHICH_DECISION = paragraph(
     "to record a replacement, `/decision supersede D-5 D-8` if D-8 replaces it, or "
     "`/decision list` to see them all."
 )
+_OUTSIDE_MEETING = "chair_outside_meeting"
 _FIELDS = {field.attribute: field for field in declared_fields(DecisionProposal)}
 _CLOSE_WARNING = "The votes cast so far will be counted. This can't be undone."
 
@@ -261,10 +262,14 @@ def new_form(
     old = options.old
     if kind is DecisionKind.VOTE and meeting is None:
         kind = DecisionKind.WRITTEN
+    if kind is None and not options.is_later:
+        kind = options.kinds[0]
     kinds = {k.value: _kind_label(k, meeting) for k in options.kinds}
+    if meeting and DecisionKind.RULING in options.kinds:
+        kinds[_OUTSIDE_MEETING] = "By the chair, outside a meeting"
     blocks = (
         fields.input_for(_FIELDS["text"], text),
-        fields.input_for(_FIELDS["kind"], kind or options.kinds[0], words=kinds),
+        fields.input_for(_FIELDS["kind"], kind, words=kinds),
         fields.input_for(_FIELDS["ends_on"], None),
         *(agenda_item_menu(meeting, None) if meeting else ()),
         fields.input_for(_FIELDS["supersedes"], old.ref if old else None, limit=10),
@@ -292,7 +297,8 @@ def read_new(values: Mapping[str, Any]) -> DecisionProposal:
     Raises:
         InvalidInputError: The decision method or the superseded reference is invalid.
     """
-    kind = str(values.get("kind"))
+    is_outside_meeting = values.get("kind") == _OUTSIDE_MEETING
+    kind = DecisionKind.RULING if is_outside_meeting else str(values.get("kind"))
     ends_on = values.get("ends_on")
     if kind not in set(DecisionKind):
         raise InvalidInputError({"kind": "Select how the decision is taken."})
@@ -300,9 +306,10 @@ def read_new(values: Mapping[str, Any]) -> DecisionProposal:
         text=str(values.get("text") or ""),
         kind=DecisionKind(kind),
         ends_on=date.fromisoformat(str(ends_on)) if ends_on else None,
-        agenda_item_id=read_agenda_item(values),
+        agenda_item_id=None if is_outside_meeting else read_agenda_item(values),
         supersedes=parse_superseded(str(values.get("supersedes") or "")),
         dissent=str(values.get("dissent") or ""),
+        is_outside_meeting=is_outside_meeting,
     )
 
 

@@ -91,6 +91,7 @@ class DecisionProposal:
     dissent: Annotated[
         str, LongText(MAX_TEXT), FieldLabel("Dissent", _DISSENT_HINT)
     ] = ""
+    is_outside_meeting: bool = False
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -125,11 +126,15 @@ class VoteResult:
 
 @dataclass(frozen=True, slots=True, kw_only=True)
 class DecisionOptions:
-    """The options for the decision modal. ``old`` is the decision being superseded."""
+    """The options for the decision modal. ``old`` is the decision being superseded.
+
+    ``is_later`` means that the meeting's day has passed, so no method can be assumed.
+    """
 
     kinds: tuple[DecisionKind, ...]
     meeting: Meeting | None = None
     old: RecordedDecision | None = None
+    is_later: bool = False
 
 
 def tally(
@@ -234,6 +239,13 @@ def validate_proposal(
 def _parse_texts(form: FormReader) -> tuple[str, str]:
     text = form.text("text", MAX_TEXT, missing=_NO_TEXT)
     return text or "", form.text("dissent", MAX_TEXT) or ""
+
+
+def require_not_earlier(new: Decision, old: Decision) -> None:
+    """Raise ``InvalidInputError`` if a decision would supersede a later one."""
+    if new.decided_on and old.decided_on and new.decided_on < old.decided_on:
+        message = f"{old.ref} was decided after that meeting. Select another method."
+        raise InvalidInputError({"kind": message})
 
 
 def adopt(decision: Decision, *, on: date, quorum: bool | None) -> Decision:

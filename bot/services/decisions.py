@@ -169,7 +169,8 @@ def form_options(work: UserUnitOfWork, *, supersedes: str = "") -> DecisionOptio
     if meeting is None:
         excluded |= {DecisionKind.CONSENSUS, DecisionKind.VOTE}
     kinds = tuple(kind for kind in DecisionKind if kind not in excluded)
-    return DecisionOptions(kinds=kinds, meeting=meeting, old=old)
+    is_later = meeting is not None and meeting.starts_local.date() < work.today
+    return DecisionOptions(kinds=kinds, meeting=meeting, old=old, is_later=is_later)
 
 
 @command(Permission.RECORD_DECISION)
@@ -197,6 +198,8 @@ def record(
         old = decision_rows.lock(session, sig.id, proposal.supersedes)
         decision_rules.require_in_force(old.decision)
     decision = _new_decision(work, proposal, meeting)
+    if old is not None:
+        decision_rules.require_not_earlier(decision, old.decision)
     meeting_id = meeting.id if meeting else None
     stored = decision_rows.add(
         session, sig.id, decision, meeting_id=meeting_id, source=nonce
@@ -243,6 +246,7 @@ def reword(
             decision=number,
             fields=("text",),
             text=after.text,
+            read_text=recorded.decision.text,
         )
         statement_rows.save(work.session, work.sig.id, [change])
     return EditResult(stored=store(work, after, "reworded"))
@@ -272,7 +276,7 @@ def _meeting_for(work: UserUnitOfWork, proposal: DecisionProposal) -> Meeting | 
     """Return the meeting a decision belongs to; a written procedure has none."""
     if proposal.kind is DecisionKind.WRITTEN:
         return None
-    meeting = threads.open_meeting(work)
+    meeting = None if proposal.is_outside_meeting else threads.open_meeting(work)
     if meeting is None and proposal.kind is not DecisionKind.RULING:
         raise InvalidInputError({"kind": _NO_MEETING})
     require_agenda_item(meeting, proposal.agenda_item_id)
@@ -296,15 +300,16 @@ def _new_decision(
     if proposal.kind in BALLOTED:
         return new
     present = meeting.attendance.present if meeting else ()
+    day = min(meeting.starts_local.date(), work.today) if meeting else work.today
     if proposal.kind is DecisionKind.RULING or not present:
         # The quorum is not checked if attendance has not been recorded.
-        return decision_rules.adopt(new, on=work.today, quorum=None)
+        return decision_rules.adopt(new, on=day, quorum=None)
     count = quorum_count(work, present)
     if not count.is_met:
         raise InvalidInputError(
             {"kind": _NO_QUORUM.format(decision_rules.describe_quorum(count))}
         )
-    return decision_rules.adopt(new, on=work.today, quorum=True)
+    return decision_rules.adopt(new, on=day, quorum=True)
 
 
 def _has_editable_minutes(meeting: Meeting | None) -> bool:

@@ -26,7 +26,7 @@ from bot.slack.canvases import CanvasLocation
 from bot.slack.router import AfterAck, Request, Router
 from handlers.group.buttons import group_button
 from handlers.group.names import plain_text, slack_names
-from handlers.minutes import notes
+from handlers.minutes import notes, rewordings
 from templates.common import forms
 from templates.common.messages import Post
 from templates.meetings.cards import TEMPLATE, MeetingButton
@@ -42,6 +42,7 @@ _SAVE_AS = "Please save it as plain text (UTF-8)."
 
 def bind(on: Router) -> None:
     notes.bind(on)
+    rewordings.bind(on)
     on.listeners.paste_detectors.append(_is_command_with_notes)
     on.action(TEMPLATE, handler=_send_template)
     on.action(MINUTES, handler=_open)

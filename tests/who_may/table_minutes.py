@@ -4,10 +4,12 @@ from datetime import timedelta
 
 from bot.domain.common.permissions import Permission
 from bot.domain.decisions import DecisionProposal
+from bot.domain.meetings import Decision, DecisionStatus
 from bot.domain.meetings.decisions import DecisionKind, VoteChoice
 from bot.domain.minutes import MinutesCoverage
 from bot.domain.minutes.drafts import NotesDraft
 from storage.group import clusters
+from templates.minutes import document
 from templates.minutes.document import compose
 
 from who_may.rules import Table, by_id, by_number, by_ref, given, requires
@@ -94,6 +96,20 @@ RULES: Table = {
             arguments=by_number(
                 "decision_first", version=1, values={"text": "Better said"}
             ),
+        ),
+    ),
+    "minutes.rewordings.update_minutes": (
+        requires(
+            RECORD,
+            arguments=lambda scene, _: {
+                "before": Decision(
+                    number=scene.ids.decision_first,
+                    text="Earlier",
+                    kind="consensus",
+                    status=DecisionStatus.ADOPTED,
+                ),
+                "compose": document.compose,
+            },
         ),
     ),
     "decisions.vote": (

@@ -20,6 +20,7 @@ from bot.domain.minutes.drafts import (
     NotesItem,
     link_decisions,
 )
+from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import (
     ImportedItem,
     ItemValues,
@@ -67,6 +68,23 @@ def match_decisions(
         is_conflict = reconciled.is_conflict and item.selected
         matched.append(replace(reconciled, is_conflict=is_conflict))
     return matched
+
+
+def link_former_wordings(
+    items: Sequence[NotesItem], history: History
+) -> list[NotesItem]:
+    """Link items to the meeting's decisions that a person has reworded from them."""
+    linked = list(items)
+    positions = {item.text.removesuffix("."): at for at, item in enumerate(items)}
+    for change in history.statements:
+        at = positions.get(change.read_text.removesuffix("."))
+        if at is None or change.decision is None or change.is_minuted:
+            continue
+        recorded = history.decisions[change.decision]
+        is_listed = recorded.decision.text.removesuffix(".") in positions
+        if recorded.meeting == history.blank.meeting and not is_listed:
+            linked[at] = replace(items[at], numbers=(change.decision,))
+    return linked
 
 
 def _has_minutes(meeting: Meeting | None) -> bool:

@@ -10,7 +10,8 @@ from bot.domain.common.comparing.merging import merge_texts
 from bot.domain.minutes.models import LATER_ADDITIONS, MinutesVersion
 from bot.domain.minutes.text import normalise_spacing
 
-# The reason of a version that applies an edit. It is stored, so it never changes.
+# The reasons of versions that the records follow. They are stored, so never change.
+REWORDED = "A decision was corrected with “Edit wording”"
 AFTER_EDIT = "Decisions and actions updated"
 FROM_NOTES = "From "
 _NOTES_HEADING = re.compile(r"(?m)^## Notes$")
@@ -20,7 +21,8 @@ _GENERATED_END = re.compile(
 _ATTENDANCE = re.compile(r"(?s)\n## Present\n.*?(?=\n## |\Z)")
 _LATER_SECTION = re.compile(rf"(?s)\n\n{LATER_ADDITIONS}\n.*?(?=\n\n## |\Z)")
 _ENTRY = re.compile(r"(?m)^[-*| ]+([AD]-\d+).*")
-_TAG = re.compile(r"\0(?:[AD]-\d+)?\0")
+_HARD_BREAK = "\n\0break\0"
+_TAG = re.compile(r"\0(?:[AD]-\d+|break)?\0")
 
 
 class MergedText(NamedTuple):
@@ -56,10 +58,25 @@ def keep_edits(composed: str, versions: Sequence[MinutesVersion]) -> MergedText:
     if texts is None:
         return MergedText(composed)
     refs = set(_ENTRY.findall(texts[0]))
-    merged = merge_texts(*(_tagged(text, refs) for text in (*texts, composed)))
-    conflicts = changed_ranges(merged.ours.split("\n"), merged.theirs.split("\n"))
-    body = normalise_spacing(_TAG.sub("", merged.theirs))
-    return MergedText(body, len([*conflicts]))
+    tagged = (_tagged(text, refs) for text in (*texts, composed))
+    merged = merge_texts(*_with_reworded_lines(*tagged))
+    edited, body = map(_untagged, merged)
+    conflicts = changed_ranges(edited.split("\n"), body.split("\n"))
+    return MergedText(normalise_spacing(body), len([*conflicts]))
+
+
+def _with_reworded_lines(original: str, edited: str, composed: str) -> list[str]:
+    """Apply the edits of lines that the notes still have, wherever those are now."""
+    before, after, new = (text.split("\n") for text in (original, edited, composed))
+    for span in list(changed_ranges(before, after)):
+        if span.end - span.start != span.new_end - span.new_start:
+            continue
+        for at, line in enumerate(after[span.new_start : span.new_end], span.start):
+            old = before[at]
+            if before.count(old) == new.count(old) == 1 and line not in new:
+                before[at] = line
+                new[new.index(old)] = line
+    return ["\n".join(lines) for lines in (before, after, new)]
 
 
 def _tagged(text: str, refs: set[str]) -> str:
@@ -69,8 +86,13 @@ def _tagged(text: str, refs: set[str]) -> str:
         line = entry[0]
         return line.replace(" ", f" \0{entry[1]}\0") if entry[1] in refs else line
 
-    # Otherwise, deleting a list's first item would pass its blank line to the second.
-    return _ENTRY.sub(tag, text).replace("\n\n- ", "\n\0\0\n- ")
+    # Breaks become lines, or deleting a line would also change its neighbour.
+    tagged = _ENTRY.sub(tag, text).replace("\n\n", "\n\0\0\n")
+    return tagged.replace("  \n", f"{_HARD_BREAK}\n")
+
+
+def _untagged(text: str) -> str:
+    return _TAG.sub("", text.replace(_HARD_BREAK, "  "))
 
 
 def from_notes(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
@@ -79,13 +101,23 @@ def from_notes(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
 
 
 def last_applied(versions: Sequence[MinutesVersion]) -> str:
-    """Return the last text that the decisions and actions were saved from, if any."""
-    for version in reversed(versions):
+    """Return the last text that the decisions and actions were saved from, if any.
+
+    It includes later rewordings of decisions, as the records have those already.
+    """
+    applied = ""
+    previous = ""
+    for version in versions:
+        if version.is_withdrawn:
+            continue
         notes = version.notes_import
         is_applied = notes and (notes.has_statements or notes.has_approvals)
-        if (is_applied or is_from_notes(version)) and not version.is_withdrawn:
-            return version.body
-    return ""
+        if is_applied or is_from_notes(version):
+            applied = version.body
+        elif applied and version.reason == REWORDED:
+            applied = merge_texts(previous, version.body, applied).ours
+        previous = version.body
+    return applied
 
 
 def with_attendance_of(body: str, source: str) -> str:

@@ -5,6 +5,7 @@ import re
 from collections.abc import Collection
 from typing import NamedTuple
 
+from bot.domain.common.comparing.merging import merge_texts
 from bot.domain.minutes.edits import notes_section
 
 _ENTRY = re.compile(r"(?m)^- \*\*([DA]-\d{1,9})(?:(?: to|,) A-\d+)*\*\* (.+)\n?")
@@ -66,3 +67,20 @@ def with_current_entries(
         ):
             body = body.replace(notes, notes.replace(wording, new[ref].markdown))
     return body
+
+
+def with_reworded_entry(body: str, ref: str, *, old: Entry, new: Entry) -> str:
+    """Apply a change to a record's wording, keeping other edits to its line."""
+    written = read_entries(body).get(ref)
+    if written is None:
+        return body
+    merged = merge_texts(old.line, new.line, written.line).ours
+    if merged == written.line:
+        return body
+    updated = with_current_entries(
+        body.replace(written.line, new.line),
+        earlier=body.replace(written.line, old.line),
+        current=new.line,
+        refs={ref},
+    )
+    return updated.replace(new.line, merged)

@@ -2,6 +2,7 @@
 
 from dataclasses import replace
 from datetime import date, datetime
+from itertools import permutations
 
 import pytest
 
@@ -452,3 +453,33 @@ def test_mere_suggestion_does_not_confirm_a_reworded_decision():
     assert [i.numbers for i in notes_matching.propose_withdrawals(items, stored)] == [
         (1,)
     ]
+
+
+@pytest.mark.parametrize("gap", ["  \n", "\n", "\n\n"])
+@pytest.mark.parametrize(("edited", "deleted"), list(permutations(range(3), 2)))
+def test_edit_outlasts_the_deletion_of_another_line(gap, edited, deleted):
+    def text(changes):
+        lines = dict(enumerate(["We print it.", "Riga hosts it in May.", "We pay."]))
+        kept = filter(None, (lines | changes).values())
+        return "## Notes\n\n" + gap.join(f"Decision: {line}" for line in kept)
+
+    edit = {edited: "Graz hosts it in June."}
+    versions = [
+        MinutesVersion(revision=1, body=text({}), sha256="", reason="From notes"),
+        MinutesVersion(revision=2, body=text(edit), sha256=""),
+    ]
+
+    assert keep_edits(text({deleted: ""}), versions) == (text(edit | {deleted: ""}), 0)
+
+
+def test_edit_never_passes_to_a_similar_line():
+    survey = "Decision: The survey runs in May."
+    poll = "Decision: Members are polled by telephone in autumn."
+    body = f"Decision: We print it.  \nDecision: The fee is 250 euros.  \n{survey}"
+    composed = f"{survey}  \nDecision: Riga hosts the workshop in May."
+    versions = [
+        MinutesVersion(revision=1, body=body, sha256="", reason="From notes"),
+        MinutesVersion(revision=2, body=body.replace(survey, poll), sha256=""),
+    ]
+
+    assert keep_edits(composed, versions) == (composed.replace(survey, poll), 0)

@@ -1,12 +1,16 @@
 """Notes for the wrong meeting or for several, and edits that the records follow."""
 
+import html
 from datetime import date
 
 import pytest
 
 from bot.domain.common.errors import InvalidInputError, StaleVersionError
+from bot.domain.meetings.decisions import DecisionKind
 from bot.services import decisions
 from bot.services.actions import commands as actions
+from bot.services.minutes import rewordings
+from templates.minutes import document
 
 from support.databases import stored
 from support.meetings.monthly_minutes import (
@@ -105,6 +109,81 @@ def test_decision_follows_an_edit_after_a_preview(group, place):
     assert group.record(1).newest.body.split().count("4500") == 2
     group.undo(1)
     assert group.decisions() == [(1, FEE)]
+
+
+def reword(group, text):
+    before = group.do(decisions.get_rewordable, number=1).decision
+    group.do(decisions.reword, number=1, version=before.version, values={"text": text})
+    group.do(rewordings.update_minutes, before=before, compose=document.compose)
+
+
+def test_rewording_can_be_edited_back(group):
+    reword(group, "Charge more")
+
+    group.confirm(group.edit(1, "Charge more", FEE))
+
+    assert group.decisions() == [(1, FEE)]
+
+
+def test_rewording_outlasts_the_same_notes(group):
+    reword(group, "Charge more")
+
+    group.save(1, JANUARY + table(ROOM))
+
+    assert group.decisions() == [(1, "Charge more")]
+    assert FEE not in group.record(1).newest.body
+
+
+@pytest.mark.parametrize("text", ["We buy two tablets", "We buy two tablets."])
+def test_notes_with_the_earlier_wording_of_a_live_decision_add_nothing(group, text):
+    group.group.decide(text, kind=DecisionKind.CONSENSUS)
+    group.do(decisions.reword, number=2, version=1, values={"text": "We buy three"})
+
+    preview = group.save(2, "Decision: We buy two tablets.")
+
+    assert "We buy three" in preview
+    assert group.decisions() == [(1, FEE), (2, "We buy three")]
+
+
+def test_notes_with_both_wordings_have_two_decisions(group):
+    group.group.decide("We buy tablets", kind=DecisionKind.CONSENSUS)
+    group.do(decisions.reword, number=2, version=1, values={"text": "We rent a van"})
+
+    group.save(2, "Decision: We buy tablets.\nDecision: We rent a van.")
+
+    assert group.decisions()[1:] == [(2, "We rent a van"), (2, "We buy tablets")]
+
+
+def test_rewording_keeps_a_remark_on_its_line(group):
+    group.edit(1, "(adopted)", "(adopted) Piet had left.")
+
+    reword(group, f"{FEE}0")
+
+    body = group.record(1).newest.body
+    assert f"{FEE}0 (adopted) Piet had left.\n" in body
+    assert f"Decision: {FEE}0\n" in body
+
+
+def test_rewording_does_not_restore_a_deleted_line(group):
+    group.edit(1, f"- **D-1** {FEE} (adopted)", "None.")
+
+    reword(group, "Charge more")
+
+    assert group.record(1).revision == 2
+
+
+@pytest.mark.parametrize("text", [f"{FEE}0", "Charge more (R&D too)", "Raise the fee"])
+def test_minutes_follow_a_rewording(group, text):
+    reword(group, text)
+    reword(group, text)
+
+    record = group.record(1)
+    assert record.revision == 2
+    assert f"**D-1** {text} (adopted)" in html.unescape(record.newest.body)
+    assert f"Decision: {text}\n" in html.unescape(record.newest.body)
+    assert group.edit(1, "Meeting of", "Call of") is None
+    group.confirm(group.edit(1, "| 1 June", "| 9 June"))
+    assert group.decisions() == [(1, text)]
 
 
 def test_edit_replaces_an_earlier_rewording(group):

@@ -101,6 +101,7 @@ def _decisions(
         )
         for d in parsed.decisions
     ]
+    decisions = corrections.link_former_wordings(decisions, history)
     decisions = corrections.match_decisions(decisions, meeting, earlier)
     return list(linking.link_repeated_decisions(decisions, history))
 

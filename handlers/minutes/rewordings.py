@@ -1,0 +1,44 @@
+"""Correct the wording of a decision, in its record and in the minutes."""
+
+from dataclasses import replace
+
+from slack_sdk.models.views import View
+
+from bot.services import decisions
+from bot.services.minutes import rewordings
+from bot.slack.router import Request, Router
+from handlers.decisions import load_card
+from templates import decisions as decision_views
+from templates.common.messages import Post
+from templates.minutes import document
+
+
+def bind(on: Router) -> None:
+    on.action(decision_views.REWORD, handler=_reword)
+    on.form(decision_views.WORDING_FORM, on_submit=_submit_wording)
+
+
+def _reword(request: Request) -> None:
+    decision = request.read(decisions.get_rewordable, number=request.number).decision
+    request.open_modal(
+        decision_views.wording_form(
+            request.new_modal_state(decision.number, decision.version), decision
+        )
+    )
+
+
+def _submit_wording(request: Request) -> Post | View:
+    number = request.modal_state.record_id
+    version = request.modal_state.version
+    before = request.read(decisions.get_rewordable, number=number).decision
+    edited = request.save(
+        decisions.reword, number=number, version=version, values=request.inputs
+    )
+    if edited.unsaved is None:
+        request.save(rewordings.update_minutes, before=before, compose=document.compose)
+        return load_card(request, number)
+    stored = edited.stored.decision
+    unsaved = edited.unsaved.decision
+    return decision_views.wording_form(
+        replace(request.modal_state, version=stored.version), stored, unsaved
+    )

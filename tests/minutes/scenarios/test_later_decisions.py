@@ -1,0 +1,62 @@
+"""Decisions that are recorded or corrected while minutes await approval."""
+
+from datetime import timedelta
+
+import pytest
+
+from storage.meetings import decisions as decision_rows
+
+from support.clocks import Clock
+from support.meetings.notes_group import CHANNEL, FIRST
+
+
+@pytest.fixture
+def clock():
+    return Clock()
+
+
+@pytest.fixture(autouse=True)
+def posted_minutes(group):
+    group.save(group.paste("Present: Anna Tamm\nDecision: The fee is 250 euros"))
+
+
+def test_posted_minutes_follow_a_rewording(group):
+    group.chair.command("/decision", "show D-1", channel=CHANNEL)
+    group.open(group.chair, group.wait_for(group.chair, "Edit wording"), "Edit wording")
+    group.chair.fill({"text": "The fee is 275 euros"})
+
+    assert group.chair.submit().errors == {}
+
+    assert group.minutes()[-1].body.count("275 euros") == 2
+
+
+@pytest.mark.parametrize(
+    ("method", "meeting", "days"),
+    [("By the chair at M-1", 1, 0), ("By the chair, outside a meeting", None, 10)],
+)
+def test_chair_says_where_a_decision_was_taken(slack, group, method, meeting, days):
+    group.advance_to(FIRST + timedelta(days=10))
+    group.chair.command("/decision", "The newsletter is weekly.", channel=CHANNEL)
+    slack.wait_until(lambda: group.chair.view)
+    group.chair.fill({"kind": method})
+
+    assert group.chair.submit().errors == {}
+
+    recorded = group.stored(decision_rows.find, 2)
+    assert recorded.meeting == meeting
+    assert recorded.decision.decided_on == FIRST.date() + timedelta(days=days)
+
+
+def test_later_decision_is_not_backdated(slack, group):
+    group.advance_to(FIRST + timedelta(days=1))
+    group.chair.command("/decision", "The logo is gren.", channel=CHANNEL)
+    slack.wait_until(lambda: group.chair.view)
+    assert "initial_option" not in str(group.chair.view)
+    group.chair.fill({"kind": "By the chair, outside a meeting"})
+    group.chair.submit()
+
+    group.chair.command("/decision", "supersede D-2", channel=CHANNEL)
+    slack.wait_until(lambda: group.chair.view)
+    group.chair.fill({"text": "The logo is green.", "kind": "By the chair at M-1"})
+
+    assert "after that meeting" in str(group.chair.submit().errors)
