@@ -11,6 +11,7 @@ from handlers.decisions import load_card
 from templates import decisions as decision_views
 from templates.common.messages import Post
 from templates.minutes import document
+from templates.minutes import messages as minutes_messages
 
 
 def bind(on: Router) -> None:
@@ -35,8 +36,13 @@ def _submit_wording(request: Request) -> Post | View:
         decisions.reword, number=number, version=version, values=request.inputs
     )
     if edited.unsaved is None:
-        request.save(rewordings.update_minutes, before=before, compose=document.compose)
-        return load_card(request, number)
+        updated = request.save(
+            rewordings.update_minutes, before=before, compose=document.compose
+        )
+        if updated is None:
+            return load_card(request, number)
+        record, has_old_notes = updated
+        return minutes_messages.reworded(record, before, has_old_notes=has_old_notes)
     stored = edited.stored.decision
     unsaved = edited.unsaved.decision
     return decision_views.wording_form(

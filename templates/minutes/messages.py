@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from slack_sdk.models.blocks import ButtonElement
 
-from bot.domain.meetings import MeetingStatus, MinutesStatus
+from bot.domain.meetings import Decision, MeetingStatus, MinutesStatus
 from bot.domain.minutes import (
     MinutesFeedback,
     MinutesSource,
@@ -54,6 +54,7 @@ TOO_LONG = (
     "These minutes are too long to edit in Slack. Select Download, edit the text on "
     "your computer and upload it here."
 )
+_QUOTE = 300
 _CIRCULATE = Confirm(
     "Circulate the minutes?",
     "They'll be posted in the channel, where everyone can confirm them or suggest "
@@ -242,6 +243,23 @@ def saved(record: MinutesSource) -> Post:
         text += " You can circulate them when they're ready."
     read = minutes_button(record.meeting.number)
     return paragraph(text, read)
+
+
+def reworded(record: MinutesSource, before: Decision, *, has_old_notes: bool) -> Post:
+    """Confirm a decision's correction in the minutes, and offer the next step."""
+    ref = record.meeting.ref
+    old = mrkdwn(truncate(before.text, _QUOTE))
+    text = f"I've corrected {before.ref} and its entry in the minutes of {ref}."
+    if has_old_notes:
+        text += (
+            "\n:warning: I haven't changed their notes, as I can't tell which line is "
+            f"meant. Select *Edit* if they still say “{old}”."
+        )
+    steps = [button("Edit", EDIT, _value(record))]
+    if record.meeting.minutes_status is MinutesStatus.CIRCULATED:
+        text += "\nSelect *Circulate* to send everyone the corrected minutes."
+        steps.append(button("Circulate", CIRCULATE, _value(record), confirm=_CIRCULATE))
+    return paragraph(text, *steps)
 
 
 def upload_conflict(newer: MinutesVersion) -> Post:

@@ -12,7 +12,7 @@ from itertools import product
 
 from bot.domain.actions import ALL_CLUSTERS, ActionItem
 from bot.domain.common.comparing import diff
-from bot.domain.meetings import Meeting, MinutesStatus
+from bot.domain.meetings import Decision, Meeting, MinutesStatus
 from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.minutes.drafts import (
     ITEM_FIELDS,
@@ -48,7 +48,7 @@ def match_decisions(
 ) -> list[NotesItem]:
     """Link proposed decisions to stored ones, and work out what they would change."""
     stored = {d.number: d for d in (meeting.decisions if meeting else ())}
-    pairs = _pair_with_earlier(items, imports, NotesItemKind.DECISION)
+    pairs = _pair_with_earlier(items, imports, NotesItemKind.DECISION, stored.values())
     linked = link_decisions(_with_earlier_links(items, pairs, stored), stored.values())
     matched = []
     for item, earlier in zip(linked, pairs, strict=True):
@@ -117,7 +117,10 @@ def _new_item(item: NotesItem, earlier: ImportedItem | None) -> NotesItem:
 
 
 def _pair_with_earlier(
-    items: Sequence[NotesItem], imports: Iterable[NotesImport], kind: NotesItemKind
+    items: Sequence[NotesItem],
+    imports: Iterable[NotesImport],
+    kind: NotesItemKind,
+    stored: Iterable[Decision] = (),
 ) -> list[ImportedItem | None]:
     """Return for each item how earlier notes had it, if they did."""
     latest: dict[object, ImportedItem] = {}
@@ -127,10 +130,13 @@ def _pair_with_earlier(
                 latest.setdefault(old.numbers or old.read, old)
     remaining = list(latest.values())
     pairs: dict[int, ImportedItem] = {}
+    by_wording = {each.text.removesuffix("."): (each.number,) for each in stored}
     # Identical items go first, as two people may have actions with the same text.
     # If a task was completed and set again, the saved action is the one still to do.
     for index, item in sorted(enumerate(items), key=lambda pair: pair[1].is_done):
+        numbers = by_wording.get(item.text.removesuffix("."))
         same = [old for old in remaining if old.read == item.values]
+        same += [old for old in remaining if old.numbers == numbers]
         if same:
             pairs[index] = same[0]
             remaining.remove(same[0])

@@ -60,12 +60,20 @@ def with_current_entries(
         wording = old.get(ref, entry).markdown
         mentions = notes_section(earlier).count(entry.markdown)
         is_edited_there = notes.count(entry.markdown) != mentions
+        # A longer sentence that starts like a decision says something else.
+        runs_on = ref[0] == "D" and re.search(
+            rf"{re.escape(wording)}(?<!\.) ?\w", notes
+        )
         if (
             wording != entry.markdown
             and notes.count(wording) == 1
             and not is_edited_there
+            and not runs_on
         ):
-            body = body.replace(notes, notes.replace(wording, new[ref].markdown))
+            corrected = new[ref].markdown
+            if f"{wording}." in notes:
+                corrected = corrected.removesuffix(".")
+            body = body.replace(notes, notes.replace(wording, corrected))
     return body
 
 

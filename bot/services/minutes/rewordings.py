@@ -4,7 +4,8 @@ from dataclasses import replace
 
 from bot.domain.common.permissions import Permission
 from bot.domain.meetings import Decision
-from bot.domain.minutes.edits import REWORDED
+from bot.domain.minutes import MinutesSource
+from bot.domain.minutes.edits import REWORDED, notes_section
 from bot.domain.minutes.entries import (
     Entry,
     read_entries,
@@ -18,16 +19,21 @@ from storage.meetings import decisions as decision_rows
 
 
 @command(Permission.RECORD_DECISION)
-def update_minutes(work: UserUnitOfWork, *, before: Decision, compose: Compose) -> None:
-    """Save a version of the minutes with a decision's changes since ``before``."""
+def update_minutes(
+    work: UserUnitOfWork, *, before: Decision, compose: Compose
+) -> tuple[MinutesSource, bool] | None:
+    """Save a version of the minutes with a decision's changes since ``before``.
+
+    Return the minutes, if they have changed, and whether their notes were left alone.
+    """
     recorded = decision_rows.find(work.session, work.sig.id, before.number)
     if recorded.meeting is None:
-        return
+        return None
     meeting = lock_meeting(work, recorded.meeting)
     record = live.load_record(work, meeting)
     latest = record.newest
     if latest is None or record.approval:
-        return
+        return None
 
     def entry_of(decision: Decision) -> Entry:
         listed = (replace(recorded, decision=decision),)
@@ -37,6 +43,11 @@ def update_minutes(work: UserUnitOfWork, *, before: Decision, compose: Compose) 
     body = with_reworded_entry(
         latest.body, before.ref, old=entry_of(before), new=entry_of(recorded.decision)
     )
-    if body != latest.body:
-        add_version(work, meeting, body, takes_in=latest.takes_in, reason=REWORDED)
-        after_change(work, meeting, "wrote minutes")
+    if body == latest.body:
+        return None
+    add_version(work, meeting, body, takes_in=latest.takes_in, reason=REWORDED)
+    after_change(work, meeting, "wrote minutes")
+    notes = notes_section(latest.body)
+    is_reworded = before.text != recorded.decision.text
+    has_old_notes = is_reworded and bool(notes) and notes == notes_section(body)
+    return live.load_record(work, meeting), has_old_notes

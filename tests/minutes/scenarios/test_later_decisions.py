@@ -9,6 +9,13 @@ from storage.meetings import decisions as decision_rows
 from support.clocks import Clock
 from support.meetings.notes_group import CHANNEL, FIRST
 
+NOTES = """Present: Anna Tamm
+Decision: The fee is 250 euros.
+Decision: We buy a domain.
+
+We buy a domain every year, said Piet.
+"""
+
 
 @pytest.fixture
 def clock():
@@ -17,17 +24,30 @@ def clock():
 
 @pytest.fixture(autouse=True)
 def posted_minutes(group):
-    group.save(group.paste("Present: Anna Tamm\nDecision: The fee is 250 euros"))
+    group.save(group.paste(NOTES))
+
+
+def reword(group, ref, text):
+    group.chair.command("/decision", f"show {ref}", channel=CHANNEL)
+    group.open(group.chair, group.wait_for(group.chair, "Edit wording"), "Edit wording")
+    group.chair.fill({"text": text})
+    assert group.chair.submit().errors == {}
+    return group.wait_for(group.chair, "I've corrected")
 
 
 def test_posted_minutes_follow_a_rewording(group):
-    group.chair.command("/decision", "show D-1", channel=CHANNEL)
-    group.open(group.chair, group.wait_for(group.chair, "Edit wording"), "Edit wording")
-    group.chair.fill({"text": "The fee is 275 euros"})
+    reply = reword(group, "D-1", "The fee is 275 euros.")
 
-    assert group.chair.submit().errors == {}
+    assert "Decision: The fee is 275 euros. " in group.minutes()[-1].body
+    assert "haven't changed" not in reply.text
+    assert "Circulate" in reply.text
 
-    assert group.minutes()[-1].body.count("275 euros") == 2
+
+def test_rewording_asks_about_notes_that_it_cannot_correct(group):
+    reply = reword(group, "D-2", "We rent a domain")
+
+    assert "still say “We buy a domain”" in reply.text
+    group.open(group.chair, reply, "Edit")
 
 
 @pytest.mark.parametrize(
@@ -42,7 +62,7 @@ def test_chair_says_where_a_decision_was_taken(slack, group, method, meeting, da
 
     assert group.chair.submit().errors == {}
 
-    recorded = group.stored(decision_rows.find, 2)
+    recorded = group.stored(decision_rows.find, 3)
     assert recorded.meeting == meeting
     assert recorded.decision.decided_on == FIRST.date() + timedelta(days=days)
 
@@ -55,7 +75,7 @@ def test_later_decision_is_not_backdated(slack, group):
     group.chair.fill({"kind": "By the chair, outside a meeting"})
     group.chair.submit()
 
-    group.chair.command("/decision", "supersede D-2", channel=CHANNEL)
+    group.chair.command("/decision", "supersede D-3", channel=CHANNEL)
     slack.wait_until(lambda: group.chair.view)
     group.chair.fill({"text": "The logo is green.", "kind": "By the chair at M-1"})
 

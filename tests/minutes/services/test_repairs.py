@@ -111,9 +111,11 @@ def test_decision_follows_an_edit_after_a_preview(group, place):
     assert group.decisions() == [(1, FEE)]
 
 
-def reword(group, text):
-    before = group.do(decisions.get_rewordable, number=1).decision
-    group.do(decisions.reword, number=1, version=before.version, values={"text": text})
+def reword(group, text, number=1):
+    before = group.do(decisions.get_rewordable, number=number).decision
+    group.do(
+        decisions.reword, number=number, version=before.version, values={"text": text}
+    )
     group.do(rewordings.update_minutes, before=before, compose=document.compose)
 
 
@@ -252,3 +254,25 @@ def test_any_date_above_the_attendance_starts_a_part(group):
     )
 
     assert "450" not in group.preview(2, text).draft.text
+
+
+@pytest.mark.parametrize("is_other_edited", [False, True])
+def test_notes_that_catch_up_with_a_rewording_change_nothing(group, is_other_edited):
+    other = "We buy a domain for the conference too"
+    group.save(2, f"Decision: We buy a domain.\nDecision: {other}.")
+    reword(group, "We rent a domain", number=2)
+    if is_other_edited:
+        group.confirm(group.edit(2, "conference too (", "summer school ("))
+    before = group.decisions()
+
+    group.confirm(group.edit(2, "We buy a domain.", "We rent a domain."))
+
+    assert group.decisions() == before
+
+
+def test_rewording_leaves_a_longer_sentence_alone(group):
+    group.save(2, "Decision: We buy a **van**.\n\nWe buy a van every year, said Piet.")
+
+    reword(group, "We rent a bus", number=2)
+
+    assert "We buy a van every year" in group.record(2).newest.body
