@@ -171,12 +171,14 @@ def channel_post(loaded: tuple[MinutesSource, int]) -> Post:
     if any(v.revision == revision and v.is_withdrawn for v in record.versions):
         text = f"{title}\nThese minutes have been withdrawn."
         return paragraph(text, read) if record.newest else paragraph(text)
-    if record.approval is not None:
-        return paragraph(f"{title}\n{_state(record)}", read)
     if revision != record.revision:
         # No feedback buttons: they would confirm a text that this post doesn't show.
         text = f"Version {revision} has been replaced by version {record.revision}."
+        if record.approval is not None:
+            text += f" {_state(record)}"
         return paragraph(f"{title}\n{text}", read)
+    if record.approval is not None:
+        return paragraph(f"{title}\n{_state(record)}", read)
     lead = f"{title}\nPlease check them. {_state(record)}"
     return Post.of(lead, _summary(record), _feedback_buttons(record), read)
 
@@ -248,12 +250,12 @@ def saved(record: MinutesSource) -> Post:
 def reworded(record: MinutesSource, before: Decision, *, has_old_notes: bool) -> Post:
     """Confirm a decision's correction in the minutes, and offer the next step."""
     ref = record.meeting.ref
-    old = mrkdwn(truncate(before.text, _QUOTE))
+    old = mrkdwn(truncate(before.text.removesuffix("."), _QUOTE))
     text = f"I've corrected {before.ref} and its entry in the minutes of {ref}."
     if has_old_notes:
         text += (
-            "\n:warning: I haven't changed their notes, as I can't tell which line is "
-            f"meant. Select *Edit* if they still say “{old}”."
+            "\n:warning: I haven't changed their notes. Select *Edit* if they still "
+            f"say “{old}”."
         )
     steps = [button("Edit", EDIT, _value(record))]
     if record.meeting.minutes_status is MinutesStatus.CIRCULATED:

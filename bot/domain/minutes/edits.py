@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from bot.domain.common.comparing.diff import changed_ranges
 from bot.domain.common.comparing.merging import merge_texts
+from bot.domain.common.folding import letters_only
 from bot.domain.minutes.models import LATER_ADDITIONS, MinutesVersion
 from bot.domain.minutes.text import normalise_spacing
 
@@ -21,6 +22,7 @@ _GENERATED_END = re.compile(
 _ATTENDANCE = re.compile(r"(?s)\n## Present\n.*?(?=\n## |\Z)")
 _LATER_SECTION = re.compile(rf"(?s)\n\n{LATER_ADDITIONS}\n.*?(?=\n\n## |\Z)")
 _ENTRY = re.compile(r"(?m)^[-*| ]+([AD]-\d+).*")
+_WORD_END = re.compile(r"(?<=\S)(?!\S)")
 _HARD_BREAK = "\n\0break\0"
 _TAG = re.compile(r"\0(?:[AD]-\d+|break)?\0")
 
@@ -52,17 +54,31 @@ def edited_text(versions: Sequence[MinutesVersion]) -> tuple[str, str] | None:
     )
 
 
-def keep_edits(composed: str, versions: Sequence[MinutesVersion]) -> MergedText:
-    """Carry edits over to newly composed minutes, except where those changed too."""
+def keep_edits(
+    composed: str, versions: Sequence[MinutesVersion], disputed: Sequence[str] = ()
+) -> MergedText:
+    """Carry edits over to newly composed minutes, except where those changed too.
+
+    A line with a ``disputed`` decision takes no edits, as they would mix two wordings.
+    """
     texts = edited_text(versions)
     if texts is None:
         return MergedText(composed)
     refs = set(_ENTRY.findall(texts[0]))
+    composed = "\n".join(_sealed(line, disputed) for line in composed.split("\n"))
     tagged = (_tagged(text, refs) for text in (*texts, composed))
     merged = merge_texts(*_with_reworded_lines(*tagged))
     edited, body = map(_untagged, merged)
     conflicts = changed_ranges(edited.split("\n"), body.split("\n"))
     return MergedText(normalise_spacing(body), len([*conflicts]))
+
+
+def _sealed(line: str, disputed: Sequence[str]) -> str:
+    """Tag the words of a line with one of these texts, so that any edit conflicts."""
+    letters = letters_only(html.unescape(line)).casefold()
+    if any(letters_only(text).casefold() in letters for text in disputed):
+        return _WORD_END.sub("\0\0", line)
+    return line
 
 
 def _with_reworded_lines(original: str, edited: str, composed: str) -> list[str]:

@@ -9,8 +9,9 @@ from bot.domain.common.errors import InvalidInputError, StaleVersionError
 from bot.domain.meetings.decisions import DecisionKind
 from bot.services import decisions
 from bot.services.actions import commands as actions
+from bot.services.minutes import commands as minutes
 from bot.services.minutes import rewordings
-from templates.minutes import document
+from templates.minutes import document, messages
 
 from support.databases import stored
 from support.meetings.monthly_minutes import (
@@ -276,3 +277,25 @@ def test_rewording_leaves_a_longer_sentence_alone(group):
     reword(group, "We rent a bus", number=2)
 
     assert "We buy a van every year" in group.record(2).newest.body
+
+
+@pytest.mark.parametrize(
+    "text", ["Raise every fee to EUR 460", "Cut the fee to EUR 450"]
+)
+def test_disputed_decision_is_pointed_out_and_never_mixed(group, text):
+    reword(group, text)
+
+    preview = group.save(1, JANUARY.replace("450", "475") + table(ROOM))
+
+    assert "the minutes will have both wordings" in preview
+    assert "Decision: Raise the fee to EUR 475\n" in group.record(1).newest.body
+    assert group.decisions() == [(1, text)]
+
+
+def test_post_of_a_replaced_version_says_so_after_approval(group):
+    reword(group, "Charge more")
+
+    record = group.do(minutes.approve, number=1, revision=2)
+
+    assert "replaced by version 2" in messages.channel_post((record, 1)).text
+    assert "replaced" not in messages.channel_post((record, 2)).text

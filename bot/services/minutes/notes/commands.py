@@ -160,7 +160,8 @@ def _publish(
             current=compose(replace(record, versions=()), ""),
             refs=set(_changed_records(record, draft, notes_import)),
         )
-    text = edits.keep_edits(composed, record.versions if draft.text else ())
+    disputed = [i.cells.text for i in draft.items if i.is_decision and i.is_conflict]
+    text = edits.keep_edits(composed, record.versions if draft.text else (), disputed)
     if text.body != composed:
         notes_import = replace(notes_import, composed=composed)
     is_draft = record.meeting.minutes_status is MinutesStatus.DRAFT
