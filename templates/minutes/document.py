@@ -23,6 +23,7 @@ from bot.domain.minutes import (
     Note,
 )
 from bot.domain.minutes.edits import notes_section
+from bot.domain.minutes.entries import read_entries
 from bot.domain.minutes.models import NO_OWNER
 from bot.domain.minutes.text import normalise_spacing
 from templates.common.files import OutgoingFile
@@ -63,7 +64,21 @@ def text_of(record: MinutesSource) -> str:
     if newest is None:
         return generate(record)
     late = _later_additions(record.without_listed, newest.takes_in)
-    return normalise_spacing("\n\n".join([newest.body, *late]))
+    body = _with_supersessions(record, newest.body) if late else newest.body
+    return normalise_spacing("\n\n".join([body, *late]))
+
+
+def _with_supersessions(record: MinutesSource, body: str) -> str:
+    """Mark the listed decisions that another one of this meeting has superseded."""
+    own = {each.decision.number for each in record.decisions}
+    entries = read_entries(body)
+    for each in record.decisions:
+        entry = entries.get(each.ref)
+        if entry and each.superseded_by in own:
+            details = entry.details.replace("adopted", STATES[each.decision.status])
+            line = entry.line.replace(f"({entry.details})", f"({details})")
+            body = body.replace(entry.line, line)
+    return body
 
 
 def generate(record: MinutesSource) -> str:

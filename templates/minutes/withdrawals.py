@@ -102,6 +102,11 @@ def _headline(withdrawal: Withdrawal) -> str:
             f"The latest minutes of {name} have been withdrawn, so version "
             f"{withdrawal.revision} applies again."
         )
+    if withdrawal.meeting.minutes_status is MinutesStatus.CIRCULATED:
+        return (
+            f"A post of the minutes of {name} has been withdrawn. The minutes "
+            "themselves still await approval."
+        )
     return f"The minutes of {name} have been withdrawn."
 
 

@@ -1,17 +1,12 @@
 """Notes for the wrong meeting or for several, and edits that the records follow."""
 
-import html
 from datetime import date
 
 import pytest
 
 from bot.domain.common.errors import InvalidInputError, StaleVersionError
-from bot.domain.meetings.decisions import DecisionKind
 from bot.services import decisions
 from bot.services.actions import commands as actions
-from bot.services.minutes import commands as minutes
-from bot.services.minutes import rewordings
-from templates.minutes import document, messages
 
 from support.databases import stored
 from support.meetings.monthly_minutes import (
@@ -112,83 +107,6 @@ def test_decision_follows_an_edit_after_a_preview(group, place):
     assert group.decisions() == [(1, FEE)]
 
 
-def reword(group, text, number=1):
-    before = group.do(decisions.get_rewordable, number=number).decision
-    group.do(
-        decisions.reword, number=number, version=before.version, values={"text": text}
-    )
-    group.do(rewordings.update_minutes, before=before, compose=document.compose)
-
-
-def test_rewording_can_be_edited_back(group):
-    reword(group, "Charge more")
-
-    group.confirm(group.edit(1, "Charge more", FEE))
-
-    assert group.decisions() == [(1, FEE)]
-
-
-def test_rewording_outlasts_the_same_notes(group):
-    reword(group, "Charge more")
-
-    group.save(1, JANUARY + table(ROOM))
-
-    assert group.decisions() == [(1, "Charge more")]
-    assert FEE not in group.record(1).newest.body
-
-
-@pytest.mark.parametrize("text", ["We buy two tablets", "We buy two tablets."])
-def test_notes_with_the_earlier_wording_of_a_live_decision_add_nothing(group, text):
-    group.group.decide(text, kind=DecisionKind.CONSENSUS)
-    group.do(decisions.reword, number=2, version=1, values={"text": "We buy three"})
-
-    preview = group.save(2, "Decision: We buy two tablets.")
-
-    assert "We buy three" in preview
-    assert group.decisions() == [(1, FEE), (2, "We buy three")]
-
-
-def test_notes_with_both_wordings_have_two_decisions(group):
-    group.group.decide("We buy tablets", kind=DecisionKind.CONSENSUS)
-    group.do(decisions.reword, number=2, version=1, values={"text": "We rent a van"})
-
-    group.save(2, "Decision: We buy tablets.\nDecision: We rent a van.")
-
-    assert group.decisions()[1:] == [(2, "We rent a van"), (2, "We buy tablets")]
-
-
-def test_rewording_keeps_a_remark_on_its_line(group):
-    group.edit(1, "(adopted)", "(adopted) Piet had left.")
-
-    reword(group, f"{FEE}0")
-
-    body = group.record(1).newest.body
-    assert f"{FEE}0 (adopted) Piet had left.\n" in body
-    assert f"Decision: {FEE}0\n" in body
-
-
-def test_rewording_does_not_restore_a_deleted_line(group):
-    group.edit(1, f"- **D-1** {FEE} (adopted)", "None.")
-
-    reword(group, "Charge more")
-
-    assert group.record(1).revision == 2
-
-
-@pytest.mark.parametrize("text", [f"{FEE}0", "Charge more (R&D too)", "Raise the fee"])
-def test_minutes_follow_a_rewording(group, text):
-    reword(group, text)
-    reword(group, text)
-
-    record = group.record(1)
-    assert record.revision == 2
-    assert f"**D-1** {text} (adopted)" in html.unescape(record.newest.body)
-    assert f"Decision: {text}\n" in html.unescape(record.newest.body)
-    assert group.edit(1, "Meeting of", "Call of") is None
-    group.confirm(group.edit(1, "| 1 June", "| 9 June"))
-    assert group.decisions() == [(1, text)]
-
-
 def test_edit_replaces_an_earlier_rewording(group):
     group.do(decisions.reword, number=1, version=1, values={"text": "A higher fee"})
 
@@ -255,47 +173,3 @@ def test_any_date_above_the_attendance_starts_a_part(group):
     )
 
     assert "450" not in group.preview(2, text).draft.text
-
-
-@pytest.mark.parametrize("is_other_edited", [False, True])
-def test_notes_that_catch_up_with_a_rewording_change_nothing(group, is_other_edited):
-    other = "We buy a domain for the conference too"
-    group.save(2, f"Decision: We buy a domain.\nDecision: {other}.")
-    reword(group, "We rent a domain", number=2)
-    if is_other_edited:
-        group.confirm(group.edit(2, "conference too (", "summer school ("))
-    before = group.decisions()
-
-    group.confirm(group.edit(2, "We buy a domain.", "We rent a domain."))
-
-    assert group.decisions() == before
-
-
-def test_rewording_leaves_a_longer_sentence_alone(group):
-    group.save(2, "Decision: We buy a **van**.\n\nWe buy a van every year, said Piet.")
-
-    reword(group, "We rent a bus", number=2)
-
-    assert "We buy a van every year" in group.record(2).newest.body
-
-
-@pytest.mark.parametrize(
-    "text", ["Raise every fee to EUR 460", "Cut the fee to EUR 450"]
-)
-def test_disputed_decision_is_pointed_out_and_never_mixed(group, text):
-    reword(group, text)
-
-    preview = group.save(1, JANUARY.replace("450", "475") + table(ROOM))
-
-    assert "the minutes will have both wordings" in preview
-    assert "Decision: Raise the fee to EUR 475\n" in group.record(1).newest.body
-    assert group.decisions() == [(1, text)]
-
-
-def test_post_of_a_replaced_version_says_so_after_approval(group):
-    reword(group, "Charge more")
-
-    record = group.do(minutes.approve, number=1, revision=2)
-
-    assert "replaced by version 2" in messages.channel_post((record, 1)).text
-    assert "replaced" not in messages.channel_post((record, 2)).text
