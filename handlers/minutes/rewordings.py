@@ -41,8 +41,7 @@ def _submit_wording(request: Request) -> Post | View:
         )
         if updated is None:
             return load_card(request, number)
-        record, has_old_notes = updated
-        return minutes_messages.reworded(record, before, has_old_notes=has_old_notes)
+        return minutes_messages.reworded(updated, before.ref)
     stored = edited.stored.decision
     unsaved = edited.unsaved.decision
     return decision_views.wording_form(

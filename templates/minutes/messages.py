@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from slack_sdk.models.blocks import ButtonElement
 
-from bot.domain.meetings import Decision, MeetingStatus, MinutesStatus
+from bot.domain.meetings import MeetingStatus, MinutesStatus
 from bot.domain.minutes import (
     MinutesFeedback,
     MinutesSource,
@@ -54,7 +54,6 @@ TOO_LONG = (
     "These minutes are too long to edit in Slack. Select Download, edit the text on "
     "your computer and upload it here."
 )
-_QUOTE = 300
 _CIRCULATE = Confirm(
     "Circulate the minutes?",
     "They'll be posted in the channel, where everyone can confirm them or suggest "
@@ -247,19 +246,16 @@ def saved(record: MinutesSource) -> Post:
     return paragraph(text, read)
 
 
-def reworded(record: MinutesSource, before: Decision, *, has_old_notes: bool) -> Post:
+def reworded(record: MinutesSource, ref: str) -> Post:
     """Confirm a decision's correction in the minutes, and offer the next step."""
-    ref = record.meeting.ref
-    old = mrkdwn(truncate(before.text.removesuffix("."), _QUOTE))
-    text = f"I've corrected {before.ref} and its entry in the minutes of {ref}."
-    if has_old_notes:
-        text += (
-            "\n:warning: I haven't changed their notes. Select *Edit* if they still "
-            f"say “{old}”."
-        )
+    text = (
+        f"I've corrected {ref} and its entry in the minutes of {record.meeting.ref}. "
+        "Their notes may still have an earlier wording, so please check them with "
+        "*Edit*."
+    )
     steps = [button("Edit", EDIT, _value(record))]
     if record.meeting.minutes_status is MinutesStatus.CIRCULATED:
-        text += "\nSelect *Circulate* to send everyone the corrected minutes."
+        text += " Then select *Circulate* to send everyone the corrected minutes."
         steps.append(button("Circulate", CIRCULATE, _value(record), confirm=_CIRCULATE))
     return paragraph(text, *steps)
 

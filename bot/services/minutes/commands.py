@@ -53,7 +53,7 @@ _APPROVED = "approved"
 _UNAPPROVED = "withdrew approval"
 _CORRECTION_LIFETIME = timedelta(days=14)
 _EDITED = ErrorMessage(
-    "Someone else has just edited the minutes of {ref}. Check them with "
+    "The minutes of {ref} have been edited since. Check them with "
     "/meeting minutes {ref} before {step} them.",
     next_step="/meeting minutes {ref}",
 )

@@ -5,7 +5,7 @@ from dataclasses import replace
 from bot.domain.common.permissions import Permission
 from bot.domain.meetings import Decision
 from bot.domain.minutes import MinutesSource
-from bot.domain.minutes.edits import REWORDED, notes_section
+from bot.domain.minutes.edits import REWORDED
 from bot.domain.minutes.entries import (
     Entry,
     read_entries,
@@ -21,10 +21,10 @@ from storage.meetings import decisions as decision_rows
 @command(Permission.RECORD_DECISION)
 def update_minutes(
     work: UserUnitOfWork, *, before: Decision, compose: Compose
-) -> tuple[MinutesSource, bool] | None:
+) -> MinutesSource | None:
     """Save a version of the minutes with a decision's changes since ``before``.
 
-    Return the minutes, if they have changed, and whether their notes were left alone.
+    Return the meeting's record if its minutes have changed.
     """
     recorded = decision_rows.find(work.session, work.sig.id, before.number)
     if recorded.meeting is None:
@@ -47,7 +47,4 @@ def update_minutes(
         return None
     add_version(work, meeting, body, takes_in=latest.takes_in, reason=REWORDED)
     after_change(work, meeting, "wrote minutes")
-    notes = notes_section(latest.body)
-    is_reworded = before.text != recorded.decision.text
-    has_old_notes = is_reworded and bool(notes) and notes == notes_section(body)
-    return live.load_record(work, meeting), has_old_notes
+    return live.load_record(work, meeting)

@@ -7,8 +7,9 @@ import pytest
 from bot.domain.meetings.decisions import DecisionKind
 from bot.services import decisions
 from bot.services.minutes import commands as minutes
-from bot.services.minutes import rewordings
+from bot.services.minutes import rewordings, withdrawals
 from templates.minutes import document, messages
+from templates.minutes import withdrawals as withdrawal_views
 
 from support.meetings.monthly_minutes import (
     after_first_minutes,
