@@ -3,9 +3,11 @@
 import html
 import re
 from collections.abc import Collection
+from itertools import accumulate
 from typing import NamedTuple
 
 from bot.domain.common.comparing.merging import merge_texts
+from bot.domain.common.folding import letters_only
 from bot.domain.minutes.edits import notes_section
 
 _ENTRY = re.compile(r"(?m)^- \*\*([DA]-\d{1,9})(?:(?: to|,) A-\d+)*\*\* (.+)\n?")
@@ -25,6 +27,11 @@ class Entry(NamedTuple):
     def text(self) -> str:
         """The wording as plain text."""
         return html.unescape(self.markdown)
+
+    def quotes(self, text: str) -> bool:
+        """Whether it has this wording, apart from markup and bracketed remarks."""
+        parts = f"{self.text} ({self.details})".casefold().split(" (")
+        return letters_only(text.casefold()) in accumulate(map(letters_only, parts))
 
 
 def read_entries(body: str) -> dict[str, Entry]:

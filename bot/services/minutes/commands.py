@@ -30,6 +30,7 @@ from bot.domain.minutes import (
 )
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes import text as minutes_text
+from bot.domain.minutes.entries import read_entries
 from bot.domain.minutes.imports import NotesImport
 from bot.domain.minutes.keys import CirculatedKey
 from bot.services.group.unit_of_work import (
@@ -408,6 +409,14 @@ def _require_approvable(record: MinutesSource, revision: int) -> None:
             f"Something has been added to {ref} since these minutes were written. "
             "Please circulate them again so that everyone can see it."
         )
+    entries = read_entries(latest.body)
+    for each in record.decisions:
+        if each.ref in entries and not entries[each.ref].quotes(each.decision.text):
+            raise InvalidTransitionError(
+                f"The minutes of {ref} don't match the wording of {each.ref}. Edit "
+                f"them, or correct the decision with /decision show {each.ref}.",
+                next_step=f"/decision show {each.ref}",
+            )
 
 
 def circulated_key(meeting_id: int, revision: int) -> str:

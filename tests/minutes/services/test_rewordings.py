@@ -4,6 +4,7 @@ import html
 
 import pytest
 
+from bot.domain.common.errors import InvalidTransitionError
 from bot.domain.meetings.decisions import DecisionKind
 from bot.services import decisions
 from bot.services.minutes import commands as minutes
@@ -167,3 +168,23 @@ def test_undoing_a_second_circulation_does_not_say_that_no_minutes_stand(group):
     withdrawal, _ = group.do(withdrawals.undo, **version, keep_draft=True)
 
     assert "still await approval" in withdrawal_views.correction(withdrawal).text
+
+
+@pytest.mark.parametrize("new", ["475", "4500", "450 a month"])
+def test_minutes_that_misquote_a_decision_are_not_approved(group, new):
+    group.edit(1, "450", new)
+
+    with pytest.raises(InvalidTransitionError, match="/decision show D-1"):
+        group.do(minutes.approve, number=1, revision=2)
+
+    reword(group, FEE.replace("450", new))
+    assert group.do(minutes.approve, number=1, revision=2).approval
+
+
+@pytest.mark.parametrize(
+    "new", ["450", "**450**. (adopted)", "450 (adopted) Piet left (ill)"]
+)
+def test_formatting_and_remarks_do_not_stop_an_approval(group, new):
+    group.edit(1, "450 (adopted)", new)
+
+    assert group.do(minutes.approve, number=1, revision=2).approval
