@@ -249,9 +249,8 @@ def saved(record: MinutesSource) -> Post:
 def reworded(record: MinutesSource, ref: str) -> Post:
     """Confirm a decision's correction in the minutes, and offer the next step."""
     text = (
-        f"I've corrected {ref} and its entry in the minutes of {record.meeting.ref}. "
-        "Their notes may still have an earlier wording, so please check them with "
-        "*Edit*."
+        f"I've corrected {ref}. The notes in the minutes of {record.meeting.ref} may "
+        "still have an earlier wording, so please check them with *Edit*."
     )
     steps = [button("Edit", EDIT, _value(record))]
     if record.meeting.minutes_status is MinutesStatus.CIRCULATED:

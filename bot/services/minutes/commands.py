@@ -152,9 +152,11 @@ def circulate(
     status = minutes_rules.status_after_circulation(meeting)
     latest = _latest_version(work, meeting)
     if latest is not None and latest.revision != revision:
-        if latest.body == tidied:  # a double click
+        key = circulated_key(meeting.id, latest.revision)
+        if latest.body == tidied and outbox.by_key(work.session, key):  # a double click
             return load_record(work, meeting)
-        raise StaleVersionError(_EDITED.format(ref=meeting.ref, step="circulating"))
+        if latest.body != tidied or latest.author_id != work.actor_id:
+            raise StaleVersionError(_EDITED.format(ref=meeting.ref, step="circulating"))
     if latest is None or latest.body != tidied:
         reason = "As circulated"
         latest = add_version(work, meeting, tidied, takes_in=takes_in, reason=reason)

@@ -24,7 +24,7 @@ def update_minutes(
 ) -> MinutesSource | None:
     """Save a version of the minutes with a decision's changes since ``before``.
 
-    Return the meeting's record if its minutes have changed.
+    Return the meeting's record if it has minutes to correct.
     """
     recorded = decision_rows.find(work.session, work.sig.id, before.number)
     if recorded.meeting is None:
@@ -44,7 +44,7 @@ def update_minutes(
         latest.body, before.ref, old=entry_of(before), new=entry_of(recorded.decision)
     )
     if body == latest.body:
-        return None
+        return record
     add_version(work, meeting, body, takes_in=latest.takes_in, reason=REWORDED)
     after_change(work, meeting, "wrote minutes")
     return live.load_record(work, meeting)

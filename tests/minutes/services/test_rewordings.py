@@ -4,7 +4,7 @@ import html
 
 import pytest
 
-from bot.domain.common.errors import InvalidTransitionError
+from bot.domain.common.errors import InvalidTransitionError, StaleVersionError
 from bot.domain.meetings.decisions import DecisionKind
 from bot.services import decisions
 from bot.services.minutes import commands as minutes
@@ -12,6 +12,7 @@ from bot.services.minutes import rewordings, withdrawals
 from templates.minutes import document, messages
 from templates.minutes import withdrawals as withdrawal_views
 
+from support.databases import stored
 from support.meetings.monthly_minutes import (
     after_first_minutes,
     table,
@@ -34,7 +35,7 @@ def reword(group, text, number=1):
     group.do(
         decisions.reword, number=number, version=before.version, values={"text": text}
     )
-    group.do(rewordings.update_minutes, before=before, compose=document.compose)
+    return group.do(rewordings.update_minutes, before=before, compose=document.compose)
 
 
 def test_rewording_can_be_edited_back(group):
@@ -177,7 +178,7 @@ def test_minutes_that_misquote_a_decision_are_not_approved(group, new):
     with pytest.raises(InvalidTransitionError, match="/decision show D-1"):
         group.do(minutes.approve, number=1, revision=2)
 
-    reword(group, FEE.replace("450", new))
+    assert reword(group, FEE.replace("450", new))
     assert group.do(minutes.approve, number=1, revision=2).approval
 
 
@@ -188,3 +189,22 @@ def test_formatting_and_remarks_do_not_stop_an_approval(group, new):
     group.edit(1, "450 (adopted)", new)
 
     assert group.do(minutes.approve, number=1, revision=2).approval
+
+
+def test_older_button_circulates_only_the_users_own_edit(group, database):
+    group.edit(1, "Meeting of", "Call of")
+    latest = group.record(1).newest
+    press = {
+        "number": 1,
+        "revision": 1,
+        "body": latest.body,
+        "takes_in": latest.takes_in,
+    }
+
+    with pytest.raises(StaleVersionError):
+        group.do(minutes.circulate, "editor", **press)
+    group.do(minutes.circulate, **press)
+    group.do(minutes.circulate, "editor", **press)
+
+    key = minutes.circulated_key(group.record(1).meeting.id, 2)
+    assert key in stored.column(database, "outbox.key")
