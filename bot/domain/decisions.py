@@ -322,8 +322,7 @@ def require_in_force(decision: Decision) -> None:
     """
     if decision.status is not DecisionStatus.ADOPTED:
         raise InvalidTransitionError(
-            f"{decision.ref} is {decision.status}. Only a decision in force can be "
-            "superseded."
+            f"{decision.ref} isn't in force, so it can't be superseded."
         )
 
 

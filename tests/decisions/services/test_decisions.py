@@ -279,7 +279,7 @@ def test_open_decision_cannot_be_superseded(group):
     group.decide("Open")
     group.decide("Settled", kind=CONSENSUS)
 
-    with pytest.raises(InvalidTransitionError, match="Only a decision in force"):
+    with pytest.raises(InvalidTransitionError, match="D-1 isn't in force"):
         supersede(group, 1, 2)
     with pytest.raises(InvalidTransitionError):
         group.decide("Next", kind=CONSENSUS, supersedes=1)
