@@ -5,7 +5,8 @@ from typing import NamedTuple
 from sqlmodel import Session, col, select
 
 from bot.domain.group.models import PersonState
-from storage.tables import FormerMemberRow, MembershipRow, PersonRow, SigRow
+from storage.group.directory import FORMER_MEMBERS
+from storage.tables import MembershipRow, PersonRow, SigRow
 
 
 class MemberAccount(NamedTuple):
@@ -34,9 +35,5 @@ def of_all_members(session: Session) -> list[MemberAccount]:
 
 def of_former_members(session: Session, sig_id: int) -> set[str]:
     """Return the user ids of those who left a group or were removed."""
-    query = (
-        select(PersonRow.user_id)
-        .join(FormerMemberRow, col(FormerMemberRow.person_id) == PersonRow.id)
-        .where(FormerMemberRow.sig_id == sig_id)
-    )
-    return {user_id for user_id in session.exec(query) if user_id}
+    rows = FORMER_MEMBERS.rows(session, sig_id=sig_id)
+    return {row.person.user_id for row in rows if row.person.user_id}

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from sqlmodel import Session, col, select
+from sqlmodel import Session
 
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.group.members import listed_name
@@ -87,6 +87,9 @@ CLUSTERS = TableQuery(
     status=(ClusterRow.organisation_id, OrganisationRow.status),
     organisation=(ClusterRow.organisation_id, OrganisationRow),
 )
+FORMER_MEMBERS = TableQuery(
+    tuple, FormerMemberRow, person=(FormerMemberRow.person_id, PersonRow)
+)
 
 
 def directory(session: Session, sig_id: int) -> Directory:
@@ -119,13 +122,9 @@ def person_key(person: PersonRow, membership: MembershipRow) -> str:
 
 def former_identifiers(session: Session, sig_id: int) -> dict[int, list[str]]:
     """Return each former member's Slack id, if any, and key, by person id."""
-    query = (
-        select(FormerMemberRow, PersonRow)
-        .join(PersonRow, col(PersonRow.id) == FormerMemberRow.person_id)
-        .where(FormerMemberRow.sig_id == sig_id)
-    )
     identifiers = {}
-    for former, person in session.exec(query):
+    for former in FORMER_MEMBERS.rows(session, sig_id=sig_id):
+        person = former.person
         key = former.place.get("key") or _default_key(person)
         identifiers[person.id] = [person.user_id, key] if person.user_id else [key]
     return identifiers

@@ -42,9 +42,7 @@ def set_organisation(
         MembershipRow, (sig_id, person_id), populate_existing=True
     )
     key = person_key(session.get_one(PersonRow, person_id), membership)
-    query = select(OrganisationRow).where(
-        OrganisationRow.sig_id == sig_id, OrganisationRow.key == key
-    )
+    query = select(OrganisationRow).filter_by(sig_id=sig_id, key=key)
     row = session.exec(query).first()
     if row is None:
         row = OrganisationRow(

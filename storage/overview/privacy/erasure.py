@@ -18,7 +18,7 @@ from storage.actions import statements as statement_rows
 from storage.common import personal_data
 from storage.common.mapping import record_of
 from storage.common.personal_data import PERSON
-from storage.common.statements import update_rows
+from storage.common.statements import delete_rows, update_rows
 from storage.group import members as member_rows
 from storage.overview.privacy import queries as privacy_queries
 from storage.overview.privacy import redaction
@@ -152,7 +152,7 @@ def save_progress(
 
 def finish(session: Session, erasure_id: int) -> None:
     """Delete the record of a completed erasure."""
-    session.exec(sa.delete(ErasureRow).filter_by(id=erasure_id))
+    delete_rows(session, ErasureRow, id=erasure_id)
 
 
 def _channels(session: Session, sig_id: int, person: Person) -> dict[str, str]:
