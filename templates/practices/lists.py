@@ -161,11 +161,11 @@ def read_initial_content(value: str) -> PracticeContent:
     return PracticeContent(title=start[:limit], description=normalise(text))
 
 
-def _encode_text(text: str, offset: int = 0) -> str:
-    """Encode text and an offset as a button value within Slack's length limit."""
+def _encode_text(text: str) -> str:
+    """Encode text as a button value within Slack's length limit."""
     value = ""
     for limit in (LIMITS["description"], _QUOTE_LIMIT):
-        payload = {"q": truncate(text, limit), "o": offset}
+        payload = {"q": truncate(text, limit), "o": 0}
         # Escape "<" so that the value can never be rendered as a mention.
         value = json.dumps(payload, ensure_ascii=False).replace("<", "\\u003c")
         if truncate(value, _VALUE_LIMIT) == value:

@@ -6,7 +6,7 @@ from dataclasses import fields, replace
 from typing import Any
 
 from bot.domain.common.errors import InvalidInputError
-from bot.domain.common.files.encodings import decode_unambiguous
+from bot.domain.common.files.encodings import decode_unambiguous, file_error
 from bot.domain.common.pasting.wrapped_links import unwrap_links
 from bot.domain.common.rich_text import (
     BlockKind,
@@ -210,9 +210,9 @@ def require_text_file(name: str, size: int) -> None:
         InvalidInputError: It has the wrong extension or is too large.
     """
     if _extension(name) not in _MARKDOWN | _PLAIN:
-        raise _file_error(f"I can only read .md and .txt files here. {_SAVE_AS}")
+        raise file_error(f"I can only read .md and .txt files here. {_SAVE_AS}")
     if size > MAX_BYTES:
-        raise _file_error(
+        raise file_error(
             f"This file is {size / 1000:,.0f} kB, and the limit is "
             f"{MAX_BYTES // 1000} kB. Please shorten it."
         )
@@ -231,9 +231,9 @@ def read_text_file(name: str, data: bytes) -> RichDocument:
     length = len(to_plain_text(document))
     limit = LIMITS["description"]
     if not length:
-        raise _file_error("There is no text in this file.")
+        raise file_error("There is no text in this file.")
     if length > limit:
-        raise _file_error(
+        raise file_error(
             f"This text has {length:,} characters, and the limit is {limit:,}."
         )
     return document
@@ -241,7 +241,3 @@ def read_text_file(name: str, data: bytes) -> RichDocument:
 
 def _extension(name: str) -> str:
     return name.rpartition(".")[2].lower() if "." in name else ""
-
-
-def _file_error(message: str) -> InvalidInputError:
-    return InvalidInputError({"file": message})

@@ -119,22 +119,22 @@ def decode(
     """
     for signature, kind in _BINARY_SIGNATURES.items():
         if data.startswith(signature):
-            raise _file_error(f"This is {kind}, not a text file. {hint}")
+            raise file_error(f"This is {kind}, not a text file. {hint}")
     try:
         decoded = Decoded(text=data.decode(page or _unicode_encoding(data)))
     except LookupError:
         supported = ", ".join(("utf-8", "utf-16", *CODE_PAGES))
-        raise _file_error(
+        raise file_error(
             f"I don't recognise the encoding “{page}”. Use one of: {supported}."
         ) from None
     except UnicodeDecodeError as error:
         if page or error.encoding != "utf-8":
-            raise _file_error(f"This file is incomplete or damaged. {hint}") from None
+            raise file_error(f"This file is incomplete or damaged. {hint}") from None
         _require_undamaged(data, hint)
         decoded = _decode_legacy(data, hint, country)
     sample = decoded.text[:_SAMPLE_SIZE]
     if len(_CONTROL.findall(sample)) > _MAX_CONTROL_RATIO * len(sample) + 4:
-        raise _file_error(f"This isn't a text file. {hint}")
+        raise file_error(f"This isn't a text file. {hint}")
     text = decoded.text.replace("\r\n", "\n").replace("\r", "\n")
     return Decoded(
         text=text.removeprefix("\ufeff"),
@@ -152,7 +152,7 @@ def decode_unambiguous(data: bytes, hint: str) -> str:
     decoded = decode(data, hint)
     if decoded.candidates:
         words = " or ".join(f"“{candidate.word}”" for candidate in decoded.candidates)
-        raise _file_error(f"I can't tell whether this file says {words}. {hint}")
+        raise file_error(f"I can't tell whether this file says {words}. {hint}")
     return decoded.text
 
 
@@ -177,7 +177,7 @@ def _require_undamaged(data: bytes, hint: str) -> None:
         return
     line = text.count("\n", 0, damaged.start()) + 1
     word = _sample_word(damaged[0].replace("\ufffd", "?"))
-    raise _file_error(
+    raise file_error(
         f"A character on line {line} is corrupted: “{word}”. Please retype it. {hint}"
     )
 
@@ -212,7 +212,7 @@ def _decode_legacy(data: bytes, hint: str, country: str | None) -> Decoded:
             text=text, code_page=EncodingCandidate("cp1252", _sample_word(as_western))
         )
     if not candidates:
-        raise _file_error(f"I can't read the characters in this file. {hint}")
+        raise file_error(f"I can't read the characters in this file. {hint}")
     ranked = sorted((*score, decoded) for decoded, score in candidates.items())
     best, unlikeness, page, decoded = ranked[0]
     text = data.decode(page, "replace")
@@ -275,5 +275,6 @@ def _sample_word(word: str) -> str:
     return normalise_line(word).strip("'()")[:_MAX_WORD_LENGTH]
 
 
-def _file_error(message: str) -> InvalidInputError:
+def file_error(message: str) -> InvalidInputError:
+    """Return the error for a file that cannot be used."""
     return InvalidInputError({"file": message})
