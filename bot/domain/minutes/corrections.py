@@ -50,8 +50,12 @@ def match_decisions(
     stored = {d.number: d for d in (meeting.decisions if meeting else ())}
     pairs = _pair_with_earlier(items, imports, NotesItemKind.DECISION, stored.values())
     linked = link_decisions(_with_earlier_links(items, pairs, stored), stored.values())
+    warning = _about_dropped(linked, imports, stored.values())
     matched = []
     for item, earlier in zip(linked, pairs, strict=True):
+        if warning and not (item.numbers or earlier):
+            matched.append(replace(item, selected=False, warning=warning))
+            continue
         if not item.numbers:
             matched.append(_new_item(item, earlier))
             continue
@@ -68,6 +72,24 @@ def match_decisions(
         is_conflict = reconciled.is_conflict and item.selected
         matched.append(replace(reconciled, is_conflict=is_conflict))
     return matched
+
+
+def _about_dropped(
+    items: Sequence[NotesItem],
+    imports: Sequence[NotesImport],
+    stored: Iterable[Decision],
+) -> str:
+    """Return a warning if the notes have lost a decision that they cannot withdraw."""
+    earlier = next((each.items for each in imports if each.has_text), ())
+    before = {old.numbers for old in earlier if old.kind is NotesItemKind.DECISION}
+    dropped = before - {item.numbers for item in items}
+    for decision in stored:
+        if (decision.number,) in dropped and not decision.is_from_notes:
+            return (
+                f"These notes no longer have {decision.ref}. Tick this if it's a new "
+                f"decision, or correct that one with `/decision show {decision.ref}`."
+            )
+    return ""
 
 
 def link_former_wordings(

@@ -124,7 +124,7 @@ def last_applied(versions: Sequence[MinutesVersion]) -> str:
     applied = ""
     previous = ""
     for version in versions:
-        if version.is_withdrawn:
+        if version.is_withdrawn and version.reason != REWORDED:
             continue
         notes = version.notes_import
         is_applied = notes and (notes.has_statements or notes.has_approvals)

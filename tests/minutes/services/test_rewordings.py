@@ -208,3 +208,22 @@ def test_older_button_circulates_only_the_users_own_edit(group, database):
 
     key = minutes.circulated_key(group.record(1).meeting.id, 2)
     assert key in stored.column(database, "outbox.key")
+
+
+def test_rewording_still_counts_after_its_post_is_undone(group):
+    reword(group, "Charge more")
+    group.do(withdrawals.undo, number=1, revision=2, keep_draft=True)
+
+    group.confirm(group.edit(1, "** Charge more", "** Charge less"))
+
+    assert "Decision: Charge less" in group.record(1).newest.body
+
+
+def test_line_that_replaces_a_live_decision_is_asked_about(group):
+    group.group.decide("We hire one intern", kind=DecisionKind.RULING)
+    group.save(2, "Decision: We hire one intern.")
+
+    preview = group.save(2, "Decision: We hire three interns.")
+
+    assert "no longer have D-2" in preview
+    assert group.decisions()[1:] == [(2, "We hire one intern")]
