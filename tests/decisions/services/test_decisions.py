@@ -20,6 +20,7 @@ from storage.common import outbox
 from templates import decisions as decision_views
 
 from support.meetings.live_meeting import make_meeting_group
+from support.meetings.meeting_group import add_items, add_meeting
 from support.meetings.scenarios_meetings import set_attendance
 
 CONSENSUS = DecisionKind.CONSENSUS
@@ -71,6 +72,14 @@ def test_consensus_requires_quorum(group):
 
     assert set(caught.value.fields) == {"kind"}
     assert group.do(decisions.list_decisions, "member") == ()
+
+
+def test_agenda_item_must_belong_to_the_meeting(group):
+    later = add_meeting(group.database, group.sig.id)
+    (item,) = add_items(group.database, group.sig.id, later, "Budget")
+
+    with pytest.raises(InvalidInputError, match="no longer on the agenda"):
+        group.decide(agenda_item_id=item.id)
 
 
 def test_record_is_idempotent_on_nonce(group):
@@ -273,6 +282,15 @@ def test_supersede_rejects_cycles(group):
         supersede(group, 2, 1)
     with pytest.raises(NotFoundError):
         supersede(group, 2, 9)
+
+
+def test_decision_supersedes_at_most_one_other(group):
+    for text in ("One", "Two", "Three"):
+        group.decide(text, kind=CONSENSUS)
+    supersede(group, 1, 3)
+
+    with pytest.raises(InvalidTransitionError, match="D-3 already supersedes D-1"):
+        supersede(group, 2, 3)
 
 
 def test_open_decision_cannot_be_superseded(group):

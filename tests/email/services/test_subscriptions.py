@@ -8,11 +8,14 @@ from bot.domain.common.errors import InvalidInputError, NotAllowedError, NotFoun
 from bot.domain.common.outbox import MessageKind
 from bot.domain.common.permissions import Role
 from bot.domain.meetings.decisions import DecisionKind
+from bot.domain.practices import ShortFormAnswers
 from bot.domain.recommendations.rounds import RoundReply, Stance
+from bot.services import practices
 from bot.services.email import notifications, subscriptions
 from bot.services.overview import privacy
 from bot.services.recommendations import commands as recommendations
 from bot.services.recommendations import rounds
+from bot.services.waiting import settings as notification_settings
 
 from support.databases import stored
 from support.factories import NOW
@@ -47,6 +50,11 @@ def invite(group, index=0, **changes):
 def purposes(group):
     emails = stored.messages(group.database, MessageKind.LETTER)
     return [email.key.split(":")[1] for email in emails]
+
+
+def latest(group, purpose):
+    emails = stored.messages(group.database, MessageKind.LETTER)
+    return dict(zip(purposes(group), emails, strict=True))[purpose]
 
 
 def verify(group, token):
@@ -140,13 +148,41 @@ def test_requests_are_only_emailed_with_consent(group):
 def test_queued_request_is_not_sent_to_an_address_without_consent(group):
     group.decide(kind=DecisionKind.WRITTEN)
     notifications.enqueue_due(group.database, group.clock)
-    emails = stored.messages(group.database, MessageKind.LETTER)
-    email = emails[purposes(group).index("vote")]
+    email = latest(group, "vote")
     assert notifications.load_message(group.database, email, now=NOW)
 
     group.do(subscriptions.subscribe, "member", address=ADDRESS)
 
     assert notifications.load_message(group.database, email, now=NOW) is None
+
+
+def test_only_the_request_for_consent_introduces_the_group(group, database):
+    group.do(subscriptions.renew_links, "member")
+
+    assert notifications.load_welcome(database, latest(group, "agree"), now=NOW)
+    assert not notifications.load_welcome(database, latest(group, "settings"), now=NOW)
+
+
+def test_queued_digest_is_dropped_once_it_is_switched_off(group, database):
+    group.moment = monday = NOW + timedelta(7 - NOW.weekday())
+    group.decide(kind=DecisionKind.WRITTEN)
+    notifications.enqueue_due(database, group.clock)
+    digest = latest(group, "week")
+    assert notifications.load_message(database, digest, now=monday)
+
+    group.do(notification_settings.set_digest, "member", enabled=False)
+
+    assert notifications.load_message(database, digest, now=monday) is None
+
+
+def test_new_links_include_the_unanswered_invitation(group, database):
+    meeting = add_meeting(database, group.sig.id, days=5)
+    group.do(subscriptions.renew_links, "member")
+
+    content = notifications.load_message(database, latest(group, "settings"), now=NOW)
+
+    (request,) = content.requests
+    assert (request.purpose, request.record_id) == ("meeting", meeting.id)
 
 
 def test_guests_email_lists_only_their_meetings(group):
@@ -164,13 +200,38 @@ def test_guests_email_lists_only_their_meetings(group):
     assert [meeting.number for meeting in content.upcoming.meetings] == [own.number]
 
 
-def test_second_consultation_gets_its_own_email(group):
+def test_author_of_an_idea_is_asked_again_a_week_later(group):
+    idea = ShortFormAnswers(what="We call every patient.")
+    group.do(practices.share, "member", nonce="n", idea=idea)
+
+    for days, total in ((7, 1), (8, 1), (14, 2)):
+        group.moment = NOW + timedelta(days)
+        notifications.enqueue_due(group.database, group.clock)
+        assert purposes(group).count("practice") == total
+
+
+def propose(group):
     values = {
         "title": "Vouchers",
         "statement": "Regions should share vouchers.",
         "addressees": ["eu"],
     }
-    view = group.do(recommendations.propose, "member", nonce="n", values=values)
+    return group.do(recommendations.propose, "member", nonce="n", values=values)
+
+
+def test_consultation_gets_one_reminder_shortly_before_it_closes(group):
+    version = propose(group).record.version
+    closing = {"closes_on": str(NOW.date() + timedelta(7))}
+    group.do(rounds.open_round, "chair", number=1, version=version, values=closing)
+
+    for days, total in ((0, 1), (1, 1), (6, 2), (7, 2)):
+        group.moment = NOW + timedelta(days)
+        notifications.enqueue_due(group.database, group.clock)
+        assert purposes(group).count("position") == total
+
+
+def test_second_consultation_gets_its_own_email(group):
+    view = propose(group)
     closing = {"closes_on": str(NOW.date() + timedelta(7))}
 
     for _ in range(2):

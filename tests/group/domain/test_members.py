@@ -31,6 +31,16 @@ def test_member_votes_before_other_roles_and_alternate():
     assert rules.representatives(people) == {7: 3, 8: 5}
 
 
+def test_member_without_slack_is_only_reachable_by_email():
+    member = make_member(1, Role.MEMBER, 7)
+    member = replace(member, person=replace(member.person, user_id=None))
+    alternate = make_member(2, Role.ALTERNATE, 7)
+    people = [member, alternate]
+
+    assert rules.reachable_representatives(people) == {7: alternate}
+    assert rules.reachable_representatives(people, by_email=[member]) == {7: member}
+
+
 def test_deactivated_member_does_not_vote():
     people = [
         make_member(1, Role.MEMBER, 7, state=PersonState.LEFT),

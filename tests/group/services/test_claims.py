@@ -113,6 +113,19 @@ def test_restoring_does_not_confirm_but_assigning_does(group):
     assert group.find("UNEW").actor.speaks_for == group.estonia.id
 
 
+def test_cluster_chosen_later_applies_to_own_earlier_practices(group):
+    for user_id in ("UAUTHOR", "UBYSTANDER"):
+        author = group.add(Role.MEMBER, user_id)
+        group.do(
+            practices.save_draft, author, nonce=user_id, change=lambda content: content
+        )
+
+    group.join("UAUTHOR", cluster_id=group.latvia.id)
+
+    clusters = stored.column(group.database, "practice.cluster_id")
+    assert clusters == [group.latvia.id, None]
+
+
 def test_cluster_chosen_in_a_practice_needs_confirming(group):
     author = group.add(Role.MEMBER, "UAUTHOR")
 

@@ -24,6 +24,7 @@ from storage.group import guests
 from storage.group import members as member_rows
 from storage.tables import OrganisationRow
 
+from support.databases import stored
 from support.factories import NOW
 from support.groups import TEAM
 from support.people import Group, reload
@@ -74,6 +75,8 @@ def test_newcomer_is_asked_for_cluster_and_shown_notice_once(group, chair):
     assert caller.person.notice_version == NOTICE_VERSION
     assert caller.person.notice_seen_at == NOW
     assert group.log() == ["joined", "saw_notice"]
+    actors = stored.column(group.database, "audit_event.actor_id", verb="joined")
+    assert actors == [caller.person.id]
 
 
 def test_join_is_idempotent(group):
@@ -372,6 +375,8 @@ def test_request_reactivates_deactivated_account(group, chair):
     assert members.reactivate(group.database, group.clock, origin) is None
     assert members.reactivate(group.database, group.clock, group.origin("UNEW")) is None
     assert group.log() == ["returned"]
+    actors = stored.column(group.database, "audit_event.actor_id", verb="returned")
+    assert actors == [caller.person.id]
 
 
 def test_expired_guest_is_told_end_date(group):

@@ -147,12 +147,15 @@ def test_failed_answer_removes_nobody_and_is_retried(
     assert find(db, "UMEMBER") is None
 
 
-def test_failed_account_list_removes_nobody(slack, convenor, db, clock):
+def test_failed_account_list_removes_nobody_and_is_retried(slack, convenor, db, clock):
     slack.faults.refuse("internal_error", method="users.list")
 
     later(convenor, clock, days=1)
-
     assert find(db, "UMEMBER")
+
+    slack.workspace.users["UMEMBER"].deleted = True
+    later(convenor, clock, hours=1)
+    assert find(db, "UMEMBER") is None
 
 
 @pytest.mark.parametrize("has_moved", [True, False])

@@ -113,6 +113,15 @@ def test_successful_objection_reverts_only_the_corrected_field(group, practice):
     assert stored.verbs(group.database, "practice")[-1] == "settled"
 
 
+def test_unchanged_practice_is_skipped_and_the_next_corrected(group, practice):
+    unchanged = group.submit(title="New")
+
+    correct(group, unchanged, practice, by="chair")
+
+    assert titles(group, practice) == ("New", "New")
+    assert len(states(group)) == 1
+
+
 def test_each_author_gets_one_message_with_only_their_own_corrections(group):
     first, second, withdrawn = (accepted(group) for _ in range(3))
     other = accepted(group, "member")
