@@ -168,8 +168,9 @@ def channel_post(loaded: tuple[MinutesSource, int]) -> Post:
     title = f"*Minutes of {name_of(record.meeting)}*"
     read = minutes_button(record.meeting.number, label="Read minutes")
     if any(v.revision == revision and v.is_withdrawn for v in record.versions):
-        text = f"{title}\nThese minutes have been withdrawn."
-        return paragraph(text, read) if record.newest else paragraph(text)
+        if record.newest:
+            return paragraph(f"{title}\nThis version has been withdrawn.", read)
+        return paragraph(f"{title}\nThese minutes have been withdrawn.")
     if revision != record.revision:
         # No feedback buttons: they would confirm a text that this post doesn't show.
         text = f"Version {revision} has been replaced by version {record.revision}."
@@ -270,6 +271,8 @@ def upload_conflict(newer: MinutesVersion) -> Post:
 
 def circulated(record: MinutesSource, sig_id: int = 0) -> Post:
     """Confirm that the minutes have been circulated; with ``sig_id``, offer Undo."""
+    if record.was_posted:
+        return paragraph(f"Version {record.revision} has already been circulated.")
     text = (
         f"The minutes of {record.meeting.ref} have been circulated. I'll send you any "
         "corrections, and the minutes can be approved at the next meeting."

@@ -146,6 +146,7 @@ class MinutesSource:
     ``is_time_known`` is False if notes added the meeting, as they only give its day.
     ``has_statements`` is only loaded for editing. ``listed`` are the references of the
     records in the saved notes, which may have belonged to earlier minutes then.
+    ``was_posted`` is set by a circulation that had nothing new to post.
     """
 
     group: str
@@ -161,6 +162,7 @@ class MinutesSource:
     is_time_known: bool = True
     has_statements: bool = False
     listed: frozenset[str] = frozenset()
+    was_posted: bool = False
 
     @property
     def newest(self) -> MinutesVersion | None:

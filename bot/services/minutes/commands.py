@@ -151,11 +151,13 @@ def circulate(
     meeting = lock_meeting(work, number)
     status = minutes_rules.status_after_circulation(meeting)
     latest = _latest_version(work, meeting)
-    if latest is not None and latest.revision != revision:
+    if latest is not None:
+        is_same = latest.body == tidied
         key = circulated_key(meeting.id, latest.revision)
-        if latest.body == tidied and outbox.by_key(work.session, key):  # a double click
-            return load_record(work, meeting)
-        if latest.body != tidied or latest.author_id != work.actor_id:
+        if is_same and outbox.by_key(work.session, key):
+            return replace(load_record(work, meeting), was_posted=True)
+        is_own_edit = is_same and latest.author_id == work.actor_id
+        if latest.revision != revision and not is_own_edit:
             raise StaleVersionError(_EDITED.format(ref=meeting.ref, step="circulating"))
     if latest is None or latest.body != tidied:
         reason = "As circulated"

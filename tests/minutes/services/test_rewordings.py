@@ -169,6 +169,7 @@ def test_undoing_a_second_circulation_does_not_say_that_no_minutes_stand(group):
     withdrawal, _ = group.do(withdrawals.undo, **version, keep_draft=True)
 
     assert "still await approval" in withdrawal_views.correction(withdrawal).text
+    assert "This version has" in messages.channel_post((group.record(1), 2)).text
 
 
 @pytest.mark.parametrize("new", ["475", "4500", "450 a month"])
@@ -204,8 +205,9 @@ def test_older_button_circulates_only_the_users_own_edit(group, database):
     with pytest.raises(StaleVersionError):
         group.do(minutes.circulate, "editor", **press)
     group.do(minutes.circulate, **press)
-    group.do(minutes.circulate, "editor", **press)
+    repeated = group.do(minutes.circulate, "editor", **press)
 
+    assert "already been circulated" in messages.circulated(repeated).text
     key = minutes.circulated_key(group.record(1).meeting.id, 2)
     assert key in stored.column(database, "outbox.key")
 
