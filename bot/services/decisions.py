@@ -225,8 +225,7 @@ def get_rewordable(work: UserUnitOfWork, *, number: int) -> RecordedDecision:
     )
 
 
-@command(Permission.RECORD_DECISION)
-def reword(
+def save_wording(
     work: UserUnitOfWork, *, number: int, version: int, values: FormValues
 ) -> EditResult[RecordedDecision]:
     """Save corrected wording, unless someone else has edited it meanwhile."""

@@ -31,17 +31,17 @@ def _reword(request: Request) -> None:
 def _submit_wording(request: Request) -> Post | View:
     number = request.modal_state.record_id
     version = request.modal_state.version
-    before = request.read(decisions.get_rewordable, number=number).decision
-    edited = request.save(
-        decisions.reword, number=number, version=version, values=request.inputs
+    edited, record = request.save(
+        rewordings.reword,
+        number=number,
+        version=version,
+        values=request.inputs,
+        compose=document.compose,
     )
+    if record:
+        return minutes_messages.reworded(record, edited.stored.ref)
     if edited.unsaved is None:
-        updated = request.save(
-            rewordings.update_minutes, before=before, compose=document.compose
-        )
-        if updated is None:
-            return load_card(request, number)
-        return minutes_messages.reworded(updated, before.ref)
+        return load_card(request, number)
     stored = edited.stored.decision
     unsaved = edited.unsaved.decision
     return decision_views.wording_form(

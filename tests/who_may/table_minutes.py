@@ -4,7 +4,6 @@ from datetime import timedelta
 
 from bot.domain.common.permissions import Permission
 from bot.domain.decisions import DecisionProposal
-from bot.domain.meetings import Decision, DecisionStatus
 from bot.domain.meetings.decisions import DecisionKind, VoteChoice
 from bot.domain.minutes import MinutesCoverage
 from bot.domain.minutes.drafts import NotesDraft
@@ -90,26 +89,15 @@ RULES: Table = {
     "decisions.get_rewordable": (
         requires(RECORD, arguments=by_number("decision_first")),
     ),
-    "decisions.reword": (
+    "minutes.rewordings.reword": (
         requires(
             RECORD,
             arguments=by_number(
-                "decision_first", version=1, values={"text": "Better said"}
+                "decision_first",
+                version=1,
+                values={"text": "Better said"},
+                compose=document.compose,
             ),
-        ),
-    ),
-    "minutes.rewordings.update_minutes": (
-        requires(
-            RECORD,
-            arguments=lambda scene, _: {
-                "before": Decision(
-                    number=scene.ids.decision_first,
-                    text="Earlier",
-                    kind="consensus",
-                    status=DecisionStatus.ADOPTED,
-                ),
-                "compose": document.compose,
-            },
         ),
     ),
     "decisions.vote": (

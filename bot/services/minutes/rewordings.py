@@ -1,9 +1,12 @@
-"""Carry a decision's corrected wording into the text of its meeting's minutes."""
+"""Correct the wording of a decision, in its record and in its meeting's minutes."""
 
 from dataclasses import replace
 
+from bot.domain.common.form_input import FormValues
 from bot.domain.common.permissions import Permission
-from bot.domain.meetings import Decision
+from bot.domain.group.registers import EditResult
+from bot.domain.meetings import Decision, Meeting
+from bot.domain.meetings.decisions import RecordedDecision
 from bot.domain.minutes import MinutesSource
 from bot.domain.minutes.edits import REWORDED
 from bot.domain.minutes.entries import (
@@ -11,6 +14,7 @@ from bot.domain.minutes.entries import (
     read_entries,
     with_reworded_entry,
 )
+from bot.services import decisions
 from bot.services.group.unit_of_work import UserUnitOfWork, command
 from bot.services.minutes import live
 from bot.services.minutes.commands import add_version, after_change, lock_meeting
@@ -19,17 +23,37 @@ from storage.meetings import decisions as decision_rows
 
 
 @command(Permission.RECORD_DECISION)
-def update_minutes(
-    work: UserUnitOfWork, *, before: Decision, compose: Compose
-) -> MinutesSource | None:
-    """Save a version of the minutes with a decision's changes since ``before``.
+def reword(
+    work: UserUnitOfWork,
+    *,
+    number: int,
+    version: int,
+    values: FormValues,
+    compose: Compose,
+) -> tuple[EditResult[RecordedDecision], MinutesSource | None]:
+    """Save corrected wording, unless someone else has edited it meanwhile.
 
-    Return the meeting's record if it has minutes to correct.
+    Also return the meeting's record if it has minutes to correct.
     """
-    recorded = decision_rows.find(work.session, work.sig.id, before.number)
-    if recorded.meeting is None:
-        return None
-    meeting = lock_meeting(work, recorded.meeting)
+    before = decision_rows.find(work.session, work.sig.id, number)
+    # Locked first, so that the minutes cannot be approved between the two changes.
+    meeting = lock_meeting(work, before.meeting) if before.meeting else None
+    edited = decisions.save_wording(work, number=number, version=version, values=values)
+    if meeting is None or edited.unsaved:
+        return edited, None
+    return edited, _update_minutes(
+        work, meeting, before.decision, edited.stored, compose
+    )
+
+
+def _update_minutes(
+    work: UserUnitOfWork,
+    meeting: Meeting,
+    before: Decision,
+    recorded: RecordedDecision,
+    compose: Compose,
+) -> MinutesSource | None:
+    """Save a version of the minutes with a decision's changes since ``before``."""
     record = live.load_record(work, meeting)
     latest = record.newest
     if latest is None or record.approval:

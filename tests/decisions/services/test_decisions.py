@@ -16,8 +16,10 @@ from bot.domain.meetings import DecisionStatus
 from bot.domain.meetings.decisions import DecisionKind, VoteChoice
 from bot.services import decisions
 from bot.services.minutes import commands as minutes
+from bot.services.minutes import rewordings
 from storage.common import outbox
 from templates import decisions as decision_views
+from templates.minutes import document
 
 from support.meetings.live_meeting import make_meeting_group
 from support.meetings.meeting_group import add_items, add_meeting
@@ -305,12 +307,13 @@ def test_open_decision_cannot_be_superseded(group):
 
 def reword(group, text, *, version=1, number=1):
     return group.do(
-        decisions.reword,
+        rewordings.reword,
         "chair",
         number=number,
         version=version,
         values={"text": text},
-    )
+        compose=document.compose,
+    )[0]
 
 
 def offers_editing(group):

@@ -31,6 +31,7 @@ from bot.services.email import subscriptions
 from bot.services.group import members
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
 from bot.services.meetings import guests, rsvps
+from bot.services.minutes import rewordings
 from bot.services.overview import home, privacy
 from bot.services.practices import corrections
 from bot.services.practices import decisions as practice_decisions
@@ -48,6 +49,7 @@ from templates.common.words import long_date
 from templates.decisions import new_form
 from templates.email.messages import build_email
 from templates.inbox import listing
+from templates.minutes import document
 from templates.overview import privacy_texts
 from templates.overview.home import summary
 from templates.whitepaper.documents.drafts import build_draft
@@ -270,7 +272,13 @@ def test_vote_is_cast_from_the_link_on_the_wording_that_was_read(subscribed, clo
     version = open_vote(subscribed).decision.version
     link = subscribed.link("vote")
     read = visit(link).hidden
-    subscribed.do(decisions.reword, number=1, version=version, values={"text": "June."})
+    subscribed.do(
+        rewordings.reword,
+        number=1,
+        version=version,
+        values={"text": "June."},
+        compose=document.compose,
+    )
 
     assert visit(link, do="for", **read).status == 409
     assert "Your cluster's vote" not in visit(link).text

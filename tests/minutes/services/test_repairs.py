@@ -107,7 +107,9 @@ def test_decision_follows_an_edit_after_a_preview(group, place):
     assert group.decisions() == [(1, FEE)]
 
 
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
 def test_edit_replaces_an_earlier_rewording(group):
+    """Earlier releases reworded a decision without changing its minutes."""
     group.do(decisions.reword, number=1, version=1, values={"text": "A higher fee"})
 
     group.confirm(group.edit(1, "450", "475"))

@@ -30,12 +30,45 @@ def group(database):
     return group
 
 
-def reword(group, text, number=1):
+def reword(group, text, number=1, compose=document.compose):
     before = group.do(decisions.get_rewordable, number=number).decision
-    group.do(
-        decisions.reword, number=number, version=before.version, values={"text": text}
+    _, record = group.do(
+        rewordings.reword,
+        number=number,
+        version=before.version,
+        values={"text": text},
+        compose=compose,
     )
-    return group.do(rewordings.update_minutes, before=before, compose=document.compose)
+    return record
+
+
+def test_rewording_that_fails_halfway_can_be_repeated(group):
+    def fail(*_):
+        raise MemoryError
+
+    with pytest.raises(MemoryError):
+        reword(group, "Charge more", compose=fail)
+
+    assert group.decisions() == [(1, FEE)]
+    assert FEE not in reword(group, "Charge more").newest.body
+
+
+def test_outdated_form_corrects_nothing(group):
+    reword(group, "Charge more")
+    form = {"number": 1, "version": 1, "values": {"text": "Charge less"}}
+
+    edited, record = group.do(rewordings.reword, **form, compose=document.compose)
+
+    assert edited.unsaved.decision.text == "Charge less"
+    assert record is None
+
+
+@pytest.mark.parametrize("keyword", ["values", "typed"])
+@pytest.mark.filterwarnings("ignore::DeprecationWarning")
+def test_released_use_case_still_rewords(group, keyword):
+    group.do(decisions.reword, number=1, version=1, **{keyword: {"text": "No fee"}})
+
+    assert group.decisions() == [(1, "No fee")]
 
 
 def test_rewording_can_be_edited_back(group):
@@ -58,7 +91,7 @@ def test_rewording_outlasts_the_same_notes(group):
 @pytest.mark.parametrize("text", ["We buy two tablets", "We buy two tablets."])
 def test_notes_with_the_earlier_wording_of_a_live_decision_add_nothing(group, text):
     group.group.decide(text, kind=DecisionKind.CONSENSUS)
-    group.do(decisions.reword, number=2, version=1, values={"text": "We buy three"})
+    reword(group, "We buy three", number=2)
 
     preview = group.save(2, "Decision: We buy two tablets.")
 
@@ -68,7 +101,7 @@ def test_notes_with_the_earlier_wording_of_a_live_decision_add_nothing(group, te
 
 def test_notes_with_both_wordings_have_two_decisions(group):
     group.group.decide("We buy tablets", kind=DecisionKind.CONSENSUS)
-    group.do(decisions.reword, number=2, version=1, values={"text": "We rent a van"})
+    reword(group, "We rent a van", number=2)
 
     group.save(2, "Decision: We buy tablets.\nDecision: We rent a van.")
 
