@@ -323,6 +323,11 @@ def saved_summary(result: ImportedNotes) -> str:
         f"{count(result.actions, 'new action')}, {result.updated} updated, "
         f"{result.done} marked as done{cancelled}{reopened}."
     )
+    if result.is_held_back:
+        return (
+            f"Minutes saved for {meeting.ref}, but not posted: {changes} They word a "
+            "decision in two ways. To choose one, circulate them in Slack."
+        )
     if not result.is_posted:
         return f"The minutes of {meeting.ref} are already up to date: {changes}"
     return f"Minutes saved for {meeting.ref}: {changes} The bot will post them."

@@ -41,7 +41,6 @@ _COMMANDS = (
         handler=decisions_handlers.show_command,
         use_case=decisions.get_decision,
         help="show its details",
-        button="View decision",
         intents=(IntentSpec(Effect.READS, "Show {D}", arguments="{D}"),),
     ),
     Command(

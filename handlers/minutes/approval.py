@@ -15,6 +15,7 @@ from bot.domain.common.references import RecordKind, is_reference, parse
 from bot.domain.meetings import MinutesStatus
 from bot.domain.minutes import MinutesSource, MinutesVersion
 from bot.domain.minutes.text import fits_form, normalise_spacing
+from bot.domain.minutes.wordings import WordingError
 from bot.sandbox import run
 from bot.services.group.setup import channels
 from bot.services.minutes import commands as minutes_commands
@@ -30,7 +31,7 @@ from handlers.minutes import notes, rewordings
 from templates.common import forms
 from templates.common.messages import Post
 from templates.meetings.cards import TEMPLATE, MeetingButton
-from templates.minutes import blank, document, printing, requests
+from templates.minutes import blank, document, printing, requests, wordings
 from templates.minutes import messages as minutes_messages
 from templates.minutes import modals as minutes_modals
 from templates.minutes.buttons import MinutesButton, OpenMinutesButton, ResolveButton
@@ -52,6 +53,7 @@ def bind(on: Router) -> None:
     on.action(minutes_messages.EDIT, handler=_edit)
     on.action(minutes_messages.UPLOAD, handler=_upload)
     on.action(minutes_messages.CIRCULATE, handler=_circulate)
+    on.action(wordings.CIRCULATE, handler=_circulate_settled)
     on.action(minutes_messages.APPROVE, handler=_approve)
     on.action(minutes_messages.CONFIRM, handler=_confirm)
     on.action(minutes_messages.CORRECT, handler=_open_correction)
@@ -167,7 +169,7 @@ def _load_record(request: Request) -> MinutesSource:
 
 
 def _load_for_edit(request: Request) -> tuple[minutes_modals.EditBase, str]:
-    """Return the base revision and the text of the minutes, to edit or circulate."""
+    """Return the base revision and the text of the minutes."""
     button = request.value_as(MinutesButton)
     record = request.read(minutes_commands.get_for_edit, number=button.number)
     base = minutes_modals.EditBase(
@@ -245,27 +247,47 @@ def _save_upload(request: Request, file_id: str) -> None:
 
 def _circulate(request: Request) -> None:
     button = request.value_as(MinutesButton)
-    unreviewed_replies = notes.read_thread(request, button.number)
+    _circulate_version(request, button.number, button.revision)
+
+
+def _circulate_settled(request: Request) -> None:
+    request, button = group_button(request, wordings.WordingButton)
+    _circulate_version(request, button.number, button.revision, button.kept)
+
+
+def _circulate_version(
+    request: Request, number: int, revision: int, kept: int = 0
+) -> None:
+    unreviewed_replies = notes.read_thread(request, number)
     if unreviewed_replies:
-        notes.receive(request, "", held=button.number)
+        notes.receive(request, "", held=number)
         return
-    base, body = _load_for_edit(request)
-    record = request.save(
-        minutes_commands.circulate,
-        number=button.number,
-        revision=button.revision,
-        body=body,
-        takes_in=base.takes_in,
-    )
-    request.reply(minutes_messages.circulated(record, request.caller.sig.id))
+    record = request.read(minutes_commands.get_for_edit, number=number)
+    try:
+        record = request.save(
+            minutes_commands.circulate,
+            number=number,
+            revision=revision,
+            body=document.text_of(record),
+            takes_in=record.takes_in,
+            kept=kept,
+        )
+    except WordingError:
+        request.reply(rewordings.load_question(request, number))
+    else:
+        request.reply(minutes_messages.circulated(record, request.caller.sig.id))
 
 
 def _approve(request: Request) -> None:
     button = request.value_as(MinutesButton)
-    record = request.save(
-        minutes_commands.approve, number=button.number, revision=button.revision
-    )
-    request.reply(minutes_messages.approved(record))
+    try:
+        record = request.save(
+            minutes_commands.approve, number=button.number, revision=button.revision
+        )
+    except WordingError:
+        request.reply(rewordings.load_question(request, button.number))
+    else:
+        request.reply(minutes_messages.approved(record))
 
 
 def _confirm(request: Request) -> None:

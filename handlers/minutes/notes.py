@@ -33,6 +33,7 @@ from bot.slack.replies import reply_directly
 from bot.slack.router import AfterAck, Request, Router, SelectOptions
 from handlers.group.buttons import group_button
 from handlers.group.names import plain_text, slack_names
+from handlers.minutes.rewordings import load_question
 from templates.common import forms
 from templates.meetings.cards import MeetingButton
 from templates.minutes import document, notes, preview, requests
@@ -375,6 +376,8 @@ def _save(request: Request) -> None:
         note_commands.save, token=ref.token, ticks=ticks, compose=document.compose
     )
     request.reply(notes.saved(result), instead=True)
+    if result.is_held_back:
+        request.reply(load_question(request, result.record.meeting.number))
 
 
 def _discard(request: Request) -> None:

@@ -247,19 +247,6 @@ def saved(record: MinutesSource) -> Post:
     return paragraph(text, read)
 
 
-def reworded(record: MinutesSource, ref: str) -> Post:
-    """Confirm a decision's correction in the minutes, and offer the next step."""
-    text = (
-        f"I've corrected {ref}. The notes in the minutes of {record.meeting.ref} may "
-        "still have an earlier wording, so please check them with *Edit*."
-    )
-    steps = [button("Edit", EDIT, _value(record))]
-    if record.meeting.minutes_status is MinutesStatus.CIRCULATED:
-        text += " Then select *Circulate* to send everyone the corrected minutes."
-        steps.append(button("Circulate", CIRCULATE, _value(record), confirm=_CIRCULATE))
-    return paragraph(text, *steps)
-
-
 def upload_conflict(newer: MinutesVersion) -> Post:
     """Explain that an upload was rejected because of a conflicting edit."""
     return paragraph(

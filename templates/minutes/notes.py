@@ -230,7 +230,9 @@ def saved(result: ImportedNotes) -> Post:
     ]
     changes = series([text for text in counts if text])
     text = f":white_check_mark: The minutes of {bold_title(meeting)} have been posted"
-    if not result.is_posted:
+    if result.is_held_back:
+        text = f"The minutes of {bold_title(meeting)} have been saved, but not posted"
+    elif not result.is_posted:
         text = f"The minutes of {bold_title(meeting)} are already up to date"
         if changes:
             text = f"The draft minutes of {bold_title(meeting)} have been saved"

@@ -172,11 +172,6 @@ def _changes(view: NotesPreview, item: NotesItem) -> Iterator[str]:
         yield f":pencil2: Changes the {series([*changes])}."
     if item.is_conflict and not (item.selected or item.warning):
         yield ":warning: This may undo a later correction, so I've left it unticked."
-        if item.is_decision:
-            yield (
-                "Unless you tick it, the minutes will have both wordings until you "
-                "edit their notes."
-            )
     if item.with_own_date:
         yield f"_Another due date applies to {action_refs(item.with_own_date)}._"
     if item.kept_fields:

@@ -8,7 +8,7 @@ from bot.domain.meetings.decisions import DecisionKind, VoteChoice
 from bot.domain.minutes import MinutesCoverage
 from bot.domain.minutes.drafts import NotesDraft
 from storage.group import clusters
-from templates.minutes import document
+from templates.common.text import markdown_inline
 from templates.minutes.document import compose
 
 from who_may.rules import Table, by_id, by_number, by_ref, given, requires
@@ -96,7 +96,21 @@ RULES: Table = {
                 "decision_first",
                 version=1,
                 values={"text": "Better said"},
-                compose=document.compose,
+                escape=markdown_inline,
+            ),
+        ),
+    ),
+    "minutes.rewordings.check": (
+        requires(WRITE, arguments=by_number("circulated_meeting")),
+    ),
+    "minutes.rewordings.settle": (
+        requires(
+            RECORD,
+            arguments=by_number(
+                "circulated_meeting",
+                key="",
+                is_record_right=True,
+                escape=markdown_inline,
             ),
         ),
     ),

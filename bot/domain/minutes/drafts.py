@@ -374,8 +374,9 @@ class NotesPreview:
 class ImportedNotes:
     """What saving a draft changed.
 
-    ``is_posted`` means that the minutes were circulated. ``replaced_edits`` counts the
-    edited passages that the notes changed too.
+    ``is_posted`` means that the minutes were circulated, and ``is_held_back`` that a
+    decision's wording must be settled first. ``replaced_edits`` counts the edited
+    passages that the notes changed too.
     """
 
     sig_id: int
@@ -386,6 +387,7 @@ class ImportedNotes:
     done: int = 0
     is_posted: bool = False
     is_attendance_only: bool = False
+    is_held_back: bool = False
     replaced_edits: int = 0
     cancelled: int = 0
     withdrawn: int = 0

@@ -12,7 +12,7 @@ from bot.domain.minutes.models import LATER_ADDITIONS, MinutesVersion
 from bot.domain.minutes.text import normalise_spacing
 
 # The reasons of versions that the records follow. They are stored, so never change.
-REWORDED = "A decision was corrected with “Edit wording”"
+REWORDED = "The wording of a decision was corrected"
 AFTER_EDIT = "Decisions and actions updated"
 FROM_NOTES = "From "
 _NOTES_HEADING = re.compile(r"(?m)^## Notes$")

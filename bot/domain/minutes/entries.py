@@ -3,17 +3,15 @@
 import html
 import re
 from collections.abc import Collection
-from itertools import accumulate
 from typing import NamedTuple
 
-from bot.domain.common.comparing.merging import merge_texts
-from bot.domain.common.folding import letters_only
 from bot.domain.minutes.edits import notes_section
 
 _ENTRY = re.compile(r"(?m)^- \*\*([DA]-\d{1,9})(?:(?: to|,) A-\d+)*\*\* (.+)\n?")
 _DETAILS = re.compile(
     r" \(((?:[^()]|\([^()]*\))*)\)(?: (?:Supersede[sd]|Dissent:) .*)?$"
 )
+_DISSENT = " Dissent: "
 
 
 class Entry(NamedTuple):
@@ -27,11 +25,6 @@ class Entry(NamedTuple):
     def text(self) -> str:
         """The wording as plain text."""
         return html.unescape(self.markdown)
-
-    def quotes(self, text: str) -> bool:
-        """Whether it has this wording, apart from markup and bracketed remarks."""
-        parts = f"{self.text} ({self.details})".casefold().split(" (")
-        return letters_only(text.casefold()) in accumulate(map(letters_only, parts))
 
 
 def read_entries(body: str) -> dict[str, Entry]:
@@ -50,7 +43,7 @@ def read_entries(body: str) -> dict[str, Entry]:
 def with_current_entries(
     body: str, *, earlier: str, current: str, refs: Collection[str]
 ) -> str:
-    """Bring these records up to date, both in the lists and in the notes.
+    """Bring these records up to date in the lists, and actions also in the notes.
 
     ``earlier`` is the text before it was edited, and ``current`` is newly generated.
     """
@@ -63,19 +56,16 @@ def with_current_entries(
             body = body.replace(f"\n{entry.line}", "")
             continue
         body = body.replace(entry.line, new[ref].line)
+        if ref.startswith("D"):
+            continue
         notes = notes_section(body)
         wording = old.get(ref, entry).markdown
         mentions = notes_section(earlier).count(entry.markdown)
         is_edited_there = notes.count(entry.markdown) != mentions
-        # A longer sentence that starts like a decision says something else.
-        runs_on = ref[0] == "D" and re.search(
-            rf"{re.escape(wording)}(?<!\.) ?\w", notes
-        )
         if (
             wording != entry.markdown
             and notes.count(wording) == 1
             and not is_edited_there
-            and not runs_on
         ):
             corrected = new[ref].markdown
             if f"{wording}." in notes:
@@ -84,18 +74,10 @@ def with_current_entries(
     return body
 
 
-def with_reworded_entry(body: str, ref: str, *, old: Entry, new: Entry) -> str:
-    """Apply a change to a record's wording, keeping other edits to its line."""
-    written = read_entries(body).get(ref)
-    if written is None:
+def with_dissent(body: str, ref: str, markdown: str) -> str:
+    """Replace or remove the dissent at the end of a decision's entry."""
+    entry = read_entries(body).get(ref)
+    if entry is None:
         return body
-    merged = merge_texts(old.line, new.line, written.line).ours
-    if merged == written.line:
-        return body
-    updated = with_current_entries(
-        body.replace(written.line, new.line),
-        earlier=body.replace(written.line, old.line),
-        current=new.line,
-        refs={ref},
-    )
-    return updated.replace(new.line, merged)
+    line = entry.line.partition(_DISSENT)[0]
+    return body.replace(entry.line, line + _DISSENT + markdown if markdown else line)

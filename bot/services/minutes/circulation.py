@@ -1,11 +1,14 @@
 """Send minutes to the channel, with their PDF, and to the members on email."""
 
 from collections.abc import Iterable
+from dataclasses import replace
 
 from bot.domain.common.outbox import FILE, MessageKind, MessageState, OutboxMessage
 from bot.domain.group.models import Person
 from bot.domain.meetings import Meeting
+from bot.domain.minutes import MinutesSource
 from bot.domain.minutes.keys import CirculatedKey
+from bot.domain.minutes.wordings import Mention, WordingError, mismatches
 from bot.services.group.unit_of_work import UnitOfWork, message_loader
 from storage.common import outbox
 from storage.group import members as member_rows
@@ -24,6 +27,44 @@ def post(work: UnitOfWork, meeting: Meeting, revision: int) -> None:
     for person in email_readers(work, meeting):
         own = _key(meeting, revision, f"to{person.id}")
         work.notify_user(person, MessageKind.MINUTES_EMAIL, meeting.id, key=own)
+
+
+def unsettled(work: UnitOfWork, record: MinutesSource) -> list[Mention]:
+    """Return the mismatches that hold minutes back, those in the list first.
+
+    Notes that were circulated beside the same record were kept on purpose.
+    """
+    current = mismatches(record)
+    if not current:
+        return []
+    earlier = mismatches(_as_posted(work, record))
+    reworded = {each.decision for each in earlier if each.is_listed}
+    kept = {(m.decision, m.markdown) for m in earlier if m.decision not in reworded}
+    others = (m for m in current if m.is_listed or (m.decision, m.markdown) not in kept)
+    return sorted(others, key=lambda mention: not mention.is_listed)
+
+
+def require_settled(work: UnitOfWork, record: MinutesSource, kept: int = 0) -> None:
+    """Refuse minutes with a mismatch, other than the first ``kept`` in their notes."""
+    ref = record.meeting.ref
+    for index, mention in enumerate(unsettled(work, record)):
+        if mention.is_listed or index >= kept:
+            raise WordingError(
+                f"The minutes of {ref} don't match the wording of "
+                f"{mention.decision.ref}. Open them with /meeting minutes {ref} and "
+                "select Circulate to choose one.",
+                next_step=f"/meeting minutes {ref}",
+            )
+
+
+def _as_posted(work: UnitOfWork, record: MinutesSource) -> MinutesSource:
+    """Return a record without the versions since it was last circulated."""
+    versions = [each for each in record.versions if not each.is_withdrawn]
+    while versions and not outbox.by_key(
+        work.session, _key(record.meeting, versions[-1].revision)
+    ):
+        versions.pop()
+    return replace(record, versions=tuple(versions))
 
 
 def recall(work: UnitOfWork, meeting: Meeting, revisions: Iterable[int]) -> set[int]:

@@ -30,7 +30,6 @@ from bot.domain.minutes import (
 )
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes import text as minutes_text
-from bot.domain.minutes.entries import read_entries
 from bot.domain.minutes.imports import NotesImport
 from bot.domain.minutes.keys import CirculatedKey
 from bot.services.group.unit_of_work import (
@@ -142,10 +141,12 @@ def circulate(
     revision: int,
     body: str,
     takes_in: MinutesCoverage,
+    kept: int = 0,
 ) -> MinutesSource:
     """Post the minutes in the channel. Idempotent for the same text.
 
-    ``body`` is the text as shown, based on version ``revision``.
+    ``body`` is the text as shown, based on version ``revision``, in whose notes the
+    user has ``kept`` this many differing wordings.
     """
     tidied = minutes_text.tidy_body(body)
     meeting = lock_meeting(work, number)
@@ -159,6 +160,9 @@ def circulate(
         is_own_edit = is_same and latest.author_id == work.actor_id
         if latest.revision != revision and not is_own_edit:
             raise StaleVersionError(_EDITED.format(ref=meeting.ref, step="circulating"))
+        if latest.revision != revision:
+            kept = 0
+        circulation.require_settled(work, load_record(work, meeting), kept)
     if latest is None or latest.body != tidied:
         reason = "As circulated"
         latest = add_version(work, meeting, tidied, takes_in=takes_in, reason=reason)
@@ -176,8 +180,12 @@ def publish(
     reason: str,
     is_posted: bool,
     notes_import: NotesImport | None = None,
+    is_checked: bool = False,
 ) -> bool:
-    """Save a text as the latest version and return whether it is being posted."""
+    """Save a text as the latest version and return whether it is being posted.
+
+    If it ``is_checked``, it is not posted while a decision's wording is unsettled.
+    """
     meeting = record.meeting
     latest = record.newest
     tidied = minutes_text.tidy_body(body)
@@ -191,6 +199,9 @@ def publish(
         minutes_rows.update_version(work.session, meeting.id, latest)
     key = circulated_key(meeting.id, latest.revision)
     is_new = is_posted and outbox.by_key(work.session, key) is None
+    if is_new and is_checked:
+        versions = minutes_rows.versions(work.session, meeting.id)
+        is_new = not circulation.unsettled(work, replace(record, versions=versions))
     if is_new:
         minutes_rows.set_status(
             work.session,
@@ -241,6 +252,7 @@ def record_approval(
     if meeting.minutes_status is MinutesStatus.APPROVED:
         return record
     _require_approvable(record, revision)
+    circulation.require_settled(work, record)
     day = min(at.starts_local.date(), work.today) if at else work.today
     minutes_rows.set_status(work.session, meeting.id, status)
     minutes_rows.approve(
@@ -413,14 +425,6 @@ def _require_approvable(record: MinutesSource, revision: int) -> None:
             f"Something has been added to {ref} since these minutes were written. "
             "Please circulate them again so that everyone can see it."
         )
-    entries = read_entries(latest.body)
-    for each in record.decisions:
-        if each.ref in entries and not entries[each.ref].quotes(each.decision.text):
-            raise InvalidTransitionError(
-                f"The minutes of {ref} don't match the wording of {each.ref}. Edit "
-                f"them, or correct the decision with /decision show {each.ref}.",
-                next_step=f"/decision show {each.ref}",
-            )
 
 
 def circulated_key(meeting_id: int, revision: int) -> str:

@@ -16,7 +16,7 @@ from bot.domain.minutes.imports import NotesImport, merge_attendance
 from bot.domain.minutes.withdrawals import Withdrawal
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
-from bot.services.minutes import approvals, live, statements, withdrawals
+from bot.services.minutes import approvals, circulation, live, statements, withdrawals
 from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes.notes import commands as note_commands
 from bot.services.minutes.notes import drafts, parser, records
@@ -60,6 +60,7 @@ def move(
             "form. Please check them and try again.",
             next_step=f"/meeting minutes {source.meeting.ref}",
         )
+    circulation.require_settled(work, source)
     form = FormReader(values)
     held = drafts.parse_held(work, form, form.raw("meeting"))
     if parser.find_meeting([source.meeting], held):

@@ -1,25 +1,31 @@
 """Correct the wording of a decision, in its record and in its meeting's minutes."""
 
-from dataclasses import replace
+from collections.abc import Callable
 
 from bot.domain.common.form_input import FormValues
 from bot.domain.common.permissions import Permission
 from bot.domain.group.registers import EditResult
-from bot.domain.meetings import Decision, Meeting
 from bot.domain.meetings.decisions import RecordedDecision
-from bot.domain.minutes import MinutesSource
+from bot.domain.minutes import MinutesSource, rules, wordings
 from bot.domain.minutes.edits import REWORDED
-from bot.domain.minutes.entries import (
-    Entry,
-    read_entries,
-    with_reworded_entry,
-)
+from bot.domain.minutes.entries import with_dissent
+from bot.domain.minutes.wordings import Mention
 from bot.services import decisions
-from bot.services.group.unit_of_work import UserUnitOfWork, command
-from bot.services.minutes import live
+from bot.services.group.unit_of_work import UserUnitOfWork, command, query
+from bot.services.minutes import circulation, live
 from bot.services.minutes.commands import add_version, after_change, lock_meeting
-from bot.services.minutes.notes.commands import Compose
 from storage.meetings import decisions as decision_rows
+
+# Converts plain text to a line of Markdown.
+Escape = Callable[[str], str]
+
+
+@query(Permission.WRITE_MINUTES)
+def check(work: UserUnitOfWork, *, number: int) -> tuple[MinutesSource, list[Mention]]:
+    """Return a meeting's record, and the wordings that somebody has to settle."""
+    record = live.load_record(work, live.get_meeting(work, number))
+    rules.require_open(record.meeting)
+    return record, circulation.unsettled(work, record)
 
 
 @command(Permission.RECORD_DECISION)
@@ -29,46 +35,64 @@ def reword(
     number: int,
     version: int,
     values: FormValues,
-    compose: Compose,
-) -> tuple[EditResult[RecordedDecision], MinutesSource | None]:
-    """Save corrected wording, unless someone else has edited it meanwhile.
-
-    Also return the meeting's record if it has minutes to correct.
-    """
-    before = decision_rows.find(work.session, work.sig.id, number)
-    # Locked first, so that the minutes cannot be approved between the two changes.
-    meeting = lock_meeting(work, before.meeting) if before.meeting else None
-    edited = decisions.save_wording(work, number=number, version=version, values=values)
-    if meeting is None or edited.unsaved:
-        return edited, None
-    return edited, _update_minutes(
-        work, meeting, before.decision, edited.stored, compose
-    )
+    escape: Escape,
+) -> EditResult[RecordedDecision]:
+    """Save corrected wording, unless someone else has edited it meanwhile."""
+    return _reword(work, number, version, values, escape)
 
 
-def _update_minutes(
+@command(Permission.RECORD_DECISION)
+def settle(
     work: UserUnitOfWork,
-    meeting: Meeting,
-    before: Decision,
-    recorded: RecordedDecision,
-    compose: Compose,
-) -> MinutesSource | None:
-    """Save a version of the minutes with a decision's changes since ``before``."""
+    *,
+    number: int,
+    key: str,
+    is_record_right: bool,
+    escape: Escape,
+) -> bool:
+    """Use one of two wordings; return False if either has changed meanwhile."""
+    meeting = lock_meeting(work, number)
+    rules.require_open(meeting)
     record = live.load_record(work, meeting)
+    mention = next((m for m in wordings.mismatches(record) if m.key == key), None)
+    if mention is None or record.newest is None:
+        return False
+    decision = mention.decision
+    if is_record_right:
+        body = wordings.with_wording(record.newest.body, mention, escape(decision.text))
+        _save(work, record, body)
+    else:
+        values = {"text": mention.text, "dissent": decision.dissent}
+        _reword(work, decision.number, decision.version, values, escape)
+    return True
+
+
+def _reword(
+    work: UserUnitOfWork, number: int, version: int, values: FormValues, escape: Escape
+) -> EditResult[RecordedDecision]:
+    before = decision_rows.find(work.session, work.sig.id, number)
+    record = None
+    if before.meeting:
+        # Locked first, so that the minutes cannot be approved between the two changes.
+        record = live.load_record(work, lock_meeting(work, before.meeting))
+    edited = decisions.save_wording(work, number=number, version=version, values=values)
+    if record is None or record.newest is None or record.approval:
+        return edited
+    old = before.decision
+    new = edited.stored.decision
+    body = record.newest.body
+    if new.text != old.text:
+        changes = {new.ref: (old.text, escape(new.text))}
+        body = wordings.with_rewordings(record, body, changes)
+    if new.dissent != old.dissent:
+        body = with_dissent(body, new.ref, escape(new.dissent))
+    _save(work, record, body)
+    return edited
+
+
+def _save(work: UserUnitOfWork, record: MinutesSource, body: str) -> None:
     latest = record.newest
-    if latest is None or record.approval:
-        return None
-
-    def entry_of(decision: Decision) -> Entry:
-        listed = (replace(recorded, decision=decision),)
-        text = compose(replace(record, versions=(), decisions=listed), "")
-        return read_entries(text)[decision.ref]
-
-    body = with_reworded_entry(
-        latest.body, before.ref, old=entry_of(before), new=entry_of(recorded.decision)
-    )
-    if body == latest.body:
-        return record
-    add_version(work, meeting, body, takes_in=latest.takes_in, reason=REWORDED)
-    after_change(work, meeting, "wrote minutes")
-    return live.load_record(work, meeting)
+    if latest and latest.body != body:
+        meeting = record.meeting
+        add_version(work, meeting, body, takes_in=latest.takes_in, reason=REWORDED)
+        after_change(work, meeting, "wrote minutes")

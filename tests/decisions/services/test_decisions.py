@@ -19,7 +19,7 @@ from bot.services.minutes import commands as minutes
 from bot.services.minutes import rewordings
 from storage.common import outbox
 from templates import decisions as decision_views
-from templates.minutes import document
+from templates.common.text import markdown_inline
 
 from support.meetings.live_meeting import make_meeting_group
 from support.meetings.meeting_group import add_items, add_meeting
@@ -312,8 +312,8 @@ def reword(group, text, *, version=1, number=1):
         number=number,
         version=version,
         values={"text": text},
-        compose=document.compose,
-    )[0]
+        escape=markdown_inline,
+    )
 
 
 def offers_editing(group):

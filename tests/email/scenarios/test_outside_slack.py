@@ -45,11 +45,11 @@ from storage.group import members as member_rows
 from storage.meetings import calendars as calendar_rows
 from storage.practices import images as image_rows
 from templates.common.forms import RecordModalState
+from templates.common.text import markdown_inline
 from templates.common.words import long_date
 from templates.decisions import new_form
 from templates.email.messages import build_email
 from templates.inbox import listing
-from templates.minutes import document
 from templates.overview import privacy_texts
 from templates.overview.home import summary
 from templates.whitepaper.documents.drafts import build_draft
@@ -277,7 +277,7 @@ def test_vote_is_cast_from_the_link_on_the_wording_that_was_read(subscribed, clo
         number=1,
         version=version,
         values={"text": "June."},
-        compose=document.compose,
+        escape=markdown_inline,
     )
 
     assert visit(link, do="for", **read).status == 409

@@ -9,6 +9,7 @@ from bot.domain.meetings.decisions import DecisionKind
 from bot.services import decisions
 from bot.services.minutes import commands as minutes
 from bot.services.minutes import rewordings, withdrawals
+from templates.common.text import markdown_inline
 from templates.minutes import document, messages
 from templates.minutes import withdrawals as withdrawal_views
 
@@ -30,37 +31,26 @@ def group(database):
     return group
 
 
-def reword(group, text, number=1, compose=document.compose):
-    before = group.do(decisions.get_rewordable, number=number).decision
-    _, record = group.do(
-        rewordings.reword,
-        number=number,
-        version=before.version,
-        values={"text": text},
-        compose=compose,
-    )
-    return record
-
-
 def test_rewording_that_fails_halfway_can_be_repeated(group):
     def fail(*_):
         raise MemoryError
 
     with pytest.raises(MemoryError):
-        reword(group, "Charge more", compose=fail)
+        group.reword("Charge more", escape=fail)
 
     assert group.decisions() == [(1, FEE)]
-    assert FEE not in reword(group, "Charge more").newest.body
+    group.reword("Charge more")
+    assert FEE not in group.record(1).newest.body
 
 
 def test_outdated_form_corrects_nothing(group):
-    reword(group, "Charge more")
+    group.reword("Charge more")
     form = {"number": 1, "version": 1, "values": {"text": "Charge less"}}
 
-    edited, record = group.do(rewordings.reword, **form, compose=document.compose)
+    edited = group.do(rewordings.reword, **form, escape=markdown_inline)
 
     assert edited.unsaved.decision.text == "Charge less"
-    assert record is None
+    assert "less" not in group.record(1).newest.body
 
 
 @pytest.mark.parametrize("keyword", ["values", "typed"])
@@ -72,7 +62,7 @@ def test_released_use_case_still_rewords(group, keyword):
 
 
 def test_rewording_can_be_edited_back(group):
-    reword(group, "Charge more")
+    group.reword("Charge more")
 
     group.confirm(group.edit(1, "Charge more", FEE))
 
@@ -80,7 +70,7 @@ def test_rewording_can_be_edited_back(group):
 
 
 def test_rewording_outlasts_the_same_notes(group):
-    reword(group, "Charge more")
+    group.reword("Charge more")
 
     group.save(1, JANUARY + table(ROOM))
 
@@ -91,7 +81,7 @@ def test_rewording_outlasts_the_same_notes(group):
 @pytest.mark.parametrize("text", ["We buy two tablets", "We buy two tablets."])
 def test_notes_with_the_earlier_wording_of_a_live_decision_add_nothing(group, text):
     group.group.decide(text, kind=DecisionKind.CONSENSUS)
-    reword(group, "We buy three", number=2)
+    group.reword("We buy three", number=2)
 
     preview = group.save(2, "Decision: We buy two tablets.")
 
@@ -101,7 +91,7 @@ def test_notes_with_the_earlier_wording_of_a_live_decision_add_nothing(group, te
 
 def test_notes_with_both_wordings_have_two_decisions(group):
     group.group.decide("We buy tablets", kind=DecisionKind.CONSENSUS)
-    reword(group, "We rent a van", number=2)
+    group.reword("We rent a van", number=2)
 
     group.save(2, "Decision: We buy tablets.\nDecision: We rent a van.")
 
@@ -111,7 +101,7 @@ def test_notes_with_both_wordings_have_two_decisions(group):
 def test_rewording_keeps_a_remark_on_its_line(group):
     group.edit(1, "(adopted)", "(adopted) Piet had left.")
 
-    reword(group, f"{FEE}0")
+    group.reword(f"{FEE}0")
 
     body = group.record(1).newest.body
     assert f"{FEE}0 (adopted) Piet had left.\n" in body
@@ -121,15 +111,15 @@ def test_rewording_keeps_a_remark_on_its_line(group):
 def test_rewording_does_not_restore_a_deleted_line(group):
     group.edit(1, f"- **D-1** {FEE} (adopted)", "None.")
 
-    reword(group, "Charge more")
+    group.reword("Charge more")
 
-    assert group.record(1).revision == 2
+    assert "D-1" not in group.record(1).newest.body
 
 
 @pytest.mark.parametrize("text", [f"{FEE}0", "Charge more (R&D too)", "Raise the fee"])
 def test_minutes_follow_a_rewording(group, text):
-    reword(group, text)
-    reword(group, text)
+    group.reword(text)
+    group.reword(text)
 
     record = group.record(1)
     assert record.revision == 2
@@ -143,8 +133,10 @@ def test_minutes_follow_a_rewording(group, text):
 @pytest.mark.parametrize("is_other_edited", [False, True])
 def test_notes_that_catch_up_with_a_rewording_change_nothing(group, is_other_edited):
     other = "We buy a domain for the conference too"
-    group.save(2, f"Decision: We buy a domain.\nDecision: {other}.")
-    reword(group, "We rent a domain", number=2)
+    group.save(
+        2, f"Decision: We buy a domain.\nDecision: {other}.\n\nIdea: We buy a domain."
+    )
+    group.reword("We rent a domain", number=2)
     if is_other_edited:
         group.confirm(group.edit(2, "conference too (", "summer school ("))
     before = group.decisions()
@@ -157,7 +149,7 @@ def test_notes_that_catch_up_with_a_rewording_change_nothing(group, is_other_edi
 def test_rewording_leaves_a_longer_sentence_alone(group):
     group.save(2, "Decision: We buy a **van**.\n\nWe buy a van every year, said Piet.")
 
-    reword(group, "We rent a bus", number=2)
+    group.reword("We rent a bus", number=2)
 
     assert "We buy a van every year" in group.record(2).newest.body
 
@@ -166,17 +158,18 @@ def test_rewording_leaves_a_longer_sentence_alone(group):
     "text", ["Raise every fee to EUR 460", "Cut the fee to EUR 450"]
 )
 def test_disputed_decision_is_pointed_out_and_never_mixed(group, text):
-    reword(group, text)
+    group.reword(text)
 
     preview = group.save(1, JANUARY.replace("450", "475") + table(ROOM))
 
-    assert "the minutes will have both wordings" in preview
+    assert "may undo a later correction" in preview
+    assert group.unsettled(1) == ["Raise the fee to EUR 475"]
     assert "Decision: Raise the fee to EUR 475\n" in group.record(1).newest.body
     assert group.decisions() == [(1, text)]
 
 
 def test_post_of_a_replaced_version_says_so_after_approval(group):
-    reword(group, "Charge more")
+    group.reword("Charge more")
 
     record = group.do(minutes.approve, number=1, revision=2)
 
@@ -194,7 +187,7 @@ def test_minutes_show_what_their_own_meeting_has_superseded(group, month, status
 
 
 def test_undoing_a_second_circulation_does_not_say_that_no_minutes_stand(group):
-    reword(group, "Charge more")
+    group.reword("Charge more")
     latest = group.record(1).newest
     version = {"number": 1, "revision": 2}
     group.do(minutes.circulate, **version, body=latest.body, takes_in=latest.takes_in)
@@ -209,10 +202,10 @@ def test_undoing_a_second_circulation_does_not_say_that_no_minutes_stand(group):
 def test_minutes_that_misquote_a_decision_are_not_approved(group, new):
     group.edit(1, "450", new)
 
-    with pytest.raises(InvalidTransitionError, match="/decision show D-1"):
+    with pytest.raises(InvalidTransitionError, match="wording of D-1"):
         group.do(minutes.approve, number=1, revision=2)
 
-    assert reword(group, FEE.replace("450", new))
+    group.reword(FEE.replace("450", new))
     assert group.do(minutes.approve, number=1, revision=2).approval
 
 
@@ -246,7 +239,7 @@ def test_older_button_circulates_only_the_users_own_edit(group, database):
 
 
 def test_rewording_still_counts_after_its_post_is_undone(group):
-    reword(group, "Charge more")
+    group.reword("Charge more")
     group.do(withdrawals.undo, number=1, revision=2, keep_draft=True)
 
     group.confirm(group.edit(1, "** Charge more", "** Charge less"))

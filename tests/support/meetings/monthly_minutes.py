@@ -4,10 +4,12 @@ from copy import copy
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
-from bot.services.minutes import documents, live, moves, withdrawals
+from bot.services import decisions
+from bot.services.minutes import documents, live, moves, rewordings, withdrawals
 from bot.services.minutes.notes import commands, drafts, revisions
 from storage.actions import records as action_rows
 from storage.meetings import decisions as decision_rows
+from templates.common.text import markdown_inline
 from templates.minutes import blank, document, preview
 
 from support.databases.database_cache import populate_cached
@@ -109,6 +111,19 @@ class MonthlyGroup:
             revisions.changes, number=number, names=NAMES, compose=document.compose
         )
         return draft and self.do(drafts.store, draft=draft)
+
+    def reword(self, text, number=1, escape=markdown_inline, **values):
+        before = self.do(decisions.get_rewordable, number=number).decision
+        self.do(
+            rewordings.reword,
+            number=number,
+            version=before.version,
+            values={"text": text, **values},
+            escape=escape,
+        )
+
+    def unsettled(self, number):
+        return [each.text for each in self.do(rewordings.check, number=number)[1]]
 
     def actions(self):
         with self.database.read() as session:

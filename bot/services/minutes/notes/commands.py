@@ -21,10 +21,11 @@ from bot.domain.minutes.imports import ImportedItem, NotesImport, NotesItemKind
 from bot.domain.minutes.notes.filled_in import written_text
 from bot.domain.minutes.notes.lines import normalise_spaces
 from bot.domain.minutes.notes.places import prepared_at
+from bot.domain.minutes.wordings import with_rewordings
 from bot.domain.scheduling.planning import new_meeting, start_fields
 from bot.services.group.unit_of_work import UserUnitOfWork, command
 from bot.services.meetings.lookup import get_by_number
-from bot.services.minutes import approvals, live
+from bot.services.minutes import approvals, circulation, live
 from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes.notes import drafts, parser, records
 from bot.services.minutes.notes import items as note_items
@@ -96,6 +97,7 @@ def save(
         sig_id=work.sig.id,
         record=record,
         is_posted=is_posted,
+        is_held_back=not is_posted and bool(circulation.unsettled(work, record)),
         is_attendance_only=draft.is_attendance_only,
         unanswered=sum(bool(item.choices) for item in draft.items),
         replaced_edits=text.replaced_edits,
@@ -154,12 +156,14 @@ def _publish(
         notes = written_text(normalise_spaces(notes), draft.unread) + "\n"
     composed = minutes_text.tidy_body(compose(record, notes))
     if draft.edit_of and record.newest:
+        current = compose(replace(record, versions=()), "")
         composed = with_current_entries(
             edits.with_attendance_of(composed, record.newest.body),
             earlier=edits.last_applied(record.versions),
-            current=compose(replace(record, versions=()), ""),
+            current=current,
             refs=set(_changed_records(record, draft, notes_import)),
         )
+        composed = with_rewordings(record, composed, _rewordings(draft, current))
     disputed = [i.cells.text for i in draft.items if i.is_decision and i.is_conflict]
     text = edits.keep_edits(composed, record.versions if draft.text else (), disputed)
     if text.body != composed:
@@ -173,8 +177,19 @@ def _publish(
         reason=edits.AFTER_EDIT if draft.edit_of else reason,
         is_posted=not (is_draft and (draft.is_attendance_only or draft.edit_of)),
         notes_import=notes_import,
+        is_checked=True,
     )
     return text, is_posted
+
+
+def _rewordings(draft: NotesDraft, current: str) -> dict[str, tuple[str, str]]:
+    """Return the previous text and the new Markdown of each ticked record."""
+    entries = read_entries(current)
+    return {
+        item.link: (item.current.text, entries[item.link].markdown)
+        for item in draft.items
+        if item.selected and item.current and item.link in entries
+    }
 
 
 def _changed_records(

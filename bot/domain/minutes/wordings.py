@@ -1,0 +1,163 @@
+"""Where minutes state each decision, and whether they word it as it is recorded.
+
+They state it in their list and, as people wrote it, in the notes. Two wordings are
+never merged: a mention is either replaced whole, or left for a person to settle.
+"""
+
+import html
+import re
+from collections.abc import Iterable, Iterator, Mapping
+from typing import NamedTuple
+
+from bot.domain.common.errors import InvalidTransitionError
+from bot.domain.common.text import digest
+from bot.domain.meetings import Decision
+from bot.domain.minutes.edits import from_notes, notes_section
+from bot.domain.minutes.entries import Entry, read_entries
+from bot.domain.minutes.imports import NotesImport, NotesItemKind
+from bot.domain.minutes.models import MinutesSource
+from bot.domain.minutes.passages import Edit, Words, in_place_of, is_same_wording
+
+_STATUS = re.compile(r" \((?:[^()]*; )?(?:open|adopted|not adopted|superseded)[;)]")
+
+
+class WordingError(InvalidTransitionError):
+    """Minutes word a decision differently from its record."""
+
+
+class Mention(NamedTuple):
+    """A decision's wording at an offset in the minutes, in their list or their notes.
+
+    One that is part of a sentence, or one of several in the notes, is not certain.
+    """
+
+    decision: Decision
+    start: int
+    markdown: str
+    is_listed: bool = True
+    is_certain: bool = True
+
+    @property
+    def text(self) -> str:
+        """The wording as plain text."""
+        return " ".join(html.unescape(self.markdown.replace("*", "")).split())
+
+    @property
+    def key(self) -> str:
+        """An identifier that changes with either wording."""
+        parts = self.decision.ref, self.decision.text, self.markdown, self.start
+        return digest(repr(parts))
+
+
+def mismatches(record: MinutesSource) -> list[Mention]:
+    """Return the mentions in the latest version that differ from their record."""
+    if record.newest is None:
+        return []
+    mentions = _mentions(record, record.newest.body)
+    return [m for m in mentions if not is_same_wording(m.markdown, m.decision.text)]
+
+
+def with_rewordings(
+    record: MinutesSource, body: str, changes: Mapping[str, tuple[str, str]]
+) -> str:
+    """Replace the certain mentions that still have a decision's previous wording.
+
+    ``changes`` has the previous text and the new Markdown, by reference.
+    """
+    limit = len(body)
+    for mention in sorted(_mentions(record, body), key=lambda each: -each.start):
+        overlaps = mention.start + len(mention.markdown) > limit
+        if overlaps or mention.decision.ref not in changes:
+            continue
+        old, new = changes[mention.decision.ref]
+        if mention.is_certain and is_same_wording(mention.markdown, old):
+            body = with_wording(body, mention, new)
+            limit = mention.start
+    return body
+
+
+def with_wording(body: str, mention: Mention, markdown: str) -> str:
+    """Return minutes in which one mention has another wording."""
+    if not mention.is_listed:
+        markdown = in_place_of(mention.markdown, markdown)
+    end = mention.start + len(mention.markdown)
+    return body[: mention.start] + markdown + body[end:]
+
+
+def _mentions(record: MinutesSource, body: str) -> Iterator[Mention]:
+    if not record.decisions:
+        return
+    entries = read_entries(body)
+    notes, passages = _passages(record, body)
+    offset = body.find(notes.markdown, body.find("## Notes\n"))
+    for each in record.decisions:
+        if entry := entries.get(each.ref):
+            yield _listed(each.decision, entry, body)
+        for passage in passages[each.ref]:
+            start, end = notes.offsets(passage)
+            is_alone = len(passages[each.ref]) == 1
+            yield Mention(
+                each.decision,
+                offset + start,
+                notes.markdown[start:end],
+                is_listed=False,
+                is_certain=is_alone and notes.is_boundary(passage.start),
+            )
+
+
+def _listed(decision: Decision, entry: Entry, body: str) -> Mention:
+    """Return the wording of an entry, without its status and any later remark."""
+    text = entry.line.partition("** ")[2]
+    wordings = [text[: status.start()] for status in _STATUS.finditer(text)]
+    wordings += [text, text[: len(entry.markdown)]]
+    recorded = (each for each in wordings if is_same_wording(each, decision.text))
+    start = body.find(entry.line) + len(entry.line) - len(text)
+    return Mention(decision, start, next(recorded, wordings[0]))
+
+
+def _passages(record: MinutesSource, body: str) -> tuple[Words, dict[str, list[range]]]:
+    """Return the notes in a text, and each decision's passages in them.
+
+    A passage is found in a version in which it has a known wording, and followed from
+    there, so it is recognised however much it has been edited.
+    """
+    versions = [each for each in record.versions if not each.is_withdrawn]
+    imported = NotesImport()
+    if originals := from_notes(versions):
+        versions = versions[versions.index(originals[-1]) :]
+        imported = versions[0].notes_import or imported
+    read = {
+        item.numbers: html.escape(item.read.text)
+        for item in imported.items
+        if item.kind is NotesItemKind.DECISION
+    }
+    passages: dict[str, list[range]] = {each.ref: [] for each in record.decisions}
+    notes = Words("")
+    for text in (imported.composed, *(each.body for each in versions), body):
+        if notes_section(text) != notes.markdown:
+            previous = notes
+            notes = Words(notes_section(text))
+            edit = Edit(previous, notes)
+            for ref, known in passages.items():
+                passages[ref] = [*filter(None, map(edit.follow, known))]
+        entries = read_entries(text)
+        for each in record.decisions:
+            wordings = {
+                html.escape(each.decision.text),
+                read.get((each.decision.number,), ""),
+                entries[each.ref].markdown if each.ref in entries else "",
+            }
+            passages[each.ref] = _with_found(passages[each.ref], notes, wordings)
+    return notes, passages
+
+
+def _with_found(
+    known: list[range], notes: Words, wordings: Iterable[str]
+) -> list[range]:
+    """Widen the known passages to these wordings, or find them if none are known."""
+    found = [passage for each in wordings for passage in notes.find(Words(each))]
+    widened = set()
+    for passage in known or found:
+        around = (each for each in found if passage[0] in each and passage[-1] in each)
+        widened.add(max(around, key=len, default=passage))
+    return sorted(widened, key=lambda passage: (passage.start, passage.stop))
