@@ -34,7 +34,7 @@ def _settle(request: Request) -> None:
     is_settled = request.save(
         rewordings.settle,
         number=button.number,
-        key=button.key or "",
+        mention_key=button.key or "",
         is_record_right=request.action_id == wordings.USE_RECORD,
         escape=markdown_inline,
     )

@@ -108,7 +108,7 @@ RULES: Table = {
             RECORD,
             arguments=by_number(
                 "circulated_meeting",
-                key="",
+                mention_key="",
                 is_record_right=True,
                 escape=markdown_inline,
             ),

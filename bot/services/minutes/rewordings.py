@@ -6,7 +6,8 @@ from bot.domain.common.form_input import FormValues
 from bot.domain.common.permissions import Permission
 from bot.domain.group.registers import EditResult
 from bot.domain.meetings.decisions import RecordedDecision
-from bot.domain.minutes import MinutesSource, rules, wordings
+from bot.domain.minutes import MinutesSource, wordings
+from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes.edits import REWORDED
 from bot.domain.minutes.entries import with_dissent
 from bot.domain.minutes.wordings import Mention
@@ -24,7 +25,7 @@ Escape = Callable[[str], str]
 def check(work: UserUnitOfWork, *, number: int) -> tuple[MinutesSource, list[Mention]]:
     """Return a meeting's record, and the wordings that somebody has to settle."""
     record = live.load_record(work, live.get_meeting(work, number))
-    rules.require_open(record.meeting)
+    minutes_rules.require_open(record.meeting)
     return record, circulation.unsettled(work, record)
 
 
@@ -46,15 +47,17 @@ def settle(
     work: UserUnitOfWork,
     *,
     number: int,
-    key: str,
+    mention_key: str,
     is_record_right: bool,
     escape: Escape,
 ) -> bool:
     """Use one of two wordings; return False if either has changed meanwhile."""
     meeting = lock_meeting(work, number)
-    rules.require_open(meeting)
+    minutes_rules.require_open(meeting)
     record = live.load_record(work, meeting)
-    mention = next((m for m in wordings.mismatches(record) if m.key == key), None)
+    mention = next(
+        (m for m in wordings.mismatches(record) if m.key == mention_key), None
+    )
     if mention is None or record.newest is None:
         return False
     decision = mention.decision

@@ -35,7 +35,7 @@ def settle(group, key, *, is_record_right=True):
     return group.do(
         rewordings.settle,
         number=1,
-        key=key,
+        mention_key=key,
         is_record_right=is_record_right,
         escape=markdown_inline,
     )
