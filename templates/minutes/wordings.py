@@ -45,7 +45,7 @@ def question(
     )
     read = minutes_button(meeting.number, sig_id)
     if mention is None:
-        text = f"The decisions listed in the minutes of {meeting.ref} match the record."
+        text = f"The decisions listed for {meeting.ref} are worded as recorded."
         if kept:
             text += " The notes keep their own wording."
         return paragraph(

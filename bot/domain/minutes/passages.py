@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from functools import cached_property
 from typing import NamedTuple
 
-from bot.domain.common.comparing.diff import equal_ranges, pair_paragraphs
+from bot.domain.common.comparing.diff import equal_ranges, pair_paragraphs, similarities
 
 _WORD = re.compile(r"(?:[^\s:]|:(?=[\d/]))+:?")
 # Before a small letter, a line break only wraps a sentence.
@@ -15,6 +15,8 @@ _SEPARATOR = re.compile(r" *(?:\Z|\n(?![a-z])|[|(]|[-\u2013\u2014] )")
 _MARKS = "*_\"'“”\u2018\u2019()"
 _STOPS = ".!?;:"
 _BOLD = "**"
+# Per cent; short lines that share only a label such as "Decision:" stay below it.
+_MIN_SIMILARITY = 70
 
 
 class _Word(NamedTuple):
@@ -76,17 +78,21 @@ class Edit:
     def __init__(self, old: Words, new: Words) -> None:
         self._old = old
         self._new = new
-        before = [line.rstrip() for line in old.markdown.split("\n")]
-        after = [line.rstrip() for line in new.markdown.split("\n")]
-        self._lines: dict[int, int] = {}
-        for span in (*equal_ranges(before, after), *pair_paragraphs(before, after)):
-            targets = range(span.new_start, span.new_end)
-            self._lines.update(zip(range(span.start, span.end), targets, strict=False))
+        self._removed = [line.rstrip() for line in old.markdown.split("\n")]
+        self._added = [line.rstrip() for line in new.markdown.split("\n")]
+        pairs = pair_paragraphs(self._removed, self._added)
+        self._in_place = {p.start: p.new_start for p in pairs if not p.is_empty}
+        self._unchanged: dict[int, int] = {}
+        for span in equal_ranges(self._removed, self._added):
+            for target, line in enumerate(range(span.start, span.end), span.new_start):
+                self._unchanged[line] = target
+                self._removed[line] = ""
+                self._added[target] = ""
 
     def follow(self, passage: range) -> range:
         """Return what a passage has become, which is empty if it was deleted."""
         lines = self._old.lines_of(passage)
-        kept = [self._lines[line] for line in lines if line in self._lines]
+        kept = [line for line in map(self._new_line, lines) if line is not None]
         if not kept:
             return range(0)
         old = self._old.on_lines(lines[0], lines[-1])
@@ -103,6 +109,18 @@ class Edit:
             if self._new.starts_sentence(own[-1] + 1):
                 stop = own[-1] + 1
         return range(start, stop)
+
+    def _new_line(self, line: int) -> int | None:
+        """Pair changed lines by their content first, as they may also have moved."""
+        if line in self._unchanged:
+            return self._unchanged[line]
+        closest = _closest(self._removed[line], self._added)
+        for target in (closest, self._in_place.get(line)):
+            if target is None:
+                continue
+            if _closest(self._added[target], self._removed) in {line, None}:
+                return target
+        return None
 
     def _same_words(self, old: range, new: range) -> Iterator[tuple[int, int]]:
         before = self._old.keys[old.start : old.stop]
@@ -125,6 +143,11 @@ def in_place_of(old: str, new: str) -> str:
     if old.count(_BOLD) % 2:  # the bold text goes beyond the passage
         return _BOLD + new if old.startswith(_BOLD) else new + _BOLD
     return new
+
+
+def _closest(line: str, others: list[str]) -> int | None:
+    scores = similarities(line, others, _MIN_SIMILARITY) if line else {}
+    return max(scores, key=scores.__getitem__, default=None)
 
 
 def _has_stop(text: str) -> bool:

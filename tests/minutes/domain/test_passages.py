@@ -71,3 +71,26 @@ def test_figures_and_signs_are_part_of_a_wording(other):
 )
 def test_replacement_fits_its_surroundings(old, new, fitted):
     assert in_place_of(old, new) == fitted
+
+
+@pytest.mark.parametrize(
+    ("lines", "passage"),
+    [
+        (
+            ["autumn fair is in Bonn", "spring fair is in Faro"],
+            "spring fair is in Faro",
+        ),
+        (
+            ["autumn fair is in Kiel", "spring fair is in Faro"],
+            "spring fair is in Faro",
+        ),
+        (["autumn fair is in Bonn", "Piet left"], ""),
+    ],
+)
+def test_line_that_is_moved_and_edited_is_not_taken_for_its_neighbour(lines, passage):
+    before = Words("spring fair is in Porto\nautumn fair is in Kiel")
+    after = Words("\n".join(lines))
+
+    followed = Edit(before, after).follow(before.on_lines(0, 0))
+
+    assert text_of(after, followed) == passage

@@ -32,7 +32,7 @@ def reword(group, ref, text):
     group.open(group.chair, group.wait_for(group.chair, "Edit wording"), "Edit wording")
     group.chair.fill({"text": text})
     assert group.chair.submit().errors == {}
-    return group.wait_for(group.chair, "match the record")
+    return group.wait_for(group.chair, "worded as recorded")
 
 
 def test_posted_minutes_follow_a_rewording(group):
