@@ -46,7 +46,6 @@ _MOMENT = pytest.StashKey[tuple[time_machine.Traveller, datetime]]()
 _PREPARED = pytest.StashKey[dict[str, str]]()
 _IDLE_SECONDS = 30
 _SLOW_IDLE_SECONDS = 120
-_USUAL_LOCK_SECONDS = databases._LOCK_SECONDS
 _BACKENDS = ("sqlite", "postgresql")
 _NO_SERVER = (
     "no PostgreSQL: install a server (Debian, Ubuntu: sudo apt install postgresql) "
@@ -74,7 +73,7 @@ def pytest_runtest_setup(item):
     is_slow = item.get_closest_marker("slow") is not None
     Playground.idle_limit = _SLOW_IDLE_SECONDS if is_slow else _IDLE_SECONDS
     # On a busy machine, a writer can be paused for longer than the usual limit.
-    databases._LOCK_SECONDS = _USUAL_LOCK_SECONDS if is_slow else _IDLE_SECONDS
+    databases._LOCK_SECONDS = Playground.idle_limit
 
 
 @pytest.hookimpl(tryfirst=True)

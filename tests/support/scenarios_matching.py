@@ -43,11 +43,15 @@ def open_offer(slack, person):
 
 
 def create_offer(slack, person, kind, text, **values):
+    def confirmations():
+        return len(messages_with(person, CHANNEL, "Saved and open until"))
+
+    before = confirmations()
     open_offer(slack, person)
     person.fill({"kind": kind, "theme": "telehealth", "text": text} | values)
     outcome = person.submit()
     assert outcome.errors == {}
-    slack.wait_until(lambda: messages_with(person, CHANNEL, "Saved and open until"))
+    slack.wait_until(lambda: confirmations() > before)
 
 
 def list_matches(slack, person):

@@ -26,7 +26,6 @@ NOW = datetime(2026, 11, 21, 12, tzinfo=UTC)
 @pytest.fixture(autouse=True)
 def long_timeouts(monkeypatch):
     # These tests are about numbers, not about how long a busy machine takes.
-    monkeypatch.setattr("storage.common.database._LOCK_SECONDS", 60)
     monkeypatch.setattr("storage.common.engines.BUSY_MILLISECONDS", 20_000)
 
 

@@ -251,10 +251,11 @@ def test_erasure_after_three_months_leaves_no_trace(scene, tmp_path, caplog):
 
 
 @on_both
-def test_compaction_waits_for_earlier_reader(scene):
+def test_compaction_waits_for_earlier_reader(scene, monkeypatch):
     database = scene.database
     caller = scene.callers["author"]
-    with database.read() as backup:
+    with database.read() as backup, monkeypatch.context() as patch:
+        patch.setattr("storage.common.database._LOCK_SECONDS", 0.1)
         backup.connection().exec_driver_sql("SELECT * FROM alembic_version").all()
         privacy.erase(database, clock, caller, person_id=caller.person.id)
         assert not database.compact()
