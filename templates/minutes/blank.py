@@ -7,7 +7,7 @@ from bot.domain.actions.statements import full_text
 from bot.domain.meetings import AgendaState, Meeting
 from bot.domain.meetings.agendas import AgendaKind
 from bot.domain.minutes.documents import MinutesTemplate
-from bot.domain.minutes.notes import places
+from bot.domain.minutes.notes.template import places
 from templates.common.files import (
     CREATION_FAILED,
     NO_PERMISSION,

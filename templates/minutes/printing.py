@@ -14,8 +14,8 @@ from bot.domain.minutes.documents import GroupDesign
 from bot.domain.minutes.edits import notes_section
 from bot.domain.minutes.entries import Entry, read_entries
 from bot.domain.minutes.models import NO_OWNER
-from bot.domain.minutes.notes import places
 from bot.domain.minutes.notes.actions import read_due
+from bot.domain.minutes.notes.template import places
 from bot.domain.minutes.notes.vocabulary import DONE, mentions
 from bot.domain.recommendations.log_entries import AdoptionEntry
 from bot.domain.whitepaper.editions import PublicationKind

@@ -11,7 +11,7 @@ from bot.domain.minutes import MinutedAction, MinutesSource, minuted_actions
 from bot.domain.minutes.candidates import candidates_of
 from bot.domain.minutes.documents import GroupDesign, MinutesTemplate
 from bot.domain.minutes.keys import CirculatedKey
-from bot.domain.minutes.notes.places import REPLIES
+from bot.domain.minutes.notes.template.places import REPLIES
 from bot.domain.practices.images import LOGO
 from bot.domain.whitepaper import colours
 from bot.services.group import owners

@@ -5,8 +5,8 @@ from dataclasses import replace
 
 from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.actions import ActionReader
-from bot.domain.minutes.notes.attendees import is_office
 from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, ProposedAction
+from bot.domain.minutes.notes.participants.attendees import is_office
 from bot.domain.minutes.notes.people import NameRecogniser, starts_with_verb
 from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.vocabulary import mentions

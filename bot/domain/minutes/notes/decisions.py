@@ -8,7 +8,6 @@ from bot.domain.common.text import shorten
 from bot.domain.minutes.notes import amendments, motions, prose, vocabulary, vote_words
 from bot.domain.minutes.notes.actions import as_sentence
 from bot.domain.minutes.notes.agreements import Assembly
-from bot.domain.minutes.notes.attendees import lists_people
 from bot.domain.minutes.notes.duplicates import deduplicate
 from bot.domain.minutes.notes.lines import NotesLine
 from bot.domain.minutes.notes.models import (
@@ -17,6 +16,7 @@ from bot.domain.minutes.notes.models import (
     MAX_ITEMS,
     ProposedDecision,
 )
+from bot.domain.minutes.notes.participants.attendees import lists_people
 from bot.domain.minutes.notes.vocabulary import mentions
 
 # Resolutions and agreements in the prose are lists of their own, as they may repeat.

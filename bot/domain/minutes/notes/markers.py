@@ -9,7 +9,6 @@ from bot.domain.common.folding import fold_aligned
 from bot.domain.minutes.notes import vocabulary, vote_words
 from bot.domain.minutes.notes.actions import ActionReader, as_sentence
 from bot.domain.minutes.notes.assignments import assigned_actions, owners_in
-from bot.domain.minutes.notes.attendees import is_office
 from bot.domain.minutes.notes.models import (
     MAX_ITEM_LENGTH,
     MAX_ITEMS,
@@ -17,6 +16,7 @@ from bot.domain.minutes.notes.models import (
     ProposedDecision,
 )
 from bot.domain.minutes.notes.motions import is_put_off, result_of
+from bot.domain.minutes.notes.participants.attendees import is_office
 from bot.domain.minutes.notes.people import starts_with_verb
 from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.vocabulary import pattern

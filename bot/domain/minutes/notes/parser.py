@@ -11,21 +11,23 @@ from bot.domain.common import dates
 from bot.domain.common.folding import fold_aligned
 from bot.domain.group.owners import OwnerIndex
 from bot.domain.minutes.approvals import mentioned_approvals
-from bot.domain.minutes.notes import exports, places, vocabulary
+from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.actions import ActionReader
 from bot.domain.minutes.notes.agenda import with_agenda_items
 from bot.domain.minutes.notes.agreements import Assembly
-from bot.domain.minutes.notes.attendance import read_attendance
-from bot.domain.minutes.notes.filled_in import FilledInReader, written_text
 from bot.domain.minutes.notes.items import ItemCollector
 from bot.domain.minutes.notes.lines import NotesLine, normalise_spaces, read_lines
 from bot.domain.minutes.notes.mail import MailMessage, split_thread
 from bot.domain.minutes.notes.margins import with_margin_restored
 from bot.domain.minutes.notes.models import ParsedNotes, TextKind
+from bot.domain.minutes.notes.participants import exports
+from bot.domain.minutes.notes.participants.attendance import read_attendance
 from bot.domain.minutes.notes.people import NameRecogniser
-from bot.domain.minutes.notes.places import Place
 from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.sections import with_sections
+from bot.domain.minutes.notes.template import places
+from bot.domain.minutes.notes.template.filled_in import FilledInReader, written_text
+from bot.domain.minutes.notes.template.places import Place
 from bot.domain.minutes.notes.vocabulary import pattern
 
 _HEAD_LINES = 15

@@ -10,7 +10,7 @@ from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.lines import read_lines
 from bot.domain.minutes.notes.mail import split_thread
 from bot.domain.minutes.notes.parser import DATE, meeting_date
-from bot.domain.minutes.notes.places import is_template
+from bot.domain.minutes.notes.template.places import is_template
 from bot.domain.minutes.notes.vocabulary import mentions
 
 _MAX_HEADING = 120

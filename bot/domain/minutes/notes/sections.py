@@ -8,8 +8,9 @@ from functools import lru_cache
 from itertools import pairwise
 
 from bot.domain.common.folding import fold_aligned
-from bot.domain.minutes.notes import attendees, rolls, vocabulary, vote_words
+from bot.domain.minutes.notes import vocabulary, vote_words
 from bot.domain.minutes.notes.lines import NotesLine
+from bot.domain.minutes.notes.participants import attendees, rolls
 from bot.domain.minutes.notes.statuses import status_of
 from bot.domain.minutes.notes.vocabulary import mentions, pattern
 

@@ -18,9 +18,9 @@ from bot.domain.minutes.drafts import ImportedNotes, NotesDraft
 from bot.domain.minutes.edits import FROM_NOTES, MergedText
 from bot.domain.minutes.entries import read_entries, with_current_entries
 from bot.domain.minutes.imports import ImportedItem, NotesImport, NotesItemKind
-from bot.domain.minutes.notes.filled_in import written_text
 from bot.domain.minutes.notes.lines import normalise_spaces
-from bot.domain.minutes.notes.places import prepared_at
+from bot.domain.minutes.notes.template.filled_in import written_text
+from bot.domain.minutes.notes.template.places import prepared_at
 from bot.domain.minutes.wordings import with_rewordings
 from bot.domain.scheduling.planning import new_meeting, start_fields
 from bot.services.group.unit_of_work import UserUnitOfWork, command

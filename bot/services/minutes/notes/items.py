@@ -14,7 +14,7 @@ from bot.domain.minutes.imports import ImportedItem, NotesImport, NotesItemKind
 from bot.domain.minutes.notes import ParsedNotes, ProposedAction, statuses
 from bot.domain.minutes.notes.actions import read_due
 from bot.domain.minutes.notes.duplicates import distinct_text
-from bot.domain.minutes.notes.places import prepared_at
+from bot.domain.minutes.notes.template.places import prepared_at
 from bot.services.group import owners
 from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.minutes import approvals, statements

@@ -21,7 +21,7 @@ from bot.domain.minutes.entries import Entry, read_entries
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ImportedItem, ItemValues, NotesItemKind
 from bot.domain.minutes.notes.actions import read_due
-from bot.domain.minutes.notes.places import introduction
+from bot.domain.minutes.notes.template.places import introduction
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork, query

@@ -3,8 +3,9 @@
 import re
 from collections.abc import Sequence
 
-from bot.domain.minutes.notes import attendees, vocabulary
+from bot.domain.minutes.notes import vocabulary
 from bot.domain.minutes.notes.lines import NotesLine
+from bot.domain.minutes.notes.participants import attendees
 from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.vocabulary import mentions
 

@@ -8,7 +8,7 @@ from itertools import zip_longest
 from bot.domain.actions.numbers import format_numbers, listed_numbers
 from bot.domain.common.folding import fold_aligned
 from bot.domain.group.owners import OwnerIndex
-from bot.domain.minutes.notes import certainty, places, statuses, vocabulary
+from bot.domain.minutes.notes import statuses, vocabulary
 from bot.domain.minutes.notes.actions import ActionReader, is_done
 from bot.domain.minutes.notes.duplicates import tell_apart
 from bot.domain.minutes.notes.mail import resembles_header
@@ -22,7 +22,8 @@ from bot.domain.minutes.notes.models import (
     ProposedAction,
     ProposedDecision,
 )
-from bot.domain.minutes.notes.places import Place, PlacedLine
+from bot.domain.minutes.notes.template import certainty, places
+from bot.domain.minutes.notes.template.places import Place, PlacedLine
 
 _YES = r"x+|y|yes|ja|oui|si|ok|1|\[x\]|[✓+]"
 _NO = r"|no?|non|nein|nee|0|absent|[-/]+"

@@ -7,12 +7,15 @@ from collections.abc import Iterable, Iterator
 
 from bot.domain.common.folding import fold_aligned
 from bot.domain.minutes.notes import vocabulary
-from bot.domain.minutes.notes.attendance import (
+from bot.domain.minutes.notes.lines import normalise_spaces
+from bot.domain.minutes.notes.participants.attendance import (
     Attendees,
     unique,
 )
-from bot.domain.minutes.notes.attendees import MAX_ENTRY_LENGTH, parse_attendee
-from bot.domain.minutes.notes.lines import normalise_spaces
+from bot.domain.minutes.notes.participants.attendees import (
+    MAX_ENTRY_LENGTH,
+    parse_attendee,
+)
 from bot.domain.minutes.notes.vocabulary import pattern
 
 # Angle brackets stay escaped, because they would end a speaker's tag.

@@ -7,16 +7,17 @@ from itertools import chain, islice, pairwise, repeat
 
 from bot.domain.common.folding import fold_aligned
 from bot.domain.common.personal_data.person_names import initials
-from bot.domain.minutes.notes import attendees, rolls, vocabulary
-from bot.domain.minutes.notes.attendees import (
+from bot.domain.minutes.notes import vocabulary
+from bot.domain.minutes.notes.lines import NotesLine
+from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, Attendee
+from bot.domain.minutes.notes.participants import attendees, rolls
+from bot.domain.minutes.notes.participants.attendees import (
     ADDRESS,
     ENTRY,
     MAX_LIST_LENGTH,
     parse_attendee,
     parse_list,
 )
-from bot.domain.minutes.notes.lines import NotesLine
-from bot.domain.minutes.notes.models import MAX_ITEM_LENGTH, Attendee
 from bot.domain.minutes.notes.prose import split_statements
 from bot.domain.minutes.notes.sections import (
     ATTENDANCE,

@@ -1,0 +1,1 @@
+"""Who attended: lists of names in notes, and attendance reports."""

@@ -1,0 +1,1 @@
+"""Read a minutes template that has been filled in."""
