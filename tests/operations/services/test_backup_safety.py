@@ -153,8 +153,8 @@ def test_damage_is_found_and_the_rest_is_salvaged(clock, damage, named):
     assert good.exists()
     assert named in run("backup now.zip", exit_code=1)
     assert not Path("now.zip").exists()
+    sql("DELETE FROM pulse")  # or each restore waits for another heartbeat
     assert "--salvage" in run("restore now-damaged.zip --yes", exit_code=1)
-    sql("DELETE FROM pulse")
     assert f"  {named}: " in run("restore now-damaged.zip --yes --salvage")
 
     assert diagnosis() is None
