@@ -20,7 +20,14 @@ from bot.domain.decisions import (
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.models import Sig
 from bot.domain.meetings import Decision, DecisionStatus, Meeting
-from bot.domain.meetings.decisions import DecisionKind, RecordedDecision, VoteChoice
+from bot.domain.meetings.decisions import (
+    STATES,
+    DecisionKind,
+    RecordedDecision,
+    VoteChoice,
+    method_label,
+    votes_line,
+)
 from templates.common import buttons, fields, forms, pagination, requirements
 from templates.common.expandable import ExpandableModal
 from templates.common.forms import RecordModalState
@@ -30,8 +37,6 @@ from templates.common.words import (
     count,
     deadline,
     long_date,
-    plain_words,
-    sentence_case,
 )
 from templates.meetings.attendance import MARK
 from templates.meetings.cards import DECISION
@@ -351,14 +356,6 @@ def wording_form(
     return forms.modal(WORDING_FORM, state, blocks, title=f"Edit {stored.ref}")
 
 
-STATES = {
-    DecisionStatus.PROPOSED: "open",
-    DecisionStatus.ADOPTED: "adopted",
-    DecisionStatus.REJECTED: "not adopted",
-    DecisionStatus.SUPERSEDED: "superseded",
-}
-
-
 def _state(recorded: RecordedDecision) -> str:
     decision = recorded.decision
     # A consensus only leaves its meeting when it is withdrawn from the minutes.
@@ -387,24 +384,6 @@ def read_agenda_item(values: FormValues) -> int | None:
     """Return the id of the selected agenda item."""
     item = str(values.get("item"))
     return int(item) if item.isdecimal() else None
-
-
-def method_label(decision: Decision) -> str:
-    """Return the label of the decision method."""
-    if decision.is_from_notes:
-        return "Minuted"
-    return sentence_case(plain_words(DecisionKind.said(decision.kind)))
-
-
-def votes_line(decision: Decision) -> str:
-    """Return the vote totals, or an empty string if there was no vote."""
-    if decision.votes is None:
-        return ""
-    votes = decision.votes
-    return (
-        f"{votes.in_favour} in favour, {votes.against} against, "
-        f"{count(votes.abstain, 'abstention')}"
-    )
 
 
 def decision_line(recorded: RecordedDecision) -> str:

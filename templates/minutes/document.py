@@ -12,9 +12,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from bot.domain.actions import ActionStatus
 from bot.domain.actions.statements import ActionCancelReason
 from bot.domain.common.places.zones import zone_label
-from bot.domain.meetings import AgendaItem, AgendaState, DecisionStatus, Meeting
+from bot.domain.meetings import AgendaItem, AgendaState, Meeting
 from bot.domain.meetings.agendas import has_vote
-from bot.domain.meetings.decisions import RecordedDecision
+from bot.domain.meetings.decisions import STATES, RecordedDecision
 from bot.domain.minutes import (
     LATER_ADDITIONS,
     MinutedAction,
@@ -22,7 +22,8 @@ from bot.domain.minutes import (
     MinutesSource,
     Note,
 )
-from bot.domain.minutes.edits import notes_section
+from bot.domain.minutes.decision_list import entry_text
+from bot.domain.minutes.edits import without_notes
 from bot.domain.minutes.entries import read_entries
 from bot.domain.minutes.models import NO_OWNER
 from bot.domain.minutes.text import normalise_spacing
@@ -36,7 +37,6 @@ from templates.common.text import (
     slug,
 )
 from templates.common.words import long_date
-from templates.decisions import STATES, method_label, votes_line
 from templates.minutes.live import ITEM_STATES, quorum_line
 from templates.minutes.markdown import notes_to_markdown
 from templates.whitepaper.documents.pages import render_html
@@ -207,20 +207,7 @@ def _notes(notes: Sequence[Note], meeting: Meeting) -> Iterator[str]:
 
 
 def _decision(recorded: RecordedDecision) -> str:
-    decision = recorded.decision
-    method = "" if decision.is_from_notes else method_label(decision)
-    facts = [method, STATES[decision.status], votes_line(decision)]
-    if decision.quorum_met is not None:
-        facts.append("quorum met" if decision.quorum_met else "no quorum")
-    text = f"**{decision.ref}** {markdown_inline(decision.text)} "
-    text += f"({'; '.join(filter(None, facts))})"
-    if decision.supersedes is not None:
-        text += f" Supersedes D-{decision.supersedes}."
-    if recorded.superseded_by and decision.status is DecisionStatus.SUPERSEDED:
-        text += f" Superseded by D-{recorded.superseded_by}."
-    if decision.dissent:
-        text += f" Dissent: {markdown_inline(decision.dissent)}"
-    return text
+    return entry_text(recorded, markdown_inline)
 
 
 def _done(entry: MinutedAction) -> str:
@@ -258,7 +245,7 @@ def _later_additions(record: MinutesSource, covered: MinutesCoverage) -> list[st
 
 def outcomes(body: str) -> str:
     """Return the lists of decisions and actions in minutes."""
-    sections = body.replace(notes_section(body), "").split("\n## ")
+    sections = without_notes(body).split("\n## ")
     lists = (s for s in sections if s.startswith(_OUTCOMES) and _NOTHING not in s)
     text = "\n".join(f"## {each}".replace("\n\n", "\n") for each in lists)
     return without_adopted(text)

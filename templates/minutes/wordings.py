@@ -1,11 +1,13 @@
-"""Ask which of a decision's two wordings is right, and confirm a correction."""
+"""Ask about a mismatch between minutes and a decision, and confirm a correction."""
 
 from collections.abc import Iterator, Sequence
 
 from bot.domain.meetings.decisions import BALLOTED
 from bot.domain.minutes import MinutesSource
+from bot.domain.minutes.decision_list import Discrepancy, entry_text
 from bot.domain.minutes.wordings import Mention
 from templates.common.button_values import ButtonValue
+from templates.common.buttons import open_button
 from templates.common.messages import Content, Post, button, paragraph
 from templates.common.text import mrkdwn, truncate
 from templates.minutes.live import minutes_button
@@ -31,7 +33,11 @@ class WordingButton(
 
 
 def question(
-    record: MinutesSource, unsettled: Sequence[Mention], *, sig_id: int, kept: int
+    record: MinutesSource,
+    unsettled: Sequence[Discrepancy | Mention],
+    *,
+    sig_id: int,
+    kept: int,
 ) -> Post:
     """Ask about the first mismatch after the ``kept`` ones, or offer to circulate."""
     meeting = record.meeting
@@ -53,12 +59,32 @@ def question(
             button("Circulate", CIRCULATE, value, style="primary"),
             read,
         )
-    return Post.of(
-        f"Before the minutes of {meeting.ref} can be circulated or approved, "
-        f"*which wording of {mention.decision.ref} is right?*",
-        _choices(mention, value),
-        read,
-    )
+    lead = f"Before the minutes of {meeting.ref} can be circulated or approved,"
+    if isinstance(mention, Discrepancy):
+        text = f"{lead} *their list of decisions has to match the record.*"
+        return Post.of(text, _correction(mention, value), read)
+    text = f"{lead} *which wording of {mention.decision.ref} is right?*"
+    return Post.of(text, _choices(mention, value), read)
+
+
+def _correction(discrepancy: Discrepancy, value: WordingButton) -> Iterator[Content]:
+    recorded = discrepancy.recorded
+    if discrepancy.line:
+        yield f"In the minutes:\n>{_quote(discrepancy.text)}"
+    if recorded is None:
+        yield (
+            "This isn't among the meeting's recorded decisions. To add it, remove the "
+            "line, then record it with `/decision`. The line stays under *Versions*."
+        )
+        yield button("Remove line", USE_RECORD, value)
+        return
+    entry = entry_text(recorded, str).replace("**", "", 2)
+    source = "As recorded" if discrepancy.line else "Recorded, but not listed"
+    yield f"{source}:\n>{_quote(entry)}"
+    label = "As recorded" if discrepancy.line else "Add to list"
+    yield button(label, USE_RECORD, value)
+    command = f"/decision show {recorded.ref}"
+    yield open_button(f"View {recorded.ref}", command, value.sig_id)
 
 
 def _choices(mention: Mention, value: WordingButton) -> Iterator[Content]:

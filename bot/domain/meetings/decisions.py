@@ -3,9 +3,7 @@
 from dataclasses import dataclass
 from datetime import datetime
 
-from bot.domain.common.records import (
-    LabelledEnum,
-)
+from bot.domain.common.records import LabelledEnum
 from bot.domain.meetings.models import Decision, DecisionStatus
 
 
@@ -29,6 +27,12 @@ class VoteChoice(LabelledEnum):
 NOTES_SOURCE = "notes:"
 BALLOTED = {DecisionKind.VOTE, DecisionKind.WRITTEN}
 IN_FORCE = {DecisionStatus.ADOPTED, DecisionStatus.SUPERSEDED}
+STATES = {
+    DecisionStatus.PROPOSED: "open",
+    DecisionStatus.ADOPTED: "adopted",
+    DecisionStatus.REJECTED: "not adopted",
+    DecisionStatus.SUPERSEDED: "superseded",
+}
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -68,3 +72,22 @@ class RecordedDecision:
     def is_over(self, now: datetime) -> bool:
         """Whether a written procedure's deadline has passed."""
         return self.decision.due_at is not None and self.decision.due_at <= now
+
+
+def method_label(decision: Decision) -> str:
+    """Return the label of the decision method."""
+    if decision.is_from_notes:
+        return "Minuted"
+    label = DecisionKind.said(decision.kind).replace("_", " ")
+    return label[:1].upper() + label[1:]
+
+
+def votes_line(decision: Decision) -> str:
+    """Return the vote totals, or an empty string if there was no vote."""
+    votes = decision.votes
+    if votes is None:
+        return ""
+    noun = "abstention" if votes.abstain == 1 else "abstentions"
+    return (
+        f"{votes.in_favour} in favour, {votes.against} against, {votes.abstain} {noun}"
+    )

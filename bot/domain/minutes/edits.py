@@ -150,6 +150,14 @@ def notes_section(body: str) -> str:
     return _GENERATED_END.split(notes[1], maxsplit=1)[0].strip()
 
 
+def without_notes(body: str) -> str:
+    """Return minutes with spaces in place of their notes, which keeps all offsets."""
+    notes = notes_section(body)
+    heading = _NOTES_HEADING.search(body)
+    start = heading.end() if heading else 0
+    return body[:start] + body[start:].replace(notes, " " * len(notes), 1)
+
+
 def notes_text(body: str) -> str:
     """Return the notes in minutes, as text that can be parsed again."""
     return html.unescape(notes_section(body))

@@ -5,7 +5,7 @@ import re
 from collections.abc import Collection
 from typing import NamedTuple
 
-from bot.domain.minutes.edits import notes_section
+from bot.domain.minutes.edits import notes_section, without_notes
 
 _ENTRY = re.compile(r"(?m)^- \*\*([DA]-\d{1,9})(?:(?: to|,) A-\d+)*\*\* (.+)\n?")
 _DETAILS = re.compile(
@@ -30,7 +30,7 @@ class Entry(NamedTuple):
 def read_entries(body: str) -> dict[str, Entry]:
     """Return the entries outside the notes, by reference."""
     entries = {}
-    for match in _ENTRY.finditer(body.replace(notes_section(body), "")):
+    for match in _ENTRY.finditer(without_notes(body)):
         wording = match[2].strip()
         details = ""
         if found := _DETAILS.search(wording):

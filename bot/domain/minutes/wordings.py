@@ -5,24 +5,22 @@ never merged: a mention is either replaced whole, or left for a person to settle
 """
 
 import html
-import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
 from bot.domain.common.errors import InvalidTransitionError
 from bot.domain.common.text import digest
 from bot.domain.meetings import Decision
+from bot.domain.minutes.decision_list import wordings_in
 from bot.domain.minutes.edits import from_notes, notes_section
 from bot.domain.minutes.entries import Entry, read_entries
 from bot.domain.minutes.imports import NotesImport, NotesItemKind
 from bot.domain.minutes.models import MinutesSource
 from bot.domain.minutes.passages import Edit, Words, in_place_of, is_same_wording
 
-_STATUS = re.compile(r" \((?:[^()]*; )?(?:open|adopted|not adopted|superseded)[;)]")
-
 
 class WordingError(InvalidTransitionError):
-    """Minutes word a decision differently from its record."""
+    """Minutes state a decision differently from its record."""
 
 
 class Mention(NamedTuple):
@@ -92,7 +90,7 @@ def _mentions(record: MinutesSource, body: str) -> Iterator[Mention]:
     offset = body.find(notes.markdown, body.find("## Notes\n"))
     for each in record.decisions:
         if entry := entries.get(each.ref):
-            yield _listed(each.decision, entry, body)
+            yield from _listed(each.decision, entry, body)
         for passage in passages[each.ref]:
             start, end = notes.offsets(passage)
             is_alone = len(passages[each.ref]) == 1
@@ -105,14 +103,12 @@ def _mentions(record: MinutesSource, body: str) -> Iterator[Mention]:
             )
 
 
-def _listed(decision: Decision, entry: Entry, body: str) -> Mention:
-    """Return the wording of an entry, without its status and any later remark."""
-    text = entry.line.partition("** ")[2]
-    wordings = [text[: status.start()] for status in _STATUS.finditer(text)]
-    wordings += [text, text[: len(entry.markdown)]]
-    recorded = (each for each in wordings if is_same_wording(each, decision.text))
-    start = body.find(entry.line) + len(entry.line) - len(text)
-    return Mention(decision, start, next(recorded, wordings[0]))
+def _listed(decision: Decision, entry: Entry, body: str) -> Iterator[Mention]:
+    """Yield the wording of an entry, unless its outcome is not the recorded one."""
+    if wordings := wordings_in(entry.line, decision):
+        recorded = (each for each in wordings if is_same_wording(each, decision.text))
+        start = body.find(entry.line) + len(f"- **{decision.ref}** ")
+        yield Mention(decision, start, next(recorded, wordings[0]))
 
 
 def _passages(record: MinutesSource, body: str) -> tuple[Words, dict[str, list[range]]]:

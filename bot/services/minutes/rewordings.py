@@ -1,13 +1,12 @@
 """Correct the wording of a decision, in its record and in its meeting's minutes."""
 
-from collections.abc import Callable
-
 from bot.domain.common.form_input import FormValues
 from bot.domain.common.permissions import Permission
 from bot.domain.group.registers import EditResult
 from bot.domain.meetings.decisions import RecordedDecision
-from bot.domain.minutes import MinutesSource, wordings
+from bot.domain.minutes import MinutesSource, decision_list, wordings
 from bot.domain.minutes import rules as minutes_rules
+from bot.domain.minutes.decision_list import Discrepancy, Escape
 from bot.domain.minutes.edits import REWORDED
 from bot.domain.minutes.entries import with_dissent
 from bot.domain.minutes.wordings import Mention
@@ -17,13 +16,14 @@ from bot.services.minutes import circulation, live
 from bot.services.minutes.commands import add_version, after_change, lock_meeting
 from storage.meetings import decisions as decision_rows
 
-# Converts plain text to a line of Markdown.
-Escape = Callable[[str], str]
+_RELISTED = "The list of decisions was corrected"
 
 
 @query(Permission.WRITE_MINUTES)
-def check(work: UserUnitOfWork, *, number: int) -> tuple[MinutesSource, list[Mention]]:
-    """Return a meeting's record, and the wordings that somebody has to settle."""
+def check(
+    work: UserUnitOfWork, *, number: int
+) -> tuple[MinutesSource, list[Discrepancy | Mention]]:
+    """Return a meeting's record, and the mismatches that somebody has to settle."""
     record = live.load_record(work, live.get_meeting(work, number))
     minutes_rules.require_open(record.meeting)
     return record, circulation.unsettled(work, record)
@@ -51,21 +51,28 @@ def settle(
     is_record_right: bool,
     escape: Escape,
 ) -> bool:
-    """Use one of two wordings; return False if either has changed meanwhile."""
+    """Settle a mismatch; return False if either side has changed meanwhile."""
     meeting = lock_meeting(work, number)
     minutes_rules.require_open(meeting)
     record = live.load_record(work, meeting)
-    mention = next(
-        (m for m in wordings.mismatches(record) if m.key == mention_key), None
-    )
-    if mention is None or record.newest is None:
+    mismatches: list[Discrepancy | Mention] = [
+        *decision_list.discrepancies(record),
+        *wordings.mismatches(record),
+    ]
+    found = next((each for each in mismatches if each.key == mention_key), None)
+    if found is None or record.newest is None:
         return False
-    decision = mention.decision
-    if is_record_right:
-        body = wordings.with_wording(record.newest.body, mention, escape(decision.text))
-        _save(work, record, body)
+    body = record.newest.body
+    if isinstance(found, Discrepancy):
+        if not is_record_right:  # an outcome is only changed by another decision
+            return False
+        _save(work, record, decision_list.corrected(body, found, escape), _RELISTED)
+    elif is_record_right:
+        body = wordings.with_wording(body, found, escape(found.decision.text))
+        _save(work, record, body, REWORDED)
     else:
-        values = {"text": mention.text, "dissent": decision.dissent}
+        decision = found.decision
+        values = {"text": found.text, "dissent": decision.dissent}
         _reword(work, decision.number, decision.version, values, escape)
     return True
 
@@ -89,13 +96,13 @@ def _reword(
         body = wordings.with_rewordings(record, body, changes)
     if new.dissent != old.dissent:
         body = with_dissent(body, new.ref, escape(new.dissent))
-    _save(work, record, body)
+    _save(work, record, body, REWORDED)
     return edited
 
 
-def _save(work: UserUnitOfWork, record: MinutesSource, body: str) -> None:
+def _save(work: UserUnitOfWork, record: MinutesSource, body: str, reason: str) -> None:
     latest = record.newest
     if latest and latest.body != body:
         meeting = record.meeting
-        add_version(work, meeting, body, takes_in=latest.takes_in, reason=REWORDED)
+        add_version(work, meeting, body, takes_in=latest.takes_in, reason=reason)
         after_change(work, meeting, "wrote minutes")

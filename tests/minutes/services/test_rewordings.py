@@ -202,7 +202,7 @@ def test_undoing_a_second_circulation_does_not_say_that_no_minutes_stand(group):
 def test_minutes_that_misquote_a_decision_are_not_approved(group, new):
     group.edit(1, "450", new)
 
-    with pytest.raises(InvalidTransitionError, match="wording of D-1"):
+    with pytest.raises(InvalidTransitionError, match="recorded decisions"):
         group.do(minutes.approve, number=1, revision=2)
 
     group.reword(FEE.replace("450", new))
