@@ -20,7 +20,7 @@ from bot.domain.minutes.notes.lines import NotesLine, normalise_spaces, read_lin
 from bot.domain.minutes.notes.mail import MailMessage, split_thread
 from bot.domain.minutes.notes.margins import with_margin_restored
 from bot.domain.minutes.notes.models import ParsedNotes, TextKind
-from bot.domain.minutes.notes.participants import exports
+from bot.domain.minutes.notes.participants import attendance_reports
 from bot.domain.minutes.notes.participants.attendance import read_attendance
 from bot.domain.minutes.notes.people import NameRecogniser
 from bot.domain.minutes.notes.prose import split_statements
@@ -72,9 +72,11 @@ def parse_notes(
         return _parse_template(text, held_on, group, is_day_known=is_day_known)
     # Minutes with times before the speakers' names look much like a transcript.
     has_items = pattern(_MARKED_LINE).search(fold_aligned(text))
-    if not has_items and (present := exports.participants(text)) is not None:
+    if not has_items and (present := attendance_reports.participants(text)) is not None:
         return ParsedNotes(kind=TextKind.ATTENDANCE_REPORT, present=present)
-    if (present := exports.speakers(text, has_items=bool(has_items))) is not None:
+    if (
+        present := attendance_reports.speakers(text, has_items=bool(has_items))
+    ) is not None:
         return ParsedNotes(kind=TextKind.TRANSCRIPT, present=present)
     parse = partial(_parse, held_on=held_on, group=group, is_day_known=is_day_known)
     return _parse_thread(split_thread(text), parse)
