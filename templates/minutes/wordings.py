@@ -81,6 +81,8 @@ def _correction(discrepancy: Discrepancy, value: WordingButton) -> Iterator[Cont
     entry = entry_text(recorded, str).replace("**", "", 2)
     source = "As recorded" if discrepancy.line else "Recorded, but not listed"
     yield f"{source}:\n>{_quote(entry)}"
+    if discrepancy.line and recorded.decision.is_from_notes:
+        yield "If it wasn't adopted, edit the minutes and delete its line instead."
     label = "As recorded" if discrepancy.line else "Add to list"
     yield button(label, USE_RECORD, value)
     command = f"/decision show {recorded.ref}"

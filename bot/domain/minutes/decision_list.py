@@ -19,14 +19,13 @@ from bot.domain.meetings.decisions import (
     votes_line,
 )
 from bot.domain.minutes.edits import without_notes
-from bot.domain.minutes.entries import read_entries
+from bot.domain.minutes.entries import is_rewritten, read_entries, with_entry
 from bot.domain.minutes.models import MinutesSource
 from bot.domain.minutes.text import normalise_spacing
 
 # Converts plain text to a line of Markdown.
 Escape = Callable[[str], str]
 
-_HEADING = "\n## Decisions\n\n"
 _SECTION = re.compile(r"(?ms)^## Decisions$.*?(?=^## |\Z)")
 _BRACKETS = re.compile(r" \(([^()]*)\)")
 _BULLET = re.compile(r"(?m)^(?:[-*+]|\d+[.)]) +\**(?P<ref>D-\d{1,9})?.*")
@@ -78,12 +77,9 @@ def wordings_in(line: str, decision: Decision) -> list[str]:
 
 
 def discrepancies(record: MinutesSource) -> list[Discrepancy]:
-    """Return where the latest version's list departs from the records.
-
-    A text without Convenor's title or entries has been rewritten, and needs no list.
-    """
+    """Return where the latest version's list, if it needs one, is not as recorded."""
     body = record.newest.body if record.newest else ""
-    if not (body.startswith("# Minutes of M-") or read_entries(body)):
+    if is_rewritten(body):
         return []
     unlisted = {each.ref: each for each in record.decisions}
     # The notes may repeat a decision that has since moved to an earlier meeting.
@@ -100,15 +96,11 @@ def discrepancies(record: MinutesSource) -> list[Discrepancy]:
 def corrected(body: str, discrepancy: Discrepancy, escape: Escape) -> str:
     """Return minutes in which one line is replaced, removed or added."""
     start, line, recorded = discrepancy
-    body += "\n\n"
-    if recorded and not line:
-        if _HEADING not in body:
-            body += _HEADING
-        start = _place_of(recorded, body)
-    end = start + len(line) + 1 if line else start
-    new = f"- {entry_text(recorded, escape)}\n" if recorded else ""
-    gap = "\n" if body.startswith("#", end) else ""
-    return normalise_spacing(body[:start] + new + gap + body[end:])
+    new = f"- {entry_text(recorded, escape)}" if recorded else ""
+    if not line:
+        return with_entry(body, "## Decisions", new)
+    head = body[:start] if new else body[:start].removesuffix("\n")
+    return normalise_spacing(head + new + body[start + len(line) :])
 
 
 def _facts(decision: Decision) -> list[str]:
@@ -146,18 +138,10 @@ def _is_entry_of(line: str, recorded: RecordedDecision | None) -> bool:
 
 
 def _must_be_listed(recorded: RecordedDecision, record: MinutesSource) -> bool:
-    """Whether a decision is in force, and neither a later addition nor moved here."""
+    """Whether a decision is in force, and isn't appended as a later addition."""
     if recorded.decision.status not in IN_FORCE or record.newest is None:
         return False
+    # One that the notes only repeated becomes theirs if earlier minutes are withdrawn.
     if recorded.ref in record.listed:
         return any(recorded.ref in read_entries(each.body) for each in record.versions)
     return recorded.decision.id <= record.newest.takes_in.decision
-
-
-def _place_of(recorded: RecordedDecision, body: str) -> int:
-    """Return the offset after the last earlier decision, or else after the heading."""
-    place = body.index(_HEADING) + len(_HEADING)
-    for bullet in _bullets(body):
-        if bullet["ref"] and int(bullet["ref"][2:]) < recorded.decision.number:
-            place = bullet.end() + 1
-    return place

@@ -6,11 +6,15 @@ from collections.abc import Collection
 from typing import NamedTuple
 
 from bot.domain.minutes.edits import notes_section, without_notes
+from bot.domain.minutes.passages import Words
+from bot.domain.minutes.text import normalise_spacing
 
 _ENTRY = re.compile(r"(?m)^- \*\*([DA]-\d{1,9})(?:(?: to|,) A-\d+)*\*\* (.+)\n?")
 _DETAILS = re.compile(
     r" \(((?:[^()]|\([^()]*\))*)\)(?: (?:Supersede[sd]|Dissent:) .*)?$"
 )
+_HEADING = re.compile(r"(?m)^## .+")
+_NUMBER = re.compile(r"\d+")
 _DISSENT = " Dissent: "
 
 
@@ -26,6 +30,12 @@ class Entry(NamedTuple):
         """The wording as plain text."""
         return html.unescape(self.markdown)
 
+    def is_same_apart_from_remark(self, other: "Entry") -> bool:
+        """Whether two lines are equal, or one only continues after the brackets."""
+        shorter, longer = sorted((self.line, other.line), key=len)
+        has_remark = shorter.endswith(")") and longer.startswith(shorter)
+        return has_remark or shorter == longer
+
 
 def read_entries(body: str) -> dict[str, Entry]:
     """Return the entries outside the notes, by reference."""
@@ -40,38 +50,84 @@ def read_entries(body: str) -> dict[str, Entry]:
     return entries
 
 
+def is_rewritten(body: str) -> bool:
+    """Whether minutes have neither Convenor's title nor any entry."""
+    return not (body.startswith("# Minutes of M-") or read_entries(body))
+
+
 def with_current_entries(
     body: str, *, earlier: str, current: str, refs: Collection[str]
 ) -> str:
-    """Bring these records up to date in the lists, and actions also in the notes.
+    """Add and remove these records' entries, and bring actions up to date.
 
     ``earlier`` is the text before it was edited, and ``current`` is newly generated.
     """
     old = read_entries(earlier)
     new = read_entries(current)
-    for ref, entry in read_entries(body).items():
-        if ref not in refs:
-            continue
-        if ref not in new:
-            body = body.replace(f"\n{entry.line}", "")
-            continue
-        body = body.replace(entry.line, new[ref].line)
-        if ref.startswith("D"):
-            continue
-        notes = notes_section(body)
-        wording = old.get(ref, entry).markdown
-        mentions = notes_section(earlier).count(entry.markdown)
-        is_edited_there = notes.count(entry.markdown) != mentions
-        if (
-            wording != entry.markdown
-            and notes.count(wording) == 1
-            and not is_edited_there
-        ):
-            corrected = new[ref].markdown
-            if f"{wording}." in notes:
-                corrected = corrected.removesuffix(".")
-            body = body.replace(notes, notes.replace(wording, corrected))
+    edited = read_entries(body)
+    for ref in sorted({*refs} & {*old, *new, *edited}):
+        if ref in new and ref not in edited:
+            above = current.partition(new[ref].line)[0]
+            body = with_entry(body, _HEADING.findall(above)[-1], new[ref].line)
+        elif ref in edited and ref not in new:
+            body = body.replace(f"\n{edited[ref].line}", "")
+        elif ref not in edited and ref.startswith("D"):
+            body = _with_withdrawal(body, ref, old[ref])
+        elif ref in edited and ref.startswith("A"):
+            body = _with_current_action(body, ref, new[ref], earlier)
     return body
+
+
+def with_entry(body: str, heading: str, line: str) -> str:
+    """Add an entry in order under a heading, which is added too if it is missing."""
+    text = f"{body}\n\n"
+    if f"\n{heading}\n" not in without_notes(text):
+        head, notes_heading, notes = text.partition("\n## Notes\n")
+        text = f"{head}\n{heading}\n\n{notes_heading}{notes}"
+    start = without_notes(text).index(f"\n{heading}\n") + len(f"\n{heading}\n\n")
+    section = text[start - 1 :].partition("\n## ")[0]
+    offset = start
+    for entry in _ENTRY.finditer(f"{section[1:]}\n"):
+        if _number(entry[0]) < _number(line):
+            offset = start + entry.end()
+    gap = "\n" if text.startswith("#", offset) else ""
+    return normalise_spacing(f"{text[:offset]}{line}\n{gap}{text[offset:]}")
+
+
+def _number(line: str) -> int:
+    return int(_NUMBER.findall(line)[0])
+
+
+def _with_withdrawal(body: str, ref: str, entry: Entry) -> str:
+    """Mark the sentences in the notes that state a decision whose entry was deleted."""
+    notes = Words(notes_section(body))
+    marked = notes.markdown
+    for passage in reversed([*notes.find(Words(entry.markdown))]):
+        if notes.is_boundary(passage.start):
+            _, end = notes.offsets(passage)
+            marked = f"{marked[:end]} ({ref} withdrawn){marked[end:]}"
+    return _with_notes(body, marked)
+
+
+def _with_current_action(body: str, ref: str, new: Entry, earlier: str) -> str:
+    """Replace an action's entry, and its wording in the notes if that is unedited."""
+    entry = read_entries(body)[ref]
+    body = body.replace(entry.line, new.line)
+    notes = notes_section(body)
+    wording = read_entries(earlier).get(ref, entry).markdown
+    mentions = notes_section(earlier).count(entry.markdown)
+    is_edited_there = notes.count(entry.markdown) != mentions
+    if wording == entry.markdown or notes.count(wording) != 1 or is_edited_there:
+        return body
+    corrected = new.markdown
+    if f"{wording}." in notes:
+        corrected = corrected.removesuffix(".")
+    return _with_notes(body, notes.replace(wording, corrected))
+
+
+def _with_notes(body: str, notes: str) -> str:
+    head, heading, rest = body.partition("## Notes\n")
+    return head + heading + rest.replace(notes_section(body), notes, 1)
 
 
 def with_dissent(body: str, ref: str, markdown: str) -> str:

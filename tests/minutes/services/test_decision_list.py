@@ -161,3 +161,83 @@ def test_notes_that_are_part_of_an_entry_do_not_hide_it(group, notes):
     group.save(2, notes)
 
     assert group.unsettled(2) == []
+
+
+def apply_edit(group, old, new):
+    result = group.confirm(group.edit(1, old, new))
+    assert result.is_posted
+    return result.record.newest.body
+
+
+def test_decision_added_to_the_notes_is_listed(group):
+    body = apply_edit(group, ": We buy a van", ": We buy a van\nDecision: We go French")
+
+    assert f"{LOGO}{VAN}- **D-3** We go French (adopted)\n" in body
+
+
+def test_action_added_to_the_notes_is_listed(group):
+    added = "Action: Anna Tamm to book a room by 1 June 2027"
+
+    body = apply_edit(group, ": We buy a van", f": We buy a van\n{added}")
+
+    assert f"{VAN}\n## Actions\n\n- **A-1** Book a room (" in body
+
+
+def test_decision_that_replaces_another_in_the_notes_is_listed(group):
+    body = apply_edit(group, ": We buy a van", ": No vehicle, only trains from now on")
+
+    assert f"{LOGO}- **D-3** No vehicle, only trains from now on (adopted)\n\n" in body
+    assert "withdrawn" not in body
+
+
+def test_withdrawn_decision_is_marked_in_the_notes(group):
+    body = apply_edit(group, LOGO, "")
+
+    assert "Decision: The logo is green (D-1 withdrawn)" in body
+    assert group.edit(1, "Anna Tamm", "Anna") is None
+
+
+@pytest.mark.parametrize("remark", ["- see the budget", "Piet will check (in May)"])
+def test_remark_does_not_become_part_of_the_wording(group, remark):
+    assert group.edit(1, "van (adopted)", f"van (adopted) {remark}") is None
+
+    body = apply_edit(group, "** We buy a van", "** We buy a bus")
+
+    assert group.decisions()[1] == (1, "We buy a bus")
+    assert f"We buy a bus (adopted) {remark}\n" in body
+    assert body.count("We buy a bus") == 2
+
+
+def test_remark_does_not_become_part_of_an_action(group):
+    group.save(1, f"{NOTES}Action: Anna Tamm to book a room by 1 June 2027")
+
+    assert group.edit(1, "June 2027)", "June 2027) - see the budget") is None
+    apply_edit(group, "** We buy a van", "** We buy a bus")
+
+    assert group.edit(1, " - see the budget", "") is None
+
+
+def test_withdrawal_is_not_marked_inside_another_sentence(group):
+    group.edit(
+        1, "Decision: We buy a van", "Decision: We buy a van\n\nIf we buy a van."
+    )
+
+    assert apply_edit(group, VAN, "").count("withdrawn") == 1
+
+
+def test_restoring_a_version_offers_its_withdrawn_decision_again(group):
+    apply_edit(group, LOGO, "")
+
+    group.do(minutes.restore, number=1, revision=1)
+    group.confirm(group.changes(1))
+
+    assert group.decisions()[0] == (1, "The logo is green")
+    assert group.unsettled(1) == []
+
+
+def test_last_entry_can_be_withdrawn(group):
+    apply_edit(group, LOGO, "")
+
+    apply_edit(group, VAN, "")
+
+    assert [meeting for meeting, _ in group.decisions()] == [None, None]

@@ -107,6 +107,10 @@ class MonthlyGroup:
         self.group.number = number
         body = record.newest.body.replace(old, new)
         self.group.edit(body, revision=record.revision, takes_in=record.takes_in)
+        return self.changes(number)
+
+    def changes(self, number):
+        """Return the preview of what the latest text changes in the records, if any."""
         draft = self.do(
             revisions.changes, number=number, names=NAMES, compose=document.compose
         )

@@ -1,5 +1,6 @@
 """Find what an edit to the text of minutes changes in their decisions and actions."""
 
+import html
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from datetime import date
@@ -10,6 +11,7 @@ from bot.domain.common.permissions import Permission
 from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.minutes import MinutesSource, conflicts, edits, linking, outcomes
 from bot.domain.minutes.corrections import imports_in_force
+from bot.domain.minutes.decision_list import wordings_in
 from bot.domain.minutes.drafts import (
     ITEM_FIELDS,
     MAX_DECISION,
@@ -17,7 +19,7 @@ from bot.domain.minutes.drafts import (
     NotesDraft,
     NotesItem,
 )
-from bot.domain.minutes.entries import Entry, read_entries
+from bot.domain.minutes.entries import Entry, is_rewritten, read_entries
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ImportedItem, ItemValues, NotesItemKind
 from bot.domain.minutes.notes.actions import read_due
@@ -83,11 +85,12 @@ def _changed_entries(
     names: SlackNames,
 ) -> Iterator[NotesItem]:
     """Yield an item for each numbered line that differs between two texts."""
+    if is_rewritten(texts[1]):  # that withdraws nothing
+        return
     before, after = map(read_entries, texts)
     for ref, old in before.items():
         new = after.get(ref)
-        # A text without any entries has been rewritten, and withdraws nothing.
-        if new == old or not after:
+        if new and new.is_same_apart_from_remark(old):
             continue
         if ref.startswith("D"):
             item = _decision(int(ref[2:]), new, history)
@@ -160,13 +163,15 @@ def _decision(number: int, entry: Entry | None, history: History) -> NotesItem |
     item = NotesItem(kind=NotesItemKind.WITHDRAW, text=text, numbers=(number,))
     if entry is None:
         return item if history.depends_on(recorded) else None
-    if entry.text == text or recorded.decision.kind != DecisionKind.CONSENSUS:
+    wordings = wordings_in(entry.line, recorded.decision) or [entry.markdown]
+    edited = [html.unescape(each) for each in wordings]
+    if text in edited or recorded.decision.kind != DecisionKind.CONSENSUS:
         return None
     current = ItemValues(text=text)
     return replace(
         item,
         kind=NotesItemKind.DECISION,
-        text=entry.text[:MAX_DECISION],
+        text=edited[0][:MAX_DECISION],
         current=current,
         read=ImportedItem(kind=NotesItemKind.DECISION, read=current),
     )
