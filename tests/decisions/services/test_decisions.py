@@ -280,6 +280,7 @@ def test_supersede_rejects_cycles(group):
     with pytest.raises(InvalidInputError, match="D-1 can't supersede itself"):
         supersede(group, 1, 1)
     assert supersede(group, 1, 2) == supersede(group, 1, 2)
+    assert state(group) is DecisionStatus.SUPERSEDED
     with pytest.raises(InvalidInputError, match="each other"):
         supersede(group, 2, 1)
     with pytest.raises(NotFoundError):
@@ -334,6 +335,13 @@ def test_reword_is_allowed_until_minutes_are_approved(group):
     with pytest.raises(InvalidTransitionError, match="supersede D-1"):
         reword(group, "We stop.", version=2)
     assert not offers_editing(group)
+
+
+def test_wording_cannot_be_empty(group):
+    group.decide(kind=CONSENSUS)
+
+    with pytest.raises(InvalidInputError):
+        reword(group, " ")
 
 
 def test_decision_outside_a_meeting_does_not_offer_editing(database):

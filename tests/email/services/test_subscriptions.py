@@ -84,6 +84,16 @@ def test_renewing_revokes_earlier_links(group):
             verify(group, invalid)
 
 
+def test_requested_email_is_dropped_once_its_link_is_revoked(group):
+    group.do(privacy.send_link, "member")
+    email = latest(group, "data")
+    assert notifications.load_message(group.database, email, now=NOW)
+
+    group.do(subscriptions.renew_links, "member")
+
+    assert notifications.load_message(group.database, email, now=NOW) is None
+
+
 def test_repeated_invitation_adds_one_member_whom_only_leaders_see(group, database):
     invite(group)
     group.moment = NOW.replace(day=22)

@@ -3,7 +3,7 @@
 import pytest
 
 from bot.domain.common.permissions import Role
-from bot.domain.group.presence import ChannelRoster, updated
+from bot.domain.group.presence import ChannelRoster, Presence, updated
 from bot.services.group import members
 from bot.services.group.members import presence
 from storage.group import members as member_rows
@@ -41,6 +41,20 @@ def record_absence(group, before, *, is_guest=False):
     presence.record_presence(
         group.database, group.clock, group.sig, before=before, after=after
     )
+
+
+@pytest.mark.parametrize(("seen_in", "is_guest"), [("CSIG", False), (None, None)])
+def test_access_stays_suspended_until_slack_confirms_a_return(seen_in, is_guest):
+    known = Presence(
+        person_id=1,
+        user_id="UMEMBER",
+        role=Role.MEMBER,
+        seen_in=seen_in,
+        may_be_slack_guest=False,
+        is_suspended=True,
+    )
+
+    assert updated(known, None, is_guest=is_guest).is_suspended
 
 
 def test_access_ends_and_returns_with_the_account(group, member):
