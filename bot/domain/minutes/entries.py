@@ -80,18 +80,18 @@ def with_current_entries(
 
 def with_entry(body: str, heading: str, line: str) -> str:
     """Add an entry in order under a heading, which is added too if it is missing."""
-    text = f"{body}\n\n"
-    if f"\n{heading}\n" not in without_notes(text):
+    text = f"{body}\n"
+    heading = f"\n{heading}\n"
+    if heading not in without_notes(text):
         head, notes_heading, notes = text.partition("\n## Notes\n")
-        text = f"{head}\n{heading}\n\n{notes_heading}{notes}"
-    start = without_notes(text).index(f"\n{heading}\n") + len(f"\n{heading}\n\n")
-    section = text[start - 1 :].partition("\n## ")[0]
-    offset = start
-    for entry in _ENTRY.finditer(f"{section[1:]}\n"):
-        if _number(entry[0]) < _number(line):
-            offset = start + entry.end()
-    gap = "\n" if text.startswith("#", offset) else ""
-    return normalise_spacing(f"{text[:offset]}{line}\n{gap}{text[offset:]}")
+        text = head + heading + notes_heading + notes
+    start = without_notes(text).index(heading) + len(heading)
+    section, next_heading, tail = f"\n{text[start:]}".partition("\n## ")
+    section = f"{section.strip()}\n"
+    earlier = (e for e in _ENTRY.finditer(section) if _number(e[0]) < _number(line))
+    offset = max((entry.end() for entry in earlier), default=0)
+    section = f"{section[:offset]}{line}\n{section[offset:]}"
+    return normalise_spacing(f"{text[:start]}\n{section}{next_heading}{tail}")
 
 
 def _number(line: str) -> int:

@@ -56,6 +56,7 @@ def question(group):
         (VAN, f"{VAN}- The chair gets a laptop\n", "Remove line"),
         (LOGO, "", "Add to list"),
         (VAN, "", "Add to list"),
+        (f"\n{LOGO}", "", "Add to list"),
     ],
 )
 def test_one_press_restores_the_list(group, old, new, label):
