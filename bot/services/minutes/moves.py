@@ -75,12 +75,13 @@ def move(
     record = _move_attendance(work, target, versions, names)
     approved = [ref for each in imports_in_force(versions) for ref in each.approved]
     moved = tuple(approvals.move(work, source.meeting, target, approved))
-    body = versions[-1].body
     minutes = note_commands.record_to_print(work, target.number, is_added=is_added)
+    body, unedited = _moved_text(minutes, versions, compose)
+    record = replace(record, composed=unedited)
     minutes_commands.publish(
         work,
         minutes,
-        compose(minutes, edits.notes_section(body) or body),
+        body,
         reason=notes.reason,
         is_posted=True,
         notes_import=replace(record, added_meeting=is_added, approved=moved),
@@ -90,6 +91,20 @@ def move(
         work, source.meeting, versions, undone=versions, reason=reason
     )
     return withdrawals.without_added_meeting(work, withdrawal, versions), target
+
+
+def _moved_text(
+    minutes: MinutesSource, versions: Sequence[MinutesVersion], compose: Compose
+) -> tuple[str, str]:
+    """Return the text for its new meeting and, if it was edited, the unedited one."""
+    body = versions[-1].body
+    notes = edits.notes_section(body)
+    composed = compose(minutes, notes or body)
+    texts = edits.edited_text(versions)
+    if not (notes and texts):
+        return composed, ""
+    unedited = compose(minutes, edits.notes_section(texts[0]))
+    return edits.keep_edits(composed, versions).body, unedited
 
 
 def _movable(work: UserUnitOfWork, meeting: Meeting) -> MinutesSource:
@@ -168,6 +183,5 @@ def _move_attendance(
         attendance_read=read,
         attendance_before=target.attendance,
         attendance_after=live.get_meeting(work, target.number).attendance,
-        composed="",
         has_statements=True,
     )

@@ -242,3 +242,47 @@ def test_last_entry_can_be_withdrawn(group):
     apply_edit(group, VAN, "")
 
     assert [meeting for meeting, _ in group.decisions()] == [None, None]
+
+
+@pytest.mark.parametrize(
+    ("old", "added"),
+    [
+        ("van (adopted)", " Piet was against."),
+        ("## Present\n\n", "A visitor from the ministry came.\n\n"),
+        (": We buy a van", "\n\n### Afterwards\n\nPiet showed his slides."),
+    ],
+)
+def test_edits_survive_a_move_and_corrected_notes(group, old, added):
+    group.edit(1, old, old + added)
+    group.after(2)
+
+    group.move(1, 2)
+    assert group.record(2).newest.body.count(added) == 1
+    assert group.record(2).newest.body.startswith("# Minutes of M-2")
+
+    group.save(2, NOTES.replace("Anna Tamm\n", "Anna Tamm\n\nWe met online.\n"))
+    assert group.record(2).newest.body.count(added) == 1
+
+
+@pytest.mark.parametrize(
+    ("old", "new"),
+    [
+        (": We buy a van", ": We buy a van\nDecision: We go French"),
+        (
+            ": We buy a van",
+            ": We buy a van\nAction: Anna to book a room by 1 June 2027",
+        ),
+        (": We buy a van", ": No vehicle, only trains from now on"),
+        ("** We buy a van", "** We buy a bus"),
+        (LOGO, ""),
+    ],
+)
+def test_applied_edit_is_moved_once(group, old, new):
+    edited = apply_edit(group, old, new)
+    group.after(2)
+
+    group.move(1, 2)
+
+    moved = group.record(2).newest.body
+    assert moved.partition("## Decisions")[2] == edited.partition("## Decisions")[2]
+    assert group.unsettled(2) == []
