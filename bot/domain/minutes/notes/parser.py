@@ -74,9 +74,8 @@ def parse_notes(
     has_items = pattern(_MARKED_LINE).search(fold_aligned(text))
     if not has_items and (present := attendance_reports.participants(text)) is not None:
         return ParsedNotes(kind=TextKind.ATTENDANCE_REPORT, present=present)
-    if (
-        present := attendance_reports.speakers(text, has_items=bool(has_items))
-    ) is not None:
+    present = attendance_reports.speakers(text, has_items=bool(has_items))
+    if present is not None:
         return ParsedNotes(kind=TextKind.TRANSCRIPT, present=present)
     parse = partial(_parse, held_on=held_on, group=group, is_day_known=is_day_known)
     return _parse_thread(split_thread(text), parse)
