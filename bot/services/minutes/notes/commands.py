@@ -200,7 +200,9 @@ def _changed_records(
         if item.selected:
             yield item.link
             yield from (f"A-{number}" for number in item.replaces)
-    yield from record.listed - read_entries(edits.last_applied(record.versions)).keys()
+    # A record that the edit has created has no link in the draft.
+    earlier = read_entries(edits.last_applied(record.versions))
+    yield from record.listed - earlier.keys()
     if notes_import.unapproved and record.newest:  # an adoption loses its decision
         listed = {ref for ref in read_entries(record.newest.body) if ref[0] == "D"}
         yield from listed - {each.ref for each in record.decisions}
