@@ -134,7 +134,7 @@ def import_notes(
             typer.echo("Nothing was saved.", err=True)
         else:
             _require_meeting(preview, is_chosen=number is not None)
-            _save(db, chair, preview, yes=yes, as_json=as_json)
+            _save(db, chair, preview, names, yes=yes, as_json=as_json)
 
 
 def _slack_names(db: Database, chair: Caller) -> SlackNames:
@@ -190,7 +190,13 @@ def _doubt(draft: NotesDraft) -> str:
 
 
 def _save(
-    db: Database, chair: Caller, preview: NotesPreview, *, yes: bool, as_json: bool
+    db: Database,
+    chair: Caller,
+    preview: NotesPreview,
+    names: SlackNames,
+    *,
+    yes: bool,
+    as_json: bool,
 ) -> None:
     if not as_json:
         _show(preview, as_json=False)
@@ -199,7 +205,12 @@ def _save(
         return
     drafts.store(db, system_clock, chair, draft=preview.draft)
     saved = note_commands.save(
-        db, system_clock, chair, token=preview.draft.token, compose=document.compose
+        db,
+        system_clock,
+        chair,
+        token=preview.draft.token,
+        compose=document.compose,
+        names=names,
     )
     if as_json:  # a new meeting has no number until it is saved
         typer.echo(preview_json(preview, saved.record.meeting))

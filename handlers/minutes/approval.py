@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Mapping
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -13,8 +14,8 @@ from bot.domain.common.pasting.wrapped_links import unwrap_links
 from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, is_reference, parse
 from bot.domain.meetings import MinutesStatus
-from bot.domain.minutes import MinutesSource, MinutesVersion
-from bot.domain.minutes.text import fits_form, normalise_spacing
+from bot.domain.minutes import MinutesSource, MinutesVersion, lists
+from bot.domain.minutes.text import fits_form, normalise_spacing, tidy_body
 from bot.domain.minutes.wordings import WordingError
 from bot.sandbox import run
 from bot.services.group.setup import channels
@@ -31,7 +32,7 @@ from handlers.minutes import notes, rewordings
 from templates.common import forms
 from templates.common.messages import Post
 from templates.meetings.cards import TEMPLATE, MeetingButton
-from templates.minutes import blank, document, printing, requests, wordings
+from templates.minutes import blank, document, markdown, printing, requests, wordings
 from templates.minutes import messages as minutes_messages
 from templates.minutes import modals as minutes_modals
 from templates.minutes.buttons import MinutesButton, OpenMinutesButton, ResolveButton
@@ -51,6 +52,7 @@ def bind(on: Router) -> None:
         requests.WAIVE, requests.NOT_HELD, requests.WAS_HELD, handler=_answer_request
     )
     on.action(minutes_messages.EDIT, handler=_edit)
+    on.action(minutes_messages.EDIT_LISTS, handler=notes.edit_lists)
     on.action(minutes_messages.UPLOAD, handler=_upload)
     on.action(minutes_messages.CIRCULATE, handler=_circulate)
     on.action(wordings.CIRCULATE, handler=_circulate_settled)
@@ -180,8 +182,8 @@ def _load_for_edit(request: Request) -> tuple[minutes_modals.EditBase, str]:
 
 def _edit(request: Request) -> None:
     base, text = _load_for_edit(request)
-    if fits_form(text):
-        request.open_modal(minutes_modals.text_form(base, text))
+    if fits_form(text if lists.is_rewritten(text) else lists.without_lists(text)):
+        request.open_modal(minutes_modals.text_form(base, markdown.editable(text)))
     else:
         request.open_modal(minutes_modals.file_form(base, minutes_messages.TOO_LONG))
 
@@ -190,44 +192,67 @@ def _upload(request: Request) -> None:
     request.open_modal(minutes_modals.file_form(_load_for_edit(request)[0]))
 
 
-def _save_text(request: Request, body: str, reason: str) -> Post | MinutesVersion:
-    """Save the text and return a confirmation, or the conflicting newer version."""
+def _save_text(
+    request: Request, record: MinutesSource, text: str, reason: str, *, has_lists: bool
+) -> list[Post] | MinutesVersion:
+    """Save the text and return the confirmations, or the conflicting newer version."""
     base = minutes_modals.read_base(request.view)
+    body = text
+    takes_in = base.takes_in
+    if has_lists:
+        body = document.with_lists(record, tidy_body(text))
+        takes_in = replace(record.takes_in, note=takes_in.note)
     edited = request.save(
         minutes_commands.edit,
         number=base.number,
         revision=base.revision,
         body=body,
-        takes_in=base.takes_in,
+        takes_in=takes_in,
         reason=reason,
     )
     if edited.unsaved is not None:
         return edited.stored
-    return minutes_messages.saved(request.read(live.get_record, text=str(base.number)))
+    saved = request.read(live.get_record, text=str(base.number))
+    typed = lists.lines_of(normalise_spacing(text))
+    kept = lists.lines_of(edited.stored.body)
+    if not typed or typed == kept:
+        return [minutes_messages.saved(saved)]
+    unused = [line for line in typed if line not in kept]
+    return [minutes_messages.saved(saved), minutes_messages.lists_kept(unused)]
 
 
-def _confirm_edit(request: Request, confirmation: Post) -> None:
-    request.reply(confirmation)
+def _edited_record(request: Request) -> MinutesSource:
+    number = minutes_modals.read_base(request.view).number
+    return request.read(minutes_commands.get_for_edit, number=number)
+
+
+def _confirm_edit(request: Request, confirmations: list[Post]) -> None:
+    for each in confirmations:
+        request.reply(each)
     notes.offer_changes(request, minutes_modals.read_base(request.view).number)
 
 
 def _submit_text(request: Request) -> AfterAck | View:
-    body = minutes_modals.read_text(request.inputs)
+    record = _edited_record(request)
+    current = document.text_of(record)
+    typed = minutes_modals.read_text(minutes_modals.with_headings(request.view))
+    text = markdown.from_edited(typed, current)
+    has_lists = not (lists.is_rewritten(current) and lists.is_rewritten(text))
     reason = request.text("reason")
-    result = _save_text(request, body, reason)
-    if isinstance(result, Post):
+    result = _save_text(request, record, text, reason, has_lists=has_lists)
+    if isinstance(result, list):
         return partial(_confirm_edit, request, result)
     new_base = minutes_modals.read_base(request.view)._replace(revision=result.revision)
     return minutes_modals.text_form(
-        new_base, normalise_spacing(body), reason=reason, newer=result
+        new_base,
+        markdown.editable(normalise_spacing(text)),
+        reason=reason,
+        newer=result,
     )
 
 
 def _submit_file(request: Request) -> AfterAck:
-    request.read(
-        minutes_commands.get_for_edit,
-        number=minutes_modals.read_base(request.view).number,
-    )
+    _edited_record(request)
     if (file := forms.read_file(request.view, minutes_modals.FILE)) is None:
         raise InvalidInputError({minutes_modals.FILE: "Please attach the file."})
     return partial(_save_upload, request, file.id)
@@ -237,9 +262,11 @@ def _save_upload(request: Request, file_id: str) -> None:
     """Download and save the file, outside Slack's time limit for a modal submission."""
     file = slack_files.fetch(request.args.client, file_id)
     reason = request.text("reason") or f"Uploaded from {file.name}"
-    text = run(decode_unambiguous, file.data, _SAVE_AS)
-    result = _save_text(request, unwrap_links(text), reason)
-    if isinstance(result, Post):
+    text = tidy_body(unwrap_links(run(decode_unambiguous, file.data, _SAVE_AS)))
+    record = _edited_record(request)
+    has_lists = not lists.is_rewritten(text)
+    result = _save_text(request, record, text, reason, has_lists=has_lists)
+    if isinstance(result, list):
         _confirm_edit(request, result)
     else:
         request.reply(minutes_messages.upload_conflict(result))
@@ -263,6 +290,8 @@ def _circulate_version(
         notes.receive(request, "", held=number)
         return
     record = request.read(minutes_commands.get_for_edit, number=number)
+    if notes.ask_about_edit(request, number):
+        return
     try:
         record = request.save(
             minutes_commands.circulate,
@@ -280,6 +309,9 @@ def _circulate_version(
 
 def _approve(request: Request) -> None:
     button = request.value_as(MinutesButton)
+    request.require(Permission.APPROVE_MINUTES)
+    if notes.ask_about_edit(request, button.number):
+        return
     try:
         record = request.save(
             minutes_commands.approve, number=button.number, revision=button.revision
@@ -324,7 +356,10 @@ def _resolve_correction(request: Request) -> None:
 def _restore(request: Request) -> None:
     button = request.value_as(MinutesButton)
     request.save(
-        minutes_commands.restore, number=button.number, revision=button.revision
+        minutes_commands.restore,
+        number=button.number,
+        revision=button.revision,
+        with_lists=document.with_lists,
     )
     request.reply(minutes_messages.restored(_load_record(request)))
     notes.offer_changes(request, button.number)

@@ -37,6 +37,7 @@ from handlers.minutes.rewordings import load_question
 from templates.common import forms
 from templates.meetings.cards import MeetingButton
 from templates.minutes import document, notes, preview, requests
+from templates.minutes.buttons import MinutesButton
 from templates.minutes.notes import NotesState
 from templates.minutes.preview import DraftItemRef
 
@@ -91,14 +92,33 @@ def receive(
 
 def offer_changes(request: Request, number: int) -> None:
     """Preview what an edit to a meeting's minutes changes in their records, if any."""
-    draft = request.read(
+    if draft := _changes(request, number):
+        _show(request, draft)
+
+
+def ask_about_edit(request: Request, number: int) -> bool:
+    """Show the preview of an edit again if it awaits an answer, and return whether."""
+    draft = _changes(request, number)
+    if draft is None or not draft.has_proposals:
+        return False
+    _show(request, draft)
+    return True
+
+
+def edit_lists(request: Request) -> None:
+    """Show a meeting's decisions and actions for correction."""
+    number = request.value_as(MinutesButton).number
+    if not ask_about_edit(request, number):
+        _show(request, request.read(revisions.listed, number=number))
+
+
+def _changes(request: Request, number: int) -> NotesDraft | None:
+    return request.read(
         revisions.changes,
         number=number,
         names=slack_names(request),
         compose=document.compose,
     )
-    if draft:
-        _show(request, draft)
 
 
 def _show(request: Request, draft: NotesDraft) -> None:
@@ -373,11 +393,16 @@ def _save(request: Request) -> None:
         request.reply(notes.RECHECKED)
         return
     result = request.save(
-        note_commands.save, token=ref.token, ticks=ticks, compose=document.compose
+        note_commands.save,
+        token=ref.token,
+        ticks=ticks,
+        compose=document.compose,
+        names=slack_names(request),
     )
     request.reply(notes.saved(result), instead=True)
-    if result.is_held_back:
-        request.reply(load_question(request, result.record.meeting.number))
+    number = result.record.meeting.number
+    if result.is_held_back and not ask_about_edit(request, number):
+        request.reply(load_question(request, number))
 
 
 def _discard(request: Request) -> None:

@@ -14,19 +14,18 @@ from bot.domain.actions.statements import ActionCancelReason
 from bot.domain.common.places.zones import zone_label
 from bot.domain.meetings import AgendaItem, AgendaState, Meeting
 from bot.domain.meetings.agendas import has_vote
-from bot.domain.meetings.decisions import STATES, RecordedDecision
+from bot.domain.meetings.decisions import RecordedDecision
 from bot.domain.minutes import (
     LATER_ADDITIONS,
     MinutedAction,
     MinutesCoverage,
     MinutesSource,
     Note,
+    lists,
 )
-from bot.domain.minutes.decision_list import entry_text
-from bot.domain.minutes.edits import without_notes
-from bot.domain.minutes.entries import read_entries
+from bot.domain.minutes.lists import NOTHING
 from bot.domain.minutes.models import NO_OWNER
-from bot.domain.minutes.text import normalise_spacing
+from bot.domain.minutes.text import normalise_spacing, sections
 from templates.common.files import OutgoingFile
 from templates.common.messages import pack_lines
 from templates.common.text import (
@@ -43,8 +42,7 @@ from templates.whitepaper.documents.pages import render_html
 
 _PRESENT = "## Present"
 _NOT_ON_AGENDA = {AgendaState.PROPOSED, AgendaState.WITHDRAWN}
-_OUTCOMES = ("Decisions\n", "Actions\n", "Later additions\n")
-_NOTHING = "*Nothing was recorded.*"
+_OUTCOMES = (lists.DECISIONS, lists.ACTIONS, LATER_ADDITIONS)
 # Except where it would start a character reference (CommonMark 0.31, 6.2).
 _LONE_AMPERSAND = re.compile(r"&amp;(?!#?\w+;)")
 _ADOPTED = re.compile(r"(?m)^(- \*\*D-\d+\*\* .+) \(adopted\)$")
@@ -63,22 +61,19 @@ def text_of(record: MinutesSource) -> str:
     newest = record.newest
     if newest is None:
         return generate(record)
+    body = newest.body
+    for each in () if record.approval else lists.changed_outcomes(record):
+        body = lists.with_decision(body, each, markdown_inline)
     late = _later_additions(record.without_listed, newest.takes_in)
-    body = _with_supersessions(record, newest.body) if late else newest.body
     return normalise_spacing("\n\n".join([body, *late]))
 
 
-def _with_supersessions(record: MinutesSource, body: str) -> str:
-    """Mark the listed decisions that another one of this meeting has superseded."""
-    own = {each.decision.number for each in record.decisions}
-    entries = read_entries(body)
-    for each in record.decisions:
-        entry = entries.get(each.ref)
-        if entry and each.superseded_by in own:
-            details = entry.details.replace("adopted", STATES[each.decision.status])
-            line = entry.line.replace(f"({entry.details})", f"({details})")
-            body = body.replace(entry.line, line)
-    return body
+def with_lists(record: MinutesSource, text: str) -> str:
+    """Return a text with the current lists of decisions and actions."""
+    current = text_of(record)
+    if lists.is_rewritten(current):
+        current = compose_markdown(record, "")
+    return lists.with_lists_of(text, current)
 
 
 def generate(record: MinutesSource) -> str:
@@ -90,18 +85,15 @@ def generate(record: MinutesSource) -> str:
         *_present(record),
         "## Agenda",
         _bullets(_item(item) for item in meeting.agenda),
-        "## Notes",
+        lists.NOTES,
         *_notes(record.notes, meeting),
-        "## Decisions",
+        lists.DECISIONS,
         _bullets(map(_decision, record.decisions)),
-        "## Actions",
+        lists.ACTIONS,
         _bullets(map(_action, record.actions)),
     ]
     if record.read_out:
-        parts += [
-            "## Completed since the last meeting",
-            _bullets(map(_done, record.read_out)),
-        ]
+        parts += [lists.COMPLETED, _bullets(map(_done, record.read_out))]
     return normalise_spacing("\n\n".join(parts))
 
 
@@ -122,25 +114,23 @@ def compose(record: MinutesSource, notes: str) -> str:
 def compose_markdown(record: MinutesSource, notes: str) -> str:
     """Generate minutes from the records, followed by notes in Markdown."""
     meeting = record.meeting
-    sections = {
-        "Agenda": [
+    listed = {
+        "## Agenda": [
             markdown_inline(item.title) if notes else _item(item)
             for item in meeting.agenda
             if not notes or item.state not in _NOT_ON_AGENDA
         ],
-        "Decisions": [_decision(d) for d in record.decisions],
-        "Actions": [_action(a) for a in record.actions],
-        "Completed since the last meeting": [_done(a) for a in record.read_out],
+        lists.DECISIONS: [_decision(d) for d in record.decisions],
+        lists.ACTIONS: [_action(a) for a in record.actions],
+        lists.COMPLETED: [_done(a) for a in record.read_out],
     }
     parts = [*_head(record), _PRESENT, *_present(record)]
-    parts += [
-        f"## {name}\n\n{_bullets(rows)}" for name, rows in sections.items() if rows
-    ]
+    parts += [f"{name}\n\n{_bullets(rows)}" for name, rows in listed.items() if rows]
     if notes:
-        parts += ["## Notes", notes]
+        parts += [lists.NOTES, notes]
     if record.notes:
         parts += [
-            "## Notes from Slack" if notes else "## Notes",
+            "## Notes from Slack" if notes else lists.NOTES,
             *_notes(record.notes, meeting),
         ]
     return normalise_spacing("\n\n".join(parts))
@@ -184,7 +174,7 @@ def _present(record: MinutesSource) -> Iterator[str]:
 
 
 def _bullets(lines: Iterable[str]) -> str:
-    return "\n".join(f"- {line}" for line in lines) or _NOTHING
+    return "\n".join(f"- {line}" for line in lines) or NOTHING
 
 
 def _item(item: AgendaItem) -> str:
@@ -203,11 +193,11 @@ def _notes(notes: Sequence[Note], meeting: Meeting) -> Iterator[str]:
             yield f"### {markdown_inline(item.title)}"
             yield from (_block(note.text) for note in item_notes)
     if not notes:
-        yield _NOTHING
+        yield NOTHING
 
 
 def _decision(recorded: RecordedDecision) -> str:
-    return entry_text(recorded, markdown_inline)
+    return lists.entry_text(recorded, markdown_inline)
 
 
 def _done(entry: MinutedAction) -> str:
@@ -245,10 +235,12 @@ def _later_additions(record: MinutesSource, covered: MinutesCoverage) -> list[st
 
 def outcomes(body: str) -> str:
     """Return the lists of decisions and actions in minutes."""
-    sections = without_notes(body).split("\n## ")
-    lists = (s for s in sections if s.startswith(_OUTCOMES) and _NOTHING not in s)
-    text = "\n".join(f"## {each}".replace("\n\n", "\n") for each in lists)
-    return without_adopted(text)
+    found = (
+        f"{heading}\n{text}".replace("\n\n", "\n")
+        for heading, text in sections(body)
+        if heading in _OUTCOMES and text != NOTHING
+    )
+    return without_adopted("\n\n".join(found) + "\n").lstrip()
 
 
 def without_adopted(text: str) -> str:

@@ -1,12 +1,14 @@
 """Convert notes to Markdown, preserving headings, lists and tables.
 
-Everything else is escaped, so the text cannot inject markup into the minutes.
+Everything else is escaped, so imported text cannot inject markup into the minutes. A
+minute-taker who edits them writes Markdown.
 """
 
 import re
 from collections.abc import Iterator, Sequence
-from itertools import groupby
+from itertools import groupby, pairwise
 
+from bot.domain.minutes import lists
 from bot.domain.minutes.notes.mail import without_headers
 from bot.domain.minutes.notes.markup import strip_markup, unescape
 from templates.common.text import HARD_BREAK, markdown_inline
@@ -16,6 +18,8 @@ _BOLD_LINE = re.compile(r"\*{1,2}([^*\s][^*]{0,100})\*{1,2}:?")
 _ITEM = re.compile(r"(\s*)(?:[-*+•◦▪●○·\u2013]|(\d{1,3})[.)])\s+(\S.*)")
 _BOLD = re.compile(r"(?<!\w)\*\*([^*\s](?:[^*]{0,300}[^*\s])?)\*\*")
 _RULE = re.compile(r"[-=_*|: ]{3,}")
+_ESCAPED_DOT = re.compile(r"(?<=\d)&#46;")
+_NUMBER = re.compile(r"^(\s*(?:- )?\d+)\.(?=\s)")
 _MAX_DEPTH = 6
 
 
@@ -38,6 +42,32 @@ def notes_to_markdown(text: str) -> str:
         elif kind:
             blocks.append(HARD_BREAK.join(map(_inline, run)))
     return "\n\n".join(blocks)
+
+
+def editable(markdown: str) -> str:
+    """Return Markdown without the commonest escapes, for a form."""
+    return _ESCAPED_DOT.sub(".", markdown).replace(" &amp; ", " & ")
+
+
+def from_edited(text: str, original: str) -> str:
+    """Return the text of a form as Markdown, in which a new line stays on its own."""
+    known = {editable(line).rstrip(): line for line in original.split("\n")}
+    lines = []
+    for line, below in pairwise([*map(str.rstrip, text.split("\n")), ""]):
+        markdown = known.get(line) or _NUMBER.sub(r"\1&#46;", line)
+        if line in lists.HEADINGS and not lists.is_rewritten(original):
+            markdown = f"#{line}"  # as part of the notes
+        is_as_before = f"{markdown}\n{known.get(below)}" in original
+        lines.append(markdown if is_as_before else _with_break(markdown, line, below))
+    return "\n".join(lines)
+
+
+def _with_break(markdown: str, line: str, below: str) -> str:
+    """End a line so that the one below it doesn't run on."""
+    kinds = {_kind(line), _kind(below)}
+    if kinds <= {"text", "numbered"}:
+        return markdown.rstrip() + HARD_BREAK.removesuffix("\n")
+    return markdown.rstrip() + ("\n" if len(kinds) > 1 and "" not in kinds else "")
 
 
 def _kind(line: str) -> str:

@@ -1,6 +1,6 @@
 """Minutes in Slack: the personal card, the circulated post and confirmations."""
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from slack_sdk.models.blocks import ButtonElement
 
@@ -36,6 +36,7 @@ from templates.minutes.requests import add_button
 from templates.minutes.withdrawals import UNDO_CIRCULATE, WITHDRAW
 
 EDIT = "minutes_edit"
+EDIT_LISTS = "minutes_edit_lists"
 UPLOAD = "minutes_upload"
 CIRCULATE = "minutes_circulate"
 APPROVE = "minutes_approve"
@@ -138,6 +139,8 @@ def _buttons(
     status = record.meeting.minutes_status
     if may_write and status is not MinutesStatus.APPROVED:
         yield button("Edit", EDIT, value)
+        if record.newest:
+            yield button("Edit lists", EDIT_LISTS, value)
         yield button("Upload text", UPLOAD, value)
         if record.meeting.status is MeetingStatus.HELD:
             yield button("Circulate", CIRCULATE, value, confirm=_CIRCULATE)
@@ -247,6 +250,17 @@ def saved(record: MinutesSource) -> Post:
     return paragraph(text, read)
 
 
+def lists_kept(unused: Sequence[str]) -> Post:
+    """Explain that changes typed into the lists are not part of the saved version."""
+    text = (
+        ":warning: The lists of decisions and actions stay as recorded. To change "
+        "them, correct the notes instead, or select *Edit lists* on the minutes."
+    )
+    quotes = split_mrkdwn("\n".join(unused), _PIECE_LENGTH) if unused else []
+    lead = "I haven't used these lines:" if unused else ""
+    return Post.of(text, lead, truncate_list(quotes, _MAX_PIECES, "…"))
+
+
 def upload_conflict(newer: MinutesVersion) -> Post:
     """Explain that an upload was rejected because of a conflicting edit."""
     return paragraph(
@@ -293,8 +307,8 @@ def feedback_received(feedback: SavedFeedback) -> Post:
 def restored(record: MinutesSource) -> Post:
     """Confirm that an earlier version has been restored."""
     text = (
-        f"The earlier text has been restored as version {record.revision}. Anything "
-        "recorded since then appears at the end."
+        f"The earlier text has been restored as version {record.revision}. It "
+        "includes anything recorded since then."
     )
     if record.newest and record.newest.notes_import:
         text += " Its attendance, decisions and actions apply again."

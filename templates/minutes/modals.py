@@ -12,6 +12,7 @@ from bot.domain.minutes import (
     MAX_REASON,
     MinutesCoverage,
     MinutesVersion,
+    lists,
 )
 from bot.domain.minutes import text as minutes_text
 from bot.domain.minutes.text import MAX_PART
@@ -26,11 +27,19 @@ TEXT_FORM = "minutes_text"
 FILE_FORM = "minutes_file"
 CORRECTION_FORM = "minutes_correction"
 FILE = "file"
-_REPLACES_TEXT = "The file will replace the whole text. Earlier versions are kept."
+_REPLACES_TEXT = (
+    "The file will replace the whole text, except my lists of decisions and actions. "
+    "Earlier versions are kept."
+)
 _CONFLICT = (
     ":warning: Someone else saved version {} while you were editing. Their text is "
     "shown here and yours is in the fields below. If you save again, theirs is kept "
     "as an earlier version."
+)
+_LISTS = (
+    "I write the lists of decisions and actions. To change them, add, correct or "
+    "delete lines such as “Decision: …” and “Action: …” in the notes, and I'll show "
+    "you a preview. You can also select Edit lists on the minutes."
 )
 _MAX_CONFLICT_TEXT = 2500
 _MAX_LABEL = 60
@@ -53,9 +62,14 @@ def text_form(
     if newer is not None:
         blocks.append(_CONFLICT.format(newer.revision))
         blocks.append(mrkdwn(truncate(newer.body, _MAX_CONFLICT_TEXT)))
+    has_lists = not lists.is_rewritten(text)
+    if has_lists:
+        text = lists.without_lists(text)
     for number, part in enumerate((*minutes_text.split(text), "")):
         label = plain(part.lstrip("# \n").split("\n", 1)[0] or "Text", _MAX_LABEL)
         hint = None if part else "Add a section, for example: ## Any other business"
+        if has_lists and (number == 0 or part.startswith(lists.NOTES)):
+            hint = _LISTS
         name = f"{_PART}{number}"
         label = label if part else "New section"
         blocks.append(
@@ -103,6 +117,18 @@ def read_text(values: Mapping[str, Any]) -> str:
     names = [name for name in values if name.startswith(_PART)]
     names.sort(key=lambda name: int(name.removeprefix(_PART)))
     return minutes_text.join([str(values[name] or "") for name in names])
+
+
+def with_headings(view: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the modal's values, with the heading of any section typed over."""
+    values = forms.read_values(view)
+    for block in view["blocks"]:
+        name = block.get("block_id")
+        heading = block.get("element", {}).get("initial_value", "").partition("\n")[0]
+        typed = str(values.get(name) or "").strip()
+        if heading.startswith("## ") and typed and "\n## " not in f"\n{typed}":
+            values[name] = f"{heading}\n\n{typed}"
+    return values
 
 
 def correction_form(state: RecordModalState, meeting: Meeting) -> View:

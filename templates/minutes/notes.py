@@ -40,7 +40,7 @@ SENTENCE = "notes_sentence"
 FORWARD = "notes_forward"
 REVIEW = "notes_review"
 DISCARDED = paragraph("The notes have been discarded. Nothing was saved.")
-KEPT = paragraph("The decisions and actions stay as they are.")
+KEPT = paragraph("The decisions and actions haven't been changed.")
 IN_MESSAGES = paragraph(
     "I've sent you a preview. You'll find it in the *Messages* tab."
 )

@@ -115,10 +115,15 @@ def preview(view: NotesPreview, *, at: int = 0) -> Post:
     if draft.must_choose:
         discard = button("Discard", DISCARD, _item_ref(view, 0), confirm=_DISCARD)
         return Post.of(head, section(_question(view), change), _readings(view), discard)
-    if draft.edit_of:
+    if draft.is_by_hand:
         head = (
-            f"*Check the changes.* Your edit to the minutes of M-{draft.meeting} "
-            "affects these decisions and actions. Shall I update them too?"
+            f"*Decisions and actions of M-{draft.meeting}.* Select *Edit an item* to "
+            "correct or cancel one, then *Save changes*."
+        )
+    elif draft.edit_of:
+        head = (
+            f"*Check the changes.* An edit to the minutes of M-{draft.meeting} affects "
+            "these decisions and actions. Untick any that should stay as they are."
         )
     return Post.of(
         head,
@@ -337,7 +342,7 @@ def _remarks(view: NotesPreview, start: int) -> Iterator[str]:
         )
     if not (draft.items or draft.edit_of):
         yield "I found no decisions or actions. You can add them below."
-    elif not all(item.selected for item in draft.items):
+    elif not (draft.is_by_hand or all(item.selected for item in draft.items)):
         yield (
             "Only ticked items will be saved. I've left the ones I'm unsure about "
             "unticked."
@@ -347,13 +352,25 @@ def _remarks(view: NotesPreview, start: int) -> Iterator[str]:
         yield "Decisions may be printed in the white paper, so edit out any names."
     if view.replies and not draft.edit_of:
         yield f"Includes {count(view.replies, 'note')} from Slack."
-    if draft.edit_of:
-        yield "Your text has been saved either way."
-    else:
-        yield (
-            "The minutes will include the full text, without any email headers. They "
-            "also list the agenda and the actions finished since the last meeting."
+    yield _closing_remark(draft)
+
+
+def _closing_remark(draft: NotesDraft) -> str:
+    if draft.is_by_hand:
+        return (
+            "Only ticked items will be saved. If the notes are wrong about an action "
+            "too, correct them instead, with *Edit* on the minutes. To reword a vote "
+            "or a chair's decision, open it with `/decision list`."
         )
+    if draft.edit_of:
+        return (
+            "The text has been saved. Select *Save changes* before you circulate or "
+            "approve it."
+        )
+    return (
+        "The minutes will include the full text, without any email headers. They also "
+        "list the agenda and the actions finished since the last meeting."
+    )
 
 
 def _unread(draft: NotesDraft) -> str:
@@ -385,6 +402,8 @@ def _items(view: NotesPreview, start: int) -> Iterator[Content]:
     previous = ""
     for index, item in _page(view, start):
         title = preview_items.heading(item)
+        if view.draft.is_by_hand and not item.is_editable:
+            title = "Saved by mistake?"
         heading = "" if title == previous else f"*{title}*\n"
         previous = title
         text = f"{heading}*{index + 1}.* " + "\n".join(preview_items.lines(view, item))
@@ -468,6 +487,6 @@ def _buttons(view: NotesPreview, start: int) -> Iterator[ButtonElement]:
     if start + size < len(draft.items):
         yield button("Next", PAGES[1], _item_ref(view, start + size))
     if draft.edit_of:
-        yield button("Leave them as they are", KEEP, _item_ref(view, start))
+        yield button("Not now", KEEP, _item_ref(view, start))
     else:
         yield button("Discard", DISCARD, _item_ref(view, start), confirm=_DISCARD)

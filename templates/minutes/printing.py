@@ -12,7 +12,7 @@ from bot.domain.meetings import Meeting
 from bot.domain.minutes import MinutesSource
 from bot.domain.minutes.documents import GroupDesign
 from bot.domain.minutes.edits import notes_section
-from bot.domain.minutes.entries import Entry, read_entries
+from bot.domain.minutes.lists import Entry, read_entries
 from bot.domain.minutes.models import NO_OWNER
 from bot.domain.minutes.notes.actions import read_due
 from bot.domain.minutes.notes.template import places

@@ -4,10 +4,8 @@ from collections.abc import Iterator, Sequence
 
 from bot.domain.meetings.decisions import BALLOTED
 from bot.domain.minutes import MinutesSource
-from bot.domain.minutes.decision_list import Discrepancy, entry_text
 from bot.domain.minutes.wordings import Mention
 from templates.common.button_values import ButtonValue
-from templates.common.buttons import open_button
 from templates.common.messages import Content, Post, button, paragraph
 from templates.common.text import mrkdwn, truncate
 from templates.minutes.live import minutes_button
@@ -34,7 +32,7 @@ class WordingButton(
 
 def question(
     record: MinutesSource,
-    unsettled: Sequence[Discrepancy | Mention],
+    unsettled: Sequence[Mention],
     *,
     sig_id: int,
     kept: int,
@@ -60,33 +58,8 @@ def question(
             read,
         )
     lead = f"Before the minutes of {meeting.ref} can be circulated or approved,"
-    if isinstance(mention, Discrepancy):
-        text = f"{lead} *their list of decisions has to match the record.*"
-        return Post.of(text, _correction(mention, value), read)
     text = f"{lead} *which wording of {mention.decision.ref} is right?*"
     return Post.of(text, _choices(mention, value), read)
-
-
-def _correction(discrepancy: Discrepancy, value: WordingButton) -> Iterator[Content]:
-    recorded = discrepancy.recorded
-    if discrepancy.line:
-        yield f"In the minutes:\n>{_quote(discrepancy.text)}"
-    if recorded is None:
-        yield (
-            "This isn't among the meeting's recorded decisions. To add it, remove the "
-            "line, then record it with `/decision`. The line stays under *Versions*."
-        )
-        yield button("Remove line", USE_RECORD, value)
-        return
-    entry = entry_text(recorded, str).replace("**", "", 2)
-    source = "As recorded" if discrepancy.line else "Recorded, but not listed"
-    yield f"{source}:\n>{_quote(entry)}"
-    if discrepancy.line and recorded.decision.is_from_notes:
-        yield "If it wasn't adopted, edit the minutes and delete its line instead."
-    label = "As recorded" if discrepancy.line else "Add to list"
-    yield button(label, USE_RECORD, value)
-    command = f"/decision show {recorded.ref}"
-    yield open_button(f"View {recorded.ref}", command, value.sig_id)
 
 
 def _choices(mention: Mention, value: WordingButton) -> Iterator[Content]:
@@ -96,7 +69,8 @@ def _choices(mention: Mention, value: WordingButton) -> Iterator[Content]:
     yield f"As {source}:\n>{_quote(decision.text)}"
     yield f"In the minutes' {place}:\n>{_quote(mention.text)}"
     yield button("As recorded", USE_RECORD, value)
-    yield button("As in the minutes", USE_MINUTES, value)
+    if decision.kind not in BALLOTED:
+        yield button("As in the minutes", USE_MINUTES, value)
     if not mention.is_listed:
         yield button("Keep both", KEEP_BOTH, value)
 

@@ -193,6 +193,9 @@ RULES: Table = {
             WRITE, arguments=by_number("circulated_meeting", names={}, compose=compose)
         ),
     ),
+    "minutes.notes.revisions.listed": (
+        requires(WRITE, arguments=by_number("circulated_meeting")),
+    ),
     "minutes.notes.drafts.choose_link": (
         requires(WRITE, arguments=draft_args(index=0, number=None)),
     ),

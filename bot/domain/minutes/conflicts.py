@@ -26,6 +26,7 @@ _UNCORRECTED = (
     "This is what the minutes of M-{} said before they were corrected. Tick it if it's "
     "right now."
 )
+_EDITED = "This would undo an edit to the minutes, so I've left it unticked."
 
 
 def with_conflict(item: NotesItem, history: History) -> NotesItem:
@@ -49,6 +50,27 @@ def with_conflict(item: NotesItem, history: History) -> NotesItem:
     if _reverts_change(item, older, history):
         return _unticked(item, _FROM_OLDER_FILE)
     return _unless_corrected(item, listed, history)
+
+
+def unless_edited(
+    item: NotesItem, original: Sequence[NotesItem], edited: Sequence[NotesItem]
+) -> NotesItem:
+    """Untick an item that drops or restores a record that an edit added or removed.
+
+    The other items are those of the earlier notes, before and after they were edited.
+    """
+    was_stated = any(_states(each, item) for each in original)
+    is_stated = any(_states(each, item) for each in edited)
+    if item.is_editable:
+        is_undoing = was_stated and not is_stated and item.current is None
+    else:
+        is_undoing = is_stated and not was_stated
+    return _unticked(item, _EDITED) if is_undoing else item
+
+
+def _states(other: NotesItem, item: NotesItem) -> bool:
+    is_same_kind = other.is_editable and other.is_decision == item.is_decision
+    return is_same_kind and bool({*other.numbers} & {*item.numbers})
 
 
 def _unless_corrected(

@@ -271,7 +271,8 @@ class NotesDraft:
     ``basis`` is the version of the group's statements that the items were matched with.
     ``document`` is the whole text if ``text`` is one meeting's part of it. ``readings``
     are other ways to take the notes; if ``must_choose``, saving waits for a choice.
-    ``edit_of`` is the edited revision of the minutes that the items come from.
+    ``edit_of`` is the revision of the minutes that the items come from: from an edit to
+    its text, or from its lists if ``is_by_hand``.
     """
 
     token: str
@@ -298,6 +299,7 @@ class NotesDraft:
     readings: tuple[Reading, ...] = ()
     must_choose: bool = False
     edit_of: int | None = None
+    is_by_hand: bool = False
     is_template: bool = False
     approvals: tuple[Approval, ...] = ()
     unread: tuple[str, ...] = ()
@@ -312,6 +314,12 @@ class NotesDraft:
     def actions(self) -> set[int]:
         """The numbers of the stored actions that its items are about."""
         return {n for item in self.items if not item.is_decision for n in item.records}
+
+    @property
+    def has_proposals(self) -> bool:
+        """Whether it has anything to answer, other than unticked suggestions."""
+        items = (i.selected or i.choices or i.is_conflict for i in self.items)
+        return any(items) or any(each.selected for each in self.approvals)
 
     def states(self, approval: Approval) -> bool:
         """Whether a ticked decision says that this recommendation is adopted."""
@@ -374,9 +382,9 @@ class NotesPreview:
 class ImportedNotes:
     """What saving a draft changed.
 
-    ``is_posted`` means that the minutes were circulated, and ``is_held_back`` that a
-    decision's wording must be settled first. ``replaced_edits`` counts the edited
-    passages that the notes changed too.
+    ``is_posted`` means that the minutes were circulated, and ``is_held_back`` that they
+    differ from their records. ``replaced_edits`` counts the edited passages that the
+    notes changed too.
     """
 
     sig_id: int

@@ -1,27 +1,32 @@
-"""Carry edits to the text of minutes over to minutes made from corrected notes."""
+"""The text that people write in minutes, and how their edits to it are kept."""
 
 import html
 import re
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from bot.domain.common.comparing.diff import changed_ranges
 from bot.domain.common.comparing.merging import merge_texts
 from bot.domain.common.folding import letters_only
+from bot.domain.minutes import lists
+from bot.domain.minutes.imports import NotesImport
 from bot.domain.minutes.models import LATER_ADDITIONS, MinutesVersion
-from bot.domain.minutes.text import normalise_spacing
+from bot.domain.minutes.text import join, sections
 
 # The reasons of versions that the records follow. They are stored, so never change.
 REWORDED = "The wording of a decision was corrected"
 AFTER_EDIT = "Decisions and actions updated"
+BY_HAND = "The lists were corrected"
 FROM_NOTES = "From "
 _NOTES_HEADING = re.compile(r"(?m)^## Notes$")
 _GENERATED_END = re.compile(
-    rf"(?m)^(?:## Notes from Slack|## Decisions|{LATER_ADDITIONS})$"
+    rf"(?m)^(?:## Notes from Slack|{'|'.join(lists.HEADINGS)}|{LATER_ADDITIONS})$"
 )
+_FRONT_MATTER = {"", "## Present", "## Agenda"}
 _ATTENDANCE = re.compile(r"(?s)\n## Present\n.*?(?=\n## |\Z)")
 _LATER_SECTION = re.compile(rf"(?s)\n\n{LATER_ADDITIONS}\n.*?(?=\n\n## |\Z)")
-_ENTRY = re.compile(r"(?m)^[-*| ]+([AD]-\d+).*")
+_ROW = re.compile(r"(?m)^[-*| ]+([AD]-\d+).*")
 _WORD_END = re.compile(r"(?<=\S)(?!\S)")
 _HARD_BREAK = "\n\0break\0"
 _TAG = re.compile(r"\0(?:[AD]-\d+|break)?\0")
@@ -64,13 +69,14 @@ def keep_edits(
     texts = edited_text(versions)
     if texts is None:
         return MergedText(composed)
-    refs = set(_ENTRY.findall(texts[0]))
-    composed = "\n".join(_sealed(line, disputed) for line in composed.split("\n"))
-    tagged = (_tagged(text, refs) for text in (*texts, composed))
+    original, edited, text = map(lists.without_lists, (*texts, composed))
+    refs = set(_ROW.findall(original))
+    text = "\n".join(_sealed(line, disputed) for line in text.split("\n"))
+    tagged = (_tagged(each, refs) for each in (original, edited, text))
     merged = merge_texts(*_with_reworded_lines(*tagged))
     edited, body = map(_untagged, merged)
     conflicts = changed_ranges(edited.split("\n"), body.split("\n"))
-    return MergedText(normalise_spacing(body), len([*conflicts]))
+    return MergedText(lists.with_lists_of(body, composed), len([*conflicts]))
 
 
 def _sealed(line: str, disputed: Sequence[str]) -> str:
@@ -96,14 +102,13 @@ def _with_reworded_lines(original: str, edited: str, composed: str) -> list[str]
 
 
 def _tagged(text: str, refs: set[str]) -> str:
-    """Tag words with their entry's number, so that no edit passes to another entry."""
+    """Tag words with their row's number, so that no edit passes to another row."""
 
-    def tag(entry: re.Match[str]) -> str:
-        line = entry[0]
-        return line.replace(" ", f" \0{entry[1]}\0") if entry[1] in refs else line
+    def tag(row: re.Match[str]) -> str:
+        return row[0].replace(" ", f" \0{row[1]}\0") if row[1] in refs else row[0]
 
     # Breaks become lines, or deleting a line would also change its neighbour.
-    tagged = _ENTRY.sub(tag, text).replace("\n\n", "\n\0\0\n")
+    tagged = _ROW.sub(tag, text).replace("\n\n", "\n\0\0\n")
     return tagged.replace("  \n", f"{_HARD_BREAK}\n")
 
 
@@ -116,22 +121,28 @@ def from_notes(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
     return [v for v in versions if is_from_notes(v) and not v.is_withdrawn]
 
 
-def last_applied(versions: Sequence[MinutesVersion]) -> str:
-    """Return the last text that the decisions and actions were saved from, if any.
+def last_applied(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
+    """Return the texts that the decisions and actions were last saved from.
 
-    It includes later rewordings of decisions, as the records have those already.
+    There are several if corrected notes came while an edit was unanswered. They include
+    later rewordings of decisions, as the records have those already.
     """
-    applied = ""
+    applied: list[MinutesVersion] = []
     previous = ""
     for version in versions:
         if version.is_withdrawn and version.reason != REWORDED:
             continue
-        notes = version.notes_import
-        is_applied = notes and (notes.has_statements or notes.has_approvals)
-        if is_applied or is_from_notes(version):
-            applied = version.body
-        elif applied and version.reason == REWORDED:
-            applied = merge_texts(previous, version.body, applied).ours
+        notes = version.notes_import or NotesImport()
+        is_saved = notes.has_statements or notes.has_approvals
+        if notes.has_unanswered_edits:
+            applied.append(replace(version, body=notes.composed or version.body))
+        elif is_saved or is_from_notes(version) or version.reason == AFTER_EDIT:
+            applied = [version]
+        elif version.reason == REWORDED:
+            applied = [
+                replace(each, body=merge_texts(previous, version.body, each.body).ours)
+                for each in applied
+            ]
         previous = version.body
     return applied
 
@@ -150,12 +161,13 @@ def notes_section(body: str) -> str:
     return _GENERATED_END.split(notes[1], maxsplit=1)[0].strip()
 
 
-def without_notes(body: str) -> str:
-    """Return minutes with spaces in place of their notes, which keeps all offsets."""
-    notes = notes_section(body)
-    heading = _NOTES_HEADING.search(body)
-    start = heading.end() if heading else 0
-    return body[:start] + body[start:].replace(notes, " " * len(notes), 1)
+def written_text(body: str) -> str:
+    """Return whatever may state a decision or action, as text that can be parsed."""
+    if lists.is_rewritten(body):
+        return html.unescape(body)
+    parts = sections(lists.without_lists(body))
+    written = (join(each) for each in parts if each[0] not in _FRONT_MATTER)
+    return html.unescape(join([*written])) or lists.NOTES
 
 
 def notes_text(body: str) -> str:

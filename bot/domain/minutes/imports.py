@@ -101,7 +101,8 @@ class NotesImport:
     ``stated_on`` is the date in the notes. ``actions`` and ``decisions`` are only found
     in imports from before schema 0034. ``approved`` are the references of the minutes
     and recommendations that it approved, and ``unapproved`` what it took back.
-    ``prepared_at`` is when its template was made.
+    ``prepared_at`` is when its template was made. ``has_unanswered_edits`` means that
+    the records don't follow all of the kept edits.
     """
 
     items: tuple[ImportedItem, ...] = ()
@@ -121,6 +122,7 @@ class NotesImport:
     prepared_at: datetime | None = None
     approved: tuple[str, ...] = ()
     unapproved: tuple[Approval, ...] = ()
+    has_unanswered_edits: bool = False
 
     @property
     def has_approvals(self) -> bool:

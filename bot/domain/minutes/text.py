@@ -1,7 +1,7 @@
 """The text of notes and minutes: its limits, its spacing and its parts."""
 
 import re
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from bot.domain.common.form_input import clean_field
 from bot.domain.common.text import normalise
@@ -12,6 +12,7 @@ MAX_BODY = 1_000_000
 # Slack shows at most a hundred blocks in a modal.
 MAX_PARTS = 40
 _HEADING = re.compile(r"(?<=\n\n)(?=## )")
+_SECTION = re.compile(r"(?m)^(## .*)")
 _BLANKS = re.compile(r"\n[^\S\n]*(?:\n[^\S\n]*)+\n?")
 _PARAGRAPH = "\n\n"
 
@@ -39,6 +40,13 @@ def tidy_body(body: str) -> str:
 def normalise_spacing(body: str) -> str:
     """Normalise a text of any length to one blank line between paragraphs."""
     return _BLANKS.sub(_PARAGRAPH, normalise(body))
+
+
+def sections(body: str) -> Iterator[tuple[str, str]]:
+    """Yield each heading with the text below it; the first text has no heading."""
+    parts = iter(["", *_SECTION.split(body)])
+    for heading, text in zip(parts, parts, strict=True):
+        yield heading.strip(), text.strip("\n")
 
 
 def split(body: str) -> tuple[str, ...]:

@@ -5,18 +5,20 @@ never merged: a mention is either replaced whole, or left for a person to settle
 """
 
 import html
+import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
 from bot.domain.common.errors import InvalidTransitionError
 from bot.domain.common.text import digest
 from bot.domain.meetings import Decision
-from bot.domain.minutes.decision_list import wordings_in
 from bot.domain.minutes.edits import from_notes, notes_section
-from bot.domain.minutes.entries import Entry, read_entries
 from bot.domain.minutes.imports import NotesImport, NotesItemKind
+from bot.domain.minutes.lists import Entry, read_entries
 from bot.domain.minutes.models import MinutesSource
 from bot.domain.minutes.passages import Edit, Words, in_place_of, is_same_wording
+
+WITHDRAWAL_MARK = re.compile(r"\(D-\d+ withdrawn\)")
 
 
 class WordingError(InvalidTransitionError):
@@ -82,12 +84,27 @@ def with_wording(body: str, mention: Mention, markdown: str) -> str:
     return body[: mention.start] + markdown + body[end:]
 
 
+def with_withdrawal(body: str, ref: str, entry: Entry) -> str:
+    """Mark the sentences in the notes that still state a withdrawn decision."""
+    notes = Words(notes_section(body))
+    offset = _offset(notes, body)
+    for passage in reversed([*notes.find(Words(entry.markdown))]):
+        if notes.is_boundary(passage.start):
+            end = offset + notes.offsets(passage)[1]
+            body = f"{body[:end]} ({ref} withdrawn){body[end:]}"
+    return body
+
+
+def _offset(notes: Words, body: str) -> int:
+    return body.find(notes.markdown, body.find("## Notes\n"))
+
+
 def _mentions(record: MinutesSource, body: str) -> Iterator[Mention]:
     if not record.decisions:
         return
     entries = read_entries(body)
     notes, passages = _passages(record, body)
-    offset = body.find(notes.markdown, body.find("## Notes\n"))
+    offset = _offset(notes, body)
     for each in record.decisions:
         if entry := entries.get(each.ref):
             yield from _listed(each.decision, entry, body)
@@ -104,11 +121,10 @@ def _mentions(record: MinutesSource, body: str) -> Iterator[Mention]:
 
 
 def _listed(decision: Decision, entry: Entry, body: str) -> Iterator[Mention]:
-    """Yield the wording of an entry, unless its outcome is not the recorded one."""
-    if wordings := wordings_in(entry.line, decision):
-        recorded = (each for each in wordings if is_same_wording(each, decision.text))
-        start = body.find(entry.line) + len(f"- **{decision.ref}** ")
-        yield Mention(decision, start, next(recorded, wordings[0]))
+    """Yield an entry's wording, which minutes from earlier releases may have edited."""
+    lead = f"- **{decision.ref}** "
+    if not html.unescape(entry.line).startswith(f"{lead}{decision.text} ("):
+        yield Mention(decision, body.find(entry.line) + len(lead), entry.markdown)
 
 
 def _passages(record: MinutesSource, body: str) -> tuple[Words, dict[str, list[range]]]:

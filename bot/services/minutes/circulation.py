@@ -7,7 +7,6 @@ from bot.domain.common.outbox import FILE, MessageKind, MessageState, OutboxMess
 from bot.domain.group.models import Person
 from bot.domain.meetings import Meeting
 from bot.domain.minutes import MinutesSource
-from bot.domain.minutes.decision_list import Discrepancy, discrepancies
 from bot.domain.minutes.keys import CirculatedKey
 from bot.domain.minutes.wordings import Mention, WordingError, mismatches
 from bot.services.group.unit_of_work import UnitOfWork, message_loader
@@ -30,12 +29,7 @@ def post(work: UnitOfWork, meeting: Meeting, revision: int) -> None:
         work.notify_user(person, MessageKind.MINUTES_EMAIL, meeting.id, key=own)
 
 
-def unsettled(work: UnitOfWork, record: MinutesSource) -> list[Discrepancy | Mention]:
-    """Return the mismatches that hold minutes back, those in the list first."""
-    return [*discrepancies(record), *_unsettled_wordings(work, record)]
-
-
-def _unsettled_wordings(work: UnitOfWork, record: MinutesSource) -> list[Mention]:
+def unsettled(work: UnitOfWork, record: MinutesSource) -> list[Mention]:
     """Return the differing wordings, except notes that were circulated that way."""
     current = mismatches(record)
     if not current:
@@ -51,7 +45,7 @@ def require_settled(work: UnitOfWork, record: MinutesSource, kept: int = 0) -> N
     """Refuse minutes with a mismatch, other than the first ``kept`` in their notes."""
     ref = record.meeting.ref
     for index, each in enumerate(unsettled(work, record)):
-        if isinstance(each, Discrepancy) or each.is_listed or index >= kept:
+        if each.is_listed or index >= kept:
             raise WordingError(
                 f"The minutes of {ref} don't match its recorded decisions. Open them "
                 f"with /meeting minutes {ref} and select Circulate to correct that.",

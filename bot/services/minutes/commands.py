@@ -4,6 +4,7 @@ Every edit creates a version, and earlier versions can be restored. Members conf
 correct circulated minutes. Approved minutes are immutable.
 """
 
+from collections.abc import Callable
 from dataclasses import replace
 from datetime import timedelta
 
@@ -27,9 +28,11 @@ from bot.domain.minutes import (
     MinutesSource,
     MinutesVersion,
     SavedFeedback,
+    lists,
 )
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes import text as minutes_text
+from bot.domain.minutes.edits import AFTER_EDIT
 from bot.domain.minutes.imports import NotesImport
 from bot.domain.minutes.keys import CirculatedKey
 from bot.services.group.unit_of_work import (
@@ -101,11 +104,17 @@ def edit(
 
 
 @command(Permission.WRITE_MINUTES)
-def restore(work: UserUnitOfWork, *, number: int, revision: int) -> MinutesVersion:
+def restore(
+    work: UserUnitOfWork,
+    *,
+    number: int,
+    revision: int,
+    with_lists: Callable[[MinutesSource, str], str] | None = None,
+) -> MinutesVersion:
     """Restore an earlier text as a new version. Idempotent.
 
-    Records added since then are appended again, so nothing is lost. Withdrawn minutes
-    come back with their attendance, decisions and actions.
+    Notes added since then are appended again, and ``with_lists`` gives it the current
+    lists. Withdrawn minutes come back with their attendance, decisions and actions.
     """
     lock_globally(work.session)
     meeting = lock_meeting(work, number)
@@ -118,6 +127,10 @@ def restore(work: UserUnitOfWork, *, number: int, revision: int) -> MinutesVersi
     if old is None:
         raise NotFoundError(f"These minutes have no version {revision}.")
     latest = minutes.latest_version([*versions.values()])
+    if latest and with_lists and not lists.is_rewritten(old.body):
+        record = load_record(work, meeting)
+        takes_in = replace(record.takes_in, note=old.takes_in.note)
+        old = replace(old, body=with_lists(record, old.body), takes_in=takes_in)
     if latest is not None and latest.body == old.body:
         return latest
     reason = f"Restored from version {revision}"
@@ -190,7 +203,8 @@ def publish(
     latest = record.newest
     tidied = minutes_text.tidy_body(body)
     has_changes = notes_import is not None and notes_import.has_changes
-    if latest is None or latest.body != tidied or has_changes:
+    # An edit that has been answered is not offered again, even if nothing was ticked.
+    if latest is None or latest.body != tidied or has_changes or reason == AFTER_EDIT:
         reason = normalise_line(reason)[: minutes.MAX_REASON]
         latest = add_version(
             work, meeting, tidied, takes_in=record.takes_in, reason=reason
@@ -420,10 +434,12 @@ def _require_approvable(record: MinutesSource, revision: int) -> None:
             "mark each correction as resolved first.",
             next_step=f"/meeting minutes {ref}",
         )
-    if record.without_listed.takes_in.exceeds(latest.takes_in):
+    has_additions = record.without_listed.takes_in.exceeds(latest.takes_in)
+    if has_additions or any(lists.changed_outcomes(record)):
         raise InvalidTransitionError(
             f"Something has been added to {ref} since these minutes were written. "
-            "Please circulate them again so that everyone can see it."
+            "Please circulate them again so that everyone can see it.",
+            next_step=f"/meeting minutes {ref}",
         )
 
 

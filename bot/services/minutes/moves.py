@@ -19,8 +19,9 @@ from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from bot.services.minutes import approvals, circulation, live, statements, withdrawals
 from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes.notes import commands as note_commands
-from bot.services.minutes.notes import drafts, parser, records
-from bot.services.minutes.notes.commands import Compose
+from bot.services.minutes.notes import drafts, parser, records, revisions
+from bot.services.minutes.notes.revisions import Compose
+from bot.services.minutes.notes.versions import record_to_print
 from storage.common.database import lock_globally
 
 
@@ -60,6 +61,7 @@ def move(
             "form. Please check them and try again.",
             next_step=f"/meeting minutes {source.meeting.ref}",
         )
+    _require_answered(work, source, names)
     circulation.require_settled(work, source)
     form = FormReader(values)
     held = drafts.parse_held(work, form, form.raw("meeting"))
@@ -75,9 +77,9 @@ def move(
     record = _move_attendance(work, target, versions, names)
     approved = [ref for each in imports_in_force(versions) for ref in each.approved]
     moved = tuple(approvals.move(work, source.meeting, target, approved))
-    minutes = note_commands.record_to_print(work, target.number, is_added=is_added)
+    minutes = record_to_print(work, target.number, is_added=is_added)
     body, unedited = _moved_text(minutes, versions, compose)
-    record = replace(record, composed=unedited)
+    record = replace(record, composed=unedited, has_unanswered_edits=False)
     minutes_commands.publish(
         work,
         minutes,
@@ -91,6 +93,20 @@ def move(
         work, source.meeting, versions, undone=versions, reason=reason
     )
     return withdrawals.without_added_meeting(work, withdrawal, versions), target
+
+
+def _require_answered(
+    work: UserUnitOfWork, record: MinutesSource, names: SlackNames
+) -> None:
+    """Refuse to post minutes whose records have not followed an edit."""
+    applied = [each.body for each in edits.last_applied(record.versions)]
+    body = record.newest.body if record.newest else ""
+    edit = revisions.compare(work, record, applied, body, names)
+    if edit.has_proposals:
+        ref = record.meeting.ref
+        raise InvalidTransitionError(
+            revisions.UNANSWERED.format(ref=ref), next_step=f"/meeting minutes {ref}"
+        )
 
 
 def _moved_text(
@@ -119,11 +135,11 @@ def _movable(work: UserUnitOfWork, meeting: Meeting) -> MinutesSource:
 
 
 def _move_statements(
-    work: UserUnitOfWork, source: Meeting, target: Meeting, revisions: set[int]
+    work: UserUnitOfWork, source: Meeting, target: Meeting, moving: set[int]
 ) -> None:
     stored = statements.of_meeting(work, source)
     blank = statements.blank_statement(work, target, target.starts_local.date())
-    changes = list(withdrawn_with(stored, revisions))
+    changes = list(withdrawn_with(stored, moving))
     restored = {s.decision: s.text for s in changes if s.decision and s.is_in_force}
     changes += [
         replace(each, replaced_by=blank.revision)
@@ -131,7 +147,7 @@ def _move_statements(
         if each.is_in_force and each.is_minuted and not each.is_added_by_hand
     ]
     for each in stored:
-        if not each.is_in_force or each.revision not in revisions:
+        if not each.is_in_force or each.revision not in moving:
             continue
         moved = _restated(work, each, blank)
         if each.at == minuted_at(source, work.now):  # also an overwritten cell

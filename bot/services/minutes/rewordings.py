@@ -4,11 +4,10 @@ from bot.domain.common.form_input import FormValues
 from bot.domain.common.permissions import Permission
 from bot.domain.group.registers import EditResult
 from bot.domain.meetings.decisions import RecordedDecision
-from bot.domain.minutes import MinutesSource, decision_list, wordings
+from bot.domain.minutes import MinutesSource, wordings
 from bot.domain.minutes import rules as minutes_rules
-from bot.domain.minutes.decision_list import Discrepancy, Escape
 from bot.domain.minutes.edits import REWORDED
-from bot.domain.minutes.entries import with_dissent
+from bot.domain.minutes.lists import Escape, with_decision
 from bot.domain.minutes.wordings import Mention
 from bot.services import decisions
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
@@ -16,13 +15,9 @@ from bot.services.minutes import circulation, live
 from bot.services.minutes.commands import add_version, after_change, lock_meeting
 from storage.meetings import decisions as decision_rows
 
-_RELISTED = "The list of decisions was corrected"
-
 
 @query(Permission.WRITE_MINUTES)
-def check(
-    work: UserUnitOfWork, *, number: int
-) -> tuple[MinutesSource, list[Discrepancy | Mention]]:
+def check(work: UserUnitOfWork, *, number: int) -> tuple[MinutesSource, list[Mention]]:
     """Return a meeting's record, and the mismatches that somebody has to settle."""
     record = live.load_record(work, live.get_meeting(work, number))
     minutes_rules.require_open(record.meeting)
@@ -55,21 +50,13 @@ def settle(
     meeting = lock_meeting(work, number)
     minutes_rules.require_open(meeting)
     record = live.load_record(work, meeting)
-    mismatches: list[Discrepancy | Mention] = [
-        *decision_list.discrepancies(record),
-        *wordings.mismatches(record),
-    ]
+    mismatches = wordings.mismatches(record)
     found = next((each for each in mismatches if each.key == mention_key), None)
     if found is None or record.newest is None:
         return False
-    body = record.newest.body
-    if isinstance(found, Discrepancy):
-        if not is_record_right:  # an outcome is only changed by another decision
-            return False
-        _save(work, record, decision_list.corrected(body, found, escape), _RELISTED)
-    elif is_record_right:
-        body = wordings.with_wording(body, found, escape(found.decision.text))
-        _save(work, record, body, REWORDED)
+    if is_record_right:
+        wording = escape(found.decision.text)
+        _save(work, record, wordings.with_wording(record.newest.body, found, wording))
     else:
         decision = found.decision
         values = {"text": found.text, "dissent": decision.dissent}
@@ -94,15 +81,14 @@ def _reword(
     if new.text != old.text:
         changes = {new.ref: (old.text, escape(new.text))}
         body = wordings.with_rewordings(record, body, changes)
-    if new.dissent != old.dissent:
-        body = with_dissent(body, new.ref, escape(new.dissent))
-    _save(work, record, body, REWORDED)
+    if new != old:
+        _save(work, record, with_decision(body, edited.stored, escape))
     return edited
 
 
-def _save(work: UserUnitOfWork, record: MinutesSource, body: str, reason: str) -> None:
+def _save(work: UserUnitOfWork, record: MinutesSource, body: str) -> None:
     latest = record.newest
     if latest and latest.body != body:
         meeting = record.meeting
-        add_version(work, meeting, body, takes_in=latest.takes_in, reason=reason)
+        add_version(work, meeting, body, takes_in=latest.takes_in, reason=REWORDED)
         after_change(work, meeting, "wrote minutes")

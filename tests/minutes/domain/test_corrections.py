@@ -130,8 +130,8 @@ SLIDES_ENTRY = "\n- **A-2** Send the slides (Anna, 9 May)"
         (("5 May", "5 June"), ("A-1** Book the room", "A-3** Call the mayor"), False),
     ],
 )
-def test_edits_merge_by_words_but_stay_with_their_entry(edit, correction, is_kept):
-    body = f"## Actions\n{ROOM_ENTRY}{SLIDES_ENTRY}\n- Jo reported. It went well."
+def test_edits_merge_by_words_but_stay_with_their_row(edit, correction, is_kept):
+    body = f"## Notes\n{ROOM_ENTRY}{SLIDES_ENTRY}\n- Jo reported. It went well."
     composed = body.replace(*correction)
     versions = [
         MinutesVersion(revision=1, body=body, sha256="", reason="From notes"),

@@ -10,7 +10,6 @@ from storage.meetings import decisions as decision_rows
 
 from support.clocks import Clock
 from support.meetings.notes_group import CHANNEL, FIRST, messages_with
-from support.slack.forms import field_text, input_names
 
 NOTES = """Present: Anna Tamm
 Decision: The fee is 250 euros.
@@ -42,27 +41,6 @@ def test_posted_minutes_follow_a_rewording(group):
     assert "Decision: The fee is 275 euros. " in group.minutes()[-1].body
     group.chair.press(reply, "Circulate")
     group.wait_for(group.chair, "have been circulated")
-
-
-def test_deleted_entry_is_added_again_in_one_press(slack, group):
-    group.chair.command("/meeting", "minutes M-1", channel=CHANNEL)
-    group.open(group.chair, group.wait_for(group.chair, "minutes_approve"), "Edit")
-    texts = {
-        name: field_text(group.chair.view, name)
-        for name in input_names(group.chair.view)
-    }
-    name = next(name for name in texts if "**D-2**" in (texts[name] or ""))
-    group.chair.fill({name: re.sub(r"\n- \*\*D-2.*", "", texts[name])})
-    assert group.chair.submit().errors == {}
-
-    group.chair.press(group.wait_for(group.chair, "Saved as version 2"), "Open minutes")
-    slack.wait_until(lambda: len(messages_with(group.chair, "minutes_approve")) == 2)
-    group.chair.press(group.wait_for(group.chair, "minutes_approve"), "Circulate")
-    group.chair.press(group.wait_for(group.chair, "but not listed"), "Add to list")
-    group.chair.press(group.wait_for(group.chair, "everyone version 3"), "Circulate")
-
-    group.wait_for(group.chair, "have been circulated")
-    assert group.minutes()[-1].body == group.minutes()[0].body
 
 
 def resend_with_another_fee(group):

@@ -219,10 +219,10 @@ def test_edit_takes_an_approval_back_or_gives_it(group):
     assert states(group) == ("approved", "adopted")
 
 
-def test_deleting_the_adoption_from_the_minutes_takes_it_back(group):
+def test_withdrawing_the_adoption_from_the_list_takes_it_back(group):
     group.save(2, f"{marked(group)}\nDecision: Sell the boat")
 
-    group.confirm(group.edit(2, f"- **D-3** {ADOPTION} (adopted)\n", ""))
+    group.withdraw_decision(2, 3)
 
     assert states(group) == ("approved", "proposed")
 

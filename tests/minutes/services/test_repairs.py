@@ -93,10 +93,9 @@ def test_right_meeting_can_be_saved_before_the_wrong_one_is_withdrawn(group):
     assert [(a.meeting, a.status) for a in group.actions()] == [(2, "open")]
 
 
-@pytest.mark.parametrize("place", ["", "** ", "Decision: "])
-def test_decision_follows_an_edit_after_a_preview(group, place):
+def test_decision_follows_an_edit_after_a_preview(group):
     corrected = FEE.replace("450", "4500")
-    view = group.edit(1, place + FEE, place + corrected)
+    view = group.edit(1, FEE, corrected)
     assert (len(view.draft.items), group.decisions()) == (1, [(1, FEE)])
 
     group.confirm(view)
@@ -117,9 +116,8 @@ def test_edit_replaces_an_earlier_rewording(group):
     assert group.decisions() == [(1, FEE.replace("450", "475"))]
 
 
-@pytest.mark.parametrize("place", ["due ", "| "])
-def test_action_follows_an_edit(group, place):
-    group.confirm(group.edit(1, f"{place}1 June", f"{place}9 June"))
+def test_action_follows_an_edit(group):
+    group.confirm(group.edit(1, "1 June", "9 June"))
 
     assert [str(action.due_on) for action in group.actions()] == ["2027-06-09"]
 

@@ -98,18 +98,8 @@ def test_notes_with_both_wordings_have_two_decisions(group):
     assert group.decisions()[1:] == [(2, "We rent a van"), (2, "We buy tablets")]
 
 
-def test_rewording_keeps_a_remark_on_its_line(group):
-    group.edit(1, "(adopted)", "(adopted) Piet had left.")
-
-    group.reword(f"{FEE}0")
-
-    body = group.record(1).newest.body
-    assert f"{FEE}0 (adopted) Piet had left.\n" in body
-    assert f"Decision: {FEE}0\n" in body
-
-
 def test_rewording_does_not_restore_a_deleted_line(group):
-    group.edit(1, f"- **D-1** {FEE} (adopted)", "None.")
+    group.edit_whole(1, f"- **D-1** {FEE} (adopted)", "None.")
 
     group.reword("Charge more")
 
@@ -138,12 +128,9 @@ def test_notes_that_catch_up_with_a_rewording_change_nothing(group, is_other_edi
     )
     group.reword("We rent a domain", number=2)
     if is_other_edited:
-        group.confirm(group.edit(2, "conference too (", "summer school ("))
-    before = group.decisions()
+        group.confirm(group.edit(2, "conference too", "summer school"))
 
-    group.confirm(group.edit(2, "We buy a domain.", "We rent a domain."))
-
-    assert group.decisions() == before
+    assert group.edit(2, "We buy a domain.", "We rent a domain.") is None
 
 
 def test_rewording_leaves_a_longer_sentence_alone(group):
@@ -200,7 +187,7 @@ def test_undoing_a_second_circulation_does_not_say_that_no_minutes_stand(group):
 
 @pytest.mark.parametrize("new", ["475", "4500", "450 a month"])
 def test_minutes_that_misquote_a_decision_are_not_approved(group, new):
-    group.edit(1, "450", new)
+    group.edit_whole(1, "450", new)
 
     with pytest.raises(InvalidTransitionError, match="recorded decisions"):
         group.do(minutes.approve, number=1, revision=2)
@@ -213,7 +200,7 @@ def test_minutes_that_misquote_a_decision_are_not_approved(group, new):
     "new", ["450", "**450**. (adopted)", "450 (adopted) Piet left (ill)"]
 )
 def test_formatting_and_remarks_do_not_stop_an_approval(group, new):
-    group.edit(1, "450 (adopted)", new)
+    group.edit_whole(1, "450 (adopted)", new)
 
     assert group.do(minutes.approve, number=1, revision=2).approval
 
@@ -242,9 +229,9 @@ def test_rewording_still_counts_after_its_post_is_undone(group):
     group.reword("Charge more")
     group.do(withdrawals.undo, number=1, revision=2, keep_draft=True)
 
-    group.confirm(group.edit(1, "** Charge more", "** Charge less"))
+    group.confirm(group.edit(1, "Charge more", "Charge less"))
 
-    assert "Decision: Charge less" in group.record(1).newest.body
+    assert group.record(1).newest.body.count("Charge less") == 2
 
 
 def test_line_that_replaces_a_live_decision_is_asked_about(group):

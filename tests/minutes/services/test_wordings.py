@@ -1,5 +1,7 @@
 """Minutes that word a decision in two ways wait until somebody has chosen."""
 
+from dataclasses import replace
+
 import pytest
 
 from bot.domain.common.errors import InvalidTransitionError
@@ -8,6 +10,7 @@ from bot.domain.minutes.wordings import WordingError
 from bot.services.minutes import commands as minutes
 from bot.services.minutes import rewordings
 from templates.common.text import markdown_inline
+from templates.minutes import wordings
 
 from support.meetings.monthly_minutes import after_first_minutes
 
@@ -54,8 +57,8 @@ def approve(group):
 @pytest.mark.parametrize("edit", [IN_LIST, IN_NOTES])
 @pytest.mark.parametrize("right", [DRIVER, PILOT])
 def test_answer_applies_to_the_record_the_list_and_the_notes(group, edit, right):
-    group.edit(1, *edit)
-    for step in (circulate, approve, lambda group: group.move(1, 2)):
+    group.edit_whole(1, *edit)
+    for step in (circulate, approve):
         with pytest.raises(WordingError):
             step(group)
 
@@ -68,7 +71,7 @@ def test_answer_applies_to_the_record_the_list_and_the_notes(group, edit, right)
 
 @pytest.mark.parametrize("text", [DRIVER, "We hire a driver for the May tour"])
 def test_rewording_is_never_merged_with_an_edit(group, text):
-    group.edit(1, "** We hire", "** We do not hire")
+    group.edit(1, "We hire", "We do not hire")
 
     group.reword(text)
 
@@ -76,17 +79,37 @@ def test_rewording_is_never_merged_with_an_edit(group, text):
 
 
 def test_notes_follow_a_rewording_that_the_list_already_has(group):
-    group.edit(1, *IN_LIST)
+    group.edit_whole(1, *IN_LIST)
 
     group.reword(PILOT)
 
     assert "driver" not in body(group)
 
 
+def test_minutes_with_two_wordings_are_not_moved(group):
+    group.confirm(group.edit(1, *IN_NOTES), {0: False})
+
+    with pytest.raises(WordingError):
+        group.move(1, 2)
+
+
+def test_minutes_cannot_reword_a_vote(group):
+    group.edit(1, *IN_NOTES)
+    record, (mention,) = group.do(rewordings.check, number=1)
+    vote = replace(mention.decision, kind=DecisionKind.VOTE)
+
+    asked = (
+        wordings.question(record, [each], sig_id=1, kept=0).blocks[-1].to_dict()
+        for each in (mention, mention._replace(decision=vote))
+    )
+
+    assert ["As in the minutes" in str(each) for each in asked] == [True, False]
+
+
 def test_edit_to_a_ruling_is_not_posted_with_other_changes(group):
     group.after(2)
     group.group.decide("We rent two buses", kind=DecisionKind.RULING)
-    group.save(2, "Decision: We print two posters")
+    group.save(2, "Decision: We print two posters\nDecision: We rent two buses")
 
     result = group.confirm(group.edit(2, "two", "three"))
 
@@ -106,7 +129,7 @@ def test_kept_notes_are_not_asked_about_until_a_wording_changes(group):
 
 
 def test_list_cannot_keep_another_wording(group):
-    group.edit(1, *IN_LIST)
+    group.edit_whole(1, *IN_LIST)
 
     with pytest.raises(WordingError):
         circulate(group, kept=1)

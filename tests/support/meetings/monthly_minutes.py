@@ -4,7 +4,9 @@ from copy import copy
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
+from bot.domain.minutes import lists
 from bot.services import decisions
+from bot.services.minutes import commands as minutes
 from bot.services.minutes import documents, live, moves, rewordings, withdrawals
 from bot.services.minutes.notes import commands, drafts, revisions
 from storage.actions import records as action_rows
@@ -55,7 +57,11 @@ class MonthlyGroup:
     def confirm(self, view, ticks=None):
         token = view.draft.token
         return self.do(
-            commands.save, token=token, ticks=ticks, compose=document.compose
+            commands.save,
+            token=token,
+            ticks=ticks,
+            compose=document.compose,
+            names=NAMES,
         )
 
     def save(self, number, text, ticks=None):
@@ -68,12 +74,13 @@ class MonthlyGroup:
         token = view.draft.token
         return self.do(drafts.choose_link, token=token, index=index, number=number)
 
-    def edit_item(self, view, **changes):
-        """Change the first item of a preview."""
-        item = view.draft.items[0].outcome
-        values = {"text": item.text, "owners": item.owners, "due": str(item.due)}
+    def edit_item(self, view, index=0, **changes):
+        """Change an item of a preview."""
+        item = view.draft.items[index].outcome
+        values = {"text": item.text, "owners": item.owners, "due": str(item.due or "")}
+        values |= changes
         token = view.draft.token
-        return self.do(drafts.edit_item, token=token, index=0, values=values | changes)
+        return self.do(drafts.edit_item, token=token, index=index, values=values)
 
     def template(self, number):
         """Return a meeting's template as Markdown."""
@@ -103,11 +110,36 @@ class MonthlyGroup:
     def edit(self, number, old, new):
         """Edit the text of minutes, and return the preview of the effects, if any."""
         record = self.record(number)
+        text = lists.without_lists(document.text_of(record))
+        assert old in text
+        self.group.number = number
+        body = document.with_lists(record, text.replace(old, new))
+        self.group.edit(body, revision=record.revision, takes_in=record.takes_in)
+        return self.changes(number)
+
+    def restore(self, number, revision):
+        """Restore a version, and return the preview of the effects, if any."""
+        version = {"number": number, "revision": revision}
+        self.do(minutes.restore, **version, with_lists=document.with_lists)
+        return self.changes(number)
+
+    def lists(self, number):
+        """Return the preview in which a meeting's lists are corrected."""
+        return self.do(drafts.store, draft=self.do(revisions.listed, number=number))
+
+    def withdraw_decision(self, number, decision):
+        view = self.lists(number)
+        links = [item.link for item in view.draft.items]
+        last = len(links) - links[::-1].index(f"D-{decision}") - 1
+        return self.confirm(view, {last: True})
+
+    def edit_whole(self, number, old, new):
+        """Edit minutes as earlier releases did, including their lists."""
+        record = self.record(number)
         assert old in record.newest.body
         self.group.number = number
         body = record.newest.body.replace(old, new)
         self.group.edit(body, revision=record.revision, takes_in=record.takes_in)
-        return self.changes(number)
 
     def changes(self, number):
         """Return the preview of what the latest text changes in the records, if any."""

@@ -1,6 +1,6 @@
 """Save a draft in one transaction: attendance, decisions, actions and minutes."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime, time
 
@@ -8,36 +8,30 @@ from bot.domain.common.errors import StaleVersionError
 from bot.domain.common.permissions import Permission
 from bot.domain.common.places import zones
 from bot.domain.common.text import shorten
-from bot.domain.meetings import Attendance, Meeting, MeetingStatus, MinutesStatus
+from bot.domain.meetings import Attendance, Meeting, MeetingStatus
 from bot.domain.meetings.models import MeetingFormat
-from bot.domain.minutes import MinutesSource, edits, imports, latest_version
+from bot.domain.minutes import MinutesSource, imports, latest_version
 from bot.domain.minutes import rules as minutes_rules
-from bot.domain.minutes import text as minutes_text
 from bot.domain.minutes.approvals import Approval
 from bot.domain.minutes.drafts import ImportedNotes, NotesDraft
-from bot.domain.minutes.edits import FROM_NOTES, MergedText
-from bot.domain.minutes.entries import read_entries, with_current_entries
 from bot.domain.minutes.imports import ImportedItem, NotesImport, NotesItemKind
-from bot.domain.minutes.notes.lines import normalise_spaces
-from bot.domain.minutes.notes.template.filled_in import written_text
 from bot.domain.minutes.notes.template.places import prepared_at
-from bot.domain.minutes.wordings import with_rewordings
 from bot.domain.scheduling.planning import new_meeting, start_fields
+from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork, command
 from bot.services.meetings.lookup import get_by_number
 from bot.services.minutes import approvals, circulation, live
-from bot.services.minutes import commands as minutes_commands
-from bot.services.minutes.notes import drafts, parser, records
+from bot.services.minutes.notes import drafts, parser, records, revisions
 from bot.services.minutes.notes import items as note_items
 from bot.services.minutes.notes.records import SavedItems
+from bot.services.minutes.notes.revisions import Compose
+from bot.services.minutes.notes.versions import NewVersion, Published, record_to_print
 from storage.actions import statements as statement_rows
 from storage.meetings import attendance as attendance_rows
 from storage.meetings import records as meeting_rows
 from storage.minutes import drafts as draft_rows
 from storage.minutes import records as minutes_rows
 
-# Generates the minutes from the meeting's record and the text of the notes.
-Compose = Callable[[MinutesSource, str], str]
 _UNTICKED = "Its line wasn't ticked. To adopt it, select Undo and tick it."
 _DEFAULT_START = time(10)
 _DEFAULT_MINUTES = 90
@@ -50,6 +44,7 @@ def save(
     token: str,
     compose: Compose,
     ticks: Mapping[int, bool] | None = None,
+    names: SlackNames | None = None,
 ) -> ImportedNotes:
     """Save the ticked items of the caller's draft and post the minutes.
 
@@ -62,13 +57,14 @@ def save(
     _require_unchanged(work, meeting, draft)
     items = note_items.up_to_date(work, replace(draft, meeting=number)).items
     draft = replace(draft, items=items)
+    version = NewVersion(work, draft, compose, names or {})
     shown = draft.stored_attendance or meeting.attendance
     save_attendance(work, meeting, draft.attendance, shown)
     saved = records.save_items(work, meeting, draft)
-    decided = approvals.apply(work, meeting, draft.approvals)
-    applied = [each for each in decided if not each.obstacle]
+    decided = _approve(work, meeting, draft, names or {}, compose)
     draft_rows.delete(work.session, work.sig.id, work.caller.person.id, token)
     record = record_to_print(work, number, is_added=is_added)
+    applied = [each for each in decided if not each.obstacle]
     notes_import = NotesImport(
         items=tuple(_imported_items(draft, saved)),
         has_statements=saved.is_new,
@@ -83,24 +79,35 @@ def save(
         approved=tuple(each.ref for each in applied if not each.is_reversal),
         unapproved=tuple(each for each in applied if each.is_reversal),
     )
-    text = MergedText("")
-    is_posted = False
+    published = Published()
     if record.newest or not draft.is_attendance_only:
-        text, is_posted = _publish(work, record, draft, compose, notes_import)
-    revision = record.revision
-    record = live.load_record(work, live.get_meeting(work, number))
-    if record.revision != revision:
+        published = version.publish(record, notes_import)
+    stored = live.load_record(work, live.get_meeting(work, number))
+    if stored.revision != record.revision:
         statement_rows.save(work.session, work.sig.id, saved.repeated)
-    if is_posted:
-        drafts.keep_for_undo(work, draft, record)
+    if published.is_posted:
+        drafts.keep_for_undo(work, draft, stored)
+    return _result(work, draft, stored, published, saved=saved, decided=decided)
+
+
+def _result(
+    work: UserUnitOfWork,
+    draft: NotesDraft,
+    record: MinutesSource,
+    published: Published,
+    *,
+    saved: SavedItems,
+    decided: Sequence[Approval],
+) -> ImportedNotes:
+    is_unsettled = not published.is_posted and bool(circulation.unsettled(work, record))
     return ImportedNotes(
         sig_id=work.sig.id,
         record=record,
-        is_posted=is_posted,
-        is_held_back=not is_posted and bool(circulation.unsettled(work, record)),
+        is_posted=published.is_posted,
+        is_held_back=is_unsettled or published.has_unanswered_edits,
         is_attendance_only=draft.is_attendance_only,
         unanswered=sum(bool(item.choices) for item in draft.items),
-        replaced_edits=text.replaced_edits,
+        replaced_edits=published.replaced_edits,
         approvals=(*decided, *_overlooked(draft)),
         **saved.counts,
     )
@@ -128,84 +135,23 @@ def _require_unchanged(
         )
 
 
-def record_to_print(
-    work: UserUnitOfWork, number: int, *, is_added: bool
-) -> MinutesSource:
-    """Return a meeting's record without what has happened to its actions since."""
-    meeting = live.get_meeting(work, number)
-    record = live.load_record(work, meeting, as_minuted=True)
-    day = meeting.starts_local.date()
-    done = (each for each in record.read_out if (each.action.done_on or day) <= day)
-    earlier = filter(None, (version.notes_import for version in record.versions))
-    is_added = is_added or any(each.added_meeting for each in earlier)
-    return replace(record, read_out=tuple(done), is_time_known=not is_added)
-
-
-def _publish(
+def _approve(
     work: UserUnitOfWork,
-    record: MinutesSource,
+    meeting: Meeting,
     draft: NotesDraft,
+    names: SlackNames,
     compose: Compose,
-    notes_import: NotesImport,
-) -> tuple[MergedText, bool]:
-    """Save a version made from the notes; return its text and whether it was posted."""
-    done = (a for a in record.read_out if a.action.number not in draft.contradicted)
-    record = replace(record, read_out=tuple(done))
-    notes = draft.text
-    if draft.is_template:  # never empty, which would keep the earlier text
-        notes = written_text(normalise_spaces(notes), draft.unread) + "\n"
-    composed = minutes_text.tidy_body(compose(record, notes))
-    if draft.edit_of and record.newest:
-        current = compose(replace(record, versions=()), "")
-        composed = with_current_entries(
-            edits.with_attendance_of(composed, record.newest.body),
-            earlier=edits.last_applied(record.versions),
-            current=current,
-            refs=set(_changed_records(record, draft, notes_import)),
-        )
-        composed = with_rewordings(record, composed, _rewordings(draft, current))
-    disputed = [i.cells.text for i in draft.items if i.is_decision and i.is_conflict]
-    text = edits.keep_edits(composed, record.versions if draft.text else (), disputed)
-    if text.body != composed:
-        notes_import = replace(notes_import, composed=composed)
-    is_draft = record.meeting.minutes_status is MinutesStatus.DRAFT
-    reason = f"{FROM_NOTES}{draft.file_name or 'notes'}"
-    is_posted = minutes_commands.publish(
-        work,
-        record,
-        text.body,
-        reason=edits.AFTER_EDIT if draft.edit_of else reason,
-        is_posted=not (is_draft and (draft.is_attendance_only or draft.edit_of)),
-        notes_import=notes_import,
-        is_checked=True,
-    )
-    return text, is_posted
-
-
-def _rewordings(draft: NotesDraft, current: str) -> dict[str, tuple[str, str]]:
-    """Return the previous text and the new Markdown of each ticked record."""
-    entries = read_entries(current)
-    return {
-        item.link: (item.current.text, entries[item.link].markdown)
-        for item in draft.items
-        if item.selected and item.current and item.link in entries
-    }
-
-
-def _changed_records(
-    record: MinutesSource, draft: NotesDraft, notes_import: NotesImport
-) -> Iterator[str]:
-    """Yield the references of the records that applying an edit has changed."""
-    for item in draft.items:
-        if item.selected:
-            yield item.link
-            yield from (f"A-{number}" for number in item.replaces)
-    # A record that the edit has created has no link in the draft.
-    earlier = read_entries(edits.last_applied(record.versions))
-    yield from record.listed - earlier.keys()
-    if notes_import.unapproved and record.newest:  # an adoption loses its decision
-        listed = {ref for ref in read_entries(record.newest.body) if ref[0] == "D"}
-        yield from listed - {each.ref for each in record.decisions}
+) -> tuple[Approval, ...]:
+    """Apply the approvals, except of minutes with an edit that awaits an answer."""
+    refused = {}
+    for each in draft.approvals:
+        if each.is_minutes and each.selected and not each.is_reversal:
+            edit = revisions.unapplied(work, each.number, names, compose)
+            if edit and edit.has_proposals:
+                obstacle = revisions.UNANSWERED.format(ref=each.ref)
+                refused[each.ref] = replace(each, obstacle=obstacle)
+    others = [each for each in draft.approvals if each.ref not in refused]
+    return *approvals.apply(work, meeting, others), *refused.values()
 
 
 def held_meeting(work: UserUnitOfWork, held: int | date) -> tuple[Meeting, bool]:

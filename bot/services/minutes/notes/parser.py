@@ -14,7 +14,7 @@ from bot.domain.common.personal_data.privacy import REDACTED, PersonIdentifiers
 from bot.domain.common.text import clean_with_tabs
 from bot.domain.group.owners import OwnerIndex
 from bot.domain.meetings import Attendance, Meeting, MinutesStatus
-from bot.domain.minutes import corrections
+from bot.domain.minutes import conflicts, corrections, edits
 from bot.domain.minutes import drafts as minutes_drafts
 from bot.domain.minutes.drafts import (
     DATE_TOLERANCE,
@@ -35,6 +35,7 @@ from bot.domain.minutes.notes import (
 )
 from bot.domain.minutes.notes.leftovers import without_old_tables
 from bot.domain.minutes.notes.parts import split_meetings
+from bot.domain.minutes.notes.template.places import introduction
 from bot.paper_import.erased_names import find_erased
 from bot.sandbox import run
 from bot.services.group import owners
@@ -95,6 +96,7 @@ def read(
     parts = run(split_meetings, text, work.today) if part != 0 else []
     if not parts:
         draft = _read_meeting(work, text, names, past, held)
+        draft = _respecting_edits(work, draft, names, past)
         return draft if held else _with_doubted_date(work, draft, past)
     meeting = find_meeting(past, held)
     day = meeting.starts_local.date() if meeting else held
@@ -122,12 +124,26 @@ def read(
     ]
     is_clear = all(each.is_certain for each in parts) and (len(near) == 1 or not held)
     return replace(
-        draft,
+        _respecting_edits(work, draft, names, past),
         document=text,
         stated_on=chosen.day,
         readings=(*readings, Reading(day=draft.held_on, meeting=fixed, part=0)),
         must_choose=not (part or is_clear),
     )
+
+
+def read_minutes(
+    work: UnitOfWork, body: str, *, names: SlackNames, meeting: Meeting
+) -> NotesDraft:
+    """Parse a text of a meeting's own minutes, which has the notes from Slack."""
+    text = clean_with_tabs(edits.written_text(body))
+    versions = minutes_rows.versions(work.session, meeting.id)
+    imports = [each for each in corrections.imports_in_force(versions) if each.has_text]
+    if imports and imports[0].is_template:  # its hints were left out
+        text = f"{introduction(imports[0].prepared_at)}\n\n{text}"
+    text = _without_erased(work, text.strip()[:MAX_NOTES], names)
+    past = past_meetings(work)
+    return _read_meeting(work, text, names, past, meeting.number, is_edit=True)
 
 
 def _without_erased(work: UnitOfWork, text: str, names: SlackNames) -> str:
@@ -175,6 +191,8 @@ def _read_meeting(
     names: SlackNames,
     past: Sequence[Meeting],
     held: int | date | None,
+    *,
+    is_edit: bool = False,
 ) -> NotesDraft:
     index = owners.index_of(work, names)
     likely = find_meeting(past, held) or next(iter(past), None)
@@ -195,14 +213,12 @@ def _read_meeting(
     notes = minutes_rows.list_notes(work.session, meeting.id) if meeting else ()
     if not (text or notes):
         raise InvalidInputError({"text": _EMPTY})
-    if notes and is_notes:
+    if notes and is_notes and not is_edit:
         replies = "\n\n".join(note.text for note in notes)
         parsed = _merge_replies(parsed, _parse(replies, day, index))
     attendance, strangers, without_cluster = _attendance(work, parsed, index, meeting)
     if meeting and REDACTED in text:  # an erased attendee's cluster was still there
-        kept = (k for k in meeting.attendance.present if k not in attendance.apologies)
-        present = dict.fromkeys((*attendance.present, *kept))
-        attendance = replace(attendance, present=tuple(present))
+        attendance = _with_stored(attendance, meeting.attendance)
     versions = minutes_rows.versions(work.session, meeting.id) if meeting else ()
     earlier = corrections.imports_in_force(versions)
     draft = NotesDraft(
@@ -229,6 +245,21 @@ def _read_meeting(
     return note_items.propose(
         work, draft, parsed, index=index, meeting=meeting, earlier=earlier
     )
+
+
+def _respecting_edits(
+    work: UnitOfWork, draft: NotesDraft, names: SlackNames, past: Sequence[Meeting]
+) -> NotesDraft:
+    """Untick the items that would undo an edit to the meeting's minutes."""
+    meeting = find_meeting(past, draft.meeting)
+    if meeting is None or meeting.minutes_status is MinutesStatus.NONE:
+        return draft
+    texts = edits.edited_text(minutes_rows.versions(work.session, meeting.id))
+    if texts is None:
+        return draft
+    old, new = (read_minutes(work, t, names=names, meeting=meeting) for t in texts)
+    items = (conflicts.unless_edited(i, old.items, new.items) for i in draft.items)
+    return replace(draft, items=tuple(items))
 
 
 def attendance_in(
@@ -337,6 +368,12 @@ def _attendance(
     )
     strangers = tuple(dict.fromkeys(unknown))[:_MAX_UNRECOGNISED]
     return attendance, strangers, tuple(without_cluster)
+
+
+def _with_stored(attendance: Attendance, stored: Attendance) -> Attendance:
+    kept = (key for key in stored.present if key not in attendance.apologies)
+    present = dict.fromkeys((*attendance.present, *kept))
+    return replace(attendance, present=tuple(present))
 
 
 def _corrected(

@@ -1,37 +1,31 @@
-"""Find what an edit to the text of minutes changes in their decisions and actions."""
+"""Correct the decisions and actions of saved minutes, after an edit or by hand."""
 
-import html
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
-from datetime import date
-from typing import Any
+from functools import partial
 
 from bot.domain.actions import ActionStatus
 from bot.domain.common.permissions import Permission
 from bot.domain.meetings.decisions import DecisionKind
-from bot.domain.minutes import MinutesSource, conflicts, edits, linking, outcomes
-from bot.domain.minutes.corrections import imports_in_force
-from bot.domain.minutes.decision_list import wordings_in
-from bot.domain.minutes.drafts import (
-    ITEM_FIELDS,
-    MAX_DECISION,
-    MAX_NOTES,
-    NotesDraft,
-    NotesItem,
-)
-from bot.domain.minutes.entries import Entry, is_rewritten, read_entries
+from bot.domain.minutes import MinutesSource, conflicts, edits, linking, lists, outcomes
+from bot.domain.minutes import rules as minutes_rules
+from bot.domain.minutes.drafts import ITEM_FIELDS, NotesDraft, NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ImportedItem, ItemValues, NotesItemKind
-from bot.domain.minutes.notes.actions import read_due
-from bot.domain.minutes.notes.template.places import introduction
-from bot.services.group import owners
+from bot.domain.minutes.wordings import WITHDRAWAL_MARK
 from bot.services.group.owners import SlackNames
-from bot.services.group.unit_of_work import UserUnitOfWork, query
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
 from bot.services.minutes import approvals, live
 from bot.services.minutes.notes import items as note_items
 from bot.services.minutes.notes import parser
-from bot.services.minutes.notes.commands import Compose
 from storage.actions import statements as statement_rows
+
+# Generates the minutes from the meeting's record and the text of the notes.
+Compose = Callable[[MinutesSource, str], str]
+UNANSWERED = (
+    "An edit to the minutes of {ref} affects their decisions or actions. To check it, "
+    "open them with /meeting minutes {ref} and select Edit lists."
+)
 
 
 @query(Permission.WRITE_MINUTES)
@@ -39,37 +33,32 @@ def changes(
     work: UserUnitOfWork, *, number: int, names: SlackNames, compose: Compose
 ) -> NotesDraft | None:
     """Return a draft that makes the records follow the edited text, if they differ."""
-    record = live.load_record(work, live.get_meeting(work, number))
-    if record.newest is None:
-        return None
-    body = record.newest.body
-    earlier = edits.last_applied(record.versions) or compose(
-        replace(record, versions=()), ""
-    )
-    draft = NotesDraft(
-        token=parser.new_token(),
-        meeting=number,
-        held_on=record.meeting.starts_local.date(),
-        edit_of=record.revision,
-        basis=statement_rows.version(work.session, work.sig.id),
-    )
+    return unapplied(work, number, names, compose)
+
+
+@query(Permission.WRITE_MINUTES)
+def listed(work: UserUnitOfWork, *, number: int) -> NotesDraft:
+    """Return a draft with a meeting's decisions and actions, all unticked."""
+    meeting = live.get_meeting(work, number)
+    minutes_rules.require_open(meeting)
+    record = live.load_record(work, meeting)
+    draft = replace(_blank(work, record), is_by_hand=True)
     history = note_items.history_of(work, draft)
-    items: list[NotesItem] = []
-    is_edited = edits.notes_text(earlier) != edits.notes_text(body)
-    if is_edited and any(map(edits.is_from_notes, record.versions)):
-        old, new = (_read_notes(work, record, text, names) for text in (earlier, body))
-        items += _changed_items(old.items if old else (), new.items if new else ())
-        if old and new:
-            marked = (each for each in new.approvals if each not in old.approvals)
-            draft = replace(draft, approvals=tuple(marked))
-    found = {(item.is_decision, item.numbers) for item in items}
-    for item in _changed_entries(work, draft, history, (earlier, body), names):
-        if item.kind is NotesItemKind.DECISION:
-            items = [each for each in items if not _is_same_decision(each, item)]
-            items.append(item)
-        elif (item.is_decision, item.numbers) not in found:
-            items.append(item)
-    draft = outcomes.describe(replace(draft, items=tuple(items)), history)
+    items = (replace(item, selected=False) for item in _records(record, history))
+    return outcomes.describe(replace(draft, items=tuple(items)), history)
+
+
+def unapplied(
+    work: UserUnitOfWork, number: int, names: SlackNames, compose: Compose
+) -> NotesDraft | None:
+    """Return what the edits since the records were last saved would change in them."""
+    record = live.load_record(work, live.get_meeting(work, number))
+    if record.newest is None or record.approval:
+        return None
+    applied = edits.last_applied(record.versions)
+    earlier = [compose(replace(record, versions=(each,)), "") for each in applied]
+    earlier = earlier or [compose(replace(record, versions=()), "")]
+    draft = compare(work, record, earlier, compose(record, ""), names)
     if restored := record.newest.notes_import:
         stated = dict.fromkeys(restored.approved, True)
         offers = approvals.propose(work, draft.held_on, stated, restored.approved)
@@ -77,52 +66,43 @@ def changes(
     return draft if draft.items or draft.approvals else None
 
 
-def _changed_entries(
-    work: UserUnitOfWork,
-    draft: NotesDraft,
-    history: History,
-    texts: tuple[str, str],
+def compare(
+    work: UnitOfWork,
+    record: MinutesSource,
+    earlier: Sequence[str],
+    body: str,
     names: SlackNames,
-) -> Iterator[NotesItem]:
-    """Yield an item for each numbered line that differs between two texts."""
-    if is_rewritten(texts[1]):  # that withdraws nothing
-        return
-    before, after = map(read_entries, texts)
-    for ref, old in before.items():
-        new = after.get(ref)
-        if new and new.is_same_apart_from_remark(old):
-            continue
-        if ref.startswith("D"):
-            item = _decision(int(ref[2:]), new, history)
-        else:
-            item = _action(int(ref[2:]), history)
-            if item and new:
-                item = _edited(work, item, old, new, names=names, day=draft.held_on)
-                item = linking.with_edited_owners(item, history)
-            elif item:
-                item = replace(item, is_omitted=True)
-        if item:
-            yield item
+) -> NotesDraft:
+    """Return a draft with the changes to the records that earlier texts do not make."""
+    draft = _blank(work, record)
+    if {edits.written_text(each) for each in earlier} <= {edits.written_text(body)}:
+        return draft
+    read = partial(parser.read_minutes, work, names=names, meeting=record.meeting)
+    *olds, new = map(read, [*earlier, body])
+    changed = (item for old in olds for item in _changed_items(old.items, new.items))
+    items = [*{(item.kind, item.numbers, item.read): item for item in changed}.values()]
+    if lists.is_rewritten(body):  # it may state them in ways that are not recognised
+        items = [item for item in items if item.is_editable]
+    marked = tuple(each for each in new.approvals if each not in olds[-1].approvals)
+    draft = replace(draft, items=tuple(items), approvals=marked)
+    draft = outcomes.describe(draft, note_items.history_of(work, draft))
+    return replace(draft, items=tuple(filter(_makes_difference, draft.items)))
 
 
-def _is_same_decision(item: NotesItem, entry: NotesItem) -> bool:
-    """Whether an item from the notes is the edited entry, before or after the edit."""
-    is_same = item.numbers == entry.numbers or item.text == entry.text
-    return item.is_decision and is_same
+def _blank(work: UnitOfWork, record: MinutesSource) -> NotesDraft:
+    return NotesDraft(
+        token=parser.new_token(),
+        meeting=record.meeting.number,
+        held_on=record.meeting.starts_local.date(),
+        edit_of=record.revision,
+        basis=statement_rows.version(work.session, work.sig.id),
+    )
 
 
-def _read_notes(
-    work: UserUnitOfWork, record: MinutesSource, body: str, names: SlackNames
-) -> NotesDraft | None:
-    """Read the notes in a version of the minutes, if it has any."""
-    text = edits.notes_text(body)
-    if not text:
-        return None
-    imports = [each for each in imports_in_force(record.versions) if each.has_text]
-    if imports and imports[0].is_template:  # its hints were left out
-        text = f"{introduction(imports[0].prepared_at)}\n\n{text}"
-    number = record.meeting.number
-    return parser.read(work, text[:MAX_NOTES], names=names, held=number, part=0)
+def _makes_difference(item: NotesItem) -> bool:
+    """Whether an item says anything that its record does not."""
+    is_noted = item.kept_fields or item.is_unread or item.unknown_owner
+    return bool(is_noted) or not item.is_unchanged
 
 
 def _changed_items(
@@ -131,7 +111,8 @@ def _changed_items(
     """Yield the items that the notes in the minutes give only since the edit."""
     for item in after:
         if item.kind is NotesItemKind.DECISION:
-            if all(item.read != each.read for each in before):
+            is_new = all(item.read != each.read for each in before)
+            if is_new and not WITHDRAWAL_MARK.search(item.cells.text):
                 is_ticked = item.selected or item.is_conflict
                 yield replace(item, text=item.cells.text, selected=is_ticked)
         elif item not in before:
@@ -155,32 +136,27 @@ def _as_correction(item: NotesItem, before: Sequence[NotesItem]) -> NotesItem:
     return replace(item, **values, corrected=tuple(corrected), is_linked_by_hand=True)
 
 
-def _decision(number: int, entry: Entry | None, history: History) -> NotesItem | None:
-    recorded = history.decisions.get(number)
-    if recorded is None or recorded.meeting != history.blank.meeting:
-        return None
-    text = recorded.decision.text
-    item = NotesItem(kind=NotesItemKind.WITHDRAW, text=text, numbers=(number,))
-    if entry is None:
-        return item if history.depends_on(recorded) else None
-    wordings = wordings_in(entry.line, recorded.decision) or [entry.markdown]
-    edited = [html.unescape(each) for each in wordings]
-    if text in edited or recorded.decision.kind != DecisionKind.CONSENSUS:
-        return None
-    current = ItemValues(text=text)
-    return replace(
-        item,
-        kind=NotesItemKind.DECISION,
-        text=edited[0][:MAX_DECISION],
-        current=current,
-        read=ImportedItem(kind=NotesItemKind.DECISION, read=current),
-    )
+def _records(record: MinutesSource, history: History) -> Iterator[NotesItem]:
+    """Yield the decisions that can be reworded, the actions, then withdrawals."""
+    withdrawals = []
+    for each in record.decisions:
+        decision = each.decision
+        item = NotesItem(
+            kind=NotesItemKind.DECISION, text=decision.text, numbers=(decision.number,)
+        )
+        if decision.kind == DecisionKind.CONSENSUS:
+            current = ItemValues(text=decision.text)
+            read = ImportedItem(kind=item.kind, read=current)
+            is_read = each.ref in record.listed
+            yield replace(item, current=current, read=read if is_read else None)
+        if history.depends_on(each):
+            withdrawals.append(replace(item, kind=NotesItemKind.WITHDRAW))
+    yield from (_action(each.action.number, history) for each in record.actions)
+    yield from withdrawals
 
 
-def _action(number: int, history: History) -> NotesItem | None:
+def _action(number: int, history: History) -> NotesItem:
     """Return an item that repeats what the minutes in force say about an action."""
-    if number not in history.actions:
-        return None
     item = NotesItem(kind=NotesItemKind.ACTION, text="")
     if said := history.earlier_version(number):
         cells = conflicts.cells_of(said)
@@ -200,27 +176,3 @@ def _action(number: int, history: History) -> NotesItem | None:
             is_cancelled=said.status is ActionStatus.CANCELLED,
         )
     return linking.link_by_hand(item, number, history)
-
-
-def _edited(
-    work: UserUnitOfWork,
-    item: NotesItem,
-    old: Entry,
-    new: Entry,
-    *,
-    names: SlackNames,
-    day: date,
-) -> NotesItem:
-    """Apply an edit to a line such as "Book a room (Harbour Cluster, due 3 May)"."""
-    old_owner, _, old_due = old.details.partition(", due ")
-    owner, _, due = new.details.partition(", due ")
-    values: dict[str, Any] = {}
-    if new.text != old.text:
-        values["text"] = new.text[:MAX_DECISION]
-    if due != old_due and (due_on := read_due(due, day)):
-        values["due"] = due_on
-    if owner != old_owner:
-        matches = owners.index_of(work, names).resolve_each(owner)
-        keys = [owners.key_of(m.owner, work.directory()) for m in matches if m.owner]
-        values |= {"owners": tuple(keys)} if keys else {"written": owner}
-    return replace(item, **values, edited=tuple(values))

@@ -1,0 +1,131 @@
+"""Write the version of the minutes that saving a draft makes."""
+
+from dataclasses import replace
+from typing import NamedTuple
+
+from bot.domain.meetings import MinutesStatus
+from bot.domain.minutes import MinutesSource, edits, lists
+from bot.domain.minutes.drafts import NotesDraft
+from bot.domain.minutes.imports import NotesImport
+from bot.domain.minutes.notes.lines import normalise_spaces
+from bot.domain.minutes.notes.template.filled_in import written_text
+from bot.domain.minutes.text import tidy_body
+from bot.domain.minutes.wordings import with_rewordings, with_withdrawal
+from bot.services.group.owners import SlackNames
+from bot.services.group.unit_of_work import UserUnitOfWork
+from bot.services.minutes import commands as minutes_commands
+from bot.services.minutes import live
+from bot.services.minutes.notes import revisions
+from bot.services.minutes.notes.revisions import Compose
+
+
+class Published(NamedTuple):
+    """Whether a version was posted, and what became of the edits to earlier ones."""
+
+    is_posted: bool = False
+    has_unanswered_edits: bool = False
+    replaced_edits: int = 0
+
+
+class NewVersion:
+    """A draft's version of the minutes. Create it before the records are changed."""
+
+    def __init__(
+        self,
+        work: UserUnitOfWork,
+        draft: NotesDraft,
+        compose: Compose,
+        names: SlackNames,
+    ) -> None:
+        self._work = work
+        self._draft = draft
+        self._compose = compose
+        self._names = names
+        self._before = ""
+        self._edit = None
+        if draft.meeting and not draft.text:  # the existing text stays
+            record = record_to_print(work, draft.meeting, is_added=False)
+            self._before = self._generate(record)
+            if not draft.edit_of:
+                self._edit = revisions.unapplied(work, draft.meeting, names, compose)
+
+    def publish(self, record: MinutesSource, notes_import: NotesImport) -> Published:
+        """Save it with the earlier edits, and post it if the records follow those."""
+        draft = self._draft
+        composed = self._composed(record)
+        earlier = record.versions if draft.text else ()
+        text = edits.keep_edits(composed, earlier, self._disputed())
+        edit = self._edit
+        if text.body != composed:
+            notes_import = replace(notes_import, composed=composed)
+            edit = revisions.compare(
+                self._work, record, [composed], text.body, self._names
+            )
+        is_unanswered = edit is not None and edit.has_proposals
+        is_draft = record.meeting.minutes_status is MinutesStatus.DRAFT
+        stays_draft = is_draft and (draft.is_attendance_only or draft.edit_of)
+        is_posted = minutes_commands.publish(
+            self._work,
+            record,
+            text.body,
+            reason=self._reason(),
+            is_posted=not (stays_draft or is_unanswered),
+            notes_import=replace(notes_import, has_unanswered_edits=is_unanswered),
+            is_checked=True,
+        )
+        return Published(is_posted, is_unanswered, text.replaced_edits)
+
+    def _generate(self, record: MinutesSource) -> str:
+        return self._compose(replace(record, versions=()), "")
+
+    def _composed(self, record: MinutesSource) -> str:
+        draft = self._draft
+        done = (a for a in record.read_out if a.action.number not in draft.contradicted)
+        record = replace(record, read_out=tuple(done))
+        notes = draft.text
+        if draft.is_template:  # never empty, which would keep the earlier text
+            notes = written_text(normalise_spaces(notes), draft.unread) + "\n"
+        body = tidy_body(self._compose(record, notes))
+        if draft.text or record.newest is None:
+            return body
+        if draft.edit_of:
+            body = edits.with_attendance_of(body, record.newest.body)
+        return self._with_changed_records(record, body)
+
+    def _with_changed_records(self, record: MinutesSource, body: str) -> str:
+        """Update the lists, and the decisions that the notes state."""
+        after = self._generate(record)
+        entries = lists.read_entries(after)
+        rewordings = {
+            item.link: (item.current.text, entries[item.link].markdown)
+            for item in self._draft.items
+            if item.selected and item.current and item.link in entries
+        }
+        body = with_rewordings(record, body, rewordings)
+        for ref, entry in lists.read_entries(self._before).items():
+            if ref.startswith("D") and ref not in entries:
+                body = with_withdrawal(body, ref, entry)
+        return lists.with_changes(body, before=self._before, after=after)
+
+    def _disputed(self) -> list[str]:
+        conflicts = (i for i in self._draft.items if i.is_decision and i.is_conflict)
+        # A withdrawn decision that stays unticked keeps the edit that removed it.
+        return [item.cells.text for item in conflicts if item.current or item.selected]
+
+    def _reason(self) -> str:
+        if self._draft.edit_of:
+            return edits.BY_HAND if self._draft.is_by_hand else edits.AFTER_EDIT
+        return f"{edits.FROM_NOTES}{self._draft.file_name or 'notes'}"
+
+
+def record_to_print(
+    work: UserUnitOfWork, number: int, *, is_added: bool
+) -> MinutesSource:
+    """Return a meeting's record without what has happened to its actions since."""
+    meeting = live.get_meeting(work, number)
+    record = live.load_record(work, meeting, as_minuted=True)
+    day = meeting.starts_local.date()
+    done = (each for each in record.read_out if (each.action.done_on or day) <= day)
+    earlier = filter(None, (version.notes_import for version in record.versions))
+    is_added = is_added or any(each.added_meeting for each in earlier)
+    return replace(record, read_out=tuple(done), is_time_known=not is_added)

@@ -1,0 +1,307 @@
+"""The lists in minutes follow the records, which follow the notes after a preview."""
+
+from datetime import date
+
+import pytest
+
+from bot.domain.common.errors import InvalidTransitionError
+from bot.domain.meetings.decisions import DecisionKind, VoteChoice
+from bot.domain.minutes import lists
+from bot.services import decisions
+from bot.services.actions import commands as actions
+from bot.services.minutes import commands as minutes
+from templates.minutes import document, printing
+
+from support.meetings.monthly_minutes import after_first_minutes, owner_of, shown
+
+ROOM = "Action: Anna Tamm to book a room by 1 June 2027"
+SLIDES = "Action: Piet Sousa to send the slides by 2 June 2027"
+GREEN = "Decision: The logo is green"
+FRENCH = "Decision: We go French"
+NOTES = f"Present: Anna Tamm\n\n{GREEN}\nDecision: We buy a van\n\n{ROOM}\n"
+LOGO = "- **D-1** The logo is green (adopted)\n"
+VAN = "- **D-2** We buy a van (adopted)\n"
+EDITS = [
+    (GREEN, f"{GREEN}\n{FRENCH}"),
+    (ROOM, f"{ROOM}\n{SLIDES}"),
+    ("We buy a van", "No vehicle, only trains from now on"),
+    ("1 June", "9 June"),
+    (f"{GREEN}  \n", ""),
+    (ROOM, ""),
+]
+
+
+@pytest.fixture
+def group(database):
+    return after_first_minutes(database, NOTES)
+
+
+def body(group, number=1):
+    return group.record(number).newest.body
+
+
+def refs(group, number=1):
+    return list(lists.read_entries(body(group, number)))
+
+
+def approve(group, number=1):
+    revision = group.record(number).revision
+    return group.do(minutes.approve, number=number, revision=revision)
+
+
+def apply_edit(group, old, new):
+    result = group.confirm(group.edit(1, old, new))
+    assert result.is_posted
+    assert group.changes(1) is None
+    return result.record.newest.body
+
+
+def test_decision_added_to_the_notes_is_listed(group):
+    text = apply_edit(group, GREEN, f"{GREEN}\n{FRENCH}")
+
+    assert f"{LOGO}{VAN}- **D-3** We go French (adopted)\n\n## Actions" in text
+
+
+def test_action_added_in_a_new_section_is_listed(group):
+    apply_edit(group, ROOM, f"{ROOM}\n\n## Other business\n\n{SLIDES}")
+
+    assert refs(group) == ["D-1", "D-2", "A-1", "A-2"]
+
+
+def test_deleted_lines_leave_the_lists(group):
+    apply_edit(group, GREEN, "")
+    text = apply_edit(group, ROOM, "")
+
+    assert (refs(group), group.statuses()) == (["D-2"], ["cancelled"])
+    assert "## Actions" not in text
+    assert "withdrawn" not in text
+
+
+def test_deleting_all_notes_offers_to_take_everything_back(group):
+    text = body(group)
+
+    apply_edit(group, text[text.index("## Notes") :], "")
+
+    assert refs(group) == []
+
+
+def test_edit_leaves_other_entries_as_they_were_minuted(group):
+    group.do(actions.cancel, number=1, reason="Not needed")
+
+    text = apply_edit(group, GREEN, f"{GREEN}\n{FRENCH}")
+
+    assert "**A-1** Book a room" in text
+
+
+@pytest.mark.parametrize(("old", "new"), EDITS)
+def test_lists_wait_for_the_answer_to_an_edit(group, old, new):
+    before = lists.lines_of(body(group))
+
+    group.edit(1, old, new)
+
+    assert lists.lines_of(body(group)) == before
+    assert group.changes(1).draft.has_proposals
+    with pytest.raises(InvalidTransitionError, match="An edit to the minutes"):
+        group.move(1, 2)
+
+
+def test_next_meeting_does_not_approve_an_unanswered_edit(group):
+    group.edit(1, "1 June", "9 June")
+    view = group.preview(2, "The minutes of M-1 were approved.")
+
+    result = group.confirm(view, {10_000: True})
+
+    assert "An edit to the minutes of M-1" in result.approvals[0].obstacle
+    assert group.record(1).approval is None
+
+
+def test_unticked_change_is_not_offered_again(group):
+    group.confirm(group.edit(1, "1 June", "9 June"), {0: False})
+
+    assert group.changes(1) is None
+    printed = printing.printable(body(group))
+    assert "9 June 2027 (recorded as **A-1**" in printed
+    assert "due 1 June 2027)" in printed
+
+
+@pytest.mark.parametrize(("old", "new"), EDITS)
+def test_restoring_a_version_offers_to_reverse_an_edit(group, old, new):
+    original = body(group)
+    edited = apply_edit(group, old, new)
+
+    view = group.restore(1, 1)
+    assert lists.lines_of(body(group)) == lists.lines_of(edited)
+    group.confirm(view)
+
+    assert body(group) == original
+
+
+@pytest.mark.parametrize(("old", "new"), EDITS)
+def test_applied_edit_outlasts_corrected_notes(group, old, new):
+    edited = apply_edit(group, old, new)
+
+    result = group.confirm(group.preview(1, f"We met online.\n\n{NOTES}"))
+
+    assert result.is_posted
+    assert body(group).replace("We met online.\n\n", "") == edited
+
+
+@pytest.mark.parametrize(("old", "new"), EDITS)
+def test_corrected_notes_are_not_posted_with_an_unanswered_edit(group, old, new):
+    group.edit(1, old, new)
+
+    result = group.confirm(group.preview(1, f"We met online.\n\n{NOTES}"))
+
+    assert (result.is_posted, result.is_held_back) == (False, True)
+    assert group.confirm(group.changes(1)).is_posted
+
+
+@pytest.mark.parametrize(("old", "new"), EDITS)
+def test_applied_edit_is_moved_once(group, old, new):
+    edited = apply_edit(group, old, new)
+    group.after(2)
+
+    group.move(1, 2)
+
+    moved = body(group, 2)
+    assert moved.partition("## Decisions")[2] == edited.partition("## Decisions")[2]
+    assert (group.unsettled(2), group.changes(2)) == ([], None)
+
+
+@pytest.mark.parametrize(
+    ("old", "added"),
+    [
+        ("## Present\n\n", "A visitor from the ministry came.\n\n"),
+        (ROOM, "\n\n### Afterwards\n\nPiet showed his slides."),
+    ],
+)
+def test_edits_survive_a_move_and_corrected_notes(group, old, added):
+    group.edit(1, old, old + added)
+    group.after(2)
+
+    group.move(1, 2)
+    assert body(group, 2).count(added) == 1
+    assert body(group, 2).startswith("# Minutes of M-2")
+
+    group.save(2, f"We met online.\n\n{NOTES}")
+    assert body(group, 2).count(added) == 1
+
+
+def test_action_is_corrected_in_the_list(group):
+    group.edit(1, "Present:", "Attending:")
+    view = group.lists(1)
+    assert not view.draft.has_proposals
+
+    group.confirm(group.edit_item(view, 2, due="2027-06-09"))
+
+    assert group.actions()[0].due_on == date(2027, 6, 9)
+    assert "due 9 June 2027)\n" in body(group)
+    group.undo(1)
+    assert "Attending:" in body(group)
+
+
+def test_action_cancelled_in_the_list_is_marked(group):
+    group.confirm(group.edit_item(group.lists(1), 2, status="cancelled"))
+
+    assert "since cancelled)" in printing.printable(body(group)).split(ROOM)[1]
+
+
+def test_decision_reworded_in_the_list_is_reworded_in_the_notes(group):
+    view = group.edit_item(group.lists(1), 1, kind="decision", text="We rent a bus")
+
+    assert group.confirm(view).is_posted
+    assert body(group).count("We rent a bus") == 2
+    assert group.changes(1) is None
+
+
+def test_decision_withdrawn_in_the_list_is_marked_in_the_notes(group):
+    group.edit(1, ROOM, f"{ROOM}\n\nIf the logo is green.")
+
+    group.withdraw_decision(1, 1)
+    group.save(1, f"We met online.\n\n{NOTES}")
+
+    assert f"{GREEN} (D-1 withdrawn)" in body(group)
+    assert body(group).count("withdrawn") == 1
+    assert (refs(group), group.changes(1)) == (["D-2", "A-1"], None)
+    assert "Save again as D-1" in shown(group.restore(1, 1))
+
+
+def test_only_the_notes_own_decisions_can_be_changed_in_the_list(group):
+    group.group.decide("We rent a bus", kind=DecisionKind.RULING)
+
+    assert "D-3" not in shown(group.lists(1))
+
+
+@pytest.fixture
+def live(group):
+    """The group, with circulated minutes of a meeting that was recorded in Slack."""
+    group.after(2)
+    group.group.number = 2
+    group.group.note(SLIDES)
+    group.group.decide("We rent a bus", kind=DecisionKind.RULING)
+    return group
+
+
+@pytest.mark.parametrize("is_imported", [False, True])
+def test_records_follow_an_edit_to_notes_from_slack(live, is_imported):
+    if is_imported:
+        live.save(2, "")
+
+    live.confirm(live.edit(2, "Piet Sousa", "Anna Tamm"))
+    assert owner_of(live.actions()[1]) == "Anna Tamm"
+    assert refs(live, 2) == ["D-3", "A-2"]
+
+    live.confirm(live.edit(2, SLIDES.replace("Piet Sousa", "Anna Tamm"), "We met."))
+    assert (refs(live, 2), live.statuses()) == (["D-3"], ["open", "cancelled"])
+
+
+def test_notes_from_slack_join_the_list_but_leave_an_edit_unanswered(group):
+    group.edit(1, "1 June", "9 June")
+    group.group.note(SLIDES)
+
+    result = group.confirm(group.preview(1, ""))
+
+    assert (result.is_posted, refs(group)[2:]) == (False, ["A-1", "A-2"])
+    assert group.confirm(group.changes(1)).is_posted
+
+
+def test_later_additions_join_their_list_with_the_next_edit(group):
+    group.group.decide("We hire a driver", kind=DecisionKind.RULING)
+
+    assert group.edit(1, "Present:", "Attending:") is None
+
+    assert f"{VAN}- **D-3** We hire a driver" in body(group)
+    assert "Later additions" not in document.text_of(group.record(1))
+
+
+def test_later_supersession_leaves_the_list_alone(group):
+    group.after(2)
+
+    group.group.decide("No van", kind=DecisionKind.RULING, supersedes=2)
+
+    assert VAN in document.text_of(approve(group))
+
+
+def test_vote_that_has_closed_is_not_approved_as_open(group):
+    group.after(2)
+    group.group.decide("We rent a bus")
+    group.save(2, "We met.")
+    for member in ("member", "other"):
+        group.do(decisions.vote, member, number=3, choice=VoteChoice.FOR)
+    group.do(decisions.close, number=3)
+
+    assert "adopted; 2 in favour" in document.text_of(group.record(2))
+    with pytest.raises(InvalidTransitionError, match="circulate them again"):
+        approve(group, 2)
+
+
+def test_rewritten_minutes_need_no_lists_and_withdraw_nothing(group):
+    text = f"# Our call\n\nA van it is.\n\n{FRENCH}"
+    group.edit_whole(1, body(group), text)
+
+    group.confirm(group.changes(1))
+
+    assert body(group) == text
+    assert [meeting for meeting, _ in group.decisions()] == [1, 1, 1]
+    group.restore(1, 1)
+    assert refs(group) == ["D-1", "D-2", "D-3", "A-1"]
