@@ -9,7 +9,7 @@ from typing import IO, Any, NamedTuple
 from urllib.parse import unquote
 from xml.parsers.expat import ExpatError
 
-from bot.documents.blocks import unreadable_file
+from bot.domain.common.errors import file_error
 
 OLE_SIGNATURE = b"\xd0\xcf\x11\xe0"
 # What zipfile, lxml and openpyxl raise for a malformed file.
@@ -82,7 +82,7 @@ class OfficeArchive:
 
     def __init__(self, data: bytes) -> None:
         if data.count(_DIRECTORY_ENTRY) > _MAX_PARTS:
-            raise unreadable_file(TOO_LONG)
+            raise file_error(TOO_LONG)
         self.data = data
         self._zip = zipfile.ZipFile(BytesIO(data))
         self.names = dict.fromkeys(self._zip.namelist()).keys()
@@ -181,13 +181,13 @@ class OfficeArchive:
     def _unpack_counting(self, name: str) -> bytes:
         self._bytes_left -= self._zip.getinfo(name).file_size
         if self._bytes_left < 0:
-            raise unreadable_file(_TOO_LARGE)
+            raise file_error(_TOO_LARGE)
         chunks = []
         with self._open(name) as file:
             while chunk := file.read(_CHUNK_BYTES):
                 elements = chunk.count(b"<") - chunk.count(b"</")
                 self._nodes_left -= elements + chunk.count(b"=")
                 if self._nodes_left < 0:
-                    raise unreadable_file(TOO_LONG)
+                    raise file_error(TOO_LONG)
                 chunks.append(chunk)
         return b"".join(chunks)

@@ -1,4 +1,4 @@
-"""What the readers of all formats share: cells, links, headings and errors."""
+"""What the readers of all formats share: cells, links, headings and limits."""
 
 import math
 import re
@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from itertools import pairwise
 
-from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.errors import file_error
 from bot.domain.common.files.documents import TextBlock
 from bot.domain.common.pasting.wrapped_links import unwrap_links
 from bot.domain.common.text import shorten
@@ -155,11 +155,6 @@ def left_out(what: str, texts: Iterable[str]) -> str:
     return f"I left out {what}: “{excerpt}”" if excerpt else f"I left out {what}."
 
 
-def unreadable_file(message: str) -> InvalidInputError:
-    """Return the error for a file that cannot be read."""
-    return InvalidInputError({"file": message})
-
-
 def require_size(size: int, limit: int = MAX_BYTES, subject: str = "This file") -> None:
     """Check a size in bytes against a limit.
 
@@ -168,8 +163,7 @@ def require_size(size: int, limit: int = MAX_BYTES, subject: str = "This file") 
     """
     if size > limit:
         megabytes = math.ceil(size / (_MEGA / 10)) / 10
-        message = (
+        raise file_error(
             f"{subject} is too large ({megabytes:g} MB). The limit is "
             f"{limit / _MEGA:g} MB. Please send it in parts."
         )
-        raise unreadable_file(message)

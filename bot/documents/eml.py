@@ -5,7 +5,8 @@ from email import message_from_bytes, policy
 from email.errors import MessageError
 from html.parser import HTMLParser
 
-from bot.documents.blocks import as_cell, left_out, link_note, unreadable_file
+from bot.documents.blocks import as_cell, left_out, link_note
+from bot.domain.common.errors import file_error
 from bot.domain.common.files.documents import Document, TextBlock, as_text, row
 from bot.domain.common.files.encodings import decode
 
@@ -52,7 +53,7 @@ def read_message(data: bytes) -> Document:
             text = decode(content, _PASTE_HINT).text
     # The header parser raises all of these on malformed input.
     except (MessageError, LookupError, ValueError, AttributeError, RecursionError):
-        raise unreadable_file(f"This email is damaged. {_PASTE_HINT}") from None
+        raise file_error(f"This email is damaged. {_PASTE_HINT}") from None
     if body.get_content_subtype() == "html":
         text = read_html(text)
     return Document(source=f"{subject}\n\n{text}", omissions=omissions)
@@ -66,7 +67,7 @@ def read_html(html: str) -> str:
         reader.close()
     # html.parser raises these for a malformed declaration.
     except (AssertionError, ValueError):
-        raise unreadable_file(f"This file is damaged. {_PASTE_HINT}") from None
+        raise file_error(f"This file is damaged. {_PASTE_HINT}") from None
     reader.end_row()
     return as_text(reader.blocks)
 

@@ -9,7 +9,8 @@ from io import BytesIO
 from typing import Any
 
 from bot.documents.archive import OfficeArchive
-from bot.documents.blocks import require_size, unreadable_file
+from bot.documents.blocks import require_size
+from bot.domain.common.errors import file_error
 from bot.domain.common.files.documents import Document
 from bot.domain.imports.spreadsheets import markup
 from bot.domain.imports.spreadsheets.detection import (
@@ -66,11 +67,11 @@ def _require_small(archive: OfficeArchive) -> None:
             size = cell_range(reference.decode()).size
             merged += size["rows"] * size["columns"]
     if merged > _MAX_MERGED_CELLS:
-        raise unreadable_file(
+        raise file_error(
             "This file has too many merged or linked cells. Please send it in parts."
         )
     if objects > _MAX_OBJECTS:
-        raise unreadable_file("This file has too many cells. Please send it in parts.")
+        raise file_error("This file has too many cells. Please send it in parts.")
 
 
 def sheets(data: bytes) -> Iterator[SheetGrid]:

@@ -4,9 +4,9 @@ import re
 
 from bot.documents import eml, excel
 from bot.documents.archive import MALFORMED_FILE_ERRORS, OLE_SIGNATURE, OfficeArchive
-from bot.documents.blocks import SAVE_AS, require_size, unreadable_file
+from bot.documents.blocks import SAVE_AS, require_size
 from bot.documents.word.document import read_word_document
-from bot.domain.common.errors import ErrorMessage, InvalidInputError
+from bot.domain.common.errors import ErrorMessage, InvalidInputError, file_error
 from bot.domain.common.files.documents import Document
 from bot.domain.common.files.encodings import decode_unambiguous
 from bot.sandbox import isolated
@@ -55,9 +55,9 @@ def read_document(name: str, data: bytes) -> Document:
     """
     file = open_file(name, data)
     if file.problem:
-        raise unreadable_file(file.problem)
+        raise file_error(file.problem)
     if _CALENDAR.match(file.document.source):
-        raise unreadable_file(_IS_CALENDAR)
+        raise file_error(_IS_CALENDAR)
     return file.document
 
 
@@ -69,11 +69,9 @@ def read_text(name: str, data: bytes) -> str:
     """
     document = read_document(name, data)
     if isinstance(document, excel.Workbook):
-        raise unreadable_file(
-            f"This is an Excel workbook, not a text document. {SAVE_AS}"
-        )
+        raise file_error(f"This is an Excel workbook, not a text document. {SAVE_AS}")
     if not (text := document.text):
-        raise unreadable_file("There is no text in this file.")
+        raise file_error("There is no text in this file.")
     return text
 
 
@@ -82,13 +80,13 @@ def _parse(name: str, data: bytes) -> Document:
     if data.startswith(b"PK\x03\x04"):
         return _parse_office_file(data)
     if data.startswith(OLE_SIGNATURE):
-        raise unreadable_file(_ole_error_message(data))
+        raise file_error(_ole_error_message(data))
     if _is_pdf(name, data[:1024]):
         from bot.documents.pdf.document import read_pdf  # noqa: PLC0415 - loads pdfminer
 
         return read_pdf(data)
     if data.startswith(b"{\\rtf"):
-        raise unreadable_file(f"I can't read rich text (.rtf) files. {SAVE_AS}")
+        raise file_error(f"I can't read rich text (.rtf) files. {SAVE_AS}")
     if eml.is_message(data):
         return eml.read_message(data)
     require_size(len(data))
@@ -114,16 +112,16 @@ def _parse_office_file(data: bytes) -> Document:
         if any(name.startswith("xl/") for name in archive.names):
             return excel.read_workbook(archive)
     except MALFORMED_FILE_ERRORS:
-        raise unreadable_file(
+        raise file_error(
             "This file is damaged, so I can't open it. Please save it again and send "
             "me the new file."
         ) from None
     if "content.xml" in archive:
-        raise unreadable_file(
+        raise file_error(
             "I can't read OpenDocument (.odt, .ods, .odp) files. Please save it as "
             ".docx, .xlsx or .pptx."
         )
-    raise unreadable_file(f"I can't read zip files. {SAVE_AS}")
+    raise file_error(f"I can't read zip files. {SAVE_AS}")
 
 
 def _ole_error_message(data: bytes) -> str:

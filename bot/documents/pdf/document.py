@@ -10,7 +10,6 @@ from itertools import pairwise
 from bot.documents.blocks import (
     IMAGES_LEFT_OUT,
     left_out,
-    unreadable_file,
     with_visual_headings,
 )
 from bot.documents.layout import Box, reading_order, text_blocks
@@ -21,6 +20,7 @@ from bot.documents.pdf.margins import split_margins
 from bot.documents.pdf.pages import PASTE_HINT, UNREADABLE, Page, read_pages
 from bot.documents.pdf.paragraphs import paragraphs
 from bot.documents.pdf.tables import split_tables
+from bot.domain.common.errors import file_error
 from bot.domain.common.files.documents import Document, TextBlock
 
 # A scan may carry a little real text, such as a stamp or a page number.
@@ -105,9 +105,9 @@ def _require_text(lines: Sequence[Line], *, pages: int) -> None:
     letters = sum(map(str.isalpha, text))
     unreadable = sum(not char.isprintable() or char == UNREADABLE for char in text)
     if letters < unreadable * _LETTERS_PER_UNREADABLE:
-        raise unreadable_file(f"I can't extract the text from this PDF. {PASTE_HINT}")
+        raise file_error(f"I can't extract the text from this PDF. {PASTE_HINT}")
     if letters < _LETTERS_PER_PAGE * max(1, pages):
-        raise unreadable_file(
+        raise file_error(
             f"This PDF is a scan or image with no text in it. {PASTE_HINT}"
         )
 

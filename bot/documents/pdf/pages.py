@@ -19,10 +19,9 @@ from pdfminer.utils import Matrix, apply_matrix_pt, decode_text, mult_matrix
 
 from bot.documents import symbols
 from bot.documents.archive import TOO_LONG
-from bot.documents.blocks import unreadable_file
 from bot.documents.layout import Box
 from bot.documents.pdf.grids import Grid
-from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.errors import InvalidInputError, file_error
 
 PASTE_HINT = "Please send the original document or paste the text."
 UNREADABLE = "\ufffd"
@@ -78,15 +77,15 @@ def read_pages(data: bytes) -> Iterator[Page]:
     except (InvalidInputError, MemoryError):
         raise
     except PDFEncryptionError:
-        raise unreadable_file(
+        raise file_error(
             "This PDF is password-protected. Please send a copy without a password."
         ) from None
     except Exception:  # noqa: BLE001 - a broken file makes pdfminer raise anything
         number = 0
     if number > _MAX_PAGES:
-        raise unreadable_file(TOO_LONG)
+        raise file_error(TOO_LONG)
     if not number:
-        raise unreadable_file(f"This PDF is damaged, so I can't open it. {PASTE_HINT}")
+        raise file_error(f"This PDF is damaged, so I can't open it. {PASTE_HINT}")
 
 
 def _find_pages(data: bytes) -> Iterator[PDFPage]:
@@ -196,7 +195,7 @@ class _Collector(PDFLayoutAnalyzer):
         self._on_page += 1
         self._in_file += 1
         if self._on_page > _MAX_PAGE_CHARACTERS or self._in_file > _MAX_CHARACTERS:
-            raise unreadable_file(TOO_LONG)
+            raise file_error(TOO_LONG)
         angle = round(math.degrees(math.atan2(matrix[1], matrix[0]))) % 360
         upright = _turned(matrix, -angle) if angle else matrix
         advance = super().render_char(

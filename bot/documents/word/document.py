@@ -5,7 +5,7 @@ from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from bot.documents.archive import TOO_LONG, OfficeArchive, W
-from bot.documents.blocks import IMAGES_LEFT_OUT, left_out, unreadable_file
+from bot.documents.blocks import IMAGES_LEFT_OUT, left_out
 from bot.documents.word import outline, tables
 from bot.documents.word.body import PARAGRAPHS, BodyReader, WordBody, replace_reserved
 from bot.documents.word.cleanup import DELETED, INSERTED, simplify
@@ -15,6 +15,7 @@ from bot.documents.word.fields import TEXT_TAGS, find_fields
 from bot.documents.word.notes import resolve_note_references
 from bot.documents.word.numbering import write_labels
 from bot.documents.word.package import WordPackage, text_of
+from bot.domain.common.errors import file_error
 from bot.domain.common.files.documents import Document, TextBlock
 from bot.domain.common.text import shorten
 from bot.domain.imports.spreadsheets.detection import SheetGrid
@@ -89,7 +90,7 @@ def read_word_document(archive: OfficeArchive) -> WordDocument:
         node.text or "" for story in package.stories for node in story.iter(f"{W}t")
     )
     if paragraphs > _MAX_PARAGRAPHS or sum(map(len, texts)) > _MAX_CHARACTERS:
-        raise unreadable_file(TOO_LONG)
+        raise file_error(TOO_LONG)
     comments = open_threads(package)
     has_comments = bool(all_comments(package))
     changes = [

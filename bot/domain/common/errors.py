@@ -97,6 +97,11 @@ class InvalidInputError(ConvenorError):
         self.next_steps = _next_steps_of(self.fields.values())
 
 
+def file_error(message: str) -> InvalidInputError:
+    """Return the error for a file that cannot be used."""
+    return InvalidInputError({"file": message})
+
+
 class ImportRejectedError(ConvenorError):
     """A whole file was rejected; ``problems`` lists record, field and reason."""
 

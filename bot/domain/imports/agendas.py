@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from datetime import date
 
-from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.errors import InvalidInputError, file_error
 from bot.domain.common.files.content import Classification, ContentKind
 from bot.domain.common.text import shorten
 from bot.domain.meetings import AgendaItem, AgendaState, Meeting
@@ -95,12 +95,12 @@ def read_agenda(text: str) -> WrittenAgenda:
     """
     if len(text) > _MAX_LENGTH:
         message = "This is too long for an agenda. Please send only the list of items."
-        raise InvalidInputError({"file": message})
+        raise file_error(message)
     lines = [_from_row(line) for line in read_lines(normalise_spaces(text))]
     starts = _item_starts(lines)
     if not starts:
         message = "I can't find any agenda items. Please put each on its own line."
-        raise InvalidInputError({"file": message})
+        raise file_error(message)
     head = lines[: starts[0]]
     omitted = [line.text for line in head]
     topics: list[str] = []
@@ -143,11 +143,10 @@ def merge(meeting: Meeting, written: WrittenAgenda) -> list[AgendaItem]:
 
 def _require_space(total: int) -> None:
     if total > agenda_rules.MAX_ITEMS:
-        message = (
+        raise file_error(
             f"The agenda would have {total} items, and the limit is "
             f"{agenda_rules.MAX_ITEMS}. Please send a shorter list."
         )
-        raise InvalidInputError({"file": message})
 
 
 def _key(item: AgendaItem) -> str:

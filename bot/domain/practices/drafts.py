@@ -5,8 +5,8 @@ from collections.abc import Iterator, Mapping
 from dataclasses import fields, replace
 from typing import Any
 
-from bot.domain.common.errors import InvalidInputError
-from bot.domain.common.files.encodings import decode_unambiguous, file_error
+from bot.domain.common.errors import InvalidInputError, file_error
+from bot.domain.common.files.encodings import decode_unambiguous
 from bot.domain.common.pasting.wrapped_links import unwrap_links
 from bot.domain.common.rich_text import (
     BlockKind,

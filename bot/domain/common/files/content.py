@@ -4,7 +4,7 @@ import re
 from dataclasses import dataclass
 from enum import StrEnum
 
-from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.errors import file_error
 
 # A published Word file with 250 photos has 60 MB. The parser holds three copies.
 MAX_BYTES = 80_000_000
@@ -71,11 +71,10 @@ def require_size(size: int) -> None:
         InvalidInputError: The file is too large.
     """
     if size > MAX_BYTES:
-        message = (
+        raise file_error(
             f"This file is too large: the limit is {MAX_BYTES // 1_000_000} MB. Please "
             "make it smaller, for example with Compress Pictures in Word."
         )
-        raise InvalidInputError({"file": message})
 
 
 def is_description(text: str) -> bool:

@@ -13,7 +13,7 @@ from importlib import import_module
 from itertools import islice
 from typing import NamedTuple
 
-from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.errors import file_error
 from bot.domain.common.text import normalise_line
 
 _BYTE_ORDER_MARKS: Mapping[bytes, str] = {
@@ -273,8 +273,3 @@ def _difference(one: str, other: str) -> tuple[str, str]:
 
 def _sample_word(word: str) -> str:
     return normalise_line(word).strip("'()")[:_MAX_WORD_LENGTH]
-
-
-def file_error(message: str) -> InvalidInputError:
-    """Return the error for a file that cannot be used."""
-    return InvalidInputError({"file": message})

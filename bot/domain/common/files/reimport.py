@@ -12,7 +12,7 @@ from typing import Any
 
 from bot.domain.common import dates
 from bot.domain.common.dates.cells import AmbiguousDateError
-from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.errors import InvalidInputError, file_error
 from bot.domain.common.files import tables
 from bot.domain.common.files.encodings import CODE_PAGES, decode
 from bot.domain.common.files.file_positions import FilePosition, FileProblem, RawAnswer
@@ -107,17 +107,15 @@ def _rows(
 ) -> Sequence[EditedRow]:
     table = tables.read(text, lambda name: name.strip() in columns)
     if table.broken_row is not None:
-        message = (
+        raise file_error(
             f"A quotation mark is missing in or after row {table.broken_row + 1}. "
             f"{_SAVE_AS}"
         )
-        raise InvalidInputError({"file": message})
     headers = [line[table.label_column].strip() if line else "" for line in table.rows]
     if columns[0] not in headers:
-        message = (
+        raise file_error(
             f"The “{columns[0]}” column is missing. I need it to identify each row."
         )
-        raise InvalidInputError({"file": message})
     rows: dict[str, EditedRow] = {}
     for at in range(table.label_column + 1, max(map(len, table.rows))):
         cells = {
@@ -133,7 +131,7 @@ def _rows(
         if any(answer.text.strip() for answer in cells.values()):
             row = _row(cells, columns[0], exported)
             if row.name in rows:
-                raise InvalidInputError({"file": f"{row.name} appears twice."})
+                raise file_error(f"{row.name} appears twice.")
             rows[row.name or str(row.position)] = row
     return [*rows.values()]
 

@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from itertools import zip_longest
 from typing import Any
 
-from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.errors import file_error
 from bot.domain.common.pasting.wrapped_links import unwrap_links
 
 _SEPARATORS = ";,\t|"
@@ -120,8 +120,7 @@ def _transpose(rows: Sequence[Sequence[str]]) -> Sequence[Sequence[str]]:
         (at + 1 for row in rows for at, text in enumerate(row) if text), default=0
     )
     if height * width > _MAX_CELLS:
-        message = f"A form can't have {height:,} rows and {width:,} columns."
-        raise InvalidInputError({"file": message})
+        raise file_error(f"A form can't have {height:,} rows and {width:,} columns.")
     return list(zip_longest(*(row[:width] for row in rows[:height]), fillvalue=""))
 
 

@@ -10,7 +10,7 @@ from itertools import pairwise
 from typing import NamedTuple
 
 from bot.domain.common.dates import cells
-from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.errors import InvalidInputError, file_error
 from bot.domain.common.files import tables
 from bot.domain.common.files.tables import remove_formula_guard
 from bot.domain.common.pasting.wrapped_links import unwrap_links
@@ -115,11 +115,10 @@ def too_large_error(*, rows: int = 0, columns: int = 0) -> InvalidInputError:
         if columns > MAX_COLUMNS
         else (f"{rows:,} rows", MAX_ROWS)
     )
-    message = (
+    return file_error(
         f"This table has {actual}, but I can only read {limit} at a time. Please send "
         "it in parts."
     )
-    return InvalidInputError({"file": message})
 
 
 def parse_sheet(text: str) -> SheetGrid:

@@ -4,7 +4,7 @@ import hashlib
 from collections.abc import Sequence
 from itertools import chain
 
-from bot.domain.common.errors import InvalidInputError
+from bot.domain.common.errors import file_error
 from bot.domain.common.files.encodings import CODE_PAGES, decode
 from bot.domain.common.files.file_positions import FilePosition, FileProblem
 from bot.domain.common.pasting.wrapped_links import unwrap_links
@@ -31,8 +31,7 @@ def require_form(name: str, size: int) -> None:
         InvalidInputError: It has the wrong extension or is too large.
     """
     if not name.lower().endswith(_TEXTS + _TABLES):
-        message = f"I can only read forms in .md or .csv files. {_SAVE_AS}"
-        raise InvalidInputError({"file": message})
+        raise file_error(f"I can only read forms in .md or .csv files. {_SAVE_AS}")
     require_form_size(size)
 
 
@@ -43,11 +42,10 @@ def require_form_size(size: int) -> None:
         InvalidInputError: It is too large.
     """
     if size > MAX_BYTES:
-        message = (
+        raise file_error(
             f"This file is {size // 1000} kB, and the limit is {MAX_BYTES // 1000} "
             "kB. A completed form should be much smaller."
         )
-        raise InvalidInputError({"file": message})
 
 
 def read(
