@@ -12,6 +12,7 @@ from bot.services.actions import common as action_common
 from bot.services.actions import creation, jobs
 from bot.services.actions import notifications as action_notifications
 from bot.services.actions import queries as action_queries
+from bot.services.group.unit_of_work import load_refreshed
 from handlers import actions as actions_handlers
 from templates.actions import confirmations as action_confirmations
 from templates.actions import create_modal
@@ -237,7 +238,7 @@ FEATURE = Feature(
         MessageKind.ACTION_REMINDER_REFRESH: _reminder,
     },
     updates={
-        MessageKind.ACTION_REMINDER_REFRESH: action_notifications.load_original,
+        MessageKind.ACTION_REMINDER_REFRESH: load_refreshed,
         MessageKind.ACTION_REFRESH: action_common.recorded_message,
     },
     group_jobs=(lambda db, clock, sig: jobs.plan_all(db, clock, [sig]),),

@@ -8,9 +8,9 @@ from bot.features.base import Feature, renderer
 from bot.features.command import Command
 from bot.intents.catalogue import Effect, IntentSpec
 from bot.services import practices
-from bot.services.actions import notifications as action_notifications
 from bot.services.email import upcoming as upcoming_service
 from bot.services.group import setup
+from bot.services.group.unit_of_work import load_refreshed
 from bot.services.meetings import queries as meeting_queries
 from bot.services.overview import (
     backups,
@@ -268,7 +268,7 @@ FEATURE = Feature(
         ),
     },
     updates={
-        MessageKind.ACTION_DIGEST_REFRESH: action_notifications.load_original,
+        MessageKind.ACTION_DIGEST_REFRESH: load_refreshed,
     },
     jobs=(lambda db, clock: delivery.expire_held_messages(db, clock()),),
 )

@@ -6,6 +6,7 @@ from bot.domain.common.outbox import MessageKind
 from bot.features.base import Feature, renderer
 from bot.features.command import Command
 from bot.intents.catalogue import Effect, IntentSpec
+from bot.services.group.unit_of_work import load_refreshed
 from bot.services.polls import commands as poll_commands
 from bot.services.polls import notifications as poll_notifications
 from handlers import polls as polls_handlers
@@ -72,6 +73,6 @@ FEATURE = Feature(
     updates={
         MessageKind.POLL_REFRESH: poll_notifications.load_announcement,
         MessageKind.POLL_OVER: poll_notifications.load_announcement,
-        MessageKind.POLL_RESULT_REFRESH: poll_notifications.load_result,
+        MessageKind.POLL_RESULT_REFRESH: load_refreshed,
     },
 )

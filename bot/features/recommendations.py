@@ -7,6 +7,7 @@ from bot.domain.common.permissions import Permission
 from bot.features.base import Feature, renderer
 from bot.features.command import Command
 from bot.intents.catalogue import Effect, IntentSpec
+from bot.services.group.unit_of_work import load_refreshed
 from bot.services.recommendations import commands as recommendation_commands
 from bot.services.recommendations import rounds
 from handlers import recommendations as recommendations_handlers
@@ -90,6 +91,6 @@ FEATURE = Feature(
             recommendation_messages.decision_announcement
         ),
     },
-    updates={MessageKind.ROUND_REFRESH: rounds.load_question},
+    updates={MessageKind.ROUND_REFRESH: load_refreshed},
     jobs=(rounds.close_overdue_rounds,),
 )

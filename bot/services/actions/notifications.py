@@ -6,11 +6,7 @@ from bot.domain.common.keys import RefreshKey
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.group.members import Member
 from bot.services.actions import common as action_common
-from bot.services.group.unit_of_work import (
-    UnitOfWork,
-    load_refreshed,
-    message_loader,
-)
+from bot.services.group.unit_of_work import UnitOfWork, message_loader
 from storage.actions import reminders as reminder_rows
 
 
@@ -63,10 +59,6 @@ def load_assignments(work: UnitOfWork, message: OutboxMessage) -> NewAssignments
     if not actions:
         return None
     return NewAssignments(sig=work.sig, actions=tuple(actions), today=work.today)
-
-
-# Finds the earlier message that a refresh updates.
-load_original = load_refreshed
 
 
 def reader_of(work: UnitOfWork, message: OutboxMessage) -> Member | None:

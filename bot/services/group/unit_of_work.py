@@ -383,6 +383,7 @@ def earlier_message_loader(
     )
 
 
+# Finds the earlier message that a refresh updates.
 load_refreshed = earlier_message_loader(
     lambda message: RefreshKey.original_of(message.key)
 )

@@ -23,7 +23,6 @@ from bot.services.group.unit_of_work import (
     UnitOfWork,
     UserUnitOfWork,
     earlier_message_loader,
-    load_refreshed,
     writing_message_loader,
 )
 from bot.services.meetings.lookup import VotingClusters, seats_of, upcoming_meetings
@@ -110,8 +109,6 @@ def load_poll(work: UnitOfWork, message: OutboxMessage) -> PollView | None:
 load_announcement = earlier_message_loader(
     lambda message: _channel_key(message.object_id)
 )
-# Finds the result sent to a chair, which a refresh message updates.
-load_result = load_refreshed
 
 
 def poll_view(work: UnitOfWork, poll: Poll) -> PollView:

@@ -34,7 +34,6 @@ from bot.services.group.unit_of_work import (
     UnitOfWork,
     UserUnitOfWork,
     command,
-    load_refreshed,
     message_loader,
 )
 from bot.services.meetings.lookup import seats_of, voting_cluster_of
@@ -172,10 +171,6 @@ def load_message(work: UnitOfWork, message: OutboxMessage) -> RecommendationView
     if message.kind is MessageKind.LATE_OBJECTION and not record.late_objections:
         return None
     return view_of(work, record)
-
-
-# Finds the question or reminder whose buttons a refresh removes.
-load_question = load_refreshed
 
 
 def _close(work: UnitOfWork, record: RecommendationRecord) -> RecommendationRecord:

@@ -17,8 +17,8 @@ from bot.domain.common.outbox import MessageKind, MessageState
 from bot.domain.common.permissions import Role
 from bot.domain.meetings import MeetingStatus, Rsvp
 from bot.domain.polls import PollState
+from bot.services.group.unit_of_work import load_refreshed
 from bot.services.polls import commands as polls
-from bot.services.polls import notifications as poll_notifications
 from storage.group import sigs
 from storage.meetings import records as meetings
 from storage.meetings import rsvps
@@ -159,7 +159,7 @@ def test_decide_refreshes_all_chairs_results(env):
     refreshes = env.rows(MessageKind.POLL_RESULT_REFRESH)
     assert {row.recipient for row in refreshes} == {"UCHAIR", "UOFFICE"}
     message = env.message(MessageKind.POLL_RESULT_REFRESH, "UOFFICE")
-    assert poll_notifications.load_result(env.database, message).recipient == "UOFFICE"
+    assert load_refreshed(env.database, message).recipient == "UOFFICE"
     assert env.load(MessageKind.POLL_RESULT_REFRESH).meeting_ref == "M-1"
 
 
