@@ -7,7 +7,7 @@ from datetime import datetime
 from bot.domain.common import names
 from bot.domain.common.errors import InvalidInputError, NotAllowedError
 from bot.domain.common.form_input import FormReader
-from bot.domain.common.permissions import REPRESENTATIVE_ROLES, Permission, Role
+from bot.domain.common.permissions import REPRESENTATIVE_ROLES, Actor, Permission, Role
 from bot.domain.common.places.countries import COUNTRIES
 from bot.domain.common.text import MENTION
 from bot.domain.group.clusters import Cluster
@@ -330,6 +330,14 @@ def _matches_word(cluster: Cluster, word: frozenset[str]) -> bool:
     labels = (*cluster.names, COUNTRIES.get(cluster.country, ""))
     keys = [key for name in labels for key in names.keys(name)]
     return any(part in key for part in word for key in keys)
+
+
+def require_cluster(actor: Actor, reason: str) -> int:
+    """Return the id of the actor's cluster, or raise ``NotAllowedError``."""
+    if actor.cluster_id is None:
+        advice = how_to_set_cluster(actor.role)
+        raise NotAllowedError(f"{reason} {advice}", next_step="/sig members")
+    return actor.cluster_id
 
 
 def how_to_set_cluster(role: Role) -> str:

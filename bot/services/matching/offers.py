@@ -8,7 +8,7 @@ from bot.domain.common.permissions import Permission
 from bot.domain.common.personal_data.contact_details import contact_details, fingerprint
 from bot.domain.common.text import normalise_line
 from bot.domain.group.clusters import Theme
-from bot.domain.group.members import how_to_set_cluster
+from bot.domain.group.members import require_cluster
 from bot.domain.matching import (
     ClusterSuccessors,
     Offer,
@@ -24,7 +24,6 @@ from bot.domain.matching import (
 from bot.domain.practices import Practice, Visibility
 from bot.domain.practices.models import DECIDED
 from bot.domain.practices.search import RETIRED
-from bot.services.group.callers import Caller
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
 from bot.services.matching.introductions import belongs_to, contact_of, refresh_requests
 from storage import matching as matching_rows
@@ -33,6 +32,9 @@ from storage.practices import records as practice_rows
 
 # Slack accepts no more options for a select menu.
 _MAX_OPTIONS = 100
+_NO_CLUSTER = (
+    "Offers and requests belong to a cluster, and I don't know which one you represent."
+)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)
@@ -60,7 +62,7 @@ class OfferSaveResult:
 @query(Permission.STATE_OFFER)
 def form_options(work: UserUnitOfWork) -> OfferFormOptions:
     """Return the form's options."""
-    _cluster_of(work.caller)
+    require_cluster(work.caller.actor, _NO_CLUSTER)
     themes = theme_rows.themes(work.session, work.sig.id)
     return OfferFormOptions(themes=themes, until=default_until(work.today))
 
@@ -86,7 +88,7 @@ def create_offer(
     ``confirmed`` is the fingerprint of a text for which the contact details warning has
     already been shown.
     """
-    cluster_id = _cluster_of(work.caller)
+    cluster_id = require_cluster(work.caller.actor, _NO_CLUSTER)
     person_id = work.caller.person.id
     offer = matching_rows.first(work.session, work.sig.id, nonce=nonce)
     if offer is None:
@@ -211,21 +213,6 @@ def offers_for_practice(work: UserUnitOfWork, *, practice_id: int) -> tuple[Offe
         for offer in matching_rows.offers(work.session, work.sig.id)
         if offer.practice_id == practice_id and offer.is_open(work.today)
     )
-
-
-def _cluster_of(caller: Caller) -> int:
-    """Return the id of the cluster that the caller represents.
-
-    Raises:
-        NotAllowedError: The caller has no cluster.
-    """
-    if caller.actor.cluster_id is None:
-        raise NotAllowedError(
-            "Offers and requests belong to a cluster, and I don't know which one you "
-            f"represent. {how_to_set_cluster(caller.actor.role)}",
-            next_step="/sig members",
-        )
-    return caller.actor.cluster_id
 
 
 def _matches_filter(

@@ -8,14 +8,13 @@ from bot.domain.common.errors import (
     ErrorMessage,
     InvalidInputError,
     InvalidTransitionError,
-    NotAllowedError,
     NotFoundError,
     StaleVersionError,
 )
 from bot.domain.common.form_input import FormReader, FormValues
 from bot.domain.common.permissions import Permission
 from bot.domain.common.records import reusable_values
-from bot.domain.group.members import how_to_set_cluster
+from bot.domain.group.members import require_cluster
 from bot.domain.group.settings import zones as known_zones
 from bot.domain.meetings import Meeting, Rsvp
 from bot.domain.polls import Poll, PollAnswer, PollState, PollView, Slot, VoterAnswers
@@ -47,6 +46,9 @@ _WHICH = ErrorMessage(
 _PAST = ErrorMessage(
     "That time has passed. Select a later one, or start a new poll with /meeting poll.",
     next_step="/meeting poll",
+)
+_NO_CLUSTER = (
+    "Polls count one vote per cluster, and I don't know which cluster you represent."
 )
 _NOTHING = "Please answer for at least one of the times."
 _NOT_OPEN_MESSAGES: Mapping[PollState, str] = {
@@ -285,7 +287,7 @@ def decide(work: UserUnitOfWork, *, poll_id: int, slot_id: int) -> PollView:
 @query(Permission.ANSWER_POLL)
 def voter_answers(work: UserUnitOfWork, *, poll_id: int) -> VoterAnswers:
     """Return the poll with the caller's answers, for the voting modal."""
-    _cluster_of(work)
+    require_cluster(work.caller.actor, _NO_CLUSTER)
     poll = _require_open(work, poll_rows.get(work.session, work.sig.id, poll_id))
     answers = poll_rows.answers_of(work.session, poll.id, work.caller.person.id)
     return VoterAnswers(poll=poll, answers=answers)
@@ -302,7 +304,7 @@ def answer(
     """
     session = work.session
     sig_id = work.sig.id
-    cluster_id = _cluster_of(work)
+    cluster_id = require_cluster(work.caller.actor, _NO_CLUSTER)
     poll = _require_open(work, poll_rows.lock(session, sig_id, poll_id))
     parsed = _parse_answers(poll, answers)
     if zone != poll.zone:
@@ -375,13 +377,3 @@ def _parse_answers(poll: Poll, answers: Mapping[int, str]) -> Mapping[int, PollA
             message = "Select yes, if need be or no."
             raise InvalidInputError({f"slot_{slot_id}": message})
     return {slot_id: PollAnswer(word) for slot_id, word in answers.items()}
-
-
-def _cluster_of(work: UserUnitOfWork) -> int:
-    if work.caller.actor.cluster_id is None:
-        raise NotAllowedError(
-            "Polls count one vote per cluster, and I don't know which cluster you "
-            f"represent. {how_to_set_cluster(work.caller.actor.role)}",
-            next_step="/sig members",
-        )
-    return work.caller.actor.cluster_id
