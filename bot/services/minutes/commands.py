@@ -437,8 +437,8 @@ def _require_approvable(record: MinutesSource, revision: int) -> None:
     has_additions = record.without_listed.takes_in.exceeds(latest.takes_in)
     if has_additions or any(lists.changed_outcomes(record)):
         raise InvalidTransitionError(
-            f"Something has been added to {ref} since these minutes were written. "
-            "Please circulate them again so that everyone can see it.",
+            f"Something has been added to {ref} or changed since these minutes were "
+            "written. Please circulate them again so that everyone can see it.",
             next_step=f"/meeting minutes {ref}",
         )
 
