@@ -1,48 +1,39 @@
-"""`/meeting minutes`: read, edit, circulate, correct, approve and download minutes."""
+"""`/meeting minutes`: read, circulate, correct, approve and download minutes."""
 
 import re
 from collections.abc import Mapping
-from dataclasses import replace
 from functools import partial
 from typing import Any
 
-from slack_sdk.models.views import View
-
-from bot.domain.common.errors import InvalidInputError, NotFoundError
-from bot.domain.common.files.encodings import decode_unambiguous
-from bot.domain.common.pasting.wrapped_links import unwrap_links
+from bot.domain.common.errors import NotFoundError
 from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, is_reference, parse
 from bot.domain.meetings import MinutesStatus
-from bot.domain.minutes import MinutesSource, MinutesVersion, lists
-from bot.domain.minutes.text import fits_form, normalise_spacing, tidy_body
+from bot.domain.minutes import MinutesSource
 from bot.domain.minutes.wordings import WordingError
-from bot.sandbox import run
 from bot.services.group.setup import channels
 from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes import documents, live
 from bot.services.scheduling import commands as scheduling_commands
 from bot.slack import canvases
-from bot.slack import files as slack_files
 from bot.slack.canvases import CanvasLocation
-from bot.slack.router import AfterAck, Request, Router
+from bot.slack.router import Request, Router
 from handlers.group.buttons import group_button
 from handlers.group.names import plain_text, slack_names
-from handlers.minutes import notes, rewordings
-from templates.common import forms
+from handlers.minutes import editing, notes, rewordings
 from templates.common.messages import Post
 from templates.meetings.cards import TEMPLATE, MeetingButton
-from templates.minutes import blank, document, markdown, printing, requests, wordings
+from templates.minutes import blank, document, printing, requests, wordings
 from templates.minutes import messages as minutes_messages
 from templates.minutes import modals as minutes_modals
 from templates.minutes.buttons import MinutesButton, OpenMinutesButton, ResolveButton
 from templates.minutes.live import MINUTES
 
 _MIN_NOTES_WORDS = 6
-_SAVE_AS = "Please save it as plain text (UTF-8)."
 
 
 def bind(on: Router) -> None:
+    editing.bind(on)
     notes.bind(on)
     rewordings.bind(on)
     on.listeners.paste_detectors.append(_is_command_with_notes)
@@ -51,9 +42,6 @@ def bind(on: Router) -> None:
     on.action(
         requests.WAIVE, requests.NOT_HELD, requests.WAS_HELD, handler=_answer_request
     )
-    on.action(minutes_messages.EDIT, handler=_edit)
-    on.action(minutes_messages.EDIT_LISTS, handler=notes.edit_lists)
-    on.action(minutes_messages.UPLOAD, handler=_upload)
     on.action(minutes_messages.CIRCULATE, handler=_circulate)
     on.action(wordings.CIRCULATE, handler=_circulate_settled)
     on.action(minutes_messages.APPROVE, handler=_approve)
@@ -72,9 +60,7 @@ def bind(on: Router) -> None:
         handler=lambda request: _send_files(request, _load_record(request)),
     )
     on.action(minutes_messages.CANVAS, handler=_make_canvas)
-    on.form(minutes_modals.TEXT_FORM, on_submit=_submit_text)
     on.form(minutes_modals.CORRECTION_FORM, on_submit=_submit_correction)
-    on.form(minutes_modals.FILE_FORM, on_submit=_submit_file)
 
 
 def _is_notes(text: str) -> bool:
@@ -168,108 +154,6 @@ def _load_record(request: Request) -> MinutesSource:
     """Return the record of the meeting that the clicked button refers to."""
     button = request.value_as(MinutesButton)
     return request.read(live.get_record, text=str(button.number))
-
-
-def _load_for_edit(request: Request) -> tuple[minutes_modals.EditBase, str]:
-    """Return the base revision and the text of the minutes."""
-    button = request.value_as(MinutesButton)
-    record = request.read(minutes_commands.get_for_edit, number=button.number)
-    base = minutes_modals.EditBase(
-        record.meeting.number, record.revision, record.takes_in
-    )
-    return base, document.text_of(record)
-
-
-def _edit(request: Request) -> None:
-    base, text = _load_for_edit(request)
-    if fits_form(text if lists.is_rewritten(text) else lists.without_lists(text)):
-        request.open_modal(minutes_modals.text_form(base, markdown.editable(text)))
-    else:
-        request.open_modal(minutes_modals.file_form(base, minutes_messages.TOO_LONG))
-
-
-def _upload(request: Request) -> None:
-    request.open_modal(minutes_modals.file_form(_load_for_edit(request)[0]))
-
-
-def _save_text(
-    request: Request, record: MinutesSource, text: str, reason: str, *, has_lists: bool
-) -> list[Post] | MinutesVersion:
-    """Save the text and return the confirmations, or the conflicting newer version."""
-    base = minutes_modals.read_base(request.view)
-    body = text
-    takes_in = base.takes_in
-    if has_lists:
-        body = document.with_lists(record, tidy_body(text))
-        takes_in = replace(record.takes_in, note=takes_in.note)
-    edited = request.save(
-        minutes_commands.edit,
-        number=base.number,
-        revision=base.revision,
-        body=body,
-        takes_in=takes_in,
-        reason=reason,
-    )
-    if edited.unsaved is not None:
-        return edited.stored
-    saved = request.read(live.get_record, text=str(base.number))
-    typed = lists.lines_of(normalise_spacing(text))
-    kept = lists.lines_of(edited.stored.body)
-    if not typed or typed == kept:
-        return [minutes_messages.saved(saved)]
-    unused = [line for line in typed if line not in kept]
-    return [minutes_messages.saved(saved), minutes_messages.lists_kept(unused)]
-
-
-def _edited_record(request: Request) -> MinutesSource:
-    number = minutes_modals.read_base(request.view).number
-    return request.read(minutes_commands.get_for_edit, number=number)
-
-
-def _confirm_edit(request: Request, confirmations: list[Post]) -> None:
-    for each in confirmations:
-        request.reply(each)
-    notes.offer_changes(request, minutes_modals.read_base(request.view).number)
-
-
-def _submit_text(request: Request) -> AfterAck | View:
-    record = _edited_record(request)
-    current = document.text_of(record)
-    typed = minutes_modals.read_text(minutes_modals.with_headings(request.view))
-    text = markdown.from_edited(typed, current)
-    has_lists = not (lists.is_rewritten(current) and lists.is_rewritten(text))
-    reason = request.text("reason")
-    result = _save_text(request, record, text, reason, has_lists=has_lists)
-    if isinstance(result, list):
-        return partial(_confirm_edit, request, result)
-    new_base = minutes_modals.read_base(request.view)._replace(revision=result.revision)
-    return minutes_modals.text_form(
-        new_base,
-        markdown.editable(normalise_spacing(text)),
-        reason=reason,
-        newer=result,
-    )
-
-
-def _submit_file(request: Request) -> AfterAck:
-    _edited_record(request)
-    if (file := forms.read_file(request.view, minutes_modals.FILE)) is None:
-        raise InvalidInputError({minutes_modals.FILE: "Please attach the file."})
-    return partial(_save_upload, request, file.id)
-
-
-def _save_upload(request: Request, file_id: str) -> None:
-    """Download and save the file, outside Slack's time limit for a modal submission."""
-    file = slack_files.fetch(request.args.client, file_id)
-    reason = request.text("reason") or f"Uploaded from {file.name}"
-    text = tidy_body(unwrap_links(run(decode_unambiguous, file.data, _SAVE_AS)))
-    record = _edited_record(request)
-    has_lists = not lists.is_rewritten(text)
-    result = _save_text(request, record, text, reason, has_lists=has_lists)
-    if isinstance(result, list):
-        _confirm_edit(request, result)
-    else:
-        request.reply(minutes_messages.upload_conflict(result))
 
 
 def _circulate(request: Request) -> None:

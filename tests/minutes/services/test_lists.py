@@ -200,6 +200,21 @@ def test_action_is_corrected_in_the_list(group):
     assert "Attending:" in body(group)
 
 
+@pytest.mark.parametrize("is_by_hand", [False, True])
+def test_correction_in_the_list_keeps_an_earlier_one(group, is_by_hand):
+    if is_by_hand:
+        group.confirm(group.edit_item(group.lists(1), 2, due="2027-06-09"))
+    else:
+        apply_edit(group, "1 June", "9 June")
+    view = group.lists(1)
+    assert "Changes the" not in shown(view)
+
+    group.confirm(group.edit_item(view, 2, text="Book a hall"))
+
+    (action,) = group.actions()
+    assert (action.title, action.due_on) == ("Book a hall", date(2027, 6, 9))
+
+
 def test_action_cancelled_in_the_list_is_marked(group):
     group.confirm(group.edit_item(group.lists(1), 2, status="cancelled"))
 
