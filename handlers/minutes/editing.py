@@ -46,8 +46,8 @@ def _load_for_edit(request: Request) -> tuple[minutes_modals.EditBase, str]:
 
 def _edit(request: Request) -> None:
     base, text = _load_for_edit(request)
-    if fits_form(text if lists.is_rewritten(text) else lists.without_lists(text)):
-        request.open_modal(minutes_modals.text_form(base, markdown.editable(text)))
+    if fits_form(lists.own_text(text)):
+        request.open_modal(minutes_modals.text_form(base, text))
     else:
         request.open_modal(minutes_modals.file_form(base, minutes_messages.TOO_LONG))
 
@@ -109,7 +109,7 @@ def _submit_text(request: Request) -> AfterAck | View:
     new_base = minutes_modals.read_base(request.view)._replace(revision=result.revision)
     return minutes_modals.text_form(
         new_base,
-        markdown.editable(normalise_spacing(text)),
+        normalise_spacing(text),
         reason=reason,
         newer=result,
     )

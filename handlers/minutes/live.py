@@ -92,7 +92,8 @@ def _submit_edit(request: Request) -> Post | View:
         agenda_item_id=decision_views.read_agenda_item(request.inputs),
     )
     if edited.unsaved is None:
-        return live_views.CHANGED
+        record = request.read(live.get_record, text=str(edited.stored.meeting))
+        return live_views.note_changed(edited.stored, record)
     editable = request.read(live.get_note_for_edit, note_id=state.record_id)
     stored = edited.stored
     return live_views.note_form(

@@ -65,6 +65,8 @@ def text_of(record: MinutesSource) -> str:
     for each in () if record.approval else lists.changed_outcomes(record):
         body = lists.with_decision(body, each, markdown_inline)
     late = _later_additions(record.without_listed, newest.takes_in)
+    *_, (last_heading, _) = sections(body)
+    late = late[1:] if last_heading == LATER_ADDITIONS else late
     return normalise_spacing("\n\n".join([body, *late]))
 
 

@@ -155,6 +155,18 @@ def ended(meeting: Meeting) -> Post:
     return paragraph(text, *_follow_up_buttons(meeting))
 
 
+def note_changed(note: Note, record: MinutesSource) -> Post:
+    """Confirm an edit to a note, which saved minutes do not follow."""
+    if record.newest is None or note.id > record.newest.takes_in.note:
+        return CHANGED
+    return paragraph(
+        f"The note has been updated, but the minutes of {record.meeting.ref} still "
+        "have its earlier text. To change that, open them and select *Edit* or "
+        "*Suggest a correction*.",
+        minutes_button(record.meeting.number),
+    )
+
+
 def note_saved(saved: SavedNote) -> Post:
     """Confirm a note to its author."""
     note = saved.note

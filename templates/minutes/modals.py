@@ -22,6 +22,7 @@ from templates.common.messages import (
     Content,
 )
 from templates.common.text import mrkdwn, plain, truncate
+from templates.minutes.markdown import editable
 
 TEXT_FORM = "minutes_text"
 FILE_FORM = "minutes_file"
@@ -61,11 +62,13 @@ def text_form(
     blocks: list[Content] = []
     if newer is not None:
         blocks.append(_CONFLICT.format(newer.revision))
-        blocks.append(mrkdwn(truncate(newer.body, _MAX_CONFLICT_TEXT)))
+        blocks.append(
+            mrkdwn(truncate(editable(lists.own_text(newer.body)), _MAX_CONFLICT_TEXT))
+        )
     has_lists = not lists.is_rewritten(text)
-    if has_lists:
-        text = lists.without_lists(text)
-    for number, part in enumerate((*minutes_text.split(text), "")):
+    for number, part in enumerate(
+        (*minutes_text.split(editable(lists.own_text(text))), "")
+    ):
         label = plain(part.lstrip("# \n").split("\n", 1)[0] or "Text", _MAX_LABEL)
         hint = None if part else "Add a section, for example: ## Any other business"
         if has_lists and (number == 0 or part.startswith(lists.NOTES)):

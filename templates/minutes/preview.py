@@ -122,7 +122,7 @@ def preview(view: NotesPreview, *, at: int = 0) -> Post:
         )
     elif draft.edit_of:
         head = (
-            f"*Check the changes.* An edit to the minutes of M-{draft.meeting} affects "
+            f"*Check the changes.* The latest text of M-{draft.meeting} affects "
             "these decisions and actions. Untick any that should stay as they are."
         )
     return Post.of(
@@ -358,9 +358,9 @@ def _remarks(view: NotesPreview, start: int) -> Iterator[str]:
 def _closing_remark(draft: NotesDraft) -> str:
     if draft.is_by_hand:
         return (
-            "Only ticked items will be saved. If the notes are wrong about an action "
-            "too, correct them instead, with *Edit* on the minutes. To reword a vote "
-            "or a chair's decision, open it with `/decision list`."
+            "Only ticked items will be saved. If the notes have the wrong owner or "
+            "date too, correct them instead, with *Edit* on the minutes. To reword a "
+            "vote or a chair's decision, open it with `/decision list`."
         )
     if draft.edit_of:
         return (

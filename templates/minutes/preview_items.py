@@ -123,8 +123,8 @@ def _status(view: NotesPreview, item: NotesItem) -> Iterator[str]:
         yield f"Reopens {action_refs(item.reopened)} and closes {action_refs(closed)}."
     if item.overruled_by:
         yield (
-            f":warning: The later minutes of M-{item.overruled_by} differ and take "
-            "precedence. If they're wrong, correct them too."
+            f":warning: The later minutes of M-{item.overruled_by} differ, and what "
+            "they changed takes precedence. If they're wrong, correct them too."
         )
     else:
         yield from _closure_notes(view, item)
@@ -174,7 +174,7 @@ def _changes(view: NotesPreview, item: NotesItem) -> Iterator[str]:
         yield ":warning: This may undo a later correction, so I've left it unticked."
     if item.with_own_date:
         yield f"_Another due date applies to {action_refs(item.with_own_date)}._"
-    if item.kept_fields:
+    if item.kept_fields and not view.draft.is_by_hand:
         labels = series([_FIELD_LABELS[name] for name in item.kept_fields])
         yield f"_Keeps the saved {labels}, not what the notes say._"
     if item.due_text.strip("-\u2013 ") and not item.due:

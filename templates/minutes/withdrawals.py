@@ -101,7 +101,7 @@ def _headline(withdrawal: Withdrawal) -> str:
         return (
             f"The latest minutes of {name} have been withdrawn, so version "
             f"{withdrawal.revision} applies again."
-        )
+        ) + (" It hasn't been circulated yet." if withdrawal.is_uncirculated else "")
     if withdrawal.meeting.minutes_status is MinutesStatus.CIRCULATED:
         return (
             f"A post of the minutes of {name} has been withdrawn. The minutes "

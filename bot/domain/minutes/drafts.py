@@ -156,6 +156,13 @@ class NotesItem:
         return self.current is not None and not (self.affected or self.changed_fields)
 
     @property
+    def is_proposal(self) -> bool:
+        """Whether it asks for an answer, unlike a suggestion or a mere repetition."""
+        if self.is_unchanged and not (self.is_unread or self.unknown_owner):
+            return False
+        return self.selected or self.is_conflict or bool(self.choices)
+
+    @property
     def kept_fields(self) -> tuple[str, ...]:
         """The fields in which the stored record is kept although the notes differ."""
         differences = self._differences(self.read.read) if self.read else ()
@@ -317,8 +324,8 @@ class NotesDraft:
 
     @property
     def has_proposals(self) -> bool:
-        """Whether it has anything to answer, other than unticked suggestions."""
-        items = (i.selected or i.choices or i.is_conflict for i in self.items)
+        """Whether it has anything to answer."""
+        items = (item.is_proposal for item in self.items)
         return any(items) or any(each.selected for each in self.approvals)
 
     def states(self, approval: Approval) -> bool:

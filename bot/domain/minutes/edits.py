@@ -3,7 +3,6 @@
 import html
 import re
 from collections.abc import Sequence
-from dataclasses import replace
 from typing import NamedTuple
 
 from bot.domain.common.comparing.diff import changed_ranges
@@ -121,13 +120,13 @@ def from_notes(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
     return [v for v in versions if is_from_notes(v) and not v.is_withdrawn]
 
 
-def last_applied(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
-    """Return the texts that the decisions and actions were last saved from.
+def last_applied(versions: Sequence[MinutesVersion]) -> list[str]:
+    """Return the texts that the records were last saved from; at first, empty notes.
 
     There are several if corrected notes came while an edit was unanswered. They include
     later rewordings of decisions, as the records have those already.
     """
-    applied: list[MinutesVersion] = []
+    applied = [lists.NOTES]
     previous = ""
     for version in versions:
         if version.is_withdrawn and version.reason != REWORDED:
@@ -135,13 +134,12 @@ def last_applied(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
         notes = version.notes_import or NotesImport()
         is_saved = notes.has_statements or notes.has_approvals
         if notes.has_unanswered_edits:
-            applied.append(replace(version, body=notes.composed or version.body))
+            applied.append(notes.composed or version.body)
         elif is_saved or is_from_notes(version) or version.reason == AFTER_EDIT:
-            applied = [version]
+            applied = [version.body]
         elif version.reason == REWORDED:
             applied = [
-                replace(each, body=merge_texts(previous, version.body, each.body).ours)
-                for each in applied
+                merge_texts(previous, version.body, each).ours for each in applied
             ]
         previous = version.body
     return applied

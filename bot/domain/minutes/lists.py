@@ -116,6 +116,11 @@ def without_lists(body: str) -> str:
     return join(parts)
 
 
+def own_text(body: str) -> str:
+    """Return the part of minutes that people can edit."""
+    return body if is_rewritten(body) else without_lists(body)
+
+
 def with_lists_of(body: str, source: str) -> str:
     """Return a text with the lists of other minutes in place of its own."""
     return _assemble(body, read_lists(source), source)

@@ -12,7 +12,8 @@ class Withdrawal:
 
     ``revision`` is the earlier version that applies again, or 0. ``was_posted`` is
     False if the minutes were withdrawn before they reached the channel. ``kept`` names
-    the new records that stay because someone has acted on them.
+    the new records that stay because someone has acted on them. ``is_uncirculated``
+    means that only a version before ``revision`` has been circulated.
     """
 
     sig_id: int
@@ -24,3 +25,4 @@ class Withdrawal:
     actions: tuple[ActionView, ...] = ()
     kept: tuple[str, ...] = ()
     approvals: tuple[str, ...] = ()
+    is_uncirculated: bool = False

@@ -95,6 +95,19 @@ def with_withdrawal(body: str, ref: str, entry: Entry) -> str:
     return body
 
 
+def with_task(body: str, old: Entry, new: Entry) -> str:
+    """Replace an action's wording in the notes, if they have it exactly once."""
+    notes = Words(notes_section(body))
+    pattern = rf"(?i)(?<!\w){re.escape(old.markdown)}(?!\w)"
+    found = [*re.finditer(pattern, notes.markdown)]
+    if len(found) != 1 or old.markdown == new.markdown:
+        return body
+    start, end = (_offset(notes, body) + at for at in found[0].span())
+    is_lower_case = found[0][0][0].islower() and new.markdown[1:2].islower()
+    first = new.markdown[0].lower() if is_lower_case else new.markdown[0]
+    return body[:start] + first + new.markdown[1:] + body[end:]
+
+
 def _offset(notes: Words, body: str) -> int:
     return body.find(notes.markdown, body.find("## Notes\n"))
 

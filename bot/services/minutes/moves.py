@@ -61,7 +61,11 @@ def move(
             "form. Please check them and try again.",
             next_step=f"/meeting minutes {source.meeting.ref}",
         )
-    _require_answered(work, source, names)
+    if revisions.is_unanswered(work, source, names):
+        raise InvalidTransitionError(
+            revisions.UNANSWERED.format(ref=source.meeting.ref),
+            next_step=f"/meeting minutes {source.meeting.ref}",
+        )
     circulation.require_settled(work, source)
     form = FormReader(values)
     held = drafts.parse_held(work, form, form.raw("meeting"))
@@ -93,20 +97,6 @@ def move(
         work, source.meeting, versions, undone=versions, reason=reason
     )
     return withdrawals.without_added_meeting(work, withdrawal, versions), target
-
-
-def _require_answered(
-    work: UserUnitOfWork, record: MinutesSource, names: SlackNames
-) -> None:
-    """Refuse to post minutes whose records have not followed an edit."""
-    applied = [each.body for each in edits.last_applied(record.versions)]
-    body = record.newest.body if record.newest else ""
-    edit = revisions.compare(work, record, applied, body, names)
-    if edit.has_proposals:
-        ref = record.meeting.ref
-        raise InvalidTransitionError(
-            revisions.UNANSWERED.format(ref=ref), next_step=f"/meeting minutes {ref}"
-        )
 
 
 def _moved_text(

@@ -100,12 +100,13 @@ def withdraw(
 def load_correction(
     work: UnitOfWork, meeting: Meeting, message: OutboxMessage
 ) -> Withdrawal | None:
-    """Load a withdrawal for the channel, or for one person with only their actions."""
+    """Load a withdrawal for the channel or email, or an owner's part of it."""
     key = WithdrawalKey.match(message.key)
     if key is None:
         return None
     withdrawal = _describe(work, meeting, key.revision)
-    if key.person_id is None:
+    readers = (each.id for each in circulation.email_readers(work, meeting))
+    if key.person_id is None or key.person_id in readers:
         return withdrawal
     own = tuple(
         view
@@ -168,14 +169,22 @@ def retract(
 def _status(work: UnitOfWork, meeting: Meeting) -> MinutesStatus:
     """Return the status that the remaining versions give the minutes."""
     versions = minutes_rows.versions(work.session, meeting.id)
-    keys = [
+    posted = _are_posted(work, meeting, versions)
+    if any(posted):
+        return MinutesStatus.CIRCULATED
+    return MinutesStatus.DRAFT if posted else MinutesStatus.NONE
+
+
+def _are_posted(
+    work: UnitOfWork, meeting: Meeting, versions: Sequence[MinutesVersion]
+) -> list[bool]:
+    """Return whether each version in force has been circulated."""
+    keys = (
         minutes_commands.circulated_key(meeting.id, version.revision)
         for version in versions
         if not version.is_withdrawn
-    ]
-    if any(outbox.by_key(work.session, key) for key in keys):
-        return MinutesStatus.CIRCULATED
-    return MinutesStatus.DRAFT if keys else MinutesStatus.NONE
+    )
+    return [outbox.by_key(work.session, key) is not None for key in keys]
 
 
 def _withdraw_statements(
@@ -318,6 +327,7 @@ def _describe(work: UnitOfWork, meeting: Meeting, revision: int) -> Withdrawal:
         for number in reverted.decisions
     )
     latest = minutes.latest_version(versions)
+    posted = _are_posted(work, meeting, versions)
     is_circulated = meeting.minutes_status is MinutesStatus.CIRCULATED
     return Withdrawal(
         sig_id=work.sig.id,
@@ -329,5 +339,6 @@ def _describe(work: UnitOfWork, meeting: Meeting, revision: int) -> Withdrawal:
         decisions=changed,
         actions=actions,
         kept=reverted.kept,
+        is_uncirculated=any(posted) and not posted[-1],
         approvals=reverted.approvals,
     )

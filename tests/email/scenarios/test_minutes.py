@@ -21,7 +21,8 @@ def test_minutes_are_emailed_as_a_pdf(subscribed, clock):
     (attachment,) = mail.iter_attachments()
     assert attachment.get_content().startswith(b"%PDF")
     subscribed.do(withdrawals.withdraw, number=1)
-    assert any("withdrawn" in mail["Subject"] for mail in subscribed.mails())
+    (mail,) = (m for m in subscribed.mails() if "withdrawn" in m["Subject"])
+    assert "Buy a van: withdrawn" in mail.get_body(("plain",)).get_content()
 
 
 def test_guest_gets_only_the_minutes_of_their_meetings(subscribed, clock):

@@ -11,6 +11,7 @@ from bot.services import decisions
 from bot.services.actions import commands as actions
 from bot.services.minutes import commands as minutes
 from templates.minutes import document, printing
+from templates.minutes import live as live_views
 
 from support.meetings.monthly_minutes import after_first_minutes, owner_of, shown
 
@@ -101,17 +102,18 @@ def test_lists_wait_for_the_answer_to_an_edit(group, old, new):
 
     assert lists.lines_of(body(group)) == before
     assert group.changes(1).draft.has_proposals
-    with pytest.raises(InvalidTransitionError, match="An edit to the minutes"):
+    with pytest.raises(InvalidTransitionError, match="select Edit lists"):
         group.move(1, 2)
 
 
 def test_next_meeting_does_not_approve_an_unanswered_edit(group):
     group.edit(1, "1 June", "9 June")
     view = group.preview(2, "The minutes of M-1 were approved.")
+    assert "select Edit lists" in shown(view)
 
     result = group.confirm(view, {10_000: True})
 
-    assert "An edit to the minutes of M-1" in result.approvals[0].obstacle
+    assert "select Edit lists" in result.approvals[0].obstacle
     assert group.record(1).approval is None
 
 
@@ -268,6 +270,62 @@ def test_records_follow_an_edit_to_notes_from_slack(live, is_imported):
 
     live.confirm(live.edit(2, SLIDES.replace("Piet Sousa", "Anna Tamm"), "We met."))
     assert (refs(live, 2), live.statuses()) == (["D-3"], ["open", "cancelled"])
+
+
+@pytest.mark.parametrize("is_edited", [False, True])
+def test_marked_note_from_slack_awaits_an_answer(live, is_edited):
+    if is_edited:
+        live.edit(2, "## Present", "## Present\n\nA visitor.")
+
+    view = live.changes(2)
+    assert view.draft.has_proposals
+    live.confirm(view, {0: False})
+
+    assert live.changes(2) is None
+
+
+def test_deleted_note_from_slack_is_not_read_again(live):
+    live.save(2, "")
+    live.confirm(live.edit(2, SLIDES, "We met."))
+    live.group.note(FRENCH)
+
+    assert [item.text for item in live.preview(2, "").draft.items] == ["We go French"]
+
+
+def test_author_is_told_if_saved_minutes_have_an_edited_note(live):
+    (note,) = live.record(2).notes
+    assert live_views.note_changed(note, live.record(2)) == live_views.CHANGED
+
+    live.save(2, "")
+
+    assert "earlier text" in live_views.note_changed(note, live.record(2)).text
+
+
+def test_later_additions_have_one_heading(group):
+    for text in ("Piet left early.", "Anna came late."):
+        group.group.note(text)
+        group.edit(1, "## Present\n", f"## Present\n\n{text[:4]} was there.\n")
+
+    assert body(group).count("Later additions") == 1
+
+
+def test_downloaded_minutes_come_back_without_doubled_sections(group):
+    group.confirm(group.edit_item(group.lists(1), 9, text="Call the mayor", due=""))
+    printed = printing.printable(body(group))
+    file = printed.replace("## Present", "Draft, not yet approved\n\n## Present")
+
+    group.save(1, file.replace("is green", "is green and blue"))
+
+    assert body(group).count("Call the mayor") == 1
+    assert [body(group).count(each) for each in ("# Actions", "# Notes")] == [1, 1]
+
+
+def test_action_reworded_in_the_list_is_reworded_in_the_notes(group):
+    group.confirm(group.edit_item(group.lists(1), 2, text="Rent a hall"))
+
+    assert "Anna Tamm to rent a hall by 1 June" in body(group)
+    assert "what the notes say" not in shown(group.lists(1))
+    assert group.confirm(group.preview(1, f"We met.\n\n{NOTES}")).is_posted
 
 
 def test_notes_from_slack_join_the_list_but_leave_an_edit_unanswered(group):

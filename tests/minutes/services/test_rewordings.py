@@ -173,6 +173,17 @@ def test_minutes_show_what_their_own_meeting_has_superseded(group, month, status
     assert f"**D-1** {FEE} ({status})" in document.text_of(group.record(1))
 
 
+@pytest.mark.parametrize("is_reworded", [False, True])
+def test_undo_says_if_the_version_that_applies_was_never_circulated(group, is_reworded):
+    if is_reworded:
+        group.reword("Charge more")
+    group.confirm(group.edit(1, "1 June", "9 June"))
+
+    text = withdrawal_views.correction(group.undo(1)[0]).text
+
+    assert ("hasn't been circulated" in text) == is_reworded
+
+
 def test_undoing_a_second_circulation_does_not_say_that_no_minutes_stand(group):
     group.reword("Charge more")
     latest = group.record(1).newest

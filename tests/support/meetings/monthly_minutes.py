@@ -5,6 +5,7 @@ from dataclasses import replace
 from datetime import UTC, datetime, timedelta
 
 from bot.domain.minutes import lists
+from bot.domain.minutes.imports import ItemValues
 from bot.services import decisions
 from bot.services.minutes import commands as minutes
 from bot.services.minutes import documents, live, moves, rewordings, withdrawals
@@ -75,8 +76,9 @@ class MonthlyGroup:
         return self.do(drafts.choose_link, token=token, index=index, number=number)
 
     def edit_item(self, view, index=0, **changes):
-        """Change an item of a preview."""
-        item = view.draft.items[index].outcome
+        """Change an item of a preview; an index past the end adds one."""
+        items = view.draft.items
+        item = items[index].outcome if index < len(items) else ItemValues()
         values = {"text": item.text, "owners": item.owners, "due": str(item.due or "")}
         values |= changes
         token = view.draft.token

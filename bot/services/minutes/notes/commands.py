@@ -61,7 +61,7 @@ def save(
     shown = draft.stored_attendance or meeting.attendance
     save_attendance(work, meeting, draft.attendance, shown)
     saved = records.save_items(work, meeting, draft)
-    decided = _approve(work, meeting, draft, names or {}, compose)
+    decided = _approve(work, meeting, draft, names or {})
     draft_rows.delete(work.session, work.sig.id, work.caller.person.id, token)
     record = record_to_print(work, number, is_added=is_added)
     applied = [each for each in decided if not each.obstacle]
@@ -136,22 +136,17 @@ def _require_unchanged(
 
 
 def _approve(
-    work: UserUnitOfWork,
-    meeting: Meeting,
-    draft: NotesDraft,
-    names: SlackNames,
-    compose: Compose,
+    work: UserUnitOfWork, meeting: Meeting, draft: NotesDraft, names: SlackNames
 ) -> tuple[Approval, ...]:
-    """Apply the approvals, except of minutes with an edit that awaits an answer."""
-    refused = {}
+    """Apply the approvals, except of minutes with a change that awaits an answer."""
+    allowed = []
+    refused = []
     for each in draft.approvals:
-        if each.is_minutes and each.selected and not each.is_reversal:
-            edit = revisions.unapplied(work, each.number, names, compose)
-            if edit and edit.has_proposals:
-                obstacle = revisions.UNANSWERED.format(ref=each.ref)
-                refused[each.ref] = replace(each, obstacle=obstacle)
-    others = [each for each in draft.approvals if each.ref not in refused]
-    return *approvals.apply(work, meeting, others), *refused.values()
+        if each.selected and (obstacle := revisions.obstacle(work, each, names)):
+            refused.append(replace(each, obstacle=obstacle))
+        else:
+            allowed.append(each)
+    return *approvals.apply(work, meeting, allowed), *refused
 
 
 def held_meeting(work: UserUnitOfWork, held: int | date) -> tuple[Meeting, bool]:

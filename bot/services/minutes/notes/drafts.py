@@ -39,7 +39,7 @@ from bot.services.group.unit_of_work import (
 from bot.services.meetings import reminders as meeting_reminders
 from bot.services.minutes import approvals, statements
 from bot.services.minutes.notes import items as note_items
-from bot.services.minutes.notes import parser
+from bot.services.minutes.notes import parser, revisions
 from storage.common.database import lock_globally
 from storage.meetings import records as meeting_rows
 from storage.minutes import drafts as draft_rows
@@ -65,7 +65,11 @@ def parse(
 ) -> NotesDraft:
     """Parse a text into a draft. ``held`` is its meeting's number or date, if known."""
     draft = parser.read(work, text, names=names, held=held, part=part)
-    return replace(draft, file_name=file_name)
+    offers = (
+        replace(each, obstacle=each.obstacle or revisions.obstacle(work, each, names))
+        for each in draft.approvals
+    )
+    return replace(draft, file_name=file_name, approvals=tuple(offers))
 
 
 @command(Permission.READ_MINUTES)

@@ -14,7 +14,14 @@ from bot.domain.common.personal_data.privacy import REDACTED, PersonIdentifiers
 from bot.domain.common.text import clean_with_tabs
 from bot.domain.group.owners import OwnerIndex
 from bot.domain.meetings import Attendance, Meeting, MinutesStatus
-from bot.domain.minutes import conflicts, corrections, edits
+from bot.domain.minutes import (
+    MinutesVersion,
+    Note,
+    conflicts,
+    corrections,
+    edits,
+    latest_version,
+)
 from bot.domain.minutes import drafts as minutes_drafts
 from bot.domain.minutes.drafts import (
     DATE_TOLERANCE,
@@ -213,13 +220,12 @@ def _read_meeting(
     notes = minutes_rows.list_notes(work.session, meeting.id) if meeting else ()
     if not (text or notes):
         raise InvalidInputError({"text": _EMPTY})
-    if notes and is_notes and not is_edit:
-        replies = "\n\n".join(note.text for note in notes)
+    versions = minutes_rows.versions(work.session, meeting.id) if meeting else ()
+    if is_notes and not is_edit and (replies := _replies(notes, versions, text)):
         parsed = _merge_replies(parsed, _parse(replies, day, index))
     attendance, strangers, without_cluster = _attendance(work, parsed, index, meeting)
     if meeting and REDACTED in text:  # an erased attendee's cluster was still there
         attendance = _with_stored(attendance, meeting.attendance)
-    versions = minutes_rows.versions(work.session, meeting.id) if meeting else ()
     earlier = corrections.imports_in_force(versions)
     draft = NotesDraft(
         token=new_token(),
@@ -296,6 +302,15 @@ def _current_text(
 
 def _parse(text: str, day: date, index: OwnerIndex) -> ParsedNotes:
     return run(partial(parse_notes, held_on=day, group=index, is_day_known=True), text)
+
+
+def _replies(
+    notes: Sequence[Note], versions: Sequence[MinutesVersion], text: str
+) -> str:
+    """Return the notes from Slack, except those in minutes whose text will stay."""
+    kept = None if text else latest_version(versions)
+    covered = kept.takes_in.note if kept else 0
+    return "\n\n".join(note.text for note in notes if note.id > covered)
 
 
 def _merge_replies(notes: ParsedNotes, replies: ParsedNotes) -> ParsedNotes:

@@ -9,6 +9,7 @@ from bot.domain.common.permissions import Permission
 from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.minutes import MinutesSource, conflicts, edits, linking, lists, outcomes
 from bot.domain.minutes import rules as minutes_rules
+from bot.domain.minutes.approvals import Approval
 from bot.domain.minutes.drafts import ITEM_FIELDS, NotesDraft, NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ImportedItem, ItemValues, NotesItemKind
@@ -23,8 +24,8 @@ from storage.actions import statements as statement_rows
 # Generates the minutes from the meeting's record and the text of the notes.
 Compose = Callable[[MinutesSource, str], str]
 UNANSWERED = (
-    "An edit to the minutes of {ref} affects their decisions or actions. To check it, "
-    "open them with /meeting minutes {ref} and select Edit lists."
+    "The text of the minutes of {ref} differs from their decisions or actions. To "
+    "check it, open them with /meeting minutes {ref} and select Edit lists."
 )
 
 
@@ -32,8 +33,19 @@ UNANSWERED = (
 def changes(
     work: UserUnitOfWork, *, number: int, names: SlackNames, compose: Compose
 ) -> NotesDraft | None:
-    """Return a draft that makes the records follow the edited text, if they differ."""
-    return unapplied(work, number, names, compose)
+    """Return a draft that makes the records follow the current text, if they differ."""
+    record = live.load_record(work, live.get_meeting(work, number))
+    if record.approval:
+        return None
+    if record.newest is None:
+        return parser.read(work, "", names=names, held=number) if record.notes else None
+    applied = edits.last_applied(record.versions)
+    draft = compare(work, record, applied, compose(record, ""), names)
+    if restored := record.newest.notes_import:
+        stated = dict.fromkeys(restored.approved, True)
+        offers = approvals.propose(work, draft.held_on, stated, restored.approved)
+        draft = replace(draft, approvals=tuple(a for a in offers if not a.is_reversal))
+    return draft if draft.items or draft.approvals else None
 
 
 @query(Permission.WRITE_MINUTES)
@@ -48,22 +60,21 @@ def listed(work: UserUnitOfWork, *, number: int) -> NotesDraft:
     return outcomes.describe(replace(draft, items=tuple(items)), history)
 
 
-def unapplied(
-    work: UserUnitOfWork, number: int, names: SlackNames, compose: Compose
-) -> NotesDraft | None:
-    """Return what the edits since the records were last saved would change in them."""
-    record = live.load_record(work, live.get_meeting(work, number))
-    if record.newest is None or record.approval:
-        return None
+def is_unanswered(work: UnitOfWork, record: MinutesSource, names: SlackNames) -> bool:
+    """Whether the latest version has a change that the records have yet to follow."""
+    if record.newest is None:
+        return False
     applied = edits.last_applied(record.versions)
-    earlier = [compose(replace(record, versions=(each,)), "") for each in applied]
-    earlier = earlier or [compose(replace(record, versions=()), "")]
-    draft = compare(work, record, earlier, compose(record, ""), names)
-    if restored := record.newest.notes_import:
-        stated = dict.fromkeys(restored.approved, True)
-        offers = approvals.propose(work, draft.held_on, stated, restored.approved)
-        draft = replace(draft, approvals=tuple(a for a in offers if not a.is_reversal))
-    return draft if draft.items or draft.approvals else None
+    return compare(work, record, applied, record.newest.body, names).has_proposals
+
+
+def obstacle(work: UserUnitOfWork, approval: Approval, names: SlackNames) -> str:
+    """Return why minutes can't be approved if they have such a change."""
+    if approval.is_minutes and approval.version and not approval.is_reversal:
+        record = live.load_record(work, live.get_meeting(work, approval.number))
+        if not record.approval and is_unanswered(work, record, names):
+            return UNANSWERED.format(ref=approval.ref)
+    return ""
 
 
 def compare(

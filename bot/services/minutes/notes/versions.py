@@ -7,10 +7,11 @@ from bot.domain.meetings import MinutesStatus
 from bot.domain.minutes import MinutesSource, edits, lists
 from bot.domain.minutes.drafts import NotesDraft
 from bot.domain.minutes.imports import NotesImport
+from bot.domain.minutes.notes.leftovers import without_generated
 from bot.domain.minutes.notes.lines import normalise_spaces
 from bot.domain.minutes.notes.template.filled_in import written_text
 from bot.domain.minutes.text import tidy_body
-from bot.domain.minutes.wordings import with_rewordings, with_withdrawal
+from bot.domain.minutes.wordings import with_rewordings, with_task, with_withdrawal
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork
 from bot.services.minutes import commands as minutes_commands
@@ -42,12 +43,9 @@ class NewVersion:
         self._compose = compose
         self._names = names
         self._before = ""
-        self._edit = None
         if draft.meeting and not draft.text:  # the existing text stays
             record = record_to_print(work, draft.meeting, is_added=False)
             self._before = self._generate(record)
-            if not draft.edit_of:
-                self._edit = revisions.unapplied(work, draft.meeting, names, compose)
 
     def publish(self, record: MinutesSource, notes_import: NotesImport) -> Published:
         """Save it with the earlier edits, and post it if the records follow those."""
@@ -55,13 +53,15 @@ class NewVersion:
         composed = self._composed(record)
         earlier = record.versions if draft.text else ()
         text = edits.keep_edits(composed, earlier, self._disputed())
-        edit = self._edit
+        is_unanswered = False
         if text.body != composed:
             notes_import = replace(notes_import, composed=composed)
-            edit = revisions.compare(
+            kept = revisions.compare(
                 self._work, record, [composed], text.body, self._names
             )
-        is_unanswered = edit is not None and edit.has_proposals
+            is_unanswered = kept.has_proposals
+        elif not (draft.text or draft.edit_of):
+            is_unanswered = revisions.is_unanswered(self._work, record, self._names)
         is_draft = record.meeting.minutes_status is MinutesStatus.DRAFT
         stays_draft = is_draft and (draft.is_attendance_only or draft.edit_of)
         is_posted = minutes_commands.publish(
@@ -84,7 +84,8 @@ class NewVersion:
         record = replace(record, read_out=tuple(done))
         notes = draft.text
         if draft.is_template:  # never empty, which would keep the earlier text
-            notes = written_text(normalise_spaces(notes), draft.unread) + "\n"
+            notes = written_text(normalise_spaces(notes), draft.unread)
+            notes = without_generated(notes, self._generate(record)) + "\n"
         body = tidy_body(self._compose(record, notes))
         if draft.text or record.newest is None:
             return body
@@ -93,7 +94,7 @@ class NewVersion:
         return self._with_changed_records(record, body)
 
     def _with_changed_records(self, record: MinutesSource, body: str) -> str:
-        """Update the lists, and the decisions that the notes state."""
+        """Update the lists, and the wordings that the notes share with them."""
         after = self._generate(record)
         entries = lists.read_entries(after)
         rewordings = {
@@ -105,6 +106,8 @@ class NewVersion:
         for ref, entry in lists.read_entries(self._before).items():
             if ref.startswith("D") and ref not in entries:
                 body = with_withdrawal(body, ref, entry)
+            elif ref.startswith("A") and ref in entries and self._draft.is_by_hand:
+                body = with_task(body, entry, entries[ref])
         return lists.with_changes(body, before=self._before, after=after)
 
     def _disputed(self) -> list[str]:
