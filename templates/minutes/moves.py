@@ -12,8 +12,8 @@ from bot.domain.minutes import MinutesSource, edits
 from bot.domain.minutes.withdrawals import Withdrawal
 from templates.common import forms, requirements
 from templates.common.forms import ModalState, StateKey
-from templates.common.messages import Post, button, paragraph
-from templates.common.words import long_date
+from templates.common.messages import Post, button, paragraph, truncate_list
+from templates.common.words import long_date, series
 from templates.meetings.cards import MeetingButton
 from templates.minutes.live import minutes_button, name_of
 
@@ -21,6 +21,7 @@ MOVE = "minutes_move"
 FORM = "minutes_move_form"
 _OTHER_DAY = "other"
 _MAX_MEETINGS = 50
+_MAX_REFS = 30
 
 
 @dataclass(frozen=True, kw_only=True)
@@ -45,7 +46,8 @@ def form(sig_id: int, record: MinutesSource, meetings: Sequence[Meeting]) -> Vie
     source = record.meeting
     lead = (
         f"I'll move the latest minutes of {name_of(source)}, with their attendance, "
-        "decisions and actions, and post a correction."
+        "decisions and actions, and post a correction. If the other meeting has "
+        "minutes, what those recorded or changed is taken back."
     )
     labels = {}
     for meeting in meetings[:_MAX_MEETINGS]:
@@ -88,4 +90,10 @@ def confirmation(withdrawal: Withdrawal, target: Meeting) -> Post:
         text += f" {source.ref} now has no minutes."
     else:
         text += f" The previous minutes of {source.ref} apply again."
+    if withdrawal.replaced:
+        refs = series(truncate_list(withdrawal.replaced, _MAX_REFS, "{} more"))
+        text += (
+            f"\n:warning: They replace the earlier minutes of {target.ref}, which has "
+            f"changed {refs}. Please check these against the new text."
+        )
     return paragraph(text, minutes_button(target.number, withdrawal.sig_id))

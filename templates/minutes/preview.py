@@ -14,6 +14,7 @@ from slack_sdk.models.blocks import (
 from bot.domain.meetings import MinutesStatus
 from bot.domain.minutes.drafts import (
     FIRST_APPROVAL,
+    OWN_DOWNLOAD,
     NotesDraft,
     NotesItem,
     NotesItemKind,
@@ -37,6 +38,7 @@ from templates.common.text import mrkdwn, truncate
 from templates.common.words import count, long_date, series
 from templates.meetings.formatting import bold_title
 from templates.minutes import preview_items
+from templates.minutes.live import minutes_button
 
 SAVE = "notes_save"
 TICK = "notes_tick"
@@ -115,6 +117,12 @@ def preview(view: NotesPreview, *, at: int = 0) -> Post:
     if draft.must_choose:
         discard = button("Discard", DISCARD, _item_ref(view, 0), confirm=_DISCARD)
         return Post.of(head, section(_question(view), change), _readings(view), discard)
+    if draft.is_download and draft.meeting:
+        return Post.of(
+            OWN_DOWNLOAD.format(number=draft.meeting),
+            section("If this file is for another meeting, select *Change*.", change),
+            minutes_button(draft.meeting, view.sig_id),
+        )
     if draft.is_by_hand:
         head = (
             f"*Decisions and actions of M-{draft.meeting}.* Select *Edit an item* to "
@@ -308,7 +316,7 @@ def _status_warnings(draft: NotesDraft) -> Iterator[str]:
         for item in draft.items
         if item.kind is NotesItemKind.CLOSED and item.numbers and not item.is_done
     ]
-    if closed:
+    if closed and not draft.is_by_hand:
         listed = truncate(series(closed), _MAX_NAMES)
         yield f"Still open in these notes, but staying closed: {listed}."
     if left_open := [number for item in draft.items for number in item.left_open]:
@@ -365,7 +373,7 @@ def _closing_remark(draft: NotesDraft) -> str:
     if draft.edit_of:
         return (
             "The text has been saved. Select *Save changes* before you circulate or "
-            "approve it."
+            "approve it; minutes that have been posted are then posted again."
         )
     return (
         "The minutes will include the full text, without any email headers. They also "
@@ -402,8 +410,8 @@ def _items(view: NotesPreview, start: int) -> Iterator[Content]:
     previous = ""
     for index, item in _page(view, start):
         title = preview_items.heading(item)
-        if view.draft.is_by_hand and not item.is_editable:
-            title = "Saved by mistake?"
+        if view.draft.edit_of and not item.is_editable:
+            title = "Saved by mistake?" if view.draft.is_by_hand else "No longer stated"
         heading = "" if title == previous else f"*{title}*\n"
         previous = title
         text = f"{heading}*{index + 1}.* " + "\n".join(preview_items.lines(view, item))

@@ -49,7 +49,9 @@ def question(
     )
     read = minutes_button(meeting.number, sig_id)
     if mention is None:
-        text = f"The decisions listed for {meeting.ref} are worded as recorded."
+        text = (
+            f"The decisions in the minutes of {meeting.ref} are now worded as recorded."
+        )
         if kept:
             text += " The notes keep their own wording."
         return paragraph(

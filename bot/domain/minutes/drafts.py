@@ -20,6 +20,11 @@ ITEM_FIELDS = ("text", "owners", "due")
 FIRST_APPROVAL = 10_000
 NEW_RECORD = "new"
 OWNER_NOTE = "Owner in the notes: "
+OWN_DOWNLOAD = (
+    "This is my own download of the minutes of M-{number}, so I can't take corrections "
+    "from it. Open the minutes and select Edit, or correct the Markdown download and "
+    "select Upload text."
+)
 # Notes are often dated the day they were written up.
 DATE_TOLERANCE = timedelta(days=3)
 
@@ -158,6 +163,8 @@ class NotesItem:
     @property
     def is_proposal(self) -> bool:
         """Whether it asks for an answer, unlike a suggestion or a mere repetition."""
+        if self.is_decision and (self.changed_fields or self.kept_fields):
+            return True
         if self.is_unchanged and not (self.is_unread or self.unknown_owner):
             return False
         return self.selected or self.is_conflict or bool(self.choices)
@@ -279,7 +286,8 @@ class NotesDraft:
     ``document`` is the whole text if ``text`` is one meeting's part of it. ``readings``
     are other ways to take the notes; if ``must_choose``, saving waits for a choice.
     ``edit_of`` is the revision of the minutes that the items come from: from an edit to
-    its text, or from its lists if ``is_by_hand``.
+    its text, or from its lists if ``is_by_hand``. ``is_download`` means that the text
+    is the meeting's own minutes, which can't be saved as notes.
     """
 
     token: str
@@ -307,6 +315,7 @@ class NotesDraft:
     must_choose: bool = False
     edit_of: int | None = None
     is_by_hand: bool = False
+    is_download: bool = False
     is_template: bool = False
     approvals: tuple[Approval, ...] = ()
     unread: tuple[str, ...] = ()

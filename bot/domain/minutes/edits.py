@@ -10,7 +10,8 @@ from bot.domain.common.comparing.merging import merge_texts
 from bot.domain.common.folding import letters_only
 from bot.domain.minutes import lists
 from bot.domain.minutes.imports import NotesImport
-from bot.domain.minutes.models import LATER_ADDITIONS, MinutesVersion
+from bot.domain.minutes.models import LATER_ADDITIONS, MinutesSource, MinutesVersion
+from bot.domain.minutes.notes.template.places import is_printed
 from bot.domain.minutes.text import join, sections
 
 # The reasons of versions that the records follow. They are stored, so never change.
@@ -26,6 +27,8 @@ _FRONT_MATTER = {"", "## Present", "## Agenda"}
 _ATTENDANCE = re.compile(r"(?s)\n## Present\n.*?(?=\n## |\Z)")
 _LATER_SECTION = re.compile(rf"(?s)\n\n{LATER_ADDITIONS}\n.*?(?=\n\n## |\Z)")
 _ROW = re.compile(r"(?m)^[-*| ]+([AD]-\d+).*")
+_REFERENCE = re.compile(r"\b[AD]-\d+")
+_TABLE_ROW = re.compile(r"(?m)^.*[|\t].*")
 _WORD_END = re.compile(r"(?<=\S)(?!\S)")
 _HARD_BREAK = "\n\0break\0"
 _TAG = re.compile(r"\0(?:[AD]-\d+|break)?\0")
@@ -171,6 +174,23 @@ def written_text(body: str) -> str:
 def notes_text(body: str) -> str:
     """Return the notes in minutes, as text that can be parsed again."""
     return html.unescape(notes_section(body))
+
+
+def is_download(text: str, record: MinutesSource) -> bool:
+    """Whether a text is Convenor's own print of a meeting's minutes.
+
+    A copy of other minutes lacks the numbers that only printing adds to these.
+    """
+    if not is_printed(text):
+        return False
+    own = {each.ref for each in record.decisions}
+    own.update(each.action.ref for each in record.actions)
+    notes = notes_section(record.newest.body) if record.newest else ""
+    sent = [each.notes_import for each in from_notes(record.versions)[-1:]]
+    if not notes or any(e and e.is_template and not e.prepared_at for e in sent):
+        text = _TABLE_ROW.sub("", text)  # in a copy, people number new rows themselves
+    added = {*_REFERENCE.findall(text)} - {*_REFERENCE.findall(notes)}
+    return bool(own & added)
 
 
 def is_from_notes(version: MinutesVersion) -> bool:

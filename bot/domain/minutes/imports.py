@@ -102,7 +102,8 @@ class NotesImport:
     in imports from before schema 0034. ``approved`` are the references of the minutes
     and recommendations that it approved, and ``unapproved`` what it took back.
     ``prepared_at`` is when its template was made. ``has_unanswered_edits`` means that
-    the records don't follow all of the kept edits.
+    the records don't follow all of the kept edits. ``edited_items`` are the decisions
+    as an edit to the text has them, and ``items`` as the notes that were sent.
     """
 
     items: tuple[ImportedItem, ...] = ()
@@ -123,6 +124,7 @@ class NotesImport:
     approved: tuple[str, ...] = ()
     unapproved: tuple[Approval, ...] = ()
     has_unanswered_edits: bool = False
+    edited_items: tuple[ImportedItem, ...] = ()
 
     @property
     def has_approvals(self) -> bool:

@@ -81,7 +81,7 @@ def _is_closed_again(item: NotesItem, others: Sequence[Statement]) -> bool:
 def is_unmatched(item: NotesItem) -> bool:
     """Whether an item is only noted, in case its action is saved later."""
     is_task = item.selected and item.text and not item.is_done
-    is_partly_open = item.closed_for and ALL_CLUSTERS in item.owners
+    is_partly_open = item.text and item.closed_for and ALL_CLUSTERS in item.owners
     return not (item.numbers or is_task or (item.selected and is_partly_open))
 
 

@@ -13,7 +13,8 @@ class Withdrawal:
     ``revision`` is the earlier version that applies again, or 0. ``was_posted`` is
     False if the minutes were withdrawn before they reached the channel. ``kept`` names
     the new records that stay because someone has acted on them. ``is_uncirculated``
-    means that only a version before ``revision`` has been circulated.
+    means that only a version before ``revision`` has been circulated. ``replaced``
+    names the records that changed because moved minutes replaced others.
     """
 
     sig_id: int
@@ -26,3 +27,4 @@ class Withdrawal:
     kept: tuple[str, ...] = ()
     approvals: tuple[str, ...] = ()
     is_uncirculated: bool = False
+    replaced: tuple[str, ...] = ()

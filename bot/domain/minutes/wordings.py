@@ -151,11 +151,9 @@ def _passages(record: MinutesSource, body: str) -> tuple[Words, dict[str, list[r
     if originals := from_notes(versions):
         versions = versions[versions.index(originals[-1]) :]
         imported = versions[0].notes_import or imported
-    read = {
-        item.numbers: html.escape(item.read.text)
-        for item in imported.items
-        if item.kind is NotesItemKind.DECISION
-    }
+    read = [item for item in imported.items if item.kind is NotesItemKind.DECISION]
+    for edit_import in filter(None, (each.notes_import for each in versions)):
+        read += edit_import.edited_items
     passages: dict[str, list[range]] = {each.ref: [] for each in record.decisions}
     notes = Words("")
     for text in (imported.composed, *(each.body for each in versions), body):
@@ -167,11 +165,10 @@ def _passages(record: MinutesSource, body: str) -> tuple[Words, dict[str, list[r
                 passages[ref] = [*filter(None, map(edit.follow, known))]
         entries = read_entries(text)
         for each in record.decisions:
-            wordings = {
-                html.escape(each.decision.text),
-                read.get((each.decision.number,), ""),
-                entries[each.ref].markdown if each.ref in entries else "",
-            }
+            own = (i.read.text for i in read if each.decision.number in i.numbers)
+            wordings = {*map(html.escape, (each.decision.text, *own))}
+            if each.ref in entries:
+                wordings.add(entries[each.ref].markdown)
             passages[each.ref] = _with_found(passages[each.ref], notes, wordings)
     return notes, passages
 

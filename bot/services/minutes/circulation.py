@@ -34,7 +34,7 @@ def unsettled(work: UnitOfWork, record: MinutesSource) -> list[Mention]:
     current = mismatches(record)
     if not current:
         return []
-    earlier = mismatches(_as_posted(work, record))
+    earlier = mismatches(as_posted(work, record))
     reworded = {each.decision for each in earlier if each.is_listed}
     kept = {(m.decision, m.markdown) for m in earlier if m.decision not in reworded}
     others = (m for m in current if m.is_listed or (m.decision, m.markdown) not in kept)
@@ -53,7 +53,7 @@ def require_settled(work: UnitOfWork, record: MinutesSource, kept: int = 0) -> N
             )
 
 
-def _as_posted(work: UnitOfWork, record: MinutesSource) -> MinutesSource:
+def as_posted(work: UnitOfWork, record: MinutesSource) -> MinutesSource:
     """Return a record without the versions since it was last circulated."""
     versions = [each for each in record.versions if not each.is_withdrawn]
     while versions and not outbox.by_key(

@@ -265,8 +265,7 @@ def record_approval(
     record = load_record(work, meeting)
     if meeting.minutes_status is MinutesStatus.APPROVED:
         return record
-    _require_approvable(record, revision)
-    circulation.require_settled(work, record)
+    require_approvable(work, record, revision)
     day = min(at.starts_local.date(), work.today) if at else work.today
     minutes_rows.set_status(work.session, meeting.id, status)
     minutes_rows.approve(
@@ -422,7 +421,8 @@ def _save_feedback(
     )
 
 
-def _require_approvable(record: MinutesSource, revision: int) -> None:
+def require_approvable(work: UnitOfWork, record: MinutesSource, revision: int) -> None:
+    """Refuse a version that is outdated, disputed or unlike its decisions."""
     ref = record.meeting.ref
     latest = record.newest
     if latest is None or latest.revision != revision:
@@ -441,6 +441,7 @@ def _require_approvable(record: MinutesSource, revision: int) -> None:
             "written. Please circulate them again so that everyone can see it.",
             next_step=f"/meeting minutes {ref}",
         )
+    circulation.require_settled(work, record)
 
 
 def circulated_key(meeting_id: int, revision: int) -> str:

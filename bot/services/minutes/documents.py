@@ -1,6 +1,7 @@
 """Load the minutes template, and the minutes that are sent as a PDF."""
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from bot.domain.common.errors import InvalidTransitionError
 from bot.domain.common.outbox import MAIL, OutboxMessage
@@ -70,6 +71,11 @@ def load_posted(
         readers = circulation.email_readers(work, meeting)
         if message.recipient not in {person.recipient for person in readers}:
             return None
+        if circulation.as_posted(work, record).revision > revision:
+            return None  # they will get that version instead
+    if revision != record.revision:
+        versions = (each for each in record.versions if each.revision <= revision)
+        record = replace(record, versions=tuple(versions), approval=None)
     return record, _design(work)
 
 

@@ -77,7 +77,8 @@ def move(
     notes = edits.from_notes(versions)[-1]
     if not values.get("earlier"):
         versions = versions[versions.index(notes) :]
-    _move_statements(work, source.meeting, target, {v.revision for v in versions})
+    moving = {version.revision for version in versions}
+    replaced = _move_statements(work, source.meeting, target, moving)
     record = _move_attendance(work, target, versions, names)
     approved = [ref for each in imports_in_force(versions) for ref in each.approved]
     moved = tuple(approvals.move(work, source.meeting, target, approved))
@@ -96,6 +97,7 @@ def move(
     withdrawal = withdrawals.retract(
         work, source.meeting, versions, undone=versions, reason=reason
     )
+    withdrawal = replace(withdrawal, replaced=replaced)
     return withdrawals.without_added_meeting(work, withdrawal, versions), target
 
 
@@ -126,16 +128,18 @@ def _movable(work: UserUnitOfWork, meeting: Meeting) -> MinutesSource:
 
 def _move_statements(
     work: UserUnitOfWork, source: Meeting, target: Meeting, moving: set[int]
-) -> None:
+) -> tuple[str, ...]:
+    """Move what these versions say, and return the target's records that change."""
     stored = statements.of_meeting(work, source)
     blank = statements.blank_statement(work, target, target.starts_local.date())
     changes = list(withdrawn_with(stored, moving))
     restored = {s.decision: s.text for s in changes if s.decision and s.is_in_force}
-    changes += [
+    replaced = [
         replace(each, replaced_by=blank.revision)
         for each in statements.of_meeting(work, target)
         if each.is_in_force and each.is_minuted and not each.is_added_by_hand
     ]
+    changes += replaced
     for each in stored:
         if not each.is_in_force or each.revision not in moving:
             continue
@@ -146,7 +150,18 @@ def _move_statements(
             changes.append(moved)
         elif each.is_minuted:  # it was mistaken for a correction of a similar decision
             records.add_decision(work, target, moved)
-    statements.notify(work, statements.apply(work, changes))
+    difference = statements.apply(work, changes)
+    statements.notify(work, difference)
+    decisions = {each.decision for each in replaced}
+    actions = {each.action for each in replaced}
+    return (
+        *(
+            new.ref
+            for _, new in difference.decisions
+            if new.decision.number in decisions
+        ),
+        *(new.ref for _, new in difference.actions if new.number in actions),
+    )
 
 
 def _restated(

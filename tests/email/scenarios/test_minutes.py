@@ -1,5 +1,6 @@
 """A member without Slack gets the minutes, and hears of their withdrawal."""
 
+from bot.services.minutes import commands as minutes
 from bot.services.minutes import withdrawals
 from bot.services.minutes.notes import commands, drafts
 from templates.minutes import document
@@ -23,6 +24,19 @@ def test_minutes_are_emailed_as_a_pdf(subscribed, clock):
     subscribed.do(withdrawals.withdraw, number=1)
     (mail,) = (m for m in subscribed.mails() if "withdrawn" in m["Subject"])
     assert "Buy a van: withdrawn" in mail.get_body(("plain",)).get_content()
+
+
+def test_delayed_email_has_the_last_version_that_was_circulated(subscribed, clock):
+    for fee in (200, 250):
+        draft = subscribed.do(drafts.parse, text=f"Decision: Charge {fee}", names={})
+        subscribed.do(drafts.store, draft=draft)
+        subscribed.do(commands.save, token=draft.token, compose=document.compose)
+    subscribed.do(minutes.restore, number=1, revision=1)
+    clock.advance(days=1)
+
+    (mail,) = (m for m in subscribed.mails() if m["Subject"].startswith("Minutes of"))
+
+    assert "version 2" in mail["Subject"]
 
 
 def test_guest_gets_only_the_minutes_of_their_meetings(subscribed, clock):

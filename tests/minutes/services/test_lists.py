@@ -4,16 +4,18 @@ from datetime import date
 
 import pytest
 
+from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.common.errors import InvalidTransitionError
 from bot.domain.meetings.decisions import DecisionKind, VoteChoice
-from bot.domain.minutes import lists
+from bot.domain.minutes import lists, outcomes
+from bot.domain.minutes.drafts import NotesItem, NotesItemKind
 from bot.services import decisions
 from bot.services.actions import commands as actions
 from bot.services.minutes import commands as minutes
-from templates.minutes import document, printing
+from templates.minutes import document, moves, printing
 from templates.minutes import live as live_views
 
-from support.meetings.monthly_minutes import after_first_minutes, owner_of, shown
+from support.meetings.monthly_minutes import after_first_minutes, owner_of, shown, table
 
 ROOM = "Action: Anna Tamm to book a room by 1 June 2027"
 SLIDES = "Action: Piet Sousa to send the slides by 2 June 2027"
@@ -281,7 +283,8 @@ def test_marked_note_from_slack_awaits_an_answer(live, is_edited):
     assert view.draft.has_proposals
     live.confirm(view, {0: False})
 
-    assert live.changes(2) is None
+    view = live.changes(2)
+    assert view is None or not view.draft.has_proposals
 
 
 def test_deleted_note_from_slack_is_not_read_again(live):
@@ -309,15 +312,86 @@ def test_later_additions_have_one_heading(group):
     assert body(group).count("Later additions") == 1
 
 
-def test_downloaded_minutes_come_back_without_doubled_sections(group):
-    group.confirm(group.edit_item(group.lists(1), 9, text="Call the mayor", due=""))
-    printed = printing.printable(body(group))
-    file = printed.replace("## Present", "Draft, not yet approved\n\n## Present")
+@pytest.mark.parametrize("download", [str, printing.printable])
+def test_download_is_not_read_as_notes_for_its_own_meeting(group, download):
+    file = download(body(group))
 
-    group.save(1, file.replace("is green", "is green and blue"))
+    view = group.preview(1, file)
 
-    assert body(group).count("Call the mayor") == 1
-    assert [body(group).count(each) for each in ("# Actions", "# Notes")] == [1, 1]
+    assert "my own download" in shown(view)
+    assert "Save and post" not in shown(view)
+    with pytest.raises(InvalidTransitionError, match="my own download"):
+        group.confirm(view)
+
+
+def test_download_can_be_copied_and_corrected_for_another_meeting(group):
+    file = printing.printable(body(group)).replace("M-1", "M-2") + f"\n\n{SLIDES}"
+    group.save(2, file)
+
+    row = table("A-2 | Send the slides | Piet Sousa | 9 June 2027 | Open")
+    group.save(2, file.replace(SLIDES, row))
+
+    assert group.actions()[1].due_on == date(2027, 6, 9)
+
+
+@pytest.mark.parametrize("text", ["", "Send the logos"])
+def test_partly_closed_row_creates_actions_only_with_a_wording(text):
+    row = NotesItem(
+        kind=NotesItemKind.ACTION,
+        text=text,
+        owners=(ALL_CLUSTERS,),
+        is_done=True,
+        closed_for=("pt",),
+    )
+
+    assert outcomes.is_unmatched(row) == (not text)
+
+
+def test_untouched_owner_in_a_template_survives_corrections(group):
+    apply_edit(group, "Anna Tamm to", "Piet Sousa to")
+    group.confirm(group.restore(1, 1))
+    apply_edit(group, "Anna Tamm to", "Piet Sousa to")
+    group.undo(1)
+    group.after(2)
+
+    group.save(2, group.template(2).replace("1 June", "9 June"))
+
+    assert owner_of(group.actions()[0]) == "Anna Tamm"
+
+
+@pytest.mark.parametrize("is_ticked", [False, True])
+def test_line_that_contradicts_a_ruling_is_asked_about(group, is_ticked):
+    group.group.decide("We admit Delta as a member", kind=DecisionKind.RULING)
+    line = "D-3 We admit Delta as a member was rejected, 0 in favour, 2 against"
+
+    view = group.edit(1, ROOM, f"{ROOM}\n\nDecision: {line}")
+    assert view.draft.has_proposals
+    assert "Changes the wording" not in shown(view)
+
+    assert group.confirm(view, {0: is_ticked}).is_held_back
+    assert group.unsettled(1) == [line]
+
+
+def test_restoring_an_earlier_wording_offers_it(group):
+    group.reword("The logo is red")
+
+    assert "Changes the wording" in shown(group.restore(1, 1))
+
+
+def test_preview_says_that_minutes_with_additions_cannot_be_approved(group):
+    group.group.note("Piet left early.")
+
+    view = group.preview(2, "The minutes of M-1 were approved.")
+
+    assert "circulate them again" in shown(view)
+
+
+def test_move_names_what_replacing_other_minutes_changes(group):
+    group.save(2, FRENCH)
+
+    text = moves.confirmation(*group.move(2, 1)).text
+
+    assert "D-1, D-2 and A-1" in text
 
 
 def test_action_reworded_in_the_list_is_reworded_in_the_notes(group):

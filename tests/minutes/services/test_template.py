@@ -140,15 +140,14 @@ def test_edit_and_move_keep_the_other_entries(group):
     assert group.record(3).meeting.attendance == attendance
 
 
-@pytest.mark.parametrize("number", [1, 2])
-def test_own_minutes_can_be_copied(group, number):
+def test_own_minutes_can_be_copied(group):
     before = state(group)
     text = group.record(1).newest.body.replace("July 2027)", "July 2027) - done")
 
-    group.save(number, text + "\n\nDecision: Sell the bicycle")
+    group.save(2, text + "\n\nDecision: Sell the bicycle")
 
     assert state(group) == [before[0], *((*row[:3], "done") for row in before[1:])]
-    assert group.decisions() == [(1, "Buy a van"), (number, "Sell the bicycle")]
+    assert group.decisions() == [(1, "Buy a van"), (2, "Sell the bicycle")]
 
 
 @pytest.mark.parametrize(

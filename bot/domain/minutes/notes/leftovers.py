@@ -1,4 +1,4 @@
-"""Find what a copied file has left over from earlier minutes."""
+"""Find last month's table where it was left in beside its updated copy."""
 
 import html
 import re
@@ -8,8 +8,6 @@ from typing import NamedTuple
 from bot.domain.common.folding import letters_only
 
 _TABLE = re.compile(r"(?m)(?:^(?:\||[^\t\n]*\t).*\n?){2,}")
-_SECTION = re.compile(r"(?m)^(?=# )")
-_LABEL_OR_STATUS = re.compile(r"^\W*(?:Decision|Action):| \(adopted\)$")
 _Row = tuple[str, ...]
 
 
@@ -29,10 +27,7 @@ class _Table(NamedTuple):
 
 
 def without_old_tables(text: str, earlier: Iterable[str]) -> str:
-    """Return notes without last month's table, if its updated copy is there too.
-
-    ``earlier`` are minutes, oldest first.
-    """
+    """Return notes without such tables; ``earlier`` are minutes, oldest first."""
     tables = _tables(text)
     if len({each.header for each in tables}) == len(tables):
         return text
@@ -44,17 +39,6 @@ def without_old_tables(text: str, earlier: Iterable[str]) -> str:
                 tables.remove(table)
     kept = {each.text for each in tables}
     return _TABLE.sub(lambda match: match[0] if match[0] in kept else "", text)
-
-
-def without_generated(text: str, generated: str) -> str:
-    """Return notes without the sections that the minutes will have anyway."""
-    known = _keys(html.unescape(generated))
-    kept = (each for each in _SECTION.split(text) if not _keys(each) <= known)
-    return "".join(kept).removeprefix("# Notes\n").strip()
-
-
-def _keys(text: str) -> set[str]:
-    return {letters_only(_LABEL_OR_STATUS.sub("", line)) for line in text.split("\n")}
 
 
 def _tables(text: str) -> list[_Table]:

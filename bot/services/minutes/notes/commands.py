@@ -4,7 +4,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from datetime import date, datetime, time
 
-from bot.domain.common.errors import StaleVersionError
+from bot.domain.common.errors import InvalidTransitionError, StaleVersionError
 from bot.domain.common.permissions import Permission
 from bot.domain.common.places import zones
 from bot.domain.common.text import shorten
@@ -13,7 +13,7 @@ from bot.domain.meetings.models import MeetingFormat
 from bot.domain.minutes import MinutesSource, imports, latest_version
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes.approvals import Approval
-from bot.domain.minutes.drafts import ImportedNotes, NotesDraft
+from bot.domain.minutes.drafts import OWN_DOWNLOAD, ImportedNotes, NotesDraft
 from bot.domain.minutes.imports import ImportedItem, NotesImport, NotesItemKind
 from bot.domain.minutes.notes.template.places import prepared_at
 from bot.domain.scheduling.planning import new_meeting, start_fields
@@ -52,6 +52,8 @@ def save(
     the attendance.
     """
     draft = drafts.load(work, token).with_ticks(ticks or {})
+    if draft.is_download:
+        raise InvalidTransitionError(OWN_DOWNLOAD.format(number=draft.meeting))
     meeting, is_added = held_meeting(work, draft.meeting or draft.held_on)
     number = meeting.number
     _require_unchanged(work, meeting, draft)
@@ -67,6 +69,7 @@ def save(
     applied = [each for each in decided if not each.obstacle]
     notes_import = NotesImport(
         items=tuple(_imported_items(draft, saved)),
+        edited_items=tuple(_edited_decisions(draft)),
         has_statements=saved.is_new,
         stated_on=draft.stated_on,
         attendance_read=draft.read_attendance,
@@ -197,6 +200,12 @@ def save_attendance(
     if attendance != meeting.attendance:
         attendance_rows.save(work.session, work.sig.id, meeting.id, attendance)
         work.audit("marked attendance", "meeting", meeting.id)
+
+
+def _edited_decisions(draft: NotesDraft) -> Iterator[ImportedItem]:
+    for item in draft.items if draft.edit_of else ():
+        if item.is_decision and item.read:
+            yield replace(item.read, numbers=item.numbers)
 
 
 def _imported_items(draft: NotesDraft, saved: SavedItems) -> Iterator[ImportedItem]:

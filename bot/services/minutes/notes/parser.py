@@ -48,6 +48,7 @@ from bot.sandbox import run
 from bot.services.group import owners
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UnitOfWork
+from bot.services.minutes.live import load_record
 from bot.services.minutes.notes import items as note_items
 from storage.group import fingerprints
 from storage.meetings import records as meeting_rows
@@ -103,7 +104,7 @@ def read(
     parts = run(split_meetings, text, work.today) if part != 0 else []
     if not parts:
         draft = _read_meeting(work, text, names, past, held)
-        draft = _respecting_edits(work, draft, names, past)
+        draft = _given_saved_minutes(work, draft, names, past)
         return draft if held else _with_doubted_date(work, draft, past)
     meeting = find_meeting(past, held)
     day = meeting.starts_local.date() if meeting else held
@@ -131,7 +132,7 @@ def read(
     ]
     is_clear = all(each.is_certain for each in parts) and (len(near) == 1 or not held)
     return replace(
-        _respecting_edits(work, draft, names, past),
+        _given_saved_minutes(work, draft, names, past),
         document=text,
         stated_on=chosen.day,
         readings=(*readings, Reading(day=draft.held_on, meeting=fixed, part=0)),
@@ -253,12 +254,16 @@ def _read_meeting(
     )
 
 
-def _respecting_edits(
+def _given_saved_minutes(
     work: UnitOfWork, draft: NotesDraft, names: SlackNames, past: Sequence[Meeting]
 ) -> NotesDraft:
-    """Untick the items that would undo an edit to the meeting's minutes."""
+    """Refuse a meeting's own minutes, and untick what would undo an edit to them."""
     meeting = find_meeting(past, draft.meeting)
-    if meeting is None or meeting.minutes_status is MinutesStatus.NONE:
+    if meeting is None:
+        return draft
+    if draft.is_template and edits.is_download(draft.text, load_record(work, meeting)):
+        return replace(draft, items=(), approvals=(), is_download=True)
+    if meeting.minutes_status is MinutesStatus.NONE:
         return draft
     texts = edits.edited_text(minutes_rows.versions(work.session, meeting.id))
     if texts is None:

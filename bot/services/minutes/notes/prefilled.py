@@ -56,6 +56,9 @@ def mark(
         # Without the time, any value that the action has had may have been printed.
         ids = last_ids or [each.id for each in said] or [0]
         printed = [row for at in ids for row in _rows(numbers, history, at, names)]
+        if all(each.id <= max(ids) for each in said):  # it may be printed as it is now
+            copies = (history.actions[number] for number in numbers)
+            printed += minuted_actions(copies, names=names, clusters=history.clusters)
         prefilled = _prefilled(action, printed)
         is_fresh = prepared_at is not None and not any(
             each.is_minuted and prepared_at < each.at < history.blank.at

@@ -5,6 +5,7 @@ from dataclasses import replace
 from functools import partial
 
 from bot.domain.actions import ActionStatus
+from bot.domain.common.errors import ConvenorError
 from bot.domain.common.permissions import Permission
 from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.minutes import MinutesSource, conflicts, edits, linking, lists, outcomes
@@ -17,6 +18,7 @@ from bot.domain.minutes.wordings import WITHDRAWAL_MARK
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
 from bot.services.minutes import approvals, live
+from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes.notes import items as note_items
 from bot.services.minutes.notes import parser
 from storage.actions import statements as statement_rows
@@ -69,12 +71,18 @@ def is_unanswered(work: UnitOfWork, record: MinutesSource, names: SlackNames) ->
 
 
 def obstacle(work: UserUnitOfWork, approval: Approval, names: SlackNames) -> str:
-    """Return why minutes can't be approved if they have such a change."""
-    if approval.is_minutes and approval.version and not approval.is_reversal:
-        record = live.load_record(work, live.get_meeting(work, approval.number))
-        if not record.approval and is_unanswered(work, record, names):
-            return UNANSWERED.format(ref=approval.ref)
-    return ""
+    """Return why the minutes that a preview offers to approve can't be approved."""
+    if not approval.is_minutes or not approval.version or approval.is_reversal:
+        return ""
+    record = live.load_record(work, live.get_meeting(work, approval.number))
+    if record.approval:
+        return ""
+    try:
+        minutes_commands.require_approvable(work, record, approval.version)
+    except ConvenorError as error:
+        return str(error)
+    is_open = is_unanswered(work, record, names)
+    return UNANSWERED.format(ref=approval.ref) if is_open else ""
 
 
 def compare(
@@ -92,6 +100,7 @@ def compare(
     *olds, new = map(read, [*earlier, body])
     changed = (item for old in olds for item in _changed_items(old.items, new.items))
     items = [*{(item.kind, item.numbers, item.read): item for item in changed}.values()]
+    items = [_with_edited_wording(item, record) for item in items]
     if lists.is_rewritten(body):  # it may state them in ways that are not recognised
         items = [item for item in items if item.is_editable]
     marked = tuple(each for each in new.approvals if each not in olds[-1].approvals)
@@ -124,10 +133,18 @@ def _changed_items(
         if item.kind is NotesItemKind.DECISION:
             is_new = all(item.read != each.read for each in before)
             if is_new and not WITHDRAWAL_MARK.search(item.cells.text):
-                is_ticked = item.selected or item.is_conflict
-                yield replace(item, text=item.cells.text, selected=is_ticked)
+                yield replace(item, selected=item.selected or item.is_conflict)
         elif item not in before:
             yield _as_correction(item, before)
+
+
+def _with_edited_wording(item: NotesItem, record: MinutesSource) -> NotesItem:
+    """Prefer an edit to any earlier rewording, except of a vote or a ruling."""
+    stored = (each for each in record.meeting.decisions if each.number in item.numbers)
+    is_fixed = any(each.kind != DecisionKind.CONSENSUS for each in stored)
+    if item.kind is not NotesItemKind.DECISION or is_fixed:
+        return item
+    return replace(item, text=item.cells.text)
 
 
 def _as_correction(item: NotesItem, before: Sequence[NotesItem]) -> NotesItem:

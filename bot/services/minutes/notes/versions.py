@@ -7,7 +7,6 @@ from bot.domain.meetings import MinutesStatus
 from bot.domain.minutes import MinutesSource, edits, lists
 from bot.domain.minutes.drafts import NotesDraft
 from bot.domain.minutes.imports import NotesImport
-from bot.domain.minutes.notes.leftovers import without_generated
 from bot.domain.minutes.notes.lines import normalise_spaces
 from bot.domain.minutes.notes.template.filled_in import written_text
 from bot.domain.minutes.text import tidy_body
@@ -84,8 +83,7 @@ class NewVersion:
         record = replace(record, read_out=tuple(done))
         notes = draft.text
         if draft.is_template:  # never empty, which would keep the earlier text
-            notes = written_text(normalise_spaces(notes), draft.unread)
-            notes = without_generated(notes, self._generate(record)) + "\n"
+            notes = written_text(normalise_spaces(notes), draft.unread) + "\n"
         body = tidy_body(self._compose(record, notes))
         if draft.text or record.newest is None:
             return body

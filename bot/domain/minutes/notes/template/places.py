@@ -121,6 +121,11 @@ def is_template(text: str) -> bool:
     return bool(_HINT.search(text) or _COLUMNS.search(text) or _OWN_MINUTES.match(text))
 
 
+def is_printed(text: str) -> bool:
+    """Whether a text starts like Convenor's own minutes, rather than its template."""
+    return bool(_OWN_MINUTES.match(_BRACKET.sub("", text)))
+
+
 def introduction(moment: datetime | None) -> str:
     """Return the line that marks a text as a template that was made at this moment."""
     stamp = moment.astimezone(UTC).strftime(_STAMP_FORMAT) if moment else ""
