@@ -12,7 +12,7 @@ from bot.domain.minutes import lists
 from bot.domain.minutes.imports import NotesImport
 from bot.domain.minutes.models import LATER_ADDITIONS, MinutesSource, MinutesVersion
 from bot.domain.minutes.notes.template.places import is_printed
-from bot.domain.minutes.text import join, sections
+from bot.domain.minutes.text import join, normalise_spacing, sections
 
 # The reasons of versions that the records follow. They are stored, so never change.
 REWORDED = "The wording of a decision was corrected"
@@ -71,14 +71,16 @@ def keep_edits(
     texts = edited_text(versions)
     if texts is None:
         return MergedText(composed)
-    original, edited, text = map(lists.without_lists, (*texts, composed))
+    original, edited, text = map(lists.own_text, (*texts, composed))
     refs = set(_ROW.findall(original))
     text = "\n".join(_sealed(line, disputed) for line in text.split("\n"))
     tagged = (_tagged(each, refs) for each in (original, edited, text))
     merged = merge_texts(*_with_reworded_lines(*tagged))
     edited, body = map(_untagged, merged)
     conflicts = changed_ranges(edited.split("\n"), body.split("\n"))
-    return MergedText(lists.with_lists_of(body, composed), len([*conflicts]))
+    if not lists.is_rewritten(texts[1]):
+        body = lists.with_lists_of(body, composed)
+    return MergedText(normalise_spacing(body), len([*conflicts]))
 
 
 def _sealed(line: str, disputed: Sequence[str]) -> str:
@@ -186,9 +188,12 @@ def is_download(text: str, record: MinutesSource) -> bool:
     own = {each.ref for each in record.decisions}
     own.update(each.action.ref for each in record.actions)
     notes = notes_section(record.newest.body) if record.newest else ""
-    sent = [each.notes_import for each in from_notes(record.versions)[-1:]]
-    if not notes or any(e and e.is_template and not e.prepared_at for e in sent):
-        text = _TABLE_ROW.sub("", text)  # in a copy, people number new rows themselves
+    imports = (each.notes_import for each in from_notes(record.versions)[-1:])
+    is_from_copy = any(
+        e.is_template and not e.prepared_at for e in filter(None, imports)
+    )
+    if is_from_copy or not notes:  # in a copy, people number new rows themselves
+        text = _TABLE_ROW.sub("", text)
     added = {*_REFERENCE.findall(text)} - {*_REFERENCE.findall(notes)}
     return bool(own & added)
 

@@ -452,3 +452,13 @@ def test_rewritten_minutes_need_no_lists_and_withdraw_nothing(group):
     assert [meeting for meeting, _ in group.decisions()] == [1, 1, 1]
     group.restore(1, 1)
     assert refs(group) == ["D-1", "D-2", "D-3", "A-1"]
+
+
+def test_corrected_notes_keep_the_own_list_of_rewritten_minutes(group):
+    own = "\n\n## Actions\n\nNothing for the summer."
+    text = "# Our call\n\n" + body(group).partition("## Notes\n\n")[2] + own
+    group.edit_whole(1, body(group), text)
+
+    group.save(1, NOTES.replace("green", "blue"))
+
+    assert body(group) == text.replace("green", "blue")

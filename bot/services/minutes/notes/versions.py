@@ -1,4 +1,4 @@
-"""Write the version of the minutes that saving a draft makes."""
+"""Write the version of the minutes that results from saving a draft."""
 
 from dataclasses import replace
 from typing import NamedTuple
