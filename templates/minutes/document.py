@@ -65,8 +65,9 @@ def text_of(record: MinutesSource) -> str:
     for each in () if record.approval else lists.changed_outcomes(record):
         body = lists.with_decision(body, each, markdown_inline)
     late = _later_additions(record.without_listed, newest.takes_in)
-    *_, (last_heading, _) = sections(body)
-    late = late[1:] if last_heading == LATER_ADDITIONS else late
+    last_heading = body.rpartition("\n#")[2].partition("\n")[0]
+    if f"#{last_heading}" == LATER_ADDITIONS:
+        late = late[1:]
     return normalise_spacing("\n\n".join([body, *late]))
 
 

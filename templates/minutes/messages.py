@@ -247,6 +247,10 @@ def saved(record: MinutesSource) -> Post:
     if record.meeting.minutes_status is MinutesStatus.DRAFT:
         text += " You can circulate them when they're ready."
     read = minutes_button(record.meeting.number)
+    if record.meeting.minutes_status is MinutesStatus.CIRCULATED:
+        text += " Select *Circulate* to send it to everyone."
+        circulate = button("Circulate", CIRCULATE, _value(record), confirm=_CIRCULATE)
+        return paragraph(text, circulate, read)
     return paragraph(text, read)
 
 

@@ -494,7 +494,7 @@ def _buttons(view: NotesPreview, start: int) -> Iterator[ButtonElement]:
         yield button("Previous", PAGES[0], _item_ref(view, start - size))
     if start + size < len(draft.items):
         yield button("Next", PAGES[1], _item_ref(view, start + size))
-    if draft.edit_of:
+    if not (draft.text or draft.is_attendance_only):  # the text is saved already
         yield button("Not now", KEEP, _item_ref(view, start))
     else:
         yield button("Discard", DISCARD, _item_ref(view, start), confirm=_DISCARD)

@@ -12,7 +12,7 @@ from bot.domain.minutes import lists
 from bot.domain.minutes.imports import NotesImport
 from bot.domain.minutes.models import LATER_ADDITIONS, MinutesSource, MinutesVersion
 from bot.domain.minutes.notes.template.places import is_printed
-from bot.domain.minutes.text import join, normalise_spacing, sections
+from bot.domain.minutes.text import normalise_spacing
 
 # The reasons of versions that the records follow. They are stored, so never change.
 REWORDED = "The wording of a decision was corrected"
@@ -23,7 +23,7 @@ _NOTES_HEADING = re.compile(r"(?m)^## Notes$")
 _GENERATED_END = re.compile(
     rf"(?m)^(?:## Notes from Slack|{'|'.join(lists.HEADINGS)}|{LATER_ADDITIONS})$"
 )
-_FRONT_MATTER = {"", "## Present", "## Agenda"}
+_GENERATED = {"", "## Present", "## Agenda", *lists.HEADINGS}
 _ATTENDANCE = re.compile(r"(?s)\n## Present\n.*?(?=\n## |\Z)")
 _LATER_SECTION = re.compile(rf"(?s)\n\n{LATER_ADDITIONS}\n.*?(?=\n\n## |\Z)")
 _ROW = re.compile(r"(?m)^[-*| ]+([AD]-\d+).*")
@@ -164,13 +164,23 @@ def notes_section(body: str) -> str:
     return _GENERATED_END.split(notes[1], maxsplit=1)[0].strip()
 
 
+def written_part(body: str) -> str:
+    """Return minutes with spaces in place of what Convenor wrote, to keep offsets."""
+    if lists.is_rewritten(body):
+        return body
+    entries = set(lists.lines_of(body))
+    lines = []
+    heading = ""
+    for line in body.split("\n"):
+        heading = line.strip() if line.startswith("## ") else heading
+        is_entry = heading == LATER_ADDITIONS and line in entries
+        lines.append(" " * len(line) if is_entry or heading in _GENERATED else line)
+    return "\n".join(lines)
+
+
 def written_text(body: str) -> str:
     """Return whatever may state a decision or action, as text that can be parsed."""
-    if lists.is_rewritten(body):
-        return html.unescape(body)
-    parts = sections(lists.without_lists(body))
-    written = (join(each) for each in parts if each[0] not in _FRONT_MATTER)
-    return html.unescape(join([*written])) or lists.NOTES
+    return html.unescape(normalise_spacing(written_part(body))) or lists.NOTES
 
 
 def notes_text(body: str) -> str:

@@ -12,7 +12,7 @@ from typing import NamedTuple
 from bot.domain.common.errors import InvalidTransitionError
 from bot.domain.common.text import digest
 from bot.domain.meetings import Decision
-from bot.domain.minutes.edits import from_notes, notes_section
+from bot.domain.minutes.edits import from_notes, written_part
 from bot.domain.minutes.imports import NotesImport, NotesItemKind
 from bot.domain.minutes.lists import Entry, read_entries
 from bot.domain.minutes.models import MinutesSource
@@ -86,30 +86,24 @@ def with_wording(body: str, mention: Mention, markdown: str) -> str:
 
 def with_withdrawal(body: str, ref: str, entry: Entry) -> str:
     """Mark the sentences in the notes that still state a withdrawn decision."""
-    notes = Words(notes_section(body))
-    offset = _offset(notes, body)
+    notes = Words(written_part(body))
     for passage in reversed([*notes.find(Words(entry.markdown))]):
         if notes.is_boundary(passage.start):
-            end = offset + notes.offsets(passage)[1]
+            _, end = notes.offsets(passage)
             body = f"{body[:end]} ({ref} withdrawn){body[end:]}"
     return body
 
 
 def with_task(body: str, old: Entry, new: Entry) -> str:
     """Replace an action's wording in the notes, if they have it exactly once."""
-    notes = Words(notes_section(body))
     pattern = rf"(?i)(?<!\w){re.escape(old.markdown)}(?!\w)"
-    found = [*re.finditer(pattern, notes.markdown)]
+    found = [*re.finditer(pattern, written_part(body))]
     if len(found) != 1 or old.markdown == new.markdown:
         return body
-    start, end = (_offset(notes, body) + at for at in found[0].span())
+    start, end = found[0].span()
     is_lower_case = found[0][0][0].islower() and new.markdown[1:2].islower()
     first = new.markdown[0].lower() if is_lower_case else new.markdown[0]
     return body[:start] + first + new.markdown[1:] + body[end:]
-
-
-def _offset(notes: Words, body: str) -> int:
-    return body.find(notes.markdown, body.find("## Notes\n"))
 
 
 def _mentions(record: MinutesSource, body: str) -> Iterator[Mention]:
@@ -117,7 +111,6 @@ def _mentions(record: MinutesSource, body: str) -> Iterator[Mention]:
         return
     entries = read_entries(body)
     notes, passages = _passages(record, body)
-    offset = _offset(notes, body)
     for each in record.decisions:
         if entry := entries.get(each.ref):
             yield from _listed(each.decision, entry, body)
@@ -126,7 +119,7 @@ def _mentions(record: MinutesSource, body: str) -> Iterator[Mention]:
             is_alone = len(passages[each.ref]) == 1
             yield Mention(
                 each.decision,
-                offset + start,
+                start,
                 notes.markdown[start:end],
                 is_listed=False,
                 is_certain=is_alone and notes.is_boundary(passage.start),
@@ -157,9 +150,10 @@ def _passages(record: MinutesSource, body: str) -> tuple[Words, dict[str, list[r
     passages: dict[str, list[range]] = {each.ref: [] for each in record.decisions}
     notes = Words("")
     for text in (imported.composed, *(each.body for each in versions), body):
-        if notes_section(text) != notes.markdown:
+        written = written_part(text)
+        if written != notes.markdown:
             previous = notes
-            notes = Words(notes_section(text))
+            notes = Words(written)
             edit = Edit(previous, notes)
             for ref, known in passages.items():
                 passages[ref] = [*filter(None, map(edit.follow, known))]

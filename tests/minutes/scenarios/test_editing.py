@@ -81,6 +81,14 @@ def test_typed_lines_are_kept_apart_and_offered(group, typed, saved):
     assert "We go French" in text_of(group.wait_for(group.chair, "Check the changes"))
 
 
+def test_edit_to_posted_minutes_is_circulated_from_its_confirmation(group):
+    edit_notes(group, lambda text: text.replace("Fees", "Dues"))
+
+    group.chair.press(group.wait_for(group.chair, "Saved as version 2"), "Circulate")
+
+    group.wait_for(group.chair, "have been circulated")
+
+
 def test_notes_that_are_typed_over_keep_their_heading(group):
     assert edit_notes(group, lambda _: FRENCH).endswith(f"## Notes\n\n{FRENCH}")
 

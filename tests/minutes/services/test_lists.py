@@ -372,6 +372,28 @@ def test_line_that_contradicts_a_ruling_is_asked_about(group, is_ticked):
     assert group.unsettled(1) == [line]
 
 
+@pytest.mark.parametrize("notes", ["", "We met."])
+@pytest.mark.parametrize("is_late", [False, True])
+def test_notes_from_slack_follow_a_rewording(live, notes, is_late):
+    if is_late:
+        live.save(2, notes)
+    live.group.note(FRENCH)
+    live.save(2, "" if is_late else notes)
+
+    live.reword("We go Dutch", number=4)
+
+    assert "French" not in body(live, 2)
+
+
+def test_later_addition_does_not_go_under_a_typed_heading(group):
+    group.group.note("Piet left early.")
+    group.edit(1, "early.", "early.\n\n### Afterwards\n\nWe had lunch.")
+
+    group.group.note("Anna came late.")
+
+    assert document.text_of(group.record(1)).endswith("additions\n\nAnna came late.")
+
+
 def test_restoring_an_earlier_wording_offers_it(group):
     group.reword("The logo is red")
 
