@@ -366,9 +366,9 @@ def _remarks(view: NotesPreview, start: int) -> Iterator[str]:
 def _closing_remark(draft: NotesDraft) -> str:
     if draft.is_by_hand:
         return (
-            "Only ticked items will be saved. If the notes have the wrong owner or "
-            "date too, correct them instead, with *Edit* on the minutes. To reword a "
-            "vote or a chair's decision, open it with `/decision list`."
+            "Only ticked items will be saved. The notes keep an action's words, marked "
+            "as corrected; to change those too, use *Edit* instead. To reword a vote "
+            "or a chair's decision, open it with `/decision list`."
         )
     if draft.edit_of:
         return (

@@ -55,17 +55,24 @@ def with_conflict(item: NotesItem, history: History) -> NotesItem:
 def unless_edited(
     item: NotesItem, original: Sequence[NotesItem], edited: Sequence[NotesItem]
 ) -> NotesItem:
-    """Untick an item that drops or restores a record that an edit added or removed.
+    """Untick an item that would reverse what an edit has done to a record.
 
     The other items are those of the earlier notes, before and after they were edited.
     """
-    was_stated = any(_states(each, item) for each in original)
+    before = [each for each in original if _states(each, item)]
     is_stated = any(_states(each, item) for each in edited)
-    if item.is_editable:
-        is_undoing = was_stated and not is_stated and item.current is None
+    if not item.is_editable:
+        is_undoing = is_stated and not before
+    elif item.current is None:
+        is_undoing = bool(before) and not is_stated
     else:
-        is_undoing = is_stated and not was_stated
+        is_copied = any(_cells(each) == _cells(item) for each in before)
+        is_undoing = is_copied and not item.is_unchanged
     return _unticked(item, _EDITED) if is_undoing else item
+
+
+def _cells(item: NotesItem) -> tuple[object, ...]:
+    return item.cells, item.status, item.closed_for
 
 
 def _states(other: NotesItem, item: NotesItem) -> bool:

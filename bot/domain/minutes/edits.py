@@ -19,6 +19,9 @@ REWORDED = "The wording of a decision was corrected"
 AFTER_EDIT = "Decisions and actions updated"
 BY_HAND = "The lists were corrected"
 FROM_NOTES = "From "
+# Like the tags in printed minutes, so that a copy of it is skipped in the same way.
+CORRECTION_MARK = " (recorded as {}, since corrected)"
+_CORRECTION_MARK = re.compile(r" \(recorded as A-\d+, since corrected\)")
 _NOTES_HEADING = re.compile(r"(?m)^## Notes$")
 _GENERATED_END = re.compile(
     rf"(?m)^(?:## Notes from Slack|{'|'.join(lists.HEADINGS)}|{LATER_ADDITIONS})$"
@@ -52,7 +55,8 @@ def edited_text(versions: Sequence[MinutesVersion]) -> tuple[str, str] | None:
     base = (restored or originals)[-1]
     composed = base.notes_import.composed if base.notes_import else ""
     is_edited = any(
-        not version.notes_import for version in valid[valid.index(base) + 1 :]
+        not version.notes_import or version.reason == BY_HAND
+        for version in valid[valid.index(base) + 1 :]
     )
     original = composed or base.body
     edited = _LATER_SECTION.sub("", valid[-1].body)
@@ -180,7 +184,8 @@ def written_part(body: str) -> str:
 
 def written_text(body: str) -> str:
     """Return whatever may state a decision or action, as text that can be parsed."""
-    return html.unescape(normalise_spacing(written_part(body))) or lists.NOTES
+    written = _CORRECTION_MARK.sub("", written_part(body))
+    return html.unescape(normalise_spacing(written)) or lists.NOTES
 
 
 def notes_text(body: str) -> str:

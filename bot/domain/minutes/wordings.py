@@ -12,7 +12,7 @@ from typing import NamedTuple
 from bot.domain.common.errors import InvalidTransitionError
 from bot.domain.common.text import digest
 from bot.domain.meetings import Decision
-from bot.domain.minutes.edits import from_notes, written_part
+from bot.domain.minutes.edits import CORRECTION_MARK, from_notes, written_part
 from bot.domain.minutes.imports import NotesImport, NotesItemKind
 from bot.domain.minutes.lists import Entry, read_entries
 from bot.domain.minutes.models import MinutesSource
@@ -94,16 +94,15 @@ def with_withdrawal(body: str, ref: str, entry: Entry) -> str:
     return body
 
 
-def with_task(body: str, old: Entry, new: Entry) -> str:
-    """Replace an action's wording in the notes, if they have it exactly once."""
-    pattern = rf"(?i)(?<!\w){re.escape(old.markdown)}(?!\w)"
+def with_correction(body: str, ref: str, entry: Entry) -> str:
+    """Mark the line that states a corrected action, if there is exactly one."""
+    mark = CORRECTION_MARK.format(ref)
+    pattern = rf"(?i)(?<!\w){re.escape(entry.markdown)}(?!\w)[^|\n]*?(?= *(?:\||\n|\Z))"
     found = [*re.finditer(pattern, written_part(body))]
-    if len(found) != 1 or old.markdown == new.markdown:
+    if len(found) != 1 or mark in body:
         return body
-    start, end = found[0].span()
-    is_lower_case = found[0][0][0].islower() and new.markdown[1:2].islower()
-    first = new.markdown[0].lower() if is_lower_case else new.markdown[0]
-    return body[:start] + first + new.markdown[1:] + body[end:]
+    end = found[0].end()
+    return body[:end] + mark + body[end:]
 
 
 def _mentions(record: MinutesSource, body: str) -> Iterator[Mention]:

@@ -219,12 +219,6 @@ def test_correction_in_the_list_keeps_an_earlier_one(group, is_by_hand):
     assert (action.title, action.due_on) == ("Book a hall", date(2027, 6, 9))
 
 
-def test_action_cancelled_in_the_list_is_marked(group):
-    group.confirm(group.edit_item(group.lists(1), 2, status="cancelled"))
-
-    assert "since cancelled)" in printing.printable(body(group)).split(ROOM)[1]
-
-
 def test_decision_reworded_in_the_list_is_reworded_in_the_notes(group):
     view = group.edit_item(group.lists(1), 1, kind="decision", text="We rent a bus")
 
@@ -416,12 +410,57 @@ def test_move_names_what_replacing_other_minutes_changes(group):
     assert "D-1, D-2 and A-1" in text
 
 
-def test_action_reworded_in_the_list_is_reworded_in_the_notes(group):
-    group.confirm(group.edit_item(group.lists(1), 2, text="Rent a hall"))
-
-    assert "Anna Tamm to rent a hall by 1 June" in body(group)
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"text": "Rent a hall"},
+        {"owners": ["T0PLAYGROUND.UCOLLEAGUE"]},
+        {"status": "cancelled"},
+    ],
+)
+def test_action_corrected_in_the_list_is_marked_in_the_notes(group, change):
+    group.confirm(group.edit_item(group.lists(1), 2, **change))
+    corrected = group.actions()
     assert "what the notes say" not in shown(group.lists(1))
+
     assert group.confirm(group.preview(1, f"We met.\n\n{NOTES}")).is_posted
+
+    printed = printing.printable(body(group))
+    assert printed.endswith(f"{ROOM} (recorded as A-1, since corrected)")
+    assert "- **A-1**" in printed
+    assert (group.actions(), group.changes(1)) == (corrected, None)
+
+
+@pytest.mark.parametrize(
+    "edit",
+    [
+        ("five contacts | All | 1", "ten contacts | All | 9"),
+        ("| All |", "| PT |"),
+        None,
+    ],
+)
+def test_change_to_an_action_for_all_outlasts_corrected_notes(group, edit):
+    notes = table("1 | Send five contacts | All | 1 July 2027 | Open")
+    group.save(2, notes)
+    if edit:
+        group.confirm(group.answer(group.edit(2, *edit), 0, 2))
+    else:
+        group.confirm(group.edit_item(group.lists(2), text="Send ten contacts"))
+    corrected = group.actions()
+
+    assert group.confirm(group.preview(2, f"We met.\n\n{notes}")).is_posted
+
+    assert group.actions() == corrected
+
+
+def test_approval_of_minutes_is_not_ticked_as_a_decision(group):
+    notes = (
+        "Apologies: Piet\n\nDecision: The minutes of the last meeting were approved."
+    )
+
+    draft = group.preview(2, notes).draft
+
+    assert [each.selected for each in (*draft.items, *draft.approvals)] == [False] * 2
 
 
 def test_notes_from_slack_join_the_list_but_leave_an_edit_unanswered(group):

@@ -8,6 +8,7 @@ from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.group.owners import OwnerIndex
 from bot.domain.meetings import Meeting
 from bot.domain.minutes import conflicts, corrections, linking, outcomes
+from bot.domain.minutes.approvals import only_approves_minutes
 from bot.domain.minutes.drafts import NotesDraft, NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ImportedItem, NotesImport, NotesItemKind
@@ -46,6 +47,10 @@ def propose(
     history = statements.load_history(work, meeting, draft.held_on)
     directory = work.directory()
     decisions = _decisions(parsed, meeting, earlier, history)
+    if parsed.approvals and any(
+        each.is_minutes for each in approvals.pending(work, draft.held_on)
+    ):
+        decisions = [_unless_approval(item) for item in decisions]
     dropped = list(_withdrawals(decisions, history)) if draft.text else []
     withdrawn = {item.numbers for item in dropped if item.selected}
     decisions = [item for item in decisions if item.numbers not in withdrawn]
@@ -104,6 +109,12 @@ def _decisions(
     decisions = corrections.link_former_wordings(decisions, history)
     decisions = corrections.match_decisions(decisions, meeting, earlier)
     return list(linking.link_repeated_decisions(decisions, history))
+
+
+def _unless_approval(item: NotesItem) -> NotesItem:
+    """Untick a new decision for which the preview has an approval of minutes."""
+    is_approval = not item.numbers and only_approves_minutes(item.text)
+    return replace(item, selected=False) if is_approval else item
 
 
 def up_to_date(work: UnitOfWork, draft: NotesDraft) -> NotesDraft:

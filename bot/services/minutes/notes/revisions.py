@@ -106,7 +106,8 @@ def compare(
     marked = tuple(each for each in new.approvals if each not in olds[-1].approvals)
     draft = replace(draft, items=tuple(items), approvals=marked)
     draft = outcomes.describe(draft, note_items.history_of(work, draft))
-    return replace(draft, items=tuple(filter(_makes_difference, draft.items)))
+    is_different = any(map(_makes_difference, draft.items))
+    return draft if is_different else replace(draft, items=())
 
 
 def _blank(work: UnitOfWork, record: MinutesSource) -> NotesDraft:

@@ -10,7 +10,11 @@ from bot.domain.minutes.imports import NotesImport
 from bot.domain.minutes.notes.lines import normalise_spaces
 from bot.domain.minutes.notes.template.filled_in import written_text
 from bot.domain.minutes.text import tidy_body
-from bot.domain.minutes.wordings import with_rewordings, with_task, with_withdrawal
+from bot.domain.minutes.wordings import (
+    with_correction,
+    with_rewordings,
+    with_withdrawal,
+)
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork
 from bot.services.minutes import commands as minutes_commands
@@ -92,7 +96,7 @@ class NewVersion:
         return self._with_changed_records(record, body)
 
     def _with_changed_records(self, record: MinutesSource, body: str) -> str:
-        """Update the lists, and the wordings that the notes share with them."""
+        """Update the lists, and reword or mark what the notes say about them."""
         after = self._generate(record)
         entries = lists.read_entries(after)
         rewordings = {
@@ -100,12 +104,13 @@ class NewVersion:
             for item in self._draft.items
             if item.selected and item.current and item.link in entries
         }
+        corrected = {i.link for i in self._draft.items if i.selected and i.edited}
         body = with_rewordings(record, body, rewordings)
         for ref, entry in lists.read_entries(self._before).items():
             if ref.startswith("D") and ref not in entries:
                 body = with_withdrawal(body, ref, entry)
-            elif ref.startswith("A") and ref in entries and self._draft.is_by_hand:
-                body = with_task(body, entry, entries[ref])
+            elif ref.startswith("A") and ref in corrected:
+                body = with_correction(body, ref, entry)
         return lists.with_changes(body, before=self._before, after=after)
 
     def _disputed(self) -> list[str]:
