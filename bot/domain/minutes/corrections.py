@@ -35,6 +35,8 @@ _FIGURE = re.compile(r"\d+")
 _MIN_REWORDED = 5
 # "Hold the party in May" keeps 0.6 of "Hold the conference in Porto".
 _MIN_SHARE_KEPT = 0.7
+# Per cent. An edit is made in place, so less is needed: "Buy a van", "Buy a bus".
+_MIN_EDITED = 60
 
 
 def imports_in_force(versions: Iterable[MinutesVersion]) -> list[NotesImport]:
@@ -107,6 +109,32 @@ def link_former_wordings(
         if recorded.meeting == history.blank.meeting and not is_listed:
             linked[at] = replace(items[at], numbers=(change.decision,))
     return linked
+
+
+def link_edited_decisions(
+    before: Sequence[NotesItem], after: Sequence[NotesItem]
+) -> list[NotesItem]:
+    """Link a new decision to a similar one that the same edit has removed."""
+    items = list(after)
+    stated = {item.numbers for item in after if item.kind is NotesItemKind.DECISION}
+    known = {item.read for item in before}
+    for old in before:
+        if old.kind is not NotesItemKind.DECISION or old.numbers in {*stated, ()}:
+            continue
+        scores = {
+            at: diff.similarity(item.text.split(), old.cells.text.split())
+            for at, item in enumerate(items)
+            if item.kind is old.kind and not item.numbers and item.read not in known
+        }
+        best = max(scores, key=scores.__getitem__, default=None)
+        if best is None or old.current is None or scores[best] < _MIN_EDITED:
+            continue
+        items[best] = replace(
+            old, read=items[best].read, selected=True, is_conflict=False, warning=""
+        )
+        withdrawal = NotesItemKind.WITHDRAW, old.numbers
+        items = [each for each in items if (each.kind, each.numbers) != withdrawal]
+    return items
 
 
 def _has_minutes(meeting: Meeting | None) -> bool:

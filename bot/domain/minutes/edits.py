@@ -19,9 +19,10 @@ REWORDED = "The wording of a decision was corrected"
 AFTER_EDIT = "Decisions and actions updated"
 BY_HAND = "The lists were corrected"
 FROM_NOTES = "From "
-# Like the tags in printed minutes, so that a copy of it is skipped in the same way.
+# Like the tags in printed minutes, so that a copy of them is skipped in the same way.
 CORRECTION_MARK = " (recorded as {}, since corrected)"
-_CORRECTION_MARK = re.compile(r" \(recorded as A-\d+, since corrected\)")
+UNSAVED_MARK = " (recorded as {}, without this change)"
+_MARK = re.compile(r" \(recorded as A-\d+, (?:since corrected|without this change)\)")
 _NOTES_HEADING = re.compile(r"(?m)^## Notes$")
 _GENERATED_END = re.compile(
     rf"(?m)^(?:## Notes from Slack|{'|'.join(lists.HEADINGS)}|{LATER_ADDITIONS})$"
@@ -184,7 +185,7 @@ def written_part(body: str) -> str:
 
 def written_text(body: str) -> str:
     """Return whatever may state a decision or action, as text that can be parsed."""
-    written = _CORRECTION_MARK.sub("", written_part(body))
+    written = _MARK.sub("", written_part(body))
     return html.unescape(normalise_spacing(written)) or lists.NOTES
 
 

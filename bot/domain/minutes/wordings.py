@@ -6,17 +6,17 @@ never merged: a mention is either replaced whole, or left for a person to settle
 
 import html
 import re
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
 from bot.domain.common.errors import InvalidTransitionError
 from bot.domain.common.text import digest
 from bot.domain.meetings import Decision
-from bot.domain.minutes.edits import CORRECTION_MARK, from_notes, written_part
-from bot.domain.minutes.imports import NotesImport, NotesItemKind
+from bot.domain.minutes.edits import written_part
+from bot.domain.minutes.imports import NotesItemKind
 from bot.domain.minutes.lists import Entry, read_entries
 from bot.domain.minutes.models import MinutesSource
-from bot.domain.minutes.passages import Edit, Words, in_place_of, is_same_wording
+from bot.domain.minutes.passages import Words, in_place_of, is_same_wording
 
 WITHDRAWAL_MARK = re.compile(r"\(D-\d+ withdrawn\)")
 
@@ -94,10 +94,9 @@ def with_withdrawal(body: str, ref: str, entry: Entry) -> str:
     return body
 
 
-def with_correction(body: str, ref: str, entry: Entry) -> str:
-    """Mark the line that states a corrected action, if there is exactly one."""
-    mark = CORRECTION_MARK.format(ref)
-    pattern = rf"(?i)(?<!\w){re.escape(entry.markdown)}(?!\w)[^|\n]*?(?= *(?:\||\n|\Z))"
+def with_mark(body: str, wording: str, mark: str) -> str:
+    """Mark the line or cell that states an action, if there is exactly one."""
+    pattern = rf"(?i)(?<!\w){re.escape(wording)}(?!\w)[^|\n]*?(?= *(?:\||\n|\Z))"
     found = [*re.finditer(pattern, written_part(body))]
     if len(found) != 1 or mark in body:
         return body
@@ -109,7 +108,8 @@ def _mentions(record: MinutesSource, body: str) -> Iterator[Mention]:
     if not record.decisions:
         return
     entries = read_entries(body)
-    notes, passages = _passages(record, body)
+    notes = Words(written_part(body))
+    passages = _passages(record, notes)
     for each in record.decisions:
         if entry := entries.get(each.ref):
             yield from _listed(each.decision, entry, body)
@@ -132,47 +132,37 @@ def _listed(decision: Decision, entry: Entry, body: str) -> Iterator[Mention]:
         yield Mention(decision, body.find(entry.line) + len(lead), entry.markdown)
 
 
-def _passages(record: MinutesSource, body: str) -> tuple[Words, dict[str, list[range]]]:
-    """Return the notes in a text, and each decision's passages in them.
-
-    A passage is found in a version in which it has a known wording, and followed from
-    there, so it is recognised however much it has been edited.
-    """
+def _passages(record: MinutesSource, notes: Words) -> dict[str, list[range]]:
+    """Return where the notes have a wording that each decision is known by."""
     versions = [each for each in record.versions if not each.is_withdrawn]
-    imported = NotesImport()
-    if originals := from_notes(versions):
-        versions = versions[versions.index(originals[-1]) :]
-        imported = versions[0].notes_import or imported
-    read = [item for item in imported.items if item.kind is NotesItemKind.DECISION]
-    for edit_import in filter(None, (each.notes_import for each in versions)):
-        read += edit_import.edited_items
-    passages: dict[str, list[range]] = {each.ref: [] for each in record.decisions}
-    notes = Words("")
-    for text in (imported.composed, *(each.body for each in versions), body):
-        written = written_part(text)
-        if written != notes.markdown:
-            previous = notes
-            notes = Words(written)
-            edit = Edit(previous, notes)
-            for ref, known in passages.items():
-                passages[ref] = [*filter(None, map(edit.follow, known))]
-        entries = read_entries(text)
-        for each in record.decisions:
-            own = (i.read.text for i in read if each.decision.number in i.numbers)
-            wordings = {*map(html.escape, (each.decision.text, *own))}
-            if each.ref in entries:
-                wordings.add(entries[each.ref].markdown)
-            passages[each.ref] = _with_found(passages[each.ref], notes, wordings)
-    return notes, passages
+    read = [
+        item
+        for each in filter(None, (version.notes_import for version in versions))
+        for item in (*each.items, *each.edited_items)
+        if item.kind is NotesItemKind.DECISION
+    ]
+    lists = [read_entries(version.body) for version in versions]
+    recorded = [Words(html.escape(each.decision.text)) for each in record.decisions]
+    taken = [wording.keys for wording in recorded]
+    passages = {}
+    for each, current in zip(record.decisions, recorded, strict=True):
+        texts = {
+            html.escape(i.read.text) for i in read if each.decision.number in i.numbers
+        }
+        texts.update(
+            entries[each.ref].markdown for entries in lists if each.ref in entries
+        )
+        former = (words for words in map(Words, texts) if words.keys not in taken)
+        passages[each.ref] = _longest(
+            [p for w in (current, *former) for p in notes.find(w)]
+        )
+    return passages
 
 
-def _with_found(
-    known: list[range], notes: Words, wordings: Iterable[str]
-) -> list[range]:
-    """Widen the known passages to these wordings, or find them if none are known."""
-    found = [passage for each in wordings for passage in notes.find(Words(each))]
-    widened = set()
-    for passage in known or found:
+def _longest(found: list[range]) -> list[range]:
+    """Return the passages that are not part of a longer one, in order."""
+    longest = set()
+    for passage in found:
         around = (each for each in found if passage[0] in each and passage[-1] in each)
-        widened.add(max(around, key=len, default=passage))
-    return sorted(widened, key=lambda passage: (passage.start, passage.stop))
+        longest.add(max(around, key=len))
+    return sorted(longest, key=lambda passage: (passage.start, passage.stop))

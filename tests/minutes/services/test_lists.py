@@ -388,6 +388,24 @@ def test_later_addition_does_not_go_under_a_typed_heading(group):
     assert document.text_of(group.record(1)).endswith("additions\n\nAnna came late.")
 
 
+def test_line_of_another_decision_is_not_taken_for_a_wording(group):
+    view = group.edit(1, GREEN, FRENCH)
+
+    assert group.confirm(view, {1: False}).is_posted
+    assert refs(group) == ["D-1", "D-2", "D-3", "A-1"]
+
+
+def test_unticked_change_to_an_earlier_action_is_marked_until_it_is_saved(group):
+    group.after(2)
+    group.save(2, group.template(2).replace("1 June", "5 June"))
+
+    group.confirm(group.edit(2, "5 June", "9 June"), {0: False})
+    assert "Book a room (recorded as A-1, without this change) |" in body(group, 2)
+
+    group.confirm(group.edit(2, "9 June", "8 June"))
+    assert "without this change" not in body(group, 2)
+
+
 def test_restoring_an_earlier_wording_offers_it(group):
     group.reword("The logo is red")
 

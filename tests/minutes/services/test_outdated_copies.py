@@ -261,8 +261,7 @@ def test_undo_takes_back_an_edit_together_with_its_effects(group):
 
     _, preview = group.undo(1)
 
-    minuted = [each for each in group.decisions() if each[0]]
-    assert (group.record(1).newest, minuted) == before
+    assert (group.record(1).newest, group.decisions()) == before
     assert preview is None
 
 

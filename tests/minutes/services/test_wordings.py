@@ -30,6 +30,11 @@ def body(group, number=1):
     return group.record(number).newest.body
 
 
+def keep_record(group, old, new):
+    """Edit the notes, and untick the change to their decision."""
+    group.confirm(group.edit(1, old, new), {0: False})
+
+
 def first_key(group):
     return group.do(rewordings.check, number=1)[1][0].key
 
@@ -57,7 +62,10 @@ def approve(group):
 @pytest.mark.parametrize("edit", [IN_LIST, IN_NOTES])
 @pytest.mark.parametrize("right", [DRIVER, PILOT])
 def test_answer_applies_to_the_record_the_list_and_the_notes(group, edit, right):
-    group.edit_whole(1, *edit)
+    if edit == IN_LIST:
+        group.edit_whole(1, *edit)
+    else:
+        keep_record(group, *edit)
     for step in (circulate, approve):
         with pytest.raises(WordingError):
             step(group)
@@ -71,7 +79,7 @@ def test_answer_applies_to_the_record_the_list_and_the_notes(group, edit, right)
 
 @pytest.mark.parametrize("text", [DRIVER, "We hire a driver for the May tour"])
 def test_rewording_is_never_merged_with_an_edit(group, text):
-    group.edit(1, "We hire", "We do not hire")
+    keep_record(group, "We hire", "We do not hire")
 
     group.reword(text)
 
@@ -87,14 +95,14 @@ def test_notes_follow_a_rewording_that_the_list_already_has(group):
 
 
 def test_minutes_with_two_wordings_are_not_moved(group):
-    group.confirm(group.edit(1, *IN_NOTES), {0: False})
+    keep_record(group, *IN_NOTES)
 
     with pytest.raises(WordingError):
         group.move(1, 2)
 
 
 def test_minutes_cannot_reword_a_vote(group):
-    group.edit(1, *IN_NOTES)
+    keep_record(group, *IN_NOTES)
     record, (mention,) = group.do(rewordings.check, number=1)
     vote = replace(mention.decision, kind=DecisionKind.VOTE)
 
@@ -118,7 +126,7 @@ def test_edit_to_a_ruling_is_not_posted_with_other_changes(group):
 
 
 def test_kept_notes_are_not_asked_about_until_a_wording_changes(group):
-    group.edit(1, *IN_NOTES)
+    keep_record(group, *IN_NOTES)
 
     circulate(group, kept=1)
     group.reword("We buy a bus", number=2)
@@ -136,15 +144,15 @@ def test_list_cannot_keep_another_wording(group):
 
 
 def test_keeping_counts_only_for_the_version_that_was_shown(group):
-    group.edit(1, *IN_NOTES)
-    group.edit(1, "pilot", "cook")
+    keep_record(group, *IN_NOTES)
+    keep_record(group, "pilot", "cook")
 
     with pytest.raises(WordingError):
-        circulate(group, kept=1, revision=2)
+        circulate(group, kept=1, revision=3)
 
 
 def test_late_answer_changes_nothing(group):
-    group.edit(1, *IN_NOTES)
+    keep_record(group, *IN_NOTES)
     key = first_key(group)
     group.edit(1, "pilot", "guide")
 
@@ -153,7 +161,7 @@ def test_late_answer_changes_nothing(group):
 
 
 def test_approved_minutes_take_no_answer(group):
-    group.edit(1, *IN_NOTES)
+    keep_record(group, *IN_NOTES)
     key = first_key(group)
     circulate(group, kept=1)
     approve(group)
@@ -163,7 +171,7 @@ def test_approved_minutes_take_no_answer(group):
 
 
 def test_edit_is_still_asked_about_after_notes_are_sent_again(group):
-    group.edit(1, *IN_NOTES)
+    keep_record(group, *IN_NOTES)
 
     group.save(1, f"{NOTES}\nPiet left early.")
 

@@ -11,6 +11,7 @@ from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.minutes import MinutesSource, conflicts, edits, linking, lists, outcomes
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes.approvals import Approval
+from bot.domain.minutes.corrections import link_edited_decisions
 from bot.domain.minutes.drafts import ITEM_FIELDS, NotesDraft, NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ImportedItem, ItemValues, NotesItemKind
@@ -98,7 +99,8 @@ def compare(
         return draft
     read = partial(parser.read_minutes, work, names=names, meeting=record.meeting)
     *olds, new = map(read, [*earlier, body])
-    changed = (item for old in olds for item in _changed_items(old.items, new.items))
+    linked = link_edited_decisions(olds[-1].items, new.items)
+    changed = (item for old in olds for item in _changed_items(old.items, linked))
     items = [*{(item.kind, item.numbers, item.read): item for item in changed}.values()]
     items = [_with_edited_wording(item, record) for item in items]
     if lists.is_rewritten(body):  # it may state them in ways that are not recognised

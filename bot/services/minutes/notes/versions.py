@@ -1,5 +1,7 @@
 """Write the version of the minutes that results from saving a draft."""
 
+import html
+from collections.abc import Collection
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -11,7 +13,7 @@ from bot.domain.minutes.notes.lines import normalise_spaces
 from bot.domain.minutes.notes.template.filled_in import written_text
 from bot.domain.minutes.text import tidy_body
 from bot.domain.minutes.wordings import (
-    with_correction,
+    with_mark,
     with_rewordings,
     with_withdrawal,
 )
@@ -106,12 +108,29 @@ class NewVersion:
         }
         corrected = {i.link for i in self._draft.items if i.selected and i.edited}
         body = with_rewordings(record, body, rewordings)
+        if not self._draft.is_by_hand:
+            body = self._with_unsaved_marks(body, entries)
         for ref, entry in lists.read_entries(self._before).items():
             if ref.startswith("D") and ref not in entries:
                 body = with_withdrawal(body, ref, entry)
             elif ref.startswith("A") and ref in corrected:
-                body = with_correction(body, ref, entry)
+                body = with_mark(
+                    body, entry.markdown, edits.CORRECTION_MARK.format(ref)
+                )
         return lists.with_changes(body, before=self._before, after=after)
+
+    def _with_unsaved_marks(self, body: str, listed: Collection[str]) -> str:
+        """Mark the unticked changes to earlier actions, which no list here shows."""
+        for item in self._draft.items:
+            if item.is_decision or item.current is None or not item.is_editable:
+                continue
+            mark = edits.UNSAVED_MARK.format(item.link)
+            if item.selected:
+                body = body.replace(mark, "")
+            elif not (item.is_unchanged or item.link in listed):
+                wording = html.escape(item.cells.text or item.current.text, quote=False)
+                body = with_mark(body, wording, mark)
+        return body
 
     def _disputed(self) -> list[str]:
         conflicts = (i for i in self._draft.items if i.is_decision and i.is_conflict)
