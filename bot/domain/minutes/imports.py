@@ -102,7 +102,7 @@ class NotesImport:
     in imports from before schema 0034. ``approved`` are the references of the minutes
     and recommendations that it approved, and ``unapproved`` what it took back.
     ``prepared_at`` is when its template was made. ``has_unanswered_edits`` means that
-    the records don't follow all of the kept edits. ``edited_items`` are the decisions
+    the records may not follow all the kept edits. ``edited_items`` are the decisions
     as an edit to the text has them, and ``items`` as the notes that were sent.
     """
 

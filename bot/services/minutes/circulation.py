@@ -47,7 +47,7 @@ def require_settled(work: UnitOfWork, record: MinutesSource, kept: int = 0) -> N
     for index, each in enumerate(unsettled(work, record)):
         if each.is_listed or index >= kept:
             raise WordingError(
-                f"The minutes of {ref} don't match its recorded decisions. Open them "
+                f"The minutes of {ref} don't match the recorded decisions. Open them "
                 f"with /meeting minutes {ref} and select Circulate to correct that.",
                 next_step=f"/meeting minutes {ref}",
             )

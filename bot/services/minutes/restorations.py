@@ -50,6 +50,7 @@ def reinstate(
         attendance_before=meeting.attendance,
         attendance_after=attendance,
         approved=tuple(approved),
+        has_unanswered_edits=notes.composed != restored.body,
         is_undone=False,
         reverted=Reverted(),
     )

@@ -406,6 +406,20 @@ def test_unticked_change_to_an_earlier_action_is_marked_until_it_is_saved(group)
     assert "without this change" not in body(group, 2)
 
 
+@pytest.mark.parametrize("is_answered", [False, True])
+@pytest.mark.parametrize(("old", "new"), EDITS)
+def test_edit_stays_unanswered_in_restored_minutes(group, old, new, is_answered):
+    view = group.edit(1, old, new)
+    if is_answered:
+        group.confirm(view)
+    revision = group.record(1).revision
+    group.withdraw(1)
+
+    view = group.restore(1, revision)
+
+    assert bool(view and view.draft.has_proposals) == (not is_answered)
+
+
 def test_restoring_an_earlier_wording_offers_it(group):
     group.reword("The logo is red")
 
