@@ -17,7 +17,7 @@ from bot.domain.actions.models import ActionStatus, ActionView
 from bot.domain.group.guests import has_expired
 from bot.domain.group.members import Member, can_represent_cluster
 from bot.domain.group.models import Sig, SigState
-from bot.domain.meetings.holidays import is_working_day
+from bot.domain.meetings.holidays import working_day_from
 from bot.domain.meetings.reminders import PlannedMessage
 
 # Statuses that get reminders. A blocked action is waiting for someone else.
@@ -135,22 +135,17 @@ def reminder_days(
         return
     snooze_end = task.snoozed_until or date.min
     first = max(
-        _weekday(task.due_on - REMINDED_BEFORE, -_DAY), _weekday(snooze_end, _DAY)
+        working_day_from(task.due_on - REMINDED_BEFORE, -1),
+        working_day_from(snooze_end, 1),
     )
+    due_day = task.due_on if on_weekend else working_day_from(task.due_on, -1)
     # A snooze that ends on the weekend of the due date is also reminded on a weekend.
-    last = max(task.due_on if on_weekend else _weekday(task.due_on, -_DAY), snooze_end)
+    last = max(due_day, snooze_end)
     # Both can fall on one day: snoozed until its due date, an action gets only one.
     if first < last:
         yield ReminderStep.SOON, first
     if last <= task.due_on:
         yield ReminderStep.TODAY, last
-
-
-def _weekday(day: date, step: timedelta) -> date:
-    """Return the day itself or, from a weekend, the next weekday in that direction."""
-    while not is_working_day(day, ()):
-        day += step
-    return day
 
 
 def plan_digest(member: Member, sig: Sig, now: datetime) -> PlannedMessage | None:

@@ -95,10 +95,14 @@ def is_working_day(day: date, place_codes: Collection[str]) -> bool:
 
 def next_working_day(day: date, place_codes: Collection[str]) -> date:
     """Return the next day that is neither a weekend nor a holiday."""
-    after = day + timedelta(days=1)
-    while not is_working_day(after, place_codes):
-        after += timedelta(days=1)
-    return after
+    return working_day_from(day + timedelta(days=1), 1, place_codes)
+
+
+def working_day_from(day: date, step: int, place_codes: Collection[str] = ()) -> date:
+    """Return a working day itself, or else the next (``step`` 1) or previous one."""
+    while not is_working_day(day, place_codes):
+        day += timedelta(days=step)
+    return day
 
 
 def _subdivision_of(nuts: str) -> str | None:

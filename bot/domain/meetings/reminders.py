@@ -13,7 +13,7 @@ from itertools import pairwise
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.places.zones import zone_of
 from bot.domain.group.models import Sig
-from bot.domain.meetings.holidays import is_working_day
+from bot.domain.meetings.holidays import is_working_day, working_day_from
 from bot.domain.meetings.keys import ReminderKey
 from bot.domain.meetings.models import (
     UPCOMING,
@@ -38,7 +38,6 @@ _NOTES_EXPIRE = timedelta(days=14)
 # Early enough to add the link before the default reminder on the day before.
 _LINK_WARNING = timedelta(days=3)
 _MORNING = time(9)
-_SATURDAY = 5
 _WITHOUT_MINUTES = {MinutesStatus.NONE, MinutesStatus.DRAFT}
 
 
@@ -293,9 +292,7 @@ def _working_morning(
 ) -> datetime:
     """Return that day's morning; a weekend moves to Monday (``step`` 1) or Friday."""
     clock = sig.zone_for(zone)
-    day = moment.astimezone(clock).date()
-    while day.weekday() >= _SATURDAY:
-        day += timedelta(days=step)
+    day = working_day_from(moment.astimezone(clock).date(), step)
     return sig.after_quiet_hours(datetime.combine(day, _MORNING, clock), zone)
 
 
