@@ -120,7 +120,7 @@ def _open_vote_lines(view: DecisionView) -> Iterator[str]:
     for choice, keys in view.tally.by_choice.items():
         if names := sorted(view.names.get(key, key) for key in keys):
             yield f"{choice.word} ({len(names)}): {mrkdwn('; '.join(names))}"
-    met = "Quorum met" if view.count.seats and view.count.is_met else "No quorum yet"
+    met = "Quorum met" if view.count.is_met else "No quorum yet"
     yield f"{met}: {_turnout(view)}."
 
 

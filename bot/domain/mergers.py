@@ -103,7 +103,6 @@ def new_cluster(
             parents[0], id=0, key=key, name=name, name_original=None, acronym=None
         )
     country = plan.country or parents[0].country
-    country = plan.country or parents[0].country
     region = None
     zone = None
     if all(parent.country == country for parent in parents):

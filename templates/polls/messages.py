@@ -421,8 +421,6 @@ def _slot_text(view: PollView, count: SlotCount) -> str:
 
 
 def _hours_note(view: PollView, count: SlotCount) -> str:
-    if view.poll.is_ended:
-        return ""
     note = outside_hours(count.starts_at, view.poll.duration_minutes, view.zones)
     return wording.sentence_case(note)
 

@@ -53,8 +53,7 @@ def check_nuts(code: str, country: str | None, edition: str | None) -> str | Non
         return problem
     if edition is not None and edition not in nuts.EDITIONS:
         return f"The supported NUTS editions are {' and '.join(nuts.EDITIONS)}."
-    latest = nuts.edition_of(code)
-    if latest is None:
+    if nuts.edition_of(code) is None:
         return _UNKNOWN_NUTS.format(code, " or ".join(nuts.EDITIONS))
     if edition is None or nuts.exists(code, edition):
         return None

@@ -146,7 +146,7 @@ def load_message(
             waiting = waiting_queries.for_caller(
                 work, with_ignored=purpose in _ON_REQUEST
             )
-        requests = [*_requests(work, waiting)] if mailbox.agreed_at else []
+        requests = [*_requests(work, waiting)]
         content = EmailContent(sig=sig, to=mailbox, purpose=purpose, requests=requests)
         if purpose is LinkPurpose.WEEK and not _wants_digest(work, waiting, message):
             return None
