@@ -6,7 +6,6 @@ from typing import NamedTuple
 
 from slack_sdk.models.blocks import Block, ButtonElement, SectionBlock
 
-from bot.domain.common.places.countries import COUNTRIES
 from bot.domain.inbox import Inbox, PaperRequest, PaperRequestKind
 from bot.domain.practices import Practice, PracticeStatus
 from bot.domain.recommendations import RecommendationStatus
@@ -25,7 +24,7 @@ from templates.common.messages import (
     section,
 )
 from templates.common.text import mrkdwn, truncate
-from templates.common.words import count
+from templates.common.words import count, country
 from templates.group import members as member_views
 from templates.practices import buttons as practice_buttons
 from templates.practices import corrections as correction_views
@@ -207,8 +206,8 @@ def _items(inbox: Inbox) -> Iterator[_Item]:
         yield _Item(text, decide, correction_views.objection_buttons(objection))
     for proposal in inbox.clusters:
         cluster = proposal.cluster
-        country = COUNTRIES.get(cluster.country, cluster.country)
-        text = f"*{mrkdwn(cluster.name)}* ({country})\nNew cluster, no vote yet"
+        place = country(cluster.country)
+        text = f"*{mrkdwn(cluster.name)}* ({place})\nNew cluster, no vote yet"
         yield _Item(text, member_views.confirm_button(proposal))
     for claim in inbox.claims:
         choices = member_views.claim_buttons(claim)

@@ -10,6 +10,7 @@ from sqlmodel import Session, col, select
 from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.common.errors import ErrorMessage, InvalidInputError
 from bot.domain.common.references import RecordKind
+from storage.common import audit
 from storage.common.mapping import record_of, values_of
 from storage.common.queries import (
     Repository,
@@ -140,9 +141,9 @@ def latest_actor(
     session: Session, sig_id: int, action_id: int, *, verb: str
 ) -> int | None:
     """Return the id of the person who last did this, or None if no person did."""
-    event = {"object_kind": "action", "object_id": action_id, "verb": verb}
-    actors = column(session, AuditEventRow.actor_id, sig_id=sig_id, **event)
-    return actors[-1] if actors else None
+    return audit.last_actor(
+        session, sig_id, verb=verb, object_kind="action", object_id=action_id
+    )
 
 
 def add(

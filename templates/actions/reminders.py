@@ -87,10 +87,9 @@ _MAX_ROWS = 15
 
 def carried_over(actions: EscalatedActions) -> Post:
     """Notify the chair of actions that have been carried over a second time."""
-    total = count(len(actions.actions), "action")
-    verb = "was" if len(actions.actions) == 1 else "were"
+    total = count(len(actions.actions), "action was", "actions were")
     text = (
-        f"{total} {verb} carried over for the second time at the end of "
+        f"{total} carried over for the second time at the end of "
         f"{actions.meeting}. A smaller task, a new due date or a different owner might "
         "help. Only you can see this."
     )
@@ -106,10 +105,9 @@ def carried_over(actions: EscalatedActions) -> Post:
 
 def to_assign(actions: EscalatedActions) -> Post:
     """Ask the chair or secretariat to reassign actions that have lost their owner."""
-    total = count(len(actions.actions), "open action")
-    verb = "needs" if len(actions.actions) == 1 else "need"
+    total = count(len(actions.actions), "open action needs", "open actions need")
     text = (
-        f":bust_in_silhouette: {total} {verb} a new owner because someone has left or "
+        f":bust_in_silhouette: {total} a new owner because someone has left or "
         "the clusters have changed."
     )
     return _alert(

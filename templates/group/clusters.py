@@ -6,7 +6,6 @@ from slack_sdk.models.blocks import Block
 from slack_sdk.models.views import View
 
 from bot.domain.common.places import nuts
-from bot.domain.common.places.countries import COUNTRIES
 from bot.domain.common.places.languages import LANGUAGES
 from bot.domain.common.records import form_fields
 from bot.domain.group import cluster_profiles
@@ -25,7 +24,7 @@ from templates.common.forms import RecordModalState
 from templates.common.messages import Post, button, row
 from templates.common.options import NO_LABELS, OptionLabels
 from templates.common.text import mrkdwn, truncate
-from templates.common.words import count
+from templates.common.words import count, country
 from templates.group import registers as register_views
 from templates.group.registers import address, name_with_acronym
 
@@ -143,8 +142,7 @@ def card(cluster_card: ClusterCard, prefix: str = "") -> Post:
 
 
 def _line(cluster: Cluster) -> str:
-    country = COUNTRIES.get(cluster.country, cluster.country)
-    facts = [country, OrganisationKind.said(cluster.kind)]
+    facts = [country(cluster.country), OrganisationKind.said(cluster.kind)]
     if cluster.members_total is not None:
         facts.append(count(cluster.members_total, "member"))
     if is_former(cluster):
@@ -160,7 +158,7 @@ def _meta(cluster: Cluster) -> str:
     facts = (
         cluster.status.word,
         OrganisationKind.said(cluster.kind),
-        COUNTRIES.get(cluster.country, cluster.country),
+        country(cluster.country),
         region,
         cluster.city,
         cluster.zone,

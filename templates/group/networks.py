@@ -20,6 +20,7 @@ LOG_CONTACT = "networks_record"
 _OTHER_CONTACT = "*Contact person:* different from the one you selected"
 _NAME_LIMIT = 160
 _STEP_LIMIT = 200
+_RECENT_DAYS = {0: "today", 1: "yesterday"}
 
 
 def listing(records: RecordList[NetworkCard], offset: int = 0) -> Post:
@@ -125,12 +126,7 @@ def _last_contact(card: NetworkCard) -> str:
     if network.last_contact_on is None:
         return ""
     days = (card.today - network.last_contact_on).days
-    if days == 0:
-        ago = "today"
-    elif days == 1:
-        ago = "yesterday"
-    else:
-        ago = f"{days} days ago"
+    ago = _RECENT_DAYS.get(days, f"{days} days ago")
     return f"last contact {ago} ({network.last_contact_on})"
 
 

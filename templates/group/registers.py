@@ -12,7 +12,6 @@ from slack_sdk.models.blocks import (
 )
 from slack_sdk.models.views import View
 
-from bot.domain.common.places.countries import COUNTRIES
 from bot.domain.common.records import (
     Country,
     Day,
@@ -27,7 +26,7 @@ from templates.common.expandable import ExpandableModal
 from templates.common.forms import RecordModalState
 from templates.common.messages import Confirm, Post, button, fallback_text, row
 from templates.common.text import mrkdwn, safe_url, truncate
-from templates.common.words import count, long_date
+from templates.common.words import count, country, long_date
 
 _CONFLICT = (
     ":warning: Someone else saved this {} while you were editing. Your changes below "
@@ -155,7 +154,7 @@ def _fact(kind: Any, value: Any) -> str:
     if isinstance(kind, UrlField):
         return address(value) or mrkdwn(value)
     if isinstance(kind, Country):
-        return mrkdwn(COUNTRIES.get(value, value))
+        return mrkdwn(country(value))
     return mrkdwn(str(value))
 
 

@@ -5,6 +5,7 @@ from functools import partial
 from slack_sdk.models.views import View
 
 from bot.domain.group.guests import (
+    MEETINGS_LIMIT,
     ORGANISATION_LIMIT,
     PURPOSE_LIMIT,
     InvitationForm,
@@ -28,7 +29,6 @@ INVITE = "guests_invite"
 END = "guests_end"
 FORM = "guests_form"
 _MAX_ROWS = 30
-_MEETINGS_LIMIT = 200
 EMAIL_DISABLED = paragraph(
     "Email isn't set up here. Your Convenor administrator can turn it on with the "
     "CONVENOR_SMTP_URL and CONVENOR_MAIL_FROM settings. To invite someone who can "
@@ -97,7 +97,7 @@ def form(state: RecordModalState, options: InvitationForm) -> View:
             "meetings",
             "Only these meetings",
             None,
-            limit=_MEETINGS_LIMIT,
+            limit=MEETINGS_LIMIT,
             hint=scope_hint,
         ),
     )

@@ -8,7 +8,6 @@ from typing import Annotated, Any
 from slack_sdk.models.blocks import Block, InputBlock
 from slack_sdk.models.views import View
 
-from bot.domain.common.places.countries import COUNTRIES
 from bot.domain.group.clusters import Cluster
 from bot.domain.group.successions import SuccessionKind, SuccessionPlan
 from bot.domain.mergers import (
@@ -24,7 +23,7 @@ from templates.common.forms import ModalState, StateKey
 from templates.common.messages import SECTION_LIMIT, button, row
 from templates.common.options import OptionGroups
 from templates.common.text import utf16_length
-from templates.common.words import count
+from templates.common.words import count, country
 from templates.mergers.messages import KINDS, consequences, headline
 
 STEP_1 = "succession_step_1"
@@ -134,8 +133,8 @@ def step_1(state: MergerModalState, clusters: Sequence[Cluster]) -> View:
 def _by_country(clusters: Iterable[Cluster]) -> OptionGroups:
     groups: dict[str, dict[str, str]] = {}
     for cluster in sorted(clusters, key=lambda c: c.name.casefold()):
-        country = COUNTRIES.get(cluster.country, cluster.country)
-        groups.setdefault(country, {})[str(cluster.id)] = cluster.name
+        heading = country(cluster.country)
+        groups.setdefault(heading, {})[str(cluster.id)] = cluster.name
     return dict(sorted(groups.items()))
 
 

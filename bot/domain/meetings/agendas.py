@@ -40,6 +40,6 @@ def in_order(items: Iterable[AgendaItem]) -> tuple[AgendaItem, ...]:
 
 def has_vote(meeting: Meeting) -> bool:
     """Whether a decision is on the agenda, or a vote was taken in the meeting."""
-    items = in_state(meeting, AgendaState.ACCEPTED, AgendaState.DONE)
+    items = accepted_items(meeting)
     is_planned = any(item.kind == AgendaKind.DECISION for item in items)
     return is_planned or any(decision.kind == "vote" for decision in meeting.decisions)

@@ -20,6 +20,7 @@ from bot.domain.matching import (
     check_offer_input,
     default_until,
     find_counterparts,
+    successors_of,
 )
 from bot.domain.practices import Practice, Visibility
 from bot.domain.practices.models import DECIDED
@@ -268,7 +269,7 @@ def _linkable_practices(work: UserUnitOfWork) -> tuple[Practice, ...]:
     def is_ours(practice: Practice) -> bool:
         if practice.status in RETIRED or practice.cluster_id is None:
             return False
-        return cluster_id in successors.get(practice.cluster_id, {practice.cluster_id})
+        return cluster_id in successors_of(practice.cluster_id, successors)
 
     practices = practice_rows.list_numbered(work.session, work.sig.id)
     return tuple(
