@@ -1,6 +1,6 @@
 """Builds the paper for a request, and posts its files."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from datetime import date
 
 from slack_sdk.errors import SlackApiError
@@ -61,6 +61,17 @@ def start_in_channel(request: Request, job: Job, progress: Post) -> FileUpload:
     if request.channel != uploader.recipient and not job.earlier_message:
         request.reply(draft_views.posting_in_channel(uploader.recipient))
     return uploader
+
+
+def run_in_channel(
+    request: Request, job: Job, progress: Post, post: Callable[[FileUpload], None]
+) -> None:
+    """Post the paper in the group's channel; a failure replaces the progress."""
+    uploader = start_in_channel(request, job, progress)
+    request.run_guarded(
+        lambda: post(uploader),
+        lambda reason: uploader.show(draft_views.draft_failed(reason)),
+    )
 
 
 def upload_publication(

@@ -1,14 +1,13 @@
 """Commands that draft, withdraw, compare and export editions, and show progress."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
-from datetime import date
 
 from slack_sdk.models.views import View
 
 from bot.domain.common.permissions import Permission
 from bot.domain.practices.images import Picture
-from bot.domain.whitepaper import Edition, Snapshot
+from bot.domain.whitepaper import Edition
 from bot.domain.whitepaper.changes import with_titles
 from bot.domain.whitepaper.editions import (
     ExportFormat,
@@ -30,14 +29,13 @@ from bot.slack.canvases import CanvasLocation
 from bot.slack.durable_jobs.job import Job
 from bot.slack.files import FileUpload
 from bot.slack.router import Request, Router
-from handlers.whitepaper.building import build, start_in_channel, upload_publication
+from handlers.whitepaper.building import build, run_in_channel, upload_publication
 from templates import inbox as inbox_views
 from templates.common.files import UploadOutcome
 from templates.common.messages import Post, paragraph
 from templates.whitepaper import checks, coverage, editions
 from templates.whitepaper import drafts as draft_views
 from templates.whitepaper.documents.canvas import canvas_text
-from templates.whitepaper.documents.drafts import PaperDraft
 from templates.whitepaper.documents.export import (
     export,
     pdf_and_word,
@@ -64,9 +62,10 @@ def draft_command(request: Request, text: str) -> None:
     if names_version(text):
         request.reply(draft_views.version_ignored())
 
-    def post_excerpt(draft: PaperDraft, uploader: FileUpload) -> None:
+    def post_excerpt(uploader: FileUpload) -> None:
         from templates.whitepaper.documents import publications  # noqa: PLC0415 - not at the start
 
+        draft = build(request, snapshot, as_of)
         printed = (box.number for box in draft.document.register)
         images = image_service.for_publication(
             request.deps.db, request.caller.sig.id, printed
@@ -80,7 +79,8 @@ def draft_command(request: Request, text: str) -> None:
         outcome = upload_publication(uploader, files, comment=kind.word)
         uploader.show(draft_views.publication_ready(kind, draft, outcome))
 
-    def save_and_post(draft: PaperDraft, uploader: FileUpload) -> None:
+    def save_and_post(uploader: FileUpload) -> None:
+        draft = build(request, snapshot, as_of)
         edition = request.save(
             edition_service.save_edition, edition=draft.edition, pictures=draft.pictures
         )
@@ -95,10 +95,9 @@ def draft_command(request: Request, text: str) -> None:
             request.reply(pending)
         _check(request, limit=checks.PREVIEW)
 
-    on_built = save_and_post if kind is PublicationKind.REPORT else post_excerpt
-    _build_in_background(
-        request, snapshot, as_of, draft_views.draft_started(snapshot), on_built=on_built
-    )
+    post = save_and_post if kind is PublicationKind.REPORT else post_excerpt
+    progress = draft_views.draft_started(snapshot)
+    request.run_job(lambda job: run_in_channel(request, job, progress, post))
 
 
 def _check(request: Request, *, limit: int = checks.FULL_REPORT) -> None:
@@ -117,26 +116,6 @@ def _submit_title(request: Request) -> Post:
         request.save(outline_service.update_title, values=request.inputs),
         request.caller.sig.id,
     )
-
-
-def _build_in_background(
-    request: Request,
-    snapshot: Snapshot,
-    as_of: date,
-    progress: Post,
-    *,
-    on_built: Callable[[PaperDraft, FileUpload], None],
-) -> None:
-    """Build the paper in a background job that reports progress in one message."""
-
-    def run(job: Job) -> None:
-        uploader = start_in_channel(request, job, progress)
-        request.run_guarded(
-            lambda: on_built(build(request, snapshot, as_of), uploader),
-            lambda reason: uploader.show(draft_views.draft_failed(reason)),
-        )
-
-    request.run_job(run)
 
 
 def withdraw_command(request: Request, text: str) -> None:

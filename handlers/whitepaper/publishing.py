@@ -14,7 +14,7 @@ from bot.services.whitepaper import proofs, publishing
 from bot.slack.durable_jobs.job import Job
 from bot.slack.files import FileUpload
 from bot.slack.router import Request, Router
-from handlers.whitepaper.building import build, start_in_channel, upload_publication
+from handlers.whitepaper.building import build, run_in_channel, upload_publication
 from templates import inbox as inbox_views
 from templates.common.files import UploadOutcome
 from templates.common.messages import paragraph
@@ -149,10 +149,7 @@ def _send_proof(
 
 
 def _publish(request: Request, job: Job, draft: PaperDraft) -> None:
-    progress = editions.publishing_started(draft.version)
-    uploader = start_in_channel(request, job, progress)
-
-    def save_and_post() -> None:
+    def save_and_post(uploader: FileUpload) -> None:
         edition = _store(request, draft)
         files, error = pdf_and_word(edition, draft.pictures)
         files |= draft.files() | citation_file(edition, draft.document)
@@ -162,9 +159,8 @@ def _publish(request: Request, job: Job, draft: PaperDraft) -> None:
         if outcome is UploadOutcome.UNCERTAIN and job.can_retry:
             job.needs_retry = True
 
-    request.run_guarded(
-        save_and_post, lambda reason: uploader.show(draft_views.draft_failed(reason))
-    )
+    progress = editions.publishing_started(draft.version)
+    run_in_channel(request, job, progress, save_and_post)
 
 
 def _store(request: Request, draft: PaperDraft) -> Edition:
