@@ -249,14 +249,11 @@ def find_section(name: str, sections: Sequence[StoredSection]) -> StoredSection:
         return matches[0]
     by_name = dict(candidates)
     close = [*dict.fromkeys(by_name[name] for name in names.similar(query, by_name))]
-    missing = f"There's no section called “{query}”."
+    hint = "See /whitepaper outline for the full list."
     if close:
-        raise NotFoundError(
-            f"{missing} Did you mean {_join_titles(close)}?", next_step=_OUTLINE
-        )
-    raise NotFoundError(
-        f"{missing} See /whitepaper outline for the full list.", next_step=_OUTLINE
-    )
+        hint = f"Did you mean {_join_titles(close)}?"
+    missing = f"There's no section called “{query}”. {hint}"
+    raise NotFoundError(missing, next_step=_OUTLINE)
 
 
 def _join_titles(sections: Sequence[StoredSection]) -> str:

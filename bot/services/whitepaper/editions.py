@@ -4,6 +4,8 @@ from collections.abc import Sequence
 from dataclasses import replace
 from datetime import date
 
+from sqlmodel import Session
+
 from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.permissions import Permission
 from bot.domain.practices.images import LOGO, PLACED
@@ -42,16 +44,7 @@ def latest_published(
 ) -> tuple[Edition, Sequence[Picture]] | None:
     """Return the latest published edition and its images."""
     with db.read() as session:
-        released = [
-            edition
-            for edition in edition_rows.all_editions(session, sig_id)
-            if edition.is_published
-        ]
-        return (
-            (released[-1], edition_rows.pictures(session, released[-1].id))
-            if released
-            else None
-        )
+        return _published(session, sig_id)
 
 
 def redacted_edition(db: Database, sig_id: int, edition: Edition) -> Edition:
@@ -131,9 +124,15 @@ def find_published(
     work: UserUnitOfWork, *, version: str
 ) -> tuple[Edition, Sequence[Picture]] | None:
     """Return a published edition and its images; "" means the latest."""
-    for edition in reversed(edition_rows.all_editions(work.session, work.sig.id)):
+    return _published(work.session, work.sig.id, version)
+
+
+def _published(
+    session: Session, sig_id: int, version: str = ""
+) -> tuple[Edition, Sequence[Picture]] | None:
+    for edition in reversed(edition_rows.all_editions(session, sig_id)):
         if edition.is_published and version in {"", edition.version}:
-            return edition, edition_rows.pictures(work.session, edition.id)
+            return edition, edition_rows.pictures(session, edition.id)
     return None
 
 

@@ -108,8 +108,7 @@ def _last_author(
         value = change.before
     if key in {SUMMARY, ANALYSIS} and not value.strip():
         return ChangeAuthor()  # the text was automatic
-    is_own = value != text if aspect is Aspect.TEXT else False
-    return _author(work, _last_editor(work, key, field, value, is_own=is_own))
+    return _author(work, _last_editor(work, key, field, value, is_own=value != text))
 
 
 def _revisions(work: UnitOfWork, key: str) -> Sequence[Revision]:
@@ -150,8 +149,7 @@ def _author(
     work: UnitOfWork, person_id: int | None, file_name: str = ""
 ) -> ChangeAuthor:
     label = member_labels(work).get(person_id or 0, "")
-    person = (
-        member_rows.person(work.session, person_id) if person_id and label else None
-    )
-    user_id = person.user_id if person else ""
+    if not (person_id and label):
+        return ChangeAuthor(file_name=file_name)
+    user_id = member_rows.person(work.session, person_id).user_id
     return ChangeAuthor(user_id=user_id or "", label=label, file_name=file_name)

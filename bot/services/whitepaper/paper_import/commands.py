@@ -467,14 +467,8 @@ def _conflict_view(work: UserUnitOfWork, conflict_id: int) -> ConflictView:
         key = conflict.field.record
         records = import_records.load_records(work.session, work.sig.id, [key])
         return ConflictView(conflict=conflict, stored=None, record=records.get(key))
-    stored = next(
-        (
-            stored
-            for stored in list_sections(work)
-            if stored.section.key == conflict.key
-        ),
-        None,
-    )
+    by_key = {stored.section.key: stored for stored in list_sections(work)}
+    stored = by_key.get(conflict.key)
     view = ConflictView(conflict=conflict, stored=stored)
     if stored is None or conflict.key not in {SUMMARY, ANALYSIS}:
         return view

@@ -35,9 +35,9 @@ from bot.services.practices.corrections import notify_of_picture
 from bot.services.whitepaper import arrangement as arrangement_service
 from bot.services.whitepaper.paper_import import records as import_records
 from bot.services.whitepaper.sections import (
+    change_paper,
     reorder_sections,
     sections_by_key,
-    set_title,
 )
 from storage.group import themes as theme_rows
 from storage.practices import images as image_rows
@@ -182,10 +182,7 @@ def _apply(work: UnitOfWork, change: OutlineChange) -> None:
     session = work.session
     match change.aspect:
         case Aspect.TITLE | Aspect.SUBTITLE:
-            paper = paper_rows.paper(session, work.sig.id) or initial_paper(work.sig)
-            titles = {Aspect.TITLE: paper.title, Aspect.SUBTITLE: paper.subtitle}
-            titles[change.aspect] = change.after
-            set_title(work, titles[Aspect.TITLE], titles[Aspect.SUBTITLE])
+            change_paper(work, **{change.aspect.value: change.after})
         case Aspect.CHAPTER_TITLE | Aspect.CHAPTER_MODE | Aspect.REMOVED:
             _update_section(work, change)
         case Aspect.CHAPTER_ORDER:

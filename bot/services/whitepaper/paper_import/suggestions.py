@@ -7,6 +7,7 @@ from bot.domain.common.clock import Clock
 from bot.domain.common.errors import NotAllowedError
 from bot.domain.common.outbox import MessageKind, OutboxMessage
 from bot.domain.common.permissions import Permission
+from bot.domain.whitepaper.paper_import.conflicts import PaperImport
 from bot.domain.whitepaper.paper_import.manuscripts import Manuscript
 from bot.domain.whitepaper.paper_import.reimport import GeneratedEdit
 from bot.domain.whitepaper.paper_import.tracking import KnownNames
@@ -76,31 +77,29 @@ def preview_suggestions(
 @query(Permission.COMMENT_WHITEPAPER)
 def own_suggestions(work: UserUnitOfWork, *, import_id: int) -> PaperImportPreview:
     """Return the preview of a draft that the caller has uploaded."""
-    _require_sender(work, import_id)
-    return _preview(work, import_id)
+    return _preview(work, _own_upload(work, import_id))
 
 
 @command(Permission.COMMENT_WHITEPAPER)
 def send_suggestions(work: UserUnitOfWork, *, import_id: int) -> str:
     """Send the caller's edited draft to the editors, and return its file name."""
-    name = _require_sender(work, import_id)
+    stored = _own_upload(work, import_id)
     for editor in work.people_with(Permission.IMPORT_WHITEPAPER.roles):
         key = f"paper_import:{import_id}:suggested:{editor.id}"
         work.notify_user(editor, MessageKind.PAPER_SUGGESTIONS, import_id, key=key)
     work.audit("suggested", "paper_import", import_id)
-    return name
-
-
-def _require_sender(work: UserUnitOfWork, import_id: int) -> str:
-    """Check that the caller uploaded a file, and return its name."""
-    stored = edition_rows.get_import(work.session, work.sig.id, import_id)
-    if stored.person_id != work.actor_id:
-        raise NotAllowedError("Someone else uploaded this file.")
     return stored.name
 
 
-def _preview(work: UnitOfWork, import_id: int) -> PaperImportPreview:
+def _own_upload(work: UserUnitOfWork, import_id: int) -> PaperImport:
+    """Check that the caller uploaded a file, and return it."""
     stored = edition_rows.get_import(work.session, work.sig.id, import_id)
+    if stored.person_id != work.actor_id:
+        raise NotAllowedError("Someone else uploaded this file.")
+    return stored
+
+
+def _preview(work: UnitOfWork, stored: PaperImport) -> PaperImportPreview:
     plan = plan_stored(work.session, work.sig.id, stored)
     return PaperImportPreview(
         import_id=stored.id, name=stored.name, plan=with_authors(work, plan)
@@ -116,7 +115,7 @@ def load_suggestions(
     if stored.state is not ImportState.PENDING:
         return None
     sender = member_rows.person(work.session, stored.person_id or 0)
-    preview = replace(_preview(work, stored.id), sender=sender.user_id or "")
+    preview = replace(_preview(work, stored), sender=sender.user_id or "")
     leaders = work.people_with(Permission.OUTLINE_WHITEPAPER.roles)
     if all(leader.user_id != message.recipient for leader in leaders):
         preview = replace(preview, plan=for_editor(work, preview.plan))
