@@ -102,9 +102,7 @@ def status(readiness: Readiness) -> Post:
     gaps = [
         _section(stored, readiness)
         for stored in tracked
-        if not stored.section.has_words
-        or stored.needs_owner
-        or readiness.is_overdue(stored)
+        if not stored.section.has_words or stored.needs_owner
     ]
     written = sum(stored.section.has_words for stored in tracked)
     totals = f"{written} of {count(len(tracked), 'section')} written."

@@ -140,17 +140,12 @@ def build_draft(
         *draw(document, text),
         *(picture for picture in snapshot.pictures if picture.name in text),
     )
-    summary = (
-        compare_editions(snapshot.redacted_text(newest), text).summary
-        if newest
-        else _first_summary(document)
-    )
     edition = Edition(
         version=new_stamp.version,
         as_of=new_stamp.as_of,
         sha256=digest(text),
         fingerprint=fingerprint,
-        summary=_published_summary(document) if paper.is_published else summary,
+        summary=_summary(snapshot, document, text),
         markdown=text,
     )
     page = render_page(
@@ -181,12 +176,12 @@ def _writer(document: Document, custom: CustomTemplates) -> Callable[[Stamp], st
     return paper_markdown.markdown_writer(document, custom)
 
 
-def _first_summary(document: Document) -> str:
-    return f"First draft: {_contents(document)}."
-
-
-def _published_summary(document: Document) -> str:
-    return f"Published with {_contents(document)}."
+def _summary(snapshot: Snapshot, document: Document, text: str) -> str:
+    if snapshot.paper.is_published:
+        return f"Published with {_contents(document)}."
+    if snapshot.newest is None:
+        return f"First draft: {_contents(document)}."
+    return compare_editions(snapshot.redacted_text(snapshot.newest), text).summary
 
 
 def _contents(document: Document) -> str:

@@ -10,6 +10,7 @@ from dataclasses import dataclass, field
 from html import escape
 from typing import Any, NamedTuple
 
+from markdown.extensions.toc import unique
 from markdown_it import MarkdownIt
 from markdown_it.rules_block import StateBlock, reference
 from markdown_it.rules_inline import StateInline
@@ -168,7 +169,7 @@ class _SectionRenderer:
                 anchor = explicit["anchor"] if explicit else ""
         words = "".join(child.content for child in children if not child.nesting)
         if not anchor or anchor in self.anchors:
-            anchor = _unique_name(slug(words) or "heading", self.anchors)
+            anchor = unique(slug(words) or "heading", self.anchors)
         self.anchors.add(anchor)
         return anchor, words
 
@@ -361,12 +362,3 @@ def _text(content: str) -> Token:
 def _raw(content: str) -> Token:
     """Return a token of trusted HTML."""
     return Token("html_block", "", 0, content=content)
-
-
-def _unique_name(name: str, taken: Collection[str]) -> str:
-    candidate = name
-    count = 0
-    while candidate in taken:
-        count += 1
-        candidate = f"{name}_{count}"
-    return candidate
