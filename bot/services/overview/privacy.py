@@ -33,7 +33,6 @@ from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, command,
 from bot.services.overview import privacy_reviews
 from storage.common import audit, personal_data
 from storage.common.database import Database
-from storage.group import clusters as cluster_rows
 from storage.group import fingerprints
 from storage.group import members as member_rows
 from storage.group import networks as network_rows
@@ -305,7 +304,7 @@ def _identifiers(
 ) -> PersonIdentifiers:
     group = work.session, work.sig.id
     common = [work.sig.name, *(theme.label for theme in theme_rows.themes(*group))]
-    common += [cluster.name for cluster in cluster_rows.clusters(*group)]
+    common += [cluster.name for cluster in work.clusters()]
     common += [network.name for network in network_rows.networks(*group)]
     given = [name.strip() for name in (person.display_name, *names)]
     full = full_names(given, common=common)

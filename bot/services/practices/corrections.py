@@ -44,7 +44,7 @@ def needs_approval(work: UnitOfWork, practice: Practice) -> bool:
     """
     if practice.has_pending_revision or practice.accepted_revision is None:
         return True
-    return isinstance(work, UserUnitOfWork) and not may_accept(work, practice)
+    return not may_accept(work, practice)
 
 
 def correct(

@@ -23,8 +23,8 @@ from bot.services.practices.notifications import (
 )
 from bot.services.practices.queries import (
     lock_practice,
+    own_by_nonce,
     require_event_permission,
-    require_own,
 )
 from bot.services.practices.reviews import send_back
 from storage.practices import queries as practice_queries
@@ -173,10 +173,9 @@ def withdraw(work: UserUnitOfWork, *, practice_id: int) -> Practice:
 @command(None)
 def discard(work: UserUnitOfWork, *, nonce: str) -> None:
     """Delete the caller's draft, if the form has saved one."""
-    draft = practice_rows.by_nonce(work.session, work.sig.id, nonce)
+    draft = own_by_nonce(work, nonce)
     if draft is None:
         return
-    require_own(work.caller, draft)
     if draft.status is not PracticeStatus.DRAFT:
         message = (
             f"{draft.ref} has already been submitted. You can withdraw it with "

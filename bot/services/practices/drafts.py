@@ -101,11 +101,9 @@ def get_or_build_draft(
     session = work.session
     sig_id = work.sig.id
     person_id = work.caller.person.id
-    practice = practice_rows.by_nonce(session, sig_id, nonce)
-    if practice is not None:
-        require_own(work.caller, practice)
-        if practice.cluster_id is not None and not cluster_id:
-            return practice
+    practice = queries.own_by_nonce(work, nonce)
+    if practice is not None and practice.cluster_id is not None and not cluster_id:
+        return practice
     membership = member_rows.membership(session, sig_id, person_id)
     if membership and cluster_id and membership.cluster_id is None:
         membership = _set_cluster(work, membership, cluster_id)
@@ -310,11 +308,9 @@ def submission_warnings(
     Nothing is saved. A practice that has already been submitted has none.
     """
     caller = work.caller
-    draft = practice_rows.by_nonce(work.session, work.sig.id, nonce)
-    if draft is not None:
-        queries.require_own(caller, draft)
-        if draft.number is not None:
-            return SubmissionWarnings()
+    draft = queries.own_by_nonce(work, nonce)
+    if draft is not None and draft.number is not None:
+        return SubmissionWarnings()
     before = draft.content if draft else default_content(work, caller.actor.cluster_id)
     content = tidy(change(before))
     require_submittable(work, content, declaration)
@@ -358,9 +354,7 @@ def idea_warnings(
     confirmed: frozenset[str] = frozenset(),
 ) -> SubmissionWarnings:
     """Return the contact details in a short form, and in the draft behind it."""
-    draft = practice_rows.by_nonce(work.session, work.sig.id, nonce) if nonce else None
-    if draft is not None:
-        require_own(work.caller, draft)
+    draft = queries.own_by_nonce(work, nonce) if nonce else None
     before = draft.content if draft else PracticeContent()
     return _contact_warnings(contacts_in(idea.apply_to(before)), confirmed)
 
@@ -379,10 +373,9 @@ def merge_into_practice(
     Fields that are empty in the draft keep their value. The draft is deleted.
     """
     practice = queries.lock_editable(work, practice_id)
-    draft = practice_rows.by_nonce(work.session, work.sig.id, nonce)
+    draft = queries.own_by_nonce(work, nonce)
     if draft is None:
         return practice
-    queries.require_own(work.caller, draft)
     if draft.number is not None:
         raise NotAllowedError(f"You've already submitted this as {draft.ref}.")
     if (

@@ -25,7 +25,7 @@ from bot.domain.practices.models import (
 from bot.domain.practices.search import ReadableStates
 from bot.domain.practices.validation import changed_fields
 from bot.services.group.callers import Caller, require_access, require_permission
-from bot.services.group.unit_of_work import UserUnitOfWork, query
+from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
 from storage.common.database import Database
 from storage.group import sigs as sig_rows
 from storage.group import themes as theme_rows
@@ -175,8 +175,10 @@ def may_edit(clock: Clock, caller: Caller, practice: Practice) -> bool:
     return True
 
 
-def may_accept(work: UserUnitOfWork, practice: Practice) -> bool:
+def may_accept(work: UnitOfWork, practice: Practice) -> bool:
     """Whether the caller may accept it: leaders always, editors if not their own."""
+    if not isinstance(work, UserUnitOfWork):
+        return True  # the operator acts as the secretariat
     if work.may(Permission.REJECT_PRACTICE):
         return True
     return work.may(Permission.ACCEPT_PRACTICE) and not has_interest(work, practice)
@@ -267,6 +269,14 @@ def require_visible(caller: Caller, practice: Practice) -> Practice:
     is_own = practice.author_id == caller.person.id
     if practice.sig_id != caller.sig.id or not (practice.number or is_own):
         raise NotFoundError("There is no such practice in this group.")
+    return practice
+
+
+def own_by_nonce(work: UserUnitOfWork, nonce: str) -> Practice | None:
+    """Return what a form has stored, if anything; it must be the caller's own."""
+    practice = practice_rows.by_nonce(work.session, work.sig.id, nonce)
+    if practice is not None:
+        require_own(work.caller, practice)
     return practice
 
 

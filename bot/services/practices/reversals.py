@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from bot.domain.practices import Practice, Visibility
 from bot.domain.practices.corrections import without_correction
-from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork
+from bot.services.group.unit_of_work import UnitOfWork
 from bot.services.practices.notifications import store_version
 from bot.services.practices.queries import may_accept
 from storage.practices.queries import revision_content
@@ -39,7 +39,7 @@ def reverse(
             printed, _ = without_correction(accepted, before=before, after=after)
         # An undo must not let an editor change a text that they may not accept, such as
         # their own cluster's.
-        if printed != accepted and not _may_change_print(work, practice):
+        if printed != accepted and not may_accept(work, practice):
             printed = accepted
             is_whole = False
     if content == practice.content and printed == accepted:
@@ -55,9 +55,3 @@ def reverse(
         printed=printed if is_reprinted else None,
     )
     return Reversal(revised, is_whole)
-
-
-def _may_change_print(work: UnitOfWork, practice: Practice) -> bool:
-    if not isinstance(work, UserUnitOfWork):
-        return True  # the operator acts as the secretariat
-    return may_accept(work, practice)

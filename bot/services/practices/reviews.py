@@ -4,8 +4,6 @@ from collections.abc import Callable, Mapping
 from dataclasses import dataclass, replace
 from enum import StrEnum
 
-from sqlmodel import Session
-
 from bot.domain.common.errors import (
     InvalidTransitionError,
     NotAllowedError,
@@ -54,7 +52,6 @@ from bot.services.practices.queries import (
     require_visible,
 )
 from storage.common.database import Database
-from storage.group import clusters as cluster_rows
 from storage.practices import records as practice_rows
 from storage.practices import reviews as review_rows
 
@@ -112,7 +109,7 @@ def queue(work: UserUnitOfWork) -> tuple[ReviewTask, ...]:
 def get_summary(work: UserUnitOfWork, *, practice_id: int) -> ReviewSummary:
     """Return the reviews of the latest revision, for a decision-maker."""
     practice = practice_rows.by_id(work.session, practice_id)
-    summary = _summary(work.session, require_visible(work.caller, practice))
+    summary = _summary(work, require_visible(work.caller, practice))
     if has_interest(work, practice):
         # Reviewers are promised that the author will not see their cluster.
         return replace(summary, clusters={})
@@ -150,7 +147,7 @@ def load_summary(work: UnitOfWork, message: OutboxMessage) -> ReviewSummary | No
     if practice is None:
         return None
     summary = replace(
-        _summary(work.session, practice),
+        _summary(work, practice),
         has_reviewers=notifications.has_reviewers(work),
     )
     if message.kind in _REVISION_MESSAGES:
@@ -171,16 +168,12 @@ def load_task(work: UnitOfWork, message: OutboxMessage) -> ReviewTask | None:
     return ReviewTask(practice=practice, review=review)
 
 
-def _summary(session: Session, practice: Practice) -> ReviewSummary:
+def _summary(work: UnitOfWork, practice: Practice) -> ReviewSummary:
+    existing = review_rows.of_revision(work.session, practice.id, practice.revision)
     reviews = tuple(
-        review
-        for review in review_rows.of_revision(session, practice.id, practice.revision)
-        if review.state is not ReviewState.CLOSED
+        review for review in existing if review.state is not ReviewState.CLOSED
     )
-    clusters = {
-        cluster.id: cluster
-        for cluster in cluster_rows.clusters(session, practice.sig_id)
-    }
+    clusters = {cluster.id: cluster for cluster in work.clusters()}
     return ReviewSummary(practice=practice, reviews=reviews, clusters=clusters)
 
 
