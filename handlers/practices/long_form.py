@@ -32,18 +32,8 @@ _DOWNLOAD_SECONDS = 1
 def bind(on: Router) -> None:
     on.action(practice_buttons.EDIT, handler=_edit_button)
     on.action(form.RESUME, handler=_resume)
-    on.form(
-        form.STEP_1,
-        on_submit=lambda request: _second_step(_save_current(request, _check_step_1)),
-        expand=_current_step,
-    )
-    on.form(
-        form.DETAILS,
-        on_submit=lambda request: _second_step(
-            _save_current(request, validation.check_details)
-        ),
-        expand=_current_step,
-    )
+    on.form(form.STEP_1, on_submit=_submit_step_1, expand=_current_step)
+    on.form(form.DETAILS, on_submit=_submit_details, expand=_current_step)
     on.form(modals.FROM_FILE, on_submit=_submit_file)
     on.action(form.BACK, handler=_back)
     on.action(form.MORE, handler=_details)
@@ -283,6 +273,14 @@ def _discard(request: Request) -> None:
     request.save(practices.discard, nonce=form.read_state(request.view).nonce)
     discard_form_draft(request)
     request.update_modal(modals.discarded())
+
+
+def _submit_step_1(request: Request) -> View:
+    return _second_step(_save_current(request, _check_step_1))
+
+
+def _submit_details(request: Request) -> View:
+    return _second_step(_save_current(request, validation.check_details))
 
 
 def _check_step_1(content: PracticeContent) -> dict[str, str]:

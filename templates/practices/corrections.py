@@ -6,16 +6,14 @@ from typing import NamedTuple
 from slack_sdk.models.blocks import Block, ButtonElement
 from slack_sdk.models.views import View
 
-from bot.domain.practices import Practice, PracticeContent
+from bot.domain.practices import Practice
 from bot.domain.practices.corrections import (
     OBJECTION_LIMIT,
-    TEXT_FIELDS,
     UNDO_BATCH,
     CorrectionState,
     CorrectionView,
 )
 from bot.domain.practices.excerpts import for_editing
-from bot.domain.practices.texts import readable_text
 from templates.common import forms
 from templates.common.button_values import read_number, split
 from templates.common.forms import RecordModalState, note
@@ -111,17 +109,11 @@ def differences(view: CorrectionView) -> list[Block]:
     return [
         diff_block(
             formatting.field(name),
-            _readable(for_editing(view.before), name),
-            _readable(for_editing(view.after), name),
+            formatting.value(for_editing(view.before), name, {}),
+            formatting.value(for_editing(view.after), name, {}),
         )
         for name in names or view.fields
     ]
-
-
-def _readable(content: PracticeContent, name: str) -> str:
-    if name in TEXT_FIELDS:
-        return readable_text(content, name)
-    return formatting.value(content, name, {})
 
 
 def objection_modal(view: CorrectionView, state: RecordModalState) -> View:

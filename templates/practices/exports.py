@@ -28,7 +28,6 @@ from templates.common.text import (
     markdown_link,
     mrkdwn,
 )
-from templates.common.words import country
 from templates.practices import formatting
 from templates.practices import offline_form as offline_form_views
 
@@ -138,7 +137,9 @@ def to_csv(practices: Sequence[Practice], themes: Mapping[str, str]) -> bytes:
 def cells(practice: Practice, themes: Mapping[str, str]) -> Mapping[str, str]:
     """Return a practice's CSV cells by column heading."""
     metadata = (practice.ref, practice.status.word, practice.cluster_name)
-    contents = (_value(practice.content, name, themes) for name in FIELDS.values())
+    contents = (
+        formatting.value(practice.content, name, themes) for name in FIELDS.values()
+    )
     values = (*metadata, *contents, str(practice.revision))
     return dict(zip(COLUMNS, (value or "" for value in values), strict=True))
 
@@ -225,7 +226,9 @@ def _markdown_section(practice: Practice, themes: Mapping[str, str]) -> list[str
     content = practice.content
     by = f" Shared by {markdown_inline(practice.cluster_name or '')}."
     state = markdown_inline(practice.status.word)
-    values = {name: _value(content, name, themes) for name in (*_FACTS, *_TEXTS)}
+    values = {
+        name: formatting.value(content, name, themes) for name in (*_FACTS, *_TEXTS)
+    }
     facts = [
         f"- {formatting.field(name)}: {_md(values[name])}"
         for name in _FACTS
@@ -246,12 +249,6 @@ def _markdown_section(practice: Practice, themes: Mapping[str, str]) -> list[str
         *texts,
         "\n".join(["**Links**", "", *links]) if links else "",
     ]
-
-
-def _value(content: PracticeContent, name: str, themes: Mapping[str, str]) -> str:
-    if name == "country":
-        return country(content.country)
-    return formatting.value(content, name, themes)
 
 
 def _md(text: str) -> Markdown:

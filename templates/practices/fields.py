@@ -12,7 +12,6 @@ from slack_sdk.models.blocks import (
 )
 
 from bot.domain.common import records
-from bot.domain.common.errors import InvalidInputError
 from bot.domain.common.records import FieldSpec, ShortText, declared_fields
 from bot.domain.common.rich_text import to_slack
 from bot.domain.group.clusters import Cluster, Theme
@@ -26,6 +25,7 @@ from bot.domain.practices.validation import (
     Declaration,
     read_funding,
     read_links,
+    require_valid,
 )
 from templates.common import forms
 from templates.common.fields import input_for
@@ -224,8 +224,7 @@ def _read_funding(values: Mapping[str, Any]) -> Funding | None:
         for spec in declared_fields(Funding)
     }
     funding, problems = read_funding(entered)
-    if problems:
-        raise InvalidInputError(problems)
+    require_valid(problems)
     return funding
 
 

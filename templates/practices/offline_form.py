@@ -58,7 +58,6 @@ _HINTS = {
     "language": "In English, for example Estonian.",
     "country": "The country's name or two-letter code.",
     "trl": "Leave blank if it does not apply, for example to a policy.",
-    "funding_total": "A whole number, for example 1 200 000.",
     "funding_currency": "The currency's name or three-letter code, for example EUR.",
 }
 
@@ -129,10 +128,8 @@ def _question(name: str, themes: Mapping[str, str]) -> FormQuestion:
             question, kind=AnswerKind.DATE, help=hint, limit=formatting.max_length(name)
         )
     if name in LIMITS:
-        is_line = isinstance(kind, ShortText)
-        question = replace(
-            question, kind=AnswerKind.LINE if is_line else AnswerKind.TEXT
-        )
+        if isinstance(kind, ShortText):
+            question = replace(question, kind=AnswerKind.LINE)
         return replace(question, help=formatting.field_hint(name), limit=LIMITS[name])
     if name == "themes":
         return replace(

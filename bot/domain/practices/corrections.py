@@ -73,7 +73,7 @@ def with_texts_of(
     source: PracticeContent,
     names: Iterable[str] = TEXT_FIELDS,
 ) -> PracticeContent:
-    """Return the content with these text fields taken from another revision."""
+    """Return the content with these fields and their formatting from ``source``."""
     texts: dict[str, Any] = {name: getattr(source, name) for name in names}
     formatted = tuple(
         name

@@ -21,7 +21,8 @@ from bot.domain.common.rich_text import (
 from bot.domain.common.rich_text.blocks import NameLookup
 from bot.domain.common.text import MENTION, decode_slack, digest
 from bot.domain.group.clusters import Cluster
-from bot.domain.practices.content import FORMATTABLE, GeographicScope, PracticeContent
+from bot.domain.practices.content import GeographicScope, PracticeContent
+from bot.domain.practices.corrections import with_texts_of
 from bot.domain.practices.extraction import extract_practice
 from bot.domain.practices.models import Practice
 from bot.domain.practices.texts import plain_document, readable_text, with_document
@@ -50,19 +51,14 @@ def merge_content(
     content: PracticeContent, fallback: PracticeContent
 ) -> PracticeContent:
     """Merge two contents, taking empty fields from ``fallback``."""
-    values = {
-        field.name: getattr(content, field.name)
+    names = {
+        field.name
         for field in fields(PracticeContent)
         if getattr(content, field.name) != getattr(_EMPTY, field.name)
     }
     if content.nuts is not None:
-        values |= {"nuts_name": content.nuts_name, "nuts_version": content.nuts_version}
-    values["formatted"] = tuple(
-        name
-        for name in FORMATTABLE
-        if name in (content if name in values else fallback).formatted
-    )
-    return replace(fallback, **values)
+        names |= {"nuts_name", "nuts_version"}
+    return with_texts_of(fallback, content, names - {"formatted"})
 
 
 def with_defaults(
