@@ -7,6 +7,7 @@ from bot.domain.common.permissions import Permission
 from bot.services.group import members
 from bot.services.group.callers import Caller
 from bot.slack.router import Request, Router
+from handlers.overview.home import caller_and_argument
 from templates.common import buttons
 from templates.common.button_values import MalformedValueError
 from templates.common.help import ALL as ALL_COMMANDS
@@ -33,13 +34,14 @@ def help_command(request: Request, _: str) -> None:
 
 
 def _show_jobs(request: Request) -> None:
-    caller = _caller(request)
+    caller, _ = caller_and_argument(request)
     request.reply(help_views.for_role(caller.sig, _allowed(request, caller)))
 
 
 def _show_topic(request: Request) -> None:
     command = help_views.TOPIC_ACTIONS[request.action_id]
-    allowed = _allowed(request, _caller(request))
+    caller, _ = caller_and_argument(request)
+    allowed = _allowed(request, caller)
     request.reply(request.listeners.help.show(command, allowed))
 
 
@@ -48,11 +50,6 @@ def _show_all_commands(request: Request) -> None:
     if command is None:
         raise MalformedValueError("not a command")
     request.reply(command.help.show(command.name, command.permissions_of(request.args)))
-
-
-def _caller(request: Request) -> Caller:
-    sig_id, _ = buttons.read(request.value)
-    return request.known_caller or request.for_group(sig_id).caller
 
 
 def _allowed(request: Request, caller: Caller) -> set[Permission]:

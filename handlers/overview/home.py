@@ -81,7 +81,7 @@ def _join(request: Request) -> None:
 
 
 def _start(request: Request) -> None:
-    caller, argument = _caller_and_argument(request)
+    caller, argument = caller_and_argument(request)
     if argument:
         _run_command(request)
         return
@@ -93,12 +93,12 @@ def _start(request: Request) -> None:
 
 
 def _show_shortcuts(request: Request) -> None:
-    caller, _ = _caller_and_argument(request)
+    caller, _ = caller_and_argument(request)
     request.reply(conversation.hello(caller.sig))
 
 
 def _run_command(request: Request) -> None:
-    caller, argument = _caller_and_argument(request)
+    caller, argument = caller_and_argument(request)
     body = request.args.body
     start = buttons.COMMANDS.get(request.action_id, "")
     line = f"{start} {argument}"
@@ -110,7 +110,7 @@ def _run_command(request: Request) -> None:
     request.redispatch(payload, channel=caller.sig.channel_id)
 
 
-def _caller_and_argument(request: Request) -> tuple[Caller, str]:
+def caller_and_argument(request: Request) -> tuple[Caller, str]:
     """Return the caller and the button's argument; onboard a new user first."""
     sig_id, argument = buttons.read(request.value)
     return request.known_caller or request.for_group(sig_id).caller, argument

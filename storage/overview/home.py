@@ -78,17 +78,12 @@ class OwnerFilter(Owner):
 
     def involvement(self) -> sa.Case[str]:
         """Return the SQL expression for why an action appears on their Home."""
-        conditions = [
-            (
-                col(ActionItemRow.owner_person_id) == self.person_id,
-                ActionInvolvement.OWN,
-            )
-        ]
+        is_own = col(ActionItemRow.owner_person_id) == self.person_id
+        cases = [(is_own, ActionInvolvement.OWN.value)]
         if self.cluster_id is not None:
             cluster = col(ActionItemRow.owner_cluster_id) == self.cluster_id
-            conditions.append((cluster, ActionInvolvement.CLUSTER))
-        cases = ((when, sa.literal(share.value)) for when, share in conditions)
-        return sa.case(*cases, else_=sa.literal(ActionInvolvement.HELPS.value))
+            cases.append((cluster, ActionInvolvement.CLUSTER.value))
+        return sa.case(*cases, else_=ActionInvolvement.HELPS.value)
 
 
 def upcoming_meetings(session: Session, sig_id: int, now: datetime) -> tuple[int, ...]:

@@ -19,11 +19,11 @@ from bot.domain.overview.report_contents import (
     ReportContents,
     select_contents,
 )
-from bot.domain.practices import Attribution, Practice
+from bot.domain.practices import Practice
 from bot.domain.recommendations import Recommendation, RecommendationStatus
 from bot.domain.surveys import SurveyView
 from bot.domain.whitepaper.document import Document
-from bot.domain.whitepaper.selection import attribution, is_accepted
+from bot.domain.whitepaper.selection import is_accepted
 
 FIRST_YEAR = 2000
 _YEAR = re.compile(r"[12]\d{3}", re.ASCII)
@@ -342,7 +342,7 @@ def _years(shared: SharedPractice, zone: ZoneInfo) -> dict[str, int | None]:
 
 def _contributor(practice: Practice) -> int | None:
     """Return the contributing cluster, or None for an anonymous practice."""
-    if attribution(practice) is Attribution.ANONYMOUS:
+    if practice.is_anonymous:
         return None
     return practice.cluster_id
 

@@ -15,9 +15,11 @@ from bot.domain.group.models import Person, PersonState
 from bot.domain.practices import Attribution, Practice, PracticeStatus
 from bot.domain.practices.images import image_name
 from storage.common import personal_data
+from storage.common.conditions import Not
 from storage.common.mapping import record_of
 from storage.common.personal_data import PERSON, Condition, retention_policy
 from storage.practices import records as practice_rows
+from storage.practices.queries import load
 from storage.tables import (
     CallAnswerRow,
     CallRow,
@@ -250,11 +252,8 @@ def set_named_in_answers(
 
 
 def _practices(session: Session, sig_id: int, person_id: int) -> Sequence[Practice]:
-    return [
-        p
-        for p in practice_rows.list_numbered(session, sig_id)
-        if p.author_id == person_id
-    ]
+    where = {"sig_id": sig_id, "author_id": person_id, "number": Not(None)}
+    return load(session, printable=True, **where)
 
 
 def _is_offered(practice: Practice) -> bool:

@@ -8,7 +8,6 @@ with known endings, typing mistakes by edit distance, compounds by their parts.
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache, lru_cache
-from itertools import takewhile
 from math import log
 from typing import NamedTuple
 
@@ -80,16 +79,12 @@ def _suffix_pattern() -> re.Pattern[str]:
 
 def _has_same_stem(first: str, second: str) -> bool:
     """Whether two skeletons differ only in their endings."""
-    shared = len(
-        list(
-            takewhile(lambda pair: pair[0] == pair[1], zip(first, second, strict=False))
-        )
-    )
     is_ending = _suffix_pattern().fullmatch
     shortest = max(_MIN_STEM, min(_MIN_PART, len(first) - 1, len(second) - 1))
     return any(
         is_ending(first[stem:]) and is_ending(second[stem:])
-        for stem in range(shortest, shared + 1)
+        for stem in range(shortest, len(first) + 1)
+        if second.startswith(first[:stem])
     )
 
 
