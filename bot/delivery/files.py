@@ -96,11 +96,8 @@ class FileUploader:
 
 def _delete(client: WebClient, file_id: str) -> str:
     """Delete one of the bot's files, unless it is gone already, and return its id."""
-    try:
+    with errors.ignoring("file_deleted", "file_not_found"):
         client.files_delete(file=file_id)
-    except SlackApiError as error:
-        if error.response.get("error") not in {"file_deleted", "file_not_found"}:
-            raise
     return file_id
 
 

@@ -5,6 +5,8 @@ temporary, another concerns the app as a whole, and all others, known or not, ar
 permanent (https://docs.slack.dev/reference/methods/chat.postMessage#errors).
 """
 
+from collections.abc import Iterator
+from contextlib import contextmanager
 from dataclasses import dataclass
 from enum import StrEnum
 from http import HTTPStatus
@@ -115,6 +117,16 @@ def error_code(error: Exception) -> str:
         if isinstance(error, SlackApiError)
         else type(error).__name__
     )
+
+
+@contextmanager
+def ignoring(*codes: str) -> Iterator[None]:
+    """Suppress the Slack errors with these codes."""
+    try:
+        yield
+    except SlackApiError as error:
+        if error_code(error) not in codes:
+            raise
 
 
 def is_temporary(error: Exception) -> bool:

@@ -1,6 +1,5 @@
 """Uploads files to Slack and downloads the files that users share."""
 
-import copy
 import logging
 import time
 import urllib.error
@@ -19,7 +18,7 @@ from bot.domain.common.clock import system_clock
 from bot.domain.common.errors import ConvenorError, NotFoundError, UnavailableError
 from bot.domain.common.files.content import MAX_BYTES
 from bot.domain.practices.offline_form import require_form_size
-from bot.slack import canvas_export, errors, file_sharing
+from bot.slack import canvas_export, errors, file_sharing, lookups
 from bot.slack.names import NameCache
 from bot.uploads import workbooks
 from templates.common.files import OutgoingFile, UploadOutcome
@@ -104,8 +103,11 @@ class FileUpload:
 
     def start(self, post: Post) -> None:
         """Post the progress message, or raise ``SlackApiError``."""
+        self._post(post)
+
+    def _post(self, post: Post, **more: Any) -> None:
         response = self.client.chat_postMessage(
-            channel=self.recipient, **post.arguments()
+            channel=self.recipient, **more, **post.arguments()
         )
         self.location = MessageLocation(str(response["channel"]), str(response["ts"]))
 
@@ -128,17 +130,11 @@ class FileUpload:
         channel, old = self.location
         try:
             if message := find_upload(self.client, file_name, after=self.location):
-                self._delete(channel, old)
+                with errors.ignoring("message_not_found"):
+                    self.client.chat_delete(channel=channel, ts=old)
                 self.location = MessageLocation(channel, str(message["ts"]))
         except (SlackClientError, OSError) as error:
             logger.info("The progress message stays: %s", type(error).__name__)
-
-    def _delete(self, channel: str, ts: str) -> None:
-        try:
-            self.client.chat_delete(channel=channel, ts=ts)
-        except SlackApiError as error:
-            if errors.error_code(error) != "message_not_found":
-                raise
 
     def upload(
         self,
@@ -218,8 +214,7 @@ def fetch(
         NotFoundError: it has been deleted.
         UnavailableError: the scope is missing, or Slack does not send the whole file.
     """
-    client = copy.copy(client)
-    client.timeout = seconds
+    client = lookups.impatient(client, seconds)
     try:
         file = client.files_info(file=file_id)["file"]
     except SlackApiError as error:

@@ -48,7 +48,7 @@ class MentionResolver:
         return self.cache.get(mentioned)
 
     def _look_up(self, mentioned: str) -> str | None:
-        quick_client = _impatient(self.client)
+        quick_client = impatient(self.client)
         if mentioned.startswith(("U", "W")):
             return display_names(quick_client, [mentioned]).get(mentioned)
         try:
@@ -63,12 +63,13 @@ class MentionResolver:
 
 def account(client: WebClient, user_id: str) -> dict[str, Any]:
     """Return an account, or nothing if Slack does not answer within a second."""
-    return _user(_impatient(client), user_id)
+    return _user(impatient(client), user_id)
 
 
-def _impatient(client: WebClient) -> WebClient:
+def impatient(client: WebClient, seconds: int = _TIMEOUT_SECONDS) -> WebClient:
+    """Return a copy of a client that gives up on a call after ``seconds``."""
     client = copy.copy(client)
-    client.timeout = _TIMEOUT_SECONDS
+    client.timeout = seconds
     return client
 
 

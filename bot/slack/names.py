@@ -4,7 +4,6 @@ Names are personal data. They are kept in memory only, and only for current memb
 ``name_refresh`` removes everyone else's.
 """
 
-import copy
 import logging
 import threading
 from collections.abc import Collection, Mapping
@@ -114,8 +113,7 @@ class NameCache:
 
     def _fetch(self, client: WebClient, user_ids: list[str], now: datetime) -> None:
         """Look names up with a bounded number of calls; the job does the rest."""
-        client = copy.copy(client)
-        client.timeout = _TIMEOUT_SECONDS
+        client = lookups.impatient(client, _TIMEOUT_SECONDS)
         if len(user_ids) > _FEW:
             self._fetch_from_list(client, set(user_ids), now)
         unlisted = self._unknown(user_ids)

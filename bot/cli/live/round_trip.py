@@ -218,8 +218,5 @@ class RoundTrip:
 
 
 def _delete(method: Callable[..., object], **arguments: str) -> None:
-    try:
+    with errors.ignoring(*_ALREADY_DELETED):
         with_retries(lambda: method(**arguments))
-    except SlackApiError as error:
-        if errors.error_code(error) not in _ALREADY_DELETED:
-            raise

@@ -92,14 +92,8 @@ class JobFileUpload(FileUpload):
             self.show(post)
         elif job.save_progress():
             payload = {"key": job.record.key}
-            response = self.client.chat_postMessage(
-                channel=self.recipient,
-                metadata={"event_type": posting.EVENT_TYPE, "event_payload": payload},
-                **post.arguments(),
-            )
-            self.location = MessageLocation(
-                str(response["channel"]), str(response["ts"])
-            )
+            metadata = {"event_type": posting.EVENT_TYPE, "event_payload": payload}
+            self._post(post, metadata=metadata)
             self._save_progress()
 
     def show(self, post: Post) -> None:
@@ -169,12 +163,9 @@ class JobFileUpload(FileUpload):
             return ()
         channel, ts = self.location
         messages = [*posting.history(self.client, channel, None, ts)]
-        try:
+        # The last attempt may have died just after deleting the progress message.
+        with errors.ignoring("thread_not_found"):
             messages += posting.history(self.client, channel, ts, "0")
-        except SlackApiError as error:
-            # The last attempt may have died just after deleting the progress message.
-            if errors.error_code(error) != "thread_not_found":
-                raise
         return {
             file.get("title")
             for message in messages
