@@ -227,15 +227,9 @@ def _total_length_problems(blocks: list[Json], pointer: str) -> Iterator[str]:
 
 def _visible_text(value: Any) -> Iterator[str]:
     """Yield the visible text, excluding ids, values, types and links."""
-    if isinstance(value, list):
-        for item in value:
-            yield from _visible_text(item)
-    elif isinstance(value, dict):
-        for key, item in value.items():
-            if key == "text" and isinstance(item, str):
-                yield item
-            elif not isinstance(item, str):
-                yield from _visible_text(item)
+    for node in schema.nodes(value):
+        if isinstance(node.get("text"), str):
+            yield node["text"]
 
 
 def _is_flat(value: Any) -> bool:

@@ -5,7 +5,8 @@ from datetime import datetime
 
 from sqlmodel import Session, col, select
 
-from storage.common.conditions import Before
+from storage.common.conditions import After, Before
+from storage.common.queries import column
 from storage.common.statements import delete_rows, insert_new, insert_row
 from storage.tables import AuditEventRow, InboundRow
 
@@ -53,19 +54,14 @@ def last_event_id(
     session: Session, sig_id: int, verbs: Collection[str], **record: object
 ) -> int:
     """Return the id of the latest event with one of these verbs, or else 0."""
-    statement = (
-        select(AuditEventRow.id)
-        .filter_by(sig_id=sig_id, **record)
-        .where(col(AuditEventRow.verb).in_(verbs))
-        .order_by(col(AuditEventRow.id).desc())
-    )
-    return session.exec(statement).first() or 0
+    ids = column(session, AuditEventRow.id, sig_id=sig_id, verb=verbs, **record)
+    return max(ids, default=0)
 
 
 def has_event_since(session: Session, sig_id: int, verb: str, since: datetime) -> bool:
     """Whether an event with this verb has been recorded after that time."""
-    statement = select(AuditEventRow.id).filter_by(sig_id=sig_id, verb=verb)
-    return session.exec(statement.where(AuditEventRow.at > since)).first() is not None
+    ids = column(session, AuditEventRow.id, sig_id=sig_id, verb=verb, at=After(since))
+    return bool(ids)
 
 
 def claim_idempotency_key(session: Session, key: str, now: datetime) -> bool:

@@ -9,6 +9,7 @@ import itertools
 import re
 from collections.abc import Callable, Iterable
 from typing import NamedTuple, Union
+from xml.sax.saxutils import unescape
 
 from bot.playground.models import Json
 from bot.playground.page.context import RenderContext
@@ -152,8 +153,6 @@ _INLINE = re.compile(
     r"|(?P<url>https?://(?:(?!&[lg]t;)[^\s<>|])*(?<![.,;:!?\"')\]]))"
 )
 _EMOJI_CODE = re.compile(r":([a-z0-9_+-]+):")
-_ENTITY = re.compile(r"&(?:amp|lt|gt);")
-_CHARACTERS = {"&amp;": "&", "&lt;": "<", "&gt;": ">"}
 _MAX_STYLE_DEPTH = 3  # there are only three styles; deeper nesting is abuse
 _STYLES = {"*": "strong", "_": "em", "~": "s"}
 _LINK_SCHEMES = ("http://", "https://", "mailto:", "tel:")
@@ -178,9 +177,10 @@ def text(json: Json | None, ctx: RenderContext) -> list[Tree]:
 
 def mrkdwn(source: str, ctx: RenderContext) -> list[Tree]:
     """Render mrkdwn."""
+    # Decode only once: doubly escaped text is meant to appear escaped.
     nodes: list[Tree] = []
     for index, part in enumerate(_PRE.split(source)):
-        nodes += [el("pre", _unescape(part))] if index % 2 else _lines(part, ctx)
+        nodes += [el("pre", unescape(part))] if index % 2 else _lines(part, ctx)
     return [tree for tree in nodes if tree != ""]
 
 
@@ -204,11 +204,6 @@ def rich_text(block: Json, ctx: RenderContext) -> list[Tree]:
     return [_rich_part(part, ctx) for part in block["elements"]]
 
 
-def _unescape(source: str) -> str:
-    # Decode only once: doubly escaped text is meant to appear escaped.
-    return _ENTITY.sub(lambda entity: _CHARACTERS[entity[0]], source)
-
-
 def _lines(source: str, ctx: RenderContext) -> Iterable[Tree]:
     lines = source.split("\n")
     for quoted, run in itertools.groupby(lines, lambda line: bool(_QUOTE.match(line))):
@@ -224,16 +219,16 @@ def _inline(source: str, ctx: RenderContext, depth: int = 0) -> list[Tree]:
     end = 0
     for match in _INLINE.finditer(source):
         nodes += [
-            _unescape(source[end : match.start()]),
+            unescape(source[end : match.start()]),
             _inline_token(match, ctx, depth),
         ]
         end = match.end()
-    return [tree for tree in [*nodes, _unescape(source[end:])] if tree != ""]
+    return [tree for tree in [*nodes, unescape(source[end:])] if tree != ""]
 
 
 def _inline_token(match: re.Match[str], ctx: RenderContext, depth: int) -> Tree:
     if match["code"]:
-        return el("code", _unescape(match["code"]))
+        return el("code", unescape(match["code"]))
     if match["reference"]:
         is_first = not depth and match.string[: match.start()][-1:] in {"", "\n"}
         return _reference(match["reference"], ctx, starts_line=is_first)
@@ -241,15 +236,15 @@ def _inline_token(match: re.Match[str], ctx: RenderContext, depth: int) -> Tree:
         styled = _inline(match["styled"], ctx, depth + 1)
         return el(_STYLES[match["sign"]], styled)
     if match["url"]:
-        url = _unescape(match["url"])
+        url = unescape(match["url"])
         return link(url, url)
-    return EMOJI.get(match["emoji"] or "", _unescape(match[0]))
+    return EMOJI.get(match["emoji"] or "", unescape(match[0]))
 
 
 def _reference(body: str, ctx: RenderContext, *, starts_line: bool = False) -> Tree:
     target, _, label = body.partition("|")
-    target = _unescape(target)
-    label = _unescape(label)
+    target = unescape(target)
+    label = unescape(label)
     if target.startswith("!date^"):
         stamp, _, rest = target.removeprefix("!date^").partition("^")
         template, _, rest = rest.partition("^")
@@ -259,7 +254,7 @@ def _reference(body: str, ctx: RenderContext, *, starts_line: bool = False) -> T
         )
     if target.lower().startswith(_LINK_SCHEMES):
         return link(target, label or re.sub("^(mailto|tel):", "", target))
-    return _resolve_mention(target, label, ctx) or f"<{_unescape(body)}>"
+    return _resolve_mention(target, label, ctx) or f"<{unescape(body)}>"
 
 
 def _resolve_mention(target: str, label: str, ctx: RenderContext) -> Tree | None:
