@@ -360,9 +360,5 @@ def _one_line(error: ValidationError) -> str:
     first = error.errors(include_input=False)[0]
     name = "_".join(str(part) for part in first["loc"]).upper()
     message = first["msg"].removeprefix("Value error, ")
-    reason = (
-        "is not set"
-        if first["type"] == "missing"
-        else message[:1].lower() + message[1:]
-    )
-    return f"{name or ''} {reason if name else message}; see .env.example".strip()
+    reason = message[:1].lower() + message[1:]
+    return f"{name} {reason if name else message}; see .env.example".strip()

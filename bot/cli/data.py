@@ -9,7 +9,7 @@ import typer
 from bot.cli import forms
 from bot.cli.backups import row_summary
 from bot.cli.common import current_database, echo, read_up_to
-from bot.cli.options import DatabaseUrl, GroupOption
+from bot.cli.options import DatabaseUrl, GroupOption, YesOption
 from bot.domain.common.clock import system_clock
 from bot.domain.common.errors import ConvenorError, UnavailableError
 from bot.domain.common.files import encodings
@@ -51,7 +51,7 @@ def import_command(
         str | None,
         typer.Option(help="For forms and spreadsheets: the sponsoring cluster."),
     ] = None,
-    yes: Annotated[bool, typer.Option("--yes", help="Skip the confirmation.")] = False,
+    yes: YesOption = False,
     kind: Annotated[
         TableKind | None,
         typer.Option("--as", help="For spreadsheets: what the rows are."),

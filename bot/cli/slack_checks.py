@@ -31,7 +31,6 @@ _REINSTALL = (
 _ASK_ADMIN = "Ask a workspace admin for details."
 _BAD_APP_TOKEN = errors.WRONG_TOKEN | {"missing_scope"}
 _TOKEN_REJECTED = errors.UNINSTALLED | errors.WRONG_TOKEN
-_SLACK_ERRORS = (SlackApiError, *errors.CALL_ERRORS)
 
 
 def check_workspaces(settings: Settings) -> Iterator[CheckResult]:
@@ -57,7 +56,7 @@ def check_workspaces(settings: Settings) -> Iterator[CheckResult]:
                     )
             except SettingsError as error:
                 advice = str(error)
-            except _SLACK_ERRORS as error:
+            except errors.CALL_ERRORS as error:
                 hint = (
                     "If this persists while the bot is running, ask a workspace "
                     f"admin to open {address}"
@@ -135,7 +134,7 @@ def _check_chair(client: WebClient, chair: str) -> CheckResult:
     name = f"Chair {chair}"
     try:
         user = client.users_info(user=chair)["user"]
-    except _SLACK_ERRORS as error:
+    except errors.CALL_ERRORS as error:
         advice = (
             "No user has this ID. In Slack, open the profile, click the three dots "
             "and select Copy member ID."
@@ -154,7 +153,7 @@ def _check_channel(client: WebClient, channel: str) -> CheckResult:
     name = f"Channel {channel}"
     try:
         info = client.conversations_info(channel=channel)["channel"]
-    except _SLACK_ERRORS as error:
+    except errors.CALL_ERRORS as error:
         advice = "Check the ID and make sure the bot is in the channel."
         return CheckResult(name, _advice_for(error, {"channel_not_found"}, advice))
     title = info.get("name", channel)
@@ -178,7 +177,7 @@ def _check_app_token(settings: Settings, token: str) -> tuple[CheckResult, str |
     name = "App-level token for Socket Mode"
     try:
         response = workspaces.client(settings).apps_connections_open(app_token=token)
-    except _SLACK_ERRORS as error:
+    except errors.CALL_ERRORS as error:
         advice = "It needs the permission connections:write (Basic Information)."
         return CheckResult(name, _advice_for(error, _BAD_APP_TOKEN, advice)), None
     return CheckResult(name), response["url"]

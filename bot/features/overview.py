@@ -46,7 +46,7 @@ from templates.overview import privacy as privacy_views
 from templates.overview import privacy_reviews as privacy_review_views
 from templates.overview.restores import restored
 
-_group = partial(renderer, setup.load_message)
+_digest = renderer(digests.load_digest, digest_views.digest)
 
 
 def _conversational(name: str) -> Command:
@@ -241,11 +241,9 @@ FEATURE = Feature(
         conversation_handlers.bind,
     ),
     renderers={
-        MessageKind.MEMBER_GREETING: _group(conversation.welcome),
-        MessageKind.ACTION_DIGEST: renderer(digests.load_digest, digest_views.digest),
-        MessageKind.ACTION_DIGEST_REFRESH: renderer(
-            digests.load_digest, digest_views.digest
-        ),
+        MessageKind.MEMBER_GREETING: renderer(setup.load_message, conversation.welcome),
+        MessageKind.ACTION_DIGEST: _digest,
+        MessageKind.ACTION_DIGEST_REFRESH: _digest,
         # Only earlier releases wrote this one; a row may still be waiting.
         MessageKind.DRAFT_INTERRUPTED: lambda *_: sentence(notices.INTERRUPTED),
         MessageKind.ABSENCE: renderer(heartbeat.load_downtime, notices.outage),

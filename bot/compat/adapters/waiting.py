@@ -110,7 +110,6 @@ def pause(session: Session, sig_id: int, person_id: int, *, until: date | None) 
 
 def resume(session: Session, sig_id: int, person_id: int) -> None:
     """Resume a person's digest."""
-    del sig_id
     person = member_rows.person(session, person_id)
     resumed = replace(person, wants_digest=True, paused_until=None)
     member_rows.save_person(session, resumed)
@@ -127,7 +126,6 @@ def is_paused(
 
 def replan_digests(work: UnitOfWork) -> None:
     """Do nothing: a pause now takes effect when a digest is due, not in its plan."""
-    del work
 
 
 def digest_actions(
