@@ -118,14 +118,12 @@ class _Check:
     has_former_layout: bool
     awaiting_approval: set[str]
 
+    @property
+    def _outlines(self) -> tuple[Outline, ...]:
+        return self.versions.base, self.versions.file, self.current, self.following
+
     def text_differences(self) -> Iterator[GeneratedEdit]:
-        outlines = (
-            self.versions.base,
-            self.versions.file,
-            self.current,
-            self.following,
-        )
-        texts = [_markdown_by_anchor(outline) for outline in outlines]
+        texts = [_markdown_by_anchor(outline) for outline in self._outlines]
         base, file, current, following = texts
         file = self._without_prompts(file)
         for anchor in file.keys() & base.keys():
@@ -267,12 +265,7 @@ class _Check:
         common = self.versions.file.by_anchor.keys() & self.following.by_anchor.keys()
         base, file, current, following = (
             [*dict.fromkeys(p.anchor for p in outline.parts if p.anchor in common)]
-            for outline in (
-                self.versions.base,
-                self.versions.file,
-                self.current,
-                self.following,
-            )
+            for outline in self._outlines
         )
         if file == following:
             return

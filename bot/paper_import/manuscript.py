@@ -1,7 +1,6 @@
 """Parses a paper written outside Convenor: title, chapters, footnotes and images."""
 
 import base64
-import binascii
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -195,7 +194,7 @@ def _inline_data(address: str) -> bytes | None:
     try:
         is_data = address.startswith("data:image/")
         return base64.b64decode(address.partition(",")[2]) if is_data else None
-    except (binascii.Error, ValueError):
+    except ValueError:
         return b""
 
 
@@ -230,9 +229,8 @@ def split_chapters(
         chapter_title = _chapter_title(
             heading, [chapter.title for chapter in chapters], losses
         )
-        if names.same_as(
-            chapter_title, ((word, word) for word in _CONTENTS)
-        ) and _is_table_of_contents(body):
+        is_contents = any(names.are_same(chapter_title, word) for word in _CONTENTS)
+        if is_contents and _is_table_of_contents(body):
             losses.append(Loss(LossKind.CONTENTS, chapter_title))
             continue
         body = text.with_definitions("\n\n".join([*_heading_extras(heading), body]))

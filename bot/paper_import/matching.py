@@ -8,7 +8,7 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
-from functools import cached_property
+from functools import cache, cached_property, partial
 from itertools import pairwise
 
 from bot.domain.common.comparing.diff import similarity
@@ -94,13 +94,19 @@ def _reference(heading: Block) -> str:
     return "".join(_WORD.findall(references[-1])) if references else ""
 
 
-def _word_pairs(blocks: Sequence[Block], start: int) -> _WordPairs:
-    """Return the word pairs below a heading, up to the next one of its rank."""
+def _below(blocks: Sequence[Block], start: int) -> Iterator[int]:
+    """Yield the indexes below a heading, up to the next one of its rank."""
     level = blocks[start].level or CHAPTER_LEVEL
-    words = list[str]()
     for at in range(start + 1, len(blocks)):
         if 0 < blocks[at].level <= level:
             break
+        yield at
+
+
+def _word_pairs(blocks: Sequence[Block], start: int) -> _WordPairs:
+    """Return the word pairs below a heading, up to the next one of its rank."""
+    words = list[str]()
+    for at in _below(blocks, start):
         words += _WORD.findall(blocks[at].text.casefold())
     return frozenset(pairwise(words))
 
@@ -124,7 +130,8 @@ class _Matcher:
             for block in part.blocks
             if block.level
         }
-        self._pairs = dict[tuple[bool, int], _WordPairs]()
+        self._old_pairs = cache(partial(_word_pairs, self._old))
+        self._new_pairs = cache(partial(_word_pairs, blocks))
         # The base's part that starts at each index, and the starts without a heading.
         self._starts = dict[int, Part]()
         self._headless = set[int]()
@@ -157,12 +164,8 @@ class _Matcher:
     def _overlap(self, part: Part, at: int) -> float:
         """Return the share of the word pairs that both headings have below them."""
         old_at = self._old_index[id(part.heading)]
-        if (False, old_at) not in self._pairs:
-            self._pairs[False, old_at] = _word_pairs(self._old, old_at)
-        if (True, at) not in self._pairs:
-            self._pairs[True, at] = _word_pairs(self._blocks, at)
-        old = self._pairs[False, old_at]
-        new = self._pairs[True, at]
+        old = self._old_pairs(old_at)
+        new = self._new_pairs(at)
         return len(old & new) / max(len(old), len(new), 1)
 
     def _match_by(
@@ -266,13 +269,7 @@ class _Matcher:
 
         Renaming affects the whole group, so anything else is taken for a new theme.
         """
-        level = self._blocks[at].level
-        ends = (
-            index
-            for index in range(at + 1, len(self._blocks))
-            if 0 < self._blocks[index].level <= level
-        )
-        below = range(at, next(ends, len(self._blocks)))
+        below = _below(self._blocks, at)
         groups = {self._starts[index].group for index in below if index in self._starts}
         ranks = {PartKind.CHAPTER, PartKind.THEME}
         return groups == {theme.anchor} or self._follows_same_part(theme, at, ranks)

@@ -61,9 +61,7 @@ def find_source_draft(text: str, drafts: Iterable[str]) -> str | None:
             for key in map(letters_of, generated)
             if len(key) >= _MIN_SENTENCE_LENGTH
         } - headings
-        draft_keys = {
-            letters_of(block) for _, block in _blocks_by_part(split_regions(draft))
-        }
+        draft_keys = {letters_of(block) for block in _all_blocks(draft)}
         similarity = len(draft_keys & text_keys) / max(len(draft_keys | text_keys), 1)
         has_chapters = len(headings & text_keys) >= _MIN_HEADING_SHARE * len(headings)
         has_text = len(assembled & text_keys) > _MIN_GENERATED_SHARE * len(assembled)
@@ -155,11 +153,11 @@ def _closeness(own: set[tuple[str, str]], pairs: set[tuple[str, str]]) -> float:
     return len(own & pairs) / max(len(own | pairs), 1)
 
 
-def _blocks_by_part(parts: Sequence[str | Region]) -> Iterator[tuple[int, str]]:
-    """Yield each block of a draft with the index of its part."""
-    for at, part in enumerate(parts):
+def _all_blocks(draft: str) -> Iterator[str]:
+    """Yield each block of a draft, whether generated or written."""
+    for part in split_regions(draft):
         text = part.body if isinstance(part, Region) else part
-        yield from ((at, block) for block in _blocks(text))
+        yield from _blocks(text)
 
 
 def _blocks(text: str) -> list[str]:

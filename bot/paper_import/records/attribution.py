@@ -5,6 +5,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache
+from itertools import zip_longest
 from typing import NamedTuple
 
 from bot.domain.common.comparing.diff import (
@@ -297,17 +298,10 @@ def _quick_pairs(
     new_at = part.new_start
     lines = old[part.start : part.end], new[part.new_start : part.new_end]
     for span in pair_paragraphs(*lines):
-        while at < part.start + span.start:
-            yield at, new_at
-            at += 1
-            new_at += 1
-        olds = range(at, part.start + span.end)
-        news = range(new_at, part.new_start + span.new_end)
-        if span.is_empty:
-            yield from ((deleted, None) for deleted in olds)
-            yield from ((None, added) for added in news)
-        else:
-            yield at, new_at
+        olds = range(part.start + span.start, part.start + span.end)
+        news = range(part.new_start + span.new_start, part.new_start + span.new_end)
+        yield from zip(range(at, olds.start), range(new_at, news.start), strict=True)
+        yield from zip_longest(olds, news)
         at = olds.stop
         new_at = news.stop
     yield from zip(range(at, part.end), range(new_at, part.new_end), strict=True)

@@ -255,12 +255,7 @@ def _split_off_labelled(
     before, after = passage
     old = [line for line in before if line.text.startswith(label)]
     # An author may have used the same label in a text.
-    own = [
-        line
-        for line in old
-        if name == FUNDING and value(line) not in _known(record, name)
-    ]
-    if own:
+    if name == FUNDING and any(value(line) not in _known(record, name) for line in old):
         return passage
     new = [line for line in after if line.text.startswith(label)]
     if len(old) > 1 or len(new) > 1:
