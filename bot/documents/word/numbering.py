@@ -161,16 +161,12 @@ class _ListCounter:
         """Return the list and the level that a paragraph or its style names."""
         style = value(paragraph, "pPr", "pStyle")
         sources = (paragraph, *self._package.styles(style))
-        list_id, level = (
-            next(
-                filter(
-                    None, (value(source, "pPr", "numPr", name) for source in sources)
-                ),
-                None,
-            )
-            for name in ("numId", "ilvl")
-        )
-        return list_id, min(number(level), _LEVELS - 1)
+        list_id = None
+        level = None
+        for source in sources:
+            list_id = list_id or value(source, "pPr", "numPr", "numId")
+            level = level or value(source, "pPr", "numPr", "ilvl")
+        return list_id or None, min(number(level), _LEVELS - 1)
 
     def _definition(self, list_id: str | None) -> Xml | None:
         abstract = self._abstract.get(value(self._lists.get(list_id), "abstractNumId"))

@@ -97,16 +97,11 @@ def matches(text: str, candidates: Collection[tuple[str, H]]) -> tuple[H, ...]:
     All values that share a matching name or acronym are returned.
     """
     text_keys = keys(text)
-    hits: tuple[H, ...] = ()
     for is_match in (_is_same, _starts_with, _contains):
-        hits = tuple(
-            dict.fromkeys(
-                value for name, value in candidates if is_match(keys(name), text_keys)
-            )
-        )
+        hits = [value for name, value in candidates if is_match(keys(name), text_keys)]
         if hits:
-            break
-    return hits
+            return tuple(dict.fromkeys(hits))
+    return ()
 
 
 def table(text: str) -> dict[str, str]:

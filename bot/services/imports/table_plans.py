@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from dataclasses import replace
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 from functools import cached_property
 from typing import Any
@@ -90,28 +90,23 @@ def action_change(row: PlannedRow) -> RecordChange:
     return RecordChange(title=values["title"], values=values, cells={})
 
 
+@dataclass
 class _ImportPlanner:
     """Loads the group once and tracks what earlier rows will add to it."""
 
-    def __init__(
-        self,
-        work: UserUnitOfWork,
-        questions: Sequence[FormQuestion],
-        defaults: FormValues,
-        slack_names: SlackNames,
-        *,
-        has_mail: bool,
-    ) -> None:
-        self.work = work
-        self.questions = questions
-        self.defaults = defaults
-        self.has_mail = has_mail
+    work: UserUnitOfWork
+    questions: Sequence[FormQuestion]
+    defaults: FormValues
+    slack_names: SlackNames
+    has_mail: bool
+
+    def __post_init__(self) -> None:
         self.seen: set[str] = set()
         self.new_clusters: set[str] = set()
         self._owners: dict[str, list[str | None]] = {}
-        self._roster = named_members(work, slack_names)
-        self._directory = work.directory()
-        self._all_clusters = work.clusters()
+        self._roster = named_members(self.work, self.slack_names)
+        self._directory = self.work.directory()
+        self._all_clusters = self.work.clusters()
 
     def rows(self, table: DetectedTable) -> tuple[PlannedRow, ...]:
         work = self.work
@@ -223,14 +218,11 @@ class _ImportPlanner:
         if text not in self._owners:
             self._owners[text] = self._match(text)
         keys = self._owners[text]
-        if len(keys) != 1 or keys[0] is None:
-            is_first = keys and keys[0]
-            reason = (
-                "names several owners" if is_first else "doesn't match anyone I know"
-            )
-            row.keep_as_text("owner", reason)
         if not keys or keys[0] is None:
+            row.keep_as_text("owner", "doesn't match anyone I know")
             return None, "no owner yet"
+        if len(keys) > 1:
+            row.keep_as_text("owner", "names several owners")
         person_id = directory.find(keys[0])[0]
         person = next(
             (m.person for m in self._roster if m.person.id == person_id), None

@@ -8,7 +8,7 @@ in European languages. If two candidates remain, the user must choose.
 
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from importlib import import_module
 from itertools import islice
 from typing import NamedTuple
@@ -136,11 +136,7 @@ def decode(
     if len(_CONTROL.findall(sample)) > _MAX_CONTROL_RATIO * len(sample) + 4:
         raise file_error(f"This isn't a text file. {hint}")
     text = decoded.text.replace("\r\n", "\n").replace("\r", "\n")
-    return Decoded(
-        text=text.removeprefix("\ufeff"),
-        code_page=decoded.code_page,
-        candidates=decoded.candidates,
-    )
+    return replace(decoded, text=text.removeprefix("\ufeff"))
 
 
 def decode_unambiguous(data: bytes, hint: str) -> str:

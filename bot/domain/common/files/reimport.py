@@ -143,9 +143,7 @@ def _row(
     name = name.strip().upper()
     if name and name not in exported:
         message = f"{position}: I can't find “{name}”, or you don't have access to it. "
-        raise InvalidInputError(
-            {"file": f"{message}To add a new entry, leave this cell empty."}
-        )
+        raise file_error(f"{message}To add a new entry, leave this cell empty.")
     before = exported.get(name, {})
     version = cells.get(VERSION, RawAnswer(position, "")).text.strip()
     return EditedRow(
