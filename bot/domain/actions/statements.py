@@ -373,10 +373,10 @@ def _with_status(action: ActionItem, source: Statement | None) -> ActionItem:
 
 def _lapsed(action: ActionItem, statements: Sequence[Statement]) -> ActionItem:
     """Cancel an action that no minutes in force mention."""
-    last = ([each for each in statements if each.is_listing] or statements)[-1]
+    listed = [each for each in statements if each.is_listing] or statements
     reason = ActionCancelReason.OMITTED.value
-    if last.is_withdrawn:
-        reason = f"The minutes of M-{last.meeting} were withdrawn."
+    if all(each.is_withdrawn for each in listed):
+        reason = f"The minutes of M-{listed[-1].meeting} were withdrawn."
     return replace(
         action,
         status=ActionStatus.CANCELLED,
