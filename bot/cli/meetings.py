@@ -336,8 +336,8 @@ def saved_summary(result: ImportedNotes) -> str:
     )
     if result.is_held_back:
         return (
-            f"Minutes saved for {meeting.ref}, but not posted: {changes} They word a "
-            "decision in two ways. To choose one, circulate them in Slack."
+            f"Minutes saved for {meeting.ref}, but not posted: {changes} An earlier "
+            "edit awaits an answer. To give it, circulate them in Slack."
         )
     if not result.is_posted:
         return f"The minutes of {meeting.ref} are already up to date: {changes}"

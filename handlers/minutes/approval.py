@@ -10,7 +10,6 @@ from bot.domain.common.permissions import Permission
 from bot.domain.common.references import RecordKind, is_reference, parse
 from bot.domain.meetings import MinutesStatus
 from bot.domain.minutes import MinutesSource
-from bot.domain.minutes.wordings import WordingError
 from bot.services.group.setup import channels
 from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes import documents, live
@@ -23,7 +22,7 @@ from handlers.group.names import plain_text, slack_names
 from handlers.minutes import editing, notes, rewordings
 from templates.common.messages import Post
 from templates.meetings.cards import TEMPLATE, MeetingButton
-from templates.minutes import blank, document, printing, requests, wordings
+from templates.minutes import blank, document, printing, requests
 from templates.minutes import messages as minutes_messages
 from templates.minutes import modals as minutes_modals
 from templates.minutes.buttons import MinutesButton, OpenMinutesButton, ResolveButton
@@ -43,7 +42,6 @@ def bind(on: Router) -> None:
         requests.WAIVE, requests.NOT_HELD, requests.WAS_HELD, handler=_answer_request
     )
     on.action(minutes_messages.CIRCULATE, handler=_circulate)
-    on.action(wordings.CIRCULATE, handler=_circulate_settled)
     on.action(minutes_messages.APPROVE, handler=_approve)
     on.action(minutes_messages.CONFIRM, handler=_confirm)
     on.action(minutes_messages.CORRECT, handler=_open_correction)
@@ -119,7 +117,7 @@ def _show(request: Request, name: str) -> None:
         return
     card = minutes_messages.card(
         record,
-        printing.printable(document.text_of(record)),
+        printing.printable(document.marked_text(record)),
         sig_id=request.caller.sig.id,
         may_write=may_write,
         may_approve=Permission.APPROVE_MINUTES in permissions,
@@ -158,17 +156,7 @@ def _load_record(request: Request) -> MinutesSource:
 
 def _circulate(request: Request) -> None:
     button = request.value_as(MinutesButton)
-    _circulate_version(request, button.number, button.revision)
-
-
-def _circulate_settled(request: Request) -> None:
-    request, button = group_button(request, wordings.WordingButton)
-    _circulate_version(request, button.number, button.revision, button.kept)
-
-
-def _circulate_version(
-    request: Request, number: int, revision: int, kept: int = 0
-) -> None:
+    number = button.number
     unreviewed_replies = notes.read_thread(request, number)
     if unreviewed_replies:
         notes.receive(request, "", held=number)
@@ -176,19 +164,14 @@ def _circulate_version(
     record = request.read(minutes_commands.get_for_edit, number=number)
     if notes.ask_about_edit(request, number):
         return
-    try:
-        record = request.save(
-            minutes_commands.circulate,
-            number=number,
-            revision=revision,
-            body=document.text_of(record),
-            takes_in=record.takes_in,
-            kept=kept,
-        )
-    except WordingError:
-        request.reply(rewordings.load_question(request, number))
-    else:
-        request.reply(minutes_messages.circulated(record, request.caller.sig.id))
+    record = request.save(
+        minutes_commands.circulate,
+        number=number,
+        revision=button.revision,
+        body=document.text_of(record),
+        takes_in=record.takes_in,
+    )
+    request.reply(minutes_messages.circulated(record, request.caller.sig.id))
 
 
 def _approve(request: Request) -> None:
@@ -196,14 +179,10 @@ def _approve(request: Request) -> None:
     request.require(Permission.APPROVE_MINUTES)
     if notes.ask_about_edit(request, button.number):
         return
-    try:
-        record = request.save(
-            minutes_commands.approve, number=button.number, revision=button.revision
-        )
-    except WordingError:
-        request.reply(rewordings.load_question(request, button.number))
-    else:
-        request.reply(minutes_messages.approved(record))
+    record = request.save(
+        minutes_commands.approve, number=button.number, revision=button.revision
+    )
+    request.reply(minutes_messages.approved(record))
 
 
 def _confirm(request: Request) -> None:

@@ -33,7 +33,6 @@ from bot.slack.replies import reply_directly
 from bot.slack.router import AfterAck, Request, Router, SelectOptions
 from handlers.group.buttons import group_button
 from handlers.group.names import plain_text, slack_names
-from handlers.minutes.rewordings import load_question
 from templates.common import forms
 from templates.meetings.cards import MeetingButton
 from templates.minutes import document, notes, preview, requests
@@ -400,9 +399,8 @@ def _save(request: Request) -> None:
         names=slack_names(request),
     )
     request.reply(notes.saved(result), instead=True)
-    number = result.record.meeting.number
-    if result.is_held_back and not ask_about_edit(request, number):
-        request.reply(load_question(request, number))
+    if result.is_held_back:
+        offer_changes(request, result.record.meeting.number)
 
 
 def _discard(request: Request) -> None:

@@ -21,11 +21,13 @@ from bot.domain.minutes import (
     MinutesCoverage,
     MinutesSource,
     Note,
+    edits,
     lists,
 )
 from bot.domain.minutes.lists import NOTHING
 from bot.domain.minutes.models import NO_OWNER
 from bot.domain.minutes.text import normalise_spacing, sections
+from bot.domain.minutes.wordings import with_wording_marks
 from templates.common.files import OutgoingFile
 from templates.common.messages import pack_lines
 from templates.common.text import (
@@ -69,6 +71,11 @@ def text_of(record: MinutesSource) -> str:
     if f"#{last_heading}" == LATER_ADDITIONS:
         late = late[1:]
     return normalise_spacing("\n\n".join([body, *late]))
+
+
+def marked_text(record: MinutesSource) -> str:
+    """Return the minutes for reading, marked where they misquote a decision."""
+    return with_wording_marks(record, text_of(record))
 
 
 def with_lists(record: MinutesSource, text: str) -> str:
@@ -131,12 +138,16 @@ def compose_markdown(record: MinutesSource, notes: str) -> str:
     parts += [f"{name}\n\n{_bullets(rows)}" for name, rows in listed.items() if rows]
     if notes:
         parts += [lists.NOTES, notes]
-    if record.notes:
-        parts += [
-            "## Notes from Slack" if notes else lists.NOTES,
-            *_notes(record.notes, meeting),
-        ]
+    if from_slack := _slack_notes(record):
+        parts += [lists.SLACK_NOTES if notes else lists.NOTES, from_slack]
     return normalise_spacing("\n\n".join(parts))
+
+
+def _slack_notes(record: MinutesSource) -> str:
+    saved = record.newest and edits.slack_notes(text_of(record), record.versions)
+    if saved is None and record.notes:
+        return "\n\n".join(_notes(record.notes, record.meeting))
+    return saved or ""
 
 
 def _head(record: MinutesSource) -> tuple[str, str]:
@@ -254,7 +265,7 @@ def without_adopted(text: str) -> str:
 def page(record: MinutesSource, *, language: str) -> str:
     """Return the minutes as a self-contained HTML page."""
     title = f"Minutes of {record.meeting.ref}: {record.meeting.title}"
-    return render_html(text_of(record), title=title, language=language)
+    return render_html(marked_text(record), title=title, language=language)
 
 
 def files(record: MinutesSource, *, language: str) -> tuple[OutgoingFile, ...]:
@@ -284,7 +295,7 @@ def canvas_text(record: MinutesSource) -> str:
     Canvases support three heading levels and read ``![](@U123)`` as a mention
     (https://docs.slack.dev/surfaces/canvases).
     """
-    text = _DEEP.sub("### ", text_of(record))
+    text = _DEEP.sub("### ", marked_text(record))
     return text.replace("![", "[")
 
 

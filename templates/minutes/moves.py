@@ -60,12 +60,12 @@ def form(sig_id: int, record: MinutesSource, meetings: Sequence[Meeting]) -> Vie
     chosen = str(awaiting[0].number) if awaiting else None
     earlier = None
     if edits.from_notes(record.versions)[1:]:
-        earlier = forms.checkboxes(
-            "earlier",
-            "Earlier versions",
-            {"all": f"These don't belong to {source.ref} either"},
-            (),
-            hint=f"Otherwise, the previous minutes of {source.ref} will apply again.",
+        answers = {
+            "stay": f"Keep them as the minutes of {source.ref}",
+            "move": f"They don't belong to {source.ref} either",
+        }
+        earlier = forms.radios(
+            "earlier", "Earlier versions", answers, None, required=True
         )
     view = forms.modal(
         FORM,

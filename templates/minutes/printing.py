@@ -11,7 +11,7 @@ from bot.domain.group.owners import means_everyone
 from bot.domain.meetings import Meeting
 from bot.domain.minutes import MinutesSource
 from bot.domain.minutes.documents import GroupDesign
-from bot.domain.minutes.edits import CORRECTION_MARK, notes_section
+from bot.domain.minutes.edits import is_marked, notes_section
 from bot.domain.minutes.lists import Entry, read_entries
 from bot.domain.minutes.models import NO_OWNER
 from bot.domain.minutes.notes.actions import read_due
@@ -78,7 +78,7 @@ def _printed_text(record: MinutesSource, design: GroupDesign) -> str:
     state = places.UNAPPROVED
     if record.approval:
         state = f"Approved on {long_date(record.approval.approved_on)}"
-    text = printable(document.text_of(record))
+    text = printable(document.marked_text(record))
     return in_design(text, record.meeting, design, state)
 
 
@@ -146,7 +146,7 @@ def _under_its_item(notes: str, entry: Entry) -> str | None:
 def _with_number(notes: str, entry: Entry) -> str | None:
     """Add an entry's number and details where the notes have it, if in one place."""
     ref = entry.line.split("**")[1]
-    if CORRECTION_MARK.format(ref.partition(" ")[0].rstrip(",")) in notes:
+    if is_marked(notes, ref.partition(" ")[0].rstrip(",")):
         return None
     adoption = AdoptionEntry.match(entry.text)
     wording = f"| Recommendation R-{adoption.number} " if adoption else entry.text

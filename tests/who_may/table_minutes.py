@@ -100,20 +100,6 @@ RULES: Table = {
             ),
         ),
     ),
-    "minutes.rewordings.check": (
-        requires(WRITE, arguments=by_number("circulated_meeting")),
-    ),
-    "minutes.rewordings.settle": (
-        requires(
-            RECORD,
-            arguments=by_number(
-                "circulated_meeting",
-                mention_key="",
-                is_record_right=True,
-                escape=markdown_inline,
-            ),
-        ),
-    ),
     "decisions.vote": (
         requires(VOTE, arguments=by_number("decision_open", choice=VoteChoice.FOR)),
     ),

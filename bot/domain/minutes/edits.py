@@ -9,10 +9,15 @@ from bot.domain.common.comparing.diff import changed_ranges
 from bot.domain.common.comparing.merging import merge_texts
 from bot.domain.common.folding import letters_only
 from bot.domain.minutes import lists
-from bot.domain.minutes.imports import NotesImport
-from bot.domain.minutes.models import LATER_ADDITIONS, MinutesSource, MinutesVersion
+from bot.domain.minutes.imports import ImportedItem, NotesImport
+from bot.domain.minutes.models import (
+    LATER_ADDITIONS,
+    MinutesSource,
+    MinutesVersion,
+    latest_version,
+)
 from bot.domain.minutes.notes.template.places import is_printed
-from bot.domain.minutes.text import normalise_spacing
+from bot.domain.minutes.text import join, normalise_spacing
 
 # The reasons of versions that the records follow. They are stored, so never change.
 REWORDED = "The wording of a decision was corrected"
@@ -22,14 +27,17 @@ FROM_NOTES = "From "
 # Like the tags in printed minutes, so that a copy of them is skipped in the same way.
 CORRECTION_MARK = " (recorded as {}, since corrected)"
 UNSAVED_MARK = " (recorded as {}, without this change)"
-_MARK = re.compile(r" \(recorded as A-\d+, (?:since corrected|without this change)\)")
+WORDING_MARK = " (recorded as {}, whose wording differs)"
+_MARK = re.compile(r" \(recorded as ([AD]-\d+), [a-z ]+\)")
 _NOTES_HEADING = re.compile(r"(?m)^## Notes$")
 _GENERATED_END = re.compile(
-    rf"(?m)^(?:## Notes from Slack|{'|'.join(lists.HEADINGS)}|{LATER_ADDITIONS})$"
+    rf"(?m)^(?:{lists.SLACK_NOTES}|{'|'.join(lists.HEADINGS)}|{LATER_ADDITIONS})$"
+)
+_SLACK_HEADING = re.compile(
+    rf"\n\n(?:{lists.SLACK_NOTES}|{LATER_ADDITIONS})(?:\n\n|\Z)"
 )
 _GENERATED = {"", "## Present", "## Agenda", *lists.HEADINGS}
 _ATTENDANCE = re.compile(r"(?s)\n## Present\n.*?(?=\n## |\Z)")
-_LATER_SECTION = re.compile(rf"(?s)\n\n{LATER_ADDITIONS}\n.*?(?=\n\n## |\Z)")
 _ROW = re.compile(r"(?m)^[-*| ]+([AD]-\d+).*")
 _REFERENCE = re.compile(r"\b[AD]-\d+")
 _TABLE_ROW = re.compile(r"(?m)^.*[|\t].*")
@@ -60,7 +68,7 @@ def edited_text(versions: Sequence[MinutesVersion]) -> tuple[str, str] | None:
         for version in valid[valid.index(base) + 1 :]
     )
     original = composed or base.body
-    edited = _LATER_SECTION.sub("", valid[-1].body)
+    edited = valid[-1].body
     return (
         (original, edited) if (composed or is_edited) and original != edited else None
     )
@@ -72,20 +80,44 @@ def keep_edits(
     """Carry edits over to newly composed minutes, except where those changed too.
 
     A line with a ``disputed`` decision takes no edits, as they would mix two wordings.
+    The notes from Slack have their edits already.
     """
     texts = edited_text(versions)
     if texts is None:
         return MergedText(composed)
-    original, edited, text = map(lists.own_text, (*texts, composed))
+    parts = (_split_slack_notes(each) for each in (*texts, composed))
+    (original, _), (edited, _), (text, from_slack) = parts
     refs = set(_ROW.findall(original))
     text = "\n".join(_sealed(line, disputed) for line in text.split("\n"))
     tagged = (_tagged(each, refs) for each in (original, edited, text))
     merged = merge_texts(*_with_reworded_lines(*tagged))
     edited, body = map(_untagged, merged)
     conflicts = changed_ranges(edited.split("\n"), body.split("\n"))
+    if from_slack:
+        body = join([body, lists.SLACK_NOTES, from_slack])
     if not lists.is_rewritten(texts[1]):
         body = lists.with_lists_of(body, composed)
     return MergedText(normalise_spacing(body), len([*conflicts]))
+
+
+def slack_notes(body: str, versions: Sequence[MinutesVersion]) -> str | None:
+    """Return the notes from Slack as saved minutes have them, with any edits.
+
+    It is None if the minutes were written without them.
+    """
+    if not from_notes(versions):
+        latest = latest_version(versions)
+        if not (latest and latest.takes_in.note) or lists.is_rewritten(body):
+            return None
+        body = body.replace(f"\n{lists.NOTES}\n\n{lists.NOTHING}\n", "")
+        body = body.replace(f"\n{lists.NOTES}\n", f"\n{lists.SLACK_NOTES}\n", 1)
+    return _split_slack_notes(body)[1]
+
+
+def _split_slack_notes(body: str) -> tuple[str, str]:
+    """Return the text of minutes before their notes from Slack, and those notes."""
+    text, *notes = _SLACK_HEADING.split(lists.own_text(body), maxsplit=1)
+    return text, "".join(notes)
 
 
 def _sealed(line: str, disputed: Sequence[str]) -> str:
@@ -155,6 +187,12 @@ def last_applied(versions: Sequence[MinutesVersion]) -> list[str]:
     return applied
 
 
+def edited_items(versions: Sequence[MinutesVersion]) -> tuple[ImportedItem, ...]:
+    """Return the decisions as the edits in these versions have worded them."""
+    imports = filter(None, (version.notes_import for version in versions))
+    return tuple(item for each in imports for item in each.edited_items)
+
+
 def with_attendance_of(body: str, source: str) -> str:
     """Return minutes with the attendance section of another text."""
     section = _ATTENDANCE.search(source)
@@ -187,6 +225,11 @@ def written_text(body: str) -> str:
     """Return whatever may state a decision or action, as text that can be parsed."""
     written = _MARK.sub("", written_part(body))
     return html.unescape(normalise_spacing(written)) or lists.NOTES
+
+
+def is_marked(notes: str, ref: str) -> bool:
+    """Whether notes have a mark that they differ from this record."""
+    return ref in _MARK.findall(notes)
 
 
 def notes_text(body: str) -> str:

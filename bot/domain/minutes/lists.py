@@ -26,6 +26,7 @@ ACTIONS = "## Actions"
 COMPLETED = "## Completed since the last meeting"
 HEADINGS = (DECISIONS, ACTIONS, COMPLETED)
 NOTES = "## Notes"
+SLACK_NOTES = "## Notes from Slack"
 NOTHING = "*Nothing was recorded.*"
 _ENTRY = re.compile(r"(?m)^- \*\*([DA]-\d{1,9})(?:(?: to|,) A-\d+)*\*\* (.+)")
 _DETAILS = re.compile(

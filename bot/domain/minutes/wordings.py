@@ -1,19 +1,17 @@
-"""Where minutes state each decision, and whether they word it as it is recorded.
+"""Where the notes in minutes state a decision or action, and the marks added there.
 
-They state it in their list and, as people wrote it, in the notes. Two wordings are
-never merged: a mention is either replaced whole, or left for a person to settle.
+Two wordings are never merged: a mention is either replaced whole, or marked.
 """
 
 import html
 import re
+from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from bot.domain.common.errors import InvalidTransitionError
-from bot.domain.common.text import digest
 from bot.domain.meetings import Decision
-from bot.domain.minutes.edits import written_part
-from bot.domain.minutes.imports import NotesItemKind
+from bot.domain.minutes.edits import WORDING_MARK, written_part
+from bot.domain.minutes.imports import NotesImport, NotesItemKind
 from bot.domain.minutes.lists import Entry, read_entries
 from bot.domain.minutes.models import MinutesSource
 from bot.domain.minutes.passages import Words, in_place_of, is_same_wording
@@ -21,40 +19,26 @@ from bot.domain.minutes.passages import Words, in_place_of, is_same_wording
 WITHDRAWAL_MARK = re.compile(r"\(D-\d+ withdrawn\)")
 
 
-class WordingError(InvalidTransitionError):
-    """Minutes state a decision differently from its record."""
+class _Mention(NamedTuple):
+    """A decision's wording in the notes, and where it starts and ends in the minutes.
 
-
-class Mention(NamedTuple):
-    """A decision's wording at an offset in the minutes, in their list or their notes.
-
-    One that is part of a sentence, or one of several in the notes, is not certain.
+    One that is part of a sentence, or one of several, is not certain.
     """
 
     decision: Decision
-    start: int
     markdown: str
-    is_listed: bool = True
-    is_certain: bool = True
-
-    @property
-    def text(self) -> str:
-        """The wording as plain text."""
-        return " ".join(html.unescape(self.markdown.replace("*", "")).split())
-
-    @property
-    def key(self) -> str:
-        """An identifier that changes with either wording."""
-        parts = self.decision.ref, self.decision.text, self.markdown, self.start
-        return digest(repr(parts))
+    start: int
+    end: int
+    is_certain: bool
 
 
-def mismatches(record: MinutesSource) -> list[Mention]:
-    """Return the mentions in the latest version that differ from their record."""
-    if record.newest is None:
-        return []
-    mentions = _mentions(record, record.newest.body)
-    return [m for m in mentions if not is_same_wording(m.markdown, m.decision.text)]
+def with_wording_marks(record: MinutesSource, body: str) -> str:
+    """Mark the sentences that word a decision differently from its record."""
+    for mention in _mentions(record, body):
+        if not is_same_wording(mention.markdown, mention.decision.text):
+            mark = WORDING_MARK.format(mention.decision.ref)
+            body = body[: mention.end] + mark + body[mention.end :]
+    return body
 
 
 def with_rewordings(
@@ -65,23 +49,15 @@ def with_rewordings(
     ``changes`` has the previous text and the new Markdown, by reference.
     """
     limit = len(body)
-    for mention in sorted(_mentions(record, body), key=lambda each: -each.start):
-        overlaps = mention.start + len(mention.markdown) > limit
-        if overlaps or mention.decision.ref not in changes:
+    for mention in _mentions(record, body):
+        if mention.end > limit or mention.decision.ref not in changes:
             continue
         old, new = changes[mention.decision.ref]
         if mention.is_certain and is_same_wording(mention.markdown, old):
-            body = with_wording(body, mention, new)
+            wording = in_place_of(mention.markdown, new)
+            body = body[: mention.start] + wording + body[mention.end :]
             limit = mention.start
     return body
-
-
-def with_wording(body: str, mention: Mention, markdown: str) -> str:
-    """Return minutes in which one mention has another wording."""
-    if not mention.is_listed:
-        markdown = in_place_of(mention.markdown, markdown)
-    end = mention.start + len(mention.markdown)
-    return body[: mention.start] + markdown + body[end:]
 
 
 def with_withdrawal(body: str, ref: str, entry: Entry) -> str:
@@ -104,59 +80,36 @@ def with_mark(body: str, wording: str, mark: str) -> str:
     return body[:end] + mark + body[end:]
 
 
-def _mentions(record: MinutesSource, body: str) -> Iterator[Mention]:
+def _mentions(record: MinutesSource, body: str) -> list[_Mention]:
+    """Return the mentions from last to first, so that a change moves no later one."""
     if not record.decisions:
-        return
-    entries = read_entries(body)
+        return []
     notes = Words(written_part(body))
-    passages = _passages(record, notes)
-    for each in record.decisions:
-        if entry := entries.get(each.ref):
-            yield from _listed(each.decision, entry, body)
-        for passage in passages[each.ref]:
+    mentions = []
+    for decision, wordings in _known_wordings(record):
+        passages = _longest([found for each in wordings for found in notes.find(each)])
+        for passage in passages:
             start, end = notes.offsets(passage)
-            is_alone = len(passages[each.ref]) == 1
-            yield Mention(
-                each.decision,
-                start,
-                notes.markdown[start:end],
-                is_listed=False,
-                is_certain=is_alone and notes.is_boundary(passage.start),
-            )
+            is_certain = len(passages) == 1 and notes.is_boundary(passage.start)
+            mentions.append(_Mention(decision, body[start:end], start, end, is_certain))
+    return sorted(mentions, key=lambda mention: -mention.end)
 
 
-def _listed(decision: Decision, entry: Entry, body: str) -> Iterator[Mention]:
-    """Yield an entry's wording, which minutes from earlier releases may have edited."""
-    lead = f"- **{decision.ref}** "
-    if not html.unescape(entry.line).startswith(f"{lead}{decision.text} ("):
-        yield Mention(decision, body.find(entry.line) + len(lead), entry.markdown)
-
-
-def _passages(record: MinutesSource, notes: Words) -> dict[str, list[range]]:
-    """Return where the notes have a wording that each decision is known by."""
-    versions = [each for each in record.versions if not each.is_withdrawn]
-    read = [
-        item
-        for each in filter(None, (version.notes_import for version in versions))
-        for item in (*each.items, *each.edited_items)
-        if item.kind is NotesItemKind.DECISION
-    ]
-    lists = [read_entries(version.body) for version in versions]
+def _known_wordings(record: MinutesSource) -> Iterator[tuple[Decision, list[Words]]]:
+    """Yield each decision with its wording, and those that it was read or listed in."""
+    former = defaultdict[str, set[str]](set)
+    for version in (each for each in record.versions if not each.is_withdrawn):
+        for ref, entry in read_entries(version.body).items():
+            former[ref].add(entry.markdown)
+        notes = version.notes_import or NotesImport()
+        for item in (*notes.items, *notes.edited_items):
+            if item.kind is NotesItemKind.DECISION and item.numbers:
+                former[f"D-{item.numbers[0]}"].add(html.escape(item.read.text))
     recorded = [Words(html.escape(each.decision.text)) for each in record.decisions]
     taken = [wording.keys for wording in recorded]
-    passages = {}
     for each, current in zip(record.decisions, recorded, strict=True):
-        texts = {
-            html.escape(i.read.text) for i in read if each.decision.number in i.numbers
-        }
-        texts.update(
-            entries[each.ref].markdown for entries in lists if each.ref in entries
-        )
-        former = (words for words in map(Words, texts) if words.keys not in taken)
-        passages[each.ref] = _longest(
-            [p for w in (current, *former) for p in notes.find(w)]
-        )
-    return passages
+        others = (w for w in map(Words, former[each.ref]) if w.keys not in taken)
+        yield each.decision, [current, *others]
 
 
 def _longest(found: list[range]) -> list[range]:

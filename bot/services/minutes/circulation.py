@@ -8,7 +8,6 @@ from bot.domain.group.models import Person
 from bot.domain.meetings import Meeting
 from bot.domain.minutes import MinutesSource
 from bot.domain.minutes.keys import CirculatedKey
-from bot.domain.minutes.wordings import Mention, WordingError, mismatches
 from bot.services.group.unit_of_work import UnitOfWork, message_loader
 from storage.common import outbox
 from storage.group import members as member_rows
@@ -27,30 +26,6 @@ def post(work: UnitOfWork, meeting: Meeting, revision: int) -> None:
     for person in email_readers(work, meeting):
         own = _key(meeting, revision, f"to{person.id}")
         work.notify_user(person, MessageKind.MINUTES_EMAIL, meeting.id, key=own)
-
-
-def unsettled(work: UnitOfWork, record: MinutesSource) -> list[Mention]:
-    """Return the differing wordings, except notes that were circulated that way."""
-    current = mismatches(record)
-    if not current:
-        return []
-    earlier = mismatches(as_posted(work, record))
-    reworded = {each.decision for each in earlier if each.is_listed}
-    kept = {(m.decision, m.markdown) for m in earlier if m.decision not in reworded}
-    others = (m for m in current if m.is_listed or (m.decision, m.markdown) not in kept)
-    return sorted(others, key=lambda mention: not mention.is_listed)
-
-
-def require_settled(work: UnitOfWork, record: MinutesSource, kept: int = 0) -> None:
-    """Refuse minutes with a mismatch, other than the first ``kept`` in their notes."""
-    ref = record.meeting.ref
-    for index, each in enumerate(unsettled(work, record)):
-        if each.is_listed or index >= kept:
-            raise WordingError(
-                f"The minutes of {ref} don't match the recorded decisions. Open them "
-                f"with /meeting minutes {ref} and select Circulate to correct that.",
-                next_step=f"/meeting minutes {ref}",
-            )
 
 
 def as_posted(work: UnitOfWork, record: MinutesSource) -> MinutesSource:

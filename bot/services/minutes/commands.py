@@ -154,12 +154,10 @@ def circulate(
     revision: int,
     body: str,
     takes_in: MinutesCoverage,
-    kept: int = 0,
 ) -> MinutesSource:
     """Post the minutes in the channel. Idempotent for the same text.
 
-    ``body`` is the text as shown, based on version ``revision``, in whose notes the
-    user has ``kept`` this many differing wordings.
+    ``body`` is the text as shown, based on version ``revision``.
     """
     tidied = minutes_text.tidy_body(body)
     meeting = lock_meeting(work, number)
@@ -173,9 +171,6 @@ def circulate(
         is_own_edit = is_same and latest.author_id == work.actor_id
         if latest.revision != revision and not is_own_edit:
             raise StaleVersionError(_EDITED.format(ref=meeting.ref, step="circulating"))
-        if latest.revision != revision:
-            kept = 0
-        circulation.require_settled(work, load_record(work, meeting), kept)
     if latest is None or latest.body != tidied:
         reason = "As circulated"
         latest = add_version(work, meeting, tidied, takes_in=takes_in, reason=reason)
@@ -193,12 +188,8 @@ def publish(
     reason: str,
     is_posted: bool,
     notes_import: NotesImport | None = None,
-    is_checked: bool = False,
 ) -> bool:
-    """Save a text as the latest version and return whether it is being posted.
-
-    If it ``is_checked``, it is not posted while a decision's wording is unsettled.
-    """
+    """Save a text as the latest version and return whether it is being posted."""
     meeting = record.meeting
     latest = record.newest
     tidied = minutes_text.tidy_body(body)
@@ -213,9 +204,6 @@ def publish(
         minutes_rows.update_version(work.session, meeting.id, latest)
     key = circulated_key(meeting.id, latest.revision)
     is_new = is_posted and outbox.by_key(work.session, key) is None
-    if is_new and is_checked:
-        versions = minutes_rows.versions(work.session, meeting.id)
-        is_new = not circulation.unsettled(work, replace(record, versions=versions))
     if is_new:
         minutes_rows.set_status(
             work.session,
@@ -265,7 +253,7 @@ def record_approval(
     record = load_record(work, meeting)
     if meeting.minutes_status is MinutesStatus.APPROVED:
         return record
-    require_approvable(work, record, revision)
+    require_approvable(record, revision)
     day = min(at.starts_local.date(), work.today) if at else work.today
     minutes_rows.set_status(work.session, meeting.id, status)
     minutes_rows.approve(
@@ -421,8 +409,8 @@ def _save_feedback(
     )
 
 
-def require_approvable(work: UnitOfWork, record: MinutesSource, revision: int) -> None:
-    """Refuse a version that is outdated, disputed or unlike its decisions."""
+def require_approvable(record: MinutesSource, revision: int) -> None:
+    """Refuse a version that is outdated or has open corrections."""
     ref = record.meeting.ref
     latest = record.newest
     if latest is None or latest.revision != revision:
@@ -441,7 +429,6 @@ def require_approvable(work: UnitOfWork, record: MinutesSource, revision: int) -
             "written. Please circulate them again so that everyone can see it.",
             next_step=f"/meeting minutes {ref}",
         )
-    circulation.require_settled(work, record)
 
 
 def circulated_key(meeting_id: int, revision: int) -> str:

@@ -16,7 +16,7 @@ from bot.domain.minutes.imports import NotesImport, merge_attendance
 from bot.domain.minutes.withdrawals import Withdrawal
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork, command, query
-from bot.services.minutes import approvals, circulation, live, statements, withdrawals
+from bot.services.minutes import approvals, live, statements, withdrawals
 from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes.notes import commands as note_commands
 from bot.services.minutes.notes import drafts, parser, records, revisions
@@ -55,6 +55,50 @@ def move(
     """
     lock_globally(work.session)
     source = _movable(work, minutes_commands.lock_meeting(work, number))
+    _require_settled(work, source, revision, names)
+    form = FormReader(values)
+    held = drafts.parse_held(work, form, form.raw("meeting"))
+    if parser.find_meeting([source.meeting], held):
+        form.add_error("day", "The minutes are already saved for that day.")
+    versions = _chosen_versions(form, source)
+    form.raise_errors()
+    target, is_added = note_commands.held_meeting(work, held)
+    _require_no_slack_notes(live.load_record(work, target), source.meeting)
+    moving = {version.revision for version in versions}
+    replaced = _move_statements(work, source.meeting, target, moving)
+    record = _move_attendance(work, target, versions, names)
+    approved = [ref for each in imports_in_force(versions) for ref in each.approved]
+    moved = tuple(approvals.move(work, source.meeting, target, approved))
+    minutes = record_to_print(work, target.number, is_added=is_added)
+    body, unedited = _moved_text(minutes, source, versions, compose)
+    record = replace(
+        record,
+        composed=unedited,
+        has_unanswered_edits=False,
+        edited_items=edits.edited_items(versions),
+        added_meeting=is_added,
+        approved=moved,
+    )
+    minutes_commands.publish(
+        work,
+        minutes,
+        body,
+        reason=edits.from_notes(versions)[-1].reason,
+        is_posted=True,
+        notes_import=record,
+    )
+    reason = f"They belong to {target.ref}, and have been moved there."
+    withdrawal = withdrawals.retract(
+        work, source.meeting, versions, undone=versions, reason=reason
+    )
+    withdrawal = replace(withdrawal, replaced=replaced)
+    return withdrawals.without_added_meeting(work, withdrawal, versions), target
+
+
+def _require_settled(
+    work: UserUnitOfWork, source: MinutesSource, revision: int, names: SlackNames
+) -> None:
+    """Refuse minutes that have changed meanwhile, or have an unanswered edit."""
     if source.revision != revision:
         raise StaleVersionError(
             f"The minutes of {source.meeting.ref} have changed since you opened this "
@@ -66,53 +110,35 @@ def move(
             revisions.UNANSWERED.format(ref=source.meeting.ref),
             next_step=f"/meeting minutes {source.meeting.ref}",
         )
-    circulation.require_settled(work, source)
-    form = FormReader(values)
-    held = drafts.parse_held(work, form, form.raw("meeting"))
-    if parser.find_meeting([source.meeting], held):
-        form.add_error("day", "The minutes are already saved for that day.")
-    form.raise_errors()
-    target, is_added = note_commands.held_meeting(work, held)
+
+
+def _chosen_versions(form: FormReader, source: MinutesSource) -> list[MinutesVersion]:
+    """Return all versions in force, or only those since the latest notes."""
     versions = [version for version in source.versions if not version.is_withdrawn]
-    notes = edits.from_notes(versions)[-1]
-    if not values.get("earlier"):
-        versions = versions[versions.index(notes) :]
-    moving = {version.revision for version in versions}
-    replaced = _move_statements(work, source.meeting, target, moving)
-    record = _move_attendance(work, target, versions, names)
-    approved = [ref for each in imports_in_force(versions) for ref in each.approved]
-    moved = tuple(approvals.move(work, source.meeting, target, approved))
-    minutes = record_to_print(work, target.number, is_added=is_added)
-    body, unedited = _moved_text(minutes, versions, compose)
-    record = replace(record, composed=unedited, has_unanswered_edits=False)
-    minutes_commands.publish(
-        work,
-        minutes,
-        body,
-        reason=notes.reason,
-        is_posted=True,
-        notes_import=replace(record, added_meeting=is_added, approved=moved),
-    )
-    reason = f"They belong to {target.ref}, and have been moved there."
-    withdrawal = withdrawals.retract(
-        work, source.meeting, versions, undone=versions, reason=reason
-    )
-    withdrawal = replace(withdrawal, replaced=replaced)
-    return withdrawals.without_added_meeting(work, withdrawal, versions), target
+    *earlier, latest = edits.from_notes(versions)
+    missing = "Please say what should happen to the earlier versions."
+    if earlier and form.choice("earlier", ("move", "stay"), missing=missing) == "move":
+        return versions
+    return versions[versions.index(latest) :]
 
 
 def _moved_text(
-    minutes: MinutesSource, versions: Sequence[MinutesVersion], compose: Compose
+    minutes: MinutesSource,
+    source: MinutesSource,
+    versions: Sequence[MinutesVersion],
+    compose: Compose,
 ) -> tuple[str, str]:
     """Return the text for its new meeting and, if it was edited, the unedited one."""
-    body = versions[-1].body
-    notes = edits.notes_section(body)
-    composed = compose(minutes, notes or body)
     texts = edits.edited_text(versions)
-    if not (notes and texts):
-        return composed, ""
-    unedited = compose(minutes, edits.notes_section(texts[0]))
-    return edits.keep_edits(composed, versions).body, unedited
+    original = texts[0] if texts else versions[-1].body
+    staying = [each for each in source.versions if each not in versions]
+    if edits.edited_text(staying):  # the edits that the notes took over stay too
+        notes, *later = versions
+        versions = [replace(notes, notes_import=NotesImport(has_text=True)), *later]
+    if not edits.notes_section(versions[-1].body):
+        return compose(minutes, versions[-1].body), ""
+    unedited = compose(minutes, edits.notes_section(original))
+    return edits.keep_edits(unedited, versions).body, unedited if texts else ""
 
 
 def _movable(work: UserUnitOfWork, meeting: Meeting) -> MinutesSource:
@@ -123,7 +149,19 @@ def _movable(work: UserUnitOfWork, meeting: Meeting) -> MinutesSource:
             f"{meeting.ref} has no minutes from notes, so there's nothing to move.",
             next_step=f"/meeting minutes {meeting.ref}",
         )
+    _require_no_slack_notes(record, meeting)
     return record
+
+
+def _require_no_slack_notes(record: MinutesSource, source: Meeting) -> None:
+    """Refuse a meeting whose records may come from Slack instead of the moved text."""
+    if record.notes:
+        raise InvalidTransitionError(
+            f"{record.meeting.ref} has notes from Slack, so I can't move these minutes "
+            f"safely. Open them with /meeting minutes {source.ref} and select "
+            "Withdraw, then send the notes again for the right meeting.",
+            next_step=f"/meeting minutes {source.ref}",
+        )
 
 
 def _move_statements(

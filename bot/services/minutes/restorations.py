@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from bot.domain.meetings import Meeting
-from bot.domain.minutes import MinutesVersion
+from bot.domain.minutes import MinutesVersion, edits
 from bot.domain.minutes.imports import Reverted, merge_attendance
 from bot.services.group.unit_of_work import UserUnitOfWork
 from bot.services.minutes import statements
@@ -51,6 +51,7 @@ def reinstate(
         attendance_after=attendance,
         approved=tuple(approved),
         has_unanswered_edits=notes.composed != restored.body,
+        edited_items=edits.edited_items(withdrawn),
         is_undone=False,
         reverted=Reverted(),
     )

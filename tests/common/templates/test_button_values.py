@@ -39,7 +39,6 @@ from templates.minutes.buttons import (
     UndoMinutesButton,
 )
 from templates.minutes.preview import DraftItemRef, LinkButton
-from templates.minutes.wordings import WordingButton
 from templates.overview.home.page import HomePageButton
 from templates.overview.privacy import EraseButton
 from templates.overview.privacy_reviews import PlacesButton
@@ -100,7 +99,6 @@ WRITTEN = [
     ("4:2", OpenMinutesButton(number=4, sig_id=2)),
     ("8", ResolveButton(answer_id=8)),
     ("2:4:3", UndoMinutesButton(sig_id=2, number=4, revision=3)),
-    ("2:4:3:1:ab", WordingButton(sig_id=2, number=4, revision=3, kept=1, key="ab")),
     ("actions:10", HomePageButton(part=HomeList.ACTIONS, offset=10)),
     (
         '{"g": 2, "p": 9, "n": ["Zoë"]}',

@@ -5,11 +5,10 @@ from datetime import timedelta
 
 import pytest
 
-from bot.domain.meetings import MinutesStatus
 from storage.meetings import decisions as decision_rows
 
 from support.clocks import Clock
-from support.meetings.notes_group import CHANNEL, FIRST, messages_with
+from support.meetings.notes_group import CHANNEL, FIRST, text_of
 
 NOTES = """Present: Anna Tamm
 Decision: The fee is 250 euros.
@@ -32,7 +31,7 @@ def reword(group, ref, text):
     group.open(group.chair, group.wait_for(group.chair, "Edit wording"), "Edit wording")
     group.chair.fill({"text": text})
     assert group.chair.submit().errors == {}
-    return group.wait_for(group.chair, "worded as recorded")
+    return group.wait_for(group.chair, "Saved as version")
 
 
 def test_posted_minutes_follow_a_rewording(group):
@@ -43,39 +42,15 @@ def test_posted_minutes_follow_a_rewording(group):
     group.wait_for(group.chair, "have been circulated")
 
 
-def resend_with_another_fee(group):
+def test_member_sees_where_the_notes_have_another_wording(group, slack):
     reword(group, "D-1", "The fee is 275 euros.")
-    group.chair.press(group.paste(NOTES.replace("250", "300")), "Save and post minutes")
-    group.wait_for(group.chair, "saved, but not posted")
-    return group.wait_for(group.chair, "which wording of D-1")
+    group.save(group.paste(NOTES.replace("250", "300")))
 
+    member = slack.person("UMEMBER")
+    member.command("/meeting", "minutes M-1", channel=CHANNEL)
 
-@pytest.mark.parametrize(
-    ("answer", "version", "fees"),
-    [
-        ("As recorded", 4, ["275", "275"]),
-        ("As in the minutes", 4, ["300", "300"]),
-        ("Keep both", 3, ["275", "300"]),
-    ],
-)
-def test_one_press_settles_two_wordings(group, answer, version, fees):
-    group.chair.press(resend_with_another_fee(group), answer)
-
-    reply = group.wait_for(group.chair, f"everyone version {version}")
-    group.chair.press(reply, "Circulate")
-    group.wait_for(group.chair, "have been circulated")
-    assert re.findall(r"(\d+) euros", group.minutes()[-1].body) == fees
-
-
-@pytest.mark.parametrize("step", ["Circulate", "Approve"])
-def test_unanswered_question_is_asked_again(group, slack, step):
-    resend_with_another_fee(group)
-    group.chair.command("/meeting", "minutes M-1", channel=CHANNEL)
-
-    group.chair.press(group.wait_for(group.chair, "minutes_approve"), step)
-
-    slack.wait_until(lambda: len(messages_with(group.chair, "which wording")) == 2)
-    assert group.meeting().minutes_status is MinutesStatus.CIRCULATED
+    card = text_of(group.wait_for(member, "whose wording differs"))
+    assert re.findall(r"(\d+) euros", card) == ["275", "300"]
 
 
 @pytest.mark.parametrize(

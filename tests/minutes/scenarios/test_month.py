@@ -89,6 +89,7 @@ def test_questions_take_one_press_and_minutes_can_be_moved(group):
     chair.press(group.wait_for(chair, "Same as A-1"), "Same as A-1")
     group.save(group.wait_for(chair, "update it"))
     group.open(chair, group.wait_for(chair, "1 updated"), "Move to another meeting")
+    chair.fill({"earlier": "Keep them as the minutes of M-1"})
     chair.submit()
 
     group.wait_for(chair, "have been moved to")

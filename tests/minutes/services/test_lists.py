@@ -169,7 +169,7 @@ def test_applied_edit_is_moved_once(group, old, new):
 
     moved = body(group, 2)
     assert moved.partition("## Decisions")[2] == edited.partition("## Decisions")[2]
-    assert (group.unsettled(2), group.changes(2)) == ([], None)
+    assert (group.misquotes(2), group.changes(2)) == ([], None)
 
 
 @pytest.mark.parametrize(
@@ -289,6 +289,33 @@ def test_deleted_note_from_slack_is_not_read_again(live):
     assert [item.text for item in live.preview(2, "").draft.items] == ["We go French"]
 
 
+@pytest.mark.parametrize("is_late", [False, True])
+def test_edited_notes_from_slack_outlast_a_file(live, is_late):
+    live.save(2, "We met." if is_late else "")
+    live.confirm(live.edit(2, SLIDES, FRENCH))
+    live.group.note("Piet left early.")
+
+    for text in ("We met online.", "We met in Porto."):
+        assert live.confirm(live.preview(2, text)).is_posted
+
+        from_slack = body(live, 2).partition("## Notes from Slack\n\n")[2]
+        assert from_slack == f"{FRENCH}\n\n## Later additions\n\nPiet left early."
+        assert refs(live, 2) == ["D-3", "D-4"]
+
+
+@pytest.mark.parametrize("is_late", [False, True])
+def test_corrected_records_from_slack_outlast_a_file(live, is_late):
+    live.group.note(FRENCH)
+    live.save(2, "We met." if is_late else "")
+    live.confirm(live.edit_item(live.lists(2), 1, due="2027-06-09"))
+    live.withdraw_decision(2, 4)
+
+    assert live.confirm(live.preview(2, "We met online.")).is_posted
+
+    assert refs(live, 2) == ["D-3", "A-2"]
+    assert live.actions()[1].due_on == date(2027, 6, 9)
+
+
 def test_author_is_told_if_saved_minutes_have_an_edited_note(live):
     (note,) = live.record(2).notes
     assert live_views.note_changed(note, live.record(2)) == live_views.CHANGED
@@ -296,6 +323,16 @@ def test_author_is_told_if_saved_minutes_have_an_edited_note(live):
     live.save(2, "")
 
     assert "earlier text" in live_views.note_changed(note, live.record(2)).text
+
+
+def test_edited_later_additions_outlast_corrected_notes(group):
+    added = "Piet left at noon.\n\n## Afterwards\n\nWe had lunch."
+    group.group.note("Piet left early.")
+    group.edit(1, "Piet left early.", added)
+
+    group.save(1, f"We met online.\n\n{NOTES}")
+
+    assert body(group).endswith(f"{ROOM}\n\n## Notes from Slack\n\n{added}")
 
 
 def test_later_additions_have_one_heading(group):
@@ -362,8 +399,8 @@ def test_line_that_contradicts_a_ruling_is_asked_about(group, is_ticked):
     assert view.draft.has_proposals
     assert "Changes the wording" not in shown(view)
 
-    assert group.confirm(view, {0: is_ticked}).is_held_back
-    assert group.unsettled(1) == [line]
+    group.confirm(view, {0: is_ticked})
+    assert group.misquotes(1) == [f"Decision: {line}"]
 
 
 @pytest.mark.parametrize("notes", ["", "We met."])

@@ -4,7 +4,11 @@ from datetime import date
 
 import pytest
 
-from bot.domain.common.errors import InvalidInputError, StaleVersionError
+from bot.domain.common.errors import (
+    InvalidInputError,
+    InvalidTransitionError,
+    StaleVersionError,
+)
 from bot.services import decisions
 from bot.services.actions import commands as actions
 
@@ -72,11 +76,48 @@ def test_one_move_repairs_both_meetings(group):
 def test_move_that_changes_no_action_tells_no_owner(group):
     group.save(1, COPY + table(ROOM))
 
-    group.move(1, 2, earlier=["all"])
+    group.move(1, 2, earlier="move")
 
     assert group.record(1).is_withdrawn
     assert [meeting for meeting, _ in group.decisions()] == [2]
     assert not stored.messages(group.database, "action_changed")
+
+
+def test_move_does_not_guess_where_earlier_versions_belong(group):
+    group.save(1, COPY)
+
+    with pytest.raises(InvalidInputError, match="earlier"):
+        group.move(1, 2, earlier="")
+
+
+def test_move_leaves_earlier_edits_with_their_meeting(group):
+    group.confirm(group.edit(1, FEE, f"{FEE}\n\nDecision: We buy a van"))
+    group.save(1, JANUARY.replace("Anna Tamm", "Piet Sousa"))
+    assert group.edit(1, "Meeting of", "Call of") is None
+
+    group.move(1, 2)
+
+    assert "We buy a van" in group.record(1).newest.body
+    assert "We buy a van" not in group.record(2).newest.body
+    assert "Call of" in group.record(2).newest.body
+
+
+@pytest.mark.parametrize("number", [1, 2])
+def test_notes_from_slack_prevent_a_move(group, number):
+    group.after(number)
+    group.group.note("Action: Piet Sousa to send the slides")
+
+    with pytest.raises(InvalidTransitionError, match=f"M-{number} has notes from"):
+        group.move(1, 2)
+
+
+def test_reason_for_a_cancellation_ignores_an_undone_version(group):
+    group.save(1, FEBRUARY + table(ROOM))
+    group.undo(1)
+
+    group.save(1, JANUARY)
+
+    assert group.actions()[0].reason == "Not in the corrected minutes."
 
 
 def test_minutes_are_not_moved_to_their_own_day(group):

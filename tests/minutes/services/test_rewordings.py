@@ -4,7 +4,7 @@ import html
 
 import pytest
 
-from bot.domain.common.errors import InvalidTransitionError, StaleVersionError
+from bot.domain.common.errors import StaleVersionError
 from bot.domain.meetings.decisions import DecisionKind
 from bot.services import decisions
 from bot.services.minutes import commands as minutes
@@ -150,7 +150,7 @@ def test_disputed_decision_is_pointed_out_and_never_mixed(group, text):
     preview = group.save(1, JANUARY.replace("450", "475") + table(ROOM))
 
     assert "may undo a later correction" in preview
-    assert group.unsettled(1) == ["Raise the fee to EUR 475"]
+    assert group.misquotes(1) == ["Decision: Raise the fee to EUR 475"]
     assert "Decision: Raise the fee to EUR 475\n" in group.record(1).newest.body
     assert group.decisions() == [(1, text)]
 
@@ -194,26 +194,6 @@ def test_undoing_a_second_circulation_does_not_say_that_no_minutes_stand(group):
 
     assert "still await approval" in withdrawal_views.correction(withdrawal).text
     assert "This version has" in messages.channel_post((group.record(1), 2)).text
-
-
-@pytest.mark.parametrize("new", ["475", "4500", "450 a month"])
-def test_minutes_that_misquote_a_decision_are_not_approved(group, new):
-    group.edit_whole(1, "450", new)
-
-    with pytest.raises(InvalidTransitionError, match="recorded decisions"):
-        group.do(minutes.approve, number=1, revision=2)
-
-    group.reword(FEE.replace("450", new))
-    assert group.do(minutes.approve, number=1, revision=2).approval
-
-
-@pytest.mark.parametrize(
-    "new", ["450", "**450**. (adopted)", "450 (adopted) Piet left (ill)"]
-)
-def test_formatting_and_remarks_do_not_stop_an_approval(group, new):
-    group.edit_whole(1, "450 (adopted)", new)
-
-    assert group.do(minutes.approve, number=1, revision=2).approval
 
 
 def test_older_button_circulates_only_the_users_own_edit(group, database):

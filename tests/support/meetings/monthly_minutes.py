@@ -1,5 +1,6 @@
 """A group that meets monthly and keeps a running table of actions in its minutes."""
 
+import re
 from copy import copy
 from dataclasses import replace
 from datetime import UTC, datetime, timedelta
@@ -13,7 +14,7 @@ from bot.services.minutes.notes import commands, drafts, revisions
 from storage.actions import records as action_rows
 from storage.meetings import decisions as decision_rows
 from templates.common.text import markdown_inline
-from templates.minutes import blank, document, preview
+from templates.minutes import blank, document, preview, printing
 
 from support.databases.database_cache import populate_cached
 from support.meetings.live_meeting import make_meeting_group
@@ -104,7 +105,7 @@ class MonthlyGroup:
             moves.move,
             number=number,
             revision=self.record(number).revision,
-            values={"meeting": str(to), **values},
+            values={"meeting": str(to), "earlier": "stay", **values},
             names=NAMES,
             compose=document.compose_markdown,
         )
@@ -160,8 +161,10 @@ class MonthlyGroup:
             escape=escape,
         )
 
-    def unsettled(self, number):
-        return [each.text for each in self.do(rewordings.check, number=number)[1]]
+    def misquotes(self, number):
+        """Return the lines that are marked as differing from their decision."""
+        text = printing.printable(document.marked_text(self.record(number)))
+        return re.findall(r"(?m)^(.*) \(recorded as D-\d+, whose wording", text)
 
     def actions(self):
         with self.database.read() as session:

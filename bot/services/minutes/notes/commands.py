@@ -20,7 +20,7 @@ from bot.domain.scheduling.planning import new_meeting, start_fields
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UserUnitOfWork, command
 from bot.services.meetings.lookup import get_by_number
-from bot.services.minutes import approvals, circulation, live
+from bot.services.minutes import approvals, live
 from bot.services.minutes.notes import drafts, parser, records, revisions
 from bot.services.minutes.notes import items as note_items
 from bot.services.minutes.notes.records import SavedItems
@@ -102,12 +102,11 @@ def _result(
     saved: SavedItems,
     decided: Sequence[Approval],
 ) -> ImportedNotes:
-    is_unsettled = not published.is_posted and bool(circulation.unsettled(work, record))
     return ImportedNotes(
         sig_id=work.sig.id,
         record=record,
         is_posted=published.is_posted,
-        is_held_back=is_unsettled or published.has_unanswered_edits,
+        is_held_back=published.has_unanswered_edits,
         is_attendance_only=draft.is_attendance_only,
         unanswered=sum(bool(item.choices) for item in draft.items),
         replaced_edits=published.replaced_edits,

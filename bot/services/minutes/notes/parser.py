@@ -43,6 +43,8 @@ from bot.domain.minutes.notes import (
 from bot.domain.minutes.notes.leftovers import without_old_tables
 from bot.domain.minutes.notes.parts import split_meetings
 from bot.domain.minutes.notes.template.places import introduction
+from bot.domain.minutes.text import join
+from bot.domain.minutes.wordings import WITHDRAWAL_MARK
 from bot.paper_import.erased_names import find_erased
 from bot.sandbox import run
 from bot.services.group import owners
@@ -312,10 +314,17 @@ def _parse(text: str, day: date, index: OwnerIndex) -> ParsedNotes:
 def _replies(
     notes: Sequence[Note], versions: Sequence[MinutesVersion], text: str
 ) -> str:
-    """Return the notes from Slack, except those in minutes whose text will stay."""
-    kept = None if text else latest_version(versions)
-    covered = kept.takes_in.note if kept else 0
-    return "\n\n".join(note.text for note in notes if note.id > covered)
+    """Return the notes from Slack as edited, except in minutes whose text will stay."""
+    latest = latest_version(versions)
+    saved = None
+    if latest:
+        saved = edits.slack_notes(latest.body, versions) if text else ""
+    if latest is None or saved is None:
+        return "\n\n".join(note.text for note in notes)
+    lines = edits.written_text(saved).split("\n") if saved else []
+    standing = "\n".join(line for line in lines if not WITHDRAWAL_MARK.search(line))
+    later = (note.text for note in notes if note.id > latest.takes_in.note)
+    return join([standing, *later])
 
 
 def _merge_replies(notes: ParsedNotes, replies: ParsedNotes) -> ParsedNotes:

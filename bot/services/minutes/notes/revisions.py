@@ -79,7 +79,7 @@ def obstacle(work: UserUnitOfWork, approval: Approval, names: SlackNames) -> str
     if record.approval:
         return ""
     try:
-        minutes_commands.require_approvable(work, record, approval.version)
+        minutes_commands.require_approvable(record, approval.version)
     except ConvenorError as error:
         return str(error)
     is_open = is_unanswered(work, record, names)

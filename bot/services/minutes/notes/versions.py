@@ -76,7 +76,6 @@ class NewVersion:
             reason=self._reason(),
             is_posted=not (stays_draft or is_unanswered),
             notes_import=replace(notes_import, has_unanswered_edits=is_unanswered),
-            is_checked=True,
         )
         return Published(is_posted, is_unanswered, text.replaced_edits)
 
