@@ -28,6 +28,7 @@ from bot.domain.common.references import RecordKind, is_reference, label, parse
 from bot.domain.common.text import decode_slack
 from bot.domain.group.cluster_profiles import sort_clusters
 from bot.domain.group.clusters import Cluster
+from bot.domain.group.guests import has_expired
 from bot.domain.group.members import mentioned_user
 from bot.domain.group.registers import ask_for_full_name
 from bot.services.actions import common as action_common
@@ -53,6 +54,7 @@ _NOT_IN_GROUP = (
     "This person isn't in the group yet. Ask them to type /sig members in the group's "
     "channel, or select someone else."
 )
+_EXPIRED = "This guest has left the group. Please select someone else."
 _DEACTIVATED = "This account has been deactivated. Please select someone else."
 _OWNER_MISSING = (
     "Who should own it? Mention a person or name a cluster, for example: /action "
@@ -551,5 +553,7 @@ def _key_of(work: UnitOfWork, user_id: str) -> str:
         if member.person.user_id == user_id:
             if not member.is_active:
                 raise InvalidInputError({"owner": _DEACTIVATED})
+            if has_expired(member.membership, work.today):
+                raise InvalidInputError({"owner": _EXPIRED})
             return work.directory().people[member.person.id]
     raise InvalidInputError({"owner": _NOT_IN_GROUP})

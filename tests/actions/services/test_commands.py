@@ -3,7 +3,7 @@
 import json
 from collections import Counter
 from dataclasses import replace
-from datetime import datetime
+from datetime import datetime, timedelta
 
 import pytest
 
@@ -152,6 +152,15 @@ def test_unknown_owner_is_rejected(group, text, error, message):
         group.do(action_commands.assign, "chair", number=1, text=text)
 
     assert group.read().owner == group.key("member")
+
+
+def test_guest_whose_access_has_ended_is_rejected(group):
+    group.add()
+    ended = group.meeting.clock().date() - timedelta(days=2)
+    add_caller(group.database, group.sig, Role.EXTERNAL, "UGONE", expires_on=ended)
+
+    with pytest.raises(InvalidInputError, match="has left the group"):
+        group.do(action_commands.assign, "chair", number=1, user_id="UGONE")
 
 
 def test_stale_version_is_rejected(group):
