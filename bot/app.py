@@ -199,7 +199,7 @@ class Convenor:
         try:
             response = slack.conversations_info(channel=channel)
         except SlackApiError as error:
-            code = error.response.get("error")
+            code = errors.error_code(error)
             if code == "unknown_method":
                 return True
             logger.warning(

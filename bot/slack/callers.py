@@ -6,7 +6,6 @@ from dataclasses import replace
 from typing import Any
 
 from slack_bolt import Args
-from slack_sdk.errors import SlackApiError
 
 from bot.domain.common.errors import (
     ConvenorError,
@@ -20,7 +19,7 @@ from bot.domain.group.models import Sig
 from bot.services.group import members
 from bot.services.group.callers import groups_in
 from bot.services.group.members import Caller, Origin, Profile, SlackAccount, presence
-from bot.slack import lookups
+from bot.slack import errors, lookups
 from bot.slack.deps import Deps
 from bot.slack.payloads import channel_of, group_of, user_of
 
@@ -272,13 +271,10 @@ def _user_info(args: Args, user_id: str) -> dict[str, Any] | None:
     """
     try:
         user: dict[str, Any] = args.client.users_info(user=user_id)["user"]
-    except SlackApiError as error:
-        code = error.response.get("error")
+    except errors.CALL_ERRORS as error:
+        code = errors.error_code(error)
         logger.warning("users.info is not available: %s", code)
         if code == "unknown_method":
             return None
-        raise UnavailableError(_UNKNOWN) from None
-    except OSError as error:
-        logger.warning("users.info is not available: %s", type(error).__name__)
         raise UnavailableError(_UNKNOWN) from None
     return user

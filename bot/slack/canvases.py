@@ -5,7 +5,9 @@ from enum import Enum, auto
 from typing import Any
 
 from slack_sdk import WebClient
-from slack_sdk.errors import SlackApiError, SlackClientError
+from slack_sdk.errors import SlackApiError
+
+from bot.slack import errors
 
 logger = logging.getLogger(__name__)
 # A free workspace has one canvas for each channel, and no others.
@@ -41,15 +43,12 @@ def create(
         try:
             _create_for_user(client, user, title, document)
         except SlackApiError as error:
-            if channel is None or error.response.get("error") not in _FREE_PLAN_ERRORS:
+            if channel is None or errors.error_code(error) not in _FREE_PLAN_ERRORS:
                 raise
             _create_in_channel(client, channel, title, document)
             return CanvasLocation.IN_CHANNEL
-    except SlackApiError as error:
-        logger.info("The canvas was not created: %s", error.response.get("error"))
-        return CanvasLocation.NOWHERE
-    except (SlackClientError, OSError) as error:
-        logger.warning("The canvas was not created: %s", type(error).__name__)
+    except errors.CALL_ERRORS as error:
+        logger.warning("The canvas was not created: %s", errors.error_code(error))
         return CanvasLocation.NOWHERE
     return CanvasLocation.FOR_ONE
 
@@ -79,7 +78,7 @@ def _create_in_channel(
             channel_id=channel, document_content=document, title=title
         )
     except SlackApiError as error:
-        if error.response.get("error") not in _ALREADY_EXISTS:
+        if errors.error_code(error) not in _ALREADY_EXISTS:
             raise
         info: dict[str, Any] = client.conversations_info(channel=channel)["channel"]
         canvas_id = _canvas_of(info.get("properties") or {})

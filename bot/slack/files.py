@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
 from slack_sdk import WebClient
-from slack_sdk.errors import SlackApiError, SlackClientError
+from slack_sdk.errors import SlackApiError
 
 from bot.domain.common.clock import system_clock
 from bot.domain.common.errors import ConvenorError, NotFoundError, UnavailableError
@@ -96,7 +96,7 @@ class FileUpload:
         try:
             self.start(post)
         except SlackApiError as error:
-            code = error.response.get("error")
+            code = errors.error_code(error)
             logger.warning("Could not message the user who requested a file: %s", code)
             return False
         return True
@@ -118,7 +118,7 @@ class FileUpload:
         channel, ts = self.location
         try:
             self.client.chat_update(channel=channel, ts=ts, **post.content())
-        except (SlackClientError, OSError) as error:
+        except errors.CALL_ERRORS as error:
             logger.warning(
                 "The progress message was not updated: %s", type(error).__name__
             )
@@ -133,7 +133,7 @@ class FileUpload:
                 with errors.ignoring("message_not_found"):
                     self.client.chat_delete(channel=channel, ts=old)
                 self.location = MessageLocation(channel, str(message["ts"]))
-        except (SlackClientError, OSError) as error:
+        except errors.CALL_ERRORS as error:
             logger.info("The progress message stays: %s", type(error).__name__)
 
     def upload(
@@ -190,7 +190,7 @@ def name_of(client: WebClient, file_id: str) -> str:
     """Return a file's name, or "" if Slack does not provide it."""
     try:
         return str(client.files_info(file=file_id)["file"].get("name") or "")
-    except (SlackClientError, OSError) as error:
+    except errors.CALL_ERRORS as error:
         logger.info("A shared file's name could not be read: %s.", type(error).__name__)
         return ""
 
@@ -219,7 +219,7 @@ def fetch(
         file = client.files_info(file=file_id)["file"]
     except SlackApiError as error:
         raise _lookup_failure(error) from None
-    except (SlackClientError, OSError) as error:
+    except errors.CALL_ERRORS as error:
         logger.warning(
             "A shared file could not be looked up: %s.", type(error).__name__
         )

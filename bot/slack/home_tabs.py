@@ -96,7 +96,7 @@ class HomeTabs:
                     hash=shown_hash,
                 )
             except SlackApiError as error:
-                if error.response.get("error") != _HASH_CONFLICT:
+                if errors.error_code(error) != _HASH_CONFLICT:
                     self._record_rejection(screen, error)
                     return False
                 screen = self._reload(origin, other_than=shown_hash)

@@ -8,7 +8,7 @@ from functools import partial
 from typing import Any
 
 from slack_sdk import WebClient
-from slack_sdk.errors import SlackApiError, SlackClientError
+from slack_sdk.errors import SlackApiError
 from slack_sdk.web import SlackResponse
 
 from bot.domain.common.errors import NotFoundError, UnavailableError
@@ -53,7 +53,7 @@ class MentionResolver:
             return display_names(quick_client, [mentioned]).get(mentioned)
         try:
             channel = quick_client.conversations_info(channel=mentioned)["channel"]
-        except (SlackClientError, OSError) as error:
+        except errors.CALL_ERRORS as error:
             logger.info(
                 "A channel's name could not be looked up: %s", type(error).__name__
             )
@@ -76,7 +76,7 @@ def impatient(client: WebClient, seconds: int = _TIMEOUT_SECONDS) -> WebClient:
 def _user(client: WebClient, user_id: str) -> dict[str, Any]:
     try:
         return dict(client.users_info(user=user_id)["user"])
-    except (SlackClientError, OSError) as error:
+    except errors.CALL_ERRORS as error:
         logger.info("An account could not be looked up: %s", type(error).__name__)
         return {}
 
@@ -89,15 +89,12 @@ def permalink(client: WebClient, *, channel: str, ts: str) -> str:
     """
     try:
         response = client.chat_getPermalink(channel=channel, message_ts=ts)
-    except SlackApiError as error:
-        code = error.response.get("error")
+    except errors.CALL_ERRORS as error:
+        code = errors.error_code(error)
         if code in _DELETED:
             message = "That message has been deleted, so nothing was saved."
             raise NotFoundError(message) from None
         logger.info("A permalink could not be looked up: %s", code)
-        return ""
-    except (SlackClientError, OSError) as error:
-        logger.info("A permalink could not be looked up: %s", type(error).__name__)
         return ""
     return str(response.get("permalink") or "")
 
@@ -162,9 +159,9 @@ def fetch_message(client: WebClient, source: ContentSource) -> dict[str, Any]:
         else:
             response = client.conversations_history(channel=source.channel, **window)
     except SlackApiError as error:
-        logger.info("A message cannot be read: %s", error.response.get("error"))
+        logger.info("A message cannot be read: %s", errors.error_code(error))
         raise NotFoundError(_MESSAGE_DELETED) from None
-    except (SlackClientError, OSError):
+    except errors.CALL_ERRORS:
         raise UnavailableError(_NO_ANSWER) from None
     for entry in response["messages"]:
         if entry["ts"] == source.ts:

@@ -201,7 +201,7 @@ def _send_best_form(post: Post, send: Callable[[Post], SlackResponse]) -> SlackR
         try:
             return send(post.preferred)
         except SlackApiError as error:
-            code = error.response.get("error")
+            code = errors.error_code(error)
             # After any other error, the message may have been posted.
             if code not in _BLOCKS_REJECTED:
                 raise

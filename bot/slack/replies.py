@@ -9,7 +9,7 @@ from http import HTTPStatus
 from typing import Any
 
 from slack_bolt import App, Args, BoltResponse
-from slack_sdk.errors import SlackApiError, SlackClientError
+from slack_sdk.errors import SlackApiError
 from slack_sdk.models.views import View
 from slack_sdk.web import SlackResponse
 
@@ -109,7 +109,7 @@ def guarded(
 
 def report_queued(args: Args) -> None:
     """Tell the user that their request is waiting for other heavy work."""
-    with suppress(SlackClientError, OSError):  # the work matters more than this notice
+    with suppress(*errors.CALL_ERRORS):  # the work matters more than this notice
         reply(args, messages.sentence(_QUEUED))
 
 
@@ -176,7 +176,7 @@ def _post(args: Args, post: messages.Post, *, channel: str, **more: Any) -> None
             channel=channel, metadata=metadata, **more, **post.arguments()
         )
     except SlackApiError as error:
-        logger.warning("A reply could not be posted: %s", error.response.get("error"))
+        logger.warning("A reply could not be posted: %s", errors.error_code(error))
 
 
 def open_view(args: Args, view: View) -> None:
@@ -224,7 +224,7 @@ def _show_with_trigger(
     try:
         return show(trigger_id=args.body["trigger_id"], view=stamped(args, view))
     except SlackApiError as error:
-        code = error.response.get("error")
+        code = errors.error_code(error)
         if code == "expired_trigger_id":
             raise UnavailableError(
                 "I couldn't open the form in time. Please try again."
@@ -270,7 +270,7 @@ def update_view(args: Args, view: AnyView, *, view_hash: str | None = None) -> b
             view_id=args.body["view"]["id"], view=payload, hash=view_hash
         )
     except SlackApiError as error:
-        code = error.response.get("error")
+        code = errors.error_code(error)
         if code not in {"not_found", "hash_conflict", "unknown_method"}:
             raise
         logger.info("The modal was not updated: %s", code)
@@ -345,7 +345,7 @@ def _try_ephemeral(
             channel=channel, user=user, thread_ts=thread, **post.content()
         )
     except SlackApiError as error:
-        code = error.response.get("error")
+        code = errors.error_code(error)
         logger.info("Ephemeral reply failed (%s); falling back.", code)
         return False
     return True
@@ -394,9 +394,7 @@ def _try_modal(args: Args, post: messages.Post) -> bool:
     try:
         args.client.views_open(trigger_id=body["trigger_id"], view=stamped(args, modal))
     except SlackApiError as error:
-        logger.info(
-            "The reply modal could not be opened: %s", error.response.get("error")
-        )
+        logger.info("The reply modal could not be opened: %s", errors.error_code(error))
         return False
     return True
 
@@ -426,11 +424,9 @@ def _log_unexpected(error: Exception) -> str:
         logger.error("The Slack app lacks the %s permission.", scope)
         return _NOT_PERMITTED.format(scope)
     error_id = uuid.uuid4().hex[:8]
-    if isinstance(error, (SlackClientError, OSError)):
+    if isinstance(error, errors.CALL_ERRORS):
         # The traceback of a Slack error may contain user text.
-        response = getattr(error, "response", None)
-        code = response.get("error") if response is not None else type(error).__name__
-        logger.error("Error %s: Slack returned %s.", error_id, code)
+        logger.error("Error %s: Slack returned %s.", error_id, errors.error_code(error))
     else:
         logger.error("Error %s", error_id, exc_info=error)
     return (

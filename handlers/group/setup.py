@@ -14,7 +14,6 @@ from functools import partial
 from typing import Any
 
 from slack_sdk import WebClient
-from slack_sdk.errors import SlackApiError, SlackClientError
 from slack_sdk.models.views import View
 
 from bot.domain.common.errors import (
@@ -30,7 +29,7 @@ from bot.services.group import checklist as checklist_service
 from bot.services.group import members, setup
 from bot.services.group.callers import Origin, groups_in
 from bot.services.group.setup import Founder
-from bot.slack import member_sync
+from bot.slack import errors, member_sync
 from bot.slack.callers import profile_of
 from bot.slack.deps import Deps
 from bot.slack.oauth import OAuthWorkspaces
@@ -424,10 +423,8 @@ def _channel_info(client: WebClient, channel: str) -> dict[str, Any] | None:
     """Return a channel's details from Slack, or None if the bot cannot see it."""
     try:
         return dict(client.conversations_info(channel=channel)["channel"])
-    except SlackApiError as error:
-        code = error.response.get("error")
-    except (SlackClientError, OSError) as error:
-        code = type(error).__name__
+    except errors.CALL_ERRORS as error:
+        code = errors.error_code(error)
     if code == "channel_not_found":
         return None
     logger.warning("Channel lookup failed: %s", code)

@@ -7,7 +7,6 @@ from datetime import date
 from functools import partial
 
 from slack_bolt import Respond
-from slack_sdk.errors import SlackApiError, SlackClientError
 
 from bot import documents
 from bot.domain.common.errors import InvalidInputError
@@ -25,6 +24,7 @@ from bot.services.minutes import live
 from bot.services.minutes.notes import commands as note_commands
 from bot.services.minutes.notes import drafts, revisions, threads
 from bot.services.minutes.notes.threads import MeetingThread, ThreadReply
+from bot.slack import errors
 from bot.slack import files as slack_files
 from bot.slack.files import SharedFile
 from bot.slack.payloads import is_from_home
@@ -169,7 +169,7 @@ def read_thread(request: Request, number: int, names: SlackNames | None = None) 
             for thread in request.read(threads.list_threads, number=number)
             for reply in _replies(request, thread)
         ]
-    except (SlackClientError, OSError) as error:
+    except errors.CALL_ERRORS as error:
         logger.warning("Could not read a meeting's thread: %s", type(error).__name__)
         request.reply(notes.THREAD_UNREAD)
         return 0
@@ -183,12 +183,9 @@ def read_thread(request: Request, number: int, names: SlackNames | None = None) 
 
 def _replies(request: Request, thread: MeetingThread) -> Iterator[ThreadReply]:
     oldest = f"{thread.since.timestamp():.6f}" if thread.since else "0"
-    try:
+    messages = []
+    with errors.ignoring("thread_not_found"):  # it was deleted
         messages = list(history(request.args.client, thread.channel, thread.ts, oldest))
-    except SlackApiError as error:
-        if error.response.get("error") != "thread_not_found":  # it was deleted
-            raise
-        return
     for message in map(dict, messages):
         if (
             message["ts"] != thread.ts

@@ -52,6 +52,14 @@ def make_file(slack, data=b"## Title", *, under=""):
     return file.id
 
 
+def test_proxys_page_is_logged_as_a_code(slack, client, caplog):
+    slack.faults.server_error(method="chat.postMessage")
+
+    assert not slack_files.FileUpload(client, "U1").open(sentence("Working…"))
+
+    assert caplog.messages[-1].endswith(": service_unavailable")
+
+
 def test_fetch_returns_name_owner_and_data(slack, client):
     file = slack_files.fetch(client, make_file(slack))
 

@@ -44,6 +44,17 @@ def test_functions_are_short():
     assert not too_long, "\n".join(too_long)
 
 
+def test_slack_error_codes_are_read_in_one_place():
+    """The field may hold a proxy's page instead, which can name the user."""
+    readers = [
+        str(path.relative_to(ROOT))
+        for path in MODULES
+        if 'response.get("error")' in path.read_text("utf-8")
+    ]
+
+    assert readers == ["bot/slack/errors.py"]
+
+
 def test_packages_define_no_functions_or_classes():
     defined = [
         f"{path.relative_to(ROOT)}:{node.name}"
