@@ -8,6 +8,7 @@ from typing import NamedTuple
 from bot.domain.common.comparing.diff import changed_ranges
 from bot.domain.common.comparing.merging import merge_texts
 from bot.domain.common.folding import letters_only
+from bot.domain.common.typed_keys import TypedKey
 from bot.domain.minutes import lists
 from bot.domain.minutes.imports import ImportedItem, NotesImport
 from bot.domain.minutes.models import (
@@ -46,6 +47,12 @@ _HARD_BREAK = "\n\0break\0"
 _TAG = re.compile(r"\0(?:[AD]-\d+|break)?\0")
 
 
+class Restored(TypedKey, template="Restored from version {revision}"):
+    """The reason of a restored version. It is stored, so never changes."""
+
+    revision: int
+
+
 class MergedText(NamedTuple):
     """New minutes with earlier edits, and how many of those could not be kept."""
 
@@ -55,13 +62,11 @@ class MergedText(NamedTuple):
 
 def edited_text(versions: Sequence[MinutesVersion]) -> tuple[str, str] | None:
     """Return the minutes as made from notes and as they are now, if edited since."""
-    valid = [version for version in versions if not version.is_withdrawn]
+    valid = _ancestry(versions)
     originals = from_notes(valid)
     if not originals:
         return None
-    # Restoring an older version made from notes is not an edit.
-    restored = [version for version in originals if version.body == valid[-1].body]
-    base = (restored or originals)[-1]
+    base = originals[-1]
     composed = base.notes_import.composed if base.notes_import else ""
     is_edited = any(
         not version.notes_import or version.reason == BY_HAND
@@ -72,6 +77,19 @@ def edited_text(versions: Sequence[MinutesVersion]) -> tuple[str, str] | None:
     return (
         (original, edited) if (composed or is_edited) and original != edited else None
     )
+
+
+def _ancestry(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
+    """Return the versions in force, except those that a restoration has set aside."""
+    by_revision: dict[int, list[MinutesVersion]] = {}
+    current: list[MinutesVersion] = []
+    for version in versions:
+        restored = Restored.match(version.reason)
+        earlier = by_revision.get(restored.revision, current) if restored else current
+        by_revision[version.revision] = [*earlier, version]
+        if not version.is_withdrawn:
+            current = by_revision[version.revision]
+    return [version for version in current if not version.is_withdrawn]
 
 
 def keep_edits(
@@ -105,7 +123,7 @@ def slack_notes(body: str, versions: Sequence[MinutesVersion]) -> str | None:
 
     It is None if the minutes were written without them.
     """
-    if not from_notes(versions):
+    if not from_notes(_ancestry(versions)):
         latest = latest_version(versions)
         if not (latest and latest.takes_in.note) or lists.is_rewritten(body):
             return None

@@ -32,7 +32,7 @@ from bot.domain.minutes import (
 )
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes import text as minutes_text
-from bot.domain.minutes.edits import AFTER_EDIT
+from bot.domain.minutes.edits import AFTER_EDIT, Restored
 from bot.domain.minutes.imports import NotesImport
 from bot.domain.minutes.keys import CirculatedKey
 from bot.services.group.unit_of_work import (
@@ -133,7 +133,7 @@ def restore(
         old = replace(old, body=with_lists(record, old.body), takes_in=takes_in)
     if latest is not None and latest.body == old.body:
         return latest
-    reason = f"Restored from version {revision}"
+    reason = str(Restored(revision=revision))
     stored = add_version(work, meeting, old.body, takes_in=old.takes_in, reason=reason)
     if latest is None:
         together = [

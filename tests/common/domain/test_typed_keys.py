@@ -32,6 +32,7 @@ from bot.domain.meetings.keys import (
     RsvpRefreshKey,
     reminder_minutes_of,
 )
+from bot.domain.minutes.edits import Restored
 from bot.domain.minutes.keys import CirculatedKey, ForwardedNotesKey, WithdrawalKey
 from bot.domain.overview.keys import DowntimeKey, ErasureReviewKey
 from bot.domain.practices.keys import RevisionNoticeKey
@@ -53,6 +54,7 @@ KEYS = {
         number=3, title="Vouchers: a pilot"
     ),
     "R-3 is reopened: Vouchers": ReopeningEntry(number=3, title="Vouchers"),
+    "Restored from version 4": Restored(revision=4),
     "Continues as A-4.": ReplacedBy(number=4),
     "greeting:T1:C2": GreetingKey(team_id="T1", channel_id="C2"),
     "digest:1:2026-W48:10|31:2": RefreshKey(

@@ -23,14 +23,26 @@ def pytest_generate_tests(metafunc):
 
 
 class Sequence:
-    """Edits, restores, resends and undoes the minutes of one meeting at random."""
+    """Edits, restores, resends and undoes the minutes of one meeting at random.
+
+    With an odd seed, the first minutes are made from notes in Slack.
+    """
 
     def __init__(self, database, seed):
         self.random = random.Random(seed)  # noqa: S311 - not for secrets
         self.group = MonthlyGroup(database, 1)
-        self.file = [self.line(each) for each in (*DECISIONS[:2], *TASKS[:2])]
+        self.file = [self.line(each) for each in (DECISIONS[0], TASKS[0])]
+        others = [self.line(DECISIONS[1]), self.line(TASKS[1]), "The end."]
+        self.subjects = [*DECISIONS[1:], *TASKS[1:]]
         self.left_out = set()
-        self.resend()
+        if seed % 2:
+            for each in others:
+                self.group.group.note(each)
+            self.group.save(1, "")
+        else:
+            self.file += others
+            self.subjects += [DECISIONS[0], TASKS[0]]
+            self.resend()
 
     def line(self, subject):
         number = self.random.randint(10, 28)
@@ -45,7 +57,7 @@ class Sequence:
         print(step.__name__, step())  # noqa: T201 - shown on failure
 
     def edit(self):
-        subject = self.random.choice((*DECISIONS, *TASKS))
+        subject = self.random.choice(self.subjects)
         new = self.line(subject)
         pattern = subject.format(r"\d+")
         old = re.search(f".*{pattern}.*", self.notes())
@@ -64,7 +76,7 @@ class Sequence:
 
     def resend(self):
         start = f"Reference {self.random.getrandbits(32)}"
-        view = self.group.preview(1, "\n\n".join([start, *self.file, "The end."]))
+        view = self.group.preview(1, "\n\n".join([start, *self.file]))
         self.group.confirm(view)
         for item in view.draft.items:
             if item.is_editable and (item.kept_fields or not item.selected):
@@ -76,7 +88,7 @@ class Sequence:
             self.group.undo(1)
 
     def notes(self):
-        return edits.notes_text(self.group.record(1).newest.body)
+        return edits.written_text(self.group.record(1).newest.body)
 
     def recorded(self):
         """Yield the records as lines of notes."""

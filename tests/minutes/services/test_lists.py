@@ -316,6 +316,17 @@ def test_corrected_records_from_slack_outlast_a_file(live, is_late):
     assert live.actions()[1].due_on == date(2027, 6, 9)
 
 
+def test_file_is_added_again_to_restored_notes_from_slack(live):
+    live.save(2, "")
+    live.save(2, FRENCH)
+    live.confirm(live.restore(2, 1))
+
+    live.save(2, FRENCH, {0: True})
+
+    assert body(live, 2).endswith(f"{FRENCH}\n\n## Notes from Slack\n\n{SLIDES}")
+    assert refs(live, 2) == ["D-3", "D-4", "A-2"]
+
+
 def test_author_is_told_if_saved_minutes_have_an_edited_note(live):
     (note,) = live.record(2).notes
     assert live_views.note_changed(note, live.record(2)) == live_views.CHANGED
