@@ -11,7 +11,7 @@ from bot.domain.group.owners import means_everyone
 from bot.domain.meetings import Meeting
 from bot.domain.minutes import MinutesSource
 from bot.domain.minutes.documents import GroupDesign
-from bot.domain.minutes.edits import is_marked, notes_section
+from bot.domain.minutes.edits import marked_records, notes_section
 from bot.domain.minutes.lists import Entry, read_entries
 from bot.domain.minutes.models import NO_OWNER
 from bot.domain.minutes.notes.actions import read_due
@@ -146,7 +146,7 @@ def _under_its_item(notes: str, entry: Entry) -> str | None:
 def _with_number(notes: str, entry: Entry) -> str | None:
     """Add an entry's number and details where the notes have it, if in one place."""
     ref = entry.line.split("**")[1]
-    if is_marked(notes, ref.partition(" ")[0].rstrip(",")):
+    if ref.partition(" ")[0].rstrip(",") in marked_records(notes):
         return None
     adoption = AdoptionEntry.match(entry.text)
     wording = f"| Recommendation R-{adoption.number} " if adoption else entry.text

@@ -62,8 +62,8 @@ def confirmation(withdrawal: Withdrawal, *, has_preview: bool = False) -> Post:
     sentences += _summary(withdrawal)
     if withdrawal.kept:
         sentences.append(
-            f"I've kept {_refs(withdrawal.kept)}, which someone has already acted on "
-            "or listed in other minutes."
+            f"I've kept {_refs(withdrawal.kept)}, which someone has recorded "
+            "separately, acted on or listed in other minutes."
         )
     if meeting.is_cancelled:
         sentences.append(f"{meeting.ref}, which the notes had added, is cancelled.")

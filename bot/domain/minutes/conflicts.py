@@ -10,6 +10,7 @@ from bot.domain.actions.statements import (
     first_version,
     sources_of,
 )
+from bot.domain.minutes.approvals import Approval
 from bot.domain.minutes.drafts import NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ItemValues
@@ -63,12 +64,25 @@ def unless_edited(
     is_stated = any(_states(each, item) for each in edited)
     if not item.is_editable:
         is_undoing = is_stated and not before
+    elif not item.numbers:
+        is_undoing = _is_among(item, original) and not _is_among(item, edited)
     elif item.current is None:
         is_undoing = bool(before) and not is_stated
     else:
-        is_copied = any(_cells(each) == _cells(item) for each in before)
-        is_undoing = is_copied and not item.is_unchanged
+        is_undoing = _is_among(item, before) and not item.is_unchanged
     return _unticked(item, _EDITED) if is_undoing else item
+
+
+def unless_approval_edited(
+    approval: Approval, original: Sequence[Approval], edited: Sequence[Approval]
+) -> Approval:
+    """Untick an approval, or its reversal, that an edit has taken out of the notes."""
+    is_undoing = approval in original and approval not in edited
+    return replace(approval, selected=False) if is_undoing else approval
+
+
+def _is_among(item: NotesItem, items: Sequence[NotesItem]) -> bool:
+    return any(_cells(each) == _cells(item) for each in items)
 
 
 def _cells(item: NotesItem) -> tuple[object, ...]:

@@ -183,10 +183,13 @@ def _pair_with_earlier(
     by_wording = {each.text.removesuffix("."): (each.number,) for each in stored}
     # Identical items go first, as two people may have actions with the same text.
     # If a task was completed and set again, the saved action is the one still to do.
+    current = {by_wording.get(item.text.removesuffix(".")) for item in items}
     for index, item in sorted(enumerate(items), key=lambda pair: pair[1].is_done):
         numbers = by_wording.get(item.text.removesuffix("."))
-        same = [old for old in remaining if old.read == item.values]
-        same += [old for old in remaining if old.numbers == numbers]
+        # An earlier wording gives way to an item with the recorded one.
+        free = [old for old in remaining if old.numbers not in current - {numbers}]
+        same = [old for old in free if old.read == item.values]
+        same += [old for old in free if old.numbers == numbers]
         if same:
             pairs[index] = same[0]
             remaining.remove(same[0])

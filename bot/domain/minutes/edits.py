@@ -245,9 +245,9 @@ def written_text(body: str) -> str:
     return html.unescape(normalise_spacing(written)) or lists.NOTES
 
 
-def is_marked(notes: str, ref: str) -> bool:
-    """Whether notes have a mark that they differ from this record."""
-    return ref in _MARK.findall(notes)
+def marked_records(text: str) -> set[str]:
+    """Return the references of the records that a text is marked as differing from."""
+    return set(_MARK.findall(text))
 
 
 def notes_text(body: str) -> str:

@@ -219,6 +219,29 @@ def test_edit_takes_an_approval_back_or_gives_it(group):
     assert states(group) == ("approved", "adopted")
 
 
+@pytest.mark.parametrize(("sent", "edited"), [(MARKED, "| No |"), ("| No |", MARKED)])
+def test_edited_approval_outlasts_corrected_notes(group, sent, edited):
+    notes = marked(group).replace(MARKED, sent)
+    group.save(2, notes)
+    group.confirm(group.edit(2, sent, edited))
+    before = states(group)
+
+    result = group.confirm(group.preview(2, f"{notes}\n\nPiet left early."))
+
+    assert (result.is_posted, states(group)) == (True, before)
+
+
+def test_approval_that_contradicts_a_kept_edit_is_asked_about(group):
+    notes = marked(group)
+    group.save(2, notes)
+    group.confirm(group.edit(2, MARKED, "| No |"))
+
+    result = group.confirm(group.preview(2, f"{notes}\n\nWe met."), {10_000: True})
+
+    assert result.is_held_back
+    assert "Take back the approval of M-1" in shown(group.changes(2))
+
+
 def test_withdrawing_the_adoption_from_the_list_takes_it_back(group):
     group.save(2, f"{marked(group)}\nDecision: Sell the boat")
 

@@ -124,7 +124,7 @@ def test_unticked_change_is_not_offered_again(group):
 
     assert group.changes(1) is None
     printed = printing.printable(body(group))
-    assert "9 June 2027 (recorded as **A-1**" in printed
+    assert "9 June 2027 (recorded as A-1, without this change)" in printed
     assert "due 1 June 2027)" in printed
 
 
@@ -327,6 +327,21 @@ def test_file_is_added_again_to_restored_notes_from_slack(live):
     assert refs(live, 2) == ["D-3", "D-4", "A-2"]
 
 
+def test_file_does_not_undo_edits_to_the_same_notes_from_slack(live):
+    live.group.note(FRENCH)
+    live.save(2, "")
+    live.confirm(live.edit(2, "go French", "go Dutch"))
+    live.confirm(live.edit(2, SLIDES, "We met."))
+    before = live.decisions(), live.statuses()
+
+    preview = live.save(2, f"{FRENCH}\n{SLIDES}")
+
+    assert preview.count("would undo an edit") == 2
+    assert (live.decisions(), live.statuses()) == before
+    live.save(2, f"{FRENCH}\n\nPiet left early.")
+    assert live.decisions() == before[0]
+
+
 def test_author_is_told_if_saved_minutes_have_an_edited_note(live):
     (note,) = live.record(2).notes
     assert live_views.note_changed(note, live.record(2)) == live_views.CHANGED
@@ -490,7 +505,7 @@ def test_move_names_what_replacing_other_minutes_changes(group):
     assert "D-1, D-2 and A-1" in text
 
 
-@pytest.mark.parametrize(
+corrections = pytest.mark.parametrize(
     "change",
     [
         {"text": "Rent a hall"},
@@ -498,6 +513,33 @@ def test_move_names_what_replacing_other_minutes_changes(group):
         {"status": "cancelled"},
     ],
 )
+
+
+@corrections
+@pytest.mark.parametrize("is_ticked", [False, True])
+def test_restoring_offers_to_reverse_a_correction_in_the_list(group, change, is_ticked):
+    original = body(group)
+    group.confirm(group.edit_item(group.lists(1), 2, **change))
+    corrected = group.actions()
+
+    group.confirm(group.restore(1, 1), {0: is_ticked})
+
+    if is_ticked:
+        assert body(group) == original
+    else:
+        assert group.actions() == corrected
+        assert f"{ROOM} (recorded as A-1, without this change)" in body(group)
+
+
+def test_unticked_rewording_of_an_action_is_marked(group):
+    group.confirm(group.edit(1, "book a room", "book a big room"), {0: False})
+
+    printed = printing.printable(body(group))
+    assert "- **A-1** Book a room" in printed
+    assert printed.endswith("(recorded as A-1, without this change)")
+
+
+@corrections
 def test_action_corrected_in_the_list_is_marked_in_the_notes(group, change):
     group.confirm(group.edit_item(group.lists(1), 2, **change))
     corrected = group.actions()

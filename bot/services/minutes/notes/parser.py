@@ -267,12 +267,27 @@ def _given_saved_minutes(
         return replace(draft, items=(), approvals=(), is_download=True)
     if meeting.minutes_status is MinutesStatus.NONE:
         return draft
-    texts = edits.edited_text(minutes_rows.versions(work.session, meeting.id))
+    texts = _edited_text(work, meeting) if draft.text else None
     if texts is None:
         return draft
     old, new = (read_minutes(work, t, names=names, meeting=meeting) for t in texts)
     items = (conflicts.unless_edited(i, old.items, new.items) for i in draft.items)
-    return replace(draft, items=tuple(items))
+    offers = (
+        conflicts.unless_approval_edited(each, old.approvals, new.approvals)
+        for each in draft.approvals
+    )
+    return replace(draft, items=tuple(items), approvals=tuple(offers))
+
+
+def _edited_text(work: UnitOfWork, meeting: Meeting) -> tuple[str, str] | None:
+    """Return a meeting's notes as first written, and the minutes as they are now."""
+    versions = minutes_rows.versions(work.session, meeting.id)
+    latest = latest_version(versions)
+    if latest is None or edits.from_notes(versions):
+        return edits.edited_text(versions)
+    notes = minutes_rows.list_notes(work.session, meeting.id)
+    saved = [note.text for note in notes if note.id <= latest.takes_in.note]
+    return (join(saved), latest.body) if saved else None
 
 
 def attendance_in(

@@ -44,7 +44,7 @@ def changes(
         return parser.read(work, "", names=names, held=number) if record.notes else None
     applied = edits.last_applied(record.versions)
     draft = compare(work, record, applied, compose(record, ""), names)
-    if restored := record.newest.notes_import:
+    if (restored := record.newest.notes_import) and not draft.approvals:
         stated = dict.fromkeys(restored.approved, True)
         offers = approvals.propose(work, draft.held_on, stated, restored.approved)
         draft = replace(draft, approvals=tuple(a for a in offers if not a.is_reversal))
@@ -95,12 +95,15 @@ def compare(
 ) -> NotesDraft:
     """Return a draft with the changes to the records that earlier texts do not make."""
     draft = _blank(work, record)
-    if {edits.written_text(each) for each in earlier} <= {edits.written_text(body)}:
+    unmarked = edits.marked_records(earlier[-1]) - edits.marked_records(body)
+    is_same = {edits.written_text(e) for e in earlier} <= {edits.written_text(body)}
+    if is_same and not unmarked:
         return draft
     read = partial(parser.read_minutes, work, names=names, meeting=record.meeting)
     *olds, new = map(read, [*earlier, body])
     linked = link_edited_decisions(olds[-1].items, new.items)
-    changed = (item for old in olds for item in _changed_items(old.items, linked))
+    changed = [item for old in olds for item in _changed_items(old.items, linked)]
+    changed += [_as_written(item) for item in linked if item.link in unmarked]
     items = [*{(item.kind, item.numbers, item.read): item for item in changed}.values()]
     items = [_with_edited_wording(item, record) for item in items]
     if lists.is_rewritten(body):  # it may state them in ways that are not recognised
@@ -165,6 +168,14 @@ def _as_correction(item: NotesItem, before: Sequence[NotesItem]) -> NotesItem:
     if (item.status, item.closed_for) != (old.status, old.closed_for):
         corrected.append("status")
     return replace(item, **values, corrected=tuple(corrected), is_linked_by_hand=True)
+
+
+def _as_written(item: NotesItem) -> NotesItem:
+    """Apply all cells of an action whose line is no longer marked as outdated."""
+    cells = {name: getattr(item.cells, name) for name in ITEM_FIELDS}
+    values = {name: value for name, value in cells.items() if value}
+    corrected = (*values, "status")
+    return replace(item, **values, corrected=corrected, is_linked_by_hand=True)
 
 
 def _records(record: MinutesSource, history: History) -> Iterator[NotesItem]:

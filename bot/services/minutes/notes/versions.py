@@ -1,7 +1,6 @@
 """Write the version of the minutes that results from saving a draft."""
 
 import html
-from collections.abc import Collection
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -108,7 +107,7 @@ class NewVersion:
         corrected = {i.link for i in self._draft.items if i.selected and i.edited}
         body = with_rewordings(record, body, rewordings)
         if not self._draft.is_by_hand:
-            body = self._with_unsaved_marks(body, entries)
+            body = self._with_unsaved_marks(body)
         for ref, entry in lists.read_entries(self._before).items():
             if ref.startswith("D") and ref not in entries:
                 body = with_withdrawal(body, ref, entry)
@@ -118,15 +117,15 @@ class NewVersion:
                 )
         return lists.with_changes(body, before=self._before, after=after)
 
-    def _with_unsaved_marks(self, body: str, listed: Collection[str]) -> str:
-        """Mark the unticked changes to earlier actions, which no list here shows."""
+    def _with_unsaved_marks(self, body: str) -> str:
+        """Mark the lines of actions whose changes are unticked."""
         for item in self._draft.items:
             if item.is_decision or item.current is None or not item.is_editable:
                 continue
             mark = edits.UNSAVED_MARK.format(item.link)
             if item.selected:
                 body = body.replace(mark, "")
-            elif not (item.is_unchanged or item.link in listed):
+            elif not item.is_unchanged:
                 wording = html.escape(item.cells.text or item.current.text, quote=False)
                 body = with_mark(body, wording, mark)
         return body
