@@ -131,7 +131,8 @@ def preview(view: NotesPreview, *, at: int = 0) -> Post:
     elif draft.edit_of:
         head = (
             f"*Check the changes.* The latest text of M-{draft.meeting} affects "
-            "these decisions and actions. Untick any that should stay as they are."
+            "these decisions and actions. Untick any that should stay as they are. "
+            "Until you save, the minutes can't be circulated or approved."
         )
     return Post.of(
         head,

@@ -121,6 +121,8 @@ def link_edited_decisions(
     for old in before:
         if old.kind is not NotesItemKind.DECISION or old.numbers in {*stated, ()}:
             continue
+        if old.result:  # it was left over from another meeting's minutes
+            continue
         scores = {
             at: diff.similarity(item.text.split(), old.cells.text.split())
             for at, item in enumerate(items)

@@ -286,8 +286,9 @@ class NotesDraft:
     ``document`` is the whole text if ``text`` is one meeting's part of it. ``readings``
     are other ways to take the notes; if ``must_choose``, saving waits for a choice.
     ``edit_of`` is the revision of the minutes that the items come from: from an edit to
-    its text, or from its lists if ``is_by_hand``. ``is_download`` means that the text
-    is the meeting's own minutes, which can't be saved as notes.
+    its text, or from its lists if ``is_by_hand``. ``unstated`` are other meetings'
+    decisions that the edit has removed. ``is_download`` means that the text is the
+    meeting's own minutes, which can't be saved as notes.
     """
 
     token: str
@@ -314,6 +315,7 @@ class NotesDraft:
     readings: tuple[Reading, ...] = ()
     must_choose: bool = False
     edit_of: int | None = None
+    unstated: tuple[int, ...] = ()
     is_by_hand: bool = False
     is_download: bool = False
     is_template: bool = False

@@ -55,7 +55,6 @@ def test_mark_goes_when_either_wording_is_corrected(misquoted):
 def test_mark_outlasts_corrected_notes_and_a_move(misquoted, is_resent):
     if is_resent:
         misquoted.save(1, f"{NOTES}\nPiet left early.")
-        misquoted.confirm(misquoted.changes(1), {0: False})
     misquoted.after(2)
 
     misquoted.move(1, 2, earlier="move")

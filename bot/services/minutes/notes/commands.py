@@ -59,7 +59,7 @@ def save(
     _require_unchanged(work, meeting, draft)
     items = note_items.up_to_date(work, replace(draft, meeting=number)).items
     draft = replace(draft, items=items)
-    version = NewVersion(work, draft, compose, names or {})
+    version = NewVersion(work, meeting, draft, compose, names or {})
     shown = draft.stored_attendance or meeting.attendance
     save_attendance(work, meeting, draft.attendance, shown)
     saved = records.save_items(work, meeting, draft)

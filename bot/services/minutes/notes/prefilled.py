@@ -139,12 +139,23 @@ def _rows(
         stored = history.by_action[number]
         known = [each for each in stored if each.id <= last_id]
         if known and (known != stored or not stored[-1].is_in_force):
-            then = [replace(each, replaced_by=None) for each in known]
+            then = _before_later_corrections(known)
             if not in_force(then):
                 then = [replace(each, is_withdrawn=False) for each in then]
             action = compute_action(action, then, history.parties)
         copies.append(replace(action, status=ActionStatus.OPEN))
     return minuted_actions(copies, names=names, clusters=history.clusters)
+
+
+def _before_later_corrections(known: Sequence[Statement]) -> list[Statement]:
+    """Put statements back in force unless one of the others has replaced them."""
+    versions = {(each.meeting, each.revision) for each in known}
+    return [
+        each
+        if (each.meeting, each.replaced_by) in versions
+        else replace(each, replaced_by=None)
+        for each in known
+    ]
 
 
 def _prefilled(

@@ -85,6 +85,7 @@ def _replaced(draft: NotesDraft, history: History) -> Iterator[Statement]:
     """Yield the earlier version's statements, except where the user keeps them."""
     ticked = [item for item in draft.items if item.selected and not item.choices]
     decisions = {n for item in ticked if item.is_decision for n in item.numbers}
+    decisions.update(draft.unstated)
     actions = {n for item in ticked if not item.is_decision for n in item.records}
     shown = {n for item in draft.items for n in outcomes.actions_of(item, history)}
     listed = {n for item in draft.items if item.is_decision for n in item.numbers}

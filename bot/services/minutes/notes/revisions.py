@@ -7,6 +7,7 @@ from functools import partial
 from bot.domain.actions import ActionStatus
 from bot.domain.common.errors import ConvenorError
 from bot.domain.common.permissions import Permission
+from bot.domain.meetings import Meeting
 from bot.domain.meetings.decisions import DecisionKind
 from bot.domain.minutes import MinutesSource, conflicts, edits, linking, lists, outcomes
 from bot.domain.minutes import rules as minutes_rules
@@ -23,6 +24,7 @@ from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes.notes import items as note_items
 from bot.services.minutes.notes import parser
 from storage.actions import statements as statement_rows
+from storage.minutes import records as minutes_rows
 
 # Generates the minutes from the meeting's record and the text of the notes.
 Compose = Callable[[MinutesSource, str], str]
@@ -104,15 +106,37 @@ def compare(
     linked = link_edited_decisions(olds[-1].items, new.items)
     changed = [item for old in olds for item in _changed_items(old.items, linked)]
     changed += [_as_written(item) for item in linked if item.link in unmarked]
-    items = [*{(item.kind, item.numbers, item.read): item for item in changed}.values()]
+    items = [*{change_key(item): item for item in changed}.values()]
     items = [_with_edited_wording(item, record) for item in items]
     if lists.is_rewritten(body):  # it may state them in ways that are not recognised
         items = [item for item in items if item.is_editable]
     marked = tuple(each for each in new.approvals if each not in olds[-1].approvals)
-    draft = replace(draft, items=tuple(items), approvals=marked)
+    unstated = tuple(_decisions(olds[-1].items) - _decisions(linked))
+    draft = replace(draft, items=tuple(items), approvals=marked, unstated=unstated)
     draft = outcomes.describe(draft, note_items.history_of(work, draft))
     is_different = any(map(_makes_difference, draft.items))
     return draft if is_different else replace(draft, items=())
+
+
+def declined(work: UnitOfWork, meeting: Meeting, names: SlackNames) -> set[object]:
+    """Return the keys of the edits' changes that were unticked in their previews."""
+    texts = edits.edited_text(minutes_rows.versions(work.session, meeting.id))
+    if texts is None:
+        return set()
+    record = live.load_record(work, meeting)
+    if is_unanswered(work, record, names):
+        return set()
+    original, edited = texts
+    return set(map(change_key, compare(work, record, [original], edited, names).items))
+
+
+def change_key(item: NotesItem) -> object:
+    """Return what identifies a change in different previews."""
+    return item.kind, item.numbers, item.read
+
+
+def _decisions(items: Sequence[NotesItem]) -> set[int]:
+    return {number for item in items if item.is_decision for number in item.numbers}
 
 
 def _blank(work: UnitOfWork, record: MinutesSource) -> NotesDraft:

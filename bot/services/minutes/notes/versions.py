@@ -4,7 +4,7 @@ import html
 from dataclasses import replace
 from typing import NamedTuple
 
-from bot.domain.meetings import MinutesStatus
+from bot.domain.meetings import Meeting, MinutesStatus
 from bot.domain.minutes import MinutesSource, edits, lists
 from bot.domain.minutes.drafts import NotesDraft
 from bot.domain.minutes.imports import NotesImport
@@ -21,7 +21,7 @@ from bot.services.group.unit_of_work import UserUnitOfWork
 from bot.services.minutes import commands as minutes_commands
 from bot.services.minutes import live
 from bot.services.minutes.notes import revisions
-from bot.services.minutes.notes.revisions import Compose
+from bot.services.minutes.notes.revisions import Compose, change_key
 
 
 class Published(NamedTuple):
@@ -38,6 +38,7 @@ class NewVersion:
     def __init__(
         self,
         work: UserUnitOfWork,
+        meeting: Meeting,
         draft: NotesDraft,
         compose: Compose,
         names: SlackNames,
@@ -47,8 +48,11 @@ class NewVersion:
         self._compose = compose
         self._names = names
         self._before = ""
-        if draft.meeting and not draft.text:  # the existing text stays
-            record = record_to_print(work, draft.meeting, is_added=False)
+        self._declined = set[object]()
+        if draft.text:
+            self._declined = revisions.declined(work, meeting, names)
+        else:  # the existing text stays
+            record = record_to_print(work, meeting.number, is_added=False)
             self._before = self._generate(record)
 
     def publish(self, record: MinutesSource, notes_import: NotesImport) -> Published:
@@ -63,7 +67,8 @@ class NewVersion:
             kept = revisions.compare(
                 self._work, record, [composed], text.body, self._names
             )
-            is_unanswered = kept.has_proposals
+            new = (i for i in kept.items if change_key(i) not in self._declined)
+            is_unanswered = replace(kept, items=tuple(new)).has_proposals
         elif not (draft.text or draft.edit_of):
             is_unanswered = revisions.is_unanswered(self._work, record, self._names)
         is_draft = record.meeting.minutes_status is MinutesStatus.DRAFT
