@@ -314,8 +314,11 @@ def restored(record: MinutesSource) -> Post:
         f"The earlier text has been restored as version {record.revision}. It "
         "includes anything recorded since then."
     )
-    if record.newest and record.newest.notes_import:
+    notes = record.newest.notes_import if record.newest else None
+    if notes and notes.has_text:
         text += " Its attendance, decisions and actions apply again."
+    elif notes:
+        text += " Its attendance applies again."
     if record.meeting.minutes_status is MinutesStatus.DRAFT:
         text += " To post it in the channel, open the minutes and circulate them."
     return paragraph(text, minutes_button(record.meeting.number))

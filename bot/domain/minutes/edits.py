@@ -5,12 +5,11 @@ import re
 from collections.abc import Sequence
 from typing import NamedTuple
 
-from bot.domain.common.comparing.diff import changed_ranges
 from bot.domain.common.comparing.merging import merge_texts
-from bot.domain.common.folding import letters_only
 from bot.domain.common.typed_keys import TypedKey
 from bot.domain.minutes import lists
 from bot.domain.minutes.imports import ImportedItem, NotesImport
+from bot.domain.minutes.merging import merge_edits
 from bot.domain.minutes.models import (
     LATER_ADDITIONS,
     MinutesSource,
@@ -39,12 +38,8 @@ _SLACK_HEADING = re.compile(
 )
 _GENERATED = {"", "## Present", "## Agenda", *lists.HEADINGS}
 _ATTENDANCE = re.compile(r"(?s)\n## Present\n.*?(?=\n## |\Z)")
-_ROW = re.compile(r"(?m)^[-*| ]+([AD]-\d+).*")
 _REFERENCE = re.compile(r"\b[AD]-\d+")
 _TABLE_ROW = re.compile(r"(?m)^.*[|\t].*")
-_WORD_END = re.compile(r"(?<=\S)(?!\S)")
-_HARD_BREAK = "\n\0break\0"
-_TAG = re.compile(r"\0(?:[AD]-\d+|break)?\0")
 
 
 class Restored(TypedKey, template="Restored from version {revision}"):
@@ -93,11 +88,13 @@ def _ancestry(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
 
 
 def keep_edits(
-    composed: str, versions: Sequence[MinutesVersion], disputed: Sequence[str] = ()
+    composed: str,
+    versions: Sequence[MinutesVersion],
+    disputed: Sequence[str] = (),
+    added: Sequence[str] = (),
 ) -> MergedText:
     """Carry edits over to newly composed minutes, except where those changed too.
 
-    A line with a ``disputed`` decision takes no edits, as they would mix two wordings.
     The notes from Slack have their edits already.
     """
     texts = edited_text(versions)
@@ -105,17 +102,12 @@ def keep_edits(
         return MergedText(composed)
     parts = (_split_slack_notes(each) for each in (*texts, composed))
     (original, _), (edited, _), (text, from_slack) = parts
-    refs = set(_ROW.findall(original))
-    text = "\n".join(_sealed(line, disputed) for line in text.split("\n"))
-    tagged = (_tagged(each, refs) for each in (original, edited, text))
-    merged = merge_texts(*_with_reworded_lines(*tagged))
-    edited, body = map(_untagged, merged)
-    conflicts = changed_ranges(edited.split("\n"), body.split("\n"))
+    body, conflicts = merge_edits(original, edited, text, disputed, added)
     if from_slack:
         body = join([body, lists.SLACK_NOTES, from_slack])
     if not lists.is_rewritten(texts[1]):
         body = lists.with_lists_of(body, composed)
-    return MergedText(normalise_spacing(body), len([*conflicts]))
+    return MergedText(normalise_spacing(body), conflicts)
 
 
 def slack_notes(body: str, versions: Sequence[MinutesVersion]) -> str | None:
@@ -136,43 +128,6 @@ def _split_slack_notes(body: str) -> tuple[str, str]:
     """Return the text of minutes before their notes from Slack, and those notes."""
     text, *notes = _SLACK_HEADING.split(lists.own_text(body), maxsplit=1)
     return text, "".join(notes)
-
-
-def _sealed(line: str, disputed: Sequence[str]) -> str:
-    """Tag the words of a line with one of these texts, so that any edit conflicts."""
-    letters = letters_only(html.unescape(line)).casefold()
-    if any(letters_only(text).casefold() in letters for text in disputed):
-        return _WORD_END.sub("\0\0", line)
-    return line
-
-
-def _with_reworded_lines(original: str, edited: str, composed: str) -> list[str]:
-    """Apply the edits of lines that the notes still have, wherever those are now."""
-    before, after, new = (text.split("\n") for text in (original, edited, composed))
-    for span in list(changed_ranges(before, after)):
-        if span.end - span.start != span.new_end - span.new_start:
-            continue
-        for at, line in enumerate(after[span.new_start : span.new_end], span.start):
-            old = before[at]
-            if before.count(old) == new.count(old) == 1 and line not in new:
-                before[at] = line
-                new[new.index(old)] = line
-    return ["\n".join(lines) for lines in (before, after, new)]
-
-
-def _tagged(text: str, refs: set[str]) -> str:
-    """Tag words with their row's number, so that no edit passes to another row."""
-
-    def tag(row: re.Match[str]) -> str:
-        return row[0].replace(" ", f" \0{row[1]}\0") if row[1] in refs else row[0]
-
-    # Breaks become lines, or deleting a line would also change its neighbour.
-    tagged = _ROW.sub(tag, text).replace("\n\n", "\n\0\0\n")
-    return tagged.replace("  \n", f"{_HARD_BREAK}\n")
-
-
-def _untagged(text: str) -> str:
-    return _TAG.sub("", text.replace(_HARD_BREAK, "  "))
 
 
 def from_notes(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
@@ -285,7 +240,8 @@ def is_from_notes(version: MinutesVersion) -> bool:
 def last_step(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
     """Return the latest version, after the edit that it applies if it does."""
     *earlier, latest = (version for version in versions if not version.is_withdrawn)
-    is_pair = (
-        latest.reason == AFTER_EDIT and earlier[1:] and not earlier[-1].notes_import
-    )
-    return [earlier[-1], latest] if is_pair else [latest]
+    if latest.reason != AFTER_EDIT or not earlier[1:]:
+        return [latest]
+    edit = earlier[-1]
+    is_edit = not edit.notes_import or Restored.match(edit.reason)
+    return [edit, latest] if is_edit else [latest]

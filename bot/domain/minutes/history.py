@@ -110,10 +110,10 @@ def withdrawn_with(
 ) -> Iterator[Statement]:
     """Yield a meeting's statements that change when these versions are withdrawn."""
     for each in statements:
-        if each.revision in revisions and not each.is_withdrawn:
-            yield replace(each, is_withdrawn=True)
-        elif each.replaced_by in revisions:
+        if each.revision not in revisions and each.replaced_by in revisions:
             yield replace(each, replaced_by=None)
+        elif each.revision in revisions and not each.is_withdrawn:
+            yield replace(each, is_withdrawn=True)
 
 
 def compute_decision(

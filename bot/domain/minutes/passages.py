@@ -36,6 +36,21 @@ class Words:
             if self.keys[start:stop] == wording.keys and self.is_boundary(stop):
                 yield range(start, stop)
 
+    def locate(self, wording: "Words") -> list[range]:
+        """Return the passages with a wording, or else the only one with its start.
+
+        A motion is recorded without some of its sentences, such as who seconded it.
+        """
+        if found := [*self.find(wording)]:
+            return found
+        found = [*self.find(wording.first_clause())]
+        return found if len(found) == 1 else []
+
+    def first_clause(self) -> "Words":
+        """Return the words up to the first boundary."""
+        end = next((word.end for word in self._words if word.ends_clause), 0)
+        return Words(self.markdown[:end])
+
     def is_boundary(self, index: int) -> bool:
         """Whether a sentence, label or table cell ends before this word."""
         return index == 0 or self._words[index - 1].ends_clause

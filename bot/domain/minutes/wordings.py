@@ -16,13 +16,14 @@ from bot.domain.minutes.lists import Entry, read_entries
 from bot.domain.minutes.models import MinutesSource
 from bot.domain.minutes.passages import Words, in_place_of, is_same_wording
 
-WITHDRAWAL_MARK = re.compile(r"\(D-\d+ withdrawn\)")
+WITHDRAWAL_MARK = re.compile(r"\((D-\d+) withdrawn\)")
 
 
 class _Mention(NamedTuple):
     """A decision's wording in the notes, and where it starts and ends in the minutes.
 
     One that is part of a sentence, or one of several, is not certain.
+    ``is_recorded`` means that it has the wording of the record.
     """
 
     decision: Decision
@@ -30,12 +31,13 @@ class _Mention(NamedTuple):
     start: int
     end: int
     is_certain: bool
+    is_recorded: bool
 
 
 def with_wording_marks(record: MinutesSource, body: str) -> str:
     """Mark the sentences that word a decision differently from its record."""
     for mention in _mentions(record, body):
-        if not is_same_wording(mention.markdown, mention.decision.text):
+        if not mention.is_recorded:
             mark = WORDING_MARK.format(mention.decision.ref)
             body = body[: mention.end] + mark + body[mention.end :]
     return body
@@ -63,7 +65,7 @@ def with_rewordings(
 def with_withdrawal(body: str, ref: str, entry: Entry) -> str:
     """Mark the sentences in the notes that still state a withdrawn decision."""
     notes = Words(written_part(body))
-    for passage in reversed([*notes.find(Words(entry.markdown))]):
+    for passage in reversed(notes.locate(Words(entry.markdown))):
         if notes.is_boundary(passage.start):
             _, end = notes.offsets(passage)
             body = f"{body[:end]} ({ref} withdrawn){body[end:]}"
@@ -86,16 +88,27 @@ def _mentions(record: MinutesSource, body: str) -> list[_Mention]:
         return []
     notes = Words(written_part(body))
     mentions = []
-    for decision, wordings in _known_wordings(record):
-        passages = _longest([found for each in wordings for found in notes.find(each)])
+    for decision, current, former in _known_wordings(record):
+        recorded = notes.locate(current)
+        others = [passage for each in former for passage in notes.locate(each)]
+        passages = _longest(recorded + others)
         for passage in passages:
             start, end = notes.offsets(passage)
-            is_certain = len(passages) == 1 and notes.is_boundary(passage.start)
-            mentions.append(_Mention(decision, body[start:end], start, end, is_certain))
+            mention = _Mention(
+                decision,
+                markdown=body[start:end],
+                start=start,
+                end=end,
+                is_certain=len(passages) == 1 and notes.is_boundary(passage.start),
+                is_recorded=passage in recorded,
+            )
+            mentions.append(mention)
     return sorted(mentions, key=lambda mention: -mention.end)
 
 
-def _known_wordings(record: MinutesSource) -> Iterator[tuple[Decision, list[Words]]]:
+def _known_wordings(
+    record: MinutesSource,
+) -> Iterator[tuple[Decision, Words, list[Words]]]:
     """Yield each decision with its wording, and those that it was read or listed in."""
     former = defaultdict[str, set[str]](set)
     for version in (each for each in record.versions if not each.is_withdrawn):
@@ -108,8 +121,8 @@ def _known_wordings(record: MinutesSource) -> Iterator[tuple[Decision, list[Word
     recorded = [Words(html.escape(each.decision.text)) for each in record.decisions]
     taken = [wording.keys for wording in recorded]
     for each, current in zip(record.decisions, recorded, strict=True):
-        others = (w for w in map(Words, former[each.ref]) if w.keys not in taken)
-        yield each.decision, [current, *others]
+        others = [w for w in map(Words, former[each.ref]) if w.keys not in taken]
+        yield each.decision, current, others
 
 
 def _longest(found: list[range]) -> list[range]:

@@ -142,6 +142,9 @@ def restore(
             if version.withdrawn_at == old.withdrawn_at and version.revision <= revision
         ]
         restorations.reinstate(work, meeting, together, stored)
+    else:
+        later = [each for each in versions.values() if each.revision > revision]
+        restorations.revert_attendance(work, meeting, later, stored)
     after_change(work, meeting, "restored minutes")
     return stored
 
@@ -254,6 +257,9 @@ def record_approval(
     if meeting.minutes_status is MinutesStatus.APPROVED:
         return record
     require_approvable(record, revision)
+    # A post that is old enough has left the outbox, and needs no second one.
+    if 0 < circulation.as_posted(work, record).revision < revision:
+        circulation.post(work, meeting, revision)
     day = min(at.starts_local.date(), work.today) if at else work.today
     minutes_rows.set_status(work.session, meeting.id, status)
     minutes_rows.approve(

@@ -367,6 +367,36 @@ def test_edit_stays_unanswered_in_restored_minutes(group, old, new, is_answered)
     assert bool(view and view.draft.has_proposals) == (not is_answered)
 
 
+def test_restored_minutes_do_not_offer_an_answered_edit_again(group):
+    apply_edit(group, "1 June", "9 June")
+    group.confirm(group.edit_item(group.lists(1), 2, due="2027-06-20"))
+    revision = group.record(1).revision
+    group.withdraw(1)
+
+    assert group.restore(1, revision) is None
+
+
+@pytest.mark.parametrize(
+    ("sent", "other"),
+    [
+        (ROOM, ROOM.replace("book a room", "book a bus")),
+        ("Anna Tamm said that the fee is fair.", "Anna Tamm said goodbye at noon."),
+    ],
+)
+def test_edit_is_not_applied_to_another_sentence(group, sent, other):
+    group.save(2, f"We met.\n\n{sent}")
+    if view := group.edit(2, "Anna Tamm", "Piet Sousa"):
+        group.confirm(view)
+    view = group.preview(2, f"We met.\n\n{other}")
+    for index, item in enumerate(view.draft.items):
+        view = group.answer(view, index, None) if item.choices else view
+
+    result = group.confirm(view)
+
+    assert (result.is_posted, result.replaced_edits) == (True, 1)
+    assert body(group, 2).endswith(other)
+
+
 def test_restoring_an_earlier_wording_offers_it(group):
     group.reword("The logo is red")
 

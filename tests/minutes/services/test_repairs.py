@@ -11,6 +11,7 @@ from bot.domain.common.errors import (
 )
 from bot.services import decisions
 from bot.services.actions import commands as actions
+from storage.actions import statements
 
 from support.databases import stored
 from support.meetings.monthly_minutes import (
@@ -81,6 +82,47 @@ def test_move_that_changes_no_action_tells_no_owner(group):
     assert group.record(1).is_withdrawn
     assert [meeting for meeting, _ in group.decisions()] == [2]
     assert not stored.messages(group.database, "action_changed")
+
+
+def test_restoring_moved_minutes_brings_back_only_their_last_version(group):
+    for day in ("5 June", "9 June"):
+        group.save(2, table(ROOM.replace("1 June", day)))
+    group.after(3)
+    group.move(2, 3, earlier="move")
+    group.withdraw(3)
+
+    group.restore(2, 2)
+
+    assert group.actions()[0].due_on == date(2027, 6, 9)
+    assert sum(each.is_in_force for each in stated_by(group, 2)) == 1
+
+
+def test_restored_correction_of_moved_minutes_has_its_attendance(group):
+    present = group.record(1).meeting.attendance.present
+    group.save(1, JANUARY + "We met.")
+    group.move(1, 2)
+    group.withdraw(1)
+
+    group.restore(1, 2)
+
+    assert group.record(1).meeting.attendance.present == present
+
+
+def stated_by(group, number):
+    with group.database.read() as session:
+        return statements.all_statements(session, group.group.sig.id, meeting=number)
+
+
+def test_attendance_follows_a_restored_version_and_its_undo(group):
+    first = group.record(1).meeting.attendance
+    group.save(1, COPY)
+    second = group.record(1).meeting.attendance
+
+    group.confirm(group.restore(1, 1))
+    assert group.record(1).meeting.attendance == first
+
+    group.undo(1)
+    assert (group.record(1).revision, group.record(1).meeting.attendance) == (2, second)
 
 
 def test_move_does_not_guess_where_earlier_versions_belong(group):

@@ -155,6 +155,15 @@ def test_disputed_decision_is_pointed_out_and_never_mixed(group, text):
     assert group.decisions() == [(1, text)]
 
 
+def test_approval_sends_a_version_that_was_never_circulated(group, database):
+    group.reword("Charge more")
+
+    record = group.do(minutes.approve, number=1, revision=2)
+
+    key = minutes.circulated_key(record.meeting.id, 2)
+    assert key in stored.column(database, "outbox.key")
+
+
 def test_post_of_a_replaced_version_says_so_after_approval(group):
     group.reword("Charge more")
 

@@ -10,6 +10,10 @@ from support.meetings.monthly_minutes import after_first_minutes
 DRIVER = "We hire a driver for the tour"
 PILOT = "We hire a pilot for the tour"
 NOTES = f"Present: Anna Tamm\n\nDecision: {DRIVER}\nDecision: We buy a van\n"
+MOTION = (
+    "Apologies: Piet\n\n"
+    "Anna moved that the group rents a bus. Seconded by Clara. Carried."
+)
 MARKED = f"{PILOT} (recorded as D-1, whose wording differs)"
 
 
@@ -126,6 +130,25 @@ def test_doubtful_mention_is_marked_instead_of_replaced(group, notes, mentions):
     group.reword("We print flyers", number=3)
 
     assert len(group.misquotes(2)) == mentions
+
+
+def test_motion_is_marked_although_its_record_omits_the_seconder(group):
+    group.save(2, MOTION)
+    assert (len(group.decisions()), group.misquotes(2)) == (3, [])
+
+    group.reword("The group rents a bike", number=3)
+
+    assert group.misquotes(2) == ["Anna moved that the group rents a bus."]
+
+
+def test_withdrawn_motion_is_marked_and_stays_withdrawn(group):
+    group.save(2, MOTION)
+    group.withdraw_decision(2, 3)
+
+    assert group.confirm(group.preview(2, f"We met.\n\n{MOTION}")).is_posted
+
+    assert "(D-3 withdrawn)" in group.record(2).newest.body
+    assert group.decisions()[2][0] is None
 
 
 def test_dissent_is_replaced_and_removed(group):

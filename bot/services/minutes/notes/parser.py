@@ -153,7 +153,14 @@ def read_minutes(
         text = f"{introduction(imports[0].prepared_at)}\n\n{text}"
     text = _without_erased(work, text.strip()[:MAX_NOTES], names)
     past = past_meetings(work)
-    return _read_meeting(work, text, names, past, meeting.number, is_edit=True)
+    draft = _read_meeting(work, text, names, past, meeting.number, is_edit=True)
+    withdrawn = WITHDRAWAL_MARK.findall(text)
+    standing = (
+        item
+        for item in draft.items
+        if item.link not in withdrawn and not WITHDRAWAL_MARK.search(item.cells.text)
+    )
+    return replace(draft, items=tuple(standing))
 
 
 def _without_erased(work: UnitOfWork, text: str, names: SlackNames) -> str:

@@ -16,7 +16,6 @@ from bot.domain.minutes.corrections import link_edited_decisions
 from bot.domain.minutes.drafts import ITEM_FIELDS, NotesDraft, NotesItem
 from bot.domain.minutes.history import History
 from bot.domain.minutes.imports import ImportedItem, ItemValues, NotesItemKind
-from bot.domain.minutes.wordings import WITHDRAWAL_MARK
 from bot.services.group.owners import SlackNames
 from bot.services.group.unit_of_work import UnitOfWork, UserUnitOfWork, query
 from bot.services.minutes import approvals, live
@@ -161,8 +160,7 @@ def _changed_items(
     """Yield the items that the notes in the minutes give only since the edit."""
     for item in after:
         if item.kind is NotesItemKind.DECISION:
-            is_new = all(item.read != each.read for each in before)
-            if is_new and not WITHDRAWAL_MARK.search(item.cells.text):
+            if all(item.read != each.read for each in before):
                 yield replace(item, selected=item.selected or item.is_conflict)
         elif item not in before:
             yield _as_correction(item, before)

@@ -60,7 +60,8 @@ class NewVersion:
         draft = self._draft
         composed = self._composed(record)
         earlier = record.versions if draft.text else ()
-        text = edits.keep_edits(composed, earlier, self._disputed())
+        added = [i.cells.text for i in draft.items if i.cells.text and not i.numbers]
+        text = edits.keep_edits(composed, earlier, self._disputed(), added)
         is_unanswered = False
         if text.body != composed:
             notes_import = replace(notes_import, composed=composed)

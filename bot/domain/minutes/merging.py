@@ -1,0 +1,91 @@
+"""Merge the edits of minutes into a new text, without passing one to another line."""
+
+import html
+import re
+from collections.abc import Sequence
+
+from bot.domain.common.comparing.diff import changed_ranges
+from bot.domain.common.comparing.merging import merge_texts
+from bot.domain.common.folding import letters_only
+
+_ROW = re.compile(r"(?m)^[-*| ]+([AD]-\d+).*")
+_WORD_END = re.compile(r"(?<=\S)(?!\S)")
+# "Anna Tamm said goodbye at noon" keeps 0.4 of "Anna Tamm said that the fee is fair".
+_MIN_KEPT = 0.6
+_HARD_BREAK = "\n\0break\0"
+_TAG = re.compile(r"\0(?:[AD]-\d+|break)?\0")
+
+
+def merge_edits(
+    original: str, edited: str, text: str, disputed: Sequence[str], added: Sequence[str]
+) -> tuple[str, int]:
+    """Return a text with the original's edits, and how many it has replaced instead.
+
+    A line takes no edits if it is another sentence now, or has the wording of an
+    ``added`` item or a ``disputed`` decision.
+    """
+    refs = set(_ROW.findall(original))
+    text = _sealed(text, original, disputed, added)
+    tagged = (_tagged(each, refs) for each in (original, edited, text))
+    merged = merge_texts(*_with_reworded_lines(*tagged))
+    edited, body = map(_untagged, merged)
+    conflicts = changed_ranges(edited.split("\n"), body.split("\n"))
+    return body, len([*conflicts])
+
+
+def _sealed(
+    text: str, original: str, disputed: Sequence[str], added: Sequence[str]
+) -> str:
+    """Tag the words of the lines that take no edits, so that any edit conflicts."""
+    known = set(original.split("\n"))
+    replaced = [set(line.split()) for line in known - set(text.split("\n"))]
+    added = [_letters(each) for each in added]
+    disputed = [_letters(each) for each in disputed]
+    lines = []
+    for line in text.split("\n"):
+        letters = _letters(html.unescape(line))
+        is_sealed = any(each in letters for each in disputed)
+        if line not in known:
+            is_added = any(each in letters for each in added)
+            is_sealed = is_sealed or is_added or not _is_variant(line, replaced)
+        lines.append(_WORD_END.sub("\0\0", line) if is_sealed else line)
+    return "\n".join(lines)
+
+
+def _letters(text: str) -> str:
+    return letters_only(text).casefold()
+
+
+def _is_variant(line: str, replaced: Sequence[set[str]]) -> bool:
+    """Whether a line has most of the words of one that has gone."""
+    words = set(line.split())
+    return any(len(old & words) >= _MIN_KEPT * len(old) for old in replaced if old)
+
+
+def _with_reworded_lines(original: str, edited: str, composed: str) -> list[str]:
+    """Apply the edits of lines that the notes still have, wherever those are now."""
+    before, after, new = (text.split("\n") for text in (original, edited, composed))
+    for span in list(changed_ranges(before, after)):
+        if span.end - span.start != span.new_end - span.new_start:
+            continue
+        for at, line in enumerate(after[span.new_start : span.new_end], span.start):
+            old = before[at]
+            if before.count(old) == new.count(old) == 1 and line not in new:
+                before[at] = line
+                new[new.index(old)] = line
+    return ["\n".join(lines) for lines in (before, after, new)]
+
+
+def _tagged(text: str, refs: set[str]) -> str:
+    """Tag words with their row's number, so that no edit passes to another row."""
+
+    def tag(row: re.Match[str]) -> str:
+        return row[0].replace(" ", f" \0{row[1]}\0") if row[1] in refs else row[0]
+
+    # Breaks become lines, or deleting a line would also change its neighbour.
+    tagged = _ROW.sub(tag, text).replace("\n\n", "\n\0\0\n")
+    return tagged.replace("  \n", f"{_HARD_BREAK}\n")
+
+
+def _untagged(text: str) -> str:
+    return _TAG.sub("", text.replace(_HARD_BREAK, "  "))
