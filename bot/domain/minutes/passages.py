@@ -12,6 +12,8 @@ _SEPARATOR = re.compile(r" *(?:\Z|\n(?![a-z])|[|(]|[-\u2013\u2014] )")
 _MARKS = "*_\"'“”\u2018\u2019()"
 _STOPS = ".!?;:"
 _BOLD = "**"
+# A shorter start, as in "Budget: approved", may only be a heading or a label.
+_MIN_CLAUSE = 4
 
 
 class _Word(NamedTuple):
@@ -43,8 +45,9 @@ class Words:
         """
         if found := [*self.find(wording)]:
             return found
-        found = [*self.find(wording.first_clause())]
-        return found if len(found) == 1 else []
+        start = wording.first_clause()
+        found = [*self.find(start)]
+        return found if len(found) == 1 and len(start.keys) >= _MIN_CLAUSE else []
 
     def first_clause(self) -> "Words":
         """Return the words up to the first boundary."""

@@ -28,6 +28,18 @@ def test_wording_is_found_unless_its_sentence_runs_on(notes, found):
     assert [text_of(words, each) for each in words.find(WORDING)] == found
 
 
+@pytest.mark.parametrize(
+    ("wording", "notes", "found"),
+    [
+        ("We buy two vans. Carried.", "We buy two vans. Seconded. Carried.", 1),
+        ("We buy two vans. Carried.", "We buy two vans. Lost. We buy two vans.", 0),
+        ("Budget: approved", "### Budget", 0),
+    ],
+)
+def test_start_stands_for_a_wording_only_if_it_is_telling(wording, notes, found):
+    assert len(Words(notes).locate(Words(wording))) == found
+
+
 @pytest.mark.parametrize("other", ["Pay €15", "Pay $1.5", "Pay €1.5 each"])
 def test_figures_and_signs_are_part_of_a_wording(other):
     assert is_same_wording("pay **€1&#46;5**.", "Pay €1.5")
