@@ -50,6 +50,11 @@ def match_decisions(
 ) -> list[NotesItem]:
     """Link proposed decisions to stored ones, and work out what they would change."""
     stored = {d.number: d for d in (meeting.decisions if meeting else ())}
+    texts = {each.text.removesuffix("."): each.text for each in stored.values()}
+    items = [  # a full stop is no rewording
+        replace(item, text=texts.get(item.text.removesuffix("."), item.text))
+        for item in items
+    ]
     pairs = _pair_with_earlier(items, imports, NotesItemKind.DECISION, stored.values())
     linked = link_decisions(_with_earlier_links(items, pairs, stored), stored.values())
     warning = _about_dropped(linked, imports, stored.values())

@@ -200,6 +200,12 @@ def written_text(body: str) -> str:
     return html.unescape(normalise_spacing(written)) or lists.NOTES
 
 
+def written_texts(body: str) -> tuple[str, str]:
+    """Return the written text without its notes from Slack, and those notes."""
+    text, *from_slack = _SLACK_HEADING.split(written_text(body), maxsplit=1)
+    return text, "".join(from_slack)
+
+
 def marked_records(text: str) -> set[str]:
     """Return the references of the records that a text is marked as differing from."""
     return set(_MARK.findall(text))

@@ -262,6 +262,21 @@ def test_download_can_be_copied_and_corrected_for_another_meeting(group):
     assert group.actions()[1].due_on == date(2027, 6, 9)
 
 
+@pytest.mark.parametrize("is_edit", [False, True])
+def test_cell_in_a_copied_download_can_be_put_back(group, is_edit):
+    row = table("A-1 | Book a room | Tallinn Health Cluster | 1 June 2027 | Open")
+    file = printing.printable(body(group)).partition("## Notes")[0] + row
+    file = file.replace("M-1", "M-2")
+    group.save(2, file.replace("1 June", "9 June"))
+    assert group.actions()[0].due_on == date(2027, 6, 9)
+
+    group.confirm(
+        group.edit(2, "9 June", "1 June") if is_edit else group.preview(2, file)
+    )
+
+    assert group.actions()[0].due_on == date(2027, 6, 1)
+
+
 @pytest.mark.parametrize("text", ["", "Send the logos"])
 def test_partly_closed_row_creates_actions_only_with_a_wording(text):
     row = NotesItem(

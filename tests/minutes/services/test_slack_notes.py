@@ -114,6 +114,28 @@ def test_file_does_not_undo_edits_to_the_same_notes_from_slack(live):
     assert live.decisions() == before[0]
 
 
+@pytest.mark.parametrize(("heading", "day"), [("Notes", 9), ("Notes from Slack", 2)])
+def test_action_in_both_the_file_and_slack_stays_one(live, heading, day):
+    live.save(2, SLIDES)
+    old = f"## {heading}\n\n{SLIDES}"
+
+    if view := live.edit(2, old, old.replace("2 June", "9 June")):
+        live.confirm(view)
+
+    (action,) = live.actions()[1:]
+    assert (action.title, action.due_on) == ("Send the slides", date(2027, 6, day))
+
+
+def test_full_stop_does_not_reword_a_decision_from_slack(live):
+    live.group.decide("We go French.", kind=DecisionKind.CONSENSUS)
+    live.save(2, "")
+
+    draft = live.preview(2, f"{FRENCH}.").draft
+
+    assert draft.items[0].is_unchanged
+    assert not draft.items[0].kept_fields
+
+
 def test_author_is_told_if_saved_minutes_have_an_edited_note(live):
     (note,) = live.record(2).notes
     assert live_views.note_changed(note, live.record(2)) == live_views.CHANGED

@@ -16,7 +16,6 @@ from bot.domain.group.owners import OwnerIndex
 from bot.domain.meetings import Attendance, Meeting, MinutesStatus
 from bot.domain.minutes import (
     MinutesVersion,
-    Note,
     conflicts,
     corrections,
     edits,
@@ -146,15 +145,15 @@ def read_minutes(
     work: UnitOfWork, body: str, *, names: SlackNames, meeting: Meeting
 ) -> NotesDraft:
     """Parse a text of a meeting's own minutes, which has the notes from Slack."""
-    text = clean_with_tabs(edits.written_text(body))
+    text, replies = map(clean_with_tabs, edits.written_texts(body))
     versions = minutes_rows.versions(work.session, meeting.id)
     imports = [each for each in corrections.imports_in_force(versions) if each.has_text]
     if imports and imports[0].is_template:  # its hints were left out
         text = f"{introduction(imports[0].prepared_at)}\n\n{text}"
     text = _without_erased(work, text.strip()[:MAX_NOTES], names)
     past = past_meetings(work)
-    draft = _read_meeting(work, text, names, past, meeting.number, is_edit=True)
-    withdrawn = WITHDRAWAL_MARK.findall(text)
+    draft = _read_meeting(work, text, names, past, meeting.number, replies=replies)
+    withdrawn = WITHDRAWAL_MARK.findall(body)
     standing = (
         item
         for item in draft.items
@@ -209,7 +208,7 @@ def _read_meeting(
     past: Sequence[Meeting],
     held: int | date | None,
     *,
-    is_edit: bool = False,
+    replies: str | None = None,
 ) -> NotesDraft:
     index = owners.index_of(work, names)
     likely = find_meeting(past, held) or next(iter(past), None)
@@ -227,11 +226,10 @@ def _read_meeting(
     if (day != guess and parsed.actions) or current != text:
         parsed = _parse(current, day, index)  # "by Friday" counts from the meeting
     is_notes = parsed.kind is TextKind.NOTES
-    notes = minutes_rows.list_notes(work.session, meeting.id) if meeting else ()
-    if not (text or notes):
-        raise InvalidInputError({"text": _EMPTY})
     versions = minutes_rows.versions(work.session, meeting.id) if meeting else ()
-    if is_notes and not is_edit and (replies := _replies(notes, versions, text)):
+    if replies is None:
+        replies = _replies(work, meeting, versions, text)
+    if is_notes and replies:
         parsed = _merge_replies(parsed, _parse(replies, day, index))
     attendance, strangers, without_cluster = _attendance(work, parsed, index, meeting)
     if meeting and REDACTED in text:  # an erased attendee's cluster was still there
@@ -334,9 +332,15 @@ def _parse(text: str, day: date, index: OwnerIndex) -> ParsedNotes:
 
 
 def _replies(
-    notes: Sequence[Note], versions: Sequence[MinutesVersion], text: str
+    work: UnitOfWork,
+    meeting: Meeting | None,
+    versions: Sequence[MinutesVersion],
+    text: str,
 ) -> str:
     """Return the notes from Slack as edited, except in minutes whose text will stay."""
+    notes = minutes_rows.list_notes(work.session, meeting.id) if meeting else ()
+    if not (text or notes):
+        raise InvalidInputError({"text": _EMPTY})
     latest = latest_version(versions)
     saved = None
     if latest:

@@ -13,6 +13,7 @@ from bot.domain.actions.statements import (
     compute_action,
     full_text,
     in_force,
+    origin_of,
     repeats,
 )
 from bot.domain.common.folding import letters_only
@@ -54,7 +55,7 @@ def mark(
     for numbers, action, item in numbered:
         said = [each for number in numbers for each in history.by_action[number]]
         # Without the time, any value that the action has had may have been printed.
-        ids = last_ids or [each.id for each in said] or [0]
+        ids = last_ids or [each.id for each in _printable(said, history)] or [0]
         printed = [row for at in ids for row in _rows(numbers, history, at, names)]
         if all(each.id <= max(ids) for each in said):  # it may be printed as it is now
             copies = (history.actions[number] for number in numbers)
@@ -77,6 +78,12 @@ def mark(
         suggestion = replace(item, selected=False, is_suggestion=True)
         items.append(suggestion if is_twice else item)
     return items
+
+
+def _printable(said: Sequence[Statement], history: History) -> Sequence[Statement]:
+    """Leave out what these minutes say about an action that is older than they are."""
+    others = [each for each in said if not history.is_own(each)]
+    return others if origin_of(others) else said
 
 
 def without_guess(
