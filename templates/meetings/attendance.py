@@ -2,6 +2,7 @@
 
 from slack_sdk.models.views import View
 
+from bot.domain.meetings import MinutesStatus
 from bot.domain.meetings.attendance import (
     GUEST_LIMIT,
     MAX_GUESTS,
@@ -33,6 +34,7 @@ _MENUS = {
     "externals": ("Invited guests present", None),
 }
 _GUESTS = "Anyone else who attended, one per line. For example: Ministry of Health."
+_OPEN_MINUTES = {MinutesStatus.DRAFT, MinutesStatus.CIRCULATED}
 
 
 def card(sheet: AttendanceSheet, *, saved: bool = False) -> Post:
@@ -40,6 +42,11 @@ def card(sheet: AttendanceSheet, *, saved: bool = False) -> Post:
     meeting = sheet.meeting
     title = f"*Attendance at {meeting.ref}: {mrkdwn(meeting.title)}*"
     lines = [f"Saved. {title}" if saved else title, *_lines(sheet)]
+    if saved and meeting.minutes_status in _OPEN_MINUTES:
+        lines.append(
+            ":warning: This doesn't change the text of the minutes. To correct that, "
+            f"type `/meeting minutes {meeting.ref}` and select *Edit*."
+        )
     if sheet.is_marked:
         lines.append(quorum_result(sheet.count))
     label = "Edit attendance" if sheet.is_marked else "Record attendance"

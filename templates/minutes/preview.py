@@ -280,6 +280,11 @@ def _warnings(view: NotesPreview) -> Iterator[str]:
                 f"{meeting.ref} already has minutes. These will replace them; the "
                 "earlier version is kept." + (_EDITS_KEPT if view.has_edits else "")
             )
+    if view.has_withdrawn_edits:
+        yield (
+            "This meeting's minutes were withdrawn. Edits to them aren't included. To "
+            "keep those, open the minutes and restore them under *Versions* first."
+        )
     dropped = [i for i in draft.items if i.kind is NotesItemKind.WITHDRAW]
     if dropped and not draft.edit_of:  # they may be on a later page
         yield (
@@ -308,7 +313,7 @@ def _status_warnings(draft: NotesDraft) -> Iterator[str]:
     omitted = sorted(n for item in draft.items if item.is_omitted for n in item.numbers)
     if omitted and not draft.edit_of:
         yield (
-            "Unlike the earlier notes, these don't mention "
+            "These notes drop what the earlier version said about "
             f"{preview_items.action_refs(omitted)}. The end of the list shows what "
             "that changes."
         )
@@ -412,7 +417,7 @@ def _items(view: NotesPreview, start: int) -> Iterator[Content]:
     for index, item in _page(view, start):
         title = preview_items.heading(item)
         if view.draft.edit_of and not item.is_editable:
-            title = "Saved by mistake?" if view.draft.is_by_hand else "No longer stated"
+            title = "Saved by mistake?" if view.draft.is_by_hand else "To take back"
         heading = "" if title == previous else f"*{title}*\n"
         previous = title
         text = f"{heading}*{index + 1}.* " + "\n".join(preview_items.lines(view, item))

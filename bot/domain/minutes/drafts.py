@@ -372,7 +372,8 @@ class NotesPreview:
     ``names`` has printable names and ``accounts`` Slack ids, both by key. ``clusters``
     are the keys of the active ones; ``meetings`` are those that can have notes.
     ``next_meeting`` is the day on which undated actions are due. ``has_edits`` means
-    that the text of the minutes was edited after the last notes.
+    that the text of the minutes was edited after the last notes, and
+    ``has_withdrawn_edits`` that withdrawn minutes had been.
     """
 
     sig_id: int
@@ -388,6 +389,7 @@ class NotesPreview:
     may_save: bool = False
     has_edits: bool = False
     may_approve: bool = True
+    has_withdrawn_edits: bool = False
 
     @property
     def is_locked(self) -> bool:

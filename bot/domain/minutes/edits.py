@@ -74,6 +74,12 @@ def edited_text(versions: Sequence[MinutesVersion]) -> tuple[str, str] | None:
     )
 
 
+def has_withdrawn_edits(versions: Sequence[MinutesVersion]) -> bool:
+    """Whether all versions are withdrawn, and not all were made from notes."""
+    is_edited = not all(map(is_from_notes, versions[1:]))
+    return is_edited and latest_version(versions) is None
+
+
 def _ancestry(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
     """Return the versions in force, except those that a restoration has set aside."""
     by_revision: dict[int, list[MinutesVersion]] = {}

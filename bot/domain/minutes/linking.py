@@ -5,7 +5,13 @@ from dataclasses import replace
 
 from bot.domain.actions import ALL_CLUSTERS
 from bot.domain.actions.numbers import listed_numbers
-from bot.domain.actions.statements import Statement, in_force, owners_of, repeats
+from bot.domain.actions.statements import (
+    Statement,
+    StatementKind,
+    in_force,
+    owners_of,
+    repeats,
+)
 from bot.domain.minutes import scope
 from bot.domain.minutes.candidates import (
     RELATED_SCORE,
@@ -323,8 +329,11 @@ def _link_decision(item: NotesItem, number: int | None, history: History) -> Not
         return item
     recorded = history.decisions[number]
     item = replace(item, numbers=(number,))
-    if recorded.meeting is None:
-        return item
+    if recorded.meeting is None:  # a person's rewording outlasts the withdrawal
+        said = (each for each in history.statements if each.decision == number)
+        is_reworded = any(each.kind is StatementKind.CHANGED for each in in_force(said))
+        is_kept = is_reworded and "text" not in item.edited
+        return replace(item, text=recorded.decision.text) if is_kept else item
     current = ItemValues(text=recorded.decision.text)
     is_own = recorded.meeting == history.blank.meeting
     return replace(item, current=current, result=None if is_own else current)

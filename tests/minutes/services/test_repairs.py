@@ -11,7 +11,9 @@ from bot.domain.common.errors import (
 )
 from bot.services import decisions
 from bot.services.actions import commands as actions
+from bot.services.meetings import attendance
 from storage.actions import statements
+from templates.meetings import attendance as attendance_views
 
 from support.databases import stored
 from support.meetings.monthly_minutes import (
@@ -160,6 +162,20 @@ def test_reason_for_a_cancellation_ignores_an_undone_version(group):
     group.save(1, JANUARY)
 
     assert group.actions()[0].reason == "Not in the corrected minutes."
+
+
+def test_added_meeting_does_not_borrow_a_single_meetings_title(group):
+    _, added = group.move(1, "other", day="2027-01-05")
+
+    assert added.title == "Group meeting"
+
+
+def test_corrected_attendance_points_to_the_minutes(group):
+    sheets = (group.do(attendance.get_sheet, text=number) for number in "12")
+
+    cards = [attendance_views.card(sheet, saved=True).text for sheet in sheets]
+
+    assert ["/meeting minutes" in each for each in cards] == [True, False]
 
 
 def test_minutes_are_not_moved_to_their_own_day(group):

@@ -16,6 +16,7 @@ from templates.minutes import withdrawals as withdrawal_views
 from support.databases import stored
 from support.meetings.monthly_minutes import (
     after_first_minutes,
+    shown,
     table,
 )
 
@@ -153,6 +154,21 @@ def test_disputed_decision_is_pointed_out_and_never_mixed(group, text):
     assert group.misquotes(1) == ["Decision: Raise the fee to EUR 475"]
     assert "Decision: Raise the fee to EUR 475\n" in group.record(1).newest.body
     assert group.decisions() == [(1, text)]
+
+
+@pytest.mark.parametrize("text", [None, "Charge less"])
+def test_withdrawn_decision_is_saved_again_as_previewed(group, text):
+    group.reword("Charge more")
+    group.withdraw(1)
+    view = group.preview(1, JANUARY)
+    assert "Edits to them aren't included" in shown(view)
+    if text:
+        view = group.edit_item(view, text=text, kind="decision")
+
+    group.confirm(view)
+
+    assert group.decisions() == [(1, view.draft.items[0].outcome.text)]
+    assert group.decisions() == [(1, text or "Charge more")]
 
 
 def test_approval_sends_a_version_that_was_never_circulated(group, database):

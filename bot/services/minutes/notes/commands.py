@@ -173,8 +173,9 @@ def _add_meeting(work: UserUnitOfWork, day: date) -> Meeting:
     last = meeting_rows.last(work.session, work.sig.id)
     start = last.starts_local.time() if last else _DEFAULT_START
     zone = last.zone if last and zones.is_known(last.zone) else work.sig.zone
+    neutral = shorten(f"{work.sig.name} meeting", 150)
     meeting = new_meeting(
-        title=last.title if last else shorten(f"{work.sig.name} meeting", 150),
+        title=last.title if last and last.series_id else neutral,
         zone=zone,
         duration_minutes=last.duration_minutes if last else _DEFAULT_MINUTES,
         mode=last.mode if last else MeetingFormat.ONLINE.value,

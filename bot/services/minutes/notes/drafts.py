@@ -356,6 +356,7 @@ def preview_of(work: UnitOfWork, draft: NotesDraft) -> NotesPreview:
     return NotesPreview(
         sig_id=work.sig.id,
         has_edits=edits.edited_text(versions) is not None,
+        has_withdrawn_edits=edits.has_withdrawn_edits(versions),
         draft=draft,
         today=work.today,
         meeting=meeting,

@@ -137,7 +137,9 @@ def _decision(
     statement = replace(statement, decision=item.numbers[0])
     stored = next((d for d in meeting.decisions if d.number in item.numbers), None)
     if stored is None:
-        return item.numbers, [statement]
+        is_reworded = "text" in item.edited  # also if a person had reworded it before
+        change = replace(statement, kind=StatementKind.CHANGED, at=work.now)
+        return item.numbers, [statement, change] if is_reworded else [statement]
     if stored.kind != DecisionKind.CONSENSUS:  # clusters have voted on its wording
         return item.numbers, [replace(statement, text=stored.text)]
     said = [statement]
