@@ -111,7 +111,7 @@ def _known_wordings(
 ) -> Iterator[tuple[Decision, Words, list[Words]]]:
     """Yield each decision with its wording, and those that it was read or listed in."""
     former = defaultdict[str, set[str]](set)
-    for version in (each for each in record.versions if not each.is_withdrawn):
+    for version in record.versions:  # a withdrawn one may have been restored
         for ref, entry in read_entries(version.body).items():
             former[ref].add(entry.markdown)
         notes = version.notes_import or NotesImport()

@@ -82,7 +82,6 @@ def reinstate(
         attendance_after=attendance,
         approved=tuple(approved),
         has_unanswered_edits=applied != [restored.body],
-        edited_items=edits.edited_items(withdrawn),
         is_undone=False,
         reverted=Reverted(),
     )

@@ -412,6 +412,19 @@ def test_edit_is_not_applied_to_another_sentence(group, sent, other):
     assert body(group, 2).endswith(other)
 
 
+def test_restored_action_that_other_notes_dropped_keeps_its_correction(group):
+    group.confirm(group.edit_item(group.lists(1), 2, due="2027-06-20"))
+    group.save(2, FRENCH)
+    group.move(2, 1)
+
+    group.confirm(group.restore(1, 2))
+
+    assert (group.actions()[0].due_on, group.statuses()) == (
+        date(2027, 6, 20),
+        ["open"],
+    )
+
+
 def test_restoring_an_earlier_wording_offers_it(group):
     group.reword("The logo is red")
 

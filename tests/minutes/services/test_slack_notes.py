@@ -136,6 +136,19 @@ def test_full_stop_does_not_reword_a_decision_from_slack(live):
     assert not draft.items[0].kept_fields
 
 
+def test_files_earlier_wording_stays_marked_in_restored_minutes(live):
+    live.group.note(FRENCH)
+    live.save(2, "")
+    live.confirm(live.edit(2, "go French", "go Dutch"))
+    live.save(2, FRENCH)
+    revision = live.record(2).revision
+    live.withdraw(2)
+
+    live.restore(2, revision)
+
+    assert live.misquotes(2) == [FRENCH]
+
+
 def test_author_is_told_if_saved_minutes_have_an_edited_note(live):
     (note,) = live.record(2).notes
     assert live_views.note_changed(note, live.record(2)) == live_views.CHANGED
