@@ -52,11 +52,9 @@ def write(
         with suppress(FileExistsError):  # if it isn't a folder, the next step says so
             file.parent.mkdir(mode=0o700, parents=True)
         backup_folders.remove_leftovers(file.parent)
-        handle, name = tempfile.mkstemp(PARTIAL_SUFFIX, PARTIAL_PREFIX, file.parent)
+        handle, name = _locked_partial(file.parent)
         try:
             with os.fdopen(handle, "wb") as stream:
-                with suppress(OSError):  # some network file systems have no locks
-                    fcntl.flock(stream, fcntl.LOCK_EX)
                 with db.read() as session:
                     archives.write(
                         session,
@@ -74,6 +72,18 @@ def write(
             Path(name).unlink(missing_ok=True)
     except OSError as error:
         raise ConvenorError(f"Can't write {file}: {error.strerror}.") from None
+
+
+def _locked_partial(folder: Path) -> tuple[int, str]:
+    """Create and lock a temporary file, and return its descriptor and name."""
+    while True:
+        handle, name = tempfile.mkstemp(PARTIAL_SUFFIX, PARTIAL_PREFIX, folder)
+        with suppress(OSError):  # some network file systems have no locks
+            fcntl.flock(handle, fcntl.LOCK_EX)
+        # Until it was locked, another process could take it for a leftover.
+        if Path(name).exists():
+            return handle, name
+        os.close(handle)
 
 
 def _verify(written: Path, file: Path) -> None:
