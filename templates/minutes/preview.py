@@ -313,7 +313,7 @@ def _status_warnings(draft: NotesDraft) -> Iterator[str]:
     omitted = sorted(n for item in draft.items if item.is_omitted for n in item.numbers)
     if omitted and not draft.edit_of:
         yield (
-            "These notes drop what the earlier version said about "
+            "These notes no longer include the earlier changes to "
             f"{preview_items.action_refs(omitted)}. The end of the list shows what "
             "that changes."
         )
@@ -417,7 +417,7 @@ def _items(view: NotesPreview, start: int) -> Iterator[Content]:
     for index, item in _page(view, start):
         title = preview_items.heading(item)
         if view.draft.edit_of and not item.is_editable:
-            title = "Saved by mistake?" if view.draft.is_by_hand else "To take back"
+            title = "Saved by mistake?" if view.draft.is_by_hand else "Changes to undo"
         heading = "" if title == previous else f"*{title}*\n"
         previous = title
         text = f"{heading}*{index + 1}.* " + "\n".join(preview_items.lines(view, item))

@@ -37,7 +37,7 @@ def heading(item: NotesItem) -> str:
     if item.choices:
         return "Are these already on the action list?"
     if item.is_omitted:
-        return "Saved earlier, but dropped by these notes"
+        return "Saved earlier, but no longer included"
     return _HEADINGS[item.kind]
 
 

@@ -51,7 +51,7 @@ def match_decisions(
     """Link proposed decisions to stored ones, and work out what they would change."""
     stored = {d.number: d for d in (meeting.decisions if meeting else ())}
     texts = {each.text.removesuffix("."): each.text for each in stored.values()}
-    items = [  # a full stop is no rewording
+    items = [  # ignore a difference in the final full stop
         replace(item, text=texts.get(item.text.removesuffix("."), item.text))
         for item in items
     ]

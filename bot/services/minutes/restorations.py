@@ -19,7 +19,7 @@ def revert_attendance(
     later: Sequence[MinutesVersion],
     restored: MinutesVersion,
 ) -> None:
-    """Take back what the notes in the versions after a restored one said about it."""
+    """Undo the attendance changes made by notes newer than the restored version."""
     attendance = meeting.attendance
     for each in imports_in_force(later):
         if each.attendance_read:  # an attendance report holds for any text

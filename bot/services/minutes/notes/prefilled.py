@@ -55,7 +55,7 @@ def mark(
     for numbers, action, item in numbered:
         said = [each for number in numbers for each in history.by_action[number]]
         # Without the time, any value that the action has had may have been printed.
-        ids = last_ids or [each.id for each in _printable(said, history)] or [0]
+        ids = last_ids or [each.id for each in _before_printing(said, history)] or [0]
         printed = [row for at in ids for row in _rows(numbers, history, at, names)]
         if all(each.id <= max(ids) for each in said):  # it may be printed as it is now
             copies = (history.actions[number] for number in numbers)
@@ -80,7 +80,9 @@ def mark(
     return items
 
 
-def _printable(said: Sequence[Statement], history: History) -> Sequence[Statement]:
+def _before_printing(
+    said: Sequence[Statement], history: History
+) -> Sequence[Statement]:
     """Leave out what these minutes say about an action that is older than they are."""
     others = [each for each in said if not history.is_own(each)]
     return others if origin_of(others) else said

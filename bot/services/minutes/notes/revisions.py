@@ -196,7 +196,7 @@ def _as_correction(item: NotesItem, before: Sequence[NotesItem]) -> NotesItem:
 
 
 def _as_corrected(item: NotesItem, history: History) -> NotesItem:
-    """Give an action that is saved again the correction that its line is marked for."""
+    """Reapply the earlier correction to a marked action that is being saved again."""
     if item.is_decision or item.current or not item.numbers:
         return item
     listed = (each for each in history.by_action[item.numbers[0]] if each.is_listing)
