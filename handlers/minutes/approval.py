@@ -12,7 +12,7 @@ from bot.domain.meetings import MinutesStatus
 from bot.domain.minutes import MinutesSource
 from bot.services.group.setup import channels
 from bot.services.minutes import commands as minutes_commands
-from bot.services.minutes import documents, live
+from bot.services.minutes import documents, live, restorations
 from bot.services.scheduling import commands as scheduling_commands
 from bot.slack import canvases
 from bot.slack.canvases import CanvasLocation
@@ -219,10 +219,10 @@ def _resolve_correction(request: Request) -> None:
 def _restore(request: Request) -> None:
     button = request.value_as(MinutesButton)
     request.save(
-        minutes_commands.restore,
+        restorations.restore,
         number=button.number,
         revision=button.revision,
-        with_lists=document.with_lists,
+        compose=document.compose,
     )
     request.reply(minutes_messages.restored(_load_record(request)))
     notes.offer_changes(request, button.number)

@@ -11,6 +11,7 @@ from bot.domain.minutes import (
     MinutesVersion,
     SavedFeedback,
 )
+from bot.domain.minutes.ancestry import Restored
 from bot.domain.minutes.documents import GroupDesign
 from templates.common.files import CREATION_FAILED, NO_PERMISSION, DeliveryMessages
 from templates.common.messages import (
@@ -67,6 +68,13 @@ _APPROVE = Confirm(
     "This can't be undone: approved minutes can't be edited or withdrawn.",
     "Approve",
     "Not yet",
+)
+_RESTORE = Confirm(
+    "Restore this version?",
+    "The text, attendance, decisions and actions go back to that version, and owners "
+    "are told if their actions change. Later versions stay in this list.",
+    "Restore",
+    "Cancel",
 )
 _STATES = {
     MinutesStatus.NONE: "Not written yet. Here's what has been recorded",
@@ -236,7 +244,7 @@ def versions(record: MinutesSource) -> Post:
         content.append(line)
         if record.approval is None and v.revision != record.revision:
             value = MinutesButton(number=meeting.number, revision=v.revision)
-            content += [button("Restore", RESTORE, value)]
+            content += [button("Restore", RESTORE, value, confirm=_RESTORE)]
     return Post.of(f"*Versions of the minutes of {meeting.ref}*", content)
 
 
@@ -244,6 +252,26 @@ def saved(record: MinutesSource) -> Post:
     """Confirm a saved version and suggest the next step."""
     ref = record.meeting.ref
     text = f"Saved as version {record.revision} of the minutes of {ref}."
+    return _with_next_step(record, text)
+
+
+def restored(record: MinutesSource) -> Post:
+    """Confirm that an earlier version has been restored."""
+    ref = record.meeting.ref
+    if record.newest is None or not Restored.match(record.newest.reason):
+        text = f"The minutes of {ref} are already the same as that version."
+        return paragraph(text, minutes_button(record.meeting.number))
+    text = f"Restored as version {record.revision} of the minutes of {ref}."
+    notes = record.newest.notes_import
+    if notes and notes.has_changes:
+        text += " Its attendance, decisions and actions apply again."
+    if notes and notes.unapproved:
+        refs = ", ".join(each.ref for each in notes.unapproved)
+        text += f" Awaiting approval again: {refs}."
+    return _with_next_step(record, text)
+
+
+def _with_next_step(record: MinutesSource, text: str) -> Post:
     if record.meeting.minutes_status is MinutesStatus.DRAFT:
         text += " You can circulate them when they're ready."
     read = minutes_button(record.meeting.number)
@@ -306,22 +334,6 @@ def feedback_received(feedback: SavedFeedback) -> Post:
     if feedback.is_new:
         return paragraph("Thank you.")
     return paragraph("You've already confirmed these minutes. Thank you!")
-
-
-def restored(record: MinutesSource) -> Post:
-    """Confirm that an earlier version has been restored."""
-    text = (
-        f"The earlier text has been restored as version {record.revision}. It "
-        "includes anything recorded since then."
-    )
-    notes = record.newest.notes_import if record.newest else None
-    if notes and notes.has_text:
-        text += " Its attendance, decisions and actions apply again."
-    elif notes:
-        text += " Its attendance applies again."
-    if record.meeting.minutes_status is MinutesStatus.DRAFT:
-        text += " To post it in the channel, open the minutes and circulate them."
-    return paragraph(text, minutes_button(record.meeting.number))
 
 
 def sending(record: MinutesSource) -> DeliveryMessages:

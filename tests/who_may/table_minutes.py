@@ -127,7 +127,7 @@ RULES: Table = {
     "minutes.commands.edit": (
         requires(WRITE, arguments=by_number("circulated_meeting", **body_args(2))),
     ),
-    "minutes.commands.restore": (
+    "minutes.restorations.restore": (
         requires(WRITE, arguments=by_number("circulated_meeting", revision=1)),
     ),
     "minutes.commands.circulate": (

@@ -11,7 +11,7 @@ from datetime import UTC, date, datetime, time
 from enum import StrEnum
 from fnmatch import fnmatchcase
 from itertools import groupby
-from typing import Annotated
+from typing import Annotated, Any
 
 from bot.domain.actions.drafts import MAX_DETAIL, MAX_TITLE
 from bot.domain.actions.models import ALL_CLUSTERS, FINISHED, ActionItem, ActionStatus
@@ -34,6 +34,8 @@ from bot.domain.common.text import shorten
 from bot.domain.common.typed_keys import TypedKey
 
 FIELDS = ("text", "owners", "due", "status", "meeting")
+# The number of an action and that of a decision, of which at most one is set.
+Subject = tuple[int | None, int | None]
 # The time of whatever a record held before statements were kept for it.
 BEGINNING = datetime(2000, 1, 1, tzinfo=UTC)
 
@@ -110,6 +112,11 @@ class Statement:
     is_added_by_hand: Annotated[bool, Flag()] = False
 
     @property
+    def subject(self) -> Subject:
+        """The record that it is about."""
+        return self.action, self.decision
+
+    @property
     def is_in_force(self) -> bool:
         """Whether it has been neither withdrawn nor corrected."""
         return not self.is_withdrawn and self.replaced_by is None
@@ -164,6 +171,17 @@ def in_force(statements: Iterable[Statement]) -> list[Statement]:
         return statement.at, rank, statement.meeting or 0, statement.closes
 
     return sorted((each for each in statements if each.is_in_force), key=order)
+
+
+def contents(statements: Iterable[Statement]) -> set[Statement]:
+    """Return what statements say, whoever saved them in whichever version."""
+    blank: dict[str, Any] = {
+        "id": 0,
+        "person_id": None,
+        "revision": 0,
+        "replaced_by": None,
+    }
+    return {replace(each, **blank, is_withdrawn=False) for each in statements}
 
 
 def origin_of(statements: Sequence[Statement]) -> Statement | None:

@@ -6,8 +6,8 @@ from collections.abc import Sequence
 from typing import NamedTuple
 
 from bot.domain.common.comparing.merging import merge_texts
-from bot.domain.common.typed_keys import TypedKey
 from bot.domain.minutes import lists
+from bot.domain.minutes.ancestry import Restored, ancestry_of, parent_of
 from bot.domain.minutes.imports import ImportedItem, NotesImport
 from bot.domain.minutes.merging import merge_edits
 from bot.domain.minutes.models import (
@@ -40,12 +40,6 @@ _GENERATED = {"", "## Present", "## Agenda", *lists.HEADINGS}
 _ATTENDANCE = re.compile(r"(?s)\n## Present\n.*?(?=\n## |\Z)")
 _REFERENCE = re.compile(r"\b[AD]-\d+")
 _TABLE_ROW = re.compile(r"(?m)^.*[|\t].*")
-
-
-class Restored(TypedKey, template="Restored from version {revision}"):
-    """The reason of a restored version. It is stored, so never changes."""
-
-    revision: int
 
 
 class MergedText(NamedTuple):
@@ -81,16 +75,7 @@ def has_withdrawn_edits(versions: Sequence[MinutesVersion]) -> bool:
 
 
 def _ancestry(versions: Sequence[MinutesVersion]) -> list[MinutesVersion]:
-    """Return the versions in force, except those that a restoration has set aside."""
-    by_revision: dict[int, list[MinutesVersion]] = {}
-    current: list[MinutesVersion] = []
-    for version in versions:
-        restored = Restored.match(version.reason)
-        earlier = by_revision.get(restored.revision, current) if restored else current
-        by_revision[version.revision] = [*earlier, version]
-        if not version.is_withdrawn:
-            current = by_revision[version.revision]
-    return [version for version in current if not version.is_withdrawn]
+    return ancestry_of(latest_version(versions), versions)
 
 
 def keep_edits(
@@ -148,21 +133,18 @@ def last_applied(versions: Sequence[MinutesVersion]) -> list[str]:
     later rewordings of decisions, as the records have those already.
     """
     applied = [lists.NOTES]
-    previous = ""
+    ancestors = [v for v in _ancestry(versions) if not Restored.match(v.reason)]
     for version in versions:
-        if version.is_withdrawn and version.reason != REWORDED:
-            continue
         notes = version.notes_import or NotesImport()
         is_saved = notes.has_statements or notes.has_approvals
-        if notes.has_unanswered_edits:
+        if version.reason == REWORDED and (parent := parent_of(version, versions)):
+            applied = [merge_texts(parent.body, version.body, t).ours for t in applied]
+        elif version not in ancestors:
+            continue
+        elif notes.has_unanswered_edits:
             applied.append(notes.composed or version.body)
         elif is_saved or is_from_notes(version) or version.reason == AFTER_EDIT:
             applied = [version.body]
-        elif version.reason == REWORDED:
-            applied = [
-                merge_texts(previous, version.body, each).ours for each in applied
-            ]
-        previous = version.body
     return applied
 
 

@@ -6,6 +6,7 @@ from enum import StrEnum
 
 from bot.domain.actions import ActionItem, ActionStatus
 from bot.domain.actions.models import FINISHED
+from bot.domain.actions.statements import Subject
 from bot.domain.meetings import Attendance
 from bot.domain.minutes.approvals import Approval
 
@@ -104,6 +105,7 @@ class NotesImport:
     ``prepared_at`` is when its template was made. ``has_unanswered_edits`` means that
     the records may not follow all the kept edits. ``edited_items`` are the decisions
     as an edit to the text has them, and ``items`` as the notes that were sent.
+    ``replaced`` are the records on which it replaced what earlier versions said.
     """
 
     items: tuple[ImportedItem, ...] = ()
@@ -125,6 +127,7 @@ class NotesImport:
     unapproved: tuple[Approval, ...] = ()
     has_unanswered_edits: bool = False
     edited_items: tuple[ImportedItem, ...] = ()
+    replaced: tuple[Subject, ...] = ()
 
     @property
     def has_approvals(self) -> bool:

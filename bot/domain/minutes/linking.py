@@ -211,7 +211,7 @@ def _link_copies(item: NotesItem, candidate: Candidate, history: History) -> Not
         item = replace(item, selected=False, is_unread=True)  # one of two has finished
     if item.written in candidate.owner_texts and candidate.copies[0].owner:
         item = replace(item, candidates={})  # the name has been resolved before
-    return with_earlier_edits(item, earlier) if earlier and not item.edited else item
+    return _with_earlier_edits(item, earlier) if earlier and not item.edited else item
 
 
 def _is_printed_row(item: NotesItem, candidate: Candidate) -> bool:
@@ -250,7 +250,7 @@ def _copies_meant(
     return named or numbered or (own if is_single else ()) or candidate.numbers
 
 
-def with_earlier_edits(item: NotesItem, earlier: Statement) -> NotesItem:
+def _with_earlier_edits(item: NotesItem, earlier: Statement) -> NotesItem:
     """Repeat the edits of the last preview, where the cells are still the same."""
     cells = item.cells
     if cells.text and repeats(cells.text, earlier.read_text):

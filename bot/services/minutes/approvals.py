@@ -128,6 +128,21 @@ def _reverse(work: UserUnitOfWork, meeting: Meeting, approval: Approval) -> Appr
     return replace(approval, version=reopened.version)
 
 
+def keep_only(
+    work: UserUnitOfWork, meeting: Meeting, refs: Collection[str]
+) -> tuple[Approval, ...]:
+    """Take back a meeting's other approvals, and return them."""
+    given = (Approval(ref=ref, is_reversal=True) for ref in _approved_by(work, meeting))
+    taken_back = tuple(
+        _reverse(work, meeting, each)
+        for each in given
+        if each.ref not in refs and _is_approved_at(work, each, meeting)
+    )
+    for record in _without_decision(work, meeting):
+        _with_decision(work, meeting, record)
+    return taken_back
+
+
 def reinstate(
     work: UserUnitOfWork, meeting: Meeting, reversed_: Iterable[Approval]
 ) -> None:

@@ -1,10 +1,9 @@
 """Use cases for minutes: edit, circulate, correct and approve.
 
-Every edit creates a version, and earlier versions can be restored. Members confirm or
-correct circulated minutes. Approved minutes are immutable.
+Every edit creates a version. Members confirm or correct circulated minutes. Approved
+minutes are immutable.
 """
 
-from collections.abc import Callable
 from dataclasses import replace
 from datetime import timedelta
 
@@ -13,7 +12,6 @@ from bot.domain.common import form_input
 from bot.domain.common.errors import (
     ErrorMessage,
     InvalidTransitionError,
-    NotFoundError,
     StaleVersionError,
 )
 from bot.domain.common.outbox import MessageKind, MessageState, OutboxMessage
@@ -32,7 +30,7 @@ from bot.domain.minutes import (
 )
 from bot.domain.minutes import rules as minutes_rules
 from bot.domain.minutes import text as minutes_text
-from bot.domain.minutes.edits import AFTER_EDIT, Restored
+from bot.domain.minutes.edits import AFTER_EDIT
 from bot.domain.minutes.imports import NotesImport
 from bot.domain.minutes.keys import CirculatedKey
 from bot.services.group.unit_of_work import (
@@ -45,10 +43,9 @@ from bot.services.group.unit_of_work import (
 )
 from bot.services.meetings import reminders as meeting_reminders
 from bot.services.meetings.lookup import get_by_number, meeting_loader
-from bot.services.minutes import circulation, restorations, statements
+from bot.services.minutes import circulation, statements
 from bot.services.minutes.live import get_meeting, load_record
 from storage.common import outbox
-from storage.common.database import lock_globally
 from storage.meetings import records as meeting_rows
 from storage.minutes import records as minutes_rows
 
@@ -101,52 +98,6 @@ def edit(
     stored = add_version(work, meeting, tidied, takes_in=takes_in, reason=reason)
     after_change(work, meeting, "wrote minutes")
     return EditResult(stored=stored)
-
-
-@command(Permission.WRITE_MINUTES)
-def restore(
-    work: UserUnitOfWork,
-    *,
-    number: int,
-    revision: int,
-    with_lists: Callable[[MinutesSource, str], str] | None = None,
-) -> MinutesVersion:
-    """Restore an earlier text as a new version. Idempotent.
-
-    Notes added since then are appended again, and ``with_lists`` gives it the current
-    lists. Withdrawn minutes come back with their attendance, decisions and actions.
-    """
-    lock_globally(work.session)
-    meeting = lock_meeting(work, number)
-    minutes_rules.require_open(meeting)
-    versions = {
-        version.revision: version
-        for version in minutes_rows.versions(work.session, meeting.id)
-    }
-    old = versions.get(revision)
-    if old is None:
-        raise NotFoundError(f"These minutes have no version {revision}.")
-    latest = minutes.latest_version([*versions.values()])
-    if latest and with_lists and not lists.is_rewritten(old.body):
-        record = load_record(work, meeting)
-        takes_in = replace(record.takes_in, note=old.takes_in.note)
-        old = replace(old, body=with_lists(record, old.body), takes_in=takes_in)
-    if latest is not None and latest.body == old.body:
-        return latest
-    reason = str(Restored(revision=revision))
-    stored = add_version(work, meeting, old.body, takes_in=old.takes_in, reason=reason)
-    if latest is None:
-        together = [
-            version
-            for version in versions.values()
-            if version.withdrawn_at == old.withdrawn_at and version.revision <= revision
-        ]
-        restorations.reinstate(work, meeting, together, stored)
-    else:
-        later = [each for each in versions.values() if each.revision > revision]
-        restorations.revert_attendance(work, meeting, later, stored)
-    after_change(work, meeting, "restored minutes")
-    return stored
 
 
 @command(Permission.WRITE_MINUTES)

@@ -65,7 +65,12 @@ def move(
     target, is_added = note_commands.held_meeting(work, held)
     _require_no_slack_notes(live.load_record(work, target), source.meeting)
     moving = {version.revision for version in versions}
-    replaced = _move_statements(work, source.meeting, target, moving)
+    replaced = [
+        each
+        for each in statements.of_meeting(work, target)
+        if each.is_in_force and each.is_minuted and not each.is_added_by_hand
+    ]
+    changed = _move_statements(work, source.meeting, target, moving, replaced)
     record = _move_attendance(work, target, versions, names)
     approved = [ref for each in imports_in_force(versions) for ref in each.approved]
     moved = tuple(approvals.move(work, source.meeting, target, approved))
@@ -78,12 +83,13 @@ def move(
         edited_items=edits.edited_items(versions),
         added_meeting=is_added,
         approved=moved,
+        replaced=tuple(each.subject for each in replaced),
     )
     minutes_commands.publish(
         work,
         minutes,
         body,
-        reason=edits.from_notes(versions)[-1].reason,
+        reason=f"{edits.FROM_NOTES}the minutes of {source.meeting.ref}",
         is_posted=True,
         notes_import=record,
     )
@@ -91,7 +97,7 @@ def move(
     withdrawal = withdrawals.retract(
         work, source.meeting, versions, undone=versions, reason=reason
     )
-    withdrawal = replace(withdrawal, replaced=replaced)
+    withdrawal = replace(withdrawal, replaced=changed)
     return withdrawals.without_added_meeting(work, withdrawal, versions), target
 
 
@@ -165,19 +171,18 @@ def _require_no_slack_notes(record: MinutesSource, source: Meeting) -> None:
 
 
 def _move_statements(
-    work: UserUnitOfWork, source: Meeting, target: Meeting, moving: set[int]
+    work: UserUnitOfWork,
+    source: Meeting,
+    target: Meeting,
+    moving: set[int],
+    replaced: Sequence[Statement],
 ) -> tuple[str, ...]:
     """Move what these versions say, and return the target's records that change."""
     stored = statements.of_meeting(work, source)
     blank = statements.blank_statement(work, target, target.starts_local.date())
     changes = list(withdrawn_with(stored, moving))
     restored = {s.decision: s.text for s in changes if s.decision and s.is_in_force}
-    replaced = [
-        replace(each, replaced_by=blank.revision)
-        for each in statements.of_meeting(work, target)
-        if each.is_in_force and each.is_minuted and not each.is_added_by_hand
-    ]
-    changes += replaced
+    changes += [replace(each, replaced_by=blank.revision) for each in replaced]
     for each in stored:
         if not each.is_in_force or each.revision not in moving:
             continue

@@ -1,89 +1,167 @@
-"""Bring back the records of earlier minutes when their text is restored."""
+"""Go back to an earlier version of the minutes, with everything that it recorded."""
 
 from collections.abc import Sequence
 from dataclasses import replace
 
-from bot.domain.meetings import Attendance, Meeting
-from bot.domain.minutes import MinutesVersion, edits
-from bot.domain.minutes.corrections import imports_in_force
+from bot.domain.actions.statements import Subject, contents
+from bot.domain.common.errors import NotFoundError
+from bot.domain.common.permissions import Permission
+from bot.domain.meetings import Attendance
+from bot.domain.minutes import MinutesSource, MinutesVersion, edits, lists
+from bot.domain.minutes import rules as minutes_rules
+from bot.domain.minutes.ancestry import Restored, ancestry_of, statements_at
 from bot.domain.minutes.imports import NotesImport, Reverted, merge_attendance
-from bot.services.group.unit_of_work import UserUnitOfWork
-from bot.services.minutes import statements
+from bot.services.group.unit_of_work import UserUnitOfWork, command
+from bot.services.minutes import approvals, statements
+from bot.services.minutes.commands import add_version, after_change, lock_meeting
+from bot.services.minutes.notes.revisions import Compose
+from bot.services.minutes.notes.versions import record_to_print
+from storage.common.database import lock_globally
 from storage.meetings import attendance as attendance_rows
 from storage.minutes import records as minutes_rows
 
 
-def revert_attendance(
-    work: UserUnitOfWork,
-    meeting: Meeting,
-    later: Sequence[MinutesVersion],
-    restored: MinutesVersion,
-) -> None:
-    """Undo the attendance changes made by notes newer than the restored version."""
-    attendance = meeting.attendance
-    for each in imports_in_force(later):
+@command(Permission.WRITE_MINUTES)
+def restore(
+    work: UserUnitOfWork, *, number: int, revision: int, compose: Compose | None = None
+) -> MinutesVersion:
+    """Restore a version's text, attendance, decisions and actions. Idempotent.
+
+    Whatever was added in Slack since then stays. ``compose`` updates the lists.
+    """
+    lock_globally(work.session)
+    meeting = lock_meeting(work, number)
+    minutes_rules.require_open(meeting)
+    before = record_to_print(work, number, is_added=False)
+    old = _with_its_answer(before.versions, revision)
+    notes_import = _restore_records(work, before, old)
+    body = old.body
+    takes_in = old.takes_in
+    if compose and not lists.is_rewritten(body):
+        after = record_to_print(work, number, is_added=False)
+        body = _with_current_lists(body, before, after, compose)
+        takes_in = replace(after.takes_in, note=takes_in.note)
+    latest = before.newest
+    if latest and latest.body == body and not notes_import.has_changes:
+        return latest
+    reason = str(Restored(revision=old.revision))
+    stored = add_version(work, meeting, body, takes_in=takes_in, reason=reason)
+    if notes_import.has_changes or notes_import.has_text:
+        stored = replace(stored, notes_import=notes_import)
+        minutes_rows.update_version(work.session, meeting.id, stored)
+    after_change(work, meeting, "restored minutes")
+    return stored
+
+
+def _with_its_answer(
+    versions: Sequence[MinutesVersion], revision: int
+) -> MinutesVersion:
+    """Return a version or, if it is an edit, the one that applied it to the records."""
+    by_revision = {version.revision: version for version in versions}
+    if revision not in by_revision:
+        raise NotFoundError(f"These minutes have no version {revision}.")
+    version = by_revision[revision]
+    following = by_revision.get(revision + 1, version)
+    is_answer = following.reason == edits.AFTER_EDIT
+    is_together = following.withdrawn_at == version.withdrawn_at
+    return following if is_answer and is_together else version
+
+
+def _with_current_lists(
+    body: str, before: MinutesSource, after: MinutesSource, compose: Compose
+) -> str:
+    old, new = (compose(replace(each, versions=()), "") for each in (before, after))
+    if before.newest:
+        current = compose(before, "")
+        listed = old if lists.is_rewritten(current) else current
+        body = lists.with_lists_of(body, listed)
+    return lists.with_changes(body, before=old, after=new)
+
+
+def _restore_records(
+    work: UserUnitOfWork, record: MinutesSource, old: MinutesVersion
+) -> NotesImport:
+    """Bring back a version's records, and return the import that can undo this."""
+    meeting = record.meeting
+    current = _imports(record.newest, record.versions)
+    target = _imports(old, record.versions)
+    undone = [current[revision] for revision in current if revision not in target]
+    redone = [target[revision] for revision in target if revision not in current]
+    attendance = _attendance(meeting.attendance, undone, redone)
+    if attendance != meeting.attendance:
+        attendance_rows.save(work.session, work.sig.id, meeting.id, attendance)
+    replaced = _restore_statements(work, record, old)
+    has_other_notes = any(each.has_text for each in (*undone, *redone))
+    return replace(
+        _latest_notes([*target.values()]) if has_other_notes else NotesImport(),
+        edited_items=tuple(item for each in redone for item in each.edited_items),
+        attendance_before=meeting.attendance,
+        attendance_after=attendance,
+        has_statements=replaced is not None,
+        replaced=replaced or (),
+        approved=tuple(sorted(_approved(target) - _approved(current))),
+        unapproved=approvals.keep_only(work, meeting, _approved(target)),
+    )
+
+
+def _latest_notes(imports: Sequence[NotesImport]) -> NotesImport:
+    """Return the import that corrected notes are compared with from now on."""
+    without_notes = NotesImport(attendance_read=Attendance())
+    notes = next((each for each in reversed(imports) if each.has_text), without_notes)
+    return replace(notes, is_undone=False, reverted=Reverted())
+
+
+def _imports(
+    version: MinutesVersion | None, versions: Sequence[MinutesVersion]
+) -> dict[int, NotesImport]:
+    """Return the imports that a version builds on, each with its text, by revision."""
+    return {
+        each.revision: replace(record, composed=record.composed or each.body)
+        for each in ancestry_of(version, versions)
+        if (record := each.notes_import) and not Restored.match(each.reason)
+    }
+
+
+def _attendance(
+    attendance: Attendance, undone: Sequence[NotesImport], redone: Sequence[NotesImport]
+) -> Attendance:
+    for each in reversed(undone):
         if each.attendance_read:  # an attendance report holds for any text
             attendance = merge_attendance(
                 attendance, old=each.attendance_after, new=each.attendance_before
             )
-    if attendance == meeting.attendance:
-        return
-    attendance_rows.save(work.session, work.sig.id, meeting.id, attendance)
-    change = NotesImport(
-        attendance_read=attendance,
-        attendance_before=meeting.attendance,
-        attendance_after=attendance,
-    )
-    restored = replace(restored, notes_import=change)
-    minutes_rows.update_version(work.session, meeting.id, restored)
-
-
-def reinstate(
-    work: UserUnitOfWork,
-    meeting: Meeting,
-    withdrawn: Sequence[MinutesVersion],
-    restored: MinutesVersion,
-) -> None:
-    """Make a restored version say what these withdrawn versions said."""
-    attendance = meeting.attendance
-    notes = None
-    approved: list[str] = []
-    for version in withdrawn:
-        record = version.notes_import
-        if record is None or not record.is_undone:
-            continue
+    for each in redone:
         attendance = merge_attendance(
-            attendance, old=record.attendance_before, new=record.attendance_after
+            attendance, old=each.attendance_before, new=each.attendance_after
         )
-        dropped = {each.ref for each in record.unapproved}
-        approved = [ref for ref in (*approved, *record.approved) if ref not in dropped]
-        if record.has_text:
-            notes = replace(record, composed=record.composed or version.body)
-    if notes is None:
-        return
-    # The earlier versions that it built on may have been withdrawn at another time.
-    attendance = merge_attendance(
-        attendance, old=Attendance(), new=notes.attendance_after
-    )
-    revisions = {version.revision for version in withdrawn}
-    said = [
-        replace(
-            each, id=0, revision=restored.revision, replaced_by=None, is_withdrawn=False
-        )
-        for each in statements.of_meeting(work, meeting)
-        if each.revision in revisions and each.replaced_by not in revisions
+    return attendance
+
+
+def _approved(imports: dict[int, NotesImport]) -> set[str]:
+    approved = set[str]()
+    for each in imports.values():
+        approved |= set(each.approved)
+        approved -= {approval.ref for approval in each.unapproved}
+    return approved
+
+
+def _restore_statements(
+    work: UserUnitOfWork, record: MinutesSource, old: MinutesVersion
+) -> tuple[Subject, ...] | None:
+    """Replace the statements with a version's, and tell the owners of any change.
+
+    Returns the subjects of those that are replaced, or None if they are the same.
+    """
+    stored = statements.of_meeting(work, record.meeting)
+    current = [each for each in stored if each.is_in_force]
+    said = statements_at(old, record.versions, stored)
+    if contents(said) == contents(current):
+        return None
+    revision = minutes_rows.next_revision(work.session, record.meeting.id)
+    changes = [replace(each, replaced_by=revision) for each in current]
+    changes += [
+        replace(each, id=0, revision=revision, replaced_by=None, is_withdrawn=False)
+        for each in said
     ]
-    statements.notify(work, statements.apply(work, said))
-    attendance_rows.save(work.session, work.sig.id, meeting.id, attendance)
-    applied = edits.last_applied([replace(v, withdrawn_at=None) for v in withdrawn])
-    notes = replace(
-        notes,
-        attendance_before=meeting.attendance,
-        attendance_after=attendance,
-        approved=tuple(approved),
-        has_unanswered_edits=applied != [restored.body],
-        is_undone=False,
-        reverted=Reverted(),
-    )
-    restored = replace(restored, notes_import=notes)
-    minutes_rows.update_version(work.session, meeting.id, restored)
+    statements.notify(work, statements.apply(work, changes))
+    return tuple(each.subject for each in current)

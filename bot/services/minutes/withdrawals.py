@@ -205,8 +205,8 @@ def _withdraw_statements(
         for before, after in difference.decisions
         if not (before.meeting and after.meeting) or before.meeting == after.meeting
     )
-    restored = {(s.action, s.decision) for s in changes if s.is_in_force}
-    dropped = {(s.action, s.decision) for s in changes} - restored
+    restored = {each.subject for each in changes if each.is_in_force}
+    dropped = {each.subject for each in changes} - restored
     kept = [
         decision.ref
         for decision in meeting.decisions

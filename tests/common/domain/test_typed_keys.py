@@ -32,7 +32,7 @@ from bot.domain.meetings.keys import (
     RsvpRefreshKey,
     reminder_minutes_of,
 )
-from bot.domain.minutes.edits import Restored
+from bot.domain.minutes.ancestry import Restored
 from bot.domain.minutes.keys import CirculatedKey, ForwardedNotesKey, WithdrawalKey
 from bot.domain.overview.keys import DowntimeKey, ErasureReviewKey
 from bot.domain.practices.keys import RevisionNoticeKey

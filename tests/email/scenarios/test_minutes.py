@@ -1,7 +1,6 @@
 """A member without Slack gets the minutes, and hears of their withdrawal."""
 
-from bot.services.minutes import commands as minutes
-from bot.services.minutes import withdrawals
+from bot.services.minutes import restorations, withdrawals
 from bot.services.minutes.notes import commands, drafts
 from templates.minutes import document
 
@@ -31,7 +30,7 @@ def test_delayed_email_has_the_last_version_that_was_circulated(subscribed, cloc
         draft = subscribed.do(drafts.parse, text=f"Decision: Charge {fee}", names={})
         subscribed.do(drafts.store, draft=draft)
         subscribed.do(commands.save, token=draft.token, compose=document.compose)
-    subscribed.do(minutes.restore, number=1, revision=1)
+    subscribed.do(restorations.restore, number=1, revision=1)
     clock.advance(days=1)
 
     (mail,) = (m for m in subscribed.mails() if m["Subject"].startswith("Minutes of"))

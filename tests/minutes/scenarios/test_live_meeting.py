@@ -213,7 +213,7 @@ def test_concurrent_editors_both_keep_their_text(slack, convenor, people):
     other.press(card, "Versions")
     slack.wait_until(lambda: messages_with(other, CHANNEL, "Versions of the minutes"))
     other.press(messages_with(other, CHANNEL, "Versions of the minutes")[-1], "Restore")
-    slack.wait_until(lambda: messages_with(other, CHANNEL, "has been restored"))
+    slack.wait_until(lambda: messages_with(other, CHANNEL, "Restored as"))
     assert "By UCHAIR." in str(show_minutes(slack, other).blocks)
 
 

@@ -6,6 +6,7 @@ import re
 import pytest
 
 from bot.domain.minutes import edits, lists
+from bot.domain.minutes.ancestry import parent_of
 from templates.minutes import document
 
 from support.meetings.monthly_minutes import MonthlyGroup, owner_of
@@ -35,6 +36,7 @@ class Sequence:
         others = [self.line(DECISIONS[1]), self.line(TASKS[1]), "The end."]
         self.subjects = [*DECISIONS[1:], *TASKS[1:]]
         self.left_out = set()
+        self.records_at = {}
         if seed % 2:
             for each in others:
                 self.group.group.note(each)
@@ -51,7 +53,11 @@ class Sequence:
         owner = self.random.choice(OWNERS)
         return f"Action: {owner} to {subject} by {number} June 2027"
 
+    def remember(self):
+        self.records_at[self.group.record(1).revision] = set(self.recorded())
+
     def step(self):
+        self.remember()
         steps = [self.edit, self.restore, self.resend, self.undo]
         (step,) = self.random.choices(steps, [6, 2, 2, 1])
         print(step.__name__, step())  # noqa: T201 - shown on failure
@@ -71,7 +77,13 @@ class Sequence:
     def restore(self):
         versions = self.group.record(1).versions
         revision = self.random.choice(versions).revision
+        if self.random.random() < 0.3:
+            self.group.withdraw(1)
         self.group.restore(1, revision)
+        record = self.group.record(1)
+        if record.revision > versions[-1].revision:
+            original = parent_of(record.newest, record.versions)
+            assert set(self.recorded()) == self.records_at[original.revision]
         return revision
 
     def resend(self):
@@ -84,7 +96,8 @@ class Sequence:
 
     def undo(self):
         record = self.group.record(1)
-        if record.revision > 1 and record.newest.notes_import:
+        in_force = [each for each in record.versions if not each.is_withdrawn]
+        if in_force != edits.last_step(in_force) and record.newest.notes_import:
             self.group.undo(1)
 
     def notes(self):
@@ -105,6 +118,7 @@ def test_minutes_agree_with_the_records(database, seed):
     group = sequence.group
     for _ in range(STEPS):
         sequence.step()
+        sequence.remember()
         view = group.changes(1)
         if view and sequence.random.random() < 0.7:
             print("confirm")  # noqa: T201 - shown on failure

@@ -124,18 +124,6 @@ def test_unticked_change_is_not_offered_again(group):
 
 
 @pytest.mark.parametrize(("old", "new"), EDITS)
-def test_restoring_a_version_offers_to_reverse_an_edit(group, old, new):
-    original = body(group)
-    edited = apply_edit(group, old, new)
-
-    view = group.restore(1, 1)
-    assert lists.lines_of(body(group)) == lists.lines_of(edited)
-    group.confirm(view)
-
-    assert body(group) == original
-
-
-@pytest.mark.parametrize(("old", "new"), EDITS)
 def test_applied_edit_outlasts_corrected_notes(group, old, new):
     edited = apply_edit(group, old, new)
 
@@ -231,7 +219,6 @@ def test_decision_withdrawn_in_the_list_is_marked_in_the_notes(group):
     assert f"{GREEN} (D-1 withdrawn)" in body(group)
     assert body(group).count("withdrawn") == 1
     assert (refs(group), group.changes(1)) == (["D-2", "A-1"], None)
-    assert "Save again as D-1" in shown(group.restore(1, 1))
 
 
 def test_only_the_notes_own_decisions_can_be_changed_in_the_list(group):
@@ -292,7 +279,7 @@ def test_partly_closed_row_creates_actions_only_with_a_wording(text):
 
 def test_untouched_owner_in_a_template_survives_corrections(group):
     apply_edit(group, "Anna Tamm to", "Piet Sousa to")
-    group.confirm(group.restore(1, 1))
+    group.restore(1, 1)
     apply_edit(group, "Anna Tamm to", "Piet Sousa to")
     group.undo(1)
     group.after(2)
@@ -304,7 +291,7 @@ def test_untouched_owner_in_a_template_survives_corrections(group):
 
 def test_untouched_owner_in_a_template_survives_an_edit_to_its_row(group):
     apply_edit(group, "Anna Tamm to", "Piet Sousa to")
-    group.confirm(group.restore(1, 1))
+    group.restore(1, 1)
     group.save(2, group.template(2).replace("June 2027 |  |", "June 2027 | Done |"))
 
     group.confirm(group.edit(2, "| Done |", "|  |"))
@@ -368,29 +355,6 @@ def test_unticked_change_to_an_earlier_action_is_marked_until_it_is_saved(group)
     assert "without this change" not in body(group, 2)
 
 
-@pytest.mark.parametrize("is_answered", [False, True])
-@pytest.mark.parametrize(("old", "new"), EDITS)
-def test_edit_stays_unanswered_in_restored_minutes(group, old, new, is_answered):
-    view = group.edit(1, old, new)
-    if is_answered:
-        group.confirm(view)
-    revision = group.record(1).revision
-    group.withdraw(1)
-
-    view = group.restore(1, revision)
-
-    assert bool(view and view.draft.has_proposals) == (not is_answered)
-
-
-def test_restored_minutes_do_not_offer_an_answered_edit_again(group):
-    apply_edit(group, "1 June", "9 June")
-    group.confirm(group.edit_item(group.lists(1), 2, due="2027-06-20"))
-    revision = group.record(1).revision
-    group.withdraw(1)
-
-    assert group.restore(1, revision) is None
-
-
 @pytest.mark.parametrize(
     ("sent", "other"),
     [
@@ -410,25 +374,6 @@ def test_edit_is_not_applied_to_another_sentence(group, sent, other):
 
     assert (result.is_posted, result.replaced_edits) == (True, 1)
     assert body(group, 2).endswith(other)
-
-
-def test_restored_action_that_other_notes_dropped_keeps_its_correction(group):
-    group.confirm(group.edit_item(group.lists(1), 2, due="2027-06-20"))
-    group.save(2, FRENCH)
-    group.move(2, 1)
-
-    group.confirm(group.restore(1, 2))
-
-    assert (group.actions()[0].due_on, group.statuses()) == (
-        date(2027, 6, 20),
-        ["open"],
-    )
-
-
-def test_restoring_an_earlier_wording_offers_it(group):
-    group.reword("The logo is red")
-
-    assert "Changes the wording" in shown(group.restore(1, 1))
 
 
 def test_preview_says_that_minutes_with_additions_cannot_be_approved(group):
@@ -455,30 +400,6 @@ corrections = pytest.mark.parametrize(
         {"status": "cancelled"},
     ],
 )
-
-
-@corrections
-@pytest.mark.parametrize("is_ticked", [False, True])
-def test_restoring_offers_to_reverse_a_correction_in_the_list(group, change, is_ticked):
-    original = body(group)
-    group.confirm(group.edit_item(group.lists(1), 2, **change))
-    corrected = group.actions()
-
-    group.confirm(group.restore(1, 1), {0: is_ticked})
-
-    if is_ticked:
-        assert body(group) == original
-    else:
-        assert group.actions() == corrected
-        assert f"{ROOM} (recorded as A-1, without this change)" in body(group)
-
-
-def test_unticked_rewording_of_an_action_is_marked(group):
-    group.confirm(group.edit(1, "book a room", "book a big room"), {0: False})
-
-    printed = printing.printable(body(group))
-    assert "- **A-1** Book a room" in printed
-    assert printed.endswith("(recorded as A-1, without this change)")
 
 
 @corrections
@@ -567,7 +488,7 @@ def test_rewritten_minutes_need_no_lists_and_withdraw_nothing(group):
     assert body(group) == text
     assert [meeting for meeting, _ in group.decisions()] == [1, 1, 1]
     group.restore(1, 1)
-    assert refs(group) == ["D-1", "D-2", "D-3", "A-1"]
+    assert refs(group) == ["D-1", "D-2", "A-1"]
 
 
 def test_corrected_notes_keep_the_own_list_of_rewritten_minutes(group):

@@ -10,7 +10,7 @@ from bot.domain.common.errors import (
 )
 from bot.domain.meetings import MinutesStatus
 from bot.services.minutes import commands as minutes
-from bot.services.minutes import live
+from bot.services.minutes import live, restorations
 from storage.common import outbox
 from storage.minutes import records as minutes_rows
 
@@ -72,11 +72,11 @@ def test_restore_adds_new_version(group):
     group.edit("# Two", revision=1)
 
     for _ in range(2):
-        group.do(minutes.restore, "chair", number=1, revision=1)
+        group.do(restorations.restore, "chair", number=1, revision=1)
 
     assert [v.body for v in group.record().versions] == ["# One", "# Two", "# One"]
     with pytest.raises(NotFoundError, match="no version 9"):
-        group.do(minutes.restore, "chair", number=1, revision=9)
+        group.do(restorations.restore, "chair", number=1, revision=9)
 
 
 def test_approval_requires_circulation(group):
@@ -113,7 +113,7 @@ def test_approved_minutes_are_immutable(group):
     for step in (
         lambda: group.edit("# Other", revision=1),
         lambda: group.circulate("# Other", revision=1),
-        lambda: group.do(minutes.restore, "chair", number=1, revision=1),
+        lambda: group.do(restorations.restore, "chair", number=1, revision=1),
         lambda: group.do(minutes.confirm, "member", number=1),
     ):
         with pytest.raises(InvalidTransitionError, match="approved"):

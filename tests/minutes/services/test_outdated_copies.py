@@ -6,6 +6,7 @@ import pytest
 
 from bot.services.actions import commands as actions
 from bot.services.minutes import commands as minutes
+from bot.services.minutes import restorations
 from bot.services.minutes.notes import drafts
 from templates.minutes import document
 
@@ -88,7 +89,7 @@ def test_restoring_withdrawn_minutes_restores_their_records(group):
     group.withdraw(1)
     withdrawn = records()
 
-    group.do(minutes.restore, number=1, revision=3)
+    group.do(restorations.restore, number=1, revision=3)
 
     assert records() == before
     group.withdraw(1)

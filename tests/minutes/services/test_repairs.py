@@ -120,7 +120,7 @@ def test_attendance_follows_a_restored_version_and_its_undo(group):
     group.save(1, COPY)
     second = group.record(1).meeting.attendance
 
-    group.confirm(group.restore(1, 1))
+    group.restore(1, 1)
     assert group.record(1).meeting.attendance == first
 
     group.undo(1)

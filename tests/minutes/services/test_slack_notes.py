@@ -91,7 +91,7 @@ def test_corrected_records_from_slack_outlast_a_file(live, is_late):
 def test_file_is_added_again_to_restored_notes_from_slack(live):
     live.save(2, "")
     live.save(2, FRENCH)
-    live.confirm(live.restore(2, 1))
+    live.restore(2, 1)
 
     live.save(2, FRENCH, {0: True})
 

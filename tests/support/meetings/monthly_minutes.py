@@ -8,8 +8,14 @@ from datetime import UTC, datetime, timedelta
 from bot.domain.minutes import lists
 from bot.domain.minutes.imports import ItemValues
 from bot.services import decisions
-from bot.services.minutes import commands as minutes
-from bot.services.minutes import documents, live, moves, rewordings, withdrawals
+from bot.services.minutes import (
+    documents,
+    live,
+    moves,
+    restorations,
+    rewordings,
+    withdrawals,
+)
 from bot.services.minutes.notes import commands, drafts, revisions
 from storage.actions import records as action_rows
 from storage.meetings import decisions as decision_rows
@@ -123,7 +129,7 @@ class MonthlyGroup:
     def restore(self, number, revision):
         """Restore a version, and return the preview of the effects, if any."""
         version = {"number": number, "revision": revision}
-        self.do(minutes.restore, **version, with_lists=document.with_lists)
+        self.do(restorations.restore, **version, compose=document.compose)
         return self.changes(number)
 
     def lists(self, number):

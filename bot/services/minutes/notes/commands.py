@@ -71,6 +71,7 @@ def save(
         items=tuple(_imported_items(draft, saved)),
         edited_items=tuple(_edited_decisions(draft)),
         has_statements=saved.is_new,
+        replaced=saved.replaced,
         stated_on=draft.stated_on,
         attendance_read=draft.read_attendance,
         attendance_before=meeting.attendance,

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 
 from bot.domain.actions.rules import ActionChange
-from bot.domain.actions.statements import Statement, StatementKind
+from bot.domain.actions.statements import Statement, StatementKind, Subject, contents
 from bot.domain.meetings import Decision, DecisionStatus, Meeting
 from bot.domain.meetings.decisions import NOTES_SOURCE, DecisionKind
 from bot.domain.minutes import corrections, outcomes, scope
@@ -35,6 +35,7 @@ class SavedItems:
     numbers: dict[int, tuple[int, ...]] = field(default_factory=dict)
     is_new: bool = False
     repeated: Sequence[Statement] = ()
+    replaced: tuple[Subject, ...] = ()
 
 
 def save_items(work: UserUnitOfWork, meeting: Meeting, draft: NotesDraft) -> SavedItems:
@@ -67,7 +68,8 @@ def save_items(work: UserUnitOfWork, meeting: Meeting, draft: NotesDraft) -> Sav
     changes += [
         replace(s, is_withdrawn=True) for s in history.statements if s.id in adopted
     ]
-    saved.is_new |= _contents(added) != _contents(replaced)
+    saved.replaced = tuple(each.subject for each in replaced)
+    saved.is_new |= contents(added) != contents(replaced)
     if not saved.is_new:
         saved.repeated = changes + added
         return saved
@@ -75,10 +77,6 @@ def save_items(work: UserUnitOfWork, meeting: Meeting, draft: NotesDraft) -> Sav
     statements.notify(work, difference)
     saved.counts.update(_effects(difference, history))
     return saved
-
-
-def _contents(said: Sequence[Statement]) -> set[Statement]:
-    return {replace(each, id=0, revision=0, person_id=None) for each in said}
 
 
 def _replaced(draft: NotesDraft, history: History) -> Iterator[Statement]:

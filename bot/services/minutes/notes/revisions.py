@@ -112,10 +112,7 @@ def compare(
     marked = tuple(each for each in new.approvals if each not in olds[-1].approvals)
     unstated = tuple(_decisions(olds[-1].items) - _decisions(linked))
     draft = replace(draft, items=tuple(items), approvals=marked, unstated=unstated)
-    history = note_items.history_of(work, draft)
-    outdated = edits.marked_records(body)
-    items = [_as_corrected(i, history) if i.link in outdated else i for i in items]
-    draft = outcomes.describe(replace(draft, items=tuple(items)), history)
+    draft = outcomes.describe(draft, note_items.history_of(work, draft))
     is_different = any(map(_makes_difference, draft.items))
     return draft if is_different else replace(draft, items=())
 
@@ -193,15 +190,6 @@ def _as_correction(item: NotesItem, before: Sequence[NotesItem]) -> NotesItem:
     if (item.status, item.closed_for) != (old.status, old.closed_for):
         corrected.append("status")
     return replace(item, **values, corrected=tuple(corrected), is_linked_by_hand=True)
-
-
-def _as_corrected(item: NotesItem, history: History) -> NotesItem:
-    """Reapply the earlier correction to a marked action that is being saved again."""
-    if item.is_decision or item.current or not item.numbers:
-        return item
-    listed = (each for each in history.by_action[item.numbers[0]] if each.is_listing)
-    own = [each for each in listed if history.is_own(each) and not each.is_withdrawn]
-    return linking.with_earlier_edits(item, own[-1]) if own else item
 
 
 def _as_written(item: NotesItem) -> NotesItem:
