@@ -13,7 +13,7 @@ from email.utils import format_datetime
 from functools import partial
 from typing import NamedTuple, TypedDict, Unpack
 
-from bot.domain.common.places.zones import place_of
+from bot.domain.common.places.zones import zone_label
 from bot.domain.common.text import normalise, normalise_line
 from bot.domain.email.upcoming import EmailContent, Upcoming
 from bot.domain.group.mailboxes import EmailRequest, LinkPurpose, Mailbox
@@ -319,6 +319,6 @@ def _when(meeting: Meeting) -> str:
 
 
 def _local_time(meeting: Meeting) -> str:
-    city = place_of(meeting.zone)
+    zone = normalise_line(zone_label(meeting.zone))
     local = meeting.starts_local
-    return f"{long_date(local.date())}, {local:%H:%M} {normalise_line(city)} time"
+    return f"{long_date(local.date())}, {local:%H:%M} {zone}"

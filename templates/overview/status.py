@@ -12,6 +12,7 @@ from bot.domain.common.outbox import (
     MessageState,
     SkipReason,
 )
+from bot.domain.common.places.zones import zone_label
 from bot.domain.overview.status import (
     DeliveryStats,
     GroupStatus,
@@ -135,9 +136,8 @@ def _button(status: GroupStatus, label: str, command: str) -> ButtonElement:
 def zoned_time(moment: datetime, zone: str) -> str:
     """Format a moment in a zone: Tuesday 14 December 2027, 14:00 Brussels time."""
     local = moment.astimezone(ZoneInfo(zone))
-    city = zone.rpartition("/")[2].replace("_", " ")
     day = long_date(local.date())
-    return f"{WEEKDAYS[local.weekday()]} {day}, {local:%H:%M} {city} time"
+    return f"{WEEKDAYS[local.weekday()]} {day}, {local:%H:%M} {zone_label(zone)}"
 
 
 def log(delivery: DeliveryStats, lines: Sequence[DeliveryLogEntry]) -> Post:

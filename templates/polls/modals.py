@@ -9,7 +9,7 @@ from slack_sdk.models.blocks import Block, CheckboxesElement, MarkdownTextObject
 from slack_sdk.models.views import View
 
 from bot.domain.common.form_input import URL_LIMIT, FormReader, FormValues
-from bot.domain.common.places.zones import place_of
+from bot.domain.common.places.zones import zone_label
 from bot.domain.polls import Poll, PollAnswer, Slot, VoterAnswers
 from bot.domain.polls.drafts import (
     DURATIONS,
@@ -171,7 +171,7 @@ def _if_need_be_menu(voter: VoterAnswers, reader_zone: str) -> Content:
     selected = []
     for slot in voter.poll.slots:
         local = slot.starts_at.astimezone(ZoneInfo(reader_zone))
-        labels[str(slot.id)] = f"{local:%a %-d %B, %H:%M} {place_of(reader_zone)} time"
+        labels[str(slot.id)] = f"{local:%a %-d %B, %H:%M} {zone_label(reader_zone)}"
         if voter.answers.get(slot.id) is PollAnswer.IF_NEED_BE:
             selected.append(str(slot.id))
     label = "Any times that work only if need be?"

@@ -2,6 +2,7 @@
 
 from bot.domain.whitepaper import Edition, EditionState, Snapshot
 from bot.domain.whitepaper.editions import ExportFormat, PublicationKind
+from bot.domain.whitepaper.selection import printable
 from templates.common.files import OutgoingFile, UploadOutcome
 from templates.common.messages import Post, paragraph, truncate_list
 from templates.common.text import mrkdwn
@@ -16,13 +17,10 @@ _MAX_ITEMS = 8
 
 def draft_started(snapshot: Snapshot) -> Post:
     """Report that work has started."""
-    left_out = snapshot.paper.left_out
-    printable = sum(
-        practice.is_printable and practice.ref not in left_out
-        for practice in snapshot.practices
-    )
+    paper = snapshot.paper
+    printed = len(printable(snapshot.practices, paper.licence, left_out=paper.left_out))
     return paragraph(
-        f"Creating a draft of the white paper with {count(printable, 'practice')} and "
+        f"Creating a draft of the white paper with {count(printed, 'practice')} and "
         f"{count(len(snapshot.printed_recommendations), 'recommendation')}…"
     )
 

@@ -23,7 +23,7 @@ CHANNEL = "CSIG"
 PEOPLE = [f"U{number:03}" for number in range(50)]
 BARE = [str(ROOT / "tests/tools/bare_bolt.py")]
 CONVENOR = ["-m", "bot", "run"]
-# The libraries that a running bot has loaded.
+# All that the bot needs. An idle one has yet to load some of them, such as Alembic.
 LIBRARIES = (
     *("slack_bolt", "sqlmodel", "alembic.command", "apscheduler.schedulers.background"),
     *("markdown", "markdown_it", "jinja2", "nh3", "icalendar", "holidays", "rapidfuzz"),

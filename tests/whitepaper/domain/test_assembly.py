@@ -20,6 +20,7 @@ from bot.domain.recommendations import RecommendationStatus
 from bot.domain.whitepaper import Paper
 from bot.domain.whitepaper.assembly import assemble
 from bot.domain.whitepaper.document import ExclusionReason, GapKind
+from templates.whitepaper.drafts import draft_started
 
 from support.paper.factories_paper import (
     AS_OF,
@@ -437,10 +438,12 @@ def test_meeting_log_hides_unprinted_records(text):
 
 def test_consent_for_other_licence_excludes_practice():
     other = make_practice(2, consent=make_consent(licence="CC0-1.0"))
+    practices = make_practice(1), other
 
-    document = assemble_with(practices=(make_practice(1), other))
+    document = assemble_with(practices=practices)
 
     assert printed_practices(document) == [1]
+    assert "1 practice " in draft_started(make_snapshot(practices=practices)).text
     assert document.counts.withheld == ((ExclusionReason.NO_CONSENT, 1),)
 
 
